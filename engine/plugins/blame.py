@@ -12,7 +12,7 @@ from engine.plugins import places
 from engine.plugins.editor_advice import for_editor
 from engine.plugins.node_names import acting_node
 from engine.plugins.parts import own_functions
-from engine.plugins.plain_words import in_plain_words
+from engine.plugins.plain_words import about_net, in_plain_words
 
 REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (SyntaxError, "Correct the syntax of this line, or of the one before"),
@@ -94,7 +94,7 @@ def _explained(
         problem = str(error)
     else:
         lines = traceback.format_exception_only(error)
-        problem = next(line for line in lines if not line.startswith(" ")).strip()
+        problem = about_net(next(line for line in lines if not line.startswith(" ")).strip())
         if isinstance(error, ImportError) and error.path:
             problem = problem.removesuffix(f" ({error.path})")
     usual = next(text for kind, text in REMEDIES if isinstance(error, kind))

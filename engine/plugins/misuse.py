@@ -6,14 +6,20 @@ Both can go unnoticed in a run, so they are found in the source. Only the editor
 import ast
 from collections import Counter
 from collections.abc import Iterator
+from itertools import product
 
 from engine.core.declare import Field, ProtocolSpec, fields
 from engine.core.errors import PluginError
 from engine.plugins.containers import instead_of
+from engine.plugins.node_names import NODE, SLOT, meanings
 
 TAKES_A_SLOT = (
     "net.unicast takes a slot, not a node. Write net.unicast(v, k, m), where k is j or comes from "
     "`for k in slots(st, v)`"
+)
+COMPARE_ALIKE = (
+    "Compare a slot with a slot, as in `k != j`, where j is the slot through which the message arrived. "
+    "To compare nodes, write net.sender(v, k) for the node in slot k"
 )
 GROWS, SHRINKS = ("append", "extend", "insert"), ("pop", "remove", "clear")
 Mistake = tuple[int, str, str]
@@ -40,6 +46,14 @@ def _may_shorten(x: ast.AST) -> bool:
 class _Function:
     def __init__(self, function: ast.FunctionDef, declared: dict[tuple[str, str], Field]) -> None:
         self._nodes, self._declared = list(ast.walk(function)), declared
+        self._meanings = meanings(function)
+        parameters = [argument.arg for argument in function.args.args]
+        if "j" in parameters and parameters[1:4] != [
+            "net",
+            "v",
+            "j",
+        ]:  # only a rule's j is certain to be a slot
+            self._meanings = {name: x for name, x in self._meanings.items() if name != "j"}
         stores = Counter(x.id for x in self._nodes if isinstance(x, ast.Name) and type(x.ctx) is ast.Store)
         stores.update(x.arg for x in self._nodes if isinstance(x, ast.arg))
         self._values: dict[str, ast.expr] = {}  # of the local variables that are assigned only once
@@ -54,6 +68,8 @@ class _Function:
             match x:
                 case ast.Call(ast.Attribute(_, "unicast"), [_, to, _]) if self._is_node(to):
                     yield x.lineno, f"{ast.unparse(to)} is a node, but a slot is needed here", TAKES_A_SLOT
+                case ast.Compare(left, [ast.Eq() | ast.NotEq() | ast.In() | ast.NotIn()], [right]):
+                    yield from self._unlike(left, right)
                 case ast.Call(ast.Attribute(row, method)) if method in GROWS and not shrinks:
                     yield from self._growing(row)
                 case ast.AugAssign(row, ast.Add(), ast.List()) if not shrinks:
@@ -62,6 +78,20 @@ class _Function:
                     if part := self._part(target):
                         problem = f"{ast.unparse(target)} is given a {kind}, but state holds only numbers"
                         yield x.lineno, problem, instead_of(kind, *part[0], has_state=True)
+
+    def _unlike(self, left: ast.expr, right: ast.expr) -> Iterator[Mistake]:
+        for pair in product([left], getattr(right, "elts", [right])):
+            sides = {self._meaning(x): ast.unparse(x) for x in pair}
+            if sides.keys() == {SLOT, NODE}:
+                problem = f"{sides[SLOT]} is a slot, but it is compared with the node {sides[NODE]}"
+                yield left.lineno, problem, COMPARE_ALIKE
+
+    def _meaning(self, x: ast.expr) -> str:
+        if self._is_node(x):
+            return NODE
+        if part := self._part(x):
+            return SLOT if self._declared[part[0]].kind.name == SLOT else ""
+        return self._meanings.get(x.id, "") if isinstance(x, ast.Name) else ""
 
     def _growing(self, row: ast.expr) -> Iterator[Mistake]:
         if (part := self._part(row)) and 0 < part[1] <= len(self._declared[part[0]].axes):

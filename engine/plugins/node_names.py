@@ -3,8 +3,8 @@
 Rules always get plain integers, so indices, messages, snapshots and digests are not affected. Instead, `naming` rewrites
 the arguments of each call of `print`. An expression that stands for a node or a slot is passed through the global `NAMED`,
 which returns an integer that prints as a name. These expressions are the acting node `v`, the slot `j`, the variable of a
-loop over `slots(…)`, the result of `net.sender(…)`, fields that are declared as nodes or slots, and local variables that
-are only ever given such values.
+loop over slots or neighbours, the result of `net.sender(…)`, fields that are declared as nodes or slots, and local
+variables that are only ever given such values.
 """
 
 import ast
@@ -27,7 +27,7 @@ def naming(tree: ast.Module) -> ast.Module:
     """The same tree, with calls of the global `NAMED` in the arguments of `print`."""
     for function in [x for x in ast.walk(tree) if isinstance(x, ast.FunctionDef)]:
         calls = [x for x in ast.walk(function) if isinstance(x, ast.Call) and _called(x) == "print"]
-        arguments = _Arguments(_meanings(function) if calls else {})
+        arguments = _Arguments(meanings(function) if calls else {})
         for call in calls:
             call.args = [arguments.visit(argument) for argument in call.args]
     return ast.fix_missing_locations(tree)
@@ -37,7 +37,7 @@ def _called(call: ast.Call) -> str:
     return str(getattr(call.func, "id", getattr(call.func, "attr", "")))
 
 
-def _meanings(function: ast.FunctionDef) -> dict[str, str]:
+def meanings(function: ast.FunctionDef) -> dict[str, str]:
     """What the local variables stand for. A variable that is given values of several kinds is left out."""
     parameters = [argument.arg for argument in function.args.args]
     acting = parameters[2] if parameters[1:2] == ["net"] and len(parameters) > 2 else "v"
@@ -45,8 +45,8 @@ def _meanings(function: ast.FunctionDef) -> dict[str, str]:
     sources: dict[ast.expr, str] = {}
     for x in ast.walk(function):
         match x:
-            case ast.For(target, ast.Call() as call) | ast.comprehension(target, ast.Call() as call):
-                sources[target] = SLOT if _called(call) == "slots" else ""
+            case ast.For(target, items) | ast.comprehension(target, items):
+                sources[target] = _meaning_of_items(items)
             case ast.Assign([ast.Tuple([target, *_])], ast.Call() as call) if _called(call) == "closest":
                 sources[target] = SLOT
             case ast.Assign([target], value):
@@ -54,6 +54,15 @@ def _meanings(function: ast.FunctionDef) -> dict[str, str]:
             case ast.Name(name, ast.Store()):
                 given.setdefault(name, set()).add(sources.get(x, ""))
     return {name: next(iter(kinds)) for name, kinds in given.items() if len(kinds) == 1}
+
+
+def _meaning_of_items(items: ast.expr) -> str:
+    match items:
+        case ast.Call(ast.Name("range"), [count]):
+            return SLOT if _meaning(count, {}) == "hood.degree" else ""
+        case ast.Call():
+            return SLOT if _called(items) == "slots" else ""
+    return NODE if _meaning(items, {}) == "hood.peer" else ""
 
 
 def _meaning(x: ast.expr, variables: dict[str, str]) -> str:

@@ -55,6 +55,8 @@ OTHER_LANGUAGES = {"&&": "and", "||": "or", "++": "+= 1", "else if": "elif", "!"
 WRONG_CALL = re.compile(
     r"([\w.]+?)(?:\.__new__|\.__init__)?\(\) (missing|takes|got an unexpected|got multiple)"
 )
+NET_CLASS = "(?:Port|CheckedPort|Guard)"
+TO_A_NEIGHBOUR = "To send to the neighbour in slot j, write net.unicast(v, j, m)"
 READS_ONLY = (ast.Name, ast.Attribute, ast.Subscript, ast.Constant, ast.BinOp, ast.UnaryOp)
 
 
@@ -217,4 +219,17 @@ def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
     wrong = {"missing": "too few arguments", "takes": "too many arguments"}.get(
         how, "an argument with a wrong name"
     )
-    return Words(f"{name} is given {wrong}", f"Write {name}({arguments})")
+    remedy = f"Write {name}({arguments})"
+    if name in ("net.send", "net.forward"):
+        remedy = f"{TO_A_NEIGHBOUR}. {name}({arguments}) is only for a message whose field `to` names a distant node"
+    elif name == "net.broadcast" and how != "missing":
+        remedy = f"{remedy} to reach all neighbours. {TO_A_NEIGHBOUR}"
+    return Words(f"{name} is given {wrong}", remedy)
+
+
+def about_net(problem: str) -> str:
+    """Python's text of an error, without the class of `net` and without `self` in the count of arguments."""
+    problem, found = re.subn(rf"\b{NET_CLASS}\.(?=\w+\(\) )", "net.", problem)
+    if found:
+        return re.sub(r"(?<=takes )\d+|\d+(?= were given)", lambda count: str(int(count[0]) - 1), problem)
+    return re.sub(rf"'{NET_CLASS}' object", "net", problem)

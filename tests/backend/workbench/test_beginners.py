@@ -231,6 +231,19 @@ ROW = (
         ("w = net.sender(v, 0); net.unicast(v, w, m)", "net.unicast takes a slot, not a node."),
         ("net.unicast(v, st.flood.to[v][0], m)", "net.unicast takes a slot, not a node."),
         ("net.unicast(v, v, m)", "net.unicast takes a slot, not a node."),
+        ("j != net.sender(v, j)", "Compare a slot with a slot"),
+        ("v == j", "Compare a slot with a slot"),
+        ("w = net.sender(v, j); [k for k in slots(st, v) if w != k]", "Compare a slot with a slot"),
+        ("[k for k in range(st.hood.degree[v]) if k not in (j, v)]", "Compare a slot with a slot"),
+        ("[w for w in st.hood.peer[v] if w != j]", "Compare a slot with a slot"),
+        ("j in st.flood.to[v]", "Compare a slot with a slot"),
+        ("net.send(v, j, m)", "To send to the neighbour in slot j, write net.unicast(v, j, m)."),
+        ("net.send(m)", "To send to the neighbour in slot j, write net.unicast(v, j, m)."),
+        ("net.forward(v, j, m)", "To send to the neighbour in slot j, write net.unicast(v, j, m)."),
+        (
+            "net.broadcast(v, j, m)",
+            "Write net.broadcast(v, m) to reach all neighbours. To send to the neighbour",
+        ),
     ],
 )
 def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
@@ -249,10 +262,34 @@ def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
         "copy = st.flood.seen[v][:]; copy.append(1)",
         "st.flood.seen[v][0] = len({1, 2})",
         "w = net.sender(v, 0); w = 0; net.unicast(v, w, m)",
+        "[k for k in slots(st, v) if k != j and net.sender(v, k) != net.sender(v, j) != v]",
+        "j = net.sender(v, j); j == v",
+        "st.flood.via[v][0] == j",
+        "pass\ndef is_self(st, v, j):\n    return j == v",
     ],
 )
 def test_a_similar_right_use_gets_no_advice(sandbox, rule):
     assert sandbox.load(BARE.format(top=ROW, rule=rule, state=STATE))["mistake"] is None
+
+
+@pytest.mark.parametrize(
+    ("rule", "detail"),
+    [
+        ("net.send(v, j, m)", "TypeError: net.send() takes 2 positional arguments but 3 were given"),
+        ("net.unicast(v, m)", "TypeError: net.unicast() missing 1 required positional argument"),
+        ("net.tell(v, m)", "AttributeError: net has no attribute 'tell'"),
+    ],
+)
+def test_an_error_does_not_name_the_class_of_net(sandbox, rule, detail):
+    assert output(sandbox, BARE.format(top=ROW, rule=rule, state=STATE))["mistake"]["detail"].startswith(
+        detail
+    )
+
+
+def test_the_sender_is_not_compared_with_a_slot(sandbox):
+    text = lessons.exercise("write-flooding").code["solution"].text
+    mistake = sandbox.load(text.replace("k != j", "k != net.sender(v, j)"))["mistake"]
+    assert mistake["message"] == "k is a slot, but it is compared with the node net.sender(v, j)"
 
 
 def test_the_neighbour_at_a_slot_is_not_a_slot(sandbox):
