@@ -25,7 +25,7 @@ KEYS = {
     "Params": ("params", 'parameters as JSON, such as {"lease_s": 4}'),
     "Budget": ("budget", "the most messages that the scenario may take, as a whole number"),
     "Leases": ("leases", "`required` or `optional`"),
-    "Line": ("line", "the nodes of the longest line, 2 to 24"),
+    "Line": ("line", "the nodes of the longest line and the largest star, 2 to 24"),
     "Hop": ("hop_s", "seconds that a message may take over a link, up to 2"),
     "Memory": ("memory", "the most entries that the tables of a node may have, 1 to 4096"),
 }

@@ -18,6 +18,7 @@ class Kind(StrEnum):
     UNWANTED = "delivered without a subscription"
     MISJUDGED = "judged correct, but missed"
     UNSETTLED = "never settles"
+    STALE = "stale route"
 
     @property
     def rank(self) -> int:
@@ -34,6 +35,7 @@ EXPECTED: dict[Kind, Expected] = {
     Kind.UNWANTED: "no-delivery",
     Kind.MISJUDGED: "judged-delivery",
     Kind.UNSETTLED: "correct",
+    Kind.STALE: "no-route",
 }
 """What a counterexample of each kind expects of a correct protocol."""
 

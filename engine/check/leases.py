@@ -6,19 +6,19 @@ up to its first publication, when the routes are known to work. From then on the
 neighbours, while the layers below work as usual. After the settling time the publications are made, and only the messages
 that they cause are received. If they still reach every subscriber, the routes have not ended.
 
-The same test is then made on a short line, for each channel by itself, and with each value that a fault can write into a
-variable of the answer. Random corruption would rarely leave a route that never ends where it costs enough messages.
+The same test is then made on a short line: for each channel by itself, while publications continue, and with each value
+that a fault can write into a variable of the answer. Random corruption would rarely leave a route that never ends where it
+costs enough messages.
 """
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise, product
 from typing import Any
 
 from engine.check.case import Case, Event
 from engine.check.domains import own_fields
-from engine.check.generate import CHANNELS
 from engine.check.guard import Guard
 from engine.core.declare import NONE, Env, Input, Kind, Seconds, Slot
 from engine.core.simulator import Simulator
@@ -33,16 +33,19 @@ MOST_VALUES = 32  # of one variable
 
 
 def lasting_routes(
-    example: Case, protocol: Mapping[str, Any], settle_s: float, deliver_s: float
+    example: Case, protocol: Mapping[str, Any], settle_s: float, deliver_s: float, channels: Sequence[str]
 ) -> Iterator[str]:
     """After each short step: a sentence about routes that do not end, or else "". Raises ScenarioError if a rule fails."""
 
-    def deliveries(case: Case, start: float, *, blocked: bool = True) -> set[tuple[int, int]]:
-        run = _run(case, protocol, start + settle_s + (case.deliver_s or deliver_s))
+    def deliveries(case: Case, start: float, *, blocked: bool = True) -> set[tuple[int, int, int]]:
+        """The channel, the publisher and the receiver, of the publications that end the case."""
+        end = start + settle_s
+        run = prepared(case, protocol, end + (case.deliver_s or deliver_s))
         if blocked:
-            _block_renewals(run.simulation.interpreted().sim, start)
+            _block_renewals(run.simulation.interpreted().sim, start, end)
         run.advance(run.scenario.duration_s, MOST_EVENTS)
-        return {(p.number, v) for p in run.simulation.delivery_log().all for v in p.delivered}
+        last = (p for p in run.simulation.delivery_log().all if p.t >= end)
+        return {(p.channel, p.node, v) for p in last for v in p.delivered}
 
     def not_leases(which: str) -> str:
         return (
@@ -58,41 +61,74 @@ def lasting_routes(
         "" if deliveries(case, start, blocked=False) - deliveries(case, start) else not_leases("publications")
     )
 
-    line = _line(example.seed, settle_s)
+    line = _line(example.seed, settle_s, channels)
     renewed, usual = deliveries(line, settle_s, blocked=False), deliveries(line, settle_s)
-    ended = {(number - 1) % len(CHANNELS) for number, _ in renewed - usual}
-    yield "" if len(ended) == len(CHANNELS) else not_leases("the publications of one channel")
+    ended = {channel for channel, _, _ in renewed - usual}
+    yield "" if len(ended) == len(channels) else not_leases("the publications of one channel")
 
-    sim = _run(line, protocol, settle_s).simulation.interpreted().sim
-    layers = {layer.key: layer.name for layer in sim.spec.layers}
-    source = sim.spec.origin.text if sim.spec.origin else ""
-    for key, f in own_fields(sim.spec):
-        for value in _values(f.kind, sim.st.env, source, settle_s):
-            fault = {"do": "corrupt", "node": "*", "layer": layers[key], "field": f.name, "value": value}
-            # A design may send in one direction without a route, so only additional deliveries count.
-            if deliveries(_line(example.seed, settle_s, fault), settle_s) - usual:
-                yield (
-                    f"A stale route does not end. A fault wrote {value:,} into every entry of st.{key}.{f.name}, and "
-                    f"nothing was renewed, but publications still followed the routes {settle_s:g} s later. "
-                    "A route must end in that time, whichever declared value a fault writes."
-                )
-            yield ""
+    # A design may send in one direction without a route, so only additional deliveries count.
+    for publisher in (
+        LINE[0],
+        LINE[-1],
+    ):  # one at a time, because a publication may carry a renewal for the way back
+        busy = _line(example.seed, settle_s, channels, *traffic([publisher], channels, settle_s))
+        if any(LINE[v] == publisher for _, v, _ in deliveries(busy, settle_s) - usual):
+            yield (
+                f"Publications keep the routes alive. The check blocked your renewals for {settle_s:g} s while a node "
+                "published once a second, and the routes did not end. Let only a renewal extend a lease."
+            )
+        yield ""
+
+    for fault, wrote in faults(line, protocol, settle_s):
+        if deliveries(_line(example.seed, settle_s, channels, fault), settle_s) - usual:
+            yield (
+                f"A stale route does not end. {wrote}, and nothing was renewed, but publications still followed the "
+                f"routes {settle_s:g} s later. A route must end in that time, whichever declared value a fault writes."
+            )
+        yield ""
 
 
-def _run(case: Case, protocol: Mapping[str, Any], duration_s: float) -> Run:
+def prepared(case: Case, protocol: Mapping[str, Any], duration_s: float) -> Run:
+    """The guarded run of a case, before its first event."""
     run = Run(load_scenario(case.document(protocol, duration_s)), trace="none", drawn=False, judged=False)
     Guard(run.simulation.interpreted().sim)
     return run
 
 
-def _line(seed: int, settle_s: float, *faults: Event) -> Case:
-    """Both ends subscribe to each channel. The faults follow after one settling time, and publications after two."""
-    requests = list(product((LINE[0], LINE[-1]), CHANNELS))
-    events = (
-        *({"t": 0, "do": "subscribe", "node": v, **channel} for v, channel in requests),
-        *({"t": settle_s, **fault} for fault in faults),
-        *({"t": 2 * settle_s, "do": "publish", "node": v, **channel} for v, channel in requests),
-    )
+def requests(do: str, t: float, pairs: Iterable[tuple[str, str]]) -> list[Event]:
+    """A request for each pair of a node and a channel."""
+    return [{"t": t, "do": do, "node": v, "channel": channel} for v, channel in pairs]
+
+
+def traffic(publishers: Sequence[str], channels: Sequence[str], settle_s: float) -> list[Event]:
+    """A publication per second, publisher and channel during the second settling time."""
+    pairs = list(product(publishers, channels))
+    return [event for k in range(int(settle_s)) for event in requests("publish", settle_s + k, pairs)]
+
+
+def faults(network: Case, protocol: Mapping[str, Any], t: float) -> Iterator[tuple[Event, str]]:
+    """Faults at time t that each write one value into a variable of the answer, each with a clause that says so."""
+    sim = prepared(network, protocol, t).simulation.interpreted().sim
+    layers = {layer.key: layer.name for layer in sim.spec.layers}
+    source = sim.spec.origin.text if sim.spec.origin else ""
+    for key, f in own_fields(sim.spec):
+        for value in _values(f.kind, sim.st.env, source, t):
+            fault = {
+                "t": t,
+                "do": "corrupt",
+                "node": "*",
+                "layer": layers[key],
+                "field": f.name,
+                "value": value,
+            }
+            shown = f"{value:,}".removesuffix(".0")
+            yield fault, f"A fault wrote {shown} into every entry of st.{key}.{f.name}"
+
+
+def _line(seed: int, settle_s: float, channels: Sequence[str], *meanwhile: Event) -> Case:
+    """Both ends subscribe to each channel, and publish after two settling times."""
+    pairs = list(product((LINE[0], LINE[-1]), channels))
+    events = (*requests("subscribe", 0, pairs), *meanwhile, *requests("publish", 2 * settle_s, pairs))
     return Case(seed, LINE, tuple(pairwise(LINE)), events=events)
 
 
@@ -101,7 +137,7 @@ def _values(kind: Kind, env: Env, source: str, now: float) -> Sequence[float]:
     if isinstance(kind, Input):
         return []
     if isinstance(kind, Seconds):
-        return [0, min(now, kind.latest), int(kind.latest)]
+        return [0, min(now, kind.latest), min(3 * now, kind.latest), int(kind.latest)]
     low, high = (NONE, 0) if isinstance(kind, Slot) else (kind.lo, kind.top(env))
     if high - low < MOST_VALUES:
         return list(range(low, high + 1))
@@ -110,16 +146,20 @@ def _values(kind: Kind, env: Env, source: str, now: float) -> Sequence[float]:
     return [x for x in near if max(low, -(2**53)) <= x <= min(high, 2**53)][:MOST_VALUES]
 
 
-def _block_renewals(sim: Simulator, since_s: float) -> None:
+def _block_renewals(sim: Simulator, since_s: float, until_s: float) -> None:
+    """Between these times, a publication reaches each node only once, because a reply to it may be a renewal."""
     publish = sim.spec.services["publish"]
-    caused: set[int] = set()  # the sequence numbers of the messages that publications have caused
+    reached: dict[int, set[int]] = {}  # by the sequence number of each message that a publication has caused
 
     def blocking(rule: Rule) -> Rule:
         def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
             first = sim.seq
-            if type(m) is publish or sim.cause in caused:
-                rule(st, net, v, j, m)
-                caused.update(range(first, sim.seq))
+            if type(m) is publish or sim.cause in reached:
+                nodes = reached.get(sim.cause, set())
+                if j < 0 or v not in nodes or not since_s <= sim.now < until_s:
+                    nodes.add(v)
+                    rule(st, net, v, j, m)
+                    reached.update(dict.fromkeys(range(first, sim.seq), nodes))
             elif j < 0 or sim.now < since_s:
                 rule(st, net, v, j, m)
 

@@ -14,8 +14,11 @@ from engine.check import budget, exhaustive
 from engine.check.counterexample import Counterexample
 from engine.check.jobs import CaseJob, Job, Result, Runner, Worker, in_this_process
 from engine.check.leases import lasting_routes
+from engine.check.long_routes import NODES
 from engine.check.model import Model
 from engine.check.search import Checker
+from engine.check.stale_routes import StaleRoutes
+from engine.check.stated_limits import channel_names
 from engine.check.task import Task
 from engine.core.declare import ProtocolSpec
 from engine.core.promises import TITLES, Promise
@@ -31,9 +34,9 @@ DECLARE_FIFO = (
     'Promises(assumptions={Assumption.FIFO: "the reason"}). '
     "Make sure first that the delay alone is not the cause, because that declaration also ends the search of late messages."
 )
-STALE_ROUTES = (
-    " This usually means that publications still follow stale routes, which lead to no subscriber. Make sure that every "
-    "route ends in time, for each channel and whatever a fault has written. Frequent renewals also cost messages."
+COSTLY_ROUTES = (
+    " Make sure that publications follow only the routes, and that a route ends soon after its last renewal. "
+    "Frequent renewals also cost messages."
 )
 EXCUSED = (
     "A publication was missed or delivered twice after a corruption had written its number into the memory of the "
@@ -186,9 +189,11 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
         return unchecked(task, "error", objection, text, spec)
     tally = yield from _run(worker, runner)
     found, error, count = tally.found, tally.error, None
+    channels = channel_names(spec, task.params)
     if tally.last is None and task.example is not None:
         checker.stray = ""
-        for case in (task.example, *task.limits.cases(spec, task.promises, task.seed, trees=task.trees)):
+        at_limits = task.limits.cases(spec, task.promises, task.seed, channels, trees=task.trees)
+        for case in (task.example, *at_limits):
             yield tally.progress("budget")
             if failure := checker.examine(case)[0]:
                 found = Counterexample(checker.protocol, case, failure)
@@ -221,13 +226,15 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     report.messages, report.promises = count, _promises(checker, tally, broken)
     if found is not None:
         report.outcome, report.sentence = "failed", checker.explained(found).sentence()
+    elif stale := (yield from _stale_route(checker, task, channels, tally.progress("budget"))):
+        report.outcome, report.sentence, report.failure = "failed", stale.failure.text, _failing_run(stale)
     elif count is not None and count.sent > count.budget:
         report.outcome = "over budget"
         report.sentence = (
             f"Every promise holds, but the exercise's scenario takes {count.sent:,} messages, "
             f"and the budget is {count.budget:,}."
-        ) + STALE_ROUTES * task.leases
-    elif lasting := (yield from _lasting_routes(checker, task, tally.progress("budget"))):
+        ) + COSTLY_ROUTES * task.leases
+    elif lasting := (yield from _lasting_routes(checker, task, channels, tally.progress("budget"))):
         report.outcome, report.sentence = "failed", lasting
     elif tally.doubt:
         report.outcome, report.sentence = "error", tally.doubt
@@ -236,13 +243,31 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     return report
 
 
+def _stale_route(
+    checker: Checker, task: Task, channels: Sequence[str], progress: CheckProgress
+) -> Generator[CheckProgress, None, Counterexample | None]:
+    if not task.leases or task.example is None:
+        return None
+    promised, nodes = checker.spec.promised, task.limits.line or NODES
+    test = StaleRoutes(
+        checker.protocol, task.example.seed, promised.settle_s, promised.deliver_s, channels, nodes
+    )
+    for found in test.search():
+        if found is not None:
+            return found
+        yield progress
+    return None
+
+
 def _lasting_routes(
-    checker: Checker, task: Task, progress: CheckProgress
+    checker: Checker, task: Task, channels: Sequence[str], progress: CheckProgress
 ) -> Generator[CheckProgress, None, str]:
     if not task.leases or task.example is None:
         return ""
     promised = checker.spec.promised
-    for sentence in lasting_routes(task.example, checker.protocol, promised.settle_s, promised.deliver_s):
+    for sentence in lasting_routes(
+        task.example, checker.protocol, promised.settle_s, promised.deliver_s, channels
+    ):
         if sentence:
             return sentence
         yield progress

@@ -1,30 +1,32 @@
-"""Cases at the limits that an exercise states, which its random cases do not reach: the longest line, the slowest links
-and the largest memory.
+"""Cases at the limits that an exercise states, which its random cases do not reach: the longest line, the highest degree,
+the most subscribers and channels, the slowest links and the largest memory.
 """
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from itertools import combinations, pairwise
 from math import prod
+from typing import Any
 
-from engine.check.case import Case, Event
+from engine.check.case import Case, Event, Link
 from engine.check.domains import own_fields
 from engine.check.generate import CHANNELS
-from engine.check.long_routes import long_routes
+from engine.check.long_routes import GAP_S, long_routes
 from engine.check.model import BURST
 from engine.check.networks import NAMES
-from engine.core.declare import ProtocolSpec
+from engine.core.declare import ProtocolSpec, Role
 from engine.core.promises import Promise
 
 LARGEST_BURST = 48  # as in the random cases
 HANDSHAKE_HOPS = 8  # time for neighbours to agree on a slow link
+CHANNEL_NAMES = "xyzuvwst"  # as many as a protocol has room for by default
 
 
 @dataclass(frozen=True)
 class Limits:
     """What an exercise states; None: nothing.
 
-    line: the nodes of the longest line.
+    line: the nodes of the largest networks, which are a line, a star, and a star with a tail.
     hop_s: the longest time that a message takes over a link.
     memory: the most entries that the tables of a node may have together.
     has_long_routes: whether its networks include those of `long_routes`.
@@ -45,26 +47,79 @@ class Limits:
         )
 
     def cases(
-        self, spec: ProtocolSpec, promises: Sequence[Promise], seed: int, *, trees: bool
+        self,
+        spec: ProtocolSpec,
+        promises: Sequence[Promise],
+        seed: int,
+        channels: Sequence[str],
+        *,
+        trees: bool,
     ) -> Iterator[Case]:
         """The cases, none of which has a fault. `trees`: no network may have a cycle."""
         begin = 2 * spec.promised.settle_s  # a settling time that suits the random cases is not to fail here
         three = tuple(NAMES[:3])
-        links = tuple(pairwise(three) if trees else combinations(three, 2))
+        small = Case(seed, three, tuple(pairwise(three) if trees else combinations(three, 2)))
+        has_bursts = Promise.BURST in promises
         if self.has_long_routes:
             yield from long_routes(seed, spec.promised.settle_s, trees=trees)
         if self.line is not None:
-            line = tuple(NAMES[: self.line])
-            ends = (line[0], line[-1])
-            yield Case(seed, line, tuple(pairwise(line)), events=_events(ends, ends, begin, 1))
+            nodes = tuple(NAMES[: self.line])
+            line, ends = Case(seed, nodes, tuple(pairwise(nodes))), (nodes[0], nodes[-1])
+            yield replace(line, events=_events(ends, ends, begin, 1))
+            yield Case(seed, nodes, star(nodes), events=_crowded(nodes, channels, begin))
+            if len(nodes) > len(three):
+                # On a virtual ring, a copy can pass nearly all positions at the hub, and still need one more hop.
+                with_tail = ((nodes[0], nodes[1]), *star(nodes[1:]))
+                yield Case(seed, nodes, with_tail, events=_events(nodes[:1], nodes, begin, GAP_S))
         if self.hop_s is not None:
-            count = LARGEST_BURST if Promise.BURST in promises else 1
-            events = _events(three, three[:1] * count, begin + HANDSHAKE_HOPS * self.hop_s, 0)
-            deliver_s = spec.promised.deliver_s + 2 * len(three) * self.hop_s
-            yield Case(seed, three, links, events=events, delay_s=self.hop_s, deliver_s=deliver_s)
+            publishers = three[:1] * (LARGEST_BURST if has_bursts else 1)
+            yield self._slow(spec, replace(small, events=_events(three, publishers, begin, 0)))
+            if self.line is not None:
+                publishers = (nodes * LARGEST_BURST)[:LARGEST_BURST] if has_bursts else ends
+                yield self._slow(spec, replace(line, events=_events(nodes, publishers, begin, 0)))
         if self.memory is not None:
-            publishers = three[:1] * (_entries(spec) + 2 * BURST)
-            yield Case(seed, three, links, events=_events(three[1:], publishers, begin, 1 / BURST))
+            gap_s = 1 / BURST
+            if self.hop_s is not None and has_bursts:
+                # A copy returns just before its publication ceases to be one of the latest LARGEST_BURST.
+                gap_s = min(gap_s, max(2 * self.hop_s / (LARGEST_BURST - 0.5), 1 / (2 * BURST)))
+            publishers = three[:1] * (_entries(spec) + 2 * LARGEST_BURST)
+            yield self._slow(spec, replace(small, events=_events(three[1:], publishers, begin, gap_s)))
+
+    def _slow(self, spec: ProtocolSpec, case: Case) -> Case:
+        """The case on the slowest links, with more time to settle and to deliver."""
+        if self.hop_s is None:
+            return case
+        across_s = 2 * len(case.routers) * self.hop_s
+        later_s = HANDSHAKE_HOPS * self.hop_s + across_s
+        events = tuple({**e, "t": e["t"] + later_s} if e["do"] == "publish" else e for e in case.events)
+        return replace(case, events=events, delay_s=self.hop_s, deliver_s=spec.promised.deliver_s + across_s)
+
+
+def channel_names(spec: ProtocolSpec, params: Mapping[str, Any]) -> Sequence[str]:
+    """A name for each channel that the protocol has room for, up to eight."""
+    rooms = (params.get(p.name, p.default) for p in spec.all_params() if p.role is Role.CHANNELS)
+    return CHANNEL_NAMES[: int(next(rooms, len(CHANNELS)))]
+
+
+def star(nodes: Sequence[str]) -> tuple[Link, ...]:
+    """The links from the last node to all other nodes."""
+    return tuple((leaf, nodes[-1]) for leaf in nodes[:-1])
+
+
+def _crowded(nodes: Sequence[str], channels: Sequence[str], begin: float) -> tuple[Event, ...]:
+    """Every node subscribes and publishes on the first channel. Another channel has the last node and a node of its own."""
+    everyone = [(v, channels[0]) for v in nodes]
+    subscriptions = everyone + [
+        (v, c) for k, c in enumerate(channels) if k for v in (nodes[k % len(nodes)], nodes[-1])
+    ]
+    publications = everyone + [(nodes[0], c) for c in channels[1:]]
+    return (
+        *({"t": 0, "do": "subscribe", "node": v, "channel": c} for v, c in subscriptions),
+        *(
+            {"t": begin + k * GAP_S, "do": "publish", "node": v, "channel": c}
+            for k, (v, c) in enumerate(publications)
+        ),
+    )
 
 
 def _events(

@@ -101,6 +101,7 @@ def _in_general(expect: Expectation) -> str:
         "delivery": "Every subscriber should get each publication exactly once.",
         "judged-delivery": "Publications should arrive while the judges call every layer correct.",
         "no-delivery": "Only subscribers should get a publication, and only a real publication.",
+        "no-route": "A publication should not follow a route that leads to no subscriber.",
         "correct": f"Every layer should be correct at {expect.by_s:g} s.",
         "locality": SHOULD[Kind.NOT_LOCAL],
         "no-error": "The run should have no error and no message storm.",
@@ -112,6 +113,8 @@ def _verdicts(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
         yield from _wrong_layers(expect, run, seen)
     elif expect.what == "no-delivery":
         yield from _unwanted(expect, run, seen)
+    elif expect.what == "no-route":
+        yield from _stale(expect, run)
     elif expect.what in ("delivery", "judged-delivery"):
         arrivals: defaultdict[tuple[str, int], list[float]] = defaultdict(list)
         for t, node, number in seen.deliveries:
@@ -156,6 +159,15 @@ def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
         if expect.publication == number or (expect.node is None and is_stranger):
             should = f"Node {name} has no subscription, so it should not get {_named(run, p)}."
             yield Verdict(True, t, node, should, f"Node {name} gets it at {t:.2f} s.")
+
+
+def _stale(expect: Expectation, run: Run) -> Iterator[Verdict]:
+    for p in run.publications:
+        for v in p.hops if expect.publication in (None, p.number) else ():
+            node, name = run.network.ids[v], run.network.names[v]
+            if v != p.node and (expect.node == node or (expect.node is None and not p.expected)):
+                should = f"No route should lead to node {name} any more, so it should not be sent {_named(run, p)}."
+                yield Verdict(True, expect.by_s, node, should, f"The publication still reaches node {name}.")
 
 
 def _wrong_layers(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:

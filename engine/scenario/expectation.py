@@ -8,7 +8,9 @@ from engine.documents.field_types import NodeId, Part, Time, WholeNumber
 
 NAME = "Counterexample: "
 """The beginning of a counterexample's name."""
-Expected = Literal["delivery", "judged-delivery", "no-delivery", "correct", "locality", "no-error"]
+Expected = Literal[
+    "delivery", "judged-delivery", "no-delivery", "no-route", "correct", "locality", "no-error"
+]
 
 
 class Expectation(Part):
@@ -17,7 +19,8 @@ class Expectation(Part):
     what: Expected = Field(
         description="what is expected. `delivery`: the publication arrives exactly once; "
         "`judged-delivery`: it arrives if the judges call "
-        "every layer correct; `no-delivery`: only subscribers get it; `correct`: every layer is correct; `locality`: "
+        "every layer correct; `no-delivery`: only subscribers get it; `no-route`: it is not sent to the node; "
+        "`correct`: every layer is correct; `locality`: "
         "rules use only their own node's state; `no-error`: no rule fails, and there is no message storm"
     )
     by_s: Time = Field(description="the virtual time by which the outcome is known")

@@ -2,7 +2,21 @@
 
 import pytest
 
-from tests.backend.lessons.test_exercises import AT, COUNT_DOWN, FLOOD, LEASES, NOTE, ONCE, code, judged
+from backend import lessons
+from engine.check.search import Checker
+from engine.check.stated_limits import channel_names
+from tests.backend.lessons.test_exercises import (
+    AT,
+    COUNT_DOWN,
+    FLOOD,
+    LEASES,
+    NOTE,
+    ONCE,
+    RULE,
+    code,
+    judged,
+    registered,
+)
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 SLOW = pytest.mark.slow
@@ -36,6 +50,31 @@ GROWS_IN_HELPER = (
     f"{NOTE} = m.publication", "note(st.flood.notes[v], m.publication)",
     "FLOOD = ", "def note(row, number):\n    row.append(number)\nFLOOD = ",
 )  # fmt: skip
+
+
+def gives_up_after(seconds):
+    return (
+        ONCE, "# its number, from 1 on", "\n    at: int", "Pub(m.channel, m.publication)",
+        "Pub(m.channel, m.publication, int(net.now()))", "    net.broadcast(v, m)",
+        f"    if net.now() - m.at < {seconds}:\n        net.broadcast(v, m)",
+    )  # fmt: skip
+
+
+def in_generations(size):
+    """Two halves of the row hold the latest numbers. A half is cleared when the other half is full."""
+    return (
+        ONCE, f"{NOTE} == m.publication", "m.publication in st.flood.notes[v][1:]",
+        f"{NOTE} = m.publication", "note(st.flood.notes[v], m.publication)",
+        "FLOOD = ",
+        f"def note(row, number):\n    k = row[0]\n    if k % {size} == 0:\n        for i in range({size}):\n"
+        f"            row[1 + k + i] = 0\n    row[1 + k], row[0] = number, (k + 1) % {2 * size}\nFLOOD = ",
+    )  # fmt: skip
+
+
+CLEARS_WHEN_FULL = (
+    ONCE, f"    {NOTE} = m.publication", f"    wipe(st.flood.notes[v], m.publication)\n    {NOTE} = m.publication",
+    "FLOOD = ", "def wipe(row, number):\n    if number % 256 == 0:\n        row[:] = [0] * 256\nFLOOD = ",
+)  # fmt: skip
 PASSES = "passes 1 of 1 cases"
 
 
@@ -53,10 +92,55 @@ PASSES = "passes 1 of 1 cases"
         (stuck_at(4, 4), "A fault wrote 4 into every entry of st.routes.behind"),
         pytest.param(stuck_at(7, 15), "A fault wrote 7 into every entry", marks=SLOW),
         pytest.param((LEASES, '", 0, 3)', '", 0, 15)'), PASSES, marks=SLOW),
-        pytest.param((LEASES, POSITIVE, POSITIVE[:-1] + " and c != 2:"), "of one channel", marks=SLOW),
-        pytest.param((LEASES, COUNT_DOWN, ""), "still follow stale routes", marks=SLOW),
+        pytest.param((LEASES, POSITIVE, POSITIVE[:-1] + " and c != 2:"), "unsubscribes from z", marks=SLOW),
+        pytest.param((LEASES, COUNT_DOWN, ""), "A stale route does not end", marks=SLOW),
     ],
 )
 def test_the_verdict_changes_at_the_limit(answer, words):
     name, *edits = answer
     assert words in judged(name, code(name, "solution", *edits), cases=1).sentence
+
+
+BEYOND_REACH = {
+    "22 neighbours": (FLOOD, "k != j", "k != j and k < 22"),
+    "no message from the last slot": (FLOOD, "k != j", "k != j and j < 22"),
+    "23 nodes": (FLOOD, "k != j", "k != j and v < 23"),
+    "seven channels": (FLOOD, "k != j", "k != j and m.channel < 7"),
+    "no subscriber in the middle of a large network": (FLOOD, "    if is_sub", "    if v != 20 and is_sub"),
+    "a low degree": (ONCE, "    net.broadcast(v, m)", "    if st.hood.degree[v] < 23:\n        net.broadcast(v, m)"),
+    "routes of 40 s": gives_up_after(40),
+    "a table that is cleared when it is full": CLEARS_WHEN_FULL,
+    "generations of 46 numbers": in_generations(46),
+    "22 positions": (RULE, "range(count)", "range(min(count, 22))"),
+    "a ring of 40 positions": (RULE, "m.hops < st.ring.length[v]", "m.hops < 40"),
+    "the ring on four channels": (RULE, "ns[v][c][k]", "ns[v][c % 4][k]"),
+    "routes of 20 hops": (LEASES, "m.hops < st.env.n", "m.hops < 20"),
+    "renewals for seven channels": (LEASES, "range(st.env.channels)", "range(7)"),
+    "renewals to 22 neighbours": (LEASES, "if is_tree(st, v, j) and is_w", "if j < 22 and is_tree(st, v, j) and is_w"),
+}  # fmt: skip
+
+
+@SLOW
+@pytest.mark.parametrize("answer", BEYOND_REACH.values(), ids=BEYOND_REACH)
+def test_a_case_reaches_each_limit(answer):
+    name, *edits = answer
+    task = lessons.exercise(name).task
+    checker = Checker(registered(code(name, "solution", *edits)), task.promises, task.params, task.times)
+    channels = channel_names(checker.spec, task.params)
+    cases = task.limits.cases(checker.spec, task.promises, task.seed, channels, trees=task.trees)
+    failure = next(filter(None, (checker.examine(case)[0] for case in cases)))
+    assert failure.kind in ("missed", "twice", "storm of messages")
+
+
+def test_flooding_that_serves_eight_slots_fails_at_the_ninth():
+    report = judged(FLOOD, code(FLOOD, "solution", "k != j", "k != j and k < 8"), cases=1)
+    assert (report.failure.kind, len(report.failure.scenario["topology"]["nodes"])) == ("missed", 10)
+
+
+@SLOW
+@pytest.mark.parametrize(
+    "answer", [gives_up_after(46), in_generations(47)], ids=["routes of 46 s", "generations of 47"]
+)
+def test_an_answer_just_within_the_limits_passes(answer):
+    name, *edits = answer
+    assert judged(name, code(name, "solution", *edits), cases=1).outcome == "passed"

@@ -10,6 +10,7 @@ from engine import registry
 from engine.check.long_routes import long_routes
 from engine.check.report import check, finished
 from engine.check.search import Checker
+from engine.check.stated_limits import Limits
 from engine.core.promises import Promise
 from engine.plugins import load
 from ringcast import declare
@@ -197,6 +198,7 @@ def test_the_start_of_the_rule_makes_no_storm_in_its_scenario():
     assert checker.examine(task.example)[0].kind == "twice"
 
 
+STALE = "A stale route does not end"
 OVER = "messages, and the budget is"
 ECHO = "at 10.0 s one publication has been sent 201 times"
 """Two nodes return a publication of 8 s to each other, 100 times a second. The limit for two nodes is 180."""
@@ -245,7 +247,7 @@ WRONG = {
         "does not get", RULE, "solution", "not (cur in (ep, p) or in_open(p, cur, ep, length))", "p != cur",
     ),
     "drops duplicates when they arrive": (
-        OVER, RULE, "start",
+        "one publication has been sent", RULE, "start",
         "import NONE, Publish",
         "import NONE, Annotated, Layer, NamedTuple, Publish, Table\nfrom dataclasses import replace",
         "def on_publish", 'class Seen(NamedTuple):\n    got: Annotated[Table[int], "256"]\n\ndef on_publish',
@@ -255,16 +257,16 @@ WRONG = {
         "on_pub})", 'on_pub})\nPROTOCOL = replace(PROTOCOL, layers=(*PROTOCOL.layers, Layer("seen", state=Seen)))',
     ),
     "forgets the whole ring": ("does not get", RULE, "solution", "cur in (ep, p) or ", ""),
-    "renews, but never forgets": (OVER, LEASES, "solution", COUNT_DOWN, ""),
+    "renews, but never forgets": (STALE, LEASES, "solution", COUNT_DOWN, ""),
     "never forgets, and hides its routes from corruption": (
-        OVER, LEASES, "solution", COUNT_DOWN, "", '", 0, 3)', '", 0, 10**9)', "] > 0", "] == 3",
+        STALE, LEASES, "solution", COUNT_DOWN, "", '", 0, 3)', '", 0, 10**9)', "] > 0", "] == 3",
     ),
     "forgets, but never renews": (
         "does not get", LEASES, "start", "            if is_tree(st, v, j) and is_w",
         COUNT_DOWN + "            if is_tree(st, v, j) and is_w",
     ),
     "sends into every branch": (OVER, LEASES, "start", " and st.routes.behind[v][m.channel][j] > 0", ""),
-    "mistakes the sender for its slot": ("does not get", FLOOD, "solution", "k != j", "k != net.sender(v, j)"),
+    "mistakes the sender for its slot": ("does not get", FLOOD, "solution", "k != j", "k != int(net.sender(v, j))"),
     "passes on to one neighbour": ("does not get", FLOOD, "solution", "unicast(v, k, m)",
         "unicast(v, k, m)\n            break"),
     "passes on to higher slots": ("does not get", FLOOD, "solution", "k != j", "k > j"),
@@ -392,6 +394,11 @@ def test_an_answer_that_fails_only_on_long_routes_is_caught(answer):
     assert checker.examine(task.example)[0] is None
     cases = long_routes(task.seed, task.times.settle_s, trees=task.trees)
     assert next(filter(None, (checker.examine(case)[0] for case in cases))).kind == "missed"
+
+
+def test_dropping_duplicates_is_over_the_budget_even_without_long_routes():
+    _, *answer = WRONG["drops duplicates when they arrive"]
+    assert OVER in judged(RULE, code(*answer), cases=1, limits=Limits()).sentence
 
 
 def test_the_grader_shrinks_a_failure_on_a_long_route():
