@@ -68,6 +68,8 @@ class Printout:
     def _moments(self, shown: Run) -> dict[float, list[Line]]:
         moments: dict[float, list[Line]] = {}
         for log in self._logs:
+            if (run := log.run()) is not None:
+                log.scenario = run.scenario  # a live command writes the sizes of tables into its parameters
             end = _same_until(log, shown)
             # A single step stops within a moment, and another run may have gone further.
             has_now = log.run() is shown or shown.before_step is None

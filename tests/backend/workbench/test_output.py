@@ -1,10 +1,13 @@
 """The editor's output belongs to the run that is shown, and to its present moment."""
 
+from pathlib import Path
+
 import pytest
 
 from backend.workbench.answers import Code
 from backend.workbench.edited import Edited
 from engine import registry
+from engine.protocols import flooding
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE
@@ -75,3 +78,19 @@ def test_a_run_from_a_snapshot_has_the_earlier_lines_but_not_those_of_another_br
     branch = Run(scenario(1), saved=saved)
     branch.advance(5)
     assert texts(edited, branch) == first
+
+
+def test_the_lines_stay_when_the_first_live_command_writes_out_table_sizes(own_registry):
+    source = Path(flooding.__file__).read_text(encoding="utf-8").replace('"flooding"', '"my-flooding"')
+    made = Edited(Code(file="mine.py", text=source.replace("net.deliver(", "print(v); net.deliver(")))
+    registry.add([made.spec])
+    events = [{"t": 1, "do": "subscribe", "node": "1", "channel": "a"}]
+    events += [{"t": 10, "do": "publish", "node": "0", "channel": "a"}]
+    scenario = load_scenario({**GRID, "protocol": {"name": made.spec.name}, "events": events})
+    run = Run(scenario)
+    run.advance(10)
+    run.command({"do": "deliver-message", "from": "0", "to": "1", "message": "PUB"})
+    printed = texts(made, run)
+    made.forget()
+    assert run.scenario.protocol != scenario.protocol
+    assert printed == ["1"]
