@@ -36,7 +36,9 @@ async def find(session: Session, asked: Find) -> None:
     def search() -> Outcome:
         deadline = cpu_time() + CPU_S
         made = Search(past.start, files, target, lambda: cpu_time() > deadline)
-        return made.backwards(here, events_per_s) if asked.back else made.forwards(here, until)
+        if asked.back:
+            return made.backwards(here, events_per_s, partly=True)
+        return made.forwards(here, until)
 
     token = ANSWERING.set(True)
     try:
@@ -45,7 +47,7 @@ async def find(session: Session, asked: Find) -> None:
         ANSWERING.reset(token)
     if found.hit is None:
         raise _not_found(here.t, found)
-    await _go(session, found.hit.t, found.hit.events if track is session.main else None)
+    await _go(session, found.hit.t, found.hit.events if track is session.main else None, asked.back)
 
 
 def _target(track: Track, texts: Mapping[str, str], asked: Find) -> Target:
@@ -84,10 +86,10 @@ def _not_found(t: float, found: Outcome) -> ScenarioError:
     return ScenarioError("find", t, "another line or node, or a search from another moment", problem)
 
 
-async def _go(session: Session, t: float, events: int | None) -> None:
+async def _go(session: Session, t: float, events: int | None, back: bool) -> None:
     """Show the step that ends with this number of events. None: show the end of the instant t."""
     main, present = session.main, session.main.present
-    is_past = t < present.now or (events is not None and events < present.events)
+    is_past = t < present.now or (events is not None and (back or events < present.events))
     if is_past and events is None:
         await time_controls.seek(session, t)
     elif is_past and events is not None:

@@ -64,29 +64,37 @@ class Search:
         """The first hit after `here`, up to the time `until`. Raises ScenarioError."""
         reached = here.t
         try:
-            for step, is_hit in self._steps(here.t, until):
+            for step, hit in self._steps(here.t, until):
                 reached = step.t
-                if is_hit and step.events > here.events:
+                if hit < inf and step.events > here.events:
                     return Outcome(step, reached)
         except _OutOfTime:
             return Outcome(None, reached, cut_short=True)
         return Outcome(None, until)
 
-    def backwards(self, here: Position, events_per_s: float) -> Outcome:
-        """The last hit that ends at or before `here`. Raises ScenarioError."""
+    def backwards(self, here: Position, events_per_s: float, *, partly: bool = False) -> Outcome:
+        """The last hit that ends at or before `here`. Raises ScenarioError.
+
+        `partly`: a step also counts if only its hit lies before `here`. A live command can begin within a step, because
+        a replay makes one step of all commands of an instant.
+        """
         end, window_s = here.t, WINDOW_EVENTS / max(1.0, events_per_s)
         while True:
             begin = max(0.0, end - window_s)
             try:
-                hits = [step for step, hit in self._steps(begin, end) if hit and step.events <= here.events]
+                hits = [
+                    step
+                    for step, hit in self._steps(begin, end)
+                    if (hit < inf and step.events <= here.events) or (partly and hit < here.events)
+                ]
             except _OutOfTime:
                 return Outcome(None, end, cut_short=True)
             if hits or begin == 0.0:
                 return Outcome(hits[-1] if hits else None, begin)
             end, window_s = begin, 2 * window_s
 
-    def _steps(self, begin: float, end: float) -> Iterator[tuple[Position, bool]]:
-        """Each step from `begin` to `end`, both included, and whether it is a hit."""
+    def _steps(self, begin: float, end: float) -> Iterator[tuple[Position, float]]:
+        """Each step from `begin` to `end`, both included, and the `first_hit` in it."""
         before = nextafter(begin, -inf)
         run = self.start(before)
         while run.now < before and not run.advance(before, SLICE_EVENTS):
@@ -96,10 +104,10 @@ class Search:
         with unfused(watch.sim):
             while _next_time(run) <= end:
                 self._check_time()
-                watch.is_hit = False
+                watch.first_hit = inf
                 run.step_event()
                 if run.now <= end:
-                    yield Position(run.now, run.events), watch.is_hit
+                    yield Position(run.now, run.events), watch.first_hit
 
     def _check_time(self) -> None:
         if self.is_over():
@@ -112,10 +120,13 @@ def _next_time(run: Run) -> float:
 
 
 class _Watch:
-    """Wraps the rules of a run, and sets `is_hit` when a rule reaches the target."""
+    """Wraps the rules of a run, and notes when a rule reaches the target.
+
+    `first_hit`: the engine's count of events when that rule began; infinity: no rule has reached the target.
+    """
 
     def __init__(self, run: Run, files: Files, target: Target) -> None:
-        self.is_hit = False
+        self.first_hit = inf
         self.sim = sim = run.simulation.interpreted().sim
         self._run, self._files, self._node = run, files, target.node
         self._lines = {
@@ -136,12 +147,13 @@ class _Watch:
             if self._node is not None and self._run.network.ids[v] != self._node:
                 rule(st, net, v, *received)
                 return
-            sent = self._sent()
+            sent, events = self._sent(), self.sim.events
             with recorded(self._files.of_frame) as ran:
                 rule(st, net, v, *received)
-            self.is_hit |= self._sent() > sent or any(
+            if self._sent() > sent or any(
                 file in ran and (not lines or not lines.isdisjoint(ran[file]))
                 for file, lines in self._lines.items()
-            )
+            ):
+                self.first_hit = min(self.first_hit, events)
 
         return call

@@ -8,7 +8,7 @@ import { run, type Run } from '../run/run.svelte'
 import { asProblem, json, part, patiently } from '../wire/api'
 import type { FileLines, ProtocolSource, StepTrace } from '../wire/messages.gen'
 import { momentOf } from './moment'
-import { entryOf, soughtIn, type Sought } from './sought'
+import { entryOf, nearestCall, type Sought } from './sought'
 
 /** Lines that a lesson or a hop of Why? points at, instead of those of the latest event. */
 export interface Pointed extends FileLines {
@@ -67,6 +67,23 @@ class Reading {
     if (this.answer) this.answer = { ...this.answer, call }
   }
 
+  /** Shows the next call of this moment that was sought. false: there is none. */
+  chooseSought(): boolean {
+    const call = nearestCall(this.calls, this.sought, this.answer?.call)
+    if (call >= 0) this.choose(call)
+    return call >= 0
+  }
+
+  /**
+   * A live command is a step of its own, but in a replay it ends the step of all commands of its instant. If a backward
+   * search has led from the command to that step, this is where the calls of the command begin.
+   */
+  private left({ t, events, calls }: StepTrace): number | undefined {
+    const before = this.answer?.trace
+    if (!this.sought.back || typeof before !== 'object' || before.t !== t || before.events !== events) return
+    return calls.length - before.calls.length || undefined
+  }
+
   /** Keeps all this up to date for as long as the calling component lives. */
   follow(): void {
     const tracks = $derived(
@@ -108,7 +125,7 @@ class Reading {
       const trace = await stepOf(shown)
       // A compared track plays all events of a moment at once. Its call at the node of the first track comes first.
       const node = shown !== run && trace.calls.length > 1 ? (await stepOf(run)).calls[0]?.node : undefined
-      const sought = trace.calls.findIndex((one) => soughtIn(one, this.sought))
+      const sought = nearestCall(trace.calls, this.sought, this.left(trace))
       const call = Math.max(0, sought >= 0 ? sought : trace.calls.findIndex((one) => one.node === node))
       this.answer = { moment, call, trace: trace.events === events ? trace : 'the run has moved on' }
     } catch (error) {

@@ -1,7 +1,7 @@
 /** Which call of a step, and which of its lines, the latest search was looking for. */
 import type { Find, RuleCall } from '../wire/messages.gen'
 
-export type Sought = Pick<Find, 'lines' | 'sends' | 'node'>
+export type Sought = Pick<Find, 'lines' | 'sends' | 'node' | 'back'>
 export interface Place {
   file: string
   line: number
@@ -25,6 +25,14 @@ export function soughtIn(call: RuleCall, { lines = {}, sends, node }: Sought): P
   if (node && call.node !== node) return undefined
   const sent = call.outputs.find(({ how, message }) => how !== 'deliver' && message.name === sends)?.place
   return sent ?? Object.entries(lines).flatMap(([file, among]) => firstLine(call, file, among) ?? [])[0]
+}
+
+/** The nearest of a step's calls that was sought, beyond the call `from` in the direction of the search; -1: none. */
+export function nearestCall(calls: readonly RuleCall[], sought: Sought, from?: number): number {
+  const matches = (call: RuleCall): boolean => soughtIn(call, sought) !== undefined
+  return sought.back
+    ? calls.findLastIndex((call, k) => k < (from ?? Infinity) && matches(call))
+    : calls.findIndex((call, k) => k > (from ?? -1) && matches(call))
 }
 
 /** Where to begin reading a call. */

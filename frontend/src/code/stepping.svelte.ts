@@ -106,6 +106,7 @@ class Stepping {
       const [query, nothing] = asked
       const node = this.onlySelected ? this.selected : null
       reading.sought = { ...query, node }
+      if (query.lines && reading.chooseSought()) return
       const outcome = await session.find({
         ...query,
         node,

@@ -143,3 +143,15 @@ def test_the_link_to_a_changed_counterexample_expects_nothing(server, about):
         assert expected().what == "delivery"
         viewer.command(1, do="fail-node", node="1")
         assert expected() is None
+
+
+@pytest.mark.hosts("local")
+@pytest.mark.parametrize("last", [[], [{"do": "drop-message", "from": "1", "to": "2"}]])
+def test_a_backward_search_finds_the_rules_that_commands_ran_in_this_instant(server, last):
+    session = server.create({"scenario": LINE, "play": False})
+    with server.viewer(session) as viewer:
+        find(viewer, sends="PUB")
+        for command in [{"do": "deliver-message", "from": "0", "to": "1"}, *last]:
+            viewer.command(2, message="PUB", **command)
+        assert kind(find(viewer, lines={FLOODING: []}, back=True)) == "done"
+        assert at(server, session["id"]) == (10, ["0", "1"])
