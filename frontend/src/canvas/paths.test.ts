@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { clearFlights, createFlights, pushFlight, pushLoss, reschedule, type MessageKind } from '../run/model'
-import { Paths, visitFlights, visitLosses } from './paths'
+import { drawnAt, Paths, visitFlights, visitLosses } from './paths'
 
 const KINDS: MessageKind[] = [
   { name: 'SUB', shape: 'subscription' },
@@ -147,6 +147,18 @@ describe('messages in flight', () => {
     expect(seen(f, 0.9)).toEqual([])
     expect(seen(f, 1.25)).toEqual(['5@0.25*1.0'])
     expect(seen(f, 2.1)).toEqual([])
+  })
+
+  it.each([1, 1.1, 1.2, 1.3, 1.7])('leave their link when a command drops or delivers them at %d s', (t) => {
+    const f = createFlights(8)
+    for (const from of [5, 6]) {
+      pushFlight(f, 1, 1, from, 0, 0, 0, -1, SUB)
+      reschedule(f, { from, to: 0, publication: -1, kind: SUB }, 2, t)
+    }
+    pushLoss(f, t, 5, 0, SUB, 0)
+    const drawn: number[][] = []
+    visitFlights(f, t, 1, 1, KINDS, (k, u) => drawn.push([f.from[k]!, drawnAt(u, true)]))
+    expect(drawn).toEqual([[6, 1]])
   })
 
   it('that belong to no publication rest where they arrived until they leave', () => {

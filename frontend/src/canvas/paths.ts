@@ -1,5 +1,5 @@
 /** Collects the paths of publications. The latest path stays until the next publication. */
-import { flightSlot, type Flights, type Losses, type MessageKind } from '../run/model'
+import { endsAt, flightSlot, type Flights, type Losses, type MessageKind } from '../run/model'
 
 export interface Hop {
   from: number
@@ -183,6 +183,10 @@ const NOBODY: ReadonlySet<number> = new Set<number>()
 /** A visible message: its slot, its progress (0 … 1) and its strength (1 in flight, then fading). */
 export type VisitFlight = (slot: number, u: number, strength: number) => void
 
+/** How far along its hop a message is drawn. With reduced motion, it waits in the middle until it has arrived. */
+export const drawnAt = (u: number, reducedMotion: boolean): number =>
+  u > 1 - 1e-6 ? 1 : reducedMotion ? 0.5 : u
+
 /** How long a message stays visible after a short flight, wall s. */
 const GLOW = 0.12
 
@@ -207,12 +211,12 @@ export function visitFlights(
     if (start > now) continue
     if (start + longest + Math.max(glow, REST) < now) break
     const flight = f.flight[k]!
-    const late = now - start - flight
+    const late = endsAt(f, k, now) ? 0 : now - start - flight
     const token = f.publication[k]! < 0 && kinds[f.kind[k]!]?.shape === 'publication'
     const rests = token && late < REST && !f.lost[k] && !left.has(f.to[k]!)
     if (token) left.add(f.from[k]!)
-    if (late <= 0) visit(k, flight > 0 ? (now - start) / flight : 1, 1)
-    else if (rests) visit(k, 1, 1)
+    if (late < 0) visit(k, (now - start) / flight, 1)
+    else if (rests || (late === 0 && !f.lost[k])) visit(k, 1, 1)
     else if (!f.lost[k]) {
       const after = Math.max(0, glow - flight)
       if (late < after) visit(k, 1, 1 - late / after)

@@ -293,7 +293,7 @@ export function flightSlot(f: Pick<Flights, 'head' | 'size' | 'capacity'>, i: nu
 }
 
 /** Whether a flight ends at `t`, within the precision of its 32-bit duration. */
-const endsAt = (f: Flights, k: number, t: number): boolean =>
+export const endsAt = (f: Flights, k: number, t: number): boolean =>
   Math.abs(f.start[k]! + f.flight[k]! - t) <= 1e-9 + 1e-6 * f.flight[k]!
 
 /** Moves the end of a flight from `was` to `end`, because a command has delivered, delayed or dropped the message. */

@@ -67,7 +67,7 @@ export class Painter {
   private groundPainted = 0
   /** Version of the state that the wave shows. */
   private wavePainted = -1
-  private last = { now: NaN, focused: false }
+  private last = { now: NaN, version: -1, focused: false }
 
   constructor(surface: HTMLElement) {
     this.ground = new CrossFade(surface, 'links', { overscan: OVERSCAN, opaque: true })
@@ -124,7 +124,7 @@ export class Painter {
     this.paintWave(m)
     this.paintNodes(m)
     this.paintTop(m)
-    this.last = { now: m.now, focused: m.focused }
+    this.last = { now: m.now, version: m.scene.state.version, focused: m.focused }
   }
 
   private paintGround({ scene, settled, reducedMotion, wall, now }: Moment): void {
@@ -202,8 +202,9 @@ export class Painter {
     const { scene, flights, now } = m
     const { stale, messageSprites, top } = this
     if (m.focused !== this.last.focused) stale.top = true
+    // A command changes the messages of a paused run without moving its time.
     const busy =
-      now !== this.last.now &&
+      (now !== this.last.now || scene.state.version !== this.last.version) &&
       flights !== null &&
       (flights.size > 0 || flights.losses.size > 0 || messageSprites.count > 0)
     if (!busy && !stale.top && !m.moved && !(stale.places && m.settled)) return

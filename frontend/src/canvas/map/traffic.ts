@@ -3,7 +3,7 @@ import type { Flights, MessageKind } from '../../run/model'
 import { intactHops } from '../failures'
 import type { MessageSprites } from '../messageSprites'
 import { LOSSES } from '../../run/symbols'
-import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
+import { drawnAt, LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { DOTS, type Scene } from './scene'
 
 /** Paints the path of the current publication thick, older ones thin. */
@@ -53,7 +53,7 @@ function strokeHops(
   for (const hop of anyFailure ? intactHops(scene, hops) : hops) {
     if (hop.start > now || hasLeft(hop.from, hop.to) || hasLeft(hop.to, hop.from)) continue
     let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
-    if (reducedMotion && u < 1) u = 0.5
+    u = drawnAt(u, reducedMotion)
     if (hop.lost) u = Math.min(u, LOST_AT)
     if (u >= 1) {
       // Draw links only once, though paths may use them several times.
@@ -92,7 +92,7 @@ export function paintMessages(
     const angle = Math.atan2(dy, dx)
     const of = kinds[flights.kind[k]!]?.shape ?? 'structure'
     const aside = of === 'publication' ? 0 : lane
-    const along = reducedMotion ? 0.5 : Math.min(1, u)
+    const along = drawnAt(u, reducedMotion)
     const x = sx[a]! + dx * along - Math.sin(angle) * aside
     const y = sy[a]! + dy * along + Math.cos(angle) * aside
     messageSprites.add(of, x, y, angle, strength, k)

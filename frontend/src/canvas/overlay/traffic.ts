@@ -3,7 +3,7 @@ import type { Flights, MessageKind, World } from '../../run/model'
 import { LOSSES } from '../../run/symbols'
 import { intactHops, linkBetween, type DrawnLink } from '../failures'
 import type { MessageSprites } from '../messageSprites'
-import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
+import { drawnAt, LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { along, trace, type Curve } from './curve'
 import type { Drawing, Overlay, Scene, SeatLink } from './drawing'
 import { scaleOf } from './nodes'
@@ -114,7 +114,7 @@ function waysOf(picture: Picture, hops: readonly Hop[], { now, reducedMotion }: 
   for (const hop of intactHops(picture.scene, hops)) {
     if (hop.start > now) continue
     let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
-    if (reducedMotion && u < 1) u = 0.5
+    u = drawnAt(u, reducedMotion)
     if (hop.lost) u = Math.min(u, LOST_AT)
     const way = wayOf(picture, hop, u)
     if (way && way.u >= (ways.get(way.key)?.u ?? 0)) ways.set(way.key, way)
@@ -169,7 +169,7 @@ export function paintMessages(
     const overTree = hop.toPos < 0 && shapeOf(flights.kind[k]!) === 'subscription'
     const seats = overTree ? drawing.seatsOf?.(hop.from, hop.to) : undefined
     if (seats) [hop.fromPos, hop.toPos] = seats
-    const way = wayOf(picture, hop, reducedMotion ? 0.5 : Math.min(1, u))
+    const way = wayOf(picture, hop, drawnAt(u, reducedMotion))
     if (!way || kinds[flights.kind[k]!]?.hidden) return
     const at = along(way.curve, way.u)
     sprites.add(shapeOf(flights.kind[k]!), at.x, at.y, at.angle, strength, k)

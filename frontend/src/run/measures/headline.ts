@@ -209,9 +209,15 @@ const WITHOUT_RATIO: Record<string, string> = {
   'no subscribers': 'recent publications had no subscriber in reach',
 }
 
-const shareOfDeliveries = (word: string, { delivery }: Facts): Statement =>
+/** A student's code may keep a publication in its variables, so the engine waits a while after the last message. */
+const whyNoRatio = (delivery: string, exercising: boolean): string =>
+  exercising && delivery === 'on its way'
+    ? 'a publication has not reached every subscriber'
+    : (WITHOUT_RATIO[delivery] ?? 'nothing was published in the last minute')
+
+const shareOfDeliveries = (word: string, { delivery, exercising }: Facts): Statement =>
   typeof delivery === 'string'
-    ? plain(word, WITHOUT_RATIO[delivery] ?? 'nothing was published in the last minute', 'unchecked')
+    ? plain(word, whyNoRatio(delivery, exercising), 'unchecked')
     : {
         word,
         detail: 'of recent deliveries to subscribers in reach arrived',
