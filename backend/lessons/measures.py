@@ -102,6 +102,11 @@ def _last_s(now: Moment) -> float:
     return max((t for t, _ in now.latest.delivered.values()), default=now.latest.t) - now.latest.t
 
 
+def _targets(now: Moment) -> int:
+    copies = [(seq, to) for t, seq, to in now.run.simulation.interventions.moved if t >= now.begin]
+    return len(now.changes) - len(copies) + len(set(copies))
+
+
 MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
     "nodes": ("nodes that are up", lambda now: sum(now.run.simulation.sim.alive)),
     "links": ("links of the network", lambda now: len(now.run.network.links)),
@@ -118,8 +123,9 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
     ),
     "late": ("changes after the first publication of the step", _late),
     "held": ("messages that a command is holding back", lambda now: len(now.run.simulation.sim.delayed)),
+    "targets": ("as `changes`, but all commands on the same message in flight count once", _targets),
     "reordered": (
-        "1 if a command has let a message overtake another since the step began, else 0",
+        "1 if a command has let a message overtake another of its layer since the step began, else 0",
         lambda now: int(now.run.simulation.has_reordered(now.begin)),
     ),
     "idle": (

@@ -387,6 +387,8 @@ class Player:
                 break
             run.advance(t)
         self._judged = Judged(scenario, run.now, run.kept(), reached)
+        if not ended and end_s >= run.now:
+            run.advance(end_s)  # the commands since the latest look count, too
         return self._result(now, ended)
 
     def _is_challenge(self, scenario: Scenario) -> bool:

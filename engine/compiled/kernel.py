@@ -61,6 +61,7 @@ F_SEQ, F_NODE, F_SLOT, F_KIND, F_PUBLICATION, F_HOPS, F_LIST, F_SIZE, F_FIELDS =
 D_TIME, D_SEQ = range(2)  # of `due`, one row an entry: when, and its sequence number (exact up to 2^53)
 E_NODE, E_SLOT, E_KIND, E_SIZE = range(4)  # of the row of a local message
 C_SEQ, C_SENDER, C_RECEIVER, C_OVERTAKEN = range(4)  # of `delayed`, one row a copy
+C_DISORDER = 4  # the first of its further columns, which hold its `disorder` with each kind of message
 # Of `link`: neighbour, its slot for this link (of all, its own), whether it works.
 L_NODE, L_BACK, L_SLOT, L_WORKS = range(4)
 FAILED, WORKS, AWAY = range(3)  # values of L_WORKS; AWAY: out of reach, where nodes move
@@ -305,14 +306,14 @@ def is_split(net: Any, seq: Int) -> bool:
 
 
 @not_inlined
-def note_overtaking(net: Any, seq: Int, v: Int, count: Int) -> None:
+def note_overtaking(net: Any, seq: Int, v: Int, kind: Int, count: Int) -> None:
     """Mark the delayed copies that frame `seq` of v overtakes by reaching the first `count` of `receivers`."""
     for c in range(len(net.delayed)):
         copy = net.delayed[c]
         if copy[C_SENDER] == v and copy[C_SEQ] < seq:
             for i in range(count):
                 if net.receivers[i][0] == copy[C_RECEIVER]:
-                    copy[C_OVERTAKEN] = 1
+                    copy[C_OVERTAKEN] = max(copy[C_OVERTAKEN], copy[C_DISORDER + kind])
 
 
 @inlined
@@ -324,7 +325,7 @@ def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: in
         for i in range(count):
             trace_outcome(net, frame, net.receivers[i][0], np.int64(NONE))
     if len(net.delayed) > 0:
-        note_overtaking(net, frame[0], frame[1], count)
+        note_overtaking(net, frame[0], frame[1], frame[2], count)
     if publication > 0:
         for i in range(count):
             v = net.receivers[i][0]

@@ -24,7 +24,7 @@ from engine.core.errors import ProtocolBug
 from engine.core.frames_in_flight import plain_air
 from engine.core.ieee802154 import switch_off
 from engine.core.medium import FIFO, M_NODE, M_SLOT, Medium, clear_queue
-from engine.core.message_copy import MessageCopy
+from engine.core.message_copy import MessageCopy, disorder
 from engine.core.meter import Meter, switch
 from engine.core.port import LOCAL
 from engine.core.reach import Reach, SlotChange
@@ -235,14 +235,19 @@ class CompiledSimulator:
         if not self._delayed:
             return []
         marks = self.net.delayed[:, kernel.C_OVERTAKEN].tolist()
-        return [copy._replace(overtaken=bool(mark)) for copy, mark in zip(self._delayed, marks, strict=True)]
+        return [copy._replace(overtaken=mark) for copy, mark in zip(self._delayed, marks, strict=True)]
 
     def set_delayed(self, copies: list[MessageCopy], publications: Mapping[int, tuple[int, int]]) -> None:
         """Replace the delayed messages. `publications` has the publication and the hops of frames by sequence number."""
         self._delayed = list(copies)
         self.delayed_publications = {c.seq: publications[c.seq] for c in copies if c.seq in publications}
-        rows = np.array([(c.seq, c.sender, c.receiver, c.overtaken) for c in copies], np.int64)
-        self.net = self.net._replace(delayed=rows.reshape(-1, kernel.C_OVERTAKEN + 1))
+        kinds = range(len(self.spec.message_types))
+        rows = [
+            (c.seq, c.sender, c.receiver, c.overtaken, *(disorder(self.spec, c.kind, k) for k in kinds))
+            for c in copies
+        ]
+        table = np.array(rows, np.int64).reshape(-1, kernel.C_DISORDER + len(kinds))
+        self.net = self.net._replace(delayed=table)
 
     def meter(self) -> Meter:
         settle_all(self.net)

@@ -484,6 +484,13 @@ class ProtocolSpec:
         return (*(m.type for m in self.messages), *(m for layer in self.layers for m in layer.back))
 
     @cached_property
+    def order_groups(self) -> list[int]:
+        """By kind of message: the layer that handles it. All layers with publications or subscriptions count as one."""
+        traffic = {m.type for m in self.messages if m.shape in ("publication", "subscription")}
+        groups = {m: k if traffic.isdisjoint(x.on) else NONE for k, x in enumerate(self.layers) for m in x.on}
+        return [groups.get(m, NONE) for m in self.message_types]
+
+    @cached_property
     def returned(self) -> list[int]:
         """By kind of message: the kind under which it comes back, or NONE."""
         first = len(self.messages)

@@ -5,12 +5,20 @@ from typing import Any, NamedTuple
 from engine.core import storage
 from engine.core.declare import ProtocolSpec
 
+IN_ORDER, ACROSS_LAYERS, WITHIN_LAYER = range(3)
+"""How a copy is out of order. Each value includes the values before it."""
+
+
+def disorder(spec: ProtocolSpec, kind: int, other: int) -> int:
+    """What it means if messages of these two kinds swap places on a link."""
+    return WITHIN_LAYER if spec.order_groups[kind] == spec.order_groups[other] else ACROSS_LAYERS
+
 
 class MessageCopy(NamedTuple):
     """It names nodes instead of slots, so it stays valid when slots are renumbered. Copies sort in order of arrival.
 
-    `is_access`: it travels between a client and its router. `overtaken`: while it was delayed, the receiver got a message
-    that the sender had sent later.
+    `is_access`: it travels between a client and its router. `overtaken`: the worst `disorder` with the messages that the
+    sender had sent later, and that the receiver got while this copy was delayed.
     """
 
     due: float
@@ -20,7 +28,7 @@ class MessageCopy(NamedTuple):
     kind: int
     message: Any
     is_access: bool = False
-    overtaken: bool = False
+    overtaken: int = IN_ORDER
 
     def as_plain(self) -> list[Any]:
         """Plain data, for checkpoints."""

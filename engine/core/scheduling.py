@@ -19,7 +19,7 @@ from math import inf
 from engine.core.declare import NONE
 from engine.core.event_queue import Event
 from engine.core.medium import DELAYED, FRAME_DUE, M_KIND, M_NODE, M_SEQ, M_SLOT, M_STATE
-from engine.core.message_copy import MessageCopy
+from engine.core.message_copy import IN_ORDER, MessageCopy, disorder
 from engine.core.simulator import TIMER, Simulator
 from engine.core.trace import BY_COMMAND, DEAD_LINK, RESCHEDULE
 from engine.core.underlay import access_slot
@@ -54,8 +54,8 @@ def reschedule(sim: Simulator, copy: MessageCopy, due: float) -> None:
         insort(sim.delayed, copy._replace(due=due))
 
 
-def release(sim: Simulator) -> bool:
-    """Make the first delayed copy, which is due now, the next event. Returns whether it arrives out of order."""
+def release(sim: Simulator) -> int:
+    """Make the first delayed copy, which is due now, the next event. Returns its worst `disorder`."""
     copy = sim.delayed.pop(0)
     _, seq, v, w, kind, m, is_access, overtaken = copy
     if (
@@ -65,11 +65,11 @@ def release(sim: Simulator) -> bool:
         sim.record_drop(sim.now, seq, v, kind, w, DEAD_LINK)
         if seq not in sim.split:
             sim.return_message(v, len(sim.peers[v]) - 1, kind, m)
-        return False
-    overtakes = any(other.seq < seq for other in _not_delayed(sim, v, w))
+        return IN_ORDER
+    overtakes = [disorder(sim.spec, kind, other.kind) for other in _not_delayed(sim, v, w) if other.seq < seq]
     slot = access_slot(w) if is_access else sim.peers[v].index(w)
     sim.frames_in_flight.appendleft((sim.now, seq, v, slot, kind, m))
-    return overtaken or overtakes
+    return max([overtaken, *overtakes])
 
 
 def set_timer(sim: Simulator, v: int, timer: int, due: float) -> None:

@@ -252,7 +252,7 @@ class Simulator(SimulatorState):
                 if observing:
                     self.digest.words.append(w)
                 if self.delayed:
-                    self.note_overtaking(seq, v, [(w, NONE)])
+                    self.note_overtaking(seq, v, kind, [(w, NONE)])
                 return [(w, NONE)]
             self.record_drop(t, seq, v, kind, w, DEAD_NODE)
             return []
@@ -272,7 +272,7 @@ class Simulator(SimulatorState):
             if observing:
                 self.digest.words.append(w)
         if self.delayed:
-            self.note_overtaking(seq, v, reached)
+            self.note_overtaking(seq, v, kind, reached)
         return reached
 
     def _retry(self, v: int, j: int, kind: int, m: Any, reason: int) -> int:
@@ -292,7 +292,7 @@ class Simulator(SimulatorState):
     ) -> None:
         """Let the receivers handle v's message."""
         if self.delayed:
-            self.note_overtaking(seq, v, receivers)
+            self.note_overtaking(seq, v, kind, receivers)
         if self.traced[kind]:
             self.trace += [(RECV, t, seq, w, v, kind) for w, _ in receivers]
         handler = self.handlers[kind]

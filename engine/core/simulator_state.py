@@ -10,7 +10,7 @@ from typing import Any
 
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.event_queue import Event, EventQueue
-from engine.core.message_copy import MessageCopy
+from engine.core.message_copy import MessageCopy, disorder
 from engine.core.meter import Meter, settle
 from engine.core.rng import P_LOSS, PURPOSES, Streams
 from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, Digest, Record
@@ -114,11 +114,12 @@ class SimulatorState:
         if self.traced[kind]:
             self.trace.append((DROP, t, seq, w, v, kind, reason))
 
-    def note_overtaking(self, seq: int, v: int, receivers: list[tuple[int, int]]) -> None:
+    def note_overtaking(self, seq: int, v: int, kind: int, receivers: list[tuple[int, int]]) -> None:
         """Mark the delayed copies that frame `seq` of v overtakes by reaching these receivers."""
         for k, copy in enumerate(self.delayed):
             if copy.sender == v and copy.seq < seq and any(w == copy.receiver for w, _ in receivers):
-                self.delayed[k] = copy._replace(overtaken=True)
+                worst = max(copy.overtaken, disorder(self.spec, copy.kind, kind))
+                self.delayed[k] = copy._replace(overtaken=worst)
 
     def loss_reason(self, v: int, slot: int, tries: int = 1) -> int:
         """Why the link at this slot loses what v sends now, so often; NONE if it does not."""

@@ -10,6 +10,7 @@ from engine.core.declare import Env, ProtocolSpec, Role
 from engine.core.engine import Engine
 from engine.core.errors import ScenarioError
 from engine.core.medium import Medium
+from engine.core.message_copy import IN_ORDER, WITHIN_LAYER
 from engine.core.rng import Stream
 from engine.core.simulator import Simulator
 from engine.radios.radio import Radio
@@ -304,6 +305,7 @@ class Environment(ABC):
             if nth > len(copies):
                 self.interventions.without_effect.append(index)
                 return
+            self.interventions.moved.append((sim.now, copies[nth - 1].seq, hop[1]))
             due = max(sim.now, copies[nth - 1].due + shift_s)
             scheduling.reschedule(sim, copies[nth - 1], due)
             if due == sim.now:
@@ -323,17 +325,24 @@ class Environment(ABC):
 
     def _release(self, sim: Simulator) -> None:
         self.interventions.released_s = sim.now
-        if scheduling.release(sim):
+        disorder = scheduling.release(sim)
+        if disorder != IN_ORDER:
             self.interventions.reordered_s = sim.now
+        if disorder == WITHIN_LAYER:
+            self.interventions.layer_reordered_s = sim.now
 
     def set_timer(self, v: int, timer: int, in_s: float) -> None:
         """Let a periodic timer of node v fire next in so many seconds."""
         self.reshape(lambda sim: scheduling.set_timer(sim, v, timer, sim.now + in_s))
 
     def has_reordered(self, since: float = 0.0) -> bool:
-        """Whether scheduling commands have changed the order of the messages on a link, at this time or later."""
-        latest = self.interventions.reordered_s
-        return (latest is not None and latest >= since) or any(copy.overtaken for copy in self.sim.delayed)
+        """Whether scheduling commands have changed the order of a layer's messages on a link, at this time or later.
+
+        Any long delay lets the beacons of a lower layer pass, but that only makes the message late.
+        """
+        latest = self.interventions.layer_reordered_s
+        is_overtaken = any(copy.overtaken == WITHIN_LAYER for copy in self.sim.delayed)
+        return is_overtaken or (latest is not None and latest >= since)
 
     # --- movement
 

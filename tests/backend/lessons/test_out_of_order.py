@@ -75,3 +75,49 @@ def test_exactly_the_actions_that_give_the_checkers_schedule_solve_the_challenge
 @pytest.mark.parametrize(("name", "status"), [(NAME, 200), ("publish-subscribe", 404), ("nothing", 404)])
 def test_only_a_challenge_that_reorders_has_a_counterexample(server, name, status):
     assert server.http.get(f"/api/lessons/{name}/counterexample").status_code == status
+
+
+def act(do, message, **more):
+    return {"do": f"{do}-message", "from": "B", "to": "A", "message": message, **more}
+
+
+def paused_after(*events):
+    player = lessons.played(NAME)
+    run = Run(load_scenario(player.lesson.scenarios[-1]))
+    run.advance(player.steps[-1].start)
+    for event in events:
+        run.command(event)
+    return player, run
+
+
+def test_the_step_that_keeps_the_order_has_no_warning():
+    player = lessons.played(NAME)
+    run = player.runs[player.steps[1].run]
+    assert run.simulation.interventions.reordered_s is not None  # by the beacons
+    assert run.warnings() == []
+
+
+@pytest.mark.parametrize("last", [act("deliver", "SUB"), act("drop", "SUB"), act("delay", "SUB", by_s=1)])
+def test_the_actions_count_while_the_run_is_still_paused(last):
+    player, run = paused_after()
+    texts = []
+    for event in (act("delay", "UNSUB", by_s=1), last):
+        run.command(event)
+        texts.append(player.judge(run.scenario, run.now).text)
+    assert texts == ["1 change", "2 changes"]
+
+
+@pytest.mark.parametrize(
+    ("events", "state"),
+    [
+        ([act("delay", "UNSUB", by_s=0.1)] * 3, "solved"),
+        ([act("delay", "SUB", by_s=60), act("deliver", "SUB")], "solved"),
+        ([act("delay", "UNSUB", by_s=1), act("deliver", "SUB")], "refused"),
+        ([act("deliver", "SUB"), {"do": "subscribe", "node": "A", "channel": "x"}], "refused"),
+    ],
+)
+def test_a_student_may_act_several_times_but_on_one_message_only(events, state):
+    player, run = paused_after(*events)
+    result = player.judge(run.scenario, run.now + 80)
+    assert (result.state, result.value) == (state, len(events))
+    assert ("exactly one message" in result.reason) == (state == "refused")

@@ -105,6 +105,9 @@ def to_a(do, message, t=40, **more):
         ([to_a("delay", "SUB", by_s=0.001)], False),
         ([to_a("delay", "UNSUB", by_s=0.001), to_a("delay", "SUB", by_s=0.001)], False),
         ([to_a("delay", "UNSUB", by_s=9), to_a("deliver", "UNSUB", 40.005)], False),
+        # Only the messages of lower layers overtake.
+        ([to_a("delay", "SUB", by_s=9)], False),
+        ([to_a("delay", "UNSUB", by_s=9), to_a("delay", "SUB", by_s=9)], False),
     ],
 )
 def test_a_command_voids_the_promises_only_if_it_reorders(commands, reorders):
