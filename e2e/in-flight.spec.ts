@@ -50,12 +50,12 @@ test('a student holds, drops and delivers single copies, and undoes that', async
   await expect(rows(page).last()).toContainText('held, in 1.25 s')
   await button(page, 'Drop PUB from 1 to 0').dblclick()
   await expect(rows(page)).toHaveCount(3)
-  await button(page, 'Deliver PUB no. 2 from 1 to 2').click()
-  await expect(list(page).getByRole('status')).toHaveText('PUB no. 2 from 1 to 2 was delivered early.')
+  await button(page, 'Deliver 2nd PUB from 1 to 2').click()
+  await expect(list(page).getByRole('status')).toHaveText('2nd PUB from 1 to 2 was delivered early.')
   await until(page, () => window.ringcast.publications.map((p) => p.delivered).join() === '0,1')
 
   await button(page, 'Undo the latest action').click()
-  await expect(button(page, 'Deliver PUB no. 2 from 1 to 2')).toBeVisible()
+  await expect(button(page, 'Deliver 2nd PUB from 1 to 2')).toBeVisible()
   await clickNode(page, '0')
   await list(page).getByLabel('Only from and to 0').check()
   await expect(rows(page)).toHaveCount(1)
@@ -103,10 +103,65 @@ test('a student reorders two messages, and the checker finds the same schedule @
   await expect(rows(page)).toHaveCount(2)
   await expectUncovered(page, 'the lesson on reordering')
   await button(page, 'Hold UNSUB from B to A').click()
+  await expect(challenge).toContainText('So far: 1 change.')
   await challenge.getByRole('button', { name: 'Run it' }).click()
   await expect(challenge).toHaveAttribute('data-state', 'solved')
+  await expect(page.getByTestId('stopwatch')).toContainText('since UNSUB from B to A was delayed by 1 s')
   await button(page, 'Let the checker search').click()
   await expect(challenge).toContainText('the SUB from B to A arrives first')
+  await expect(button(page, 'Open the checker’s run')).toBeInViewport({ ratio: 1 })
   await newRun(page, () => button(page, 'Open the checker’s run').click())
   await expect(page.getByTestId('failing-node')).toBeVisible()
+})
+
+test('Undo removes the warning about reordering, and a drop repaints the paused map @slow', async ({
+  page,
+}) => {
+  await page.goto('/#lesson.out-of-order.3')
+  const warning = page.getByText('a command has reordered them')
+  await button(page, 'Deliver SUB from B to A').click()
+  await expect(warning.first()).toBeVisible()
+  await button(page, 'Undo the latest action').click()
+  await expect(rows(page)).toHaveCount(2)
+  await expect(warning).toHaveCount(0, { timeout: 5000 }) // sooner than the notice would expire
+
+  await rested(page)
+  const layer = page.locator('canvas[data-layer="messages"]').first()
+  const drawn = (): Promise<string> => layer.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL())
+  const before = await drawn()
+  await button(page, 'Drop SUB from B to A').dispatchEvent('click') // pointing at the row would repaint, too
+  await expect.poll(async () => (await drawn()) !== before).toBe(true)
+})
+
+test('Deliver runs the code in the editor, and Step stops at its rule in both directions @slow', async ({
+  page,
+}) => {
+  test.setTimeout(300_000)
+  const said = page.getByTestId('step').getByRole('status')
+  await openSession(page, LINE)
+  await page.keyboard.press('v')
+  await button(page, 'First PUB').click()
+  await expect(said).toHaveText(/^Node 1 got the command/)
+  await button(page, 'Edit').click()
+  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: 120_000 })
+  await page.locator('.cm-line', { hasText: 'net.deliver(' }).click()
+  await page.keyboard.press('End')
+  await page.keyboard.insertText('; print("my code")')
+  await expect(page.getByTestId('other-code')).toBeVisible()
+  await opener(page).click()
+  await button(page, 'Deliver PUB from 1 to 2').click()
+  await expect(page.getByLabel('Printed by the code')).toContainText('my code')
+  await expect(said).toHaveText('Node 2 got PUB from 1.')
+
+  const [publishes, gets] = [/^Node 1 got the command/, 'Node 2 got PUB from 1.']
+  await button(page, 'Step back').click()
+  await expect(said).toHaveText(publishes)
+  await button(page, 'Step').click()
+  await expect(said).toHaveText(gets)
+  await button(page, 'Step').click()
+  await expect(said).toHaveText(publishes) // for the second time
+  for (const text of [gets, publishes]) {
+    await button(page, 'Step back').click()
+    await expect(said).toHaveText(text)
+  }
 })

@@ -14,7 +14,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import Duration, Name, NodeId, WholeNumber
 from engine.radios.radio import Radio
 
-_SUBJECT = "{message}[ no. {nth}] from {from} to {to}"
+_SUBJECT = "[{nth} ]{message} from {from} to {to}"
 
 
 class Reschedule(Command):

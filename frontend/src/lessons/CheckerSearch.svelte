@@ -15,7 +15,11 @@
   let found = $state.raw<Reordering | null>(null)
   let searching = $state(false)
   let result = $state.raw<HTMLElement>()
-  $effect(() => result?.focus())
+  $effect(() => {
+    result?.focus({ preventScroll: true })
+    // The conclusion and the button follow the result, and must be in view as well.
+    result?.parentElement?.scrollIntoView({ block: 'nearest' })
+  })
 
   async function search(): Promise<void> {
     searching = true
@@ -68,6 +72,9 @@
     display: grid;
     gap: 10px;
     outline: none;
+  }
+  .search {
+    scroll-margin-bottom: 56px; /* for the challenge's buttons below */
   }
   p,
   blockquote {

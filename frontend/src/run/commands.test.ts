@@ -38,8 +38,8 @@ describe('a command', () => {
     ],
     [
       { do: 'drop-message', from: 'a', to: 'b', message: 'PUB', nth: 2 },
-      'PUB no. 2 from A to B was dropped',
-      'PUB no. 2 from A to B is dropped',
+      '2nd PUB from A to B was dropped',
+      '2nd PUB from A to B is dropped',
     ],
     [
       { do: 'set-timer', node: 'a', timer: 'hello', in_s: 0 },

@@ -1,6 +1,6 @@
 /** Commands as the page shows them: everything follows from their declarations in engine/commands. */
 import type { Glyph } from './symbols'
-import { nameList } from '../util/format'
+import { nameList, ordinal } from '../util/format'
 import { COMMANDS as DECLARED } from '../wire/commands.gen'
 import type { Protocol } from '../wire/messages.gen'
 import type { Effect, Mark } from './model'
@@ -71,7 +71,7 @@ function valueOf(event: ScenarioEvent, field: string, name: Name): string | null
     case 'content':
       return inWords(event)
     case 'nth':
-      return value === 1 ? null : String(value)
+      return value === 1 ? null : ordinal(Number(value))
     case 'duration_s':
       return `${Number(value)} s`
     case 'by_s':

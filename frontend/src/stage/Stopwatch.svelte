@@ -17,16 +17,23 @@
   // Show each warning once per run. Some appear only when the network is known.
   let said = new Set<string>()
   let saidIn = ''
+  let shown = { id: 0, texts: [] as string[] }
   $effect(() => {
     // Until a run is welcomed, the warnings are those of the previous run.
     if (!run.welcomed) return
     if (saidIn !== run.session) [said, saidIn] = [new Set(), run.session]
+    // Undo, or a jump in time, can remove the cause of a warning.
+    if (shown.texts.some((text) => !warnings.includes(text))) {
+      untrack(() => notices.dismiss(shown.id))
+      shown.texts = []
+    }
     const fresh = warnings.filter((text) => !said.has(text))
     if (!fresh.length) return
     for (const text of fresh) said.add(text)
     untrack(() => {
       const [remedy] = session.owner ? remediesFor(fresh) : []
-      notices.warn('A warning about this run', fresh.map(worded).join(' '), remedy)
+      const id = notices.warn('A warning about this run', fresh.map(worded).join(' '), remedy)
+      shown = { id, texts: fresh }
     })
   })
 

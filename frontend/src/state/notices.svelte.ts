@@ -32,10 +32,11 @@ class Notices {
     setTimeout(() => this.dismiss(id), brief ? SHOWN_MS : OFFER_MS)
   }
 
-  /** Shows a warning about the present run for a while, or until another run opens. */
-  warn(title: string, text: string, action: Notice['action'] = null): void {
+  /** Shows a warning about the present run for a while, or until another run opens. Returns the id of the notice. */
+  warn(title: string, text: string, action: Notice['action'] = null): number {
     const id = this.add({ title, problem: null, text, action, ofRun: true })
     setTimeout(() => this.dismiss(id), OFFER_MS)
+    return id
   }
 
   /** Shows a text about the present run, until it is dismissed or another run opens. */

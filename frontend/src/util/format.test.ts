@@ -9,6 +9,7 @@ import {
   times,
   percentOf,
   warningText,
+  ordinal,
 } from './format'
 
 it('writes times without ever rounding up to 60', () => {
@@ -74,4 +75,9 @@ it('never writes a time as later than the clock shows it', () => {
   ])
   for (let t = 0; t < 130; t += 0.0137)
     for (const decimals of [0, 1, 2]) expect(clock(t).startsWith(clock(t, decimals))).toBe(true)
+})
+
+it('writes ordinal numbers', () => {
+  const written = [2, 3, 4, 10, 11, 12, 13, 21, 22, 101, 112].map(ordinal)
+  expect(written.join(' ')).toBe('2nd 3rd 4th 10th 11th 12th 13th 21st 22nd 101st 112th')
 })

@@ -75,3 +75,7 @@ export function causeOf(warning: string): 'protocol' | 'radio' | null {
     ? null
     : 'protocol'
 }
+
+/** "2nd", "11th", "23rd" */
+export const ordinal = (k: number): string =>
+  `${k}${(Math.floor(k / 10) % 10 !== 1 && ['', 'st', 'nd', 'rd'][k % 10]) || 'th'}`

@@ -380,7 +380,7 @@ export const COMMANDS = {
   },
   "deliver-message": {
     "title": "Deliver a message",
-    "subject": "{message}[ no. {nth}] from {from} to {to}",
+    "subject": "[{nth} ]{message} from {from} to {to}",
     "present": "is delivered now",
     "past": "was delivered early",
     "many": "messages are delivered now",
@@ -397,7 +397,7 @@ export const COMMANDS = {
   },
   "delay-message": {
     "title": "Delay a message",
-    "subject": "{message}[ no. {nth}] from {from} to {to}",
+    "subject": "[{nth} ]{message} from {from} to {to}",
     "present": "is delayed by {by_s}",
     "past": "was delayed by {by_s}",
     "many": "messages are delayed",
@@ -415,7 +415,7 @@ export const COMMANDS = {
   },
   "drop-message": {
     "title": "Drop a message",
-    "subject": "{message}[ no. {nth}] from {from} to {to}",
+    "subject": "[{nth} ]{message} from {from} to {to}",
     "present": "is dropped",
     "past": "was dropped",
     "many": "messages are dropped",

@@ -1,6 +1,7 @@
 <!-- One copy of a message in flight, with the three things that the adversary can do to it. -->
 <script lang="ts">
   import { comparison } from '../../state/comparison.svelte'
+  import { ordinal } from '../../util/format'
   import type { MessageInFlight } from '../../wire/messages.gen'
   import { fieldsText } from '../calls'
   import { flightList } from './list.svelte'
@@ -19,7 +20,7 @@
   const [from, to] = $derived([row.sender, row.receiver].map((id) => comparison.inspected.name(id)))
   const { name } = $derived(row.message)
   const shape = $derived(flightList.kinds.find((kind) => kind.name === name)?.shape)
-  const number = $derived((row.nth ?? 1) > 1 ? ` no. ${row.nth}` : '')
+  const number = $derived((row.nth ?? 1) > 1 ? `${ordinal(row.nth ?? 1)} ` : '')
   const actions = $derived<[Action, label: string, title: string][]>([
     ['deliver-message', 'Deliver', 'Let it arrive now'],
     ['delay-message', 'Hold', `Let it arrive ${flightList.holdS} s later`],
@@ -43,7 +44,7 @@
   onfocusout={() => onpoint(false)}
 >
   <p class="what">
-    <span><b class={['mono', shape]}>{name}</b>{number}</span>
+    <span>{number}<b class={['mono', shape]}>{name}</b></span>
     <span class="hop">{from} <span aria-hidden="true">→</span><span class="aloud">to</span> {to}</span>
   </p>
   {#if hasButtons}
@@ -51,7 +52,7 @@
       {#each actions as [action, label, title] (action)}
         <button
           class="outline"
-          aria-label="{label} {name}{number} from {from} to {to}"
+          aria-label="{label} {number}{name} from {from} to {to}"
           {title}
           onclick={(e) => click(e, action)}
         >

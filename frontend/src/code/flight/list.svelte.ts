@@ -8,7 +8,7 @@ import { capitalise } from '../../util/format'
 import { asProblem, json, part, patiently } from '../../wire/api'
 import type { InFlight, MessageInFlight } from '../../wire/messages.gen'
 import { momentOf } from '../moment'
-import { commandFor, namesOf, queryOf, type Action, type Filter } from './rows'
+import { commandFor, counterpart, namesOf, queryOf, type Action, type Filter } from './rows'
 
 interface Answer {
   /** The moment and the query that it belongs to. */
@@ -17,6 +17,8 @@ interface Answer {
   /** A string says why there is no list. */
   list: InFlight | string
 }
+
+const pathOf = (id: string, query: string): string => `/api/sessions/${part(id)}/in-flight?${query}`
 
 class FlightList {
   chosen = $state<Filter>('traffic')
@@ -66,7 +68,10 @@ class FlightList {
     })
   }
 
-  async act(row: MessageInFlight, action: Action): Promise<void> {
+  async act(clicked: MessageInFlight, action: Action): Promise<void> {
+    if (this.busy) return
+    const row = session.otherCode ? await this.withShownCode(clicked) : clicked
+    if (!row) return
     const event = commandFor(row, action, this.holdS)
     const outcome = await session.command(event, row.seq)
     const { subject, past } = sentenceOf(event, (id) => run.name(id))
@@ -99,13 +104,31 @@ class FlightList {
     }
   }
 
+  /** Repeats the run with the code in the editor, and finds the message there. If that fails, the user has been told. */
+  private async withShownCode(row: MessageInFlight): Promise<MessageInFlight | undefined> {
+    this.busy = true
+    try {
+      if (!(await session.otherCode?.load())) return
+      const query = queryOf(`only ${row.message.name}`, this.kinds, row.receiver, 0)
+      const { messages } = await patiently(() => json<InFlight>(pathOf(run.session, query)))
+      const found = counterpart(row, messages)
+      if (!found) this.say(`The run now uses your code, and this ${row.message.name} is not in flight.`, true)
+      return found
+    } catch (error) {
+      this.say(`${capitalise(asProblem(error).message)}.`, true)
+      return undefined
+    } finally {
+      this.busy = false
+    }
+  }
+
   private say(text: string, isError = false): void {
     this.said = { text, isError, at: this.instant }
   }
 
   private async ask(asked: string): Promise<void> {
     const { session: id } = comparison.inspected
-    const path = `/api/sessions/${part(id)}/in-flight?${this.query}`
+    const path = pathOf(id, this.query)
     this.asking = true
     const list = await patiently(
       () => json<InFlight>(path),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createFlights, pushFlight, reschedule } from '../../run/model'
 import type { MessageInFlight } from '../../wire/messages.gen'
-import { arrivalText, commandFor, keyOf, namesOf, progressOf, queryOf } from './rows'
+import { arrivalText, commandFor, counterpart, keyOf, namesOf, progressOf, queryOf } from './rows'
 
 const KINDS = [
   { name: 'HELLO', shape: 'structure' },
@@ -36,6 +36,13 @@ describe('the list of messages in flight', () => {
 
   it('tells the copies of a broadcast apart', () => {
     expect(keyOf(ROW)).not.toBe(keyOf({ ...ROW, receiver: 'c' }))
+  })
+
+  it('finds a message in a run of other code by its hop, name and position', () => {
+    const changes = [{ sender: 'c' }, { receiver: 'c' }, { nth: 1 }, { message: { name: 'PUB', fields: [] } }]
+    const others = changes.map((change) => Object.assign({}, ROW, change))
+    expect(counterpart(ROW, others)).toBeUndefined()
+    expect(counterpart(ROW, [...others, { ...ROW, seq: 9 }])?.seq).toBe(9)
   })
 
   it('gives a duration only to a delay', () => {

@@ -30,6 +30,19 @@ export function queryOf(filter: Filter, kinds: readonly Kind[], node: string | n
 /** The copies of a broadcast share their `seq`. */
 export const keyOf = ({ seq, receiver }: MessageInFlight): string => `${seq} ${receiver}`
 
+/** The message that a command for this row selects in a run of other code, where its `seq` may differ. */
+export const counterpart = (
+  { sender, receiver, message, nth }: MessageInFlight,
+  rows: readonly MessageInFlight[],
+): MessageInFlight | undefined =>
+  rows.find(
+    (row) =>
+      row.sender === sender &&
+      row.receiver === receiver &&
+      row.message.name === message.name &&
+      row.nth === nth,
+  )
+
 export function commandFor(row: MessageInFlight, action: Action, holdS: number): ScenarioEvent {
   const { sender: from, receiver: to, message, nth } = row
   const delay = action === 'delay-message' ? { by_s: holdS } : {}

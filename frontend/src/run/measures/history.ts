@@ -17,8 +17,10 @@ const SPREADS: Record<string, Cause['spreads']> = { subscribe: 'Subscription', u
 export function causeOf(event: ScenarioEvent, names: Names): Cause {
   const { subject, past } = sentenceOf(event, (id) => names.name(id))
   const t = event.t ?? 0
+  // A command on a message in flight shows its effect only when that message, or an overtaken message, is due.
+  const lasts = event.do.endsWith('-message') ? (event.by_s ?? 0) : event.duration_s
   // A loss without a duration lasts until another is set.
-  const end = event.duration_s === undefined ? (event.loss ? Infinity : undefined) : t + event.duration_s
+  const end = lasts === undefined ? (event.loss ? Infinity : undefined) : t + lasts
   const moves = event.do === 'go' ? true : event.do === 'halt' ? false : undefined
   return { t, end, subject, past, effect: effectOf(event), moves, spreads: SPREADS[event.do] }
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Effect } from '../model'
+import { causeOf } from './history'
 import { countsFrom, Stopwatch } from './stopwatch'
 
 const fault = (t: number, subject = 'a', effect: Effect = 'fault') => ({ t, subject, past: 'failed', effect })
@@ -13,6 +14,24 @@ describe('the stopwatch', () => {
     watch.sample(9.4, false)
     watch.sample(9.5, false)
     expect(watch.read()).toMatchObject({ phase: 'legitimate', start: 0, stop: 9.4, cause: null })
+  })
+
+  it.each([
+    [{ do: 'delay-message', by_s: 1 }, 26.4],
+    [{ do: 'delay-message', by_s: 60 }, 85.4],
+    [{ do: 'deliver-message' }, 27],
+    [{ do: 'drop-message' }, 27],
+  ] as const)('blames %o for errors that begin when a message is due', (command, due) => {
+    const watch = new Stopwatch()
+    watch.sample(7, false)
+    watch.cause(fault(24.6, 'B', 'change'))
+    watch.sample(24.6, true)
+    watch.sample(24.8, false)
+    const event = { ...command, t: 25, from: 'B', to: 'A', message: 'UNSUB' }
+    watch.cause(causeOf(event, { name: (id) => id, indexOf: () => 0 }))
+    watch.sample(due - 0.1, false)
+    watch.sample(due, true)
+    expect(watch.read()).toMatchObject({ cause: { subject: 'UNSUB from B to A' }, more: 0 })
   })
 
   it('counts the measurement of links as part of the start', () => {
