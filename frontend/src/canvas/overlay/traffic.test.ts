@@ -65,8 +65,9 @@ describe('a hop on the ring', () => {
         burst: (_: string, _loss: string, x: number, y: number) =>
           seen.push(nodeAt(figure, { x, y: y + 14 })),
       } as unknown as MessageSprites
-      pushLoss(flights, 2, from, to, 0, 0)
       for (const now of [1, 2]) paintMessages(null as never, figure, sprites, flights, KINDS, 1, at(now))
+      pushLoss(flights, 2, from, to, 0, 0)
+      paintMessages(null as never, figure, sprites, flights, KINDS, 1, at(2))
       expect(seen).toEqual([from, to, to])
     }
   })
