@@ -60,7 +60,7 @@ OPTIONS = {
         "--channel",
         "N",
         index,
-        "the radio channel to read from a K7 trace (default: the highest in the file)",
+        "the radio channel to read from a table of links, or from a K7 trace (default there: the highest)",
     ),
     "start_s": Option(
         "--start",

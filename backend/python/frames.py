@@ -8,10 +8,12 @@ from collections.abc import Collection, Mapping
 from datetime import timedelta
 from typing import Any
 
-from backend.cli.inputs import Input
+from backend.cli.inputs import Input, Loaded
 from backend.python.labels import Labels, builtin, text_of
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole
+from engine.networks.explicit import Explicit
+from engine.networks.formats.draft import Draft
 from engine.networks.formats.titles import columns_of
 
 LISTS = {
@@ -69,6 +71,25 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
     )
     data = text.getvalue().encode(errors="replace")
     return Input("DataFrame", {"header": int(has_header), **options}, data)
+
+
+def with_ids_of_index(frame: Any, loaded: Loaded, options: Mapping[str, Any]) -> Loaded:
+    """Positions without a column of ids take them from the index, whatever the columns are called. Raises: ScenarioError"""
+    topology, index = loaded.topology, frame.index.to_flat_index()
+    if not isinstance(topology, Explicit) or not index.is_unique or index.dtype.kind in "mM":
+        return loaded
+    if loaded.read_as.startswith("read as positions") and " id = " not in loaded.read_as:
+        draft = Draft()
+        ids = [draft.id_of(text_of(as_whole(label)), "DataFrame, index") for label in index.tolist()]
+        nodes = tuple(node.model_copy(update={"id": ids[int(node.id)]}) for node in topology.nodes)
+        notes = tuple(note for note in loaded.notes if "count from 0" not in note)
+        return loaded._replace(topology=topology.model_copy(update={"nodes": nodes}), notes=notes)
+    is_guessed = "no header" in loaded.read_as and not {"columns", "format"} & options.keys()
+    has_names = index.dtype.kind not in "iuf" and all(dtype.kind in "iuf" for dtype in frame.dtypes)
+    if is_guessed and has_names and "matrix" not in loaded.read_as:
+        allowed = "--columns x,y or --columns x,y,z for positions; or --columns source,target for links"
+        raise ScenarioError("DataFrame", text_of(index[0]), allowed, "ambiguous: the index may name nodes")
+    return loaded
 
 
 def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:

@@ -22,11 +22,12 @@ from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_re
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format, UnclearFormat, shown_name
 from engine.networks.formats.left_out import with_rivals_of_links
+from engine.networks.formats.ratios import no_channels
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables import TABLES
 from engine.networks.formats.tables.readings import readings_of
 from engine.networks.formats.tables.table import table_of
-from engine.networks.formats.traces.contacts import contact_readings
+from engine.networks.formats.traces.contacts import CONTACTS, contact_readings
 from engine.networks.formats.traces.k7 import K7
 from engine.networks.formats.unread import refuse_unread
 from engine.scenario.scenario import load_scenario
@@ -35,6 +36,7 @@ _KNOWN = (
     "GraphML, GML, GEXF, Pajek, DOT, JSON, a table of links or positions, movements; --format list names all"
 )
 _TABLES = {form.name for form in TABLES}
+_WITH_CHANNELS = {"edgelist", K7.name, *(form.name for form in CONTACTS)}
 
 
 class OpenedFile(NamedTuple):
@@ -92,8 +94,11 @@ def open_file(
         allowed, problem = "no columns, or the format of a table", f"{form.title} has no columns to name"
         raise ScenarioError("columns", ",".join(content.columns), allowed, problem)
     if format in ("", "json") and not content.columns and (scenario := _scenario_in(content)):
-        return _with_notes(scenario, content.notes)
-    opened, notes = settled(content, partial(_listed, form), _read)
+        opened, notes = scenario, list[str]()
+    else:
+        opened, notes = settled(content, partial(_listed, form), _read)
+    if channel is not None and opened.network.format not in _WITH_CHANNELS:
+        raise no_channels(content.name, channel)
     return _with_notes(opened, [*notes, *content.notes])
 
 

@@ -20,6 +20,9 @@ _IMPLIED_RANGE = "{} has no range_m, so mobile nodes are linked up to the length
 _TINY = (
     "{} spans at most 2 m, as the layout of a drawing does. This radio needs the real positions, in metres"
 )
+_AFTER_THE_TRACE = (
+    "{}, so the links stay as the trace left them. Lower start_s, which the command line sets with --start"
+)
 LAYOUT_M = 2.0
 """NetworkX draws graphs between -1 and 1."""
 
@@ -44,6 +47,13 @@ def _late(scenario: Scenario, now: float) -> Iterator[tuple[str, str]]:
         for name, t in (("subscribe_s", workload.subscribe_s), ("start_s", workload.start_s)):
             if t > end:
                 yield _AFTER_THE_END, f"workload.{name} = {t:g} s"
+    if isinstance(topology := scenario.topology, Explicit) and (trace := topology.trace):
+        last_s = max((history[-1][0] for history in trace.ratios if history), default=0.0)
+        if trace.start_s > last_s > 0:
+            yield (
+                _AFTER_THE_TRACE,
+                f"topology.trace.start_s = {trace.start_s:,.10g} s is after the last change, at {last_s:,.10g} s",
+            )
 
 
 def _positions(scenario: Scenario) -> Iterator[tuple[str, str]]:

@@ -20,7 +20,7 @@ from engine.networks.formats.times import date_column, seconds_in, time_column
 from engine.networks.formats.titles import is_id, is_time
 
 _STEP = re.compile(
-    r"(?i)(sim.?|time.?)?(step|frame|tick|epoch|round|iteration|sec(ond)?|ms|elapsed|clock|time)s?"
+    r"(?i)(sim.?|time.?)?(step|frame|tick|epoch|round|iteration|sec(ond)?|milli(second)?|ms|elapsed|clock|time)s?"
 )
 UNTITLED = {"time": 0, "id": 1, "x": 2, "y": 3}
 MOST_COLUMNS = 16
@@ -145,7 +145,7 @@ def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int],
             if is_log or not has_own_ids:
                 found[time, node] = Fit.BY_HEADER if is_certain else Fit.DOUBTFUL
         elif _STEP.fullmatch(table.title(time)) and len(set(ids)) > 1 and _are_in_order(moments, ids, 1.5):
-            found[time, node] = Fit.DOUBTFUL
+            found[time, node] = Fit.BY_VALUES if node == table.columns.get("id") else Fit.DOUBTFUL
         elif has_own_ids and named is None:
             found |= {(time, node): Fit.DOUBTFUL} if is_grid and is_named else {}
         elif (is_named or len(set(ids)) > 1) and (times or is_named or len(set(moments)) < len(moments)):

@@ -118,6 +118,11 @@ def is_name(cell: str) -> bool:
     return 0 < len(cell) <= 200 and cell.count(" ") < 5 and _SYNTAX.search(cell) is None
 
 
+def listed_in(cell: str) -> list[str]:
+    """The ids in a cell such as `2;3` or `['b', 'c']`."""
+    return [part for part in re.split(r"[\s,;|'\[\]]+", cell) if part]
+
+
 def spelling_of(name: str) -> str:
     """The same text for names that differ only in letter case, spaces, invisible characters or the encoding of accents."""
     if not name.isascii():

@@ -46,6 +46,7 @@ COLUMNS = (
     "duration",
     "state",
     "loss",
+    "pdr",
     "-",
 )
 """What a column of a table may be; "-" leaves it out."""
@@ -128,7 +129,7 @@ class Content:
     column of a table is, from COLUMNS. `is_chosen`: the user named the format, so its reader need not doubt it.
     `sheets`: the text of each sheet of a workbook; the content is that of `sheet`, by default the first. `header`: the line
     of a table's header according to the user, or 0 if the table has no header. `channel`: the radio channel that the user
-    chose from a K7 trace. With `reads_k7`, the caller leaves such a trace to the K7 reader, and it may then be larger than
+    chose. With `reads_k7`, the caller leaves a K7 trace to the K7 reader, and it may then be larger than
     `max_size`, because most of it is about other channels.
 
     Raises: ScenarioError for what is too big, damaged, or packed otherwise.
@@ -150,8 +151,6 @@ class Content:
         self.is_k7, self.channel = _is_k7(_start_of(data)), channel
         if self.is_k7 and reads_k7:
             max_size = max_size * MAX_TRACE // MAX_DOCUMENT
-        if channel is not None and not self.is_k7:
-            raise ScenarioError("channel", channel, "no channel, or a K7 trace", f"{name} has no channels")
         if len(data) > max_size:
             raise ScenarioError(name, f"{len(data):,} bytes", f"at most {max_size:,} bytes", "too big")
         if data.startswith(GZIP):
@@ -190,6 +189,7 @@ class Content:
                     text.encode(), self.name, 4 * self.max_size, self.columns, header=self.header
                 )
                 other.sheets, other.sheet, other.is_chosen = self.sheets, title, self.is_chosen
+                other.channel = self.channel
                 contents.append(other)
         return contents
 

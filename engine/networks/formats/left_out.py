@@ -1,19 +1,21 @@
-"""The rival readings of a table of links or contacts, which follow from the columns that a reading leaves out.
+"""The rival readings of a table of links, contacts or positions, which follow from the columns that a reading leaves out.
 
 A column may be left out without a question only if it could not change the network. It could change the network if it
-may say that a row is no link, or when and for how long a link exists. A reading that uses the column is then a rival.
+may say that a row is no link, how well or when a link works, or which
+nodes are neighbours. A reading that uses the column is then a rival.
 """
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from engine.networks.formats.cells import FLAGS, MISSING, MOMENT, STATES, number_in
+from engine.networks.formats.cells import FLAGS, MISSING, MOMENT, STATES, listed_in, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
-from engine.networks.formats.stated import cells_of, level_in, shares_in
+from engine.networks.formats.ratios import has_shares, with_measures
+from engine.networks.formats.stated import cells_of, has_neighbours, level_in, shares_in
 from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.table import Table, roles_at, table_of
-from engine.networks.formats.titles import is_loss, is_time, meaning_of
+from engine.networks.formats.titles import is_delivery_ratio, is_loss, is_time, meaning_of
 
 MOST_COLUMNS = 20
 FEW_COLUMNS = 4
@@ -24,21 +26,51 @@ Pairs = Sequence[tuple[str, ...]]
 
 
 def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Reading]:
-    """The readings, with the rivals of the likeliest edge list after that list."""
-    best = max((r for r in readings if r.format == "edgelist"), key=lambda r: r.fit, default=None)
-    if best is None or not (table := table_of(content.chosen((), best.header))).rows or table.is_ours:
-        return readings
-    roles = best.columns or ("-",) * first_end(table) + ("source", "target")
-    found = with_rivals(table, best, {end: roles.index(end) for end in ("source", "target")})
-    k = readings.index(best)
-    return [*readings[:k], *found[: None if best.fit else 2], *readings[k + 1 :]]
+    """The readings, with the rivals of the likeliest edge lists and of the positions after each of these readings."""
+    lists = sorted((r for r in readings if r.format == "edgelist"), key=lambda r: -r.fit)
+    likeliest = lists[:1] + [r for r in lists[1:2] if r.fit == Fit.BY_HEADER]
+    found: list[Reading] = []
+    for reading in readings:
+        if (
+            reading in likeliest
+            and (table := table_of(content.chosen((), reading.header))).rows
+            and not table.is_ours
+        ):
+            roles = reading.columns or ("-",) * first_end(table) + ("source", "target")
+            rivals = with_rivals(table, reading, {end: roles.index(end) for end in ("source", "target")})
+            found += rivals[: None if reading.fit else 2]
+        elif reading.format == "csv" and reading.fit == Fit.BY_HEADER:
+            found += [reading, *_with_neighbours(table_of(content))]
+        else:
+            found.append(reading)
+    return found
+
+
+def _with_neighbours(table: Table) -> Iterator[Reading]:
+    """Positions with the links that another column lists. Plain numbers may be ids by chance, so they need a name."""
+    place = ("x", "y", "z") if table.has("x", "y") else ("latitude", "longitude")
+    used = {"id": 0} | {role: k for role, k in table.columns.items() if role in ("id", "name", *place)}
+    ids = cells_of(table, used["id"])
+    nodes = set(ids)
+    for k in sorted({*range(min(MOST_COLUMNS, len(table.titles)))} - {*used.values()}):
+        lists = [[cell] if cell in nodes else listed_in(cell) for cell in cells_of(table, k)]
+        ends = [
+            end for node, row in zip(ids, lists, strict=True) for end in row if end not in (node, *MISSING)
+        ]
+        is_evident = (
+            nodes.issuperset(ends) and not table.is_numeric(k) and not "".join(table.column(k)).isdigit()
+        )
+        if ends and len({*used.values()}) == len(used) and (is_evident or has_neighbours(table, k)):
+            doubt = table.error(None, "", f"ambiguous: {table.title(k)} may list the links")
+            yield Reading("csv", Fit.DOUBTFUL, roles_at(**used, target=k), doubt=doubt)
 
 
 def with_rivals(table: Table, reading: Reading, used: Columns) -> list[Reading]:
     """The reading, which uses these columns, and the readings that also use a column which may change the network."""
     width = min(MOST_COLUMNS, max([len(table.titles), *(len(row.cells) for row in table.rows)]))
     meanings = {k: meaning_of(table.titles[k]) if table.titles[k:] else "" for k in range(width)}
-    others = {k: meaning for k, meaning in meanings.items() if k not in used.values()}
+    counts = [k for role, k in with_measures(table, used).items() if role in ("sent", "received", "back")]
+    others = {k: meaning for k, meaning in meanings.items() if k not in (*used.values(), *counts)}
     pairs = list(zip(cells_of(table, used["source"]), cells_of(table, used["target"]), strict=True))
     fit, first = min(reading.fit, Fit.DOUBTFUL), None if table.titles else table.rows[0]
 
@@ -59,6 +91,10 @@ def with_rivals(table: Table, reading: Reading, used: Columns) -> list[Reading]:
         for role, k in _switches(table, pairs if len(columns) > 2 else [], unused):
             found.append(
                 rival(columns | {role: k}, f"ambiguous: {table.title(k)} may say which rows are links")
+            )
+        for k in (k for k in unused if len(columns) > 2 and has_shares(table, k)):
+            found.insert(
+                0, rival(columns | {"pdr": k}, f"ambiguous: {table.title(k)} may be a delivery ratio")
             )
     return [reading, *found[:4]]
 
@@ -89,9 +125,11 @@ def _switches(table: Table, pairs: Pairs, others: dict[int, str]) -> Iterator[tu
         is_alone = len(others) <= FEW_COLUMNS and (k not in flags or len(flags) == 1)
         has_zero = 0 in levels and is_alone and bool(table.titles or is_word or (pairs and is_binary))
         if None not in levels and meaning == "quality":
-            roles = ["loss" if is_loss(table.title(k)) else "state"]
+            is_ratio = has_shares(table, k) or is_delivery_ratio(table.title(k))
+            roles = ["loss" if is_loss(table.title(k)) else "pdr" if is_ratio else "state"]
         elif (
             (None not in levels and has_zero)
+            or ("inf" in values[k] and table.title(k).lower() in ("etx", "cost", "metric"))
             or (meaning == "state" and (is_binary or is_word))
             or (is_binary and repeats and all(cells[i] != cells[j] for i, j in repeats))
         ):

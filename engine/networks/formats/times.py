@@ -23,13 +23,14 @@ SECONDS = {
 }
 DAY_S = 86_400
 _TIME = re.compile(
-    rf"(?:time|timestamp|zeit|uhrzeit|zeitstempel|t(?=_))(?:_(?:in_)?(?:{'|'.join(SECONDS)}))?"
+    rf"(?:time|timestamp|zeit|uhrzeit|zeitstempel|t(?=_))(?:_?(?:in_)?(?:{'|'.join(SECONDS)}))?"
 )
 _STATED = re.compile(r"\b(?:time\w*+|zeit\w*+|t|ts)[^\w\n]++(?:(?:are|is|given|in|units?)\W+)*+(?=(\w+))")
 _DATES = ("date", "day", "datum", "tag", "fecha", "utcdate", "gpsdate", "localdate")
 _SINCE_1970 = {"milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
 _SERIAL_DAYS = 32_874, 54_789  # the years 1990 to 2049
-_CLOCK = re.compile(r"(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d{1,9})?)", re.ASCII)
+_DOTTED = re.compile(r"(\d\d)\.(\d\d)\.(\d{4})(.*)")
+_CLOCK = re.compile(r"(?:(\d{1,5}) days?,? )?(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d{1,9})?)", re.ASCII)
 
 
 def time_column(titles: Sequence[str]) -> int | None:
@@ -191,12 +192,19 @@ def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
 
 def _clock(cell: str) -> float | None:
     found = _CLOCK.fullmatch(cell)
-    return int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3].replace(",", ".")) if found else None
+    if not found:
+        return None
+    return (
+        int(found[1] or 0) * DAY_S
+        + int(found[2]) * 3600
+        + int(found[3]) * 60
+        + float(found[4].replace(",", "."))
+    )
 
 
 def _date(cell: str) -> float | None:
     try:
-        moment = datetime.fromisoformat(cell)
+        moment = datetime.fromisoformat(_DOTTED.sub(r"\3-\2-\1\4", cell) if _DOTTED.match(cell) else cell)
     except ValueError:
         return None
     return (moment.replace(tzinfo=moment.tzinfo or UTC) - datetime(1970, 1, 1, tzinfo=UTC)).total_seconds()

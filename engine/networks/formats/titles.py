@@ -67,12 +67,25 @@ _MOVER = re.compile(
     r".*id|vehicle|bus|car|taxi|ship|mmsi|agent|user|person|animal|robot|drone|uav|tag|track(er)?|mac|knoten"
 )
 _RATIO = re.compile(
-    r"(mean|avg)?(pdr|prr|psr|(packet)?(delivery|reception|success)(ratio|rate|probability)?)(pct|percent)?"
+    r"(mean|avg|average|median|link|measured)?(pdr|prr|psr|(packet|frame)?(delivery|reception|success)(ratio|rate|probability)?)"
+    r"(mean|avg|average|median)?(pct|percent)?"
+)
+_SHARE = re.compile(r"pdr|prr|qualit|reliab|deliver|success|^(tq|lq|prob(ability)?)$")
+_COUNTS = {
+    "sent": re.compile(
+        r"(n|num|packets|pkts|frames)?(sent|transmitted|gesendet)(packets|count)?|tx(count|packets)"
+    ),
+    "received": re.compile(
+        r"(n|num|packets|pkts|frames)?(received|recv|rcvd|empfangen)(packets|count)?|rx(count|packets)"
+    ),
+}
+_NEIGHBOUR = re.compile(
+    r"(preferred)?(parent|neighbou?r|nachbar|nexthop|peer|links|(connected|linked)to)[sn]?(id|node|list|\d+)?s?"
 )
 _LOSS = re.compile(r"(mean|avg)?(per|plr|(packet|frame)?(loss(ratio|rate)?|errorrate))(pct|percent)?")
 _MEANINGS = {
     "attribute": re.compile(
-        r"^(w|nr?o?|km|m|key|min|max|[xyz])?$|weight|cost|dist|delay|latency|hops|lost|errors|retr|channel|floor"
+        r"^(w|nr?o?|km|m|key|min|max|([xyz]|lat|lon)\d?)?$|weight|cost|dist|delay|latency|hops|lost|errors|retr|channel|floor"
         r"|(?<!val)id$|^(src|dst)?port|index|unnamed|label|name|class|type|group|year"
     ),
     "duration": re.compile(r"^dur|duration|dauer|^len(gth)?"),
@@ -151,6 +164,13 @@ def are_paired(titles: Sequence[str]) -> bool:
     return a[:-1] == b[:-1] and a[-1:] + b[-1:] in ("01", "12", "ab", "uv", "ij", "st", "vw")
 
 
+def moves_ends(titles: Sequence[str], is_sentence: bool) -> bool:
+    """Whether the names say that the table is no plain edge list. In a sentence, a time counts only as the first word."""
+    is_later = any(are_paired(titles[k : k + 2]) for k in range(1, len(titles[:20])))
+    is_timed = any(map(is_time, titles[: 1 if is_sentence else 20]))
+    return len(titles) > 2 and not any(map(str.isdigit, titles)) and (is_later or is_timed)
+
+
 def is_time(title: str) -> bool:
     """Whether it is the name of a column of times."""
     word = word_and_unit(title)[0]
@@ -170,7 +190,31 @@ def is_delivery_ratio(title: str) -> bool:
 
 def is_loss(title: str) -> bool:
     """Whether it is the name of the share of frames that are lost."""
-    return _LOSS.fullmatch(word_and_unit(title)[0]) is not None
+    word, unit = word_and_unit(title)
+    return _LOSS.fullmatch(word) is not None and "db" not in unit
+
+
+def may_be_ratio(title: str) -> bool:
+    """Whether it is the name of a quality, which is a delivery ratio if its values are shares."""
+    return _SHARE.search(word_and_unit(title)[0]) is not None
+
+
+def is_ratio_back(title: str) -> bool:
+    """Whether it is the name of the delivery ratio from the target to the source, such as `pdr_ba`."""
+    word = word_and_unit(title)[0]
+    return (
+        may_be_ratio(title) and re.search(r"^(back|rev)|(ba|21|back|backward|rev|reverse)$", word) is not None
+    )
+
+
+def is_count_of(what: str, title: str) -> bool:
+    """Whether it is the name of the number of frames that were `sent`, or `received`."""
+    return _COUNTS[what].fullmatch(word_and_unit(title)[0]) is not None
+
+
+def is_neighbour(title: str) -> bool:
+    """Whether it is the name of a column with the parent or the neighbours of a node."""
+    return _NEIGHBOUR.fullmatch(word_and_unit(title)[0]) is not None
 
 
 def is_percent(title: str) -> bool:

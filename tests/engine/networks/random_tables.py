@@ -198,7 +198,26 @@ def positions_with_a_unit(r):
     return [[r.choice(["# coordinates in km", "# unit: km", "# in km"])], ["id", "x", "y"], *rows], scaled
 
 
-WITH_RIVALS = (pairs_with_states, routing_table, arrows_with_text, positions_with_a_unit)
+def stacked_matrix(r):
+    """The entries of an adjacency matrix in rows, as pandas and R write them, perhaps with the zeros."""
+    rows, truth = link_rows(r)
+    nodes = sorted(truth.nodes)
+    rows = [[a, b, float({a, b} in truth.links)] for a in nodes for b in nodes]
+    header = r.choice(["level_0,level_1,0", "Var1,Var2,value"]).split(",")
+    return [header, *(filter(lambda row: row[2], rows) if r.random() < 0.5 else rows)], truth
+
+
+def positions_with_neighbours(r):
+    rows, truth = link_rows(r)
+    places = position_rows(r, sorted(truth.nodes))[0]
+    lists = [[*row, "[" + " ".join(b for a, b in rows if a == row[0]) + "]"] for row in places]
+    return [["id", "x", "y", r.choice(["neighbor_id", "linked to"])], *lists], truth
+
+
+WITH_RIVALS = (
+    *(pairs_with_states, routing_table, arrows_with_text, positions_with_a_unit),
+    *(stacked_matrix, positions_with_neighbours),
+)
 """The kinds in which a column or some text changes the network, although a reader might leave it out."""
 
 KINDS = (

@@ -220,3 +220,8 @@ def test_a_live_command_cannot_restore_what_only_the_trace_keeps_down():
     run.command({"do": "fail-link", "link": ["a", "b"]})
     run.command({"do": "restore-link", "link": ["a", "b"]})
     assert [run.simulation.receivers(v) for v in (0, 1)] == [[1], []]
+
+
+def test_a_run_that_starts_after_the_last_change_has_a_warning():
+    (warning,) = Run(scenario({"ab": [[0, 1, 1], [100, 0, 0]]}, trace={"start_s": 5_000})).warnings()
+    assert "start_s = 5,000 s is after the last change, at 100 s" in warning

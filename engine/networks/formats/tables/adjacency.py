@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import is_name
+from engine.networks.formats.cells import is_name, listed_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.tables.rows import BLANK, DATA, Row
@@ -17,7 +17,7 @@ def lists_in(table: Table) -> list[Row]:
     for row in table.rows:
         first, *others = row.cells
         if table.titles and len(others) == 1 and others[0] not in nodes:
-            others = others if nodes.isdisjoint(parts := re.split(r"[\s,;|'\[\]]+", others[0])) else parts
+            others = others if nodes.isdisjoint(parts := listed_in(others[0])) else parts
         cells = [c for c in (*re.split(r": ?$|: ", first, maxsplit=1), *others) if c not in ("", ":")]
         rows.append(Row(row.line, cells or [first]))
     return rows

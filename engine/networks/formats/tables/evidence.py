@@ -8,6 +8,7 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FAILED, FLAGS, MOMENT, NO_VALUE, are_alike, is_name, number_in
 from engine.networks.formats.tables.rows import BLANK, DATA
 from engine.networks.formats.tables.table import Table
+from engine.networks.formats.titles import are_paired
 
 LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
 LIST_EXTENSIONS = (".adjlist",)
@@ -41,6 +42,7 @@ class Ends:
             or any(map(MOMENT.fullmatch, nodes))
             or (len(rows) > 2 and {node.lower() for node in nodes} <= {"0", "1", *FLAGS})
         )
+        self.are_paired = b == a + 1 and are_paired(table.titles[a : a + 2])
         self.has_loops = any(u == v for u, v in self.pairs)
         self.overlap = 3 * len(self.left & self.right) >= max(1, min(len(self.left), len(self.right)))
         self.is_dense = all(n is not None and n <= len(nodes) + 1 for n in values.values())

@@ -7,13 +7,14 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
 from engine.networks.formats.tables.rows import BLANK, Row
-from engine.networks.formats.titles import are_paired, columns_of, is_time, stem_of
+from engine.networks.formats.titles import are_paired, columns_of, is_neighbour, is_time, moves_ends, stem_of
 
 MOST_CAPTIONS = 20
 _PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
 _MEASURES = (metres_in, degrees_in)
 _TITLE = re.compile(r"\D+(\d{1,2}\D*)?")
 _UNIT = re.compile(r"(?m)\n(?=[(\[][^\d\n]*[)\]]$)")
+_INDEX = re.compile(r"index|level_0|Unnamed: 0")  # as pandas names the labels of its rows
 _SYNTAX = re.compile(r"[*=<>{}$]")
 
 
@@ -31,13 +32,17 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
             return row, row.line
     for row in [row for row in rows if row.line < said[0].line and chosen is None][-1:]:
         header = _uncommented(row, said[0])  # NumPy and SNAP write the header as a comment
-        if len(header.cells) == len(said[0].cells) and are_known_titles(header.cells, said, divider, False):
+        is_named = are_known_titles(header.cells, said, divider, False) or moves_ends(
+            header.cells, divider == BLANK
+        )
+        if is_named and len(header.cells) == len(said[0].cells):
             return header, header.line
     for k, row in enumerate(said[:8]):
         if k and all(number_in(cell) is not None for other in said[k:] for cell in other.cells[1:2] or [""]):
             return None, row.line
         is_named = row.cells == ["0", "1"] or (are_paired(row.cells) and not row.cells[0].isdigit())
         is_indexed = is_named and bool(row.cells[0] and said[2:]) and not header_in(row, said[1:], divider)[0]
+        is_indexed |= "0" in row.cells[1:] and _INDEX.fullmatch(row.cells[0]) is not None
         if chosen is None and (is_indexed or are_other_titles(row.cells, said[k + 1 :])):
             return row, row.line
         if not is_caption(row.cells, divider):
@@ -85,7 +90,8 @@ def may_be_header(rows: list[Row], divider: str) -> bool:
     if first == [str(k) for k in range(len(first))]:  # pandas counts its columns
         is_crowded = divider != BLANK and len(rows) > 3 and len(others) <= len(rows)
         return is_crowded or not any(map(str.isdigit, others))
-    if any(number_in(cell) is not None for cell in first) or not all(map(_TITLE.fullmatch, first[:2])):
+    names = first[:2] if first[2:] == ["0"] or all(map(str.isdigit, others)) else first
+    if any(number_in(cell) is not None for cell in names) or not all(map(_TITLE.fullmatch, first[:2])):
         return False
     if all(len(cell) == 1 for cell in (*first[:2], *others)):
         return "".join(first[:2]).lower() in ("uv", "ij", "st", "vw")
@@ -141,7 +147,7 @@ def are_other_titles(cells: list[str], below: list[Row]) -> bool:
         return False
     named = [k for k, cell in enumerate(cells[:20]) if cell in words and cell.lower() not in NO_VALUE]
     has_numbers = any(all(len(row) > k and number_in(row[k]) is not None for row in rows) for k in named)
-    return has_numbers or {"id", "name"} <= columns_of(cells).keys()
+    return has_numbers or {"id", "name"} <= columns_of(cells).keys() or is_neighbour(cells[1])
 
 
 def is_caption(cells: list[str], divider: str) -> bool:

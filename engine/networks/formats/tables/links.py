@@ -1,31 +1,34 @@
-"""Edge lists: each row has two node ids, and other columns are left out. A single id is a node without links."""
+"""Edge lists: each row has two node ids, and perhaps a delivery ratio. A single id is a node without links."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import replace
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import NO_VALUE, as_field
+from engine.networks.formats.cells import NO_VALUE, as_field, listed_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.stated import lines_without_link
+from engine.networks.formats.ratios import add_links, on_channel, with_measures
 from engine.networks.formats.tables.evidence import begins_with_counts, first_end
 from engine.networks.formats.tables.header import may_be_header
 from engine.networks.formats.tables.rows import OUR_EDGE_LIST
 from engine.networks.formats.tables.table import Table, table_of
 from engine.networks.network import Network
 
-_NO_NODE = re.compile(r"(?i)-1|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]")
+_NO_NODE = re.compile(
+    r"(?i)-[12]|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]"
+)
 
 
 def read_links(content: Content) -> NetworkFile:
     """The nodes are the ids that appear, in order of appearance."""
-    table = table_of(content)
+    table = on_channel(table_of(content), content.channel)
     draft, is_named = Draft(notes=list(table.notes)), table.has("source", "target")
     if content.columns and not is_named:
         raise ScenarioError("columns", ",".join(content.columns), "source and target", "no ends of links")
     start = first_end(table)
     at = {end: table.columns[end] if is_named else start + k for k, end in enumerate(("source", "target"))}
-    used = at | {role: table.columns[role] for role in ("state", "loss") if table.has(role)}
+    used = with_measures(table, at)
     ends = [row.cells[start : start + 2] for row in table.rows]
     if is_named:
         ends = [[*table.cells(row, at).values()] if row.cells[1:] else row.cells for row in table.rows]
@@ -36,22 +39,19 @@ def read_links(content: Content) -> NetworkFile:
             draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
         draft.notes += doubts(table, ends, bool(table.rows) and not table.titles and content.header is None)
     ids = table.ids((cell for cells in ends for cell in cells), draft.notes)
-    silent = lines_without_link(table, used, draft.notes)
-    for row, cells in zip(table.rows, ends, strict=True):
-        where = table.where(row)
-        nodes = [draft.named(ids[cell], where) for cell in cells if cell]
-        if len(nodes) == 2 and row.line not in silent:
-            draft.link(nodes[0], nodes[1], where)
-        draft.without_end += len(nodes) < 2 and table.has("source")
+    rows = zip(map(table.where, table.rows), ends, strict=True)
+    ends = [[draft.named(ids[cell], where) for cell in cells if cell] for where, cells in rows]
+    draft.without_end = sum(len(nodes) < 2 and table.has("source") for nodes in ends)
+    add_links(table, used, ends, draft)
     return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", used))
 
 
-def doubts(table: Table, ends: list[list[str]], may_have_header: bool = False) -> list[str]:
+def doubts(table: Table, ends: Sequence[Sequence[str]], may_have_header: bool = False) -> list[str]:
     """Notes on cells that are read as nodes, although they may mean something else."""
     left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
     nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)
     odd = {cell for cell in left ^ right if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")}
-    odd |= {node for node in nodes if len(ids := re.split(r"[,;|\s]+", node)) > 1 and nodes.issuperset(ids)}
+    odd |= {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
     listed = ", ".join(sorted(odd))[:100]
     notes = [f"read as nodes, not as missing values or lists: {listed}"] if odd else []
     if may_have_header and (begins_with_counts(table) or may_be_header(table.rows, table.divider)):

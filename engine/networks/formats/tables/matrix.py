@@ -74,7 +74,7 @@ def _labelled(names: list[str], left: dict[str, list[str]]) -> Matrix | None:
 def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
     if not rows or len(names) not in (0, len(rows)) or any(len(row) != len(rows) for row in rows):
         return None
-    found = {cell: _MARKS.get(cell.lower(), number_in(cell)) for cell in set(chain(*rows))}
+    found = {cell: _MARKS.get(cell.lower(), number_in(cell.rstrip(" %"))) for cell in set(chain(*rows))}
     values = {cell: value for cell, value in found.items() if value is not None and math.isfinite(value)}
     is_named = all(map(is_name, names)) if names else set("xynXYN").isdisjoint(found)
     return Matrix(names, [[values[c] for c in row] for row in rows]) if is_named and values == found else None

@@ -4,41 +4,29 @@ Without titles the numbers say what a column is: `12.5 3.1` is a place, as ns-3 
 place. There are no links, so the reader offers a range.
 """
 
-import math
 import re
 from dataclasses import replace
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import METRES, MISSING, as_cell, degrees_in, metres_in, number_in
+from engine.networks.formats.cells import (
+    MISSING,
+    as_cell,
+    degrees_in,
+    listed_in,
+    metres_in,
+    number_in,
+)
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.geography import Place
-from engine.networks.formats.stated import stated_unit
 from engine.networks.formats.tables.rows import Row
 from engine.networks.formats.tables.table import Table, table_of
-from engine.networks.formats.titles import word_and_unit
+from engine.networks.formats.units import ANGLES, LENGTHS, scales_of, stated_unit, unit_of_axis
 from engine.networks.network import Network
 
 _AXES = ("x", "y", "z")
 _DEGREES = {"latitude": (-90, 90), "longitude": (-180, 360)}  # maps of the Pacific count to 360
-_PREFIXES = {"": 1.0, "kilo": 1000.0, "centi": 0.01, "milli": 0.001}
-_METRE_WORDS = ("meter", "meters", "metre", "metres")
-_LENGTHS = {
-    **METRES,
-    **{prefix + word: metres for prefix, metres in _PREFIXES.items() for word in _METRE_WORDS},
-    **dict.fromkeys(("in", "inch", "inches"), 0.0254),
-    **dict.fromkeys(("yd", "yds", "yard", "yards"), 0.9144),
-    **dict.fromkeys(("mi", "mile", "miles"), 1609.344),
-} | {"dm": 0.1, "foot": 0.3048, "nmi": 1852.0}
-_ANGLES = {
-    **dict.fromkeys(("deg", "degree", "degrees", "°", "º", "dd", "dms", "grad", "dezimalgrad"), 1.0),
-    **dict.fromkeys(("rad", "radian", "radians"), 180 / math.pi),
-}
-_REMARKS = re.compile(
-    r"\b(?:decimal|dec|wgs ?84|gps|utm(?: ?\d\d?[a-z]?)?|local|north|east|up|asl|[nexyz])\b"
-)
-"""What titles say in brackets beside a unit, and what changes no number."""
 _THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
 
 
@@ -56,14 +44,14 @@ def untitled_columns(table: Table) -> tuple[str, ...] | None:
 
 
 def position_readings(table: Table, columns: tuple[str, ...]) -> list[Reading]:
-    """The readings of positions without a header. Degrees may come in either order."""
+    """The readings of positions whose columns have no known names. Degrees may come in either order."""
+    before, orders = columns[: columns.index("x")], (tuple(_DEGREES), ("longitude", "latitude"), ("x", "y"))
     try:
-        with_degrees(table, {name: k for k, name in enumerate(columns)}, False, [])
+        known = with_degrees(table, {name: k for k, name in enumerate(columns)}, bool(table.titles), [])
     except ScenarioError as error:
-        orders = ("latitude", "longitude"), ("longitude", "latitude"), ("x", "y")
-        before = columns[: columns.index("x")]
         return [Reading("csv", Fit.DOUBTFUL, before + axes, doubt=error) for axes in orders]
-    return [Reading("csv")]
+    offered = [Reading("csv", Fit.POSSIBLE, before + axes) for axes in orders[2 * ("x" in known) :]]
+    return offered if table.titles else [Reading("csv")]
 
 
 def read_positions(content: Content) -> NetworkFile:
@@ -78,14 +66,19 @@ def read_positions(content: Content) -> NetworkFile:
     for number, (row, cells) in enumerate(rows):
         node = ids[cells["id"]] if "id" in cells else str(number)
         draft.node(node, table.where(row), cells.get("name"), positions[number], places[number])
+    for node, (row, cells) in zip(draft.ids, rows, strict=True):
+        for end in [cell] if (cell := cells.get("target", "")) in ids else listed_in(cell):
+            if (other := ids.get(end, end.removesuffix(".0"))) in draft.nodes:
+                draft.link(node, other, table.where(row))
+            draft.without_end += other not in draft.nodes
     draft.notes += table.left_out(columns.values())
-    found = draft.finish("csv", content.name, positions_only=True)
+    found = draft.finish("csv", content.name, positions_only=not draft.links)
     return replace(found, read_as=table.read_as("positions", columns))
 
 
 def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
     """For each row x, y and perhaps z in metres; nothing where it has no place. Raises ScenarioError."""
-    scales = {axis: _scale(table, columns[axis], _LENGTHS) for axis in _AXES if axis in columns}
+    scales = scales_of(table, {axis: columns[axis] for axis in _AXES if axis in columns}, LENGTHS)
     _check_decimal_marks(table, [(row, row.cells[columns[axis]]) for row in table.rows for axis in scales])
     positions = []
     for row in table.rows:
@@ -97,17 +90,17 @@ def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
 
 def places_in(table: Table, columns: dict[str, int]) -> list[Place | None]:
     """For each row latitude and longitude in degrees; None where it has no place. Raises ScenarioError."""
-    scales = {name: _scale(table, columns[name], _ANGLES) for name in _DEGREES}
+    scales = scales_of(table, {name: columns[name] for name in _DEGREES}, ANGLES)
     return [_place(table, row, columns, scales) for row in table.rows]
 
 
 def with_row_of_units(table: Table) -> Table:
     """The table with a first row such as `,km,km` as a part of its titles, or with a unit that it states elsewhere."""
     units = [cell.strip("()[]") for cell in table.rows[0].cells] if table.rows[1:] else []
-    known = [k for k, unit in enumerate(units[:200]) if unit.lower() in _LENGTHS | _ANGLES]
+    known = [k for k, unit in enumerate(units[:200]) if unit.lower() in LENGTHS | ANGLES]
     pair = ("x", "y") if table.has("x", "y") else _DEGREES
     if len(units) != len(table.titles) or any(table.columns.get(axis) not in known for axis in pair):
-        return replace(table, **stated_unit(table, _LENGTHS))
+        return replace(table, **stated_unit(table))
     pairs = zip(table.titles, units, strict=True)
     titles = [f"{title} ({unit})" if unit.strip("-") else title for title, unit in pairs]
     return replace(table, titles=titles, rows=table.rows[1:])
@@ -115,15 +108,7 @@ def with_row_of_units(table: Table) -> Table:
 
 def is_in_metres(title: str) -> bool:
     """Whether the title of an axis names no other unit."""
-    return _LENGTHS.get(_unit(title) or "m") == 1
-
-
-def _unit(title: str) -> str:
-    """`yd` for `x (yd)` and `x_yd`; empty where the title names no unit."""
-    if unit := word_and_unit(title)[1]:
-        return _REMARKS.sub("", unit.replace("_", " ")).strip(" ,;.")
-    *before, last = re.split(r"[\s_./-]+", title.lower())
-    return last if before and last in _LENGTHS | _ANGLES else ""
+    return LENGTHS.get(unit_of_axis(title) or "m") == 1
 
 
 def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]:
@@ -139,7 +124,8 @@ def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]
     if "x" in known and "y" in known and not content.columns:
         known = with_degrees(table, known, table.is_placed, notes)
     place = _AXES if "x" in known and "y" in known else tuple(_DEGREES)
-    columns = {name: column for name, column in known.items() if name in ("id", "name", "unit", *place)}
+    roles = ("id", "name", "unit", *place, "target" if content.columns else "")
+    columns = {name: column for name, column in known.items() if name in roles}
     if "id" not in columns and "name" in columns:
         columns["id"] = columns.pop("name")
     if table.is_placed and "id" not in columns:
@@ -154,16 +140,16 @@ def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]
 def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: list[str]) -> dict[str, int]:
     """The columns, with longitude and latitude for x and y where those are degrees, as maps export them."""
     x, y = known["x"], known["y"]
-    unit = (_unit(table.title(x)) if is_titled else "") or table.unit
+    unit = (unit_of_axis(table.title(x)) if is_titled else "") or table.unit
     rows = [row.cells for row in table.rows if len(row.cells) > max(x, y)]
     xs, ys = ([v for row in rows if (v := degrees_in(row[column])) is not None] for column in (x, y))
-    if (unit and unit not in _ANGLES) or not xs or not ys:
+    if (unit and unit not in ANGLES) or not xs or not ys:
         return known
     far_x, far_y = max(map(abs, xs)), max(map(abs, ys))
     if max(far_x, far_y) > 180 or min(far_x, far_y) > 90:
         return known
     extent = max(max(xs) - min(xs), max(ys) - min(ys))
-    is_marked = unit in _ANGLES or any("°" in row[x] for row in rows)
+    is_marked = unit in ANGLES or any("°" in row[x] for row in rows)
     # All nodes within a hand's breadth, yet metres from the origin: that is a site on a map.
     if not is_marked and not (0 < extent < 0.5 and max(far_x, far_y) > max(1.0, 20 * extent)):
         if is_titled and max(far_x, far_y) > 1 and any(re.search(r"[.,]\d{4}", row[x]) for row in rows):
@@ -176,16 +162,6 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
     notes.append(f"degrees: {table.title(east)} was read as longitude, {table.title(north)} as latitude")
     others = {name: column for name, column in known.items() if name not in _AXES}
     return {"longitude": east, "latitude": north} | others
-
-
-def _scale(table: Table, column: int, units: dict[str, float]) -> float:
-    """The metres or degrees in the unit that the title names. Raises ScenarioError for one that is not among these."""
-    unit = _unit(table.title(column)) or (table.unit if units is _LENGTHS else "")
-    if unit and unit not in units:
-        known = "m, km, cm, mm, in, ft, yd or mi" if units is _LENGTHS else "deg or rad"
-        allowed = f"a column name with {known}, or with no unit"
-        raise ScenarioError(table.name, table.title(column), allowed, "unknown unit")
-    return units.get(unit, 1.0)
 
 
 def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:

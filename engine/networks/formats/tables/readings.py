@@ -10,10 +10,12 @@ from itertools import combinations, islice, pairwise
 from engine.core.errors import ScenarioError
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
+from engine.networks.formats.stated import has_neighbours
 from engine.networks.formats.tables import evidence
 from engine.networks.formats.tables.adjacency import are_lists, blocks_in, lists_in
 from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS, NAMES, Ends, first_end
 from engine.networks.formats.tables.header import may_be_header
+from engine.networks.formats.tables.links import doubts
 from engine.networks.formats.tables.matrix import matrix_in
 from engine.networks.formats.tables.positions import position_readings, untitled_columns
 from engine.networks.formats.tables.rows import BLANK, DATA
@@ -64,8 +66,10 @@ def _other_ends(table: Table, *taken: int) -> list[Ends]:
     width = min(MOST_COLUMNS, max((len(row.cells) for row in table.rows), default=0))
     pairs = sorted(combinations(sorted({*range(width)} - {*taken}), 2), key=lambda at: at[1] - at[0])
     found = (Ends(table, a, b) for a, b in pairs if b == a + 1 or a == first_end(table))
-    usable = [ends for ends in found if ends.pairs and not ends.are_values]
-    return sorted(usable, key=lambda ends: (not ends.is_graph, not ends.is_tight, ends.has_loops))
+    usable = [
+        e for e in found if e.pairs and (e.are_paired or not (e.are_values or table.has_times(e.at[0])))
+    ]
+    return sorted(usable, key=lambda e: (not e.are_paired, not e.is_graph, not e.is_tight, e.has_loops))
 
 
 def _by_header(table: Table) -> list[Reading]:
@@ -85,7 +89,7 @@ def _by_header(table: Table) -> list[Reading]:
     loose = [e for e in plain if e.are_numbers and not e.is_tight and table.title(e.at[0]).lower() in _SINCE]
     if found and all(ends.are_values or ends in loose for ends in plain):
         others = _other_ends(table, *table.columns.values())
-        found += _rivals(table, [e for e in others if e.is_graph or are_paired(table.titles[e.at[0] :])])
+        found += _rivals(table, [e for e in others if e.is_graph or (e.are_paired and not e.are_values)])
     if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):
         found.append(_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
     return found or _by_unknown_header(table)
@@ -99,7 +103,7 @@ def _rivals(table: Table, others: list[Ends]) -> list[Reading]:
 
 def _positions(table: Table, fit: Fit) -> Reading:
     """Rows that have a time but no id may be the track of a node."""
-    times = [k for k in range(len(table.titles)) if table.has_times(k)]
+    times = [k for k in range(len(table.titles)) if table.has_times(k) or table.title(k).startswith("time_")]
     if not times or table.has("id") or (table.is_key(0) and 0 not in (*times, *table.columns.values())):
         return Reading("csv", fit)
     doubt = table.error(None, "--columns with time and id", "ambiguous: positions with a time")
@@ -109,26 +113,34 @@ def _positions(table: Table, fit: Fit) -> Reading:
 def _by_unknown_header(table: Table) -> list[Reading]:
     """The first two columns are links if they form a graph, and if nothing suggests that each row is a node."""
     start, width = first_end(table), min(MOST_COLUMNS, len(table.titles))
+    if table.titles[0].lower() == "id" and table.is_key(0) and not are_lists(table):  # the ids of the links
+        start = int((later := Ends(table, 1, 2)).are_paired and later.is_graph and later.is_tight)
     ends, numeric = Ends(table, start, start + 1), list(filter(table.is_numeric, range(width)))
-    is_paired = are_paired(table.titles[start:])
-    if of_nodes := table.columns.get("id") == 0 and not table.has("target"):
-        fits = table.title(1).lower() == "parent" and bool(ends.pairs) and ends.right <= set(table.column(0))
+    if of_nodes := table.columns.get("id") == start == 0 and not table.has("target"):
+        lists, is_plain = [k for k in range(width) if has_neighbours(table, k)], not doubts(table, ends.pairs)
+        if lists == [*range(1, width)] and (are_lists(table) or (is_plain and lists[1:])):
+            return [Reading("adjlist")]
+        fits = lists == [1] and is_plain and not ends.are_values and (ends.overlap or not table.is_key(0))
     else:
         texts = [k for k in range(width) if k not in (*ends.at, *numeric) and not table.has_times(k)]
         has_keys = ends.are_numbers and any(map(table.is_key, texts + [start] * (width > start + 3)))
         is_simple = len(set(ends.pairs)) == len(ends.pairs) and (ends.is_tight or len(ends.pairs) >= 20)
         is_matrix = 0 in texts or (start and width > 3 and set(table.column(0)) <= set(table.titles))
-        fits = ends.is_graph and not is_matrix and (is_paired or (is_simple and not has_keys))
+        fits = ends.is_graph and not is_matrix and (ends.are_paired or (is_simple and not has_keys))
     others, found = _other_ends(table), [Reading("adjlist", Fit.POSSIBLE)] * are_lists(table)
-    if fits and not may_be_measures(table.titles, ends.at):
-        others = [] if is_paired or of_nodes else [e for e in others if e.is_graph and e.at != ends.at]
+    if fits and not may_be_measures(table.titles, ends.at) and not table.has_times(start):
+        others = [] if ends.are_paired or of_nodes else [e for e in others if e.is_graph and e.at != ends.at]
         found += [_links(table, ends, Fit.BY_VALUES), *_rivals(table, others)]
     else:
-        problem = "a table of nodes without links or positions" if of_nodes else "unknown column names"
+        problem = (
+            "a table of nodes without links or positions"
+            if of_nodes and not any(e.overlap for e in others)
+            else "unknown column names"
+        )
         doubt = table.error(None, f"{NAMES} or id, latitude, longitude; or other --columns", problem)
         found += [_links(table, other, Fit.POSSIBLE, doubt) for other in others[:3] or [ends]]
     for x, y in islice(pairwise(numeric[1:] if numeric[:3] == [0, 1, 2] else numeric), 2):
-        found.append(Reading("csv", Fit.POSSIBLE, roles_at(id=0, x=x, y=y) if x else roles_at(x=x, y=y)))
+        found += position_readings(table, roles_at(id=0, x=x, y=y) if x else roles_at(x=x, y=y))
     return found
 
 

@@ -6,15 +6,23 @@ with weights, so these formats fit only if the values give evidence of times.
 
 from dataclasses import replace
 from itertools import pairwise
-from math import prod
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import is_name, number_in
+from engine.networks.formats.cells import FLAGS, STATES, is_name, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.left_out import with_rivals
-from engine.networks.formats.stated import shares_in
+from engine.networks.formats.ratios import (
+    MEASURES,
+    channel_columns,
+    not_a_ratio,
+    on_channel,
+    ratios_in,
+    unused_measures,
+    with_measures,
+)
+from engine.networks.formats.stated import cells_of
 from engine.networks.formats.tables.links import doubts
 from engine.networks.formats.tables.rows import Row
 from engine.networks.formats.tables.table import Table, table_of
@@ -29,10 +37,8 @@ from engine.networks.formats.times import (
 )
 from engine.networks.formats.titles import (
     are_paired,
-    is_delivery_ratio,
-    is_loss,
-    is_percent,
     is_time,
+    meaning_of,
     pairs_of,
     word_and_unit,
 )
@@ -113,8 +119,8 @@ def _overlap(table: Table, j: int, k: int) -> float:
 def _are_sightings(content: Content) -> bool:
     table = table_of(content)
     if columns := _named(content, table, _SIGHTING):
-        if content.columns or _of_intervals(content, table):
-            return bool(content.columns)
+        if (has_lengths := _of_intervals(content, table)) or content.columns:
+            return not has_lengths
         # A column `time` after the ends of links that appear once each may be their latency or their age.
         pairs = list(zip(table.column(columns["source"]), table.column(columns["target"]), strict=False))
         is_log = columns["time"] < columns["source"] or len(set(pairs)) < len(pairs)
@@ -138,19 +144,30 @@ def _are_intervals(content: Content) -> bool:
     return _overlap(table, 0, 1) > 2 * max(_overlap(table, 1, 2), _overlap(table, 1, 3))
 
 
+def _with_states(table: Table, used: Columns) -> Columns:
+    """The columns, together with the delivery ratios, and with a column such as `state` that says `up` and `down`."""
+    for k, title in enumerate(table.titles[:20] if "time" in used else ()):
+        if meaning_of(title) == "state" and k not in used.values():
+            levels = {None if cell in FLAGS else STATES.get(cell) for cell in cells_of(table, k)}
+            used = {"state": k} | used if levels == {0, 1} else used
+    return with_measures(table, used)
+
+
 def contact_readings(content: Content) -> list[Reading]:
     """The readings as contacts that fit, each with the rivals that use more of the columns."""
     table, found = table_of(content), []
     fit = Fit.BY_HEADER if table.titles or content.columns else Fit.BY_VALUES
-    is_settled = content.columns or any(is_delivery_ratio(title) or is_loss(title) for title in table.titles)
     for form in (form for form in CONTACTS if form.recognises(content)):
         if form.name == "contacts":
             used = _named(content, table, _SIGHTING) or _SIGHTING
         else:
             used = _of_intervals(content, table) or _INTERVAL
-        found += (
-            [Reading(form.name, fit)] if is_settled else with_rivals(table, Reading(form.name, fit), used)
-        )
+        reading, measures = Reading(form.name, fit), _with_states(table, used)
+        rivals = [] if content.columns else with_rivals(table, reading, used)[1:]
+        if measures != used:  # only a further column with two values may still switch the links
+            states = ((r, r.columns.index("state")) for r in rivals if "state" in r.columns)
+            rivals = [r for r, k in states if k not in measures.values() and len(set(table.column(k))) == 2]
+        found += [reading, *rivals]
     return found
 
 
@@ -158,27 +175,19 @@ class _Rows:
     """The rows of a table, with their ends as the nodes of a recording. Raises ScenarioError."""
 
     def __init__(self, content: Content, roles: Columns) -> None:
-        self.table = table = table_of(content)
+        self.table = table = on_channel(table_of(content), content.channel)
         found = _of_intervals(content, table) if roles is _INTERVAL else _named(content, table, roles)
         if found is None and (content.columns or table.has("source", "target")):
             given = ", ".join(content.columns or table.titles)[:60]
             allowed = f"{', '.join(roles)}, named by a header or by --columns"
             raise ScenarioError(table.name, given, allowed, "not a table of contacts")
-        self.columns = dict(found or roles)
-        self.columns |= {role: table.columns[role] for role in ("state", "loss") if table.has(role)}
+        self.columns = _with_states(table, found or roles)
         date = date_column(table.titles)
         has_clocks = any(":" in cell[:4] for k in self.columns.values() for cell in table.column(k)[:1])
-        for role, is_title in (("ratio", is_delivery_ratio), ("loss", is_loss)):
-            k = next((k for k, title in enumerate(table.titles) if is_title(title)), None)
-            if k is not None and k not in self.columns.values() and not self.has_ratios:
-                self.columns[role] = k
         if date is not None and date not in self.columns.values() and (has_clocks or not content.columns):
             self.columns["date"] = date
-        channels = [k for k, title in enumerate(table.titles) if word_and_unit(title)[0] == "channel"]
-        if self.has_ratios and any(len(set(table.column(k))) > 1 for k in channels[:20]):
-            allowed = (
-                "the rows of one channel; or a K7 trace, with its line of JSON and with commas between fields"
-            )
+        if self.has_ratios and any(len(set(table.column(k)) - {""}) > 1 for k in channel_columns(table)):
+            allowed = "--channel with the number of a channel"
             raise table.error(None, allowed, "delivery ratios of several channels")
         self.recording = Recording(table.name)
         draft = self.recording.draft
@@ -197,7 +206,7 @@ class _Rows:
     @property
     def has_ratios(self) -> bool:
         """Whether a column gives the quality of one direction of a link."""
-        return "ratio" in self.columns or "loss" in self.columns
+        return not MEASURES.isdisjoint(self.columns)
 
     def seconds(self, *roles: str) -> list[float]:
         """The times in these columns, one column after the other and with the same origin."""
@@ -225,22 +234,15 @@ class _Rows:
 
     def ratios(self) -> list[float]:
         """The delivery ratio of each row, which is 1 in a table without such a column."""
-        table, ratios = self.table, []
-        in_percent = "ratio" in self.columns and is_percent(table.title(self.columns["ratio"]))
-        factors = [shares_in(table, role, k) for role, k in self.columns.items() if role in ("state", "loss")]
-        for row, cells, *shares in zip(table.rows, self.cells, *factors, strict=True):
-            cell = cells.get("ratio", "1")
-            number, whole = number_in(cell.rstrip(" %")), 100 if in_percent or "%" in cell else 1
-            if number is None or not all(0 <= share <= 1 for share in (number / whole, *shares)):
-                allowed = "a share from 0 to 1, or a percentage below a column name with %"
-                found = cells.get("ratio", cells.get("loss", ""))[:60]
-                raise ScenarioError(table.where(row), found, allowed, "not a delivery ratio")
-            ratios.append(abs(prod(shares, start=number / whole)))
-        return ratios
+        ratios = ratios_in(self.table, self.columns)
+        if None in ratios:
+            raise not_a_ratio(self.table, self.table.rows[ratios.index(None)])
+        return [ratio or 0.0 for ratio in ratios]
 
     def finish(self, kind: str, what: str) -> NetworkFile:
         """The network of the recording."""
         self.recording.draft.notes += self.table.left_out(self.columns.values())
+        self.recording.draft.notes += unused_measures(self.table, self.columns)
         return self.recording.finish(kind, self.table.read_as(what, self.columns))
 
 
@@ -261,10 +263,19 @@ def _read_sightings(content: Content) -> NetworkFile:
         return rows.finish(
             "contacts", f"{'delivery ratios' if rows.has_ratios else 'states of links'} over time"
         )
-    period_s = min((round(b - a, 6) for a, b in pairwise(sorted(set(times)))), default=0) or SHORTEST_S
+    period_s = _period_s(times, rows.ends)
     seen = zip(times, rows.ends, strict=True)
     rows.recording.add_contacts([Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in seen])
     return rows.finish("contacts", f"contacts of {period_s:g} s each")
+
+
+def _period_s(times: list[float], ends: list[tuple[str, str]]) -> float:
+    """The shortest interval between two times, unless the pairs are sampled far more slowly, each on its own clock."""
+    period_s = min((round(b - a, 6) for a, b in pairwise(sorted(set(times)))), default=0) or SHORTEST_S
+    seen = sorted(set(zip(ends, times, strict=True)))
+    gaps = sorted(round(b - a, 6) for (pair, a), (other, b) in pairwise(seen) if pair == other)
+    regular = [gap for gap in gaps if 10 * period_s <= gap <= 1.1 * gaps[0]]
+    return regular[-1] if len(regular) > max(1, len(gaps) / 2) else period_s
 
 
 def _read_intervals(content: Content) -> NetworkFile:

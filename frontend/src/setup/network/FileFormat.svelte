@@ -25,6 +25,7 @@
     ['duration', 'duration'],
     ['state', 'link state'],
     ['loss', 'link loss'],
+    ['pdr', 'delivery ratio'],
     ['x', 'x'],
     ['y', 'y'],
     ['z', 'z'],

@@ -1,0 +1,196 @@
+"""The delivery ratios in a table of links or contacts: which columns hold them, and what they say about each row."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from copy import copy
+from itertools import compress
+from math import prod
+from statistics import fmean
+from typing import TypeVar
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import MISSING, number_in
+from engine.networks.formats.draft import Draft
+from engine.networks.formats.stated import Row, Table, cells_of, level_in, shares_in
+from engine.networks.formats.titles import (
+    is_count_of,
+    is_delivery_ratio,
+    is_loss,
+    is_percent,
+    is_ratio_back,
+    may_be_ratio,
+    meaning_of,
+    word_and_unit,
+)
+from engine.networks.weak_links import NEVER
+
+MEASURES = frozenset(("pdr", "loss", "received"))
+"""The roles of the columns that give the quality of one direction of a link."""
+MOST_COLUMNS = 40
+
+Columns = dict[str, int]
+T = TypeVar("T", bound=Table)
+
+
+def with_measures(table: Table, used: Columns) -> Columns:
+    """The columns, together with those that give the state or the delivery ratio according to the user or the header."""
+    used = used | {role: table.columns[role] for role in ("state", "loss", "pdr") if role in table.columns}
+    if not MEASURES.isdisjoint(used):
+        return used
+    titles = {k: title for k, title in enumerate(table.titles[:MOST_COLUMNS]) if k not in used.values()}
+    back = [k for k, title in titles.items() if is_ratio_back(title) and _levels(table, k, 100)]
+    if back and not _is_timed(used):
+        there = [
+            k for k, title in titles.items() if may_be_ratio(title) and k not in back and _levels(table, k)
+        ]
+        return used | {"pdr": there[0], "back": back[0]} if there else used
+    for role, is_title in (("pdr", is_delivery_ratio), ("loss", is_loss), ("pdr", may_be_ratio)):
+        for k in (k for k, title in titles.items() if is_title(title)):
+            # Above 1, a loss may be in dB, and a quality may have any scale. A quality of 0 may mean "unknown".
+            levels = _levels(table, k, 100 if is_title is is_delivery_ratio else 1)
+            is_timed = is_title is not may_be_ratio and _is_timed(used)
+            if is_timed or (levels and (is_title is not may_be_ratio or 0 < min(levels) < 1)):
+                return used | {role: k}
+    counts = {
+        role: k for k, title in titles.items() for role in ("sent", "received") if is_count_of(role, title)
+    }
+    rows = zip(*(map(number_in, cells_of(table, counts[role])) for role in sorted(counts)), strict=True)
+    are_counts = len(counts) == 2 and all(a is not None and b and 0 <= a <= b for a, b in rows)
+    return used | counts if are_counts else used
+
+
+def _is_timed(used: Columns) -> bool:
+    return "time" in used or "start" in used
+
+
+def _levels(table: Table, k: int, most: float = 1) -> list[float]:
+    """The distinct numbers of a column; nothing unless they lie between 0 and `most`, or are marked as percentages."""
+    cells = set(cells_of(table, k)).difference(MISSING)
+    whole = 100 if is_percent(table.title(k)) or any("%" in cell for cell in cells) else 1
+    levels = [n / whole for n in map(level_in, cells) if n is not None and 0 <= n / whole <= most]
+    return levels if len(levels) == len(cells) else []
+
+
+def has_shares(table: Table, k: int) -> bool:
+    """Whether neither the name nor the values of a column speak against delivery ratios."""
+    is_named = k < len(table.titles) and meaning_of(table.titles[k]) in ("", "quality")
+    return is_named and any(0 < level < 1 for level in _levels(table, k))
+
+
+def ratios_in(table: Table, used: Columns) -> list[float | None]:
+    """The delivery ratio of each row: 1 without such columns, None if the value is missing.
+
+    In a column to which the user gave the role `pdr`, a missing value is 0. Raises ScenarioError.
+    """
+    factors = [shares_in(table, role, used[role]) for role in ("state", "loss", "pdr") if role in used]
+    if "received" in used:
+        counts = zip(
+            *(map(number_in, cells_of(table, used[role])) for role in ("received", "sent")), strict=True
+        )
+        factors.append([(received or 0) / (sent or 1) for received, sent in counts])
+    cells = cells_of(table, used["pdr"]) if "pdr" in used else ["1"] * len(table.rows)
+    ratios: list[float | None] = []
+    is_timed = _is_timed(used) and "pdr" not in table.columns
+    for row, cell, *shares in zip(table.rows, cells, *factors, strict=True):
+        if (cell not in MISSING and level_in(cell) is None) or not all(0 <= share <= 1 for share in shares):
+            raise not_a_ratio(table, row)
+        if is_timed and (number_in(cell) or 0) > 1 and not is_percent(table.title(used["pdr"])):
+            raise not_a_ratio(table, row)
+        is_unknown = cell in MISSING and "pdr" not in table.columns and all(shares[:-1])
+        ratios.append(None if is_unknown else abs(prod(shares, start=1.0)))
+    return ratios
+
+
+def not_a_ratio(table: Table, row: Row) -> ScenarioError:
+    """The error for a row without a valid delivery ratio."""
+    return table.error(
+        row, "a share from 0 to 1, or a percentage below a column name with %", "not a delivery ratio"
+    )
+
+
+def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft: Draft) -> None:
+    """Link the two ends of each row. The mean ratio of a direction becomes its quality. Raises ScenarioError."""
+    rows, ratios, measured = list(table.rows), ratios_in(table, used), defaultdict(list)
+    if "back" in used:
+        rows, ends = rows * 2, [*ends, *(pair[::-1] for pair in ends)]
+        ratios += ratios_in(table, used | {"pdr": used["back"]})
+    for pair, ratio in zip(ends, ratios, strict=True):
+        if ratio is not None and not MEASURES.isdisjoint(used):
+            measured[tuple(pair)].append(ratio)
+    means = {pair: round(fmean(values), 12) or NEVER for pair, values in measured.items()}
+    for row, pair, ratio in zip(rows, ends, ratios, strict=True):
+        if len(pair) == 2 and ratio != 0:
+            there = means.get(tuple(pair))
+            quality = None if there is None else (there, means.get((pair[1], pair[0]), there))
+            draft.link(pair[0], pair[1], f"{table.name}, line {row.line}", quality)
+    if zeros := ratios.count(0):
+        if "pdr" in used and "state" not in used:
+            draft.notes.append(f"rows in which {table.title(used['pdr'])} is 0 give no link: {zeros:,}")
+        else:
+            names = " or ".join(table.title(k) for role, k in used.items() if role in (*MEASURES, "state"))
+            draft.notes.append(f"rows that give no link according to {names}: {zeros:,}")
+    if one_way := sum(ratio > NEVER == means.get(pair[::-1]) for pair, ratio in means.items()):
+        draft.notes.append(f"links that work in one direction only: {one_way:,}")
+    if means:
+        draft.notes.append(
+            "the delivery ratios are the qualities of the links, which only the radio measured applies"
+        )
+    if any(values[1:] for values in measured.values()):
+        draft.notes.append("the delivery ratios of several rows for the same direction were averaged")
+    draft.notes += unused_measures(table, used)
+    for k, title in enumerate(table.titles[:MOST_COLUMNS] or ["weight"] * 3):
+        is_weight = meaning_of(title) == "quality" or "weight" in title.lower()
+        if is_weight and k not in used.values() and not is_loss(title):
+            cells = zip(cells_of(table, k), ratios, strict=False)
+            if zeros := sum(level_in(cell) == 0 != ratio for cell, ratio in cells):
+                note = f"rows in which {table.title(k)} is 0 are links nevertheless: {zeros:,}"
+                draft.notes.append(f"{note}; {_option(used, 'state', k)} leaves them out")
+
+
+def unused_measures(table: Table, used: Columns) -> list[str]:
+    """A note on the first column that may hold delivery ratios, if no column was read as such."""
+    taken = {k for role, k in used.items() if role != "state"}
+    for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
+        if k not in taken and (is_loss(title) or has_shares(table, k)):
+            option = _option(used, "loss" if is_loss(title) else "pdr", k)
+            return [f"the links lose nothing; if {table.title(k)} is a share of the frames, use {option}"]
+    return []
+
+
+def _option(used: Columns, role: str, k: int) -> str:
+    roles = {
+        column: name
+        for name, column in (used | {role: k}).items()
+        if name not in ("sent", "received", "back", "date")
+    }
+    return "--columns=" + ",".join(roles.get(column, "-") for column in range(max(roles) + 1))
+
+
+def channel_columns(table: Table) -> list[int]:
+    """The columns that name the radio channel of each row."""
+    return [k for k, title in enumerate(table.titles[:MOST_COLUMNS]) if word_and_unit(title)[0] == "channel"][
+        :1
+    ]
+
+
+def on_channel(table: T, channel: int | None) -> T:
+    """The table with the rows of the chosen channel, and the rows without a channel. Raises ScenarioError."""
+    if channel is None:
+        return table
+    if not (columns := channel_columns(table)):
+        raise no_channels(table.name, channel)
+    cells = cells_of(table, columns[0])
+    if channel not in map(number_in, cells):
+        allowed = ", ".join(sorted(set(filter(None, cells))))[:100]
+        raise ScenarioError("channel", channel, allowed, f"{table.name} has no such channel")
+    chosen = copy(table)
+    vars(chosen)["rows"] = list(
+        compress(table.rows, (not cell or number_in(cell) == channel for cell in cells))
+    )
+    return chosen
+
+
+def no_channels(name: str, channel: int) -> ScenarioError:
+    """The error for a channel that was chosen from a file without channels."""
+    allowed = "no channel; or a K7 trace, or a table of links with a column channel"
+    return ScenarioError("channel", channel, allowed, f"{name} has no channels")

@@ -1,0 +1,132 @@
+"""Tables of measured links: their delivery ratios, their channels and their sampling periods."""
+
+from random import Random
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.networks.weak_links import NEVER
+from tests.engine.networks.random_tables import KNOWN_ENDS, link_rows
+from tests.engine.networks.test_table_readings import answers, changes, links, opened
+
+MEASURES = {
+    "pdr": lambda n: [n / 100],
+    "PRR (%)": lambda n: [n],
+    "pdr_mean": lambda n: [n / 100],
+    "success rate": lambda n: [f"{n}%"],
+    "loss": lambda n: [(100 - n) / 100],
+    "sent,received": lambda n: [200, 2 * n],
+    "rx_count,tx_count": lambda n: [n, 100],
+    "link_quality": lambda n: [n / 100],
+}
+
+
+def ratios(file):
+    """The share of frames that arrive at the start, for each direction of each link."""
+    topology = file.network.topology
+    both = [history[0][1:] for history in topology.trace.ratios] if topology.trace else topology.quality
+    ways = [way for link in topology.links for way in (link, link[::-1])]
+    return dict(zip(ways, (round(ratio, 4) for pair in both for ratio in pair), strict=True))
+
+
+@pytest.mark.parametrize("time", [[], ["time"]])
+@pytest.mark.parametrize("measure", MEASURES)
+def test_random_delivery_ratios_apply_in_each_direction(measure, time):
+    for seed in range(8):
+        r, rows, truth = Random(seed), [], {}
+        for a, b in link_rows(r)[0]:
+            there, back = (
+                r.randint(2, 99),
+                r.choice([None, 40 * (measure == "link_quality"), r.randint(1, 99)]),
+            )
+            truth |= {(a, b): there / 100, (b, a): (there if back is None else back) / 100}
+            ways = [(a, b, there), (b, a, back)][: 1 if back is None else 2]
+            rows += [[0] * len(time) + [u, v, *MEASURES[measure](n)] for u, v, n in ways]
+        text = "\n".join(
+            ",".join(map(str, row)) for row in [[*time, r.choice(KNOWN_ENDS[:5]), measure], *rows]
+        )
+        assert ratios(opened(text)) == truth, text
+
+
+def test_a_ratio_of_0_is_not_taken_for_an_unknown_quality():
+    topology = opened("src,dst,pdr\nc,b,0\nb,c,0.05\na,c,0\n").network.topology
+    assert (topology.links, topology.quality) == ((("b", "c"),), ((0.05, NEVER),))
+
+
+def test_the_role_pdr_names_any_column():
+    text = "src,dst,Rate\na,b,0.9\nb,a,0.4\n"
+    assert "--columns=source,target,pdr" in opened(text).network.notes[-2]
+    assert ratios(opened(text, columns=["source", "target", "pdr"])) == {("a", "b"): 0.9, ("b", "a"): 0.4}
+    found = answers("time,src,dst,Rate\n0,a,b,0.9\n0,b,a,0.4\n9,a,b,0.2\n")
+    assert ratios(found["--format contacts --columns time,source,target,pdr"]) == {
+        ("a", "b"): 0.9,
+        ("b", "a"): 0.4,
+    }
+
+
+@pytest.mark.parametrize(
+    "column", ["weight,0.5", "loss,70", "loss (dB),0.5", "quality,200", "delivery,Monday"]
+)
+def test_other_values_are_no_delivery_ratios(column):
+    assert opened("source,target,{}\na,b,{}\n".format(*column.split(","))).network.topology.quality is None
+
+
+def test_a_channel_selects_the_rows():
+    static = "src,dst,channel,pdr\na,b,11,0.1\na,b,26,0.9\n"
+    timed = "time,src,dst,channel,pdr\n0,a,b,11,0.1\n0,a,b,26,0.9\n"
+    assert ratios(opened(static))["a", "b"] == 0.5
+    for text in (static, timed):
+        assert [ratios(opened(text, channel=channel))["a", "b"] for channel in (11, 26)] == [0.1, 0.9]
+        with pytest.raises(ScenarioError, match=r"no such channel.*11, 26"):
+            opened(text, channel=12)
+    with pytest.raises(ScenarioError, match="has no channels"):
+        opened("id,x,y,channel\na,0,0,26\nb,5,0,26\n", channel=26)
+
+
+def test_pairs_that_are_sampled_on_their_own_clocks_stay_in_contact():
+    rows = "".join(f"{t},a,b\n{t + 0.013},b,c\n" for t in (0, 10, 20))
+    assert changes(opened(f"time,src,dst\n{rows}"))[frozenset("ab")] == [(0, 1, 1), (30, 0, 0)]
+
+
+@pytest.mark.parametrize(
+    "times", [("0 days 23:59:50", "1 days 00:00:10"), ("29.02.2024 23:59:50", "01.03.2024 00:00:10")]
+)
+def test_times_may_be_written_as_pandas_and_spreadsheets_write_them(times):
+    assert changes(opened("time,src,dst\n{},a,b\n{},b,c\n".format(*times)))[frozenset("ab")] == [
+        (0, 1, 1),
+        (20, 0, 0),
+    ]
+
+
+def test_the_role_duration_needs_no_format():
+    file = opened("0,a,b,7\n20,b,c,3\n", columns=["time", "source", "target", "duration"])
+    assert changes(file)[frozenset("ab")] == [(0, 1, 1), (7, 0, 0)]
+
+
+def test_a_time_in_a_commented_header_is_no_node():
+    assert links(opened("# timestamp,user_a,user_b,rssi\n0,1,2,-80\n0,3,2,-90\n300,1,2,-70\n")) == "1~2 2~3"
+
+
+def test_positions_keep_the_links_that_a_column_lists():
+    found = answers("node,parent,x,y\n1,,0,0\n2,1,10,0\n3,2,50,0\n")["--format csv --columns id,target,x,y"]
+    assert (links(found), found.network.topology.unit, found.network.topology.nodes[2].x) == (
+        "1~2 2~3",
+        "m",
+        50,
+    )
+
+
+def test_degrees_are_offered_below_unknown_names():
+    found = answers("nodo,latitud,longitud\n1,48.1,11.5\n2,48.101,11.5\n")
+    south, north = found["--format csv --columns id,latitude,longitude"].network.topology.nodes
+    assert south.y - north.y == pytest.approx(111.2, abs=0.2)
+
+
+def test_a_second_column_may_have_the_ratio_back():
+    found = ratios(opened("src,dst,pdr_ba,pdr_ab\na,b,0.1,0.9\nb,c,0.4,0\na,c,0,0\n"))
+    assert found == {("a", "b"): 0.9, ("b", "a"): 0.1, ("b", "c"): 0, ("c", "b"): 0.4}
+
+
+def test_a_state_beside_a_ratio_is_asked_about():
+    found = answers("time,src,dst,loss,connected\n0,a,b,20,1\n5,a,b,80,0\n")
+    assert [changes(file)[frozenset("ab")][1] for file in found.values()][:2] == [(5, 0.2, 0.2), (5, 0, 0)]

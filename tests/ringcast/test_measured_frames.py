@@ -1,0 +1,52 @@
+"""DataFrames whose index names the nodes, and DataFrames of measured links."""
+
+import re
+
+import pandas as pd
+import pytest
+
+import ringcast
+
+pytestmark = pytest.mark.filterwarnings("ignore:DataFrame")
+PLACES = [(0, 0.5), (10.2, 5), (20, 0), (30.5, 1)]
+
+
+def run(frame, **options):
+    return ringcast.run(
+        topology=frame, **{"protocol": "flooding", "duration_s": 0.1, "engine": "interpreted"} | options
+    )
+
+
+@pytest.mark.parametrize("ids", [[3, 1, 2, 0], ["gw", "s1", "s2", "s3"]])
+@pytest.mark.parametrize(
+    ("names", "options"), [(None, {}), (["x", "y"], {}), (["Ost", "Nord"], {"columns": "x,y"})]
+)
+def test_the_index_names_the_positions(ids, names, options):
+    graph = run(pd.DataFrame(PLACES, ids, names), range_m=12, **options).graph()
+    assert set(map(frozenset, graph.edges)) == {frozenset(ids[k : k + 2]) for k in range(3)}
+
+
+def test_an_index_of_names_is_not_dropped_for_links():
+    with pytest.raises(ringcast.ScenarioError, match=r'the index may name nodes.*columns="x,y"'):
+        run(pd.DataFrame([(0, 5), (10, 5), (20, 0)], ["gw", "s1", "s2"]))
+    assert set(run(pd.DataFrame([(1, 2), (2, 3)], [7, 9])).graph().edges) == {(1, 2), (2, 3)}
+
+
+def test_candidates_can_be_pasted_into_a_call(tmp_path):
+    (path := tmp_path / "rooms.csv").write_text("V1,V2\nkitchen,hall\nhall,attic\n")
+    with pytest.raises(ringcast.ScenarioError) as caught:
+        run(path)
+    assert re.findall(r"format=.*?(?= for )", str(caught.value)) == [
+        f'format="edgelist", header={k}' for k in (1, 0)
+    ]
+
+
+def test_delivery_ratios_change_only_the_runs_on_the_measured_radio():
+    links = pd.DataFrame({"src": [*"abbc"], "dst": [*"bacb"], "pdr": [1, 1, 0, 0.9]})
+    events = [{"t": 0, "do": "subscribe", "node": node, "channel": "x"} for node in "bc"]
+    traffic = {"duration_s": 20, "events": [*events, {"t": 15, "do": "publish", "node": "a", "channel": "x"}]}
+    plain = run(links[["src", "dst"]], **traffic)
+    assert run(links, **traffic).report["digest"] == plain.report["digest"]
+    with pytest.warns(UserWarning, match=r"unreachable \(c\)|^DataFrame"):
+        measured = run(links, radio={"kind": "measured"}, **traffic)
+    assert (len(plain.deliveries), len(measured.deliveries)) == (2, 1)
