@@ -18,7 +18,6 @@ _KEYWORDS = {option.flag: name for name, option in OPTIONS.items()} | {
     "--mobility": "mobility",
 }
 _FLAG = re.compile(rf"""(?<![\w-])({"|".join(_KEYWORDS)})\b(?:[ =]((?:'[^']*'|"'")+|[\w,.-]*[\w-]))?""")
-_BETWEEN_FLAGS = re.compile(r"--(?:format|columns|header)[ =]\S*[\w-](?= --(?:columns|header|sheet)\b)")
 
 
 def warn(text: str) -> None:
@@ -31,7 +30,7 @@ def warn(text: str) -> None:
 
 def with_keywords(text: str) -> str:
     """The text with `columns="id,x,y"` for `--columns id,x,y`, and so on."""
-    return _FLAG.sub(_as_keyword, _BETWEEN_FLAGS.sub(r"\g<0>,", text))
+    return _FLAG.sub(lambda found: _as_keyword(found) + "," * text.startswith(" --", found.end()), text)
 
 
 def _as_keyword(found: re.Match[str]) -> str:

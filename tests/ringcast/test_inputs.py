@@ -26,7 +26,7 @@ FILES = {
     "pair.csv": "id,x,y\na,0,0\nb,10,0\n",
     "bare-pair.csv": "0,0,a\n10,0,b\n",
     "bare-walk.csv": "b,10,0,0\nb,5000,0,5\n",
-    "neighbours.csv": "node,neighbor,rssi\na,c,-60\nc,b,-70\n",
+    "neighbours.csv": "node,heard,rssi\na,c,-60\nc,b,-70\n",
     "lists.txt": "a c d\nd b\n",
     "trace.k7": '{"channels": [11, 26]}\ndatetime,src,dst,channel,mean_rssi,pdr,tx_count\n'
     + "".join(
@@ -344,7 +344,9 @@ def test_mistakes_name_keywords_and_not_flags(fields, says):
 
 def test_advice_names_the_keywords_with_their_values():
     advice = "--columns=-,source,target --sheet 'It'\"'\"'s new' --header 0, --format adjlist or --columns names them"
-    expected = 'columns="-,source,target" sheet="It\'s new" header=0, format="adjlist" or columns= names them'
+    expected = (
+        'columns="-,source,target", sheet="It\'s new", header=0, format="adjlist" or columns= names them'
+    )
     assert with_keywords(advice) == expected
 
 

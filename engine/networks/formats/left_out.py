@@ -69,8 +69,9 @@ def with_rivals(table: Table, reading: Reading, used: Columns) -> list[Reading]:
     """The reading, which uses these columns, and the readings that also use a column which may change the network."""
     width = min(MOST_COLUMNS, max([len(table.titles), *(len(row.cells) for row in table.rows)]))
     meanings = {k: meaning_of(table.titles[k]) if table.titles[k:] else "" for k in range(width)}
-    counts = [k for role, k in with_measures(table, used).items() if role in ("sent", "received", "back")]
-    others = {k: meaning for k, meaning in meanings.items() if k not in (*used.values(), *counts)}
+    measures = with_measures(table, used)  # a ratio in a single column may be missing, so it has a rival
+    taken = measures if "sent" in measures or "back" in measures else used
+    others = {k: meaning for k, meaning in meanings.items() if k not in taken.values()}
     pairs = list(zip(cells_of(table, used["source"]), cells_of(table, used["target"]), strict=True))
     fit, first = min(reading.fit, Fit.DOUBTFUL), None if table.titles else table.rows[0]
 

@@ -129,4 +129,4 @@ def test_a_second_column_may_have_the_ratio_back():
 
 def test_a_state_beside_a_ratio_is_asked_about():
     found = answers("time,src,dst,loss,connected\n0,a,b,20,1\n5,a,b,80,0\n")
-    assert [changes(file)[frozenset("ab")][1] for file in found.values()][:2] == [(5, 0.2, 0.2), (5, 0, 0)]
+    assert [changes(file)[frozenset("ab")][1] for file in [*found.values()][:2]] == [(5, 0.2, 0.2), (5, 0, 0)]
