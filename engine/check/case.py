@@ -22,6 +22,7 @@ class Case:
     guarded: whether every access of a rule to the state is watched, which takes several times as long.
     delay_s: the time that a message takes over a link; None: the default of the ideal radio.
     deliver_s: the time that a delivery may take over these links; None: the time that the protocol promises.
+    until_s: the case is watched at least until this time, even if its last deadline is earlier.
     """
 
     seed: int
@@ -32,6 +33,7 @@ class Case:
     guarded: bool = False
     delay_s: float | None = None
     deliver_s: float | None = None
+    until_s: float = 0.0
 
     @property
     def clients(self) -> list[str]:

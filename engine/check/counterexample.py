@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from itertools import groupby
+from math import inf
 from typing import Any
 
 from engine.check.case import Case, Event
@@ -73,8 +74,9 @@ class Counterexample:
         if case.delay_s is not None:
             network += f", where a hop takes {case.delay_s:g} s"
         events = [event for event in case.events if event["t"] <= failure.end_s]
-        if any(event["do"] == "delay-message" for event in events):
-            events = [event for event in events if event["do"] != "deliver-message"]  # it only ends the delay
+        delayed_s = min((event["t"] for event in events if event["do"] == "delay-message"), default=inf)
+        # A later delivery only ends the delay.
+        events = [event for event in events if event["do"] != "deliver-message" or event["t"] <= delayed_s]
         published = [event["t"] for event in events if event["do"] == "publish"]
         if not failure.ends_run and published == [failure.t] and events[-1]["do"] == "publish":
             events.pop()  # the failure names it, and comes next in the order of time

@@ -35,11 +35,12 @@ class GivenUp(Interruption):
 
 
 class Delivery(NamedTuple):
-    """`publication` counts from 1."""
+    """`publication` counts from 1. `is_altered`: it was made on another channel, or with other content."""
 
     t: float
     node: str
     publication: int
+    is_altered: bool = False
 
 
 @dataclass
@@ -152,7 +153,10 @@ def _advance(
         sent, pairs = sum(run.simulation.sim.counts) - before, len(ids) ** 2
         for record in run.drain():
             if record[0] == DELIVER:
-                seen.deliveries.append(Delivery(record[1], ids[record[3]], record[5]))
+                _, t, _, v, channel, number = record
+                made = run.simulation.deliveries.get(number)
+                is_altered = made is not None and made.t <= t and made.channel != channel
+                seen.deliveries.append(Delivery(t, ids[v], number, is_altered))
             elif record[0] == SEND and (number := getattr(record[7], "publication", 0)) > 0:
                 copies[number] += 1
         heavy_s = heavy_s + 1 if sent > 40 + 10 * pairs else 0

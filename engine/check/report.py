@@ -294,20 +294,21 @@ def _passes(report: CheckReport, left_out: Sequence[str]) -> str:
     sentences = [f"{report.title} passes {report.cases:,} of {report.cases:,} cases."] if report.cases else []
     if not report.exhaustive:
         return sentences[0]
-    if complete := [search for search in report.searches if search.state == "complete" and search.cases]:
-        bounds = "; ".join(f"{search.title.lower()} ({search.bounds})" for search in complete)
-        sentences.append(f"{report.title} passes the exhaustive search within these bounds: {bounds}.")
-    sentences += [
+    cut = [
         f"The search of {search.title.lower()} found no failure, but it was cut short after {search.states:,} states."
         for search in report.searches
         if search.state != "complete"
     ]
+    if complete := [search for search in report.searches if search.state == "complete" and search.cases]:
+        bounds = "; ".join(f"{search.title.lower()} ({search.bounds})" for search in complete)
+        what = "the rest of the search" if cut else "the exhaustive search"
+        sentences.append(f"{report.title} passes {what} within these bounds: {bounds}.")
     sentences += [
         f"The search of {search.title.lower()} had nothing to test."
         for search in report.searches
         if search.state == "complete" and not search.cases
     ]
-    return " ".join([*sentences, *left_out])
+    return " ".join([*cut, *sentences, *left_out])
 
 
 def unchecked(

@@ -130,7 +130,7 @@ class Checker:
                     max(deadlines), lambda seen: any(f.kind is sought for f in findings(seen).failures)
                 )
         ends = [settling_since(model, promised) + promised.settle_s, *(event["t"] for event in case.events)]
-        document = case.document(self.protocol, max(ends) + promised.deliver_s)
+        document = case.document(self.protocol, max(max(ends) + promised.deliver_s, case.until_s))
         domains = not self._is_judged and Promise.CORRUPTION in self.promises and sought is None
         seen = play(
             document, guarded=case.guarded, interim=interim, domains=domains, rows=not self._is_judged
@@ -201,6 +201,18 @@ class Checker:
         yield found
         for _ in shrinking(found.case, still_fails, self.spec.promised.settle_s):
             yield found
+        if not is_brief and self._is_after_deadline(found):
+            # Some events may remain only because they make the simulation last until the failure.
+            watched = replace(found.case, until_s=found.failure.end_s)
+            for _ in shrinking(watched, still_fails, self.spec.promised.settle_s):
+                yield found
+
+    def _is_after_deadline(self, found: Counterexample) -> bool:
+        """Whether the failure shows later than the deadline of the publication before it."""
+        case, failure = found.case, found.failure
+        made = (e["t"] for e in case.events if e["do"] == "publish" and e["t"] <= failure.t)
+        deadline = max(made, default=0) + self._spec_for(case).promised.deliver_s
+        return failure.kind not in (Kind.MISSED, Kind.MISJUDGED) and failure.end_s > deadline
 
 
 def unusable(params: object, consequence: str, error: ScenarioError) -> ScenarioError:

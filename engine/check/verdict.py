@@ -10,8 +10,8 @@ from dataclasses import dataclass, replace
 from math import inf
 
 from engine.check.failure import EXPECTED, Kind
-from engine.check.findings import CALM_S
-from engine.check.play import Observed, play
+from engine.check.findings import CALM_S, wrongly
+from engine.check.play import Delivery, Observed, play
 from engine.core.errors import ScenarioError
 from engine.run.deliveries import Publication
 from engine.run.run import Run
@@ -116,9 +116,9 @@ def _verdicts(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
     elif expect.what == "no-route":
         yield from _stale(expect, run)
     elif expect.what in ("delivery", "judged-delivery"):
-        arrivals: defaultdict[tuple[str, int], list[float]] = defaultdict(list)
-        for t, node, number in seen.deliveries:
-            arrivals[node, number].append(t)
+        arrivals: defaultdict[tuple[str, int], list[Delivery]] = defaultdict(list)
+        for delivery in seen.deliveries:
+            arrivals[delivery.node, delivery.publication].append(delivery)
         wrong_s = max((t for t, wrong in seen.verdicts if wrong), default=-inf)
         for p in run.publications:
             if expect.publication in (None, p.number):
@@ -128,11 +128,13 @@ def _verdicts(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
 
 
 def _delivery(
-    expect: Expectation, run: Run, p: Publication, node: str, times: list[float], wrong_s: float
+    expect: Expectation, run: Run, p: Publication, node: str, got: list[Delivery], wrong_s: float
 ) -> Verdict:
-    """`times`: when the node got the publication. `wrong_s`: the last time at which a judge called a layer wrong."""
-    name = _name(run, node)
+    """`got`: the node's deliveries of the publication. `wrong_s`: the last time at which a judge called a layer wrong."""
+    name, times = _name(run, node), [delivery.t for delivery in got]
     should = f"Node {name} should get {_named(run, p)} exactly once."
+    if got and got[0].is_altered:
+        return _altered(run, p, got[0])
     if len(times) > 1:
         return Verdict(True, times[1], node, should, f"Node {name} gets a second copy at {times[1]:.2f} s.")
     happened = f"Node {name} has not received it by {expect.by_s:g} s"
@@ -144,8 +146,17 @@ def _delivery(
     return Verdict(is_correct and not times, expect.by_s, node, should, happened)
 
 
+def _altered(run: Run, p: Publication, delivery: Delivery) -> Verdict:
+    name, t = _name(run, delivery.node), delivery.t
+    should = f"Node {name} should get {_named(run, p)} as it was published."
+    return Verdict(
+        True, t, delivery.node, should, f"Node {name} gets it {wrongly(run.protocol)} at {t:.2f} s."
+    )
+
+
 def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
-    for t, node, number in seen.deliveries:
+    for delivery in seen.deliveries:
+        t, node, number, is_altered = delivery
         if expect.node not in (None, node):
             continue
         name = _name(run, node)
@@ -159,6 +170,8 @@ def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
         if expect.publication == number or (expect.node is None and is_stranger):
             should = f"Node {name} has no subscription, so it should not get {_named(run, p)}."
             yield Verdict(True, t, node, should, f"Node {name} gets it at {t:.2f} s.")
+        elif is_altered and expect.publication is None:
+            yield _altered(run, p, delivery)
 
 
 def _stale(expect: Expectation, run: Run) -> Iterator[Verdict]:

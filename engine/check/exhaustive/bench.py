@@ -7,6 +7,7 @@ operations can be written as a scenario. Links and nodes never change on a bench
 
 import marshal
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
+from math import inf
 from typing import Any, NamedTuple, TypeAlias
 
 from engine.check.case import Case, Event
@@ -26,6 +27,7 @@ from engine.scenario.scenario import load_scenario
 WARM_UP_S = 40  # enough for most protocols to leave the special behaviour of their start behind
 DURATION_S = 100_000
 HOPS = 25  # a publication is watched for at least the time of so many hops
+WATCH_S = 60  # the longest wait for a timer whose message names a publication
 INSTANT_S = 1e-7  # a hop, while time stands still
 Subscriptions: TypeAlias = frozenset[tuple[int, int]]
 """Pairs of a node and the index of a filter."""
@@ -48,12 +50,12 @@ class Saved(NamedTuple):
 
 
 class _Listening(Port):
-    """Notes deliveries in the trace as pairs of node and publication, although the simulator records nothing else."""
+    """Notes deliveries in the trace as node, channel and publication, although the simulator records nothing else."""
 
     __slots__ = ()
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
-        self._sim.trace.append((v, publication))
+        self._sim.trace.append((v, channel, publication))
 
 
 class _CheckedListening(CheckedPort, _Listening):
@@ -105,6 +107,10 @@ class Bench:
             if run.now >= settle_s:
                 raise Breakdown("a layer is wrong after the settling time", run.now)
             self.settle(fully=True)
+
+    def replay(self, until: float) -> None:
+        """Run the events of the case up to this time. No other operation may have come before."""
+        self._guarded(self._run.advance, until, self._budget * (1 + int(until)))
 
     def advance(self, until: float) -> None:
         """Run up to this time."""
@@ -181,16 +187,25 @@ class Bench:
     # --- testing
 
     def serves(
-        self, publisher: int, owed: Collection[int], allowed: Collection[int], number: int = 1
+        self,
+        publisher: int,
+        owed: Collection[int],
+        allowed: Collection[int],
+        number: int = 1,
+        *,
+        patient: bool = False,
     ) -> bool:
-        """Publish the first content. Returns whether the `owed` nodes get it once, and only `allowed` nodes get it."""
-        sim, begin = self.sim, self.sim.now
-        counts, got = sim.counts, sim.trace
+        """Publish the first content. Returns whether the `owed` nodes get it once, and only `allowed` nodes get it.
+
+        patient: wait for every new timer until the deadline, and for timers that name the publication for `WATCH_S`.
+        """
+        sim, begin, content = self.sim, self.sim.now, self._contents[0]
+        counts, got, first = sim.counts, sim.trace, sim.seq
         before = sum([counts[kind] for kind in self._carriers])
         got.clear()
-        sim.inject(publisher, sim.spec.services["publish"](self._contents[0], number))
+        sim.inject(publisher, sim.spec.services["publish"](content, number))
         deadline = begin + self.setting.promised.deliver_s
-        wanted = [(v, number) for v in owed if v != publisher]
+        wanted = [(v, content, number) for v in owed if v != publisher]
         if sim.delay_s == INSTANT_S:
             self.advance(begin + self._budget * INSTANT_S)
             if sim.event_queue.near:  # a rule has set a timer
@@ -199,16 +214,27 @@ class Bench:
             self.advance(min(begin + HOPS * sim.delay_s, deadline))
             while sim.now < deadline and (not set(wanted) <= set(got) or self._is_postponed(number)):
                 self.advance(min(sim.now + 1, deadline))
+            if patient and any(e[3] == LOCAL and e[1] >= first and e[0] <= deadline for e in sim.event_queue):
+                self.advance(deadline)
+        if patient and sim.event_queue.near and set(wanted) <= set(got):
+            while self._is_postponed(number, begin + WATCH_S):
+                self.advance(sim.now + 1)
+                if not self._is_postponed(number, begin + WATCH_S):
+                    self.advance(sim.now + HOPS * sim.delay_s)  # for the messages of the last timer
         if sum([counts[kind] for kind in self._carriers]) - before > most_copies(sim.n):
             raise Breakdown("the copies of a publication multiply", sim.now)
         return sorted(got) == wanted or (
             all(got.count(delivery) == 1 for delivery in wanted)
-            and all(v in allowed and 1 <= k <= number for v, k in got)
+            and all(v in allowed and channel == content and 1 <= k <= number for v, channel, k in got)
         )
 
-    def _is_postponed(self, number: int) -> bool:
-        """Whether a rule has set a timer whose message names this publication."""
-        pending = (m for _, _, _, slot, _, m in self.sim.event_queue if slot == LOCAL)
+    def has_got_once(self, v: int) -> bool:
+        """Whether node v got publication 1 exactly once in the latest call of `serves`."""
+        return self.sim.trace.count((v, self._contents[0], 1)) == 1
+
+    def _is_postponed(self, number: int, until: float = inf) -> bool:
+        """Whether a rule has set a timer that is due by this time, and whose message names this publication."""
+        pending = (m for t, _, _, slot, _, m in self.sim.event_queue if slot == LOCAL and t <= until)
         return any(getattr(m, "publication", None) == number for m in pending)
 
     # --- saving

@@ -102,7 +102,8 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     ending = " or ends its only subscription" * setting.unsubscribes
     actor = (
         " Only the last node changes its subscriptions. It makes the first subscription of the network; or, if the "
-        f"first and the last node are already subscribers, it adds a second subscription{ending}."
+        f"first and the last node are already subscribers, it adds a second subscription{ending}. The middle node and "
+        "a node that joins never subscribe, so a fault that harms only their own deliveries is not found."
     ) * setting.publishes
     return Scope(
         TITLE,
@@ -111,6 +112,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f"interleaving of {step} with its messages, and {LATER_S} s before that step{traffic}. The networks have "
         f"3 routers, or 2 routers with a client each. {order_of_messages(setting)}",
         "The network is settled before. After the fault, messages and timers follow the engine's ordinary schedule. "
+        "Messages that a rule postpones with net.after are not interleaved. "
         f"An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s. Clients and their links do not fail."
         f"{actor}{corruption}",
     )

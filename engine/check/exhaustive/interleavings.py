@@ -36,6 +36,7 @@ class Script:
     publishers: the nodes that may publish the first of the `contents`, `publications` times in all.
     firings: how often a timer of the highest layer that has timers may fire.
     timed: the nodes at which these timers fire; empty means all nodes.
+    follows_timers: whether the messages that follow from a short `net.after` timer are delayed, one at a time.
     """
 
     start: Case
@@ -47,6 +48,7 @@ class Script:
     filters: tuple[Event, ...] = CHANNELS
     contents: tuple[Event, ...] = CHANNELS
     timed: tuple[str, ...] = ()
+    follows_timers: bool = False
 
 
 class Step(NamedTuple):
@@ -147,6 +149,10 @@ class Interleavings:
                     return first
             ends |= way
         return None
+
+    def has_timer(self, state: State, until: float) -> bool:
+        """Whether a rule has set a timer that is due by this time."""
+        return any(t <= until for node in state.nodes for t, _, _ in self._nodes.values[node][2])
 
     def steps(self, state: State) -> Iterator[Step]:
         """What can happen next."""

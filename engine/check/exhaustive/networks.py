@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from engine.check.case import Case, Event
 from engine.check.exhaustive import graphs
-from engine.check.exhaustive.bench import INSTANT_S, Bench, top_timers
+from engine.check.exhaustive.bench import INSTANT_S, WATCH_S, Bench, top_timers
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import X
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
@@ -68,8 +68,12 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         numbering += f" Larger graphs have {larger}, although rules may break ties by number."
     timing = (
         " There is one channel. Nodes subscribe in a settled network, and publish one after another as soon as the "
-        "subscriptions have spread, so the expiry of entries is not tested here."
+        "subscriptions have spread, so the expiry of entries is not tested here. A publication is watched until it is "
+        "delivered, or until its deadline if a rule calls net.after. After the deadline, the search waits "
+        f"only for net.after messages that have the number in a field named publication, for up to {WATCH_S} s in all."
     )
+    if setting.promised.subscribe_s is not None:
+        timing += " The deadline subscribe_s is not tested here, but the random cases test it."
     if top_timers(setting):
         timing += (
             " The phases of periodic timers are not varied, so a delivery that is late or repeated only because of such "
@@ -172,7 +176,7 @@ class _Trial:
                 )  # time has passed for a rule's timer, but not for the other timers
             if wait.seconds:
                 self.publications.append(request(sim.now, "publish", NAMES[v], X[0]))
-            if not bench.serves(v, subscribers, subscribers, v + 1):
+            if not bench.serves(v, subscribers, subscribers, v + 1, patient=True):
                 return False
         return True
 

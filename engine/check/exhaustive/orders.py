@@ -2,15 +2,17 @@
 
 from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import replace
+from math import ceil
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import top_timers
+from engine.check.exhaustive.bench import Bench, top_timers
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
-from engine.check.exhaustive.referee import Referee, Setting, extended, request
+from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.core.promises import Promise
 
 MOST_CASES = 600
+BACK_OFF_S = 0.1  # the longest timer whose messages are reordered
 NO_TIMERS = "the protocol has no periodic timers"
 PAIR, LINE, TRIANGLE = ("AB",), ("AB", "BC"), ("AB", "AC", "BC")
 X = CHANNELS[:1]
@@ -70,7 +72,10 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
             parts += [
                 _part(Script(s, ("B",), 2, ("A",), 1, filters=X, contents=X), Promise.CHURN) for s in starts
             ]
-    return parts
+    return [
+        part._replace(plan=replace(part.plan, follows_timers=part.nodes == 2 and not setting.is_fifo))
+        for part in parts
+    ]
 
 
 def _part(script: Script, promise: Promise = Promise.QUIET) -> Part:
@@ -100,14 +105,19 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     timers = " Only the timers of the highest layer that has timers are interleaved." * bool(
         top_timers(setting)
     )
+    back_off = (
+        f" On 2 nodes, if that delay is at most {BACK_OFF_S:g} s, each message of that time is also delayed past "
+        "the others, one message at a time."
+    ) * any(script.follows_timers for script in scripts)
     return Scope(
         "All orders of messages",
         f"up to {routers} routers, {'FIFO links' if setting.is_fifo else 'any order'}",
         "Every interleaving of up to the following numbers of steps, by chosen nodes, with the deliveries of all "
-        f"messages that they cause. {each} {order_of_messages(setting)} Each distinct outcome is simulated for the "
+        f"messages that they cause at once. {each} {order_of_messages(setting)} Each distinct outcome is simulated for the "
         "settling time, and is then tested.",
         f"The steps happen at one instant in a settled network, and nothing fails.{timers} The earlier subscriptions, "
-        "the root, the random numbers and the schedule after the interleaving are fixed.",
+        "the root, the random numbers and the schedule after the interleaving are fixed. If a rule calls "
+        f"net.after with a delay, the resulting messages are sent later and are not interleaved.{back_off}",
     )
 
 
@@ -142,9 +152,37 @@ def search(referee: Referee, script: Script) -> Iterator[None]:
             result.cases += 1
             case = space.case(state)
             yield from referee.examine(setting.tested(case, script.contents))
+            if script.follows_timers and space.has_timer(state, space.bench.sim.now + BACK_OFF_S):
+                yield from _delay_each(referee, script, case, space.bench.sim.now)
     if (restless := space.restless()) is not None:
         # This is a message storm, or else a protocol that keeps messages circulating and has no outcomes to test.
         result.cut_short = True
         for state in (restless, space.states[-1]):
             result.cases += 1
             yield from referee.examine(setting.tested(space.case(state), script.contents))
+
+
+def _delay_each(referee: Referee, script: Script, case: Case, begin: float) -> Iterator[None]:
+    """Let each message of the short timers after an interleaving arrive after the other messages of these timers.
+
+    No command makes a `net.after` timer fire early, so its messages cannot be steps at the instant of the interleaving.
+    """
+    setting, result = referee.setting, referee.result
+    bench = Bench(setting, case, script.filters, script.contents)
+    hops = ceil(BACK_OFF_S / bench.hop_s) + 1
+    by_s = round(min((hops + 1) * bench.hop_s, bench.round_s), 6)
+    for k in range(1, hops + 1):
+        t = round(begin + k * bench.hop_s, 6)
+        try:
+            bench.replay(t)
+        except Breakdown as error:
+            yield from referee.confirm(case, error)
+        copies = bench.in_flight()
+        for place, copy in enumerate(copies):
+            if result.cases >= MOST_CASES:
+                result.cut_short = True
+                return
+            result.cases += 1
+            nth = sum(other[2:5] == copy[2:5] for other in copies[: place + 1])
+            delay = {"t": t, "do": "delay-message", **bench.about(copy, nth), "by_s": by_s}
+            yield from referee.examine(setting.tested(extended(case, [delay]), script.contents))

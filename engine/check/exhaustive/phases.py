@@ -219,7 +219,7 @@ class _Timeline:
                 may_end = False
             if not bench.serves(v, owed, subscribers):
                 raise Breakdown(f"a publication of {bench.ids[v]} goes wrong", bench.sim.now)
-            may_end = may_end and all(bench.sim.trace.count((w, 1)) == 1 for w in subscribers if w != v)
+            may_end = may_end and all(bench.has_got_once(w) for w in subscribers if w != v)
         return may_end
 
     def _owed_early(self, branch: Branch, subscribers: list[int]) -> list[int]:

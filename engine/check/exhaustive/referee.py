@@ -13,7 +13,6 @@ from engine.check.guard import Guard, NotLocal, TimeStands
 from engine.check.model import Model
 from engine.check.search import Checker
 from engine.check.task import Task
-from engine.commands.set_timer import timer_names
 from engine.core.errors import ScenarioError
 from engine.core.promises import Assumption
 from engine.run.inputs import Inputs
@@ -66,12 +65,9 @@ class Setting:
         return extended(case, tests)
 
     def prolonged(self, case: Case, t: float) -> Case:
-        """The case with a further event after time t, because a simulation ends soon after its last event."""
-        later, node = int(max([t, *(event["t"] for event in case.events)])) + 1, case.nodes[-1]
-        if self.publishes:
-            return extended(case, [request(later, "publish", node, {"channel": "x"})])
-        firing = {"t": later, "do": "set-timer", "node": node, "in_s": 0}
-        return extended(case, ({**firing, "timer": name} for name in timer_names(self.spec)[:1]))
+        """The case, watched until after time t. A simulation otherwise ends soon after its last event."""
+        later = int(max([t, *(event["t"] for event in case.events)])) + 1
+        return replace(case, until_s=later + self.promised.deliver_s)
 
 
 def request(t: float, do: str, node: str, about: Event) -> Event:
@@ -116,6 +112,8 @@ class Referee:
     def _minimise(self, found: Counterexample) -> Iterator[None]:
         """Leave out events for as long as the case fails in the same way."""
         kind, checker = found.failure.kind, self.setting.checker
+        # No event is then needed only to make the simulation last until the failure.
+        found = replace(found, case=replace(found.case, until_s=found.failure.end_s))
 
         def fails_with(events: Iterable[Event]) -> bool:
             nonlocal found

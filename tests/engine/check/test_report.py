@@ -28,7 +28,7 @@ def report_with(first, second=FINE):
 def test_a_search_that_is_cut_short_is_not_called_exhaustive():
     report = report_with(replace(FINE, cut_short=True))
     (short,) = (search for search in report.searches if search.state != "complete")
-    passes, cut, *left_out = report.sentence.split(". ")
+    cut, passes, *left_out = report.sentence.split(". ")
     assert ["was left out" in sentence for sentence in left_out] == [True, True]
     assert (report.outcome, short.state) == ("passed", "cut short")
     assert (short.title.lower() in passes, short.title.lower() in cut, "cut short" in cut) == (

@@ -1,0 +1,132 @@
+"""The checker sees the channel of a delivery, a second copy that comes late, and messages that follow a back-off."""
+
+from dataclasses import replace
+
+import pytest
+
+from engine.check import exhaustive
+from engine.check.case import Case
+from engine.check.counterexample import Counterexample
+from engine.check.exhaustive.referee import request
+from engine.check.failure import Kind
+from engine.check.findings import Findings
+from engine.check.model import Model
+from engine.check.play import Delivery, Observed
+from engine.check.search import Checker
+from engine.check.task import Task
+from engine.check.verdict import verdict
+from engine.core.promises import Promise
+from engine.registry import PROTOCOLS
+from engine.scenario.scenario import load_scenario
+from tests.engine.check.exhaustive import finish, search
+from tests.engine.check.test_exhaustive import ANY_NEW, FIFO, actions, telling
+
+pytestmark = pytest.mark.usefixtures("own_registry")
+
+DELIVER = "net.deliver(v, m.channel, m.publication)"
+X = {"channel": "x"}
+PAIR = Case(
+    1, ("A", "B"), (("A", "B"),), events=(request(0, "subscribe", "B", X), request(5, "publish", "A", X))
+)
+
+
+def with_timer(fields, rule):
+    """The change that adds the message Later and its rule."""
+    declared = "".join(f"    {name}: int\n" for name in fields)
+    text = f"class Later(NamedTuple):\n{declared}\n\ndef on_later(st, net, v, j, m):\n    {rule}\n\n\n"
+    return "RULES = {", text + "RULES = {Later: on_later, "
+
+
+def echoing(delay_s, field="publication", rule=None, where="True"):
+    later = f"{DELIVER}\n            if {where}: net.after(v, {delay_s}, Later(m.channel, m.publication))"
+    return telling(
+        (DELIVER, later), with_timer(["channel", field], rule or f"net.deliver(v, m.channel, m.{field})")
+    )
+
+
+def backing_off(delay_s, *changes):
+    later = f"        net.after(v, {delay_s}, Later(*m)) if j == NONE else net.broadcast(v, m)\n"
+    timer = with_timer(["who", "version", "channels"], "net.broadcast(v, Wants(*m))")
+    return telling(("        net.broadcast(v, m)\n", later), timer, *changes)
+
+
+def fails(document):
+    return verdict(load_scenario(document)).fails
+
+
+def test_a_delivery_on_the_wrong_channel_fails_every_check_and_no_right_code_is_blamed():
+    name = telling((DELIVER, "net.deliver(v, m.channel ^ 1, m.publication)"))
+    founds = [search(name, family, nodes=2)[0].found for family in ("orders", "networks")]
+    founds.append(Checker(name).search(range(3)))
+    documents = [found.document() for found in founds]
+    for found in founds:
+        assert (found.failure.kind, found.failure.text[-20:]) == (Kind.UNWANTED, "on the wrong channel")
+    documents += [
+        PAIR.document({"name": name}, 8) | {"expect": {"what": what, "by_s": 8}}
+        for what in ("delivery", "judged-delivery", "no-delivery")
+    ]
+    assert all(map(fails, documents))
+    assert telling() == name
+    assert not any(map(fails, documents))
+
+
+def test_a_delivery_with_other_content_fails(mutate):
+    wanted = request(0, "subscribe", "B", {"temp": [10, 30]})
+    events = (wanted, request(200, "publish", "A", {"temp": 12}), request(201, "publish", "A", {"temp": 22}))
+    case = replace(PAIR, events=events)
+    assert Checker("brokers").examine(case) == (None, 2)
+    mutate("brokers", "Pub(m.event, m.publication, 1)", "Pub(0, m.publication, 1)")
+    assert Checker("brokers").examine(case)[0].text.endswith("at 201 s with the wrong content")
+
+
+@pytest.mark.parametrize(("t", "kinds"), [(1, [Kind.UNWANTED]), (8, []), (11, []), (31, [Kind.UNWANTED])])
+def test_only_a_corruption_that_can_have_changed_the_channel_excuses_it(t, kinds):
+    events = (PAIR.events[0], request(10, "publish", "A", X), {"t": t, "do": "corrupt-messages", "share": 1})
+    case = replace(PAIR, events=tuple(sorted(events, key=lambda event: event["t"])))
+    seen = Observed([Delivery(30, "B", 1, is_altered=True)])
+    found = Findings(PROTOCOLS[telling()], {Promise.QUIET}, Model(case), seen)
+    assert [failure.kind for failure in found.failures if failure.kind is not Kind.MISSED] == kinds
+
+
+@pytest.mark.parametrize(
+    ("delay_s", "field"), [(1, "number"), (3, "publication"), (15, "publication"), (59, "publication")]
+)
+def test_all_networks_finds_a_late_second_copy_and_keeps_no_other_event(delay_s, field):
+    found = search(echoing(delay_s, field), "networks", nodes=2)[0].found
+    assert (found.failure.kind, actions(found)) == (Kind.TWICE, ["subscribe", "publish"])
+    assert fails(found.document())
+
+
+@pytest.mark.parametrize("rule", ["pass", "net.after(v, 7.0, m)"])
+def test_a_harmless_timer_that_names_a_publication_passes(rule):
+    assert search(echoing(15, rule=rule), "networks", nodes=2)[1]["networks"].state == "complete"
+
+
+def test_shrinking_keeps_no_event_that_only_lengthens_the_run():
+    checker = Checker(echoing(15))
+    case = replace(PAIR, events=(*PAIR.events, request(30, "subscribe", "A", {"channel": "y"})))
+    found = checker.shrink(Counterexample(checker.protocol, case, checker.examine(case)[0]))
+    assert (found.failure.kind, actions(found)) == (Kind.TWICE, ["subscribe", "publish"])
+    assert fails(found.document())
+
+
+@pytest.mark.parametrize("delay_s", [0.001, 0.01, 0.1, "0.05 * net.uniform(v)"])
+def test_a_back_off_does_not_hide_that_the_last_announcement_wins(delay_s):
+    result = finish(exhaustive.jobs(backing_off(delay_s, ANY_NEW), Task(), nodes=2)[0])
+    assert result.found.failure.kind is Kind.MISSED
+    assert fails(result.found.document())
+
+
+@pytest.mark.parametrize("changes", [(), (ANY_NEW, FIFO)])
+def test_a_back_off_passes_with_version_numbers_or_fifo_links(changes):
+    result = finish(exhaustive.jobs(backing_off(0.001, *changes), Task(), nodes=2)[0])
+    assert (result.found, result.unconfirmed, result.cut_short) == (None, "", False)
+
+
+def test_the_result_says_what_the_searches_do_not_test():
+    name = telling(("settle_s=5.0", "settle_s=5.0, subscribe_s=1.0"), ("QUIET,)", "QUIET, Promise.REBOOT)"))
+    fixed = {job.family: job.scope.fixed for job in exhaustive.jobs(name, Task(), nodes=2)}
+    assert "are sent later and are not interleaved" in fixed["orders"]
+    assert "The middle node and a node that joins never subscribe" in fixed["faults"]
+    assert "subscribe_s is not tested" in fixed["networks"]
+    assert "in a field named publication, for up to 60 s" in fixed["networks"]
