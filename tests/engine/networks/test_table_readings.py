@@ -401,6 +401,7 @@ def test_columns_leave_a_doubtful_first_row_to_the_header_option():
         (",1,2,3\n1,none,good,weak\n2,good,none,good\n3,weak,good,none\n", "unknown column names"),
         ("Id,Label\nann,Ann Lee\nbob,Bob Roe\n", "without links or positions"),
         ("0.5 1 2\n1.0 2 3\n1.5 1 3\n", "ambiguous"),
+        ("node,parent,backup_parent\n2,1,\n3,1,2\n4,2,3\n", "column names|without links"),
         ("node,neighbors\n1,3\n2,1\n3,2\n4,2\n", "column names|without links"),
         ("node,neighbor1,rssi1,neighbor2\na,b,-60,c\nb,a,-70,c\n", "column names|without links"),
         ("id,x (cm),y (cm),z\nA,0,0,0\nB,100,0,250\n", "only some axes have a unit"),

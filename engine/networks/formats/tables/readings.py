@@ -121,6 +121,7 @@ def _by_unknown_header(table: Table) -> list[Reading]:
         if lists == [*range(1, width)] and (are_lists(table) or (is_plain and lists[1:])):
             return [Reading("adjlist")]
         fits = lists == [1] and is_plain and not ends.are_values and (ends.overlap or not table.is_key(0))
+        fits &= not any(title.endswith(table.title(1)) for title in table.titles[2:width])  # `backup_parent`
     else:
         texts = [k for k in range(width) if k not in (*ends.at, *numeric) and not table.has_times(k)]
         has_keys = ends.are_numbers and any(map(table.is_key, texts + [start] * (width > start + 3)))
