@@ -46,14 +46,10 @@ def _may_shorten(x: ast.AST) -> bool:
 class _Function:
     def __init__(self, function: ast.FunctionDef, declared: dict[tuple[str, str], Field]) -> None:
         self._nodes, self._declared = list(ast.walk(function)), declared
-        self._meanings = meanings(function)
-        parameters = [argument.arg for argument in function.args.args]
-        if "j" in parameters and parameters[1:4] != [
-            "net",
-            "v",
-            "j",
-        ]:  # only a rule's j is certain to be a slot
-            self._meanings = {name: x for name, x in self._meanings.items() if name != "j"}
+        names = [argument.arg for argument in function.args.args]
+        # Only in the parameters of a rule is v certain to be a node, and j certain to be a slot.
+        is_rule = names[1:3] == ["net", "v"] and "j" not in (names[0], *names[4:])
+        self._meanings = meanings(function) if is_rule else {}
         stores = Counter(x.id for x in self._nodes if isinstance(x, ast.Name) and type(x.ctx) is ast.Store)
         stores.update(x.arg for x in self._nodes if isinstance(x, ast.arg))
         self._values: dict[str, ast.expr] = {}  # of the local variables that are assigned only once

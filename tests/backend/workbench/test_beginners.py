@@ -286,6 +286,18 @@ def test_an_error_does_not_name_the_class_of_net(sandbox, rule, detail):
     )
 
 
+@pytest.mark.parametrize(
+    "helper",
+    [
+        "def others(st, net, skip, v):\n    return [k for k in range(st.hood.degree[v]) if k != skip]\n",
+        "def is_own(st, v, j):\n    other = j\n    return other == v\n",
+    ],
+)
+def test_the_parameters_of_a_helper_may_be_nodes_or_slots(sandbox, helper):
+    text = lessons.exercise("write-flooding").code["solution"].text
+    assert sandbox.load(f"{text}\n\n{helper}")["mistake"] is None
+
+
 def test_the_sender_is_not_compared_with_a_slot(sandbox):
     text = lessons.exercise("write-flooding").code["solution"].text
     mistake = sandbox.load(text.replace("k != j", "k != net.sender(v, j)"))["mistake"]
