@@ -40,7 +40,7 @@ class ExerciseTask(BaseModel):
     budget: int = Field(ge=1, description="the most messages that the scenario may take")
     leases: bool = Field(default=False, description="whether routes must end when they are not renewed")
     line: int | None = Field(
-        default=None, ge=2, le=CHECKED_NODES, description="the nodes of the longest line"
+        default=None, ge=2, le=CHECKED_NODES, description="the nodes of the longest line and the largest star"
     )
     hop_s: float | None = Field(
         default=None, gt=0, le=LONGEST_HOP_S, description="the delay of the slowest links"

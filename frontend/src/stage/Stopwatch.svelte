@@ -25,6 +25,7 @@
     // Undo, or a jump in time, can remove the cause of a warning.
     if (shown.texts.some((text) => !warnings.includes(text))) {
       untrack(() => notices.dismiss(shown.id))
+      for (const text of shown.texts) if (!warnings.includes(text)) said.delete(text)
       shown.texts = []
     }
     const fresh = warnings.filter((text) => !said.has(text))

@@ -457,7 +457,7 @@ export interface ExerciseTask {
   budget: number;
   /** whether routes must end when they are not renewed */
   leases: boolean;
-  /** the nodes of the longest line */
+  /** the nodes of the longest line and the largest star */
   line: number | null;
   /** the delay of the slowest links */
   hop_s: number | null;

@@ -28,6 +28,7 @@
     if (result.passed && !result.exhaustive) return 'No case fails'
     if (result.passed) return isComplete ? 'No failure within the bounds' : 'No failure found, but cut short'
     if (result.failure?.promise) return `Broken promise: delivery when ${result.failure.promise}`
+    if (result.failure && isExercise(draft.origin)) return 'Not solved yet'
     if (!result.messages) return 'The code cannot be checked'
     return result.messages.sent > result.messages.budget ? 'Too many messages' : 'Not solved yet'
   })
