@@ -49,6 +49,12 @@ interface Ringcast {
   nodes(): string[]
   /** `picture` is the `data-picture` attribute of the element that draws the node. */
   drawnNodes(): { picture: string; id: string; x: number; y: number; r: number }[]
+  readonly pictures: {
+    element: HTMLElement
+    kinds?: readonly { hidden?: boolean }[]
+    spots(): { node: number; x: number; y: number }[]
+    draw(pen: CanvasRenderingContext2D): void
+  }[]
   node(id: string): NodeView | null
 }
 
