@@ -150,7 +150,7 @@ def test_the_workers_end_with_the_command(name, code, said):
 def test_a_timeout_ends_workers_that_are_stuck(tmp_path):
     stuck = f"sum(range(10**15 * ('backend.cli' not in sys.modules))); {DELIVER}"
     (tmp_path / "mine.py").write_text(SOURCE.replace(DELIVER, stuck) + "import sys\n", "utf-8")
-    words = ["--plugin", tmp_path / "mine.py", "--cases", 10_000, "--timeout", 8, "--report", "-"]
+    words = ["--plugin", tmp_path / "mine.py", "--cases", 10_000, "--timeout", 25, "--report", "-"]
     process, family = started(*words)
     report = json.loads(process.communicate(timeout=check_pool.STUCK_S - 10)[0])
     assert (process.returncode, report["outcome"]) == (1, "timeout")
