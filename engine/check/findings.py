@@ -35,7 +35,7 @@ class Findings:
         self._disturbances = model.faults if Promise.CHURN in promises else self._changes_that_disturb()
         self.owed, self.excused = 0, False
         self._arrivals: defaultdict[tuple[int, str], list[float]] = defaultdict(list)
-        for t, node, number, _ in seen.deliveries:
+        for t, node, number in seen.deliveries:
             self._arrivals[number, node].append(t)
         self.failures = [*self._unwanted(), *self._unsettled(), *self._stored()]
         for number, publication in enumerate(model.publications, 1):
@@ -135,7 +135,7 @@ class Findings:
         for delivery in self._seen.deliveries:
             if self._may_be_corrupt(delivery):
                 continue
-            t, node, number, is_altered = delivery
+            t, node, number = delivery
             if not 1 <= number <= len(model.publications):
                 text = f"at {t:.1f} s {node} gets something that nobody has published"
                 yield Failure(Kind.UNWANTED, text, t, int(t) + 1, node)
@@ -145,7 +145,7 @@ class Findings:
             if not any(matches(s.wanted, p.content) for s in own):
                 text = f"{node} gets {_named(p)} without a subscription"
                 yield Failure(Kind.UNWANTED, text, p.t, int(t) + 1, node, number)
-            elif is_altered and not self._may_be_altered(p, delivery):
+            elif delivery in self._seen.altered and not self._may_be_altered(p, delivery):
                 # The failure has no publication, because a correct protocol does deliver this one to the node.
                 text = f"{node} gets {_named(p)} {wrongly(self._spec)}"
                 yield Failure(Kind.UNWANTED, text, p.t, int(t) + 1, node)
@@ -157,7 +157,7 @@ class Findings:
 
     def _may_be_corrupt(self, delivery: Delivery) -> bool:
         """Whether a recent corruption can have invented or changed a delivery. It cannot change a later publication."""
-        model, (t, _, number, _) = self._model, delivery
+        model, (t, _, number) = self._model, delivery
         k = bisect_right(model.corruptions, t)
         if k == 0 or t >= model.corruptions[k - 1] + self._settle_s:
             return False

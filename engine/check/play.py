@@ -35,12 +35,11 @@ class GivenUp(Interruption):
 
 
 class Delivery(NamedTuple):
-    """`publication` counts from 1. `is_altered`: it was made on another channel, or with other content."""
+    """`publication` counts from 1."""
 
     t: float
     node: str
     publication: int
-    is_altered: bool = False
 
 
 @dataclass
@@ -48,12 +47,14 @@ class Observed:
     """What a run did. `verdicts` has, by time, the layers that their judges call wrong.
 
     stray: a sentence about the first value that was seen outside its domain.
+    altered: the deliveries that were made on another channel, or with other content, than their publication.
     """
 
     deliveries: list[Delivery] = field(default_factory=list)
     verdicts: list[tuple[float, list[str]]] = field(default_factory=list)
     failure: Failure | None = None
     stray: str = ""
+    altered: set[Delivery] = field(default_factory=set)
 
 
 class Interim(NamedTuple):
@@ -155,8 +156,9 @@ def _advance(
             if record[0] == DELIVER:
                 _, t, _, v, channel, number = record
                 made = run.simulation.deliveries.get(number)
-                is_altered = made is not None and made.t <= t and made.channel != channel
-                seen.deliveries.append(Delivery(t, ids[v], number, is_altered))
+                seen.deliveries.append(delivery := Delivery(t, ids[v], number))
+                if made is not None and made.t <= t and made.channel != channel:
+                    seen.altered.add(delivery)
             elif record[0] == SEND and (number := getattr(record[7], "publication", 0)) > 0:
                 copies[number] += 1
         heavy_s = heavy_s + 1 if sent > 40 + 10 * pairs else 0

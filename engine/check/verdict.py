@@ -124,17 +124,19 @@ def _verdicts(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
             if expect.publication in (None, p.number):
                 nodes = [expect.node] if expect.node else [run.network.ids[v] for v in sorted(p.expected)]
                 for node in nodes:
-                    yield _delivery(expect, run, p, node, arrivals[node, p.number], wrong_s)
+                    got = arrivals[node, p.number]
+                    if got and got[0] in seen.altered:
+                        yield _altered(run, p, got[0])
+                    else:
+                        yield _delivery(expect, run, p, node, [delivery.t for delivery in got], wrong_s)
 
 
 def _delivery(
-    expect: Expectation, run: Run, p: Publication, node: str, got: list[Delivery], wrong_s: float
+    expect: Expectation, run: Run, p: Publication, node: str, times: list[float], wrong_s: float
 ) -> Verdict:
-    """`got`: the node's deliveries of the publication. `wrong_s`: the last time at which a judge called a layer wrong."""
-    name, times = _name(run, node), [delivery.t for delivery in got]
+    """`times`: when the node got the publication. `wrong_s`: the last time at which a judge called a layer wrong."""
+    name = _name(run, node)
     should = f"Node {name} should get {_named(run, p)} exactly once."
-    if got and got[0].is_altered:
-        return _altered(run, p, got[0])
     if len(times) > 1:
         return Verdict(True, times[1], node, should, f"Node {name} gets a second copy at {times[1]:.2f} s.")
     happened = f"Node {name} has not received it by {expect.by_s:g} s"
@@ -156,7 +158,7 @@ def _altered(run: Run, p: Publication, delivery: Delivery) -> Verdict:
 
 def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
     for delivery in seen.deliveries:
-        t, node, number, is_altered = delivery
+        t, node, number = delivery
         if expect.node not in (None, node):
             continue
         name = _name(run, node)
@@ -170,7 +172,7 @@ def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
         if expect.publication == number or (expect.node is None and is_stranger):
             should = f"Node {name} has no subscription, so it should not get {_named(run, p)}."
             yield Verdict(True, t, node, should, f"Node {name} gets it at {t:.2f} s.")
-        elif is_altered and expect.publication is None:
+        elif delivery in seen.altered and expect.publication is None:
             yield _altered(run, p, delivery)
 
 

@@ -83,7 +83,7 @@ def test_a_delivery_with_other_content_fails(mutate):
 def test_only_a_corruption_that_can_have_changed_the_channel_excuses_it(t, kinds):
     events = (PAIR.events[0], request(10, "publish", "A", X), {"t": t, "do": "corrupt-messages", "share": 1})
     case = replace(PAIR, events=tuple(sorted(events, key=lambda event: event["t"])))
-    seen = Observed([Delivery(30, "B", 1, is_altered=True)])
+    seen = Observed([Delivery(30, "B", 1)], altered={Delivery(30, "B", 1)})
     found = Findings(PROTOCOLS[telling()], {Promise.QUIET}, Model(case), seen)
     assert [failure.kind for failure in found.failures if failure.kind is not Kind.MISSED] == kinds
 
