@@ -545,3 +545,7 @@ def test_one_line_says_how_a_table_was_read(data, line):
 def test_a_sheet_or_a_header_that_does_not_exist_is_named(data, options, problem):
     with pytest.raises(ScenarioError, match=problem):
         opened(data, **options)
+
+
+def test_two_bare_columns_of_numbers_with_hyphens_need_no_option():
+    assert links(opened("0-0 79-61\n79-61 158-122\n", "x.edges")) == "0-0~79-61 158-122~79-61"
