@@ -133,8 +133,9 @@ def _by_arrows(lines: list[str]) -> list[Row]:
         if weight := len(ends) > 1 and _WEIGHT.fullmatch(ends[-1][:200]):
             ends[-1] = weight[1] or weight[2] or weight[3]
         ends = [end[1:-1] if end.startswith('"') and end.endswith('"') else end for end in ends]
-        is_arrow = len(ends) == 2 and _ARROW.findall(body) != ["-"]  # a bare hyphen may belong to a name
-        names = _next_to_arrow(ends) if is_arrow and not all(map(is_name, ends)) else ends
+        if BLANK in body and _ARROW.findall(body) == ["-"]:  # the hyphen belongs to a name, as in `1-2 3-4`
+            return []
+        names = _next_to_arrow(ends) if len(ends) == 2 and not all(map(is_name, ends)) else ends
         if not all(map(is_name, names)) or re.search(r'[,\t"]', "".join(ends)):
             return []
         if len(ends) == 1:
