@@ -160,6 +160,29 @@ test('nodes and links are failed and restored on the ring @slow', async ({ page 
   })
 })
 
+test('a structure can be saved at the moment at which the network changes', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openExample(page, 'out-of-reach')
+  await page.getByTestId('swap').click()
+  await arrived(page, 'overlay')
+  const [before, ...after] = await page.evaluate(() => {
+    const picture = window.ringcast.pictures.find(({ element }) => element.dataset.picture === 'overlay')!
+    const inside = picture as unknown as { world: { m: number }; setWorld(world: object): void }
+    const saved = (): string => {
+      const canvas = Object.assign(document.createElement('canvas'), { width: 1000, height: 700 })
+      picture.draw(canvas.getContext('2d')!)
+      return canvas.toDataURL()
+    }
+    // The state of the second world has not arrived yet.
+    const { world } = inside
+    return [null, world, { ...world, m: world.m + 1 }].map((next) => {
+      if (next) inside.setWorld(next)
+      return saved()
+    })
+  })
+  expect(after.map((picture) => picture === before)).toEqual([true, true])
+})
+
 test('every structure takes the stage and can be saved, and flooding keeps its map @slow', async ({
   page,
 }) => {

@@ -30,6 +30,8 @@ export interface OverlayOptions extends PictureOptions {
 export class OverlayView extends Picture {
   /** What is painted. The animation of a swap reads it. */
   figure: Figure | null = null
+  /** What the canvas still shows between a new world and its first figure. */
+  private former: Figure | null = null
   /** The other components of a partitioned network. */
   private others: OtherPart[] = []
   private hops: DrawnLink[] = []
@@ -79,6 +81,7 @@ export class OverlayView extends Picture {
 
   override setWorld(world: World): void {
     super.setWorld(world)
+    this.former = this.figure ?? this.former
     this.figure = null
     this.hops = []
     this.seen.state = -1
@@ -194,9 +197,12 @@ export class OverlayView extends Picture {
   }
 
   draw(ctx: CanvasRenderingContext2D): void {
-    if (!this.figure) return
-    this.drawGround(ctx, this.figure)
-    this.drawLive(ctx, this.figure)
+    const { world, state, size } = this
+    if (!this.figure && world && state) this.absorb(world, state, size.width, size.height)
+    const figure = this.figure ?? this.former
+    if (!figure) return
+    this.drawGround(ctx, figure)
+    this.drawLive(ctx, figure)
   }
 
   /** The component of the selected node or link, or else the largest component. */
