@@ -15,6 +15,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise, product
+from math import inf
 from typing import Any
 
 from engine.check.case import Case, Event
@@ -42,7 +43,7 @@ def lasting_routes(
         end = start + settle_s
         run = prepared(case, protocol, end + (case.deliver_s or deliver_s))
         if blocked:
-            _block_renewals(run.simulation.interpreted().sim, start, end)
+            follow_publications(run.simulation.interpreted().sim, start, end)
         run.advance(run.scenario.duration_s, MOST_EVENTS)
         last = (p for p in run.simulation.delivery_log().all if p.t >= end)
         return {(p.channel, p.node, v) for p in last for v in p.delivered}
@@ -67,10 +68,8 @@ def lasting_routes(
     yield "" if len(ended) == len(channels) else not_leases("the publications of one channel")
 
     # A design may send in one direction without a route, so only additional deliveries count.
-    for publisher in (
-        LINE[0],
-        LINE[-1],
-    ):  # one at a time, because a publication may carry a renewal for the way back
+    # The ends publish in separate runs, because a publication may carry a renewal for the way back.
+    for publisher in (LINE[0], LINE[-1]):
         busy = _line(example.seed, settle_s, channels, *traffic([publisher], channels, settle_s))
         if any(LINE[v] == publisher for _, v, _ in deliveries(busy, settle_s) - usual):
             yield (
@@ -146,16 +145,21 @@ def _values(kind: Kind, env: Env, source: str, now: float) -> Sequence[float]:
     return [x for x in near if max(low, -(2**53)) <= x <= min(high, 2**53)][:MOST_VALUES]
 
 
-def _block_renewals(sim: Simulator, since_s: float, until_s: float) -> None:
-    """Between these times, a publication reaches each node only once, because a reply to it may be a renewal."""
+def follow_publications(sim: Simulator, since_s: float = inf, until_s: float = inf) -> dict[int, set[int]]:
+    """The nodes that the messages caused by each publication reach, by its number. The result grows with the run.
+
+    From `since_s` on, the answer receives no other messages. Until `until_s`, a publication then reaches each node only
+    once, because a reply to it may be a renewal.
+    """
     publish = sim.spec.services["publish"]
+    by_number: dict[int, set[int]] = {}
     reached: dict[int, set[int]] = {}  # by the sequence number of each message that a publication has caused
 
     def blocking(rule: Rule) -> Rule:
         def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
             first = sim.seq
             if type(m) is publish or sim.cause in reached:
-                nodes = reached.get(sim.cause, set())
+                nodes = reached.get(sim.cause) or by_number.setdefault(m.publication, set())
                 if j < 0 or v not in nodes or not since_s <= sim.now < until_s:
                     nodes.add(v)
                     rule(st, net, v, j, m)
@@ -169,3 +173,4 @@ def _block_renewals(sim: Simulator, since_s: float, until_s: float) -> None:
         if not is_built_in(sim.spec.handler(kind)):
             sim.handlers[kind] = blocking(handler)
             sim.fused[sim.handlers[kind]] = None
+    return by_number

@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from engine.check.case import Case, Event
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
-from engine.check.leases import LINE, MOST_EVENTS, faults, prepared, requests, traffic
+from engine.check.leases import LINE, MOST_EVENTS, faults, follow_publications, prepared, requests, traffic
 from engine.check.networks import NAMES
 from engine.check.stated_limits import star
 
@@ -89,13 +89,15 @@ class StaleRoutes:
         """The probes whose publication is sent to their leaver."""
         case = self._probed(case, probes)
         run = prepared(case, self.protocol, 2 * self.settle_s + self.deliver_s)
+        # The log knows only messages with a field `publication`, but also finds them after a node has stored them.
+        caused = follow_publications(run.simulation.interpreted().sim)
         run.advance(run.scenario.duration_s, MOST_EVENTS)
         events = (event for event in case.events if event["do"] == "publish")
         arrivals = {
             Probe(event["node"], event["channel"], case.routers[v])
             for event, publication in zip(events, run.simulation.delivery_log().all, strict=False)
             if event["t"] == 2 * self.settle_s
-            for v in publication.hops
+            for v in {*publication.hops, *caused.get(publication.number, ())}
         }
         return [probe for probe in probes if probe in arrivals]
 

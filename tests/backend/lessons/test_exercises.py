@@ -23,6 +23,10 @@ LAST = "PROTOCOL = "
 SKIP = "not (cur in (ep, p) or in_open(p, cur, ep, length))"
 RENEW = "            if is_tree(st, v, j) and is_wanted(st, v, c, j):\n                net.unicast(v, j, Sub(c))\n"
 ANNOUNCE = '    """Runs at each node about every 2 s."""\n'
+RENAMED = (
+    "    publication: int", "    number: int", "m.publication, m.hops", "m.number, m.hops",
+    "deliver(v, m.channel, m.publication)", "deliver(v, m.channel, m.number)",
+)  # fmt: skip
 # A periodic message that has a bit for each wanted channel.
 BITS = (
     RENEW, "            pass\n", "    channel: int\n\n\nclass Pub", "    wanted: int\n\n\nclass Pub",
@@ -178,6 +182,11 @@ def test_another_solution_passes(answer):
     assert report.outcome == "passed", report.sentence
 
 
+@pytest.mark.slow
+def test_a_lease_passes_with_another_name_for_the_number():
+    assert judged(LEASES, code(LEASES, "solution", *RENAMED), cases=2).outcome == "passed"
+
+
 def test_a_storm_right_after_corruption_does_not_fail_a_right_answer():
     """In this case the given rule for publications floods a corrupt tree. Outside an exercise, that is a failure."""
     task, name = lessons.exercise(LEASES).task, registered(code(LEASES, "solution"))
@@ -258,6 +267,7 @@ WRONG = {
     ),
     "forgets the whole ring": ("does not get", RULE, "solution", "cur in (ep, p) or ", ""),
     "renews, but never forgets": (STALE, LEASES, "solution", COUNT_DOWN, ""),
+    "never forgets, and has another name for the number": (STALE, LEASES, "solution", COUNT_DOWN, "", *RENAMED),
     "never forgets, and hides its routes from corruption": (
         STALE, LEASES, "solution", COUNT_DOWN, "", '", 0, 3)', '", 0, 10**9)', "] > 0", "] == 3",
     ),
