@@ -107,7 +107,7 @@ class Frames:
             drawn = set(path)
             flying = [row for row in self._in_flight if row[0] + row[1] >= state.t and row not in drawn]
             sent = [*path, *flying]
-            rows = [*self._without_lost(self._with_delayed([*sent])), *self._not_among(sent)]
+            rows = [*self._without_lost(self._with_delayed(sent)), *self._not_among(sent)]
             samples = self.run.samples[-1:] if self.run is not self._present else []
             events = binary_frames.events(self._layers, sorted(rows, key=lambda row: row[0]), samples=samples)
             self._newcomers = self._frame(True, [*state.full(), *events], 0)
@@ -133,7 +133,7 @@ class Frames:
 
     def _with_delayed(self, rows: list[Send]) -> list[Send]:
         """These rows, with the traffic that commands have delayed in flight until it is due."""
-        delayed: list[Send] = []
+        rows, delayed = [*rows], list[Send]()
         for due, _, v, w, kind, m, *_ in self.run.simulation.sim.delayed[:MAX_SENDS]:
             if kind in self.traffic:
                 (row,) = self._rows(self.run.now, 0.0, v, w, kind, m)

@@ -24,9 +24,8 @@ MOST_ENDED = 8  # logs of runs that no longer exist
 class _Log:
     def __init__(self, run: Run) -> None:
         self.run, self.scenario = weakref.ref(run), run.scenario
-        self.commands = (
-            run.schedule.played
-        )  # grows with the run; its scenario gets a live command only afterwards
+        # This list grows with the run, whereas the scenario gets a live command only afterwards.
+        self.commands = run.schedule.played
         self.lines: deque[tuple[float, Line]] = deque(maxlen=MOST_LOGGED)
 
 
