@@ -173,9 +173,8 @@ class CompiledSimulator:
         buckets = numbers & (len(net.bucket) - 1)
         order = np.argsort(buckets, kind="stable")
         entries, buckets = entries[order], buckets[order]
-        same = np.append(buckets[1:] == buckets[:-1], False)
-        net.next_entry[entries] = np.where(same, np.append(entries[1:], NONE), NONE)
-        starts = np.append(True, ~same[:-1])
+        net.next_entry[entries] = np.where(np.diff(buckets, append=NONE) == 0, np.roll(entries, -1), NONE)
+        starts = np.diff(buckets, prepend=NONE) != 0
         net.bucket[buckets[starts]] = entries[starts]
         self.k[kernel.QUEUED], self.k[kernel.FIRST_ENTRY] = len(entries), NONE
         self.k[kernel.FIRST_BUCKET] = int(numbers.min(initial=0))

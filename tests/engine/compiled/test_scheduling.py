@@ -6,8 +6,11 @@ from unittest.mock import patch
 
 import pytest
 
+from engine import registry
 from engine.commands.set_timer import timer_names
 from engine.core import scheduling
+from engine.plugins import load
+from engine.plugins.starting_point import template
 from engine.run.run import Run
 from tests.engine.cases import MOST_EVENTS, attempt, differences, made, seen
 from tests.engine.random_scenarios import NAMES, RADIOS, ROUND, case
@@ -80,3 +83,38 @@ def test_both_engines_agree(choice):
     for k in range(4):
         intervene(first + k * ROUND, counts)
     assert len(+counts) == 5, counts
+
+
+@pytest.mark.slow
+def test_commands_work_with_an_empty_event_queue(own_registry):
+    """The template has no timers."""
+    registry.add(load.from_source(*template(), registry.BUILT_IN.values()))
+    message = {"from": "0", "to": "1", "message": "PUB"}
+    for command in (
+        {"do": "deliver-message", **message},
+        {"do": "delay-message", "by_s": 0.5, **message},
+        {"do": "drop-message", **message},
+        {"do": "add-link", "link": ["0", "2"]},
+        {"do": "remove-link", "link": ["1", "2"]},
+        {"do": "add-node", "id": "3", "x": 0, "y": 0, "links": ["0"]},
+        {"do": "remove-node", "node": "1"},
+        {"do": "fail-node", "node": "1"},
+        {"do": "corrupt", "node": "*", "layer": "*"},
+    ):
+        events = [
+            {"t": 0, "do": "subscribe", "node": "2", "channel": "x"},
+            {"t": 1, "do": "publish", "node": "0", "channel": "x"},
+            {"t": 1, **command},
+            {"t": 2, "do": "publish", "node": "0", "channel": "x"},
+        ]
+        topology = {
+            "kind": "explicit",
+            "nodes": [{"id": v} for v in "012"],
+            "links": [["0", "1"], ["1", "2"]],
+        }
+        document = {"version": 1, "topology": topology, "protocol": {"name": "my-flood"}, "events": events}
+        slow, fast = (made(document | {"duration_s": 3}, engine) for engine in ("interpreted", "compiled"))
+        assert isinstance(slow, Run), slow
+        slow.advance(3)
+        fast.advance(3)
+        assert differences(seen(slow), seen(fast)) == [], command
