@@ -38,8 +38,8 @@ describe('the latest publication', () => {
       publicationSentence(published(1, 3, { on_its_way: ['n1', 'n2', 'x'], final: false }), (id) =>
         failed.includes(id),
       ).more
-    expect(more('n0', 'x')).toBe('It is on its way to 2 subscribers.')
-    expect(more('n1')).toBe('It is on its way to 1 subscriber. 1 subscriber failed before it arrived.')
+    expect(more('n0', 'x')).toBe('2 subscribers may still get it.')
+    expect(more('n1')).toBe('1 subscriber may still get it. 1 subscriber failed before it arrived.')
     expect(more('n1', 'n2')).toBe('2 subscribers failed before it arrived.')
   })
 

@@ -26,7 +26,7 @@ export function publicationSentence(
     }
   const failed = outcomeOf({ ...p, on_its_way: p.on_its_way.filter(hasFailed) }).onItsWay
   const more = [
-    onItsWay > failed ? `It is on its way to ${subscribers(onItsWay - failed)}.` : '',
+    onItsWay > failed ? `${subscribers(onItsWay - failed)} may still get it.` : '',
     failed ? `${subscribers(failed)} failed before it arrived.` : '',
     kept ? `It is kept for ${subscribers(kept)}.` : '',
     missed ? `${subscribers(missed)} missed it.` : '',

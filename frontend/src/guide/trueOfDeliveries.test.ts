@@ -57,6 +57,7 @@ const CLAIMS: [RegExp, (f: Facts, a: number, b: number) => boolean][] = [
   [/kept for (\d+) subscribers? out of reach/, (f, a) => a <= f.out_of_reach.length],
   [/(?:on its way to|kept for) (\d+) of (\d+)/, (f, a, b) => a <= f.due - f.had && b === f.due],
   [/(?:on its way to|kept for) (\d+)/, (f, a) => a <= f.due - f.had],
+  [/(\d+) subscribers? may still get it/, (f, a) => a <= f.due - f.had],
   [/Nobody (?:had )?subscribed/, (f) => f.due + f.out_of_reach.length === 0],
   [/No subscriber was in reach/, (f) => f.due === 0 && f.out_of_reach.length > 0],
 ]
