@@ -70,7 +70,7 @@ def add_to(commands: Any) -> None:
         action="append",
         choices=[promise.value for promise in Promise],
         metavar="P",
-        help=f"test only this promise, even if the protocol does not make it; can be repeated: {', '.join(Promise)}",
+        help=f"test only this promise and quiet, even if the protocol does not make it; can be repeated: {', '.join(Promise)}",
     )
     command.add_argument(
         "--param",

@@ -64,7 +64,7 @@ class Findings:
         deadline = p.t + self._deliver_s
         last = max(t for t in self._disturbances if t <= deadline)
         is_correct = self._is_judged_correct(p.t - CALM_S, deadline)
-        since = {s.node: s.begin for s in reversed(p.subscriptions) if s.end > deadline}
+        since = {s.node: s.begin for s in reversed((*p.subscriptions, *p.own)) if s.end > deadline}
         for node, begin in sorted(since.items()):
             is_settled = max(last, begin) + self._settle_s <= p.t
             if is_settled or is_correct:
@@ -81,12 +81,15 @@ class Findings:
     def _owe(
         self, number: int, node: str, deadline: float, though: str, kind: Kind = Kind.MISSED
     ) -> Iterator[Failure]:
-        """The node must get this publication by the deadline, and no second copy before the next fault."""
-        self.owed += 1
+        """The node must get this publication by the deadline, and no second copy before the next fault.
+
+        The publisher may get its own publication, but need not.
+        """
         p = self._model.publications[number - 1]
+        self.owed += node != p.node
         next_fault = min((t for t in self._model.faults if t > deadline), default=inf)
         times = [t for t in self._arrivals[number, node] if t < next_fault]
-        if not times or times[0] > deadline:
+        if node != p.node and (not times or times[0] > deadline):
             name = " (deliver_s)" if deadline == p.t + self._deliver_s else ""
             limit = f" within the deadline of {deadline - p.t:g} s{name}"
             late = f"{limit}, but only after {times[0] - p.t:g} s" if times else ""

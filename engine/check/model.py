@@ -73,6 +73,7 @@ class Expectation:
     """A publication, the matching subscriptions of other nodes that it can reach, and the promises that this takes.
 
     away: the matching subscriptions that it cannot reach. A publisher that has no router has neither.
+    own: the matching subscriptions of the publisher.
     """
 
     t: float
@@ -81,6 +82,7 @@ class Expectation:
     subscriptions: tuple[Subscription, ...]
     needs: frozenset[Promise]
     away: tuple[Subscription, ...] = ()
+    own: tuple[Subscription, ...] = ()
 
 
 class Model:
@@ -179,7 +181,8 @@ class Model:
                 matching = []
             near = tuple(s for s in matching if part.get(s.node) == part[node])
             away = tuple(s for s in matching if part.get(s.node) != part[node])
-            self.publications.append(Expectation(t, node, about, near, self.needs(), away))
+            own = tuple(s for s in self.active() if s.node == node and matches(s.wanted, about))
+            self.publications.append(Expectation(t, node, about, near, self.needs(), away, own))
         elif event["do"] == "subscribe" and not same:
             self.subscriptions.append(Subscription(node, about, t))
         elif event["do"] == "unsubscribe" and same:

@@ -123,7 +123,7 @@ class Checker:
         if sought in (Kind.MISSED, Kind.MISJUDGED, Kind.TWICE):
             # A run that delivers nothing, and that no judge calls wrong, misses all that any run can owe.
             deadlines = [f.end_s for f in findings(Observed()).failures if sought in (f.kind, Kind.TWICE)]
-            if not deadlines:
+            if not deadlines and not (sought is Kind.TWICE and any(p.own for p in model.publications)):
                 return None, 0
             if sought is not Kind.TWICE:  # a second copy may come at any time
                 interim = Interim(

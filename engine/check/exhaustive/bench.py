@@ -225,6 +225,7 @@ class Bench:
             raise Breakdown("the copies of a publication multiply", sim.now)
         return sorted(got) == wanted or (
             all(got.count(delivery) == 1 for delivery in wanted)
+            and (publisher not in owed or got.count((publisher, content, number)) <= 1)
             and all(v in allowed and channel == content and 1 <= k <= number for v, channel, k in got)
         )
 

@@ -67,8 +67,9 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         larger = "one numbering" if has_root else "one numbering for each choice of the first node"
         numbering += f" Larger graphs have {larger}, although rules may break ties by number."
     timing = (
-        " There is one channel. Nodes subscribe in a settled network, and publish one after another as soon as the "
-        "subscriptions have spread, so the expiry of entries is not tested here. A publication is watched until it is "
+        " There is one channel. Nodes subscribe in a settled network, and publish as soon as the "
+        "subscriptions have spread, so the expiry of entries is not tested here. They publish in the order of their "
+        "numbers, each in the state that the earlier publications have left. A publication is watched until it is "
         "delivered, or until its deadline if a rule calls net.after. After the deadline, the search waits "
         f"only for net.after messages that have the number in a field named publication, for up to {WATCH_S} s in all."
     )
@@ -171,9 +172,8 @@ class _Trial:
         self._subscribe(subscribers, wait)
         for v in range(sim.n):
             if not wait.seconds and sim.now > self.empty.now + bench.setting.promised.deliver_s:
-                self._subscribe(
-                    subscribers, wait
-                )  # time has passed for a rule's timer, but not for the other timers
+                # Time has passed for a rule's timer, but not for the other timers.
+                self._subscribe(subscribers, wait)
             if wait.seconds:
                 self.publications.append(request(sim.now, "publish", NAMES[v], X[0]))
             if not bench.serves(v, subscribers, subscribers, v + 1, patient=True):

@@ -12,6 +12,7 @@ from engine.check.failure import Kind
 from engine.check.findings import Findings
 from engine.check.model import Model
 from engine.check.play import Delivery, Observed
+from engine.check.report import check, finished
 from engine.check.search import Checker
 from engine.check.task import Task
 from engine.check.verdict import verdict
@@ -68,6 +69,22 @@ def test_a_delivery_on_the_wrong_channel_fails_every_check_and_no_right_code_is_
     assert all(map(fails, documents))
     assert telling() == name
     assert not any(map(fails, documents))
+
+
+@pytest.mark.parametrize("copies", [0, 1, 2])
+def test_a_publisher_may_get_its_own_publication_once(copies):
+    start = "def on_publish(st, net, v, j, m):\n"
+    own = f"    for _ in range({copies} * (st.known.wants[v][v] >> m.channel & 1)):\n        {DELIVER}\n"
+    name = telling((start, start + own))
+    found, report = search(name, "networks", nodes=2)[0].found, finished(check(name, Task(cases=3)))
+    if copies < 2:
+        assert (found, report.outcome) == (None, "passed")
+        return
+    assert found.failure.kind == report.failure.kind == Kind.TWICE
+    for document in (found.document(), report.failure.scenario):
+        node = document["expect"]["node"]
+        assert [(e["do"], e["node"]) for e in document["events"]] == [("subscribe", node), ("publish", node)]
+        assert fails(document)
 
 
 def test_a_delivery_with_other_content_fails(mutate):
