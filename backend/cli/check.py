@@ -70,7 +70,8 @@ def add_to(commands: Any) -> None:
         action="append",
         choices=[promise.value for promise in Promise],
         metavar="P",
-        help=f"test only this promise and quiet, even if the protocol does not make it; can be repeated: {', '.join(Promise)}",
+        help="test only this promise and quiet, even if the protocol does not make it; "
+        f"can be repeated: {', '.join(Promise)}",
     )
     command.add_argument(
         "--param",
