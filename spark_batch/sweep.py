@@ -39,9 +39,7 @@ def run(args: Namespace) -> int:
     """Run the command. Raises: ScenarioError"""
     text, note = decoded(_read(args.file), "sweep")
     sweep = load_sweep(text, "sweep")
-    for warning in filter(
-        None, (note, *checks.warnings(sweep), *(checks.link_warnings(sweep) if args.dry_run else ()))
-    ):
+    for warning in filter(None, (note, *checks.warnings(sweep), *checks.link_warnings(sweep))):
         sys.stderr.write(f"warning: {warning}\n")
     if args.dry_run:
         _print_estimate(sweep)

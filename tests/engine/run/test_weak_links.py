@@ -6,6 +6,7 @@ from argparse import Namespace
 
 import pytest
 
+from engine.core.errors import ScenarioError
 from engine.radios.log_distance import LogDistance
 from engine.radios.measured import Measured
 from engine.registry import parameters, protocol, protocols
@@ -97,6 +98,9 @@ def test_a_dry_run_of_a_sweep_warns_about_weak_links(tmp_path, capsys):
     sweep = {"version": 1, "base": base, "axes": axes, "repetitions": 1, "method": "interpreted"}
     (path := tmp_path / "sweep.json").write_text(json.dumps(sweep))
     assert sweep_command.run(Namespace(file=str(path), dry_run=True)) == 0
+    assert "warning: 1 of 4 links deliver less than 70 %" in capsys.readouterr().err
+    with pytest.raises(ScenarioError, match="--out"):  # a full sweep warns before it starts
+        sweep_command.run(Namespace(file=str(path), dry_run=False, out=None))
     assert "warning: 1 of 4 links deliver less than 70 %" in capsys.readouterr().err
 
 
