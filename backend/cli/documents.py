@@ -67,7 +67,7 @@ def _topology(args: argparse.Namespace) -> int:
     if args.network is None:
         raise ScenarioError("NAME_OR_FILE", "nothing", "a built-in network or a file", "no network given")
     given = Input(args.network, by_file(args.options, ["topology"])["topology"])
-    topology, mobility, notes, read_as = load_network(given)
+    topology, mobility, notes, read_as, *_ = load_network(given)
     print_reading(given.shown, read_as)
     network = topology.build()
     if args.to is not None:

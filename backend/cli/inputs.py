@@ -42,13 +42,15 @@ class Input(NamedTuple):
 class Loaded(NamedTuple):
     """A network, how its nodes move if a file says that, and what the user should know about the file.
 
-    read_as: for a table, the line that says how it was read.
+    read_as: for a table, the line that says how it was read. `format` and `lacks_ids` are those of the `NetworkFile`.
     """
 
     topology: Topology
     mobility: Trace | None = None
     notes: tuple[str, ...] = ()
     read_as: str = ""
+    format: str = ""
+    lacks_ids: bool = False
 
 
 def load_network(given: Input) -> Loaded:
@@ -66,10 +68,11 @@ def load_network(given: Input) -> Loaded:
         file, mobility = open_file(data, given.shown, most, **options)
         if timing:
             file = replace(file, topology=_with_timing(file.topology, timing, given.shown))
+        loaded = Loaded(file.topology, mobility, file.notes, file.read_as, file.format, file.lacks_ids)
         if range_m is None:
-            return Loaded(file.topology, mobility, file.notes, file.read_as)
+            return loaded
         notes = tuple(note for note in file.notes if not note.startswith(OFFER))
-        return Loaded(with_range(file.topology, range_m), mobility, notes, file.read_as)
+        return loaded._replace(topology=with_range(file.topology, range_m), notes=notes)
     if entry is None:
         raise _missing(name)
     for option, value in options.items():

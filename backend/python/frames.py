@@ -14,6 +14,8 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole
 from engine.networks.explicit import Explicit
 from engine.networks.formats.draft import Draft
+from engine.networks.formats.tables.matrix import MATRICES, mark_in
+from engine.networks.formats.tables.positions import NO_IDS
 from engine.networks.formats.titles import columns_of
 
 LISTS = {
@@ -58,7 +60,8 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
         raise ScenarioError("DataFrame", "no rows", "a row for each link, node or position", "empty")
     options = dict(options)
     if _is_matrix(frame) and "columns" not in options:
-        options.setdefault("format", "matrix")
+        if not mark_in(frame.select_dtypes("number").fillna(0).to_numpy().tolist()):
+            options.setdefault("format", "matrix")
         frame = frame.rename_axis(index=[""]).reset_index()
     elif len(options.get("columns", ())) != len(frame.columns):
         frame = _with_index(frame, _meaning_of_index(frame))
@@ -73,20 +76,20 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
     return Input("DataFrame", {"header": int(has_header), **options}, data)
 
 
-def with_ids_of_index(frame: Any, loaded: Loaded, options: Mapping[str, Any]) -> Loaded:
+def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
     """Positions without a column of ids take them from the index, whatever the columns are called. Raises: ScenarioError"""
     topology, index = loaded.topology, frame.index.to_flat_index()
     if not isinstance(topology, Explicit) or not index.is_unique or index.dtype.kind in "mM":
         return loaded
-    if loaded.read_as.startswith("read as positions") and " id = " not in loaded.read_as:
+    if loaded.lacks_ids:
         draft = Draft()
         ids = [draft.id_of(text_of(as_whole(label)), "DataFrame, index") for label in index.tolist()]
         nodes = tuple(node.model_copy(update={"id": ids[int(node.id)]}) for node in topology.nodes)
-        notes = tuple(note for note in loaded.notes if "count from 0" not in note)
+        notes = tuple(note for note in loaded.notes if note != NO_IDS)
         return loaded._replace(topology=topology.model_copy(update={"nodes": nodes}), notes=notes)
-    is_guessed = "no header" in loaded.read_as and not {"columns", "format"} & options.keys()
+    is_guessed = not given.options["header"] and not {"columns", "format"} & given.options.keys()
     has_names = index.dtype.kind not in "iuf" and all(dtype.kind in "iuf" for dtype in frame.dtypes)
-    if is_guessed and has_names and "matrix" not in loaded.read_as:
+    if is_guessed and has_names and loaded.format not in MATRICES:
         allowed = "--columns x,y or --columns x,y,z for positions; or --columns source,target for links"
         raise ScenarioError("DataFrame", text_of(index[0]), allowed, "ambiguous: the index may name nodes")
     return loaded

@@ -5,10 +5,10 @@ from typing import NamedTuple
 from engine.core.errors import ScenarioError
 from engine.networks.formats.choice import Fit
 from engine.networks.formats.format import Content, UnclearFormat
+from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.tables import TABLES, evidence
 from engine.networks.formats.tables.positions import untitled_columns
 from engine.networks.formats.tables.readings import readings_of
-from engine.networks.formats.tables.table import Table
 
 
 class Evidence(NamedTuple):

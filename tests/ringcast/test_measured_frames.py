@@ -32,6 +32,13 @@ def test_an_index_of_names_is_not_dropped_for_links():
     assert set(run(pd.DataFrame([(1, 2), (2, 3)], [7, 9])).graph().edges) == {(1, 2), (2, 3)}
 
 
+def test_a_mark_in_a_matrix_is_asked_about():
+    frame = pd.DataFrame([[0, 5, -1], [5, 0, 7], [-1, 7, 0]], [*"abc"], [*"abc"])
+    with pytest.raises(ringcast.ScenarioError, match=r'-1 may mean that there is no link.*"marked-matrix"'):
+        run(frame)
+    assert set(run(frame, format="marked-matrix").graph().edges) == {("a", "b"), ("b", "c")}
+
+
 def test_candidates_can_be_pasted_into_a_call(tmp_path):
     (path := tmp_path / "rooms.csv").write_text("V1,V2\nkitchen,hall\nhall,attic\n")
     with pytest.raises(ringcast.ScenarioError) as caught:

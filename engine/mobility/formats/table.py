@@ -14,10 +14,11 @@ from engine.mobility.formats.format import Format
 from engine.networks.formats.cells import are_alike, is_name, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
+from engine.networks.formats.parsed_table import Table, roles_at
 from engine.networks.formats.tables.positions import places_in, positions_in, with_degrees, with_row_of_units
-from engine.networks.formats.tables.table import Table, roles_at, table_of
+from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.times import date_column, seconds_in, time_column
-from engine.networks.formats.titles import is_id, is_time
+from engine.networks.formats.titles import is_id, is_time, meaning_of
 
 _STEP = re.compile(
     r"(?i)(sim.?|time.?)?(step|frame|tick|epoch|round|iteration|sec(ond)?|milli(second)?|ms|elapsed|clock|time)s?"
@@ -120,35 +121,43 @@ def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int],
     columns = {k: cells for k, cells in columns.items() if k not in taken and len(cells) == len(table.rows)}
     named = time_column(table.titles)
     times = [named] if named is not None else [k for k in columns if table.has_times(k)]
-    counters = [
-        k for k, cells in columns.items() if not is_id(table.title(k)) and None not in map(number_in, cells)
-    ]
+    counters = [k for k in columns if k not in times and not is_id(table.title(k)) and table.is_numeric(k)]
     repeated = [k for k, cells in columns.items() if k not in times and len(set(cells)) < len(cells)]
     own = [k for k in repeated if k in (table.columns.get("id"), table.columns.get("name"))]
     has_own_ids = table.has("id") and table.columns["id"] not in repeated
     found: dict[tuple[int, int], Fit] = {}
-    for time, node in product(times or counters, own if table.has("id") and not has_own_ids else repeated):
+    clocks = times + counters if named is None else times
+    for time, node in product(clocks, own if table.has("id") and not has_own_ids else repeated):
         moments, ids = table.column(time), columns[node]
         if time == node or any(t == time and are_alike(ids, columns[other]) for t, other in found):
             continue
         visits, is_named = len(set(zip(moments, ids, strict=True))), is_id(table.title(node))
-        is_grid = visits == len(ids) == len(set(moments)) * len(set(ids)) and len(set(ids)) > 1
+        steps, nodes = len(set(moments)), len(set(ids))
+        is_grid = visits == len(ids) == steps * nodes and nodes > 1
         is_usual = usual is not None and node == usual["id"]
         if node == table.columns.get("id") and time == named:
             found[time, node] = Fit.BY_HEADER
         elif visits < 0.9 * len(ids) or any("." in cell and number_in(cell) is not None for cell in ids[:20]):
             continue
-        elif times and (is_named or is_grid or (is_usual and None in map(number_in, ids))):
+        elif time in times and (is_named or is_grid or (is_usual and None in map(number_in, ids))):
             # Dates in no order, as in a column `last_seen`, usually describe static nodes.
             is_log = time == named or is_time(table.title(time)) or is_grid or _are_in_order(moments, ids)
             is_certain = is_log and (is_named or is_usual or not has_own_ids)
             if is_log or not has_own_ids:
                 found[time, node] = Fit.BY_HEADER if is_certain else Fit.DOUBTFUL
-        elif _STEP.fullmatch(table.title(time)) and len(set(ids)) > 1 and _are_in_order(moments, ids, 1.5):
+        elif _STEP.fullmatch(table.title(time)) and nodes > 1 and _are_in_order(moments, ids, 1.5):
             found[time, node] = Fit.BY_VALUES if node == table.columns.get("id") else Fit.DOUBTFUL
+        elif has_own_ids and meaning_of(table.title(time)) == "attribute":
+            continue
+        elif (
+            nodes > 1
+            and visits == len(ids) >= max(4, 0.75 * steps * nodes)
+            and _are_in_order(moments, ids, 1.5)
+        ):
+            found[time, node] = Fit.DOUBTFUL  # snapshots, in which a few nodes may be missing
         elif has_own_ids and named is None:
             found |= {(time, node): Fit.DOUBTFUL} if is_grid and is_named else {}
-        elif (is_named or len(set(ids)) > 1) and (times or is_named or len(set(moments)) < len(moments)):
+        elif (is_named or nodes > 1) and (time in times if times else is_named or steps < len(moments)):
             found |= {(time, node): Fit.DOUBTFUL} if _are_in_order(moments, ids) else {}
     return found
 

@@ -79,7 +79,7 @@ def number_in(cell: str) -> float | None:
     """The number, also with a decimal comma or groups of digits; None where there is none."""
     if len(cell) > 60:
         return None
-    if cell.isascii() and cell.isdigit():  # the usual id, without the cost of the patterns
+    if _NUMBER.fullmatch(cell):  # the usual case, without the cost of translating
         return float(cell)
     plain = cell.translate(_PLAIN)
     if is_number(plain):

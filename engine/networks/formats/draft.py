@@ -31,6 +31,7 @@ class NetworkFile:
     needs_range: the file has positions only; `topology.range_m` is an offer that can be changed.
     read_as: for a table, one line that says which sheet, header, columns and rows were read.
     sheet: for a workbook, the title of that sheet.
+    lacks_ids: a table of positions has no column of ids, so each node has the number of its row.
     """
 
     topology: Explicit
@@ -39,6 +40,7 @@ class NetworkFile:
     needs_range: bool = False
     read_as: str = ""
     sheet: str = ""
+    lacks_ids: bool = False
 
 
 @dataclass

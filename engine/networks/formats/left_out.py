@@ -11,10 +11,17 @@ from itertools import pairwise
 from engine.networks.formats.cells import FLAGS, MISSING, MOMENT, STATES, listed_in, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
-from engine.networks.formats.ratios import has_shares, with_measures
-from engine.networks.formats.stated import cells_of, has_neighbours, level_in, shares_in
+from engine.networks.formats.parsed_table import (
+    Table,
+    cells_of,
+    has_neighbours,
+    level_in,
+    roles_at,
+    shares_in,
+)
+from engine.networks.formats.ratios import COUNTS, has_shares, with_measures
 from engine.networks.formats.tables.evidence import first_end
-from engine.networks.formats.tables.table import Table, roles_at, table_of
+from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.titles import is_delivery_ratio, is_loss, is_time, meaning_of
 
 MOST_COLUMNS = 20
@@ -37,7 +44,8 @@ def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Read
             and not table.is_ours
         ):
             roles = reading.columns or ("-",) * first_end(table) + ("source", "target")
-            rivals = with_rivals(table, reading, {end: roles.index(end) for end in ("source", "target")})
+            used = {end: roles.index(end) for end in ("source", "target")}
+            rivals = with_rivals(table, reading, used, with_measures(table, used))
             found += rivals[: None if reading.fit else 2]
         elif reading.format == "csv" and reading.fit == Fit.BY_HEADER:
             found += [reading, *_with_neighbours(table_of(content))]
@@ -65,13 +73,15 @@ def _with_neighbours(table: Table) -> Iterator[Reading]:
             yield Reading("csv", Fit.DOUBTFUL, roles_at(**used, target=k), doubt=doubt)
 
 
-def with_rivals(table: Table, reading: Reading, used: Columns) -> list[Reading]:
+def with_rivals(table: Table, reading: Reading, used: Columns, measures: Columns) -> list[Reading]:
     """The reading, which uses these columns, and the readings that also use a column which may change the network."""
     width = min(MOST_COLUMNS, max([len(table.titles), *(len(row.cells) for row in table.rows)]))
     meanings = {k: meaning_of(table.titles[k]) if table.titles[k:] else "" for k in range(width)}
-    measures = with_measures(table, used)  # a ratio in a single column may be missing, so it has a rival
-    taken = measures if "sent" in measures or "back" in measures else used
+    # A ratio in a single column may be missing, so it has a rival.
+    taken = used if measures.keys().isdisjoint(("back", *COUNTS)) else measures
     others = {k: meaning for k, meaning in meanings.items() if k not in taken.values()}
+    if not others:
+        return [reading]
     pairs = list(zip(cells_of(table, used["source"]), cells_of(table, used["target"]), strict=True))
     fit, first = min(reading.fit, Fit.DOUBTFUL), None if table.titles else table.rows[0]
 
@@ -114,9 +124,9 @@ def _switches(table: Table, pairs: Pairs, others: dict[int, str]) -> Iterator[tu
     """The columns that would remove some of the links, with their roles. `pairs` is empty for static links."""
     values = {k: set(cells_of(table, k)) for k in others}
     flags = [k for k in others if values[k] <= FLAGS.keys()]  # several such columns describe a link
-    repeats = _repeats([tuple(sorted(pair)) for pair in pairs])
+    repeats = _repeats([tuple(sorted(pair)) for pair in pairs]) if 2 in map(len, values.values()) else []
     for k, meaning in others.items():
-        if len(values[k]) < 2 or table.is_counted(k):
+        if len(values[k]) < 2 or meaning == "property" or table.is_counted(k):
             continue
         levels = set(map(level_in, values[k].difference(MISSING)))
         cells, is_binary = cells_of(table, k), len(values[k]) == 2
@@ -145,15 +155,15 @@ def _times(table: Table, pairs: Pairs, others: dict[int, str], used: Columns) ->
     """The columns that may hold the times of static links, or the ends or durations of contacts."""
     if "start" in used:
         return
-    series = {k: _series(table, k) for k, meaning in others.items() if meaning in ("", "time", "duration")}
+    series = {k: series_in(table, k) for k, meaning in others.items() if meaning in ("", "time", "duration")}
     series = {k: values for k, values in series.items() if values}
     if "time" in used:
-        starts = _series(table, used["time"])
+        starts = series_in(table, used["time"])
         for k in (k for k, values in series.items() if others[k] or not set(values) <= {0, 1}):
             yield from [{"end": k}] if _are_ends(starts, series[k]) else []
             yield {"duration": k}
         return
-    again = _repeats([tuple(sorted(pair)) for pair in pairs])
+    again = _repeats([tuple(sorted(pair)) for pair in pairs]) if len(series) > 1 else []
     for (j, starts), (k, values) in pairwise(series.items()):
         is_named, are_ends = (
             bool(others[j] and others[k]),
@@ -175,12 +185,12 @@ def _times(table: Table, pairs: Pairs, others: dict[int, str], used: Columns) ->
             yield {"time": k}
 
 
-def _series(table: Table, k: int) -> list[float]:
+def series_in(table: Table, k: int) -> list[float]:
     """The numbers of a column, or the digits of its dates as numbers; nothing unless each row has such a value."""
     cells = cells_of(table, k)
-    cells = ["".join(filter(str.isdigit, c))[:14] if MOMENT.fullmatch(c.upper()) else c for c in cells]
-    numbers = [n for n in map(number_in, cells) if n is not None and n >= 0]
-    return numbers if len(numbers) == len(cells) else []
+    digits = {c: "".join(filter(str.isdigit, c))[:14] if MOMENT.fullmatch(c.upper()) else c for c in {*cells}}
+    numbers = {cell: n for cell, text in digits.items() if (n := number_in(text)) is not None and n >= 0}
+    return [numbers[cell] for cell in cells] if len(numbers) == len(digits) else []
 
 
 def _are_ends(starts: list[float], ends: list[float]) -> bool:

@@ -1,17 +1,17 @@
 """The delivery ratios in a table of links or contacts: which columns hold them, and what they say about each row."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Sequence
-from copy import copy
+from dataclasses import replace
 from itertools import compress
-from math import prod
+from math import isnan, nan, prod
 from statistics import fmean
-from typing import TypeVar
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, number_in
 from engine.networks.formats.draft import Draft
-from engine.networks.formats.stated import Row, Table, cells_of, level_in, shares_in
+from engine.networks.formats.format import COLUMNS
+from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, roles_at, shares_in
 from engine.networks.formats.titles import (
     is_count_of,
     is_delivery_ratio,
@@ -24,12 +24,12 @@ from engine.networks.formats.titles import (
 )
 from engine.networks.weak_links import NEVER
 
-MEASURES = frozenset(("pdr", "loss", "received"))
+COUNTS = ("sent", "received", "lost")
+MEASURES = frozenset(("pdr", "loss", *COUNTS))
 """The roles of the columns that give the quality of one direction of a link."""
 MOST_COLUMNS = 40
 
 Columns = dict[str, int]
-T = TypeVar("T", bound=Table)
 
 
 def with_measures(table: Table, used: Columns) -> Columns:
@@ -44,19 +44,33 @@ def with_measures(table: Table, used: Columns) -> Columns:
             k for k, title in titles.items() if may_be_ratio(title) and k not in back and _levels(table, k)
         ]
         return used | {"pdr": there[0], "back": back[0]} if there else used
-    for role, is_title in (("pdr", is_delivery_ratio), ("loss", is_loss), ("pdr", may_be_ratio)):
-        for k in (k for k, title in titles.items() if is_title(title)):
-            # Above 1, a loss may be in dB, and a quality may have any scale. A quality of 0 may mean "unknown".
-            levels = _levels(table, k, 100 if is_title is is_delivery_ratio else 1)
-            is_timed = is_title is not may_be_ratio and _is_timed(used)
-            if is_timed or (levels and (is_title is not may_be_ratio or 0 < min(levels) < 1)):
+    # Above 1, a loss may be in dB, and a quality may have any scale. A quality of 0 may mean "unknown".
+    for role, is_title, most in (("pdr", is_delivery_ratio, 100), ("loss", is_loss, 1)):
+        for k, title in titles.items():
+            if is_title(title) and (_is_timed(used) or _levels(table, k, most)):
                 return used | {role: k}
-    counts = {
-        role: k for k, title in titles.items() for role in ("sent", "received") if is_count_of(role, title)
-    }
-    rows = zip(*(map(number_in, cells_of(table, counts[role])) for role in sorted(counts)), strict=True)
-    are_counts = len(counts) == 2 and all(a is not None and b and 0 <= a <= b for a, b in rows)
-    return used | counts if are_counts else used
+    for k, title in titles.items():
+        if may_be_ratio(title) and 0 < min(_levels(table, k), default=0) < 1:
+            return used | {"pdr": k}
+    counts = {role: k for role in COUNTS for k, title in titles.items() if is_count_of(role, title)}
+    counts = dict([*counts.items()][:2])
+    return used | counts if len(counts) == 2 and _counted_shares(table, counts) else used
+
+
+def _counted_shares(table: Table, used: Columns) -> list[float]:
+    """The share of frames that arrive in each row, from two of the COUNTS, or NaN where a count is no number.
+
+    The list is empty if the counts contradict each other, or if `sent` or `received` is missing in a row.
+    """
+    roles, shares = [role for role in COUNTS if role in used], []
+    for cells in zip(*(cells_of(table, used[role]) for role in roles), strict=True):
+        a, b = (0.0 if cell in MISSING else nan if (n := number_in(cell)) is None else n for cell in cells)
+        sent, received = (a + b, a) if "sent" not in used else (a, b if "received" in used else a - b)
+        is_missing = "received" in used and cells[roles.index("received")] in MISSING
+        if is_missing or not sent or received < 0 or received > sent:
+            return []
+        shares.append(received / sent)
+    return [] if all(map(isnan, shares)) else shares
 
 
 def _is_timed(used: Columns) -> bool:
@@ -83,11 +97,10 @@ def ratios_in(table: Table, used: Columns) -> list[float | None]:
     In a column to which the user gave the role `pdr`, a missing value is 0. Raises ScenarioError.
     """
     factors = [shares_in(table, role, used[role]) for role in ("state", "loss", "pdr") if role in used]
-    if "received" in used:
-        counts = zip(
-            *(map(number_in, cells_of(table, used[role])) for role in ("received", "sent")), strict=True
-        )
-        factors.append([(received or 0) / (sent or 1) for received, sent in counts])
+    if not used.keys().isdisjoint(COUNTS):
+        factors.append(_counted_shares(table, used))
+    if not factors:
+        return [1.0] * len(table.rows)
     cells = cells_of(table, used["pdr"]) if "pdr" in used else ["1"] * len(table.rows)
     ratios: list[float | None] = []
     is_timed = _is_timed(used) and "pdr" not in table.columns
@@ -111,11 +124,12 @@ def not_a_ratio(table: Table, row: Row) -> ScenarioError:
 def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft: Draft) -> None:
     """Link the two ends of each row. The mean ratio of a direction becomes its quality. Raises ScenarioError."""
     rows, ratios, measured = list(table.rows), ratios_in(table, used), defaultdict(list)
+    is_measured = not MEASURES.isdisjoint(used)
     if "back" in used:
         rows, ends = rows * 2, [*ends, *(pair[::-1] for pair in ends)]
         ratios += ratios_in(table, used | {"pdr": used["back"]})
     for pair, ratio in zip(ends, ratios, strict=True):
-        if ratio is not None and not MEASURES.isdisjoint(used):
+        if ratio is not None and is_measured:
             measured[tuple(pair)].append(ratio)
     means = {pair: round(fmean(values), 12) or NEVER for pair, values in measured.items()}
     for row, pair, ratio in zip(rows, ends, ratios, strict=True):
@@ -132,17 +146,15 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
     if one_way := sum(ratio > NEVER == means.get(pair[::-1]) for pair, ratio in means.items()):
         draft.notes.append(f"links that work in one direction only: {one_way:,}")
     if means:
-        draft.notes.append(
-            "the delivery ratios are the qualities of the links, which only the radio measured applies"
-        )
+        draft.notes.append('only the radio "measured" applies the delivery ratios of the links')
     if any(values[1:] for values in measured.values()):
         draft.notes.append("the delivery ratios of several rows for the same direction were averaged")
     draft.notes += unused_measures(table, used)
     for k, title in enumerate(table.titles[:MOST_COLUMNS] or ["weight"] * 3):
         is_weight = meaning_of(title) == "quality" or "weight" in title.lower()
         if is_weight and k not in used.values() and not is_loss(title):
-            cells = zip(cells_of(table, k), ratios, strict=False)
-            if zeros := sum(level_in(cell) == 0 != ratio for cell, ratio in cells):
+            cells = Counter(compress(cells_of(table, k), (ratio != 0 for ratio in ratios)))
+            if zeros := sum(count for cell, count in cells.items() if level_in(cell) == 0):
                 note = f"rows in which {table.title(k)} is 0 are links nevertheless: {zeros:,}"
                 draft.notes.append(f"{note}; {_option(used, 'state', k)} leaves them out")
 
@@ -158,22 +170,17 @@ def unused_measures(table: Table, used: Columns) -> list[str]:
 
 
 def _option(used: Columns, role: str, k: int) -> str:
-    roles = {
-        column: name
-        for name, column in (used | {role: k}).items()
-        if name not in ("sent", "received", "back", "date")
-    }
-    return "--columns=" + ",".join(roles.get(column, "-") for column in range(max(roles) + 1))
+    chosen = {name: column for name, column in used.items() if name in COLUMNS} | {role: k}
+    return "--columns=" + ",".join(roles_at(**chosen))
 
 
 def channel_columns(table: Table) -> list[int]:
     """The columns that name the radio channel of each row."""
-    return [k for k, title in enumerate(table.titles[:MOST_COLUMNS]) if word_and_unit(title)[0] == "channel"][
-        :1
-    ]
+    words = [word_and_unit(title)[0] for title in table.titles[:MOST_COLUMNS]]
+    return [words.index("channel")] if "channel" in words else []
 
 
-def on_channel(table: T, channel: int | None) -> T:
+def on_channel(table: Table, channel: int | None) -> Table:
     """The table with the rows of the chosen channel, and the rows without a channel. Raises ScenarioError."""
     if channel is None:
         return table
@@ -183,14 +190,11 @@ def on_channel(table: T, channel: int | None) -> T:
     if channel not in map(number_in, cells):
         allowed = ", ".join(sorted(set(filter(None, cells))))[:100]
         raise ScenarioError("channel", channel, allowed, f"{table.name} has no such channel")
-    chosen = copy(table)
-    vars(chosen)["rows"] = list(
-        compress(table.rows, (not cell or number_in(cell) == channel for cell in cells))
-    )
-    return chosen
+    is_chosen = (not cell or number_in(cell) == channel for cell in cells)
+    return replace(table, rows=list(compress(table.rows, is_chosen)))
 
 
 def no_channels(name: str, channel: int) -> ScenarioError:
     """The error for a channel that was chosen from a file without channels."""
-    allowed = "no channel; or a K7 trace, or a table of links with a column channel"
+    allowed = "no channel; or a K7 trace, or a table of links with a column named channel"
     return ScenarioError("channel", channel, allowed, f"{name} has no channels")

@@ -8,8 +8,7 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.formats.cells import number_in
-from engine.networks.formats.stated import caption_of
-from engine.networks.formats.tables.table import Table
+from engine.networks.formats.parsed_table import Table, caption_of
 from engine.networks.formats.titles import columns_of, word_and_unit
 
 SECONDS = {
@@ -70,7 +69,9 @@ def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], note
     `columns`: where time and perhaps date are; `nodes`: the node of each row. Raises ScenarioError.
     """
     cells = [row.cells[columns["time"]] for row in table.rows]
-    parse = number_in if number_in(cells[0]) is not None else _clock if _CLOCK.fullmatch(cells[0]) else _date
+    parse = (
+        number_in if number_in(cells[0]) is not None else _clock if _CLOCK.fullmatch(cells[0]) else date_in
+    )
     times = []
     for row, cell in zip(table.rows, cells, strict=True):
         if (t := parse(cell)) is None:
@@ -99,13 +100,12 @@ def durations_in(table: Table, column: int, start: int) -> list[float]:
     """The seconds in a column of durations. Without a unit, they have that of the column `start`. Raises ScenarioError."""
     title = table.title(column)
     unit = unit_in(title) or unit_in(title_with_unit(table, start, []))
-    if (unit and unit not in SECONDS) or (not unit and (number_in(table.rows[0].cells[start]) or 0) >= 1e10):
-        allowed = f"a column name such as {title} (s), with s, ms, us, ns, min or h"
-        raise ScenarioError(table.name, title, allowed, "unknown unit of time")
+    is_unclear = (number_in(table.rows[0].cells[start]) or 0) >= 1e10  # counted in fractions of a second
+    scale = _seconds_per(table, title, unit) if unit or is_unclear else 1.0
     durations = []
     for row in table.rows:
         number = number_in(cell := row.cells[column])
-        seconds = _clock(cell) if number is None else number * SECONDS[unit or "s"]
+        seconds = _clock(cell) if number is None else number * scale
         if seconds is None or not 0 <= seconds < float("inf"):
             raise ScenarioError(table.where(row), cell[:60], "0 or more seconds", "not a duration")
         durations.append(seconds)
@@ -117,7 +117,7 @@ def _days(table: Table, column: int) -> list[float]:
     days = []
     for row in table.rows:
         cell = row.cells[column]
-        if (day := _date(cell)) is None or day % DAY_S:
+        if (day := date_in(cell)) is None or day % DAY_S:
             raise ScenarioError(
                 table.where(row), cell[:60], "year, month and day, such as 2024-03-01", "not a date"
             )
@@ -142,7 +142,7 @@ def _check_serial_days(table: Table, column: int, cells: list[str], times: list[
 def _check_days(table: Table, column: int, times: list[float]) -> None:
     """Raises ScenarioError where the numbers begin anew each day."""
     dates = [row.cells[column] for row in table.rows]
-    days = [_date(cell) or number_in(cell) or 0.0 for cell in dates]
+    days = [date_in(cell) or number_in(cell) or 0.0 for cell in dates]
     for a, b in pairwise(sorted(range(len(times)), key=lambda k: (times[k], days[k]))):
         if days[b] < days[a]:
             allowed = "times that count on from day to day, or times of day such as 14:05:30"
@@ -173,20 +173,27 @@ def unit_in(title: str) -> str:
     return word_and_unit(title)[1] or (last if last in SECONDS else "")
 
 
+def _seconds_per(table: Table, title: str, unit: str) -> float:
+    """The seconds in the unit of a column. Raises ScenarioError."""
+    if unit not in SECONDS:
+        allowed = f"a column name such as {title.partition('(')[0].strip()} (s), with s, ms, us, ns, min or h"
+        raise ScenarioError(table.name, title, allowed, "unknown unit of time")
+    return SECONDS[unit]
+
+
 def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
     """The seconds in the unit that the title names. Without one, the size tells how a time since 1970 is counted."""
-    allowed = "s, ms, us, ns, min or h"
     if unit := unit_in(title):
-        if unit not in SECONDS:
-            raise ScenarioError(table.name, title, allowed, "unknown unit of time")
-        return SECONDS[unit]
+        return _seconds_per(table, title, unit)
     if first < 1e10:
         return 1.0
     for name, scale in _SINCE_1970.items():
         if 5e8 <= first * scale < 5e9:  # the years 1985 to 2128
             notes.append(f"the times were read as {name} since 1970")
             return scale
-    allowed = f"a column name such as time (ms), with {allowed}; or dates such as 2024-03-01 14:05:30"
+    allowed = (
+        "a column name such as time (ms), with s, ms, us, ns, min or h; or dates such as 2024-03-01 14:05:30"
+    )
     raise ScenarioError(table.name, f"{first:.0f}"[:60], allowed, "unknown unit of time")
 
 
@@ -202,7 +209,8 @@ def _clock(cell: str) -> float | None:
     )
 
 
-def _date(cell: str) -> float | None:
+def date_in(cell: str) -> float | None:
+    """The seconds since 1970."""
     try:
         moment = datetime.fromisoformat(_DOTTED.sub(r"\3-\2-\1\4", cell) if _DOTTED.match(cell) else cell)
     except ValueError:

@@ -62,6 +62,7 @@ _PAIRED = {
 }
 _MEASURE = re.compile(
     r"tx|rx|start|end|cost|weight|dist(ance)?|length|rssi|count|sent|lost|no|nr|year|min|max|width|height|hops"
+    r"|channel|floor"
 )
 _MOVER = re.compile(
     r".*id|vehicle|bus|car|taxi|ship|mmsi|agent|user|person|animal|robot|drone|uav|tag|track(er)?|mac|knoten"
@@ -78,12 +79,14 @@ _COUNTS = {
     "received": re.compile(
         r"(n|num|packets|pkts|frames)?(received|recv|rcvd|empfangen)(packets|count)?|rx(count|packets)"
     ),
+    "lost": re.compile(r"(n|num|packets|pkts|frames)?(lost|dropped|missed|verloren)(packets|count)?"),
 }
 _NEIGHBOUR = re.compile(
     r"(preferred)?(parent|neighbou?r|nachbar|nexthop|peer|links|(connected|linked)to)[sn]?(id|node|list|\d+)?s?"
 )
 _LOSS = re.compile(r"(mean|avg)?(per|plr|(packet|frame)?(loss(ratio|rate)?|errorrate))(pct|percent)?")
 _MEANINGS = {
+    "property": re.compile(r"directed|direction|symmetric|^wire|(in|out)door|encrypt|selected|backbone|vpn"),
     "attribute": re.compile(
         r"^(w|nr?o?|km|m|key|min|max|([xyz]|lat|lon)\d?)?$|weight|cost|dist|delay|latency|hops|lost|errors|retr|channel|floor"
         r"|(?<!val)id$|^(src|dst)?port|index|unnamed|label|name|class|type|group|year"
@@ -208,7 +211,7 @@ def is_ratio_back(title: str) -> bool:
 
 
 def is_count_of(what: str, title: str) -> bool:
-    """Whether it is the name of the number of frames that were `sent`, or `received`."""
+    """Whether it is the name of the number of frames that were `sent`, `received` or `lost`."""
     return _COUNTS[what].fullmatch(word_and_unit(title)[0]) is not None
 
 
@@ -226,6 +229,7 @@ def meaning_of(title: str) -> str:
     """What the name suggests about a column beside links: `quality`, `state`, `time`, `duration`, or nothing.
 
     An `attribute`, such as a weight or a distance, is no time, and its 0 does not mean that there is no link.
+    Neither does the "no" of a `property`, such as `wireless`.
     """
     if is_delivery_ratio(title) or is_loss(title):
         return "quality"

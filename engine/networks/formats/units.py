@@ -6,7 +6,7 @@ from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import METRES, number_in
-from engine.networks.formats.stated import Table, caption_of
+from engine.networks.formats.parsed_table import Table, caption_of
 from engine.networks.formats.titles import word_and_unit
 
 _PREFIXES = {"": 1.0, "kilo": 1000.0, "centi": 0.01, "milli": 0.001}

@@ -74,7 +74,7 @@ def position_rows(r, ids=None):
 
 
 def extra_columns(r, count):
-    """A block of columns that have nothing to do with the network, with its header."""
+    """A block of columns that neither add nor remove nodes and links, with its header."""
     start = datetime(2024, 1, 1)
     header, row = r.choice(
         [
@@ -85,7 +85,7 @@ def extra_columns(r, count):
             ("remark", lambda k: [r.choice(["", "", "check again", "#N/A"])]),
             ("No.", lambda k: [k + 1]),
             ("tx,rx", lambda k: [r.randint(50, 400), r.randint(50, 400)]),
-            ("sent,lost", lambda k: [r.randint(1, 20), r.randint(0, 9)]),
+            ("sent,lost", lambda k: [r.randint(10, 29), r.randint(0, 9)]),
             ("indoor,powered", lambda k: [r.choice(["yes", "no"]), r.choice(["yes", "no"])]),
             ("installed", lambda k: [f"{start + timedelta(r.randrange(300)):%Y-%m-%d}"]),
         ]
@@ -214,9 +214,51 @@ def positions_with_neighbours(r):
     return [["id", "x", "y", r.choice(["neighbor_id", "linked to"])], *lists], truth
 
 
+def marked_matrix(r):
+    """A matrix of costs or signal strengths in which a mark stands for "no link", perhaps also on the diagonal."""
+    truth = link_rows(r)[1]
+    mark, low, high = r.choice([(-1, 1, 1), (-1, 2, 50), (-100, -90, -40), (-120, -90, -40), (9999, 2, 500)])
+    nodes, own = sorted(truth.nodes), r.choice([0, mark, ""])
+    values = {link: r.randint(low, high) for link in sorted(truth.links, key=sorted)}
+    rows = [[a, *(own if a == b else values.get(frozenset((a, b)), mark) for b in nodes)] for a in nodes]
+    return [["", *nodes], *rows], truth
+
+
+def pandas_header(r):
+    """pandas calls its columns 0 and 1. Ids that count on from 0 or 1 would make that line look like any link."""
+    first, step = r.choice([(1, 2), (2, 1), (100, 1), (1000, 37)])
+    rows, truth = link_rows(r)
+    ids = {node: str(first + step * k) for k, node in enumerate(sorted(truth.nodes))}
+    rows = [[ids[a], ids[b]] for a, b in rows]
+    return [[0, 1], *rows], Truth(set(ids.values()), set(map(frozenset, rows)))
+
+
+def counted_losses(r):
+    """Pairs that lost every frame have no link."""
+    rows, truth = link_rows(r)
+    absent = [pair for pair in combinations(sorted(truth.nodes), 2) if set(pair) not in truth.links][:3]
+    rows = [*([*row, 50, r.randrange(50)] for row in rows), *([*pair, 50, 50] for pair in absent)]
+    return [["src", "dst", *r.choice(["sent,lost", "tx_count,dropped"]).split(",")], *rows], truth
+
+
+def movement_log(r):
+    """Unknown names for the times and the nodes, perhaps with row numbers as `id`, a gap, or sorted by node."""
+    name, steps, start, period = r.choice(NAMES), r.randint(2, 5), r.choice([0, 1000]), r.choice([1, 20])
+    ids = [name(k) for k in range(r.randint(3, 6))]
+    rows = [[start + period * t, *row] for t in range(steps) for row in position_rows(r, ids)[0]]
+    if r.random() < 0.5:
+        rows.pop(r.randrange(len(rows)))
+    if r.random() < 0.5:
+        rows.sort(key=lambda row: row[1])
+    header = [r.choice(["date", "k", "sample", "slot"]), r.choice(["uid", "who", "Fahrzeug"]), "x", "y"]
+    if r.random() < 0.5:
+        header, rows = ["id", *header], [[k, *row] for k, row in enumerate(rows)]
+    return [header, *rows], Truth(set(ids), waypoints=steps)
+
+
 WITH_RIVALS = (
     *(pairs_with_states, routing_table, arrows_with_text, positions_with_a_unit),
-    *(stacked_matrix, positions_with_neighbours),
+    *(stacked_matrix, positions_with_neighbours, marked_matrix, pandas_header, counted_losses),
 )
 """The kinds in which a column or some text changes the network, although a reader might leave it out."""
 

@@ -16,6 +16,8 @@ MEASURES = {
     "success rate": lambda n: [f"{n}%"],
     "loss": lambda n: [(100 - n) / 100],
     "sent,received": lambda n: [200, 2 * n],
+    "sent,lost": lambda n: [200, 200 - 2 * n],
+    "received,lost": lambda n: [n, 100 - n],
     "rx_count,tx_count": lambda n: [n, 100],
     "link_quality": lambda n: [n / 100],
 }
@@ -51,6 +53,13 @@ def test_random_delivery_ratios_apply_in_each_direction(measure, time):
 def test_a_ratio_of_0_is_not_taken_for_an_unknown_quality():
     topology = opened("src,dst,pdr\nc,b,0\nb,c,0.05\na,c,0\n").network.topology
     assert (topology.links, topology.quality) == ((("b", "c"),), ((0.05, NEVER),))
+
+
+def test_a_faulty_count_does_not_hide_the_other_counts():
+    text = "src,dst,sent,lost\na,b,{}\nb,c,10,10\nb,d,10,5\n"
+    assert links(opened(text.format("10,"))) == "a~b b~d"
+    with pytest.raises(ScenarioError, match="line 2: not a delivery ratio"):
+        opened(text.format("#REF!,1"))
 
 
 def test_the_role_pdr_names_any_column():

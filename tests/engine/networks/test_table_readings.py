@@ -92,6 +92,26 @@ def test_a_random_table_with_a_decisive_column_is_read_correctly_or_has_the_righ
         assert truth in map(truth_of, results(text)), text
 
 
+def test_a_random_movement_log_is_never_read_as_static_nodes():
+    for seed in range(100):
+        r = Random(seed)
+        rows, truth = random_tables.movement_log(r)
+        mobile = [file for file in results(as_text(r, rows)) if file.mobility]
+        assert truth.nodes in [set(file.mobility.paths) for file in mobile], rows
+
+
+def test_a_matrix_keeps_its_marks_as_links_if_the_user_says_so():
+    found = opened(",a,b,c\na,0,5,-1\nb,5,0,7\nc,-1,7,0\n", format="matrix")
+    assert links(found) == "a~b a~c b~c"
+    assert "other than 0, even -1, is a link" in found.network.notes[0]
+
+
+def test_dates_in_no_order_do_not_make_positions_without_ids_a_track():
+    assert ids(opened("x,y,last_seen\n9,6,2024-01-14\n3,1,2024-01-12\n8,9,2024-01-13\n")) == list("012")
+    with pytest.raises(ScenarioError, match="positions with a time"):
+        opened("x,y,seen\n9,6,2024-01-12\n3,1,2024-01-13\n8,9,2024-01-14\n")
+
+
 def changes(file):
     topology = file.network.topology
     histories = zip(topology.links, topology.trace.ratios if topology.trace else (), strict=False)
@@ -172,6 +192,9 @@ def test_the_candidates_include_matrices_lists_and_distant_columns(text):
         "Source,Target,Type,Id,Label,timeset,Weight\na,b,Undirected,0,,,1\nb,c,Directed,1,,,0\n",
         "interaction,selected,source,target\npp,false,a,b\npd,false,b,c\n",
         "src,dst,rssi,delay\na,b,-60,0\nb,a,-70,2\nb,c,-65,1\n",
+        "source,target,wireless\na,b,yes\nb,c,no\n",
+        "source,target,directed\na,b,1\nb,c,0\n",
+        ",a,b,c\na,,-70,\nb,-70,,-70\nc,,-70,\n",
         "source,target,key,length\na,b,0,0\na,b,1,7\nb,c,0,9\n",
     ],
 )
@@ -245,6 +268,8 @@ ROOMS = "kitchen,hall\nhall,attic\nhall,porch\n"
             (f"{header}\n{ROOMS}", "--format edgelist --header 1", "attic~hall hall~kitchen hall~porch")
             for header in ("V1,V2", "u,v", "Column1,Column2", "_c0,_c1", "mac1,mac2", "0,1")
         ),
+        ("a b\nA B\nB C\n", "--format edgelist --header 1", "A~B B~C"),
+        ("0,1,2\n0,2,0.5\n2,1,0.7\n1,3,0.2\n", "--format edgelist --header 1", "0~2 1~2 1~3"),
         ("u v\na b\nb c\n", "--format edgelist --header 1", "a~b b~c"),
         ("alice bob\ncarol dave\ndave erin\n", "--format edgelist --header 0", "alice~bob carol~dave dave~erin"),
         ("4 3\n1 2\n2 3\n3 4\n", "--format edgelist --header 1", "1~2 2~3 3~4"),
@@ -334,6 +359,7 @@ def test_counters_do_not_beat_positions(rivals):
             "missing values or lists: Broadcast",
             "Broadcast~a a~b",
         ),
+        ("0,1\n1,2\n2,3\n", "if it is a header or a count, add --header 1", "0~1 1~2 2~3"),
         ("1 2 0.5\n1 3 0\n", "column 3 is 0 are links nevertheless: 1", "1~2 1~3"),
         ("source,target\nRoof A,Yard\nRoof\u00a0A,Yard\n", "look alike", "Roof A~Yard Roof\u00a0A~Yard"),
         ("source,target\nCaf\u00e9,Yard\nCafe\u0301,Yard\n", "look alike", "Cafe\u0301~Yard Caf\u00e9~Yard"),

@@ -1,6 +1,7 @@
 """Networks in tables. `table.table_of` reads the rows for all of them, and `readings` lists what fits."""
 
 from collections.abc import Callable
+from functools import partial
 
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.tables.adjacency import read_blocks, read_lists
@@ -13,6 +14,7 @@ from engine.networks.formats.tables.tossim import read_gains
 
 _SHEETS = (".csv", ".tsv", ".xlsx")
 _LINKS = (*LINK_EXTENSIONS, *_SHEETS)
+_marked = partial(read_matrix, kind="marked-matrix")
 
 
 def _fits(name: str) -> Callable[[Content], bool]:
@@ -25,6 +27,7 @@ TABLES: tuple[Format, ...] = (
     ),
     Format("csv", "table of positions (CSV)", _fits("csv"), read_positions, write_positions, _SHEETS, True),
     Format("matrix", "adjacency matrix", _fits("matrix"), read_matrix, None, _SHEETS),
+    Format("marked-matrix", "adjacency matrix (-1: no link)", _fits("marked-matrix"), _marked, None, _SHEETS),
     Format("adjlist", "adjacency list", _fits("adjlist"), read_lists, None, (*LIST_EXTENSIONS, *_SHEETS)),
     Format("multiline-adjlist", "multiline adjacency list", _fits("multiline-adjlist"), read_blocks),
     Format("tossim", "TOSSIM gains", _fits("tossim"), read_gains),

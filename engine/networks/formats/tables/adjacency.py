@@ -7,8 +7,9 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import is_name, listed_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.rows import BLANK, DATA, Row
-from engine.networks.formats.tables.table import Table, table_of
+from engine.networks.formats.parsed_table import DATA, Row, Table
+from engine.networks.formats.tables.rows import BLANK
+from engine.networks.formats.tables.table import table_of
 
 
 def lists_in(table: Table) -> list[Row]:
@@ -25,7 +26,7 @@ def lists_in(table: Table) -> list[Row]:
 
 def are_lists(table: Table) -> bool:
     """Whether each node has one line, and its neighbours have theirs; or lines of whole numbers differ in length."""
-    rows = [row.cells for row in lists_in(table)]
+    rows = [row.cells for row in lists_in(table)] if table.is_key(0) else []
     nodes, widths = {row[0] for row in rows}, {len(row) for row in rows}
     has_colons = all(re.search(r":( |$)", " ".join(row.cells[:2])) for row in table.rows)
     if len(nodes) < len(rows) or len(rows) < 2 or max(widths) < (2 if has_colons else 3):

@@ -5,10 +5,10 @@ from collections import Counter
 
 from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import FAILED, FLAGS, MOMENT, NO_VALUE, are_alike, is_name, number_in
-from engine.networks.formats.tables.rows import BLANK, DATA
-from engine.networks.formats.tables.table import Table
-from engine.networks.formats.titles import are_paired
+from engine.networks.formats.cells import FAILED, FLAGS, MOMENT, NO_VALUE, is_name, number_in
+from engine.networks.formats.parsed_table import DATA, Table
+from engine.networks.formats.tables.rows import BLANK
+from engine.networks.formats.titles import are_paired, may_be_measures
 
 LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
 LIST_EXTENSIONS = (".adjlist",)
@@ -33,7 +33,8 @@ class Ends:
         cells = {cell for row in rows for cell in row}
         values = {cell: number_in(cell) for cell in cells if cell and cell.lower() not in NO_VALUE}
         ids = {cell: f"{n:.0f}" if n is not None and n.is_integer() else cell for cell, n in values.items()}
-        self.at, self.pairs = (a, b), [(ids[u], ids[v]) for u, v in rows if u in ids and v in ids]
+        self.table, self.at = table, (a, b)
+        self.pairs = [(ids[u], ids[v]) for u, v in rows if u in ids and v in ids]
         self.left, self.right = ({pair[k] for pair in self.pairs} for k in (0, 1))
         self.nodes = nodes = self.left | self.right
         self.are_numbers = None not in values.values()
@@ -43,23 +44,21 @@ class Ends:
             or (len(rows) > 2 and {node.lower() for node in nodes} <= {"0", "1", *FLAGS})
         )
         self.are_paired = b == a + 1 and are_paired(table.titles[a : a + 2])
+        self.may_be_measures = may_be_measures(table.titles, self.at)
         self.has_loops = any(u == v for u, v in self.pairs)
         self.overlap = 3 * len(self.left & self.right) >= max(1, min(len(self.left), len(self.right)))
         self.is_dense = all(n is not None and n <= len(nodes) + 1 for n in values.values())
         self.is_tight = self.is_dense or len(nodes) <= len(set(self.pairs)) + 1  # enough links to connect all
-        self.is_graph = self.overlap and not self.has_loops and not self.are_values
-
-    def renames(self, other: "Ends") -> bool:
-        """Whether these are the same links under other names."""
-        return are_alike(*([node for pair in ends.pairs for node in pair] for ends in (self, other)))
+        self.are_ids = not (self.has_loops or self.are_values)
+        self.is_graph = self.overlap and self.are_ids
 
 
 def first_end(table: Table) -> int:
     """The column where the two ids begin if no header says so: 1 after an index, as pandas writes it, else 0."""
-    if not table.rows or any(len(row.cells) < 3 for row in table.rows):
+    if not 0 < len(table.rows) == len(table.column(2)):
         return 0
-    has_names = all(number_in(cell) is None and cell not in ("", DATA) for cell in table.column(2))
-    return int(not table.titles[0] if table.titles else has_names and table.is_counted(0))
+    are_names = (number_in(cell) is None and cell not in ("", DATA) for cell in table.column(2))
+    return int(not table.titles[0] if table.titles else all(are_names) and table.is_counted(0))
 
 
 def places_or_links(table: Table, ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]:
@@ -85,21 +84,19 @@ def places_or_links(table: Table, ends: Ends, columns: tuple[str, ...]) -> tuple
         is_sparse = bool(columns) and size > 1 and not ends.is_dense
         return is_sparse and (is_grid or len(ends.nodes) > 1.7 * size), True
     are_metres = len(ends.right) > 1 and 2 * sum(b in ends.left for _, b in ends.pairs) < size
-    if are_metres and table.is_counted(0):
-        return True, ends.is_dense
-    is_foreign = size > 1 and not ends.is_dense and seconds[0] not in ends.left
-    return (size > 1 and ends.has_loops) or (is_foreign and (are_metres or table.is_counted(0))), True
+    signs = are_metres + table.is_counted(0) + (not ends.is_dense)
+    return size > 1 and (ends.has_loops or signs > 1), signs < 3
 
 
-def are_ends_later(table: Table, ends: Ends) -> bool:
+def are_ends_later(ends: Ends, later: Ends) -> bool:
     """Whether the first column may be a time, a row number or a keyword, and the next two columns the ends."""
-    later = Ends(table, 1, 2)
-    if later.are_values or later.has_loops or not later.are_numbers or len(later.right) < 2:
+    table = ends.table
+    if not (later.are_ids and later.are_numbers) or len(later.right) < 2:
         return False
     if ends.is_graph:  # a tree that lists the parent of each node counts its rows, too
         return later.overlap and table.is_counted(0) and any(int(b) > int(a) + 1 for a, b in ends.pairs)
     if ends.are_values or not ends.are_numbers:
-        return later.overlap and later.is_tight and not (table.is_key(0) and not table.is_numeric(0))
+        return later.overlap
     may_recur = len(ends.left) > 1 and (later.is_tight or not table.is_key(0))
     return may_recur and (later.overlap or not (ends.is_dense or ends.overlap))
 

@@ -6,7 +6,8 @@ from itertools import pairwise
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
-from engine.networks.formats.tables.rows import BLANK, Row
+from engine.networks.formats.parsed_table import Row, counts_rows
+from engine.networks.formats.tables.rows import BLANK
 from engine.networks.formats.titles import are_paired, columns_of, is_neighbour, is_time, moves_ends, stem_of
 
 MOST_CAPTIONS = 20
@@ -59,11 +60,6 @@ def header_in(header: Row, rows: list[Row], divider: str) -> list[str]:
     return ["", *titles] if divider == BLANK and are_labels else titles
 
 
-def counts_rows(cells: list[str], size: int) -> bool:
-    """Whether the cells count that many rows, from 0 or from 1."""
-    return [*map(number_in, cells)] in ([*range(size)], [*range(1, size + 1)])
-
-
 def _uncommented(row: Row, data: Row) -> Row:
     cells = [row.cells[0].lstrip("#%/ "), *row.cells[1:]] if row.is_comment else row.cells
     is_spaced = row.is_comment and (len(cells) == 1 or (not cells[0] and len(cells) > len(data.cells)))
@@ -85,18 +81,27 @@ def later_headers(rows: list[Row], is_placed: bool) -> list[Row]:
 def may_be_header(rows: list[Row], divider: str) -> bool:
     """Whether the first row has two names that never recur, and that are not formed like the names below."""
     first, others = rows[0].cells, {cell for row in rows[1:] for cell in row.cells[:2]}
-    if len(first) < 2 or not others or not others.isdisjoint(first[:2]) or divider == "->":
+    if len(first) < 2 or not others or divider == "->":
         return False
     if first == [str(k) for k in range(len(first))]:  # pandas counts its columns
-        is_crowded = divider != BLANK and len(rows) > 3 and len(others) <= len(rows)
-        return is_crowded or not any(map(str.isdigit, others))
+        return _are_labels(rows, others, divider)
+    if not others.isdisjoint(first[:2]):
+        return False
     names = first[:2] if first[2:] == ["0"] or all(map(str.isdigit, others)) else first
     if any(number_in(cell) is not None for cell in names) or not all(map(_TITLE.fullmatch, first[:2])):
         return False
     if all(len(cell) == 1 for cell in (*first[:2], *others)):
-        return "".join(first[:2]).lower() in ("uv", "ij", "st", "vw")
+        name = "".join(first[:2])
+        return name.lower() in ("uv", "ij", "st", "vw") or (name.islower() and "".join(others).isupper())
     forms = {re.sub(r"\d+", "0", cell) for cell in others}
     return not any(re.sub(r"\d+", "0", cell) in forms for cell in first[:2])
+
+
+def _are_labels(rows: list[Row], ids: set[str], divider: str) -> bool:
+    """Whether `0, 1` does not fit the rows below it: a column has no whole number, or the ids do not count on from 0."""
+    columns = [*zip(*(row.cells for row in rows[1:]), strict=False)][0 if ids.isdisjoint("01") else 2 :]
+    is_apart = "0" not in ids and ids != {str(k + 1) for k in range(len(ids))} and 2 < len(ids) <= len(rows)
+    return (is_apart and divider != BLANK) or not all(any(map(str.isdigit, cells)) for cells in columns)
 
 
 def with_units(cells: list[str], divider: str) -> list[str]:

@@ -8,11 +8,12 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_VALUE, as_field, listed_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
+from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.ratios import add_links, on_channel, with_measures
 from engine.networks.formats.tables.evidence import begins_with_counts, first_end
 from engine.networks.formats.tables.header import may_be_header
 from engine.networks.formats.tables.rows import OUR_EDGE_LIST
-from engine.networks.formats.tables.table import Table, table_of
+from engine.networks.formats.tables.table import table_of
 from engine.networks.network import Network
 
 _NO_NODE = re.compile(
@@ -54,7 +55,11 @@ def doubts(table: Table, ends: Sequence[Sequence[str]], may_have_header: bool = 
     odd |= {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
     listed = ", ".join(sorted(odd))[:100]
     notes = [f"read as nodes, not as missing values or lists: {listed}"] if odd else []
-    if may_have_header and (begins_with_counts(table) or may_be_header(table.rows, table.divider)):
+    if may_have_header and (
+        begins_with_counts(table)
+        or may_be_header(table.rows, table.divider)
+        or (table.divider == "," and ends[0] == ["0", "1"] and sum("0" in cells for cells in ends) == 1)
+    ):
         line = table.rows[0].line
         notes.append(f"line {line} was read as ids; if it is a header or a count, add --header {line}")
     return notes

@@ -1,4 +1,4 @@
-"""Adjacency matrices: a row and a column a node, perhaps with names. Every entry other than 0 is a link."""
+"""Adjacency matrices: a row and a column a node, perhaps with names. Every entry other than 0 or a mark is a link."""
 
 import math
 from dataclasses import replace
@@ -10,9 +10,11 @@ from engine.networks.formats.cells import FLAGS, NO_ENTRY, NO_VALUE, TOTAL, is_n
 from engine.networks.formats.choice import Fit
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.table import Table, table_of
+from engine.networks.formats.parsed_table import Table
+from engine.networks.formats.tables.table import table_of
 
-_MARKS = dict.fromkeys(("", "0", *NO_ENTRY, *NO_VALUE, "na"), 0.0) | {"1": 1.0, "x": 1.0} | FLAGS
+MATRICES = ("matrix", "marked-matrix")
+_ENTRIES = dict.fromkeys(("", "0", *NO_ENTRY, *NO_VALUE, "na"), 0.0) | {"1": 1.0, "x": 1.0} | FLAGS
 
 
 class _Square(NamedTuple):
@@ -38,7 +40,7 @@ class Matrix(_Square):
 def matrix_in(table: Table) -> Matrix | None:
     """The table as a square of numbers, with names above it, at its left, both or none; None where it is none."""
     rows = [*([table.titles] if table.titles else []), *(row.cells for row in table.rows)]
-    if not rows:
+    if not rows or len(rows) > 2 * len(rows[-1]) + 1:
         return None
     top, body = rows[0], rows[1:]
     left, names = {row[0].casefold(): row for row in body}, top[1 - len(rows[-1]) :]
@@ -74,14 +76,25 @@ def _labelled(names: list[str], left: dict[str, list[str]]) -> Matrix | None:
 def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
     if not rows or len(names) not in (0, len(rows)) or any(len(row) != len(rows) for row in rows):
         return None
-    found = {cell: _MARKS.get(cell.lower(), number_in(cell.rstrip(" %"))) for cell in set(chain(*rows))}
+    found = {cell: _ENTRIES.get(cell.lower(), number_in(cell.rstrip(" %"))) for cell in set(chain(*rows))}
     values = {cell: value for cell, value in found.items() if value is not None and math.isfinite(value)}
     is_named = all(map(is_name, names)) if names else set("xynXYN").isdisjoint(found)
     return Matrix(names, [[values[c] for c in row] for row in rows]) if is_named and values == found else None
 
 
-def read_matrix(content: Content) -> NetworkFile:
-    """Nodes without names count from 0."""
+def mark_in(entries: list[list[float]]) -> float:
+    """The extreme entry that may mean "no link": -1, or a typical or frequent value if no pair has 0. Otherwise 0."""
+    values = [value for i, row in enumerate(entries) for j, value in enumerate(row) if i != j] or [0]
+    low, high = min(values), max(values)
+    if low == -1 or 0 in values:
+        return low if low == -1 else 0
+    if low <= -99 or (low < 0 and [*chain(*entries)].count(low) > len(entries)):
+        return low
+    return high if high in (999, 9_999, 65_535, 99_999, 999_999) else 0
+
+
+def read_matrix(content: Content, kind: str = "matrix") -> NetworkFile:
+    """Nodes without names count from 0. In a `marked-matrix`, the mark is no link either."""
     table = table_of(content)
     matrix = matrix_in(table)
     if matrix is None:
@@ -93,14 +106,17 @@ def read_matrix(content: Content) -> NetworkFile:
     names = matrix.names or [str(k) for k in range(len(matrix.entries))]
     ids = table.ids(names, draft.notes)
     nodes = [draft.node(ids[name], content.name) for name in names]
+    mark = mark_in(matrix.entries)
+    gaps = (0, 0 if kind == "matrix" else mark)
     for i, row in enumerate(matrix.entries):
         for j, value in enumerate(row):
-            if value and (j >= i or not matrix.entries[j][i]):
+            if value not in gaps and (j >= i or matrix.entries[j][i] in gaps):
                 draft.link(nodes[i], nodes[j], content.name)
     if not matrix.names:
         draft.notes.append("an adjacency matrix without names: its nodes count from 0")
     if not matrix.is_binary:
-        draft.notes.append("weights were left out: every entry other than 0 is a link")
+        others = f"0 and {mark:g}" if any(gaps) else f"0, even {mark:g}," if mark else "0"
+        draft.notes.append(f"weights were left out: every entry other than {others} is a link")
     if not matrix.is_symmetric:
         draft.notes.append("the matrix is not symmetric: an entry in either direction is a link")
-    return replace(draft.finish("matrix", content.name), read_as=table.read_as("an adjacency matrix", {}))
+    return replace(draft.finish(kind, content.name), read_as=table.read_as("an adjacency matrix", {}))

@@ -20,11 +20,12 @@ from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.geography import Place
-from engine.networks.formats.tables.rows import Row
-from engine.networks.formats.tables.table import Table, table_of
+from engine.networks.formats.parsed_table import Row, Table
+from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.units import ANGLES, LENGTHS, scales_of, stated_unit, unit_of_axis
 from engine.networks.network import Network
 
+NO_IDS = "no column of ids: the nodes count from 0"
 _AXES = ("x", "y", "z")
 _DEGREES = {"latitude": (-90, 90), "longitude": (-180, 360)}  # maps of the Pacific count to 360
 _THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
@@ -73,7 +74,7 @@ def read_positions(content: Content) -> NetworkFile:
             draft.without_end += other not in draft.nodes
     draft.notes += table.left_out(columns.values())
     found = draft.finish("csv", content.name, positions_only=not draft.links)
-    return replace(found, read_as=table.read_as("positions", columns))
+    return replace(found, read_as=table.read_as("positions", columns), lacks_ids="id" not in columns)
 
 
 def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
@@ -133,7 +134,7 @@ def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]
         if 0 not in known.values() and len(first) == len(table.rows) and not content.columns:
             columns["id"] = 0
         elif table.left_out(columns.values()):
-            notes.append("no column of ids: the nodes count from 0")
+            notes.append(NO_IDS)
     return columns
 
 

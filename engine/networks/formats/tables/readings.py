@@ -5,27 +5,27 @@ Nothing is chosen here. `engine.networks.formats.choice` compares the readings, 
 
 import re
 from dataclasses import replace
-from itertools import combinations, islice, pairwise
+from itertools import chain, combinations, pairwise
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import are_alike
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
-from engine.networks.formats.stated import has_neighbours
+from engine.networks.formats.parsed_table import DATA, Table, has_neighbours, roles_at
 from engine.networks.formats.tables import evidence
 from engine.networks.formats.tables.adjacency import are_lists, blocks_in, lists_in
 from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS, NAMES, Ends, first_end
 from engine.networks.formats.tables.header import may_be_header
 from engine.networks.formats.tables.links import doubts
-from engine.networks.formats.tables.matrix import matrix_in
+from engine.networks.formats.tables.matrix import MATRICES, mark_in, matrix_in
 from engine.networks.formats.tables.positions import position_readings, untitled_columns
-from engine.networks.formats.tables.rows import BLANK, DATA
-from engine.networks.formats.tables.table import Table, roles_at, table_of
+from engine.networks.formats.tables.rows import BLANK
+from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.tables.tossim import is_tossim
-from engine.networks.formats.titles import are_paired, may_be_measures, pairs_of
+from engine.networks.formats.titles import are_paired, pairs_of
 
 MOST_COLUMNS = 8  # in which the ends of links are looked for
 
-_SINCE = ("from", "von")
 _NETWORKX = re.compile(r"#.*\n# GMT ")
 _NO_TABLES = re.compile(r"\.(py|js|ts|c|h|cc|cpp|java|go|rs|sh|sql|log|md|rst|ini|cfg|conf|toml|ya?ml)")
 
@@ -37,74 +37,80 @@ def readings_of(content: Content) -> list[Reading]:
         return [Reading("csv")] if table.is_placed and not table.has("time", "id") else []
     if content.columns or table.is_ours:
         return [Reading("edgelist", Fit.POSSIBLE if {"time", "start"} & {*table.columns} else Fit.BY_VALUES)]
-    if table.divider == "->" and any(row.cells[3:] for row in table.rows):
+    if table.divider == "->" and table.column(3):
         doubt = table.error(table.rows[0], "", "ambiguous: the words around the arrows may be parts of names")
         return [Reading("edgelist", Fit.DOUBTFUL, roles_at(source=k, target=k + 1), 0, doubt) for k in (2, 0)]
     matrix = matrix_in(table) if content.extension not in LINK_EXTENSIONS else None
     as_matrix = [Reading("matrix", matrix.fit)] if matrix and (matrix.fit or matrix.names) else []
+    if matrix and as_matrix and (mark := mark_in(matrix.entries)):
+        doubt = table.error(table.rows[0], "", f"ambiguous: {mark:g} may mean that there is no link")
+        as_matrix = [Reading(name, matrix.fit, doubt=doubt) for name in MATRICES[::-1]]
     if table.has("source", "target") or table.is_placed:  # the nodes of a matrix may be called x and y
         return as_matrix if matrix and matrix.fit and not table.titles[0] else _by_header(table) + as_matrix
     if not table.rows or _NO_TABLES.fullmatch(content.extension):
         return []
-    if (declared := _declared(content, table)) or not any(any(row.cells[1:]) for row in lists_in(table)):
+    has_pairs = any(table.column(1)) or any(row.cells[1:] for row in lists_in(table))
+    if (declared := _declared(content, table)) or not has_pairs:
         return declared
     if matrix and matrix.is_certain:
         return as_matrix
     return as_matrix + (_by_unknown_header(table) if table.titles else _by_values(content, table))
 
 
-def _links(table: Table, ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Reading:
+def _links(ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Reading:
     """The edge list between two columns. A doubt lowers its fit."""
-    if fit > Fit.DOUBTFUL and (doubt := doubt or evidence.odd_end(table, ends)):
+    if fit > Fit.DOUBTFUL and (doubt := doubt or evidence.odd_end(ends.table, ends)):
         fit = Fit.DOUBTFUL
-    columns = roles_at(source=ends.at[0], target=ends.at[1]) if table.titles or ends.at != (0, 1) else ()
+    columns = roles_at(source=ends.at[0], target=ends.at[1]) if ends.table.titles or ends.at != (0, 1) else ()
     return Reading("edgelist", fit, columns, doubt=doubt)
 
 
-def _other_ends(table: Table, *taken: int) -> list[Ends]:
-    """The pairs of columns, except these columns, that could hold the ends of links; the likeliest first."""
-    width = min(MOST_COLUMNS, max((len(row.cells) for row in table.rows), default=0))
-    pairs = sorted(combinations(sorted({*range(width)} - {*taken}), 2), key=lambda at: at[1] - at[0])
-    found = (Ends(table, a, b) for a, b in pairs if b == a + 1 or a == first_end(table))
+def _all_ends(table: Table) -> list[Ends]:
+    """The pairs of columns that could hold the ends of links, the likeliest first."""
+    start, filled = first_end(table), filter(table.column, range(MOST_COLUMNS))
+    found = (Ends(table, a, b) for a, b in combinations(filled, 2) if a in (b - 1, start))
     usable = [
         e for e in found if e.pairs and (e.are_paired or not (e.are_values or table.has_times(e.at[0])))
     ]
-    return sorted(usable, key=lambda e: (not e.are_paired, not e.is_graph, not e.is_tight, e.has_loops))
+    return sorted(usable, key=lambda e: (not e.are_paired, not e.is_graph, not e.is_tight, e.at[1] - e.at[0]))
+
+
+def _rivals(ends: Ends) -> list[Reading]:
+    """The links between other columns, where the values form a graph although no name says so."""
+    others = [e for e in _all_ends(ends.table) if e.at != ends.at and e.is_tight and not e.may_be_measures]
+    return [_links(e, Fit.DOUBTFUL) for e in others if e.is_graph or (e.are_paired and e.are_ids)]
+
+
+def _offers(ends: Ends, doubt: ScenarioError, fit: Fit = Fit.POSSIBLE) -> list[Reading]:
+    """The links from which the user may choose if nothing speaks for these two columns."""
+    return [_links(other, fit, doubt) for other in _all_ends(ends.table)[:3] or [ends]]
 
 
 def _by_header(table: Table) -> list[Reading]:
     """The positions, and each pair of columns that the header names as ends. `tx, rx` and `start, end` need evidence."""
     pairs = [Ends(table, *at) for at in pairs_of(table.titles)[:MOST_COLUMNS]]
-    named = [ends for k, ends in enumerate(pairs) if not any(map(ends.renames, pairs[:k]))]
+    cells = [list(chain(*ends.pairs)) for ends in pairs]  # the same links may be given by ids and by names
+    named = [ends for k, ends in enumerate(pairs) if not any(are_alike(cells[k], c) for c in cells[:k])]
     ids = set(table.column(table.columns["id"])) if table.has("id") else set()
-    plain = [ends for ends in named if not may_be_measures(table.titles, ends.at)]
+    plain = [ends for ends in named if not ends.may_be_measures]
     plain = [ends for ends in plain if not ends.are_values] or ([] if ids and table.is_placed else plain[:1])
     known, fit = plain[0].nodes if plain else ids, Fit.BY_HEADER if table.rows else Fit.BY_VALUES
-    found = [_links(table, ends, fit) for ends in plain]
-    for ends in (ends for ends in named if ends not in plain and ends.pairs and not ends.are_values):
-        may_count = bool(ids) and ends.are_numbers and not ends.is_dense
-        if not ends.are_numbers or ends.nodes <= known or (ends.is_tight and not (plain or ends.has_loops)):
-            found.append(_links(table, ends, Fit.DOUBTFUL if may_count else fit))
-    # Even `from` and `to` may be times, while the ends have names that we do not know.
-    loose = [e for e in plain if e.are_numbers and not e.is_tight and table.title(e.at[0]).lower() in _SINCE]
-    if found and all(ends.are_values or ends in loose for ends in plain):
-        others = _other_ends(table, *table.columns.values())
-        found += _rivals(table, [e for e in others if e.is_graph or (e.are_paired and not e.are_values)])
+    found = [_links(ends, fit) for ends in plain]
+    for ends in (ends for ends in named if ends.may_be_measures and ends.pairs and not ends.are_values):
+        is_graph = (ends.is_dense if ids else ends.is_tight) and not (plain or ends.has_loops)
+        found += [_links(ends, fit)] if is_graph or not ends.are_numbers or ends.nodes <= known else []
+    for ends in plain[:1]:  # even `from` and `to` may be times, while the ends have names that we do not know
+        is_since = table.title(ends.at[0]).lower() in ("from", "von") and ends.are_numbers
+        found += _rivals(ends) if ends.are_values or (is_since and not ends.is_tight) else []
     if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):
         found.append(_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
     return found or _by_unknown_header(table)
 
 
-def _rivals(table: Table, others: list[Ends]) -> list[Reading]:
-    """The links between other columns, where the values form a graph although no name says so."""
-    others = [ends for ends in others if not may_be_measures(table.titles, ends.at)]
-    return [_links(table, ends, Fit.DOUBTFUL) for ends in others if ends.is_tight and not ends.has_loops]
-
-
 def _positions(table: Table, fit: Fit) -> Reading:
-    """Rows that have a time but no id may be the track of a node."""
-    times = [k for k in range(len(table.titles)) if table.has_times(k) or table.title(k).startswith("time_")]
-    if not times or table.has("id") or (table.is_key(0) and 0 not in (*times, *table.columns.values())):
+    """Rows that have no id, but a time or dates in their order, may be the track of a node."""
+    has_ids = table.has("id") or (table.is_key(0) and not (0 in table.columns.values() or table.has_times(0)))
+    if has_ids or not any(map(table.is_clock, range(len(table.titles)))):
         return Reading("csv", fit)
     doubt = table.error(None, "--columns with time and id", "ambiguous: positions with a time")
     return Reading("csv", Fit.POSSIBLE, doubt=doubt)
@@ -113,34 +119,32 @@ def _positions(table: Table, fit: Fit) -> Reading:
 def _by_unknown_header(table: Table) -> list[Reading]:
     """The first two columns are links if they form a graph, and if nothing suggests that each row is a node."""
     start, width = first_end(table), min(MOST_COLUMNS, len(table.titles))
-    if table.titles[0].lower() == "id" and table.is_key(0) and not are_lists(table):  # the ids of the links
+    found = [Reading("adjlist", Fit.POSSIBLE)] * are_lists(table)
+    if table.titles[0].lower() == "id" and table.is_key(0) and not found:  # the ids of the links
         start = int((later := Ends(table, 1, 2)).are_paired and later.is_graph and later.is_tight)
-    ends, numeric = Ends(table, start, start + 1), list(filter(table.is_numeric, range(width)))
+    ends = Ends(table, start, start + 1)
     if of_nodes := table.columns.get("id") == start == 0 and not table.has("target"):
         lists, is_plain = [k for k in range(width) if has_neighbours(table, k)], not doubts(table, ends.pairs)
-        if lists == [*range(1, width)] and (are_lists(table) or (is_plain and lists[1:])):
+        if lists == [*range(1, width)] and (found or (is_plain and lists[1:])):
             return [Reading("adjlist")]
         fits = lists == [1] and is_plain and not ends.are_values and (ends.overlap or not table.is_key(0))
         fits &= not any(title.endswith(table.title(1)) for title in table.titles[2:width])  # `backup_parent`
     else:
-        texts = [k for k in range(width) if k not in (*ends.at, *numeric) and not table.has_times(k)]
+        texts = [k for k in range(width) if not (k in ends.at or table.is_numeric(k) or table.has_times(k))]
         has_keys = ends.are_numbers and any(map(table.is_key, texts + [start] * (width > start + 3)))
         is_simple = len(set(ends.pairs)) == len(ends.pairs) and (ends.is_tight or len(ends.pairs) >= 20)
-        is_matrix = 0 in texts or (start and width > 3 and set(table.column(0)) <= set(table.titles))
-        fits = ends.is_graph and not is_matrix and (ends.are_paired or (is_simple and not has_keys))
-    others, found = _other_ends(table), [Reading("adjlist", Fit.POSSIBLE)] * are_lists(table)
-    if fits and not may_be_measures(table.titles, ends.at) and not table.has_times(start):
-        others = [] if ends.are_paired or of_nodes else [e for e in others if e.is_graph and e.at != ends.at]
-        found += [_links(table, ends, Fit.BY_VALUES), *_rivals(table, others)]
+        is_matrix = start and width > 3 and set(table.column(0)) <= set(table.titles)
+        fits = ends.is_graph and (ends.are_paired or (is_simple and not has_keys))
+        fits &= not is_matrix and 0 not in texts
+    if fits and not ends.may_be_measures and not table.has_times(start):
+        found += [_links(ends, Fit.BY_VALUES), *([] if ends.are_paired or of_nodes else _rivals(ends))]
     else:
-        problem = (
-            "a table of nodes without links or positions"
-            if of_nodes and not any(e.overlap for e in others)
-            else "unknown column names"
-        )
-        doubt = table.error(None, f"{NAMES} or id, latitude, longitude; or other --columns", problem)
-        found += [_links(table, other, Fit.POSSIBLE, doubt) for other in others[:3] or [ends]]
-    for x, y in islice(pairwise(numeric[1:] if numeric[:3] == [0, 1, 2] else numeric), 2):
+        is_list = of_nodes and not ends.overlap and not any(map(table.is_numeric, range(1, width)))
+        problem = "a table of nodes without links or positions" if is_list else "unknown column names"
+        allowed = f"{NAMES} or id, latitude, longitude; or other --columns"
+        found += _offers(ends, table.error(None, allowed, problem))
+    numeric = list(filter(table.is_numeric, range(width)))
+    for x, y in [*pairwise(numeric[1:] if numeric[:3] == [0, 1, 2] else numeric)][:2]:
         found += position_readings(table, roles_at(id=0, x=x, y=y) if x else roles_at(x=x, y=y))
     return found
 
@@ -175,27 +179,30 @@ def _by_values(content: Content, table: Table) -> list[Reading]:
 
 def _of_rows(content: Content, table: Table) -> list[Reading]:
     """Rows of data as neighbours, as positions, and as links between the first two columns or between later columns."""
-    is_edge_list, start = content.extension in LINK_EXTENSIONS, first_end(table)
-    found = [Reading("adjlist")] if not is_edge_list and are_lists(table) else []
-    widths = {len(row.cells) for row in table.rows}
+    start, widths = first_end(table), {len(row.cells) for row in table.rows}
+    ends, odd = Ends(table, start, start + 1), evidence.odd_row(table, start)
+    as_links = _links(ends, Fit.BY_VALUES, evidence.two_tables(table, ends))
+    if content.extension in LINK_EXTENSIONS and not odd:
+        return [as_links]
+    found = [Reading("adjlist")] * (content.extension not in LINK_EXTENSIONS and are_lists(table))
     if found and len(widths) > 2:
         return found
-    ends, columns = Ends(table, start, start + 1), untitled_columns(table) or ()
-    are_places, are_links = (False, True) if is_edge_list else evidence.places_or_links(table, ends, columns)
+    columns = untitled_columns(table) or ()
+    are_places, are_links = evidence.places_or_links(table, ends, columns)
     found += position_readings(table, columns) if are_places else []
-    if odd := evidence.odd_row(table, start):
-        is_wide = not found and ends.are_numbers and ends.is_graph  # such as contacts with their times
-        fit, others = Fit.DOUBTFUL if is_wide else Fit.POSSIBLE, _other_ends(table)
-        odd = table.error(table.rows[0], NAMES, "these numbers may mean several things") if is_wide else odd
-        found += [_links(table, e, fit, odd) for e in others[:3] if e.pairs[1:] and (e.overlap or e.is_tight)]
+    doubt = table.error(table.rows[0], f"{NAMES}; or --columns", "these numbers may mean several things")
+    if odd and not found and ends.are_numbers and ends.is_graph:  # such as contacts with their times
+        return _offers(ends, doubt, Fit.DOUBTFUL)
+    if odd:
+        others = [e for e in _all_ends(table)[:3] if e.pairs[1:] and (e.overlap or e.is_tight)]
+        found += [_links(other, Fit.POSSIBLE, odd) for other in others]
         is_ragged = len(widths) > 1 and BLANK not in content.text
         return [Reading("adjlist" if is_ragged else "", Fit.POSSIBLE, doubt=odd), *found]
-    if min(widths) > 2 and not start and not is_edge_list and evidence.are_ends_later(table, ends):
-        found.append(_links(table, Ends(table, 1, 2), Fit.DOUBTFUL))
+    if min(widths) > 2 and not start and evidence.are_ends_later(ends, later := Ends(table, 1, 2)):
+        found.append(_links(later, Fit.DOUBTFUL))
     if not are_links:
-        doubt = table.error(table.rows[0], f"{NAMES}; or --columns", "these numbers may mean several things")
         return found or [Reading(name, Fit.POSSIBLE, doubt=doubt) for name in ("edgelist", "csv")]
-    if not is_edge_list and evidence.are_words(table, ends):
+    if evidence.are_words(table, ends):
         doubt = table.error(table.rows[0], NAMES, "no network format recognised: words, perhaps not links")
-        return [*found, *(_links(table, e, Fit.POSSIBLE, doubt) for e in _other_ends(table)[:3] or [ends])]
-    return [_links(table, ends, Fit.BY_VALUES, evidence.two_tables(table, ends)), *found]
+        return found + _offers(ends, doubt)
+    return [as_links, *found]

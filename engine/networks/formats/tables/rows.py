@@ -13,12 +13,10 @@ from typing import NamedTuple
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FAILED, is_name, number_in
 from engine.networks.formats.format import SAMPLE, Content
+from engine.networks.formats.parsed_table import DATA, Row
 
 OUR_EDGE_LIST = "# edge list"
 """The beginning of those that we write: every cell is an id, as it stands."""
-
-DATA = "{}"
-"""The cell that stands for the attributes which NetworkX writes in braces."""
 
 BLANK = " "
 MAX_LINE = 10_000
@@ -28,7 +26,8 @@ _SEP = re.compile(r'"?sep=(.)"?[,;\t]*', re.IGNORECASE)
 _DATA = re.compile(r"[\s,;|]\{(?:['\"]|\}$)")
 _ENCLOSED = re.compile(r'"[^"]*"|\([^()]*\)')
 _PAIR = re.compile(r"[(\[][^()\[\],]*,[^()\[\]]*[)\]],?")
-_ARROW = re.compile(r"<?[-=]{1,3}>|<-{1,3}|-{2,3}|[→←↔⇒⇔⟶—–]|\s-\s|(?<=^\w)-(?=\w$)|(?<=\d)-(?=\d+$)")
+# A bare hyphen is an arrow only in a line without blanks. In `1-2 3-4`, it belongs to the names.
+_ARROW = re.compile(r"<?[-=]{1,3}>|<-{1,3}|-{2,3}|[→←↔⇒⇔⟶—–]|\s-\s|(?<=^\w)-(?=\w$)|^([^\s-]*\d)-(?=\d+$)")
 _WEIGHT = re.compile(r"([^:]*[^\s:]): ?[\d.]+|(.*[^\s:]):? \d*\.\d+|(\d+) \d+")
 _MEASURED = re.compile(r"=|\d[.:]\d|[(\[\s]-\d|[(\[]\d+ ?[%a-zA-Z]|\d ?(%|dB)")
 _BARS_IN_NAMES = re.compile(r"\w++\|\w++[,;\s]++\w++\|\w++(?:[,;\s].*)?")
@@ -41,14 +40,6 @@ _DECIMAL = re.compile(r"[+-]?\d+,\d+°?")
 _FIELD = re.compile(
     r'\s*(?:(?P<quoted>"(?:[^"\\]|\\.)*")|(?P<plain>\([^()"]*\)|[^\s,;"][^\s,;"]*))?\s*(?P<divider>[,;]?)'
 )
-
-
-class Row(NamedTuple):
-    """The cells of a line. `is_comment`: it begins as comments do, though it may be titles or a node such as #1."""
-
-    line: int
-    cells: list[str]
-    is_comment: bool = False
 
 
 class Rows(NamedTuple):
@@ -129,12 +120,10 @@ def _by_arrows(lines: list[str]) -> list[Row]:
         if not line.strip() or _is_comment(line):
             continue
         body = line.partition(" # ")[0].strip().removesuffix(";")
-        ends = [end.strip() for end in _ARROW.split(body)]
+        ends = [end.strip() for end in _ARROW.sub(r"\1\n", body).split("\n")]
         if weight := len(ends) > 1 and _WEIGHT.fullmatch(ends[-1][:200]):
             ends[-1] = weight[1] or weight[2] or weight[3]
         ends = [end[1:-1] if end.startswith('"') and end.endswith('"') else end for end in ends]
-        if BLANK in body and _ARROW.findall(body) == ["-"]:  # the hyphen belongs to a name, as in `1-2 3-4`
-            return []
         names = _next_to_arrow(ends) if len(ends) == 2 and not all(map(is_name, ends)) else ends
         if not all(map(is_name, names)) or re.search(r'[,\t"]', "".join(ends)):
             return []

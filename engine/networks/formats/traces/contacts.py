@@ -4,6 +4,7 @@ SocioPatterns publishes the first shape, and the Haggle project the second. With
 with weights, so these formats fit only if the values give evidence of times.
 """
 
+from collections.abc import Callable
 from dataclasses import replace
 from itertools import pairwise
 
@@ -12,7 +13,8 @@ from engine.networks.formats.cells import FLAGS, STATES, is_name, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
-from engine.networks.formats.left_out import with_rivals
+from engine.networks.formats.left_out import series_in, with_rivals
+from engine.networks.formats.parsed_table import Row, Table, cells_of
 from engine.networks.formats.ratios import (
     MEASURES,
     channel_columns,
@@ -22,10 +24,8 @@ from engine.networks.formats.ratios import (
     unused_measures,
     with_measures,
 )
-from engine.networks.formats.stated import cells_of
 from engine.networks.formats.tables.links import doubts
-from engine.networks.formats.tables.rows import Row
-from engine.networks.formats.tables.table import Table, table_of
+from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.times import (
     SECONDS,
     date_column,
@@ -97,12 +97,6 @@ def _of_intervals(content: Content, table: Table) -> Columns | None:
     return _named(content, table, _INTERVAL) or _named(content, table, _LASTING)
 
 
-def _numbers(table: Table, column: int) -> list[float]:
-    """The values of a column, or nothing unless every row has a number of 0 or more."""
-    numbers = [n for n in map(number_in, table.column(column)) if n is not None and n >= 0]
-    return numbers if len(numbers) == len(table.rows) else []
-
-
 def _are_ends(table: Table, columns: Columns) -> bool:
     """Whether the two columns of a table without a header name different nodes in every row."""
     a, b = table.column(columns["source"]), table.column(columns["target"])
@@ -116,30 +110,33 @@ def _overlap(table: Table, j: int, k: int) -> float:
     return len(a & b) / len(a | b)
 
 
-def _are_sightings(content: Content) -> bool:
+def _fitting(content: Content) -> dict[str, Columns]:
+    """The formats of contacts that fit, each with its columns."""
     table = table_of(content)
+    if columns := _of_intervals(content, table):
+        fits = content.columns or all(any(table.column(k)) for k in columns.values())
+        return {"contact-intervals": columns} if fits else {}
     if columns := _named(content, table, _SIGHTING):
-        if (has_lengths := _of_intervals(content, table)) or content.columns:
-            return not has_lengths
         # A column `time` after the ends of links that appear once each may be their latency or their age.
         pairs = list(zip(table.column(columns["source"]), table.column(columns["target"]), strict=False))
         is_log = columns["time"] < columns["source"] or len(set(pairs)) < len(pairs)
-        return is_log and any(table.column(columns["time"]))
-    if content.columns or table.titles or not _are_ends(table, _SIGHTING):
-        return False
-    times = _numbers(table, 0)
-    goes_on = len(set(times)) > 1 and all(a <= b for a, b in pairwise(times))
+        fits = content.columns or (is_log and any(table.column(columns["time"])))
+        return {"contacts": columns} if fits else {}
+    if content.columns or table.titles:
+        return {}
+    found = {"contacts": _SIGHTING} if _are_sightings(table) else {}
+    return found | {"contact-intervals": _INTERVAL} if _are_intervals(table) else found
+
+
+def _are_sightings(table: Table) -> bool:
+    times = series_in(table, 0) if _are_ends(table, _SIGHTING) and table.is_numeric(0) else []
+    goes_on = len(set(times)) > 1 and sorted(times) == times
     return goes_on and _overlap(table, 1, 2) > 2 * _overlap(table, 0, 1)
 
 
-def _are_intervals(content: Content) -> bool:
-    table = table_of(content)
-    if columns := _of_intervals(content, table):
-        return bool(content.columns) or all(any(table.column(k)) for k in columns.values())
-    if content.columns or table.titles or not _are_ends(table, _INTERVAL):
-        return False
-    lengths = [end - start for start, end in zip(_numbers(table, 2), _numbers(table, 3), strict=False)]
-    if not lengths or min(lengths) < 0 or max(lengths) == 0:
+def _are_intervals(table: Table) -> bool:
+    lengths = [end - start for start, end in zip(series_in(table, 2), series_in(table, 3), strict=False)]
+    if not lengths or min(lengths) < 0 or max(lengths) == 0 or not _are_ends(table, _INTERVAL):
         return False
     return _overlap(table, 0, 1) > 2 * max(_overlap(table, 1, 2), _overlap(table, 1, 3))
 
@@ -157,13 +154,9 @@ def contact_readings(content: Content) -> list[Reading]:
     """The readings as contacts that fit, each with the rivals that use more of the columns."""
     table, found = table_of(content), []
     fit = Fit.BY_HEADER if table.titles or content.columns else Fit.BY_VALUES
-    for form in (form for form in CONTACTS if form.recognises(content)):
-        if form.name == "contacts":
-            used = _named(content, table, _SIGHTING) or _SIGHTING
-        else:
-            used = _of_intervals(content, table) or _INTERVAL
-        reading, measures = Reading(form.name, fit), _with_states(table, used)
-        rivals = [] if content.columns else with_rivals(table, reading, used)[1:]
+    for name, used in _fitting(content).items():
+        reading, measures = Reading(name, fit), _with_states(table, used)
+        rivals = [] if content.columns else with_rivals(table, reading, used, measures)[1:]
         if measures != used:  # only a further column with two values may still switch the links
             states = ((r, r.columns.index("state")) for r in rivals if "state" in r.columns)
             rivals = [r for r, k in states if k not in measures.values() and len(set(table.column(k))) == 2]
@@ -297,15 +290,11 @@ def _read_intervals(content: Content) -> NetworkFile:
     return rows.finish("contact-intervals", "contact intervals")
 
 
+def _format(name: str, title: str, read: Callable[[Content], NetworkFile]) -> Format:
+    return Format(name, title, lambda content: name in _fitting(content), read, None, _EXTENSIONS, True)
+
+
 CONTACTS = (
-    Format("contacts", "contacts (time, a, b)", _are_sightings, _read_sightings, None, _EXTENSIONS, True),
-    Format(
-        "contact-intervals",
-        "contact intervals (a, b, start, end)",
-        _are_intervals,
-        _read_intervals,
-        None,
-        _EXTENSIONS,
-        True,
-    ),
+    _format("contacts", "contacts (time, a, b)", _read_sightings),
+    _format("contact-intervals", "contact intervals (a, b, start, end)", _read_intervals),
 )

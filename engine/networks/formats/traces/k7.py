@@ -11,7 +11,6 @@ import csv
 import math
 from collections import defaultdict
 from collections.abc import Iterator
-from datetime import UTC, datetime
 from functools import cache
 from itertools import groupby, islice
 from operator import attrgetter
@@ -23,6 +22,7 @@ from engine.documents.wording import listed
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
+from engine.networks.formats.times import date_in
 from engine.networks.formats.traces.recording import Recording
 
 BURST_S = 60.0
@@ -131,12 +131,9 @@ def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
     found = []
     for row in rows:
         where, ratio, rssi = f"{content.name}, line {row.line}", row.ratio.strip(), row.rssi.strip()
-        try:
-            moment = datetime.fromisoformat(row.datetime.strip())
-            t = moment.replace(tzinfo=moment.tzinfo or UTC).timestamp()
-        except (ValueError, OverflowError):
+        if (t := date_in(row.datetime.strip())) is None:
             allowed = "a date and a time such as 2018-01-11T16:32:22"
-            raise ScenarioError(where, row.datetime[:60], allowed, "not a time") from None
+            raise ScenarioError(where, row.datetime[:60], allowed, "not a time")
         if not is_number(ratio) or not 0 <= float(ratio) <= 1:
             raise ScenarioError(where, ratio[:60], "a pdr from 0 to 1", "not a delivery ratio")
         ends = (_node(row.source), _node(row.target))
