@@ -44,4 +44,6 @@ def step_question(track: Track) -> StepQuestion:
         _latest[run] = StepQuestion(step, Past(track.present.scenario, track.snapshots), shown_files(track))
     if track.shared.playback.state in (State.PLAYING, State.STEPPING):
         return replace(_latest[run], answer=step.untraced())
+    if error := vars(run).get("mistake"):  # a rule has raised, so the step has no end
+        return replace(_latest[run], answer=(error.path, error.value, error.allowed, error.problem))
     return _latest[run]

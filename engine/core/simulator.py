@@ -144,71 +144,77 @@ class Simulator(SimulatorState):
         undisturbed, observing = not (self.lossy or self.delayed), self.observing
         words, traced = self.digest.words, self.traced
         shortest, span = 1 - JITTER, 2 * JITTER
-        events = self.events
-        while True:
-            if frames and (not near or frames[0] < near[0]):
-                if frames[0][0] > until:
+        events = finished = self.events
+        try:
+            while True:
+                finished = events
+                if frames and (not near or frames[0] < near[0]):
+                    if frames[0][0] > until:
+                        break
+                    t, seq, v, j, kind, m = frames.popleft()
+                    self.now = t
+                    self.cause = seq
+                    handler, gate = handlers[kind], gates[kind]
+                    if j == NONE and undisturbed and not unreachable[v]:
+                        receivers = receivers_of[v]
+                        events += len(receivers)
+                        for w, i in receivers if gate is not None else ():
+                            if not gate[w][i]:
+                                receivers = self._let_through(t, seq, v, kind, gate)
+                                break
+                        else:
+                            if observing:
+                                words.append(seq)
+                                words += receiver_nodes[v]
+                    else:
+                        receivers = self._receivers_of(t, seq, v, j, kind, m)
+                        events += 1 if j != NONE else len(receivers_of[v]) + len(unreachable[v])
+                    if traced[kind]:
+                        self.trace += [(RECV, t, seq, w, v, kind) for w, _ in receivers]
+                    if j == NONE and (handle_all := fused[kind]) is not None:
+                        handle_all(st, net, receivers, m)
+                    else:
+                        for w, i in receivers:
+                            handler(st, net, w, i, m)
+                elif near:
+                    t, seq, v, j, kind, m = near[0]
+                    if t > until:
+                        break
+                    self.now = t
+                    self.cause = seq
+                    events += 1
+                    if j == TIMER:
+                        if alive[v]:
+                            timers[kind](st, net, v)
+                        next_t = t + periods[kind] * (
+                            shortest + span * (row.pop() if (row := jitters[v]) else refill(v))
+                        )
+                        # This event is still the first of `near`: the rule's events have later (time, sequence).
+                        if (bucket := int(next_t * inverse)) <= event_queue.at:
+                            heapreplace(near, (next_t, self.seq, v, TIMER, kind, None))
+                        else:
+                            far[bucket].append((next_t, self.seq, v, TIMER, kind, None))
+                            heappop(near)
+                            if not near:
+                                event_queue.refill()
+                        self.seq += 1
+                        if len(words) >= 16 * CHUNK:
+                            self.digest.settle()
+                    else:
+                        event_queue.pop()
+                        if j == FRAME_DUE and self.radio is not None:
+                            events += self.radio.play(kind, t)
+                        else:
+                            self._handle_local(v, j, kind, m)
+                else:
                     break
-                t, seq, v, j, kind, m = frames.popleft()
-                self.now = t
-                self.cause = seq
-                handler, gate = handlers[kind], gates[kind]
-                if j == NONE and undisturbed and not unreachable[v]:
-                    receivers = receivers_of[v]
-                    events += len(receivers)
-                    for w, i in receivers if gate is not None else ():
-                        if not gate[w][i]:
-                            receivers = self._let_through(t, seq, v, kind, gate)
-                            break
-                    else:
-                        if observing:
-                            words.append(seq)
-                            words += receiver_nodes[v]
-                else:
-                    receivers = self._receivers_of(t, seq, v, j, kind, m)
-                    events += 1 if j != NONE else len(receivers_of[v]) + len(unreachable[v])
-                if traced[kind]:
-                    self.trace += [(RECV, t, seq, w, v, kind) for w, _ in receivers]
-                if j == NONE and (handle_all := fused[kind]) is not None:
-                    handle_all(st, net, receivers, m)
-                else:
-                    for w, i in receivers:
-                        handler(st, net, w, i, m)
-            elif near:
-                t, seq, v, j, kind, m = near[0]
-                if t > until:
-                    break
-                self.now = t
-                self.cause = seq
-                events += 1
-                if j == TIMER:
-                    if alive[v]:
-                        timers[kind](st, net, v)
-                    next_t = t + periods[kind] * (
-                        shortest + span * (row.pop() if (row := jitters[v]) else refill(v))
-                    )
-                    # This event is still the first of `near`: the rule's events have later (time, sequence).
-                    if (bucket := int(next_t * inverse)) <= event_queue.at:
-                        heapreplace(near, (next_t, self.seq, v, TIMER, kind, None))
-                    else:
-                        far[bucket].append((next_t, self.seq, v, TIMER, kind, None))
-                        heappop(near)
-                        if not near:
-                            event_queue.refill()
-                    self.seq += 1
-                    if len(words) >= 16 * CHUNK:
-                        self.digest.settle()
-                else:
-                    event_queue.pop()
-                    if j == FRAME_DUE and self.radio is not None:
-                        events += self.radio.play(kind, t)
-                    else:
-                        self._handle_local(v, j, kind, m)
-            else:
-                break
-            if last_event is not None and events >= last_event:
-                self.events = events
-                return False
+                if last_event is not None and events >= last_event:
+                    self.events = events
+                    return False
+        except BaseException:
+            # The timer or frame whose rule has raised counts as one event, so a step back ends right before it.
+            self.events = finished + 1
+            raise
         self.events = events
         self.now = max(self.now, until)
         return True

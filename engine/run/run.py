@@ -118,8 +118,10 @@ class Run(DeprecatedMembers):
             check = self._next_check
             stop = min(until, grid, step, check, last_check, until if due is None else due)
             before = sim.events
-            done = self.simulation.run(stop, budget)
-            self._collect()
+            try:
+                done = self.simulation.run(stop, budget)
+            finally:  # if a rule raises, the run is still shown, with all that has happened until then
+                self._collect()
             if not done:
                 until, budget = self.now, None  # the rest of this moment, its sample and commands too
                 continue
@@ -194,8 +196,10 @@ class Run(DeprecatedMembers):
             grid = min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)
             stop = min(inf if due is None else due, grid, self._next_check, last_check)
             if stop >= t:
-                self.simulation.step()
-                self._collect()
+                try:
+                    self.simulation.step()
+                finally:
+                    self._collect()
                 break
             self.advance(stop)
             last_check = inf if stop == last_check else last_check
@@ -222,8 +226,10 @@ class Run(DeprecatedMembers):
             self._next_check = (self.now // CHECK_S + 1) * CHECK_S
         if event.disturbs:
             self.recoveries.fault(self.now, event.do, self.simulation.sim.counts)
-        self.simulation.run(self.now)  # what the command started at this very moment
-        self._collect()
+        try:
+            self.simulation.run(self.now)  # what the command started at this very moment
+        finally:
+            self._collect()
         if self.sample_s < inf:
             self._sample()
 
