@@ -30,7 +30,8 @@ class NotLocal(Interruption):
 
     def clause(self, place: str) -> str:
         """What has happened, given the place in the code that raised this error."""
-        return f"{place} uses {self} of another node"
+        own = f", but may use only {self}[v]" if str(self).startswith("st.") else ""
+        return f"{place} uses {self} of another node{own}"
 
 
 class SharedWrite(NotLocal):

@@ -13,8 +13,8 @@ EXAMPLES = {
         '"node" with "slot", "channel" or a size such as "256"',
     ),
     "list": (
-        '{name}: Annotated[Table[int], "16"]; {name}_count: Column[int]',
-        "Append x with `{row}[{count} % 16] = x; {count} += 1`, and test for it with `x in {row}`",
+        '{name}: Annotated[Table[int], "256"]; {name}_count: Column[int]',
+        "Append x with `{row}[{count} % 256] = x; {count} += 1`, and test for it with `x in {row}`",
     ),
 }
 """The declaration, and its use."""

@@ -1,6 +1,6 @@
-"""Find two beginners' mistakes that Python itself accepts: a row used as a growing container, and a node used as a slot.
+"""Find beginners' mistakes that Python itself accepts: a growing row, a node used as a slot, and a forgotten `[v]`.
 
-Both can go unnoticed in a run, so they are found in the source. Only the editor and the checker look for them.
+They can go unnoticed in a run, so they are found in the source. Only the editor and the checker look for them.
 """
 
 import ast
@@ -74,6 +74,22 @@ class _Function:
                     if part := self._part(target):
                         problem = f"{ast.unparse(target)} is given a {kind}, but state holds only numbers"
                         yield x.lineno, problem, instead_of(kind, *part[0], has_state=True)
+                case ast.Subscript(field, index) if self._is_no_node(index):
+                    yield from self._without_node(field, index)
+
+    def _without_node(self, field: ast.expr, index: ast.expr) -> Iterator[Mistake]:
+        if (part := self._part(field)) and part[1] == 0:
+            name, first = ast.unparse(field), ast.unparse(index)
+            own = f"{name}[v][{first}]" if self._declared[part[0]].axes else f"{name}[v]"
+            problem = f"the first index of {name} must be the node v, but is {first}"
+            yield field.lineno, problem, f"Each node has its own part of the state. Write {own}"
+
+    def _is_no_node(self, x: ast.expr) -> bool:
+        """Whether this is a slot, a channel or the number of a publication, or the remainder of such a value."""
+        match self._value(x):
+            case ast.BinOp(left, ast.Mod()):
+                x = left
+        return getattr(self._value(x), "attr", "") in ("publication", "channel") or self._meaning(x) == SLOT
 
     def _unlike(self, left: ast.expr, right: ast.expr) -> Iterator[Mistake]:
         for pair in product([left], getattr(right, "elts", [right])):

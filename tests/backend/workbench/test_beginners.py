@@ -1,6 +1,7 @@
 """What a beginner sees: names of nodes, an example in place of a container, an early end of a storm, and buttons."""
 
 import re
+from itertools import count
 
 import pytest
 
@@ -157,6 +158,32 @@ def test_a_storm_is_stopped_while_it_is_small(sandbox, storm, most, side, order)
     assert sum(run.simulation.sim.sent_by) < most
 
 
+def test_a_stopped_storm_counts_all_that_has_happened_however_it_was_sliced(sandbox):
+    text = NO_STOP.replace(DELIVER, f"{DELIVER}; print(v)")
+    shown = set()
+    for budget in (None, 1, 50, 700):
+        run = run_in_editor(sandbox, text)
+        with pytest.raises(PluginError, match="message storm"):
+            any(run.advance(3, budget) for _ in count())
+        (p,) = run.publications
+        assert len(p.delivered) + p.duplicates == len(sandbox.ask("GET", "workbench/output")["printed"]) > 20
+        assert p.messages == sum(run.simulation.sim.sent_by)
+        shown.add((run.now, run.events, p.duplicates, p.messages))
+    assert len(shown) == 1
+    before = run_in_editor(sandbox, text)
+    while before.events < run.events - 1:
+        before.step_event()
+    assert before.now == run.now
+    with pytest.raises(PluginError, match="message storm"):
+        before.advance(before.now, 1)
+
+
+def test_the_step_of_a_stopped_storm_is_its_error(sandbox):
+    sandbox.load(NO_STOP)
+    answer = sandbox.ask("GET", f"sessions/{sandbox.play(GRID)}/step", status=422)
+    assert "message storm" in answer["error"]["message"]
+
+
 def test_heavy_traffic_of_right_code_is_no_storm(sandbox):
     events = [{"t": 1, "do": "publish", "node": "0", "channel": "a"}] * 200
     run = run_in_editor(sandbox, SOURCE, topology={"kind": "grid", "rows": 12, "cols": 12}, events=events)
@@ -210,6 +237,7 @@ def test_copies_that_differ_only_in_their_list_are_no_storm(sandbox):
     assert run.simulation.sim.sent_by[0] == 150
 
 
+OWN_PART = "Each node has its own part of the state. Write"
 ROW = (
     "from ringcast.declare import Annotated, Int, NodeId, Table\n"
     f'{IN_CLASS}seen: Annotated[Table[int], "4"]\n    to: Annotated[Table[int], "4", NodeId()]'
@@ -237,6 +265,12 @@ ROW = (
         ("[k for k in range(st.hood.degree[v]) if k not in (j, v)]", "Compare a slot with a slot"),
         ("[w for w in st.hood.peer[v] if w != j]", "Compare a slot with a slot"),
         ("j in st.flood.to[v]", "Compare a slot with a slot"),
+        ("st.flood.seen[m.publication] = 1", f"{OWN_PART} st.flood.seen[v][m.publication]"),
+        ("k = m.publication % 4; st.flood.seen[k] == 1", f"{OWN_PART} st.flood.seen[v][k]"),
+        ("n = m.publication; st.flood.seen[n % 4] = n", f"{OWN_PART} st.flood.seen[v][n % 4]"),
+        ("seen = st.flood.seen; seen[m.channel] += 1", f"{OWN_PART} seen[v][m.channel]"),
+        ("st.flood.seen[j] = 1", f"{OWN_PART} st.flood.seen[v][j]"),
+        ("st.subscriptions.wants[m.channel]", f"{OWN_PART} st.subscriptions.wants[v]"),
         ("net.send(v, j, m)", "To send to the neighbour in slot j, write net.unicast(v, j, m)."),
         ("net.send(m)", "To send to the neighbour in slot j, write net.unicast(v, j, m)."),
         ("net.forward(v, j, m)", "To send to the neighbour in slot j, write net.unicast(v, j, m)."),
@@ -265,6 +299,8 @@ def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
         "[k for k in slots(st, v) if k != j and net.sender(v, k) != net.sender(v, j) != v]",
         "j = net.sender(v, j); j == v",
         "st.flood.via[v][0] == j",
+        "row = st.flood.seen[v]; row[m.publication % 4] = st.flood.seen[v][j]",
+        "me = v; st.flood.seen[me][m.channel] = 1",
         "pass\ndef is_self(st, v, j):\n    return j == v",
     ],
 )
