@@ -22,7 +22,8 @@ def add_to(commands: Any) -> None:
         "simulate lessons or check exercises, and print the results; without a file, list the "
         "measures that lessons can use"
     )
-    lesson = commands.add_parser("lesson", help=text, description=text)
+    grading = "To grade an answer to an exercise, use `ringcast check --exercise NAME --plugin FILE.py`."
+    lesson = commands.add_parser("lesson", help=text, description=text, epilog=grading)
     lesson.add_argument("files", metavar="FILE", nargs="*", help="a lesson (docs/write-a-lesson.md)")
     lesson.set_defaults(run=_check)
 

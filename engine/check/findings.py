@@ -95,10 +95,8 @@ class Findings:
             late = f"{limit}, but only after {times[0] - p.t:g} s" if times else ""
             yield Failure(kind, f"{node} does not get {_named(p)}{late}{though}", p.t, deadline, node, number)
         elif len(times) > 1:
-            often = "twice" if len(times) == 2 else f"{len(times)} times"
-            yield Failure(
-                Kind.TWICE, f"{node} gets {_named(p)} {often}", p.t, int(times[-1]) + 1, node, number
-            )
+            got = f"{_named(p)} twice" if len(times) == 2 else f"{len(times)} copies of {_named(p)}"
+            yield Failure(Kind.TWICE, f"{node} gets {got}", p.t, int(times[-1]) + 1, node, number)
 
     def _is_served(self, last: float, t: float, deadline: float) -> bool:
         """Whether the network is settled at time t but for new subscriptions, and the `last` of them has had its time."""

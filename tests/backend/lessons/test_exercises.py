@@ -292,6 +292,10 @@ WRONG = {
         "twice", ONCE, "solution", "        return\n",
         "        return is_subscribed(st, v, m.channel) and net.deliver(v, m.channel, m.publication)\n",
     ),
+    "delivers to the publisher, and again when the publication returns": (
+        "A gets what A publishes", ONCE, "solution", f"{NOTE} = m.publication\n    net.broadcast(v, Pub",
+        "if is_subscribed(st, v, m.channel):\n        net.deliver(v, m.channel, m.publication)\n    net.broadcast(v, Pub",
+    ),
     "remembers channels": ("does not get", ONCE, "solution", "] == m.publication", "] == m.channel + 1",
         "] = m.publication", "] = m.channel + 1"),
     "corrects only the beginning of a part": ("twice", RULE, "start", "in_open(ns, cur,", "in_open(ns, p,"),
