@@ -110,3 +110,21 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
       .first(),
   ).toBeVisible()
 })
+
+test('a check keeps the lines that the run has printed @slow', async ({ page }) => {
+  test.setTimeout(300_000)
+  await page.goto('/#lesson.write-flooding')
+  const editor = page.getByTestId('editor')
+  await expect(editor).toContainText('Flooding on a network without cycles')
+  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: START_MS })
+  await editor.locator('.cm-line', { hasText: 'net.deliver(' }).click()
+  await page.keyboard.press('End')
+  await page.keyboard.insertText('; print(v, "delivers")')
+  await editor.getByRole('button', { name: 'Run', exact: true }).click()
+  const printed = page.getByLabel('Printed by the code')
+  await expect(printed).toContainText('b delivers', { timeout: START_MS })
+  const check = page.getByRole('region', { name: 'Check' })
+  await check.getByRole('button', { name: 'Check' }).click()
+  await expect(check).toContainText('Broken promise', { timeout: START_MS })
+  await expect(printed).toContainText('b delivers')
+})

@@ -1,6 +1,6 @@
 <!-- Instead of the playback buttons while a moment of the past is shown. -->
 <script lang="ts">
-  import { momentText } from '../util/format'
+  import { clock, momentText } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { fork, replaySlowly } from '../state/timeActions'
@@ -11,10 +11,12 @@
 
   const playing = $derived(run.state?.playing ?? false)
   const t = $derived(run.state?.t ?? 0)
+  // Within the same second, the present without its milliseconds would seem to be earlier than the past.
+  const now = $derived(Math.floor(run.present) > t ? `, ${momentText(run.present)}` : '')
 </script>
 
 <div class="strip" role="toolbar" aria-label="The past">
-  <b data-testid="moment"><small>{session.owner ? 'You are at' : 'This was at'}</small> {momentText(t)}</b>
+  <b data-testid="moment"><small>{session.owner ? 'You are at' : 'This was at'}</small> {clock(t)}</b>
   {#if session.owner}
     <SkipBack />
     {#if playing}
@@ -32,7 +34,7 @@
     <span class="jump"><JumpMenu /></span>
     {#if !playing}<span class="jump flight"><FlightButton /></span>{/if}
     <span class="grow"></span>
-    <button class="now" onclick={() => session.seek(null)}>Back to now, {momentText(run.present)}</button>
+    <button class="now" onclick={() => session.seek(null)}>Back to now{now}</button>
   {/if}
 </div>
 

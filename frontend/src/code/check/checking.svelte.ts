@@ -82,7 +82,8 @@ async function load(code: ChangedCode): Promise<boolean> {
       play: false,
     }))
   if (run.edited && run.state?.playing) session.pause()
-  return (await trial.load(code)) !== null
+  // Loading the code again would clear what its run has printed.
+  return (run.edited && trial.holds(code)) || (await trial.load(code)) !== null
 }
 
 export const checking = new Checking()

@@ -86,6 +86,13 @@ class Trial {
     return protocol
   }
 
+  /** Whether the sandbox still has this code from the latest `load`. */
+  holds({ origin, file, text }: ChangedCode): boolean {
+    const { code } = this
+    const isSame = code?.origin === origin && code.file === file && code.text === text
+    return isSame && this.isLoaded && sandbox.protocol !== null
+  }
+
   /** Plays the present scenario with the draft; with `beside`, next to that protocol. With `pauseAt`, it pauses there. */
   run(beside: Protocol | null = null, pauseAt?: number): Promise<boolean> {
     const { protocol: before, present } = run
