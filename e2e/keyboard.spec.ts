@@ -1,5 +1,5 @@
 import { test } from './fixtures.ts'
-import { expect, grown, openMesh, rested, until } from './page.ts'
+import { expect, grown, newRun, openMesh, rested, until } from './page.ts'
 
 test('everything a pointer can do, the keyboard can', async ({ page }) => {
   await openMesh(page)
@@ -105,4 +105,48 @@ test('Space pauses, also after a click on a button @slow', async ({ page }) => {
   await until(page, () => !window.ringcast.playing)
   await page.keyboard.press('Space')
   await until(page, () => window.ringcast.playing)
+})
+
+test('the focus moves on when the focused element is removed or hidden', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openMesh(page)
+  const [map, ring] = ['network', 'overlay'].map((name) =>
+    page.locator(`main .pictures [data-picture=${name}]`),
+  )
+
+  await test.step('from a picker that starts a run to the button of the picker', async () => {
+    const picker = page.getByRole('banner').getByRole('button', { name: /^PSVR/ })
+    await picker.press('Enter')
+    const start = page.getByRole('dialog').getByRole('button', { name: 'Start a new run' })
+    await expect(start).toBeEnabled()
+    await newRun(page, () => start.press('Enter'))
+    await expect(picker).toBeFocused()
+  })
+  await test.step('from one picture to the other', async () => {
+    await map!.press('o')
+    await expect(ring!).toBeFocused()
+    await page.keyboard.press('o')
+    await expect(map!).toBeFocused()
+  })
+  await test.step('from any other control to the main picture', async () => {
+    await page.keyboard.press('?')
+    await expect(page.getByRole('dialog', { name: 'Keys' })).toBeFocused()
+    await page.keyboard.press('Escape')
+    await expect(map!).toBeFocused()
+  })
+})
+
+test('a picture that gets the focus during a swap passes it on @slow', async ({ page }) => {
+  // The swap cannot end until its code has loaded.
+  let release = (): void => undefined
+  const held = new Promise<void>((resolve) => (release = resolve))
+  await page.route('**/assets/Swap-*.js', (route) => held.then(() => route.continue()))
+  await openMesh(page)
+  await page.getByTestId('swap').click()
+  await expect(page.locator('[data-swap]')).toHaveCount(1)
+  const map = page.locator('[data-picture=network]')
+  await map.focus()
+  await expect(map).toBeFocused()
+  release()
+  await expect(page.locator('.pictures [data-picture=overlay]')).toBeFocused()
 })

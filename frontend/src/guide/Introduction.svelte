@@ -3,7 +3,7 @@
   announced and the keyboard focus stays where it is. The later steps are loaded once a router is off.
 -->
 <script lang="ts">
-  import { onMount, tick, untrack } from 'svelte'
+  import { untrack } from 'svelte'
   import { act } from '../commands/actions'
   import { introduction, type Caption } from '../state/introduction.svelte'
   import { opening } from '../state/open.svelte'
@@ -14,7 +14,6 @@
 
   const { chapter } = $derived(introduction)
   const uid = $props.id()
-  let button = $state.raw<HTMLElement>()
   let later = $state.raw<Caption | null>(null)
 
   const marked = $derived(run.world.ids[introduction.marked])
@@ -35,18 +34,6 @@
     if (chapter === 'overlay') ui.pane = 'overlay'
     else if (chapter && untrack(() => ui.pane) === 'overlay') ui.pane = 'network'
   })
-
-  const hasLostFocus = (): boolean => document.activeElement === document.body
-  onMount(() => {
-    // A notice may have replaced the caption for a while.
-    if (chapter !== 'fault' && hasLostFocus()) button?.focus()
-    return async () => {
-      await tick()
-      if (introduction.chapter || !hasLostFocus()) return
-      for (const picture of document.querySelectorAll<HTMLElement>('main [data-picture]'))
-        if (hasLostFocus()) picture.focus()
-    }
-  })
 </script>
 
 <aside class="message whole" aria-label="What you see">
@@ -57,10 +44,10 @@
   {#if caption.other}<button class="link" onclick={caption.other.run}>{caption.other.label}</button>{/if}
   <!-- A disabled button would lose the focus. -->
   <button
+    id="next-step"
     class={['solid', chapter === 'fault' && !marked && 'unready']}
     aria-disabled={!caption.next}
     aria-describedby={uid}
-    bind:this={button}
     onclick={() => caption.next?.()}
   >
     {caption.action}

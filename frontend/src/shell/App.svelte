@@ -5,6 +5,7 @@
   import { embedding, showsPanel } from '../util/embedding'
   import { expose } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
+  import { keepFocus } from './keepFocus'
   import { loadCode, loadDraw, loadLessons, loadSweep, loadWhy, preloadActions } from './laterPanels'
   import { press } from '../commands/actions'
   import { pressTime } from '../state/timeActions'
@@ -80,24 +81,18 @@
     if (polling || opening.obstacle) ui.why = null
   })
 
+  const focusView = keepFocus(() => {
+    if (sweepPage.sweep) return 'main.sweep'
+    if (ui.why !== null) return 'main.why'
+    if (ui.lesson !== null) return 'aside.lessons'
+    return introduction.chapter && '#next-step'
+  })
   const view = $derived([sweepPage.sweep && `sweep ${sweepPage.sweep.id}`, ui.why, ui.lesson].join())
   let viewBefore = untrack(() => view)
   $effect(() => {
     if (view === viewBefore) return
     viewBefore = view
-    const selector = untrack(() =>
-      sweepPage.sweep
-        ? 'main.sweep'
-        : ui.why !== null
-          ? 'main.why'
-          : ui.lesson !== null
-            ? 'aside.lessons'
-            : 'main [data-picture]',
-    )
-    import('./viewFocus').then(
-      ({ focusView }) => focusView(selector),
-      () => undefined,
-    )
+    untrack(focusView)
   })
 
   const typing = (target: EventTarget | null): boolean =>

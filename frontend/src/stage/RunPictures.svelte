@@ -18,7 +18,6 @@
   /** `shown` stays the same. */
   let { shown, pane }: { shown: Run; pane: Pane } = $props()
 
-  let box: HTMLElement
   let network: ReturnType<typeof NetworkPane>
   let map = $state.raw<TopologyView>()
   let structure = $state.raw<OverlayView>()
@@ -31,12 +30,9 @@
   let progress = $state<number>(untrack(() => goal))
   const swapping = $derived(progress !== goal)
   const onStage = $derived(goal ? structure : map)
-  /** A picture had the keyboard focus when the swap began. */
-  let focused = false
 
   $effect.pre(() => {
     if (!swapping) return
-    focused ||= untrack(() => box?.contains(document.activeElement))
     const still = matchMedia('(prefers-reduced-motion: reduce)').matches
     if (overlay !== 'ring' || ui.placing || still) progress = goal
     else
@@ -44,13 +40,6 @@
         (loaded) => (Swap = loaded.default),
         () => (progress = goal),
       )
-  })
-  $effect(() => {
-    const picture = swapping ? undefined : onStage
-    if (!picture || !focused) return
-    focused = false
-    if (document.activeElement === document.body || box.contains(document.activeElement))
-      picture.element.focus()
   })
 
   onMount(() => {
@@ -74,12 +63,7 @@
   export const placeAtSelection = (): void => network.placeAtSelection()
 </script>
 
-<div
-  class="pictures"
-  data-pane={pane}
-  data-swap={swapping ? (progress < 0.5 ? 'network' : 'overlay') : null}
-  bind:this={box}
->
+<div class="pictures" data-pane={pane} data-swap={swapping ? (progress < 0.5 ? 'network' : 'overlay') : null}>
   <NetworkPane bind:this={network} bind:view={map} {shown} hidden={goal === 1 && !swapping} />
   {#if overlay && (goal || swapping)}
     {#key overlay}
