@@ -322,6 +322,21 @@ test('the ring of one of four runs is legible beside the code @slow', async ({ p
   }
 })
 
+test('the ring has the room of the stage beside the code @slow', async ({ page }) => {
+  await openFigure(page)
+  await page.getByTestId('swap').click()
+  await page.keyboard.press('v')
+  await expect(page.locator('.cm-editor')).toBeVisible()
+  const ring = page.getByRole('application', { name: 'Virtual ring' })
+  for (const [width, height] of SIZES) {
+    await page.setViewportSize({ width, height })
+    await rested(page)
+    await expect
+      .poll(() => ring.evaluate((one) => Math.min(one.clientWidth, one.clientHeight)), `at ${width}`)
+      .toBeGreaterThanOrEqual(width > 640 ? 380 : 300)
+  }
+})
+
 test('a lesson is uncovered, also with its code @slow', async ({ page }) => {
   await page.goto('/#lesson.leases')
   await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })

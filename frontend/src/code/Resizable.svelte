@@ -105,6 +105,12 @@
     flex: 0 0 calc(var(--share) - var(--lent, 0px));
     border-top: 1px solid var(--line);
   }
+  /* On a phone, a structure is only as wide as the stage is high. */
+  @media (max-width: 640px) {
+    :global(:where(.split:has(.pictures[data-pane='overlay']))) .under {
+      --share: 46%;
+    }
+  }
   :global(.learning) .under {
     --share: 50%;
   }

@@ -23,6 +23,7 @@
   import OpeningRun from './OpeningRun.svelte'
   import SidePicture from '../structure/SidePicture.svelte'
   import Pictures from './Pictures.svelte'
+  import { roomForSecond } from './secondPicture'
   import Stopwatch from './Stopwatch.svelte'
   import SwapButton from './SwapButton.svelte'
   import Tabs from './Tabs.svelte'
@@ -62,14 +63,14 @@
   const pane = $derived(structures.length ? ui.pane : 'network')
   /** The second picture stands below the first if the space is higher than wide. */
   const upright = $derived(compares || height > width)
+  const room = $derived(roomForSecond(width, height, pane === 'overlay' && !compares && !embedding))
   /** Where the inspector is not docked, the stage has the second picture, if both pictures stay legible. */
   const second = $derived.by(() => {
     if (docked || !structures.length || !introduction.shows('overlay')) return false
     if (compares) return ui.presenting && !media.compact && !media.low && !ui.source
     // On a phone, a second picture would take the height that the timeline frees for the structure.
     if (media.phone && !ui.presenting && !embedding) return false
-    const room = Math.min(width, height, Math.max(width, height) / 2)
-    return embedding !== null || (!flat && room >= (media.phone ? 250 : 150))
+    return embedding !== null || (!flat && Math.min(width, height, room) >= (media.phone ? 250 : 150))
   })
 
   export function placeAtSelection(): void {
@@ -140,7 +141,7 @@
     <div class={['both', upright && 'upright']} bind:clientHeight={height}>
       <Pictures bind:this={network} {pane} />
       {#if second}
-        <div class="second">
+        <div class="second" style:--room="{room}px">
           {#each runs as shown (shown)}<div><SidePicture {shown} /></div>{/each}
         </div>
       {/if}
@@ -248,7 +249,7 @@
     flex-direction: column;
   }
   .second {
-    flex: 0 0 min(50%, max(300px, 38%));
+    flex: 0 0 min(var(--room), max(300px, 38%));
     display: flex;
     min-width: 0;
     min-height: 0;
