@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Outlook, Publication } from '../../wire/messages.gen'
+import type { Outlook, Publication, RunState } from '../../wire/messages.gen'
 import { DeliveryRatio } from './deliveryRatio'
 import { factsOf, headlineOf, headlineText, type Facts } from './headline'
 import { quietFacts } from './headlineFixture'
@@ -110,6 +110,39 @@ it.each([
   )
   expect(`${figure?.value} ${word}`).toBe(text)
   expect(detail).toContain('5.0 s after a failed')
+})
+
+it('counts the later faults in every headline that gives a time since the first fault', () => {
+  const watch = new Stopwatch()
+  watch.sample(5, false)
+  for (const subject of ['a', 'b']) watch.cause({ ...fault, subject })
+  watch.sample(50.1, true)
+  watch.cause({ ...fault, t: 52, subject: 'c' })
+  const healing = watch.read()
+  watch.sample(55, false)
+  const healed = quietFacts(summaryOf(watch.read(), [6]), promised)
+  const headlines = [
+    quietFacts(summaryOf(healing, [6]), promised),
+    healed,
+    { ...healed, missed: 1 },
+    { ...healed, duplicates: 1 },
+    quietFacts(summaryOf(watch.read(), [3, 3]), promised),
+    quietFacts(summaryOf(watch.read(), [6], { judgedUpTo: 'Tree' }), promised),
+  ].map(headlineOf)
+  expect(new Set(headlines.map(({ topic }) => topic)).size).toBe(6)
+  for (const { detail } of headlines) expect(detail).toContain('a failed, followed by 2 more changes')
+})
+
+it.each([
+  [0, 60, 'Starting'],
+  [0, 61, 'Disturbed'],
+  [50, 110, 'Starting'],
+  [50, 111, 'Disturbed'],
+])('heads a lossy start whose links are measured until %d s, at %d s, "%s"', (measured_at, t, word) => {
+  const state = { outlook: { ...promised, state: 'lossy' }, measured_at } as RunState
+  const measures = { shownRatio: new DeliveryRatio(), delivery: 'no publication' }
+  const summary = summaryOf(reading('growing'), [6], { t })
+  expect(headlineOf(factsOf(summary, { state, scenario: null, publications: [], measures })).word).toBe(word)
 })
 
 it('says when errors appeared without a command, and blames only a radio that loses messages', () => {

@@ -225,7 +225,7 @@ const shareOfDeliveries = (word: string, { delivery, exercising }: Facts): State
         figure: deliveredShare(delivery),
       }
 
-function causeOf({ summary, outlook, hunting }: Facts): string {
+function firstCause({ summary, outlook, hunting }: Facts): string {
   const { cause, start } = summary.stopwatch
   if (cause) return `${cause.subject} ${cause.past}`
   if (!start) return 'the start'
@@ -233,10 +233,13 @@ function causeOf({ summary, outlook, hunting }: Facts): string {
   return `${isRadio ? 'a lost message or a change of links' : 'errors appeared'} at ${clock(start, 0)}`
 }
 
-function since(f: Facts): string {
+/** Everything that the stopwatch's time covers. */
+function causeOf(f: Facts): string {
   const { more } = f.summary.stopwatch
-  return `since ${causeOf(f)}${more ? `, followed by ${plural(more, 'more change')}` : ''}`
+  return `${firstCause(f)}${more ? `, followed by ${plural(more, 'more change')}` : ''}`
 }
+
+const since = (f: Facts): string => `since ${causeOf(f)}`
 
 /** Keeps the time to heal on the screen while another number is the large one. */
 function settled(f: Facts): string {
