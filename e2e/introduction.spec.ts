@@ -127,6 +127,9 @@ for (const [width, height, tag] of [
           window.ringcast.pictures.some(({ kinds }) => kinds?.some(({ hidden }) => !hidden)),
         )
       await expect.poll(drawsMessages).toBe(k !== 2 && k !== 3)
+      // The trail of a flooded report must not stay on the healed map.
+      if (k === 1)
+        await page.waitForFunction(() => window.ringcast.pictures.every(({ paths }) => !paths?.path.length))
       if (k === 2) {
         await rested(page)
         await expect(page.getByTestId('route-label')).toHaveText(['new route', 'old route'])
@@ -142,6 +145,6 @@ for (const [width, height, tag] of [
     }
     await expect(message).toBeHidden()
     await expect(
-      page.getByRole('region', { name: 'Run', exact: true }).locator('[data-picture]:focus'),
+      page.getByRole('region', { name: 'Run', exact: true }).locator('[data-picture=overlay]:focus'),
     ).toBeVisible()
   })

@@ -52,6 +52,7 @@ interface Ringcast {
   readonly pictures: {
     element: HTMLElement
     kinds?: readonly { hidden?: boolean }[]
+    paths?: { path: readonly object[] }
     spots(): { node: number; x: number; y: number }[]
     draw(pen: CanvasRenderingContext2D): void
   }[]

@@ -14,6 +14,7 @@
   let { chapter, show }: { chapter: Exclude<Chapter, 'fault'>; show: (caption: Caption) => void } = $props()
 
   const AGAIN = 'is anybody there?'
+  const NO_PUBLICATION = -1
   const watch = $derived(run.summary?.stopwatch)
   const isHealed = $derived(watch?.phase === 'legitimate' && Boolean(watch.cause))
   let sending = $state(false)
@@ -35,10 +36,12 @@
     if (publication)
       introduction.after = { publication, route: routeOf(run.model.flights, publication.number) }
   })
-  // Later reports do not replace the one that the caption is about.
+  // Later reports do not replace the one that the caption is about. Before it is sent, the healed map shows no trail,
+  // because the last report may have flooded the network.
   $effect(() => {
-    if (!introduction.showsReport) return
-    run.shownPublication = introduction.after?.publication.number ?? null
+    if (introduction.showsReport) run.shownPublication = introduction.after?.publication.number ?? null
+    else if (chapter === 'healing' && isHealed) run.shownPublication = NO_PUBLICATION
+    else return
     return () => (run.shownPublication = null)
   })
 
