@@ -83,6 +83,31 @@ test('the map turns into the ring, also while paused, and can turn back midway',
   await expect.poll(() => ids(page, 'side-map')).toHaveLength(6)
 })
 
+test('the table of a failed node is not judged @slow', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openFigure(page)
+  await page.keyboard.press('/')
+  await page.getByRole('textbox', { name: 'Name of the node' }).fill('r')
+  await page.keyboard.press('Enter')
+  await menuItem(page, 'Switch off')
+  const inspector = page.getByLabel('Inspector')
+  await expect(inspector).toContainText('This node has failed')
+  // The entry has not been renewed for at least 20 s, so its lease has expired.
+  await expect(inspector.locator('td:has(.age)').first()).toHaveText(/^\s*([2-9]\d|\d{3,})\.\d s/)
+  await expect(inspector).not.toContainText('not correct yet')
+  await expect(inspector.locator('tr.bad, .stale')).toHaveCount(0)
+})
+
+test('a structure without a size is described from its first word @slow', async ({ page }) => {
+  await openSession(page, {
+    version: 1,
+    topology: { kind: 'grid', rows: 3, cols: 3 },
+    protocol: { name: 'shen' },
+    duration_s: 600,
+  })
+  await expect(page.locator('[data-picture=overlay]')).toHaveAccessibleDescription(/^\w/)
+})
+
 test('nodes and links are failed and restored on the ring @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openFigure(page)

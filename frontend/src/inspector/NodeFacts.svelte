@@ -36,7 +36,7 @@
       layer.facts.map((fact, i) => ({
         ...fact,
         layer: layer.name,
-        count: layer.wrong,
+        count: seen.up ? layer.wrong : 0,
         wrong:
           fact.wrong ||
           (i === layer.facts.length - 1 && layer.wrong > 0 && !layer.facts.some((other) => other.wrong)),
@@ -129,6 +129,7 @@
       {#key `${shown.session}/${id}`}<RoutingTable
           session={shown.session}
           table={facts.table}
+          up={seen.up}
           node={id}
         />{/key}
     </section>

@@ -5,7 +5,8 @@
   import { run } from '../run/run.svelte'
   import Origin from '../ui/Origin.svelte'
 
-  let { session, table, node }: { session: string; table: Table; node: string } = $props()
+  /** `up`: the node works. The entries of a failed node are not judged, because nothing will correct them. */
+  let { session, table, node, up }: { session: string; table: Table; node: string; up: boolean } = $props()
 
   /** The entry whose origin is shown. */
   let asked = $state<number | null>(null)
@@ -29,7 +30,7 @@
       .filter(({ name }) => !(media.narrow && /candidate/i.test(name))),
   )
   const used = $derived(table.rows.some((row) => row.in_use))
-  const wrong = $derived(table.rows.some((row) => row.wrong))
+  const wrong = $derived(up && table.rows.some((row) => row.wrong))
 </script>
 
 {#if table.rows.length}
@@ -42,7 +43,7 @@
       </thead>
       <tbody>
         {#each table.rows as row (row.key)}
-          <tr class={[row.in_use && 'use', row.wrong && 'bad']}>
+          <tr class={[row.in_use && 'use', up && row.wrong && 'bad']}>
             {#each shown as { i } (i)}
               {const cell = $derived(row.cells[i] ?? '')}
               {const age = $derived(seconds(cell))}
@@ -50,7 +51,7 @@
               <td class={[i === 1 && 'v']} title={cell}>
                 {#if age !== null}
                   <span class="age"><i style:width="{(age / oldest) * 100}%"></i></span><span
-                    class={[cell.endsWith('stale') && 'stale']}
+                    class={[up && cell.endsWith('stale') && 'stale']}
                   >
                     {age.toFixed(1)} s
                   </span>

@@ -80,7 +80,7 @@
     </div>
   {/if}
   {#if overlay === null}<NotLoaded />{/if}
-  <p id="{uid}-text" class="aloud">{size}. {caption} Arrow keys move from node to node.</p>
+  <p id="{uid}-text" class="aloud">{size && `${size}. `}{caption} Arrow keys move from node to node.</p>
   {@render children?.()}
 </section>
 
