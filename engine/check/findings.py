@@ -67,16 +67,16 @@ class Findings:
         since = {s.node: s.begin for s in reversed((*p.subscriptions, *p.own)) if s.end > deadline}
         for node, begin in sorted(since.items()):
             is_settled = max(last, begin) + self._settle_s <= p.t
-            if is_settled or is_correct:
+            if not is_settled and self._is_served(max(last, begin), p.t, deadline):
+                though = (
+                    f", though the {self._spec.promised.subscribe_s:g} s for a new subscription have passed"
+                )
+                yield from self._owe(number, node, deadline, though)
+            elif is_settled or is_correct:
                 though = ", though the judges call every layer correct" if is_correct else ""
                 yield from self._owe(
                     number, node, deadline, though, Kind.MISSED if is_settled else Kind.MISJUDGED
                 )
-            elif self._is_served(max(last, begin), p.t, deadline):
-                though = (
-                    f", though a subscription must take effect within {self._spec.promised.subscribe_s:g} s"
-                )
-                yield from self._owe(number, node, deadline, though)
 
     def _owe(
         self, number: int, node: str, deadline: float, though: str, kind: Kind = Kind.MISSED

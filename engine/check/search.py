@@ -20,6 +20,7 @@ from engine.check.model import Model
 from engine.check.networks import Dice, size_of, tree
 from engine.check.play import Interim, Observed, play
 from engine.check.shrink import shrinking, with_only
+from engine.check.stated_limits import channel_names
 from engine.check.targeted import brief_cases, settled_cases
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -84,7 +85,11 @@ class Checker:
         failure, owed = self.examine(case)
         if failure is not None:
             return Counterexample(self.protocol, case, failure)
-        for case in settled_cases(self.spec, self.promises, seed, number, trees=self._trees):
+        # An exercise has its own case with every channel, if it states its limits.
+        channels = channel_names(self.spec, self.protocol.get("params", {})) if self._is_judged else ()
+        for case in settled_cases(
+            self.spec, self.promises, seed, number, trees=self._trees, channels=channels
+        ):
             if failure := self.examine(case)[0]:
                 return Counterexample(self.protocol, case, failure)
             self.short_cases += 1

@@ -66,7 +66,7 @@ class Limits:
             nodes = tuple(NAMES[: self.line])
             line, ends = Case(seed, nodes, tuple(pairwise(nodes))), (nodes[0], nodes[-1])
             yield replace(line, events=_events(ends, ends, begin, 1))
-            yield Case(seed, nodes, star(nodes), events=_crowded(nodes, channels, begin))
+            yield Case(seed, nodes, star(nodes), events=crowded(nodes, channels, begin))
             if len(nodes) > len(three):
                 # On a virtual ring, a copy can pass nearly all positions at the hub, and still need one more hop.
                 with_tail = ((nodes[0], nodes[1]), *star(nodes[1:]))
@@ -106,7 +106,7 @@ def star(nodes: Sequence[str]) -> tuple[Link, ...]:
     return tuple((leaf, nodes[-1]) for leaf in nodes[:-1])
 
 
-def _crowded(nodes: Sequence[str], channels: Sequence[str], begin: float) -> tuple[Event, ...]:
+def crowded(nodes: Sequence[str], channels: Sequence[str], begin: float) -> tuple[Event, ...]:
     """Every node subscribes and publishes on the first channel. Another channel has the last node and a node of its own."""
     everyone = [(v, channels[0]) for v in nodes]
     subscriptions = everyone + [

@@ -4,19 +4,20 @@ A brief case publishes immediately after each of several faults, and ends before
 owed in it, but a message storm, an exception and a delivery without a subscription are failures.
 
 A settled case is examined like any other case. It has a single fault, corrupts variables to plausible values, publishes
-more than a table holds, lets a single subscriber leave, or publishes for a disconnected subscriber.
+more than a table holds, uses every channel, lets a single subscriber leave, or publishes for a disconnected subscriber.
 """
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import combinations
+from itertools import combinations, pairwise
 from math import ceil
 
 from engine.check.case import Case
 from engine.check.domains import PLAIN
-from engine.check.generate import NEED_CYCLES, Story
+from engine.check.generate import CHANNELS, NEED_CYCLES, Story
 from engine.check.model import BURST, is_connected, matches
-from engine.check.networks import ROUND, Dice, network, size_of, tree
+from engine.check.networks import NAMES, ROUND, Dice, network, size_of, tree
+from engine.check.stated_limits import crowded
 from engine.core.declare import NONE, Env, Field, Kind, ProtocolSpec, Seconds, Slot, fields
 from engine.core.promises import Promise
 
@@ -49,9 +50,15 @@ def brief_cases(
 
 
 def settled_cases(
-    spec: ProtocolSpec, promises: Sequence[Promise], seed: int, number: int, *, trees: bool
+    spec: ProtocolSpec,
+    promises: Sequence[Promise],
+    seed: int,
+    number: int,
+    *,
+    trees: bool,
+    channels: Sequence[str] = (),
 ) -> Iterator[Case]:
-    """The settled cases of case `number`."""
+    """The settled cases of case `number`. `channels`: a name for each channel that the protocol has room for."""
     dice = Dice(seed, "settled", number)
 
     def begin(n: int, *, clients: bool, fault: Promise = Promise.QUIET) -> _Targeted:
@@ -74,6 +81,10 @@ def settled_cases(
         yield story.corrupt_plausibly(numbers=turn % 12 == 0)
     if "publish" in spec.services and number % ROUND == 6:
         yield begin(3, clients=False).overflow()
+    if "publish" in spec.services and number % ROUND == 7 and len(channels) > len(CHANNELS):
+        line = tuple(NAMES[:3])
+        events = crowded(line, channels, spec.promised.settle_s)
+        yield Case(seed, line, tuple(pairwise(line)), events=events)
     if spec.promised.single_leaver and "unsubscribe" in spec.services and number % 8 == 3:
         yield begin(min(size_of(number), 6), clients=False).leave()
     if not spec.promised.stores:

@@ -66,9 +66,31 @@ def test_a_table_that_is_never_cleared_is_found(mutate):
     assert sum(event["do"] == "publish" for event in found.case.events) > 256
 
 
+@pytest.mark.parametrize("channels", [4, 8])
+def test_a_fault_in_the_last_channel_is_found(mutate, channels):
+    promises, params = [Promise.QUIET], {"channels": channels}
+    assert Checker("flooding", promises, params).search([7]) is None
+    mutate("flooding", "net.deliver(", f"m.channel == {channels - 1} or net.deliver(")
+    found = smallest("flooding", [7], promises, params)
+    assert found.failure.kind is Kind.MISSED
+    assert len({event["channel"] for event in found.case.events}) == channels
+
+
+@pytest.mark.parametrize("unrelated", [0, 1])
+def test_the_judges_do_not_change_the_kind_of_a_missed_deadline(unrelated):
+    """Otherwise the shrinker keeps an unrelated subscription, which only silences the judges."""
+    spec = protocol("psvr")
+    t = spec.promised.settle_s + 10
+    events = [("subscribe", "B", "x", t), ("publish", "A", "x", t + 5), ("subscribe", "A", "y", t + 5)]
+    events = [dict(zip(("do", "node", "channel", "t"), e, strict=True)) for e in events[: 2 + unrelated]]
+    model = Model(Case(1, ("A", "B"), (("A", "B"),), events=tuple(events)))
+    found = Findings(spec, {Promise.QUIET, Promise.CHURN}, model, Observed())
+    assert [failure.kind for failure in found.failures] == [Kind.MISSED]
+
+
 def test_a_subscription_that_waits_for_its_renewal_is_found(mutate):
     mutate("psvr", "|= 1 << m.channel\n    renew(st, net, v)", "|= 1 << m.channel")
-    assert "must take effect within 1 s" in smallest("psvr", range(5)).sentence()
+    assert "the 1 s for a new subscription have passed" in smallest("psvr", range(5)).sentence()
 
 
 @pytest.mark.slow
