@@ -92,7 +92,7 @@ test('a node is found by its name, and arrow keys say where they lead @slow', as
   await page.keyboard.press('Enter')
   expect(await page.evaluate(() => window.ringcast.selected)).toBe('G')
   await expect(page.getByTestId('reached')).toHaveText(/^G, \d+ neighbours?, /)
-  await page.locator('[data-picture=network]').focus()
+  await expect(page.locator('[data-picture=network]')).toBeFocused()
   await page.keyboard.press('ArrowRight')
   await expect(page.getByTestId('reached')).not.toHaveText(/^G,/)
 })

@@ -34,6 +34,9 @@
     if (v === undefined) return
     run.select({ node: v })
     ui.finding = false
+    // The keys continue from the node that was found, and Space pauses instead of opening this panel again.
+    const picture = document.querySelector<HTMLElement>('.pictures [data-picture][tabindex]:not([hidden] *)')
+    picture?.focus({ preventScroll: true })
   }
 </script>
 
