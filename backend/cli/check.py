@@ -70,7 +70,7 @@ def add_to(commands: Any) -> None:
         action="append",
         choices=[promise.value for promise in Promise],
         metavar="P",
-        help="test only this promise and quiet, even if the protocol does not make it; "
+        help="test only this promise, which includes quiet, even if the protocol does not make it; "
         f"can be repeated: {', '.join(Promise)}",
     )
     command.add_argument(

@@ -159,7 +159,7 @@ def follow_publications(sim: Simulator, since_s: float = inf, until_s: float = i
         def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
             first = sim.seq
             if type(m) is publish or sim.cause in reached:
-                nodes = reached.get(sim.cause) or by_number.setdefault(m.publication, set())
+                nodes = reached.get(sim.cause) or by_number.setdefault(m[1], set())  # the request's number
                 if j < 0 or v not in nodes or not since_s <= sim.now < until_s:
                     nodes.add(v)
                     rule(st, net, v, j, m)
