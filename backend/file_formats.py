@@ -11,6 +11,7 @@ from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.networks.formats.choice import Question
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
+from engine.networks.formats.ratios import with_measures
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.traces.k7 import channels_in
@@ -95,7 +96,8 @@ def preview(
             table = table_of(content.sample)
             rows = [table.titles] * bool(table.titles) + [row.cells for row in table.rows[:ROWS]]
             found.first_rows = [[_shortened(cell, CELL_LENGTH) for cell in row[:COLUMNS]] for row in rows]
-            roles = {column: name for name, column in table.columns.items()}
+            used = table.columns if table.is_placed else with_measures(table, table.columns)
+            roles = {column: name for name, column in used.items()}
             found.columns = [roles.get(k, "-") for k in range(max(map(len, found.first_rows), default=0))]
     return found
 

@@ -191,9 +191,7 @@ def settled(
         ]
     fitting = [a for a in attempts if a.reading.fit == Fit.BY_HEADER or (a.reading.fit and a.result)]
     rivals = [a for a in fitting if not any(_gives_way(a, other) for other in fitting)]
-    if (
-        rivals
-    ):  # another sheet may have the links between these nodes, or a larger network below unknown names
+    if rivals:  # another sheet may link these nodes, or have a larger network below unknown names
         others = [a for a in attempts if not a.reading.fit and all(a.place != b.place for b in rivals)]
         if any(a.has_links for a in rivals):
             rivals += [a for a in others if a.links + 1 >= len(a.nodes) > max(len(b.nodes) for b in rivals)]
@@ -203,6 +201,8 @@ def settled(
     if best and best.reading.fit >= Fit.BY_VALUES and best.result and all(map(best.agrees, rivals)):
         left_out = ", ".join(title for title in content.sheets if title != best.content.sheet)
         note = f"the sheet {best.content.sheet} was read; sheets left out: {left_out}"
+        if lost := {node for a in fitting if best.is_about(a) for node in a.nodes} - best.nodes:
+            note += f"; nodes that only these sheets list were left out: {len(lost):,}"
         return best.result, [note] if left_out and not content.has_chosen_sheet else []
     raise _question(content, rivals, attempts, doubts)
 

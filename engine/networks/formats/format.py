@@ -31,23 +31,8 @@ PACKED = {
     b"\x28\xb5\x2f\xfd": "zstd",
 }
 COLUMNS = (
-    "id",
-    "name",
-    "x",
-    "y",
-    "z",
-    "latitude",
-    "longitude",
-    "source",
-    "target",
-    "time",
-    "start",
-    "end",
-    "duration",
-    "state",
-    "loss",
-    "pdr",
-    "-",
+    *("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target"),
+    *("time", "start", "end", "duration", "state", "loss", "pdr", "back", "sent", "received", "lost", "-"),
 )
 """What a column of a table may be; "-" leaves it out."""
 

@@ -19,7 +19,14 @@ from engine.networks.formats.parsed_table import (
     roles_at,
     shares_in,
 )
-from engine.networks.formats.ratios import COUNTS, has_shares, with_measures
+from engine.networks.formats.ratios import (
+    COUNTS,
+    MEASURES,
+    has_shares,
+    measures_in,
+    roles_of_share,
+    with_measures,
+)
 from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.titles import is_delivery_ratio, is_loss, is_time, meaning_of
@@ -38,20 +45,36 @@ def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Read
     likeliest = lists[:1] + [r for r in lists[1:2] if r.fit == Fit.BY_HEADER]
     found: list[Reading] = []
     for reading in readings:
-        if (
-            reading in likeliest
-            and (table := table_of(content.chosen((), reading.header))).rows
-            and not table.is_ours
-        ):
+        table = table_of(content.chosen((), reading.header))
+        if reading.format == "edgelist" and table.rows and not table.is_ours:
             roles = reading.columns or ("-",) * first_end(table) + ("source", "target")
             used = {end: roles.index(end) for end in ("source", "target")}
-            rivals = with_rivals(table, reading, used, with_measures(table, used))
-            found += rivals[: None if reading.fit else 2]
+            measures, is_likely = with_measures(table, used), reading in likeliest
+            if (exact := _roles(used, measures)) != roles:  # a role would count missing ratios as 0
+                is_default = not lists[1:] and used.items() <= table.columns.items()
+                reading = reading._replace(columns=() if is_default else exact)
+            first, *rivals = with_rivals(table, reading, used, measures) if is_likely else [reading]
+            rivals[:0] = other_ratios(table, reading, used, measures) if is_likely else []
+            found += [first, *rivals[: None if reading.fit else 1]]
         elif reading.format == "csv" and reading.fit == Fit.BY_HEADER:
             found += [reading, *_with_neighbours(table_of(content))]
         else:
             found.append(reading)
     return found
+
+
+def other_ratios(table: Table, reading: Reading, used: Columns, measures: Columns) -> list[Reading]:
+    """The readings that take the delivery ratios from other columns."""
+    doubt = table.error(None, "other --columns", "ambiguous: which columns are delivery ratios")
+    rival = reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), doubt=doubt)
+    return [rival._replace(columns=_roles(used | way, measures)) for way in measures_in(table, used)[1:]]
+
+
+def _roles(columns: Columns, measures: Columns) -> tuple[str, ...]:
+    """The value of `--columns` for these columns. It names the measures that a `-` would switch off."""
+    kept = {role: k for role, k in measures.items() if role == "state" or MEASURES.isdisjoint(columns)}
+    kept = {role: k for role, k in kept.items() if role in ("state", "back", *MEASURES)}
+    return roles_at(**kept | columns if any(k < max(columns.values()) for k in kept.values()) else columns)
 
 
 def _with_neighbours(table: Table) -> Iterator[Reading]:
@@ -87,7 +110,7 @@ def with_rivals(table: Table, reading: Reading, used: Columns, measures: Columns
 
     def rival(columns: Columns, problem: str) -> Reading:
         name = "contact-intervals" if "start" in columns else "contacts" if "time" in columns else "edgelist"
-        return Reading(name, fit, roles_at(**columns), reading.header, table.error(first, "", problem))
+        return Reading(name, fit, _roles(columns, measures), reading.header, table.error(first, "", problem))
 
     timed = [used | times for times in _times(table, pairs, others, used)][:2]
     if "time" in used:
@@ -104,9 +127,8 @@ def with_rivals(table: Table, reading: Reading, used: Columns, measures: Columns
                 rival(columns | {role: k}, f"ambiguous: {table.title(k)} may say which rows are links")
             )
         for k in (k for k in unused if len(columns) > 2 and has_shares(table, k)):
-            found.insert(
-                0, rival(columns | {"pdr": k}, f"ambiguous: {table.title(k)} may be a delivery ratio")
-            )
+            problem = f"ambiguous: {table.title(k)} may be a delivery ratio"
+            found[:0] = [rival(columns | {role: k}, problem) for role in roles_of_share(table.title(k))]
     return [reading, *found[:4]]
 
 
@@ -136,8 +158,8 @@ def _switches(table: Table, pairs: Pairs, others: dict[int, str]) -> Iterator[tu
         is_alone = len(others) <= FEW_COLUMNS and (k not in flags or len(flags) == 1)
         has_zero = 0 in levels and is_alone and bool(table.titles or is_word or (pairs and is_binary))
         if None not in levels and meaning == "quality":
-            is_ratio = has_shares(table, k) or is_delivery_ratio(table.title(k))
-            roles = ["loss" if is_loss(table.title(k)) else "pdr" if is_ratio else "state"]
+            is_share = has_shares(table, k) or is_delivery_ratio(table.title(k)) or is_loss(table.title(k))
+            roles = [*roles_of_share(table.title(k))] if is_share else ["state"]
         elif (
             (None not in levels and has_zero)
             or ("inf" in values[k] and table.title(k).lower() in ("etx", "cost", "metric"))
@@ -146,9 +168,11 @@ def _switches(table: Table, pairs: Pairs, others: dict[int, str]) -> Iterator[tu
         ):
             is_plain = not values[k].isdisjoint(STATES.keys() - FLAGS.keys())  # `down` has no second meaning
             roles = ["state", "loss"] if is_binary and not is_plain and levels <= {0, 1, None} else ["state"]
+            roles += roles_of_share(table.title(k)) if has_shares(table, k) else ()
         else:
             continue
-        yield from ((role, k) for role in roles if min(s := shares_in(table, role, k)) == 0 < max(s))
+        if any(min(s := shares_in(table, role, k)) == 0 < max(s) for role in roles):
+            yield from ((role, k) for role in roles)
 
 
 def _times(table: Table, pairs: Pairs, others: dict[int, str], used: Columns) -> Iterator[Columns]:

@@ -42,6 +42,7 @@ class Table:
     sheet: str = ""
     above: list[Row] = field(default_factory=list)  # captions and comments
     unit: str = ""  # of the axes whose names have no unit
+    settled: int = 0  # how many columns the user has given a role or "-"
     _columns: dict[int, list[str]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def has(self, *names: str) -> bool:
@@ -110,7 +111,10 @@ class Table:
         is_long = self.titles and not self.sheet and any(cell not in ("", DATA) for cell in row.cells[count:])
         if len(row.cells) < needed or is_long:
             allowed = f"{count} fields: {', '.join(map(self.title, range(count)))[:200]}"
-            allowed += "; quotes around a field with a comma or a blank" if is_long else ""
+            allowed += (
+                "; quotes around a field with a comma or a blank; --columns=-,… after row names"
+                * bool(is_long)
+            )
             raise self.error(row, allowed, "too many fields" if is_long else "too few fields")
         return {name: row.cells[column] for name, column in columns.items()}
 

@@ -10,7 +10,6 @@ from statistics import fmean
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, number_in
 from engine.networks.formats.draft import Draft
-from engine.networks.formats.format import COLUMNS
 from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, roles_at, shares_in
 from engine.networks.formats.titles import (
     is_count_of,
@@ -28,33 +27,50 @@ COUNTS = ("sent", "received", "lost")
 MEASURES = frozenset(("pdr", "loss", *COUNTS))
 """The roles of the columns that give the quality of one direction of a link."""
 MOST_COLUMNS = 40
+_FATES = {"pdr": "arrive", "loss": "are lost"}
 
 Columns = dict[str, int]
 
 
 def with_measures(table: Table, used: Columns) -> Columns:
     """The columns, together with those that give the state or the delivery ratio according to the user or the header."""
-    used = used | {role: table.columns[role] for role in ("state", "loss", "pdr") if role in table.columns}
-    if not MEASURES.isdisjoint(used):
-        return used
-    titles = {k: title for k, title in enumerate(table.titles[:MOST_COLUMNS]) if k not in used.values()}
+    used = used | {role: k for role, k in table.columns.items() if role in ("state", "back", *MEASURES)}
+    if (counts := used.keys() & COUNTS) and not (len(counts) == 2 and _counted_shares(table, used)):
+        raise table.error(None, "two of sent, received and lost that agree in each row", "unusable counts")
+    if "back" in used and ("pdr" not in used or _is_timed(used)):
+        raise table.error(None, "back together with pdr, in a table without times", "an unusable column back")
+    return used | measures_in(table, used)[0] if MEASURES.isdisjoint(used) else used
+
+
+def measures_in(table: Table, used: Columns) -> list[Columns]:
+    """Each way in which the header may give the delivery ratios. The first applies by default, and may be empty."""
+    titles = dict(enumerate(table.titles[:MOST_COLUMNS]))
+    titles = {k: title for k, title in titles.items() if k >= table.settled and k not in used.values()}
     back = [k for k, title in titles.items() if is_ratio_back(title) and _levels(table, k, 100)]
+    likely = [k for k, title in titles.items() if may_be_ratio(title) and _levels(table, k)]
     if back and not _is_timed(used):
-        there = [
-            k for k, title in titles.items() if may_be_ratio(title) and k not in back and _levels(table, k)
-        ]
-        return used | {"pdr": there[0], "back": back[0]} if there else used
+        return [{"pdr": k, "back": back[0]} for k in likely if k not in back] or [{}]
     # Above 1, a loss may be in dB, and a quality may have any scale. A quality of 0 may mean "unknown".
-    for role, is_title, most in (("pdr", is_delivery_ratio, 100), ("loss", is_loss, 1)):
-        for k, title in titles.items():
-            if is_title(title) and (_is_timed(used) or _levels(table, k, most)):
-                return used | {role: k}
-    for k, title in titles.items():
-        if may_be_ratio(title) and 0 < min(_levels(table, k), default=0) < 1:
-            return used | {"pdr": k}
+    if named := [
+        {role: k}
+        for role, is_title, most in (("pdr", is_delivery_ratio, 100), ("loss", is_loss, 1))
+        for k, title in titles.items()
+        if is_title(title) and (_is_timed(used) or _levels(table, k, most))
+    ]:
+        return named
     counts = {role: k for role in COUNTS for k, title in titles.items() if is_count_of(role, title)}
     counts = dict([*counts.items()][:2])
-    return used | counts if len(counts) == 2 and _counted_shares(table, counts) else used
+    ways = [counts] if len(counts) == 2 and _counted_shares(table, counts) else []
+    if not any(0 < level < 1 for k in likely for level in _levels(table, k)):
+        return ways or [{}]
+    ways += [{"pdr": k} for k in titles if k in likely or has_shares(table, k)]
+    ways += [{"pdr": likely[0], "back": likely[1]}] if len(likely) == 2 and not _is_timed(used) else []
+    return [{}, *ways] if ways[1:] or 0 in _levels(table, likely[0]) else ways
+
+
+def roles_of_share(title: str) -> tuple[str, ...]:
+    """What a column of shares may be. A name that we do not know may mean the frames that arrive, or the lost frames."""
+    return ("loss",) if is_loss(title) else ("pdr",) if may_be_ratio(title) else ("pdr", "loss")
 
 
 def _counted_shares(table: Table, used: Columns) -> list[float]:
@@ -137,7 +153,8 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
             there = means.get(tuple(pair))
             quality = None if there is None else (there, means.get((pair[1], pair[0]), there))
             draft.link(pair[0], pair[1], f"{table.name}, line {row.line}", quality)
-    if zeros := ratios.count(0):
+    failed = (pair for pair, ratio in zip(ends, ratios[: len(table.rows)], strict=False) if ratio == 0)
+    if zeros := sum(draft.links.keys().isdisjoint((tuple(pair), tuple(pair[::-1]))) for pair in failed):
         if "pdr" in used and "state" not in used:
             draft.notes.append(f"rows in which {table.title(used['pdr'])} is 0 give no link: {zeros:,}")
         else:
@@ -156,7 +173,10 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
             cells = Counter(compress(cells_of(table, k), (ratio != 0 for ratio in ratios)))
             if zeros := sum(count for cell, count in cells.items() if level_in(cell) == 0):
                 note = f"rows in which {table.title(k)} is 0 are links nevertheless: {zeros:,}"
-                draft.notes.append(f"{note}; {_option(used, 'state', k)} leaves them out")
+                note += f"; {_option(used, 'state', k)} leaves them out"
+                if not is_measured and any(0 < level < 1 for level in _levels(table, k)):
+                    note += f", and {_option(used, 'pdr', k)} also reads the column as delivery ratios"
+                draft.notes.append(note)
 
 
 def unused_measures(table: Table, used: Columns) -> list[str]:
@@ -164,13 +184,14 @@ def unused_measures(table: Table, used: Columns) -> list[str]:
     taken = {k for role, k in used.items() if role != "state"}
     for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
         if k not in taken and (is_loss(title) or has_shares(table, k)):
-            option = _option(used, "loss" if is_loss(title) else "pdr", k)
-            return [f"the links lose nothing; if {table.title(k)} is a share of the frames, use {option}"]
+            options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(title))
+            start = f"the links lose nothing; if {table.title(k)} is the share of the frames that "
+            return [start + "; if it is the share that ".join(options)]
     return []
 
 
 def _option(used: Columns, role: str, k: int) -> str:
-    chosen = {name: column for name, column in used.items() if name in COLUMNS} | {role: k}
+    chosen = {name: column for name, column in used.items() if name != "date"} | {role: k}
     return "--columns=" + ",".join(roles_at(**chosen))
 
 

@@ -71,7 +71,9 @@ _RATIO = re.compile(
     r"(mean|avg|average|median|link|measured)?(pdr|prr|psr|(packet|frame)?(delivery|reception|success)(ratio|rate|probability)?)"
     r"(mean|avg|average|median)?(pct|percent)?"
 )
-_SHARE = re.compile(r"pdr|prr|qualit|reliab|deliver|success|^(tq|lq|prob(ability)?)$")
+_SHARE = re.compile(
+    r"^(?!un|.*(fail|err|loss|drop)).*(pdr|prr|qualit|reliab|deliver|success)|^(tq|n?lq|prob(ability)?)$"
+)
 _COUNTS = {
     "sent": re.compile(
         r"(n|num|packets|pkts|frames)?(sent|transmitted|gesendet)(packets|count)?|tx(count|packets)"
@@ -97,7 +99,7 @@ _MEANINGS = {
     ),
     "state": re.compile(r"stat(e|us)|^event|^action"),
     "quality": re.compile(
-        r"^(p|tq|lqi?|up|value|tx|rx|sent)$|ratio$|qual|prob|strength|rssi|snr|count|receiv|deliver|connect|link(ed)?$|active"
+        r"^(p|tq|lqi?|up|value|tx|rx|sent)$|ratio$|pdr|prr|qual|prob|strength|rssi|snr|count|receiv|deliver|connect|link(ed)?$|active"
     ),
 }
 _BRACKETS = re.compile(r"[(\[]([^()\[\]]*)[)\]]")

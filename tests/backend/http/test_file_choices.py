@@ -70,6 +70,11 @@ def test_a_preview_is_short_and_printable(server):
     )
 
 
+def test_the_preview_names_the_columns_that_give_delivery_ratios(server):
+    found = server.http.post("/api/networks", content=b"src,dst,sent,lost\na,b,10,1\n").json()
+    assert found["preview"]["columns"] == ["source", "target", "sent", "lost"]
+
+
 def test_the_columns_of_a_table_can_be_named(server):
     data = b"Ost;Ding;Nord\n0;barn;0\n10;well;5\n"
     response = server.http.post("/api/networks", content=data)

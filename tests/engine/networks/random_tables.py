@@ -4,6 +4,7 @@ import csv
 import io
 from datetime import datetime, timedelta
 from itertools import combinations
+from statistics import fmean
 from typing import NamedTuple
 
 import networkx as nx
@@ -256,7 +257,30 @@ def movement_log(r):
     return [header, *rows], Truth(set(ids), waypoints=steps)
 
 
+def matrix_with_totals(r):
+    """A pivot table with sums under any name, or with means under a usual name."""
+    truth = link_rows(r)[1]
+    nodes, values = sorted(truth.nodes), {link: r.randint(1, 3) for link in sorted(truth.links, key=sorted)}
+    name = r.choice(["All", "Grand Total", "Sum", "Yhteensä"])
+    total = sum if name == "Yhteensä" else r.choice([sum, fmean])
+    rows = [[values.get(frozenset((a, b)), 0) for b in nodes] for a in nodes]
+    rows = [[*row, total(row)] for row in rows]
+    rows.append(list(map(total, zip(*rows, strict=True))))
+    header = [r.choice(["", "source", "Row Labels"]), *nodes, name]
+    return [header, *([a, *row] for a, row in zip(header[1:], rows, strict=True))], truth
+
+
+def links_with_subtotals(r):
+    links, truth = link_rows(r)
+    label, rows = r.choice(["{} Total", "Total {}", "{} Ergebnis", "{} Average", "Subtotal"]), []
+    for source in sorted({a for a, _ in links}):
+        group = [[a, b, 1] for a, b in links if a == source]
+        rows += [*group, [label.format(source), "", len(group)]]
+    return [[*r.choice(KNOWN_ENDS[:3]).split(","), "Count"], *rows, ["Grand Total", "", len(links)]], truth
+
+
 WITH_RIVALS = (
+    *(matrix_with_totals, links_with_subtotals),
     *(pairs_with_states, routing_table, arrows_with_text, positions_with_a_unit),
     *(stacked_matrix, positions_with_neighbours, marked_matrix, pandas_header, counted_losses),
 )

@@ -7,7 +7,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.networks.weak_links import NEVER
 from tests.engine.networks.random_tables import KNOWN_ENDS, link_rows
-from tests.engine.networks.test_table_readings import answers, changes, links, opened
+from tests.engine.networks.test_table_readings import answers, changes, ids, links, opened, results
 
 MEASURES = {
     "pdr": lambda n: [n / 100],
@@ -139,3 +139,71 @@ def test_a_second_column_may_have_the_ratio_back():
 def test_a_state_beside_a_ratio_is_asked_about():
     found = answers("time,src,dst,loss,connected\n0,a,b,20,1\n5,a,b,80,0\n")
     assert [changes(file)[frozenset("ab")][1] for file in [*found.values()][:2]] == [(5, 0.2, 0.2), (5, 0, 0)]
+
+
+def as_csv(*rows):
+    return "".join(",".join(map(str, row)) + "\n" for row in rows)
+
+
+@pytest.mark.parametrize("measure", MEASURES)
+def test_only_the_user_can_switch_a_measure_off(measure):
+    cells, ignored = MEASURES[measure](40), ["-"] * len(measure.split(","))
+    text = as_csv([measure, "src,dst"], [*cells, "a,b"])
+    assert ratios(opened(text))["a", "b"] == ratios(opened(text, format="edgelist"))["a", "b"] == 0.4
+    assert opened(text, columns=[*ignored, "source", "target"]).network.topology.quality is None
+    timed = as_csv(["time,src,dst", measure], ["0,a,b", *cells])
+    assert ratios(opened(timed, columns=["time", "source", "target", *ignored]))["a", "b"] == 1
+    text = as_csv(["src,dst", measure, "status"], ["a,b", *cells, "up"], ["b,c", *cells, "down"])
+    assert {("a", "b"): 0.4, ("b", "a"): 0.4} in map(ratios, answers(text).values())
+
+
+@pytest.mark.parametrize("time", [[], ["time"]])
+@pytest.mark.parametrize(
+    "header", ["pdr_ch11,pdr_ch26", "pdr_std,mean", "pdr,prr", "LQ,NLQ", "pdr_1,pdr_2,pdr_3"]
+)
+def test_each_of_several_random_delivery_columns_is_a_candidate(header, time):
+    for seed in range(4):
+        r, width = Random(seed), len(header.split(","))
+        values = {(a, b): [n / 100 for n in r.sample(range(1, 99), width)] for a, b in link_rows(r)[0]}
+        rows = ([0] * len(time) + [*pair, *shares] for pair, shares in values.items())
+        files = answers(as_csv([*time, "src,dst", header], *rows)).values()
+        found = [ratios(f) for f in files if f.network.topology.quality or f.network.topology.trace]
+        for k in range(width):
+            assert {way: shares[k] for (a, b), shares in values.items() for way in ((a, b), (b, a))} in found
+
+
+@pytest.mark.parametrize("title", ["drop_rate", "FER", "Verlust", "delivery_failures", "drop_ratio"])
+def test_a_share_with_an_unknown_name_is_also_offered_as_a_loss(title):
+    notes = " ".join(opened(f"src,dst,{title}\na,b,0.02\n").network.notes)
+    assert "arrive, use --columns=source,target,pdr;" in notes
+    assert "are lost, use --columns=source,target,loss" in notes
+    found = answers(f"src,dst,{title}\na,b,0.02\nb,c,0\n")["--format edgelist --columns source,target,loss"]
+    assert (ratios(found)["a", "b"], ratios(found)["b", "c"]) == (0.98, 1)
+    found = answers(f"time,src,dst,{title}\n0,a,b,0.02\n9,a,b,0.5\n")
+    assert ratios(found["--format contacts --columns time,source,target,loss"])["a", "b"] == 0.98
+
+
+@pytest.mark.parametrize("roles", ["sent", "received,sent", "sent,received,lost", "back", "loss,back"])
+def test_roles_that_give_no_ratio_are_refused(roles):
+    with pytest.raises(ScenarioError, match="unusable"):
+        opened("a,b,10,7,3\n", columns=["source", "target", *roles.split(",")])
+
+
+def test_a_zero_that_is_averaged_into_a_link_is_not_reported_as_no_link():
+    notes = opened("src,dst,pdr\na,b,0.8\na,b,0\nb,c,0\n").network.notes
+    assert "rows in which pdr is 0 give no link: 1" in notes
+
+
+@pytest.mark.parametrize("corner", ["source,", ",", ""])
+def test_the_names_above_a_matrix_are_its_header(corner):
+    file = opened(f"{corner}a,b,All\na,0,1,1\nb,1,0,1\nAll,1,1,0\n")
+    assert file.network.read_as == "read as an adjacency matrix: header in line 1, 3 rows"
+    assert links(file) == "All~a All~b a~b"
+
+
+def test_parents_lists_and_row_names():
+    assert links(opened("node,parent\n1,\n2,1\n3,1\n")) == "1~2 1~3"
+    assert "1~2 1~3" in map(links, results(',node,neighbors\n0,1,"[2, 3]"\n1,2,[1]\n2,3,[1]\n'))
+    assert ids(opened("x\ty\nn0\t0.0\t0\nn1\t10.5\t1\n")) == ["n0", "n1"]
+    file = opened("from\tto\tweight\n1\ta\tb\t2\n2\ta\tc\t3\n", columns=["-", "source", "target"])
+    assert (links(file), "source = from, target = to" in file.network.read_as) == ("a~b a~c", True)

@@ -14,9 +14,10 @@ from engine.networks.formats.tables.table import table_of
 
 def lists_in(table: Table) -> list[Row]:
     """Each node with its neighbours; `a: b, c` is `a b c`. Below a header, a cell may list several neighbours."""
-    rows, nodes = [], set(table.column(0))
+    start = int(table.columns.get("id") == 1 and table.titles[:1] == [""])  # after the index of pandas
+    rows, nodes = [], set(table.column(start))
     for row in table.rows:
-        first, *others = row.cells
+        first, *others = row.cells[start:] or row.cells
         if table.titles and len(others) == 1 and others[0] not in nodes:
             others = others if nodes.isdisjoint(parts := listed_in(others[0])) else parts
         cells = [c for c in (*re.split(r": ?$|: ", first, maxsplit=1), *others) if c not in ("", ":")]

@@ -52,12 +52,12 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
 
 
 def header_in(header: Row, rows: list[Row], divider: str) -> list[str]:
-    """The names of the columns. With blanks between cells, R and pandas label the rows in a column without a name."""
+    """The names of the columns. R and pandas may label the rows in a column without a name."""
     titles = with_units(header.cells, divider)
     labels, known = [row.cells[0] for row in rows if len(row.cells) == len(titles) + 1], columns_of(titles)
     are_names = {"x", "latitude"} & known.keys() and "id" not in known and None in map(number_in, labels)
-    are_labels = len(set(labels)) == len(rows) > 0 and (are_names or counts_rows(labels, len(rows)))
-    return ["", *titles] if divider == BLANK and are_labels else titles
+    are_labels = len(set(labels)) == len(rows) > 0 and (are_names or divider == BLANK)
+    return ["", *titles] if are_labels and (are_names or counts_rows(labels, len(rows))) else titles
 
 
 def _uncommented(row: Row, data: Row) -> Row:

@@ -26,7 +26,7 @@ class Matrix(_Square):
     """A square of numbers. `names` is empty where the file has none."""
 
     def __init__(self, names: list[str], entries: list[list[float]]) -> None:
-        size = len(entries)
+        size, self.totals = len(entries), list[str]()
         self.is_symmetric = entries == [list(column) for column in zip(*entries, strict=True)]
         self.is_binary = all(value in (0, 1) for row in entries for value in row)
         self.has_empty_diagonal = not any(row[k] for k, row in enumerate(entries))
@@ -66,11 +66,26 @@ def _labelled(names: list[str], left: dict[str, list[str]]) -> Matrix | None:
     if 2 * len(left.keys() & above) < max(3, len(left), len(names)) or widths != {len(above) + 1}:
         return None
     names += [row[0] for key, row in left.items() if key not in above]
-    nodes = {name.casefold(): name for name in names if is_exact or not TOTAL.fullmatch(name)}
+    nodes = {name.casefold(): name for name in names if is_exact or not _is_total(name)}
     entries = [[left[a][above[b]] if a in left and b in above else "0" for b in nodes] for a in nodes]
-    if (found := _square(list(nodes.values()), entries)) and not is_exact:
-        found.fit, found.is_certain = Fit.POSSIBLE, False
+    found = _square(list(nodes.values()), entries)
+    if found and len(entries) > 2 and _ends_with_totals(found):
+        found = Matrix(found.names[:-1], [row[:-1] for row in found.entries[:-1]])
+    if found:
+        found.totals = sorted({*names} - {*found.names})
+        found.fit, found.is_certain = (found.fit, found.is_certain) if is_exact else (Fit.POSSIBLE, False)
     return found
+
+
+def _is_total(name: str) -> bool:
+    return name == "All" or TOTAL.fullmatch(name) is not None  # pandas calls its margins All
+
+
+def _ends_with_totals(matrix: Matrix) -> bool:
+    """Whether the last column sums each row, or is named as a total and has an entry on the diagonal unlike the first."""
+    rows = matrix.entries
+    are_sums = all(math.isclose(row[-1], sum(row[:-1]), rel_tol=0.01) for row in rows)
+    return rows[-1][-1] != 0 and (are_sums or (_is_total(matrix.names[-1]) and rows[-1][-1] != rows[0][0]))
 
 
 def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
@@ -112,6 +127,11 @@ def read_matrix(content: Content, kind: str = "matrix") -> NetworkFile:
         for j, value in enumerate(row):
             if value not in gaps and (j >= i or matrix.entries[j][i] in gaps):
                 draft.link(nodes[i], nodes[j], content.name)
+    if matrix.totals:
+        draft.notes.append(f"totals left out: {', '.join(matrix.totals)[:100]}")
+    if matrix.names and not table.titles and matrix.names != table.column(0):
+        table = replace(table, header=table.rows[0].line, rows=table.rows[1:])
+    table = replace(table, rows=[row for row in table.rows if row.cells[0] not in matrix.totals])
     if not matrix.names:
         draft.notes.append("an adjacency matrix without names: its nodes count from 0")
     if not matrix.is_binary:

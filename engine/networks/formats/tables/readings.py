@@ -127,7 +127,8 @@ def _by_unknown_header(table: Table) -> list[Reading]:
         lists, is_plain = [k for k in range(width) if has_neighbours(table, k)], not doubts(table, ends.pairs)
         if lists == [*range(1, width)] and (found or (is_plain and lists[1:])):
             return [Reading("adjlist")]
-        fits = lists == [1] and is_plain and not ends.are_values and (ends.overlap or not table.is_key(0))
+        recur = ends.overlap or not table.is_key(0) or set() < ends.right <= set(table.column(0))
+        fits = lists == [1] and is_plain and not ends.are_values and recur
         fits &= not any(title.endswith(table.title(1)) for title in table.titles[2:width])  # `backup_parent`
     else:
         texts = [k for k in range(width) if not (k in ends.at or table.is_numeric(k) or table.has_times(k))]

@@ -29,7 +29,10 @@ def table_of(content: Content) -> Table:
     if len(content.columns) > width:
         allowed = f"at most {width}, one for each column of {content.name}"
         raise ScenarioError("columns", ",".join(content.columns), allowed, "too many columns")
-    return replace(table, columns={name: k for k, name in enumerate(content.columns) if name != "-"})
+    if content.columns[0] == "-" and {len(row.cells) for row in table.rows} == {len(table.titles) + 1} != {1}:
+        table = replace(table, titles=["", *table.titles])  # R gives its row names no header
+    columns = {name: k for k, name in enumerate(content.columns) if name != "-"}
+    return replace(table, columns=columns, settled=len(content.columns))
 
 
 def _read(content: Content) -> Table:
@@ -47,6 +50,7 @@ def _read(content: Content) -> Table:
         _take_header(table, header, is_chosen=bool(content.header))
     _sort_out_comments(table, [row for row in rows if row.is_comment and row.line != table.header])
     _cut_end(table)
+    _cut_subtotals(table)
     return table
 
 
@@ -83,14 +87,39 @@ def _sort_out_comments(table: Table, comments: list[Row]) -> None:
             cells[k:] = [cells[k].partition(" # ")[0].strip()]
 
 
+def _cut_subtotals(table: Table) -> None:
+    """Leaves out rows of numbers whose label names a group, as `gw Total` does, or is a total beside a missing id."""
+    ids = [k for role, k in table.columns.items() if role in ("id", "source", "target")] or [0, 1]
+    found, names = {}, set(table.titles)
+    for row in table.rows:
+        label, *others = [cell for cell in row.cells if cell] or [""]
+        splits = (label.partition(BLANK), label.rpartition(BLANK)[::-1]) if BLANK in label else ()
+        is_total = any(group in names and TOTAL.fullmatch(word) for word, _, group in splits)
+        is_total |= any(row.cells[k : k + 1] == [""] for k in ids) and bool(TOTAL.fullmatch(label))
+        if is_total and others and _are_sums(others):
+            found[row.line] = label
+        else:
+            names.update(row.cells)
+    cut = {line for line, label in found.items() if label not in names}
+    table.note("subtotals left out", [row for row in table.rows if row.line in cut])
+    table.rows = [row for row in table.rows if row.line not in cut]
+
+
+def _are_sums(cells: list[str]) -> bool:
+    return all(number_in(cell.partition(BLANK)[0]) is not None or cell.startswith("=") for cell in cells)
+
+
 def _cut_end(table: Table) -> None:
     """Leaves out totals and remarks below the table."""
     cut: list[Row] = []
     while len(table.rows) > 1 and len(cut) < 5:
         cells = table.rows[-1].cells
         first, *others = [cell for cell in cells if cell.strip()] or [""]
-        are_sums = all(number_in(cell.split()[0]) is not None or cell.startswith("=") for cell in others)
-        is_total = TOTAL.fullmatch(first) and are_sums and not any(first in r.cells for r in table.rows[:-1])
+        is_total = (
+            TOTAL.fullmatch(first)
+            and _are_sums(others)
+            and not any(first in r.cells for r in table.rows[:-1])
+        )
         is_remark = table.titles and not others and first.count(BLANK) >= (1 if len(cells) == 1 else 3)
         is_count = _COUNT.fullmatch(BLANK.join([first, *others]))
         is_count = is_count if is_count and not any(cells[-1] in r.cells for r in table.rows[:-1]) else None

@@ -13,7 +13,7 @@ from engine.networks.formats.cells import FLAGS, STATES, is_name, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
-from engine.networks.formats.left_out import series_in, with_rivals
+from engine.networks.formats.left_out import other_ratios, series_in, with_rivals
 from engine.networks.formats.parsed_table import Row, Table, cells_of
 from engine.networks.formats.ratios import (
     MEASURES,
@@ -144,7 +144,7 @@ def _are_intervals(table: Table) -> bool:
 def _with_states(table: Table, used: Columns) -> Columns:
     """The columns, together with the delivery ratios, and with a column such as `state` that says `up` and `down`."""
     for k, title in enumerate(table.titles[:20] if "time" in used else ()):
-        if meaning_of(title) == "state" and k not in used.values():
+        if meaning_of(title) == "state" and k >= table.settled and k not in used.values():
             levels = {None if cell in FLAGS else STATES.get(cell) for cell in cells_of(table, k)}
             used = {"state": k} | used if levels == {0, 1} else used
     return with_measures(table, used)
@@ -160,7 +160,11 @@ def contact_readings(content: Content) -> list[Reading]:
         if measures != used:  # only a further column with two values may still switch the links
             states = ((r, r.columns.index("state")) for r in rivals if "state" in r.columns)
             rivals = [r for r, k in states if k not in measures.values() and len(set(table.column(k))) == 2]
-        found += [reading, *rivals]
+        found += [
+            reading,
+            *([] if content.columns else other_ratios(table, reading, used, measures)),
+            *rivals,
+        ]
     return found
 
 
