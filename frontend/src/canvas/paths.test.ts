@@ -55,6 +55,17 @@ describe('paths', () => {
     expect(paths.older.map(ends)).toEqual(['34'])
   })
 
+  it('do not keep a flood as an older path, but still show it when it is chosen', () => {
+    const { paths, send, read } = setUp()
+    for (const from of [0, 1, 2, 3]) for (const to of [0, 1, 2, 3]) if (from !== to) send(1, from, to, 1)
+    send(2, 3, 4, 2)
+    send(3, 6, 7, 3)
+    read(3)
+    expect(paths.older.map(ends)).toEqual(['34'])
+    paths.choose(1)
+    expect(paths.path).toHaveLength(12)
+  })
+
   it('show a chosen publication whatever comes', () => {
     const { paths, send, read } = setUp()
     send(1, 3, 4, 1)

@@ -29,6 +29,8 @@ const LONGEST = 4000
 export class Paths {
   /** Publication number → its hops, in the order of sending; insertion order is age. */
   private readonly hops = new Map<number, Hop[]>()
+  /** Finished paths that reach most nodes several times. Drawn as older paths, they would tint the whole network. */
+  private readonly floods = new WeakSet<Hop[]>()
   private readonly got = new Map<number, Set<number>>()
   /** The last few publications, oldest first. Some of them cause no message, and so have no hops. */
   private published: Published[] = []
@@ -80,6 +82,8 @@ export class Paths {
     if (!list) {
       // An older one that was kept for somebody is on its way again: nobody publishes it now.
       if (publication < this.newest) return
+      const before = this.hops.get(this.newest) ?? []
+      if (before.length > 2 * new Set(before.map(({ to }) => to)).size) this.floods.add(before)
       this.newest = publication
       this.hops.set(publication, (list = []))
       for (const old of this.hops.keys()) {
@@ -134,7 +138,7 @@ export class Paths {
   get older(): (readonly Hop[])[] {
     if (!this.showsOlder) return []
     const now = this.current
-    return [...this.hops].filter(([p]) => p !== now).map(([, list]) => list)
+    return [...this.hops].filter(([p, list]) => p !== now && !this.floods.has(list)).map(([, list]) => list)
   }
 
   /** Who published the current publication, -1 when unknown. */

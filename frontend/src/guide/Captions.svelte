@@ -17,6 +17,8 @@
   const NO_PUBLICATION = -1
   const watch = $derived(run.summary?.stopwatch)
   const isHealed = $derived(watch?.phase === 'legitimate' && Boolean(watch.cause))
+  const partitions = $derived(run.summary?.parts.length ?? 1)
+  const whatHealed = $derived(partitions > 1 ? `each of the ${partitions} separate parts` : 'the network')
   let sending = $state(false)
 
   /** The publisher of the earlier report sends another, so that only the fault can change the way. */
@@ -63,7 +65,7 @@
   const next = (): void => introduction.leave(chapter)
   const CAPTIONS: Record<typeof chapter, () => Caption> = {
     healing: () => ({
-      title: `The router is off, and ${isHealed ? 'the network has healed' : 'nobody is told'}.`,
+      title: `The router is off, and ${isHealed ? `${whatHealed} has healed` : 'nobody is told'}.`,
       text: isHealed
         ? 'Green marks the routers that have corrected their information. Send another report to see which route it takes now.'
         : 'Its neighbours notice only its silence. Amber marks routers with outdated information, and the stopwatch times the healing. Meanwhile a report can miss subscribers, or be sent over every link, which turns the map pink.',

@@ -74,7 +74,7 @@ export const TIME_ACTIONS: readonly TimeAction[] = [
   { title: 'slower', keys: ['['], run: () => faster(-1) },
   { title: 'faster', keys: [']'], run: () => faster(1) },
   { title: '10 seconds back', keys: ['J'], run: () => session.skip(-10) },
-  { title: '10 seconds forward', keys: ['L'], run: () => session.skip(10) },
+  { title: '10 seconds forward, up to now', keys: ['L'], run: () => session.skip(10) },
   { title: 'back to now', keys: ['N'], run: () => session.seek(null) },
   { title: 'continue from here', keys: ['B'], run: fork },
   { title: 'undo', keys: ['U', 'Ctrl+Z'], run: undo },

@@ -60,8 +60,8 @@ export interface Drawing {
   seatsOfLink?(link: number): readonly [number, number] | undefined
   /** Seats for nodes that the structure does not contain, such as failed nodes, away from `avoid`; default: a row below it. */
   aside?(nodes: readonly number[], avoid: readonly Point[]): Seat[]
-  /** Lines and areas below the nodes. */
-  paintGround(ctx: CanvasRenderingContext2D): void
+  /** Lines and areas below the nodes. The `signs` of failed links are painted later, and must not cover a text. */
+  paintGround(ctx: CanvasRenderingContext2D, signs?: readonly Point[]): void
   /** Lines and areas that belong to some nodes. */
   paintFocus?(ctx: CanvasRenderingContext2D, focus: Focus): void
   /** The way between two seats; default: straight. */

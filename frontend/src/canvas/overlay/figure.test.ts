@@ -1,7 +1,10 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { FLAG, LINK } from '../../run/model'
+import { SvgContext } from '../svg'
+import type { Point } from '../types'
 import { along } from './curve'
 import { Figure } from './figure'
+import { paintGround } from './painter'
 import { RING } from './ring'
 import { DAMAGES, example, failNode, sceneOf } from './ringFixture'
 import { TREE } from './tree'
@@ -96,4 +99,28 @@ it.each([6, 17, 40])('a link of a ring of %i nodes stays in its place when it is
       const { failed } = new Figure(RING, sceneOf(made, 1100, 560))
       expect(failed).toEqual(working.filter(({ link }) => link === k))
     }
+})
+
+it.each([17, 40])('the sign of a cut link covers no text in the middle of a ring of %i nodes', (n) => {
+  vi.stubGlobal('Path2D', Object)
+  const outcomes = new Set<boolean>()
+  for (let k = 0; k < example(n).world.m; k++) {
+    const made = example(n)
+    made.state.link[k] = 0
+    made.state.healing.since = 1
+    made.state.flags[1]! |= FLAG.anyWrong
+    const figure = new Figure(RING, sceneOf(made, 700, 300))
+    const ctx = new SvgContext(700, 300)
+    const texts: Point[] = []
+    ctx.measureText = () => ({ width: 10 }) as TextMetrics
+    ctx.fillText = (text, x, y) => void (text.includes('its number') && texts.push({ x, y }))
+    paintGround(ctx as unknown as CanvasRenderingContext2D, figure)
+    const signs = figure.failed.map(({ from, to }) => along(figure.curve(from, to), 0.5))
+    for (const text of texts)
+      expect(signs.filter(({ x, y }) => Math.abs(x - text.x) < 60 && Math.abs(y - text.y + 15) < 25)).toEqual(
+        [],
+      )
+    outcomes.add(texts.length > 0)
+  }
+  expect(outcomes).toEqual(new Set([true, false]))
 })

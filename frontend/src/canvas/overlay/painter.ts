@@ -11,8 +11,9 @@ import { paintRoutes, routesOf, type Moment } from './traffic'
 
 export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
   paintLoose(ctx, figure)
-  figure.drawing.paintGround(ctx)
   const failed = figure.failed.map((way) => figure.drawn(way))
+  const signs = failed.map(({ curve }) => along(curve, 0.5))
+  figure.drawing.paintGround(ctx, signs)
   paintFailedLines(ctx, figure.scene.theme, failed, thinLine(figure.scene))
 }
 

@@ -111,7 +111,7 @@ function draw(scene: Scene): Drawing {
     links: [...steps, ...chords],
     seatsOfLink: (link) => chordOf(world, state, ring, link),
     aside: (nodes, avoid) => (spokes.inside = placeInside(spokes, owner, nodes, avoid)),
-    paintGround: (ctx) => paintGround(ctx, spokes, curve),
+    paintGround: (ctx, signs = []) => paintGround(ctx, spokes, curve, signs),
     paintFocus(ctx, { node }) {
       // A large ring has only a sample of its shortcuts, so the node in focus gets all of its own.
       if (every <= 1) return
@@ -174,6 +174,7 @@ function paintGround(
   ctx: CanvasRenderingContext2D,
   scene: Spokes,
   curve: (p: number, q: number) => Curve,
+  signs: readonly Point[],
 ): void {
   const { ring, theme } = scene
   ctx.lineCap = 'butt'
@@ -187,6 +188,8 @@ function paintGround(
   ctx.globalAlpha = 1
   paintCircle(ctx, scene)
   if (scene.font) paintNumbers(ctx, scene)
+  const needsMiddle = (point: Point): boolean => coversMiddle(scene, point, LABEL * theme.scale)
+  if (scene.inside.some(needsMiddle) || signs.some((sign) => coversMiddle(scene, sign))) return
   const waiting = scene.nodes.filter((v) => scene.state.flags[v]! & scene.wrongMask).length
   if (scene.state.healing.since > 0 && waiting)
     paintMiddle(
@@ -290,10 +293,9 @@ function coversMiddle(scene: Spokes, { x, y }: Point, more = 0): boolean {
   )
 }
 
-/** A number and what it counts, in the middle of the ring, unless nodes need that room. */
+/** A number and what it counts, in the middle of the ring. */
 function paintMiddle(ctx: CanvasRenderingContext2D, scene: Spokes, figure: string, what: string): void {
-  const { g, theme, inside } = scene
-  if (inside.some((seat) => coversMiddle(scene, seat, LABEL * theme.scale))) return
+  const { g, theme } = scene
   const write = (text: string, font: string, y: number, color: string): void => {
     ctx.font = font
     ctx.strokeText(text, g.cx, y)
