@@ -138,7 +138,7 @@ class Findings:
                 continue
             t, node, number = delivery
             if not 1 <= number <= len(model.publications):
-                text = f"at {t:.1f} s {node} gets something that nobody has published"
+                text = f"at {t:g} s {node} gets something that nobody has published"
                 yield Failure(Kind.UNWANTED, text, t, int(t) + 1, node)
                 continue
             p = model.publications[number - 1]

@@ -113,7 +113,7 @@ def play(
         if v < 0 and kind is Kind.STORM:
             v = sim.sent_by.index(max(sim.sent_by))
         node = run.network.ids[v] if v >= 0 else None
-        seen.failure = Failure(kind, f"at {run.now:.1f} s {text}", run.now, round(run.now + 0.01, 2), node)
+        seen.failure = Failure(kind, f"at {run.now:g} s {text}", run.now, round(run.now + 0.01, 2), node)
     if rows:
         seen.stray = grown_row(sim) or seen.stray
     return _with_verdicts(seen, run)

@@ -4,19 +4,21 @@ A brief case publishes immediately after each of several faults, and ends before
 owed in it, but a message storm, an exception and a delivery without a subscription are failures.
 
 A settled case is examined like any other case. It has a single fault, corrupts variables to plausible values, publishes
-more than a table holds, uses every channel, lets a single subscriber leave, or publishes for a disconnected subscriber.
+more than a table holds, uses every channel, repeats requests, lets a single subscriber leave, or publishes for a
+disconnected subscriber.
 """
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import combinations, pairwise
+from itertools import combinations, pairwise, product
 from math import ceil
 
-from engine.check.case import Case
+from engine.check.case import Case, Event
 from engine.check.domains import PLAIN
 from engine.check.generate import CHANNELS, NEED_CYCLES, Story
+from engine.check.leases import LINE, requests
 from engine.check.model import BURST, is_connected, matches
-from engine.check.networks import NAMES, ROUND, Dice, network, size_of, tree
+from engine.check.networks import ROUND, Dice, network, size_of, tree
 from engine.check.stated_limits import crowded
 from engine.core.declare import NONE, Env, Field, Kind, ProtocolSpec, Seconds, Slot, fields
 from engine.core.promises import Promise
@@ -58,7 +60,10 @@ def settled_cases(
     trees: bool,
     channels: Sequence[str] = (),
 ) -> Iterator[Case]:
-    """The settled cases of case `number`. `channels`: a name for each channel that the protocol has room for."""
+    """The settled cases of case `number`. `channels`: a name for each channel that the protocol has room for.
+
+    Without `channels`, the cases with every channel and with redundant requests are left out.
+    """
     dice = Dice(seed, "settled", number)
 
     def begin(n: int, *, clients: bool, fault: Promise = Promise.QUIET) -> _Targeted:
@@ -82,9 +87,9 @@ def settled_cases(
     if "publish" in spec.services and number % ROUND == 6:
         yield begin(3, clients=False).overflow()
     if "publish" in spec.services and number % ROUND == 7 and len(channels) > len(CHANNELS):
-        line = tuple(NAMES[:3])
-        events = crowded(line, channels, spec.promised.settle_s)
-        yield Case(seed, line, tuple(pairwise(line)), events=events)
+        yield _on_line(seed, crowded(LINE, channels, spec.promised.settle_s))
+    if "unsubscribe" in spec.services and number % ROUND == 8 and channels:
+        yield _on_line(seed, _redundant_requests(spec.promised.settle_s))
     if spec.promised.single_leaver and "unsubscribe" in spec.services and number % 8 == 3:
         yield begin(min(size_of(number), 6), clients=False).leave()
     if not spec.promised.stores:
@@ -98,6 +103,20 @@ def settled_cases(
     meanwhile = [p for p in (Promise.LINK_FAILS, Promise.MERGE) if p in promises]
     if can_leave and meanwhile and number % 2 == 1:
         yield begin(dice.between(4, 7), clients=True, fault=Promise.LINK_FAILS).absence(meanwhile)
+
+
+def _on_line(seed: int, events: Sequence[Event]) -> Case:
+    return Case(seed, LINE, tuple(pairwise(LINE)), events=tuple(events))
+
+
+def _redundant_requests(settle_s: float) -> list[Event]:
+    """A never subscribes but unsubscribes, B subscribes twice and then leaves y, and C leaves x twice."""
+    a, b, c = LINE
+    return [
+        *requests("subscribe", 0, [(b, "x"), (b, "x"), (b, "y"), (b, "y"), (c, "x"), (c, "y")]),
+        *requests("unsubscribe", settle_s, [(a, "x"), (b, "y"), (c, "x"), (c, "x")]),
+        *requests("publish", 2 * settle_s, product(LINE, "xy")),
+    ]
 
 
 class _Targeted(Story):

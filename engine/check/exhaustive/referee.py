@@ -139,10 +139,13 @@ class Referee:
             size = len(found.case.events)
             if any(event["do"] in SCHEDULING for event in found.case.events):
                 fails_with(e for e in found.case.events if e["do"] not in SCHEDULING)
-            for k in reversed(range(len(found.case.events))):
-                events = found.case.events
-                fails_with(events[:k] + events[k + 1 :])
-                yield
+            # A message that goes back and forth can be left out only together with its answer.
+            for count in (1, 2, 4):
+                for k in reversed(range(len(found.case.events))):
+                    events = found.case.events
+                    if count == 1 or len(events) > max(k + count, 3 * count):
+                        fails_with(events[:k] + events[k + count :])
+                        yield
 
 
 def _reorders(found: Counterexample) -> bool:

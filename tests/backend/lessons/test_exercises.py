@@ -209,7 +209,7 @@ def test_the_start_of_the_rule_makes_no_storm_in_its_scenario():
 
 STALE = "A stale route does not end"
 OVER = "messages, and the budget is"
-ECHO = "at 10.0 s one publication has been sent 201 times"
+ECHO = "at 10 s one publication has been sent 201 times"
 """Two nodes return a publication of 8 s to each other, 100 times a second. The limit for two nodes is 180."""
 WRONG = {
     "sends back": (ECHO, FLOOD, "solution", "k != j", "True"),

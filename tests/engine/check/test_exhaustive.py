@@ -396,7 +396,7 @@ def test_merged_timer_phases_keep_the_deadline_of_the_earlier_subscription():
     found = search(name, "phases")[0].found
     assert found.failure.kind is Kind.MISSED
     assert "B does not get" in found.sentence()
-    assert "within 1.5 s" in found.sentence()
+    assert "the 1.5 s for a new subscription" in found.sentence()
 
 
 def test_both_orders_of_a_filter_and_the_filter_that_covers_it_are_tried():

@@ -42,7 +42,7 @@ def failure_of(statement, definitions="", guarded=False):
 def test_every_method_of_net_is_refused_for_another_node(name, guarded):
     failure = failure_of(f"net.{name}({', '.join(ARGUMENTS[x] for x in METHODS[name])})", guarded=guarded)
     assert failure.kind is Kind.NOT_LOCAL
-    assert failure.text == f"at 90.0 s on_pub (mine.py:30) uses net.{name} of another node"
+    assert failure.text == f"at 90.01 s on_pub (mine.py:30) uses net.{name} of another node"
 
 
 def test_the_free_methods_have_no_effect_on_the_run():

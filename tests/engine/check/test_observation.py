@@ -17,7 +17,8 @@ from engine.check.search import Checker
 from engine.check.task import Task
 from engine.check.verdict import verdict
 from engine.core.promises import Promise
-from engine.registry import PROTOCOLS
+from engine.plugins.load import load_answer
+from engine.registry import BUILT_IN, PROTOCOLS, add
 from engine.scenario.scenario import load_scenario
 from tests.engine.check.exhaustive import finish, search
 from tests.engine.check.test_exhaustive import ANY_NEW, FIFO, actions, telling
@@ -29,6 +30,50 @@ X = {"channel": "x"}
 PAIR = Case(
     1, ("A", "B"), (("A", "B"),), events=(request(0, "subscribe", "B", X), request(5, "publish", "A", X))
 )
+
+REVERSE_PATHS = """
+from ringcast.declare import REQUESTS, Annotated, Assumption, Layer, NamedTuple, Promise, Promises, ProtocolSpec
+from ringcast.declare import Publish, Subscribe, Table, Unsubscribe
+
+class Known(NamedTuple):
+    version: Annotated[Table[int], "node"]
+    wants: Annotated[Table[int], "node"]
+    via: Annotated[Table[int], "node"]
+class Interest(NamedTuple):
+    who: int
+    version: int
+    wants: int
+class Pub(NamedTuple):
+    who: int
+    channel: int
+    publication: int
+
+def tell(st, net, v, wants):
+    st.known.version[v][v], st.known.wants[v][v] = st.known.version[v][v] + 1, wants
+    net.broadcast(v, Interest(v, st.known.version[v][v], wants))
+def on_subscribe(st, net, v, j, m):
+    tell(st, net, v, st.known.wants[v][v] | 1 << m.channel)
+def on_unsubscribe(st, net, v, j, m):
+    tell(st, net, v, st.known.wants[v][v] & ~(1 << m.channel))
+def on_interest(st, net, v, j, m):
+    if m.who != v and m.version != st.known.version[v][m.who]:
+        st.known.version[v][m.who], st.known.wants[v][m.who], st.known.via[v][m.who] = m.version, m.wants, j
+        net.broadcast(v, m)
+def on_publish(st, net, v, j, m):
+    for w in range(st.env.n):
+        if w != v and st.known.wants[v][w] >> m.channel & 1:
+            net.unicast(v, st.known.via[v][w], Pub(w, m.channel, m.publication))
+def on_pub(st, net, v, j, m):
+    if m.who != v:
+        net.unicast(v, st.known.via[v][m.who], m)
+    elif st.known.wants[v][v] >> m.channel & 1:
+        net.deliver(v, m.channel, m.publication)
+
+RULES = {Subscribe: on_subscribe, Unsubscribe: on_unsubscribe, Interest: on_interest, Publish: on_publish, Pub: on_pub}
+WEAK = {p: "No repair." for p in Promise if p.value not in ("quiet", "burst", "churn")}
+PROMISES = Promises(WEAK, assumptions={Assumption.FIFO: "Old interests."}, settle_s=2.0, deliver_s=1.0)
+PROTOCOL = ProtocolSpec("reverse", layers=(Layer("known", state=Known, on=RULES),), requests=REQUESTS, promises=PROMISES)
+"""
 
 
 def with_timer(fields, rule):
@@ -85,6 +130,15 @@ def test_a_publisher_may_get_its_own_publication_once(copies):
         node = document["expect"]["node"]
         assert [(e["do"], e["node"]) for e in document["events"]] == [("subscribe", node), ("publish", node)]
         assert fails(document)
+
+
+@pytest.mark.slow
+def test_an_exchange_that_repeats_is_left_out_of_a_counterexample():
+    """Two versions of an interest chase each other round a triangle, and leave a cycle of routes."""
+    name = add(load_answer("reverse.py", REVERSE_PATHS, BUILT_IN.values()))[-1].name
+    found = search(name, "orders")[0].found
+    assert found.failure.kind is Kind.STORM
+    assert len(found.case.events) <= 7
 
 
 def test_a_delivery_with_other_content_fails(mutate):

@@ -76,6 +76,14 @@ def test_a_fault_in_the_last_channel_is_found(mutate, channels):
     assert len({event["channel"] for event in found.case.events}) == channels
 
 
+def test_an_unsubscription_that_toggles_is_found(mutate):
+    assert Checker("flooding", [Promise.QUIET]).search([8]) is None
+    mutate("flooding", "&= ~(1 << m.channel)", "^= 1 << m.channel")
+    found = smallest("flooding", [8], [Promise.QUIET])
+    assert found.failure.kind is Kind.UNWANTED
+    assert [event["do"] for event in found.case.events] == ["unsubscribe", "publish"]
+
+
 @pytest.mark.parametrize("unrelated", [0, 1])
 def test_the_judges_do_not_change_the_kind_of_a_missed_deadline(unrelated):
     """Otherwise the shrinker keeps an unrelated subscription, which only silences the judges."""
