@@ -1,6 +1,6 @@
 /** An exercise, solved as a student would. */
 import { test } from './fixtures.ts'
-import { expect, live } from './page.ts'
+import { expect, live, until } from './page.ts'
 
 const START_MS = 120_000 // of Python
 
@@ -127,4 +127,21 @@ test('a check keeps the lines that the run has printed @slow', async ({ page }) 
   await check.getByRole('button', { name: 'Check' }).click()
   await expect(check).toContainText('Broken promise', { timeout: START_MS })
   await expect(printed).toContainText('b delivers')
+})
+
+test('after a reload, the code is still compared with the protocol of the exercise @slow', async ({
+  page,
+}) => {
+  test.setTimeout(300_000)
+  await page.goto('/#lesson.add-leases')
+  const editor = page.getByTestId('editor')
+  const compare = editor.getByRole('button', { name: /^Compare with/ })
+  await expect(compare).toContainText('Single tree', { timeout: START_MS })
+  const isEdited = (): boolean => window.ringcast.live && window.ringcast.protocol === 'my-leases'
+  await editor.getByRole('button', { name: 'Run', exact: true }).click()
+  await until(page, isEdited, START_MS)
+  await page.reload()
+  await page.getByRole('button', { name: 'Run my code again' }).click()
+  await until(page, isEdited, START_MS)
+  await expect(compare).toContainText('Single tree')
 })

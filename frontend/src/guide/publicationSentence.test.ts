@@ -45,7 +45,10 @@ describe('the latest publication', () => {
 
   it('gets a verdict when it is delivered again and again', () => {
     const again = publicationSentence(published(3, 3, { duplicates: 36 }))
-    expect(again).toMatchObject({ text: 'Each receiver got this message 13 times.', verdict: true })
+    expect(again).toMatchObject({
+      text: 'On average, the receivers got this message 13 times.',
+      verdict: true,
+    })
     expect(publicationSentence(published(14, 14, { duplicates: 2 })).text).toBe(
       'Some subscribers got the message more than once.',
     )
@@ -58,7 +61,7 @@ describe('the latest publication', () => {
       more: '38 sends so far.',
     })
     expect(publicationSentence(published(3, 3, { duplicates: 36, final: false }))).toMatchObject({
-      text: 'Each receiver got this message 13 times so far.',
+      text: 'On average, the receivers got this message 13 times so far.',
       more: '36 duplicates among 38 sends so far.',
     })
   })

@@ -40,7 +40,7 @@ function deliveredAgain(p: Publication): Sentence {
   const got = Object.keys(p.delivered).length
   const times = (got + p.duplicates) / got
   const often = `${Number.isInteger(times) ? '' : 'about '}${count(Math.round(times))} times`
-  const text = `${soFar(`Each receiver got this message ${often}`, p.final)}.`
+  const text = `${soFar(`On average, the receivers got this message ${often}`, p.final)}.`
   const cost = soFar(`${plural(p.duplicates, 'duplicate')} among ${plural(p.messages, 'send')}`, p.final)
   return {
     glyph: 'duplicates',

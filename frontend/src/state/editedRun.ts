@@ -10,6 +10,8 @@ export interface EditedRun {
   scenario: Scenario
   /** The moment that was shown. */
   t: number
+  /** The protocol of the latest run that was not edited. */
+  beside?: string
 }
 
 export function keepEditedRun(kept: EditedRun | null): void {

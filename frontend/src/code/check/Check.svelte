@@ -87,7 +87,7 @@
   {#if result && !isFolded}
     <div class={['result', isStale && 'stale']}>
       {#if !result.passed}<p>{result.sentence}</p>{/if}
-      {#if result.messages && result.messages.sent > result.messages.budget}
+      {#if !result.failure && result.messages && result.messages.sent > result.messages.budget}
         <p>Press <i>Run the scenario</i> to see where the messages go.</p>
       {/if}
       {#if result.failure}

@@ -32,8 +32,9 @@
   let showsDifference = $state(draft.name !== draft.origin)
 
   const original = $derived(protocols.find(({ name }) => name === draft.origin))
+  const previous = $derived(draft.protocol || trial.beforeReload || 'flooding')
   /** The template and the exercises are no protocols of the sandbox. */
-  const beside = $derived(original ?? protocols.find(({ name }) => name === (draft.protocol || 'flooding')))
+  const beside = $derived(original ?? protocols.find(({ name }) => name === previous))
   const canRun = $derived(draft.name !== '' && run.scenario !== null)
   const isTried = $derived(trial.code?.origin === draft.origin)
   const mistake = $derived(isTried ? trial.mistake : null)

@@ -27,6 +27,8 @@ class Trial {
   /** What went wrong outside the code. */
   problem = $state.raw<Problem | null>(null)
   busy = $state(false)
+  /** The protocol of the latest run that was not edited, if that run was before a reload. */
+  beforeReload = $state('')
   /** The draft that the edited run was started from, and the protocol beside which it was open. */
   private played: { name: string; protocol: string } | null = null
   /** Counts the attempts, so that a later one overtakes an earlier one. */
@@ -46,18 +48,20 @@ class Trial {
       const { scenario, state } = run
       const name = this.code?.origin === draft.origin ? draft.name : this.played?.name
       const isEdited = run.edited && scenario?.protocol.name === sandbox.protocol?.name
-      keepEditedRun(isEdited && scenario && name ? { draft: name, scenario, t: state?.t ?? 0 } : null)
+      const beside = draft.protocol || this.beforeReload
+      keepEditedRun(isEdited && scenario && name ? { draft: name, scenario, t: state?.t ?? 0, beside } : null)
     })
   }
 
   /** Repeats the edited run that a reload has ended, up to the moment that was shown. */
-  async resume({ draft: name, scenario, t }: EditedRun): Promise<void> {
+  async resume({ draft: name, scenario, t, beside = '' }: EditedRun): Promise<void> {
     try {
       await draft.open(name)
     } catch (error) {
       return notices.showError('Your code could not be opened', asProblem(error))
     }
     draft.protocol = ''
+    this.beforeReload = beside
     ui.source = { editing: true }
     await this.play(draft.code(), (protocol) => ({
       scenario: { ...lastingUntil(scenario, t), protocol: { ...scenario.protocol, name: protocol.name } },
