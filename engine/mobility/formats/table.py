@@ -147,7 +147,7 @@ def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int],
                 found[time, node] = Fit.BY_HEADER if is_certain else Fit.DOUBTFUL
         elif _STEP.fullmatch(table.title(time)) and nodes > 1 and _are_in_order(moments, ids, 1.5):
             found[time, node] = Fit.BY_VALUES if node == table.columns.get("id") else Fit.DOUBTFUL
-        elif has_own_ids and meaning_of(table.title(time)) == "attribute":
+        elif has_own_ids and time not in times and _are_attributes(table, time, node):
             continue
         elif (
             nodes > 1
@@ -160,6 +160,23 @@ def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int],
         elif (is_named or nodes > 1) and (time in times if times else is_named or steps < len(moments)):
             found |= {(time, node): Fit.DOUBTFUL} if _are_in_order(moments, ids) else {}
     return found
+
+
+def _are_attributes(table: Table, time: int, node: int) -> bool:
+    """Whether two columns beside distinct ids describe static nodes, as `floor` and `room` do, and are not a log.
+
+    In a log, either the column of nodes is named as an id, or the ids only number the rows and both columns come before
+    the position.
+    """
+    has_names = table.has("name") and table.is_key(table.columns["name"])
+    if has_names or meaning_of(table.title(time)) == "attribute":
+        return True
+    if is_id(table.title(node)):
+        return False
+    is_after = max(time, node) > table.columns["x" if table.has("x", "y") else "latitude"]
+    return (
+        is_after or not table.is_counted(table.columns["id"]) or meaning_of(table.title(node)) == "attribute"
+    )
 
 
 def _are_in_order(moments: list[str], ids: list[str], least: float = 2) -> bool:

@@ -44,8 +44,7 @@ def with_measures(table: Table, used: Columns) -> Columns:
 
 def measures_in(table: Table, used: Columns) -> list[Columns]:
     """Each way in which the header may give the delivery ratios. The first applies by default, and may be empty."""
-    titles = dict(enumerate(table.titles[:MOST_COLUMNS]))
-    titles = {k: title for k, title in titles.items() if k >= table.settled and k not in used.values()}
+    titles = _free_titles(table, used)
     back = [k for k, title in titles.items() if is_ratio_back(title) and _levels(table, k, 100)]
     likely = [k for k, title in titles.items() if may_be_ratio(title) and _levels(table, k)]
     if back and not _is_timed(used):
@@ -58,9 +57,8 @@ def measures_in(table: Table, used: Columns) -> list[Columns]:
         if is_title(title) and (_is_timed(used) or _levels(table, k, most))
     ]:
         return named
-    counts = {role: k for role in COUNTS for k, title in titles.items() if is_count_of(role, title)}
-    counts = dict([*counts.items()][:2])
-    ways = [counts] if len(counts) == 2 and _counted_shares(table, counts) else []
+    counts = _counts_in(titles)
+    ways = [counts] if counts and _counted_shares(table, counts) else []
     if not any(0 < level < 1 for k in likely for level in _levels(table, k)):
         return ways or [{}]
     ways += [{"pdr": k} for k in titles if k in likely or has_shares(table, k)]
@@ -68,9 +66,24 @@ def measures_in(table: Table, used: Columns) -> list[Columns]:
     return [{}, *ways] if ways[1:] or 0 in _levels(table, likely[0]) else ways
 
 
+def _free_titles(table: Table, used: Columns) -> dict[int, str]:
+    """The names of the columns that have no role, and that the user has not switched off."""
+    titles = enumerate(table.titles[:MOST_COLUMNS])
+    return {k: title for k, title in titles if k >= table.settled and k not in used.values()}
+
+
+def _counts_in(titles: dict[int, str]) -> Columns:
+    """The columns of two of the COUNTS, or nothing."""
+    counts = [
+        *{role: k for role in COUNTS for k, title in titles.items() if is_count_of(role, title)}.items()
+    ]
+    return dict(counts[:2]) if counts[1:] else {}
+
+
 def roles_of_share(title: str) -> tuple[str, ...]:
     """What a column of shares may be. A name that we do not know may mean the frames that arrive, or the lost frames."""
-    return ("loss",) if is_loss(title) else ("pdr",) if may_be_ratio(title) else ("pdr", "loss")
+    is_ratio = may_be_ratio(title) or is_delivery_ratio(title)
+    return ("loss",) if is_loss(title) else ("pdr",) if is_ratio else ("pdr", "loss")
 
 
 def _counted_shares(table: Table, used: Columns) -> list[float]:
@@ -87,6 +100,12 @@ def _counted_shares(table: Table, used: Columns) -> list[float]:
             return []
         shares.append(received / sent)
     return [] if all(map(isnan, shares)) else shares
+
+
+def uncounted_lines(table: Table, used: Columns) -> set[int]:
+    """The lines in which a count is no number, such as `timeout`."""
+    shares = [] if used.keys().isdisjoint(COUNTS) else _counted_shares(table, used)
+    return {row.line for row in compress(table.rows, map(isnan, shares))}
 
 
 def _is_timed(used: Columns) -> bool:
@@ -108,25 +127,25 @@ def has_shares(table: Table, k: int) -> bool:
 
 
 def ratios_in(table: Table, used: Columns) -> list[float | None]:
-    """The delivery ratio of each row: 1 without such columns, None if the value is missing.
+    """The delivery ratio of each row: 1 without such columns, None if the value is missing or a count is no number.
 
     In a column to which the user gave the role `pdr`, a missing value is 0. Raises ScenarioError.
     """
     factors = [shares_in(table, role, used[role]) for role in ("state", "loss", "pdr") if role in used]
     if not used.keys().isdisjoint(COUNTS):
-        factors.append(_counted_shares(table, used))
+        factors.append([1.0 if isnan(share) else share for share in _counted_shares(table, used)])
     if not factors:
         return [1.0] * len(table.rows)
     cells = cells_of(table, used["pdr"]) if "pdr" in used else ["1"] * len(table.rows)
     ratios: list[float | None] = []
-    is_timed = _is_timed(used) and "pdr" not in table.columns
+    is_timed, uncounted = _is_timed(used) and "pdr" not in table.columns, uncounted_lines(table, used)
     for row, cell, *shares in zip(table.rows, cells, *factors, strict=True):
         if (cell not in MISSING and level_in(cell) is None) or not all(0 <= share <= 1 for share in shares):
             raise not_a_ratio(table, row)
         if is_timed and (number_in(cell) or 0) > 1 and not is_percent(table.title(used["pdr"])):
             raise not_a_ratio(table, row)
-        is_unknown = cell in MISSING and "pdr" not in table.columns and all(shares[:-1])
-        ratios.append(None if is_unknown else abs(prod(shares, start=1.0)))
+        is_unknown = (cell in MISSING and "pdr" not in table.columns) or row.line in uncounted
+        ratios.append(None if is_unknown and all(shares[:-1]) else abs(prod(shares, start=1.0)))
     return ratios
 
 
@@ -180,13 +199,19 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
 
 
 def unused_measures(table: Table, used: Columns) -> list[str]:
-    """A note on the first column that may hold delivery ratios, if no column was read as such."""
+    """A note on counts that could not be used, or on the first column that may hold delivery ratios if none was read."""
+    if lines := sorted(uncounted_lines(table, used)):
+        more = f" and {len(lines) - 1:,} more" if lines[1:] else ""
+        return [f"rows in which a count is not a number give no delivery ratio: line {lines[0]}{more}"]
     taken = {k for role, k in used.items() if role != "state"}
     for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
         if k not in taken and (is_loss(title) or has_shares(table, k)):
             options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(title))
             start = f"the links lose nothing; if {table.title(k)} is the share of the frames that "
             return [start + "; if it is the share that ".join(options)]
+    if MEASURES.isdisjoint(used) and (counts := _counts_in(_free_titles(table, used))):
+        names = " and ".join(map(table.title, counts.values()))
+        return [f"the links lose nothing, because the counts {names} are missing or disagree in some rows"]
     return []
 
 

@@ -72,7 +72,7 @@ _RATIO = re.compile(
     r"(mean|avg|average|median)?(pct|percent)?"
 )
 _SHARE = re.compile(
-    r"^(?!un|.*(fail|err|loss|drop)).*(pdr|prr|qualit|reliab|deliver|success)|^(tq|n?lq|prob(ability)?)$"
+    r"^(?!un[^i]|.*(fail|err|loss|drop)).*(pdr|prr|qualit|reliab|deliver|success)|^(tq|n?lq|prob(ability)?)$"
 )
 _COUNTS = {
     "sent": re.compile(
@@ -88,9 +88,8 @@ _NEIGHBOUR = re.compile(
 )
 _LOSS = re.compile(r"(mean|avg)?(per|plr|(packet|frame)?(loss(ratio|rate)?|errorrate))(pct|percent)?")
 _MEANINGS = {
-    "property": re.compile(r"directed|direction|symmetric|^wire|(in|out)door|encrypt|selected|backbone|vpn"),
     "attribute": re.compile(
-        r"^(w|nr?o?|km|m|key|min|max|([xyz]|lat|lon)\d?)?$|weight|cost|dist|delay|latency|hops|lost|errors|retr|channel|floor"
+        r"^(w|nr?o?|km|m|key|min|max|row|col(umn)?|([xyz]|lat|lon)\d?)?$|weight|cost|dist|delay|latency|hops|lost|errors|retr|channel|floor"
         r"|(?<!val)id$|^(src|dst)?port|index|unnamed|label|name|class|type|group|year"
     ),
     "duration": re.compile(r"^dur|duration|dauer|^len(gth)?"),
@@ -100,6 +99,10 @@ _MEANINGS = {
     "state": re.compile(r"stat(e|us)|^event|^action"),
     "quality": re.compile(
         r"^(p|tq|lqi?|up|value|tx|rx|sent)$|ratio$|pdr|prr|qual|prob|strength|rssi|snr|count|receiv|deliver|connect|link(ed)?$|active"
+    ),
+    "property": re.compile(
+        r"^(is)?((un|uni|bi)?direct(ed|ion|ional)|a?symmetric(al)?|wire(d|less)?|(in|out)doors?|encrypt(ed|ion)"
+        r"|selected|backbone|vpn)$"
     ),
 }
 _BRACKETS = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
@@ -190,13 +193,13 @@ def is_id(title: str) -> bool:
 
 def is_delivery_ratio(title: str) -> bool:
     """Whether it is the name of the share of frames that arrive."""
-    return _RATIO.fullmatch(word_and_unit(title)[0]) is not None
+    return _RATIO.fullmatch(word_and_unit(title)[0]) is not None or _is_percentage_of("received", title)
 
 
 def is_loss(title: str) -> bool:
     """Whether it is the name of the share of frames that are lost."""
     word, unit = word_and_unit(title)
-    return _LOSS.fullmatch(word) is not None and "db" not in unit
+    return (_LOSS.fullmatch(word) is not None and "db" not in unit) or _is_percentage_of("lost", title)
 
 
 def may_be_ratio(title: str) -> bool:
@@ -214,7 +217,12 @@ def is_ratio_back(title: str) -> bool:
 
 def is_count_of(what: str, title: str) -> bool:
     """Whether it is the name of the number of frames that were `sent`, `received` or `lost`."""
-    return _COUNTS[what].fullmatch(word_and_unit(title)[0]) is not None
+    return _COUNTS[what].fullmatch(word_and_unit(title)[0]) is not None and not is_percent(title)
+
+
+def _is_percentage_of(what: str, title: str) -> bool:
+    """Whether it is the name of a count with the unit percent, such as `lost (%)` or `received_pct`."""
+    return is_percent(title) and is_count_of(what, re.sub("pct|percent(age)?", "", word_and_unit(title)[0]))
 
 
 def is_neighbour(title: str) -> bool:

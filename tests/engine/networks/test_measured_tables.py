@@ -17,6 +17,8 @@ MEASURES = {
     "loss": lambda n: [(100 - n) / 100],
     "sent,received": lambda n: [200, 2 * n],
     "sent,lost": lambda n: [200, 200 - 2 * n],
+    "sent,lost_pct": lambda n: [200, 100 - n],
+    "sent,received (%)": lambda n: [200, n],
     "received,lost": lambda n: [n, 100 - n],
     "rx_count,tx_count": lambda n: [n, 100],
     "link_quality": lambda n: [n / 100],
@@ -58,8 +60,31 @@ def test_a_ratio_of_0_is_not_taken_for_an_unknown_quality():
 def test_a_faulty_count_does_not_hide_the_other_counts():
     text = "src,dst,sent,lost\na,b,{}\nb,c,10,10\nb,d,10,5\n"
     assert links(opened(text.format("10,"))) == "a~b b~d"
-    with pytest.raises(ScenarioError, match="line 2: not a delivery ratio"):
-        opened(text.format("#REF!,1"))
+    found = opened(text.format("#REF!,1"))
+    assert (links(found), ratios(found)["b", "d"]) == ("a~b b~d", 0.5)
+    assert "rows in which a count is not a number give no delivery ratio: line 2" in found.network.notes
+
+
+@pytest.mark.parametrize("time", [[], ["time"]])
+def test_a_word_among_counts_is_reported(time):
+    rows = ([0] * len(time) + [row] for row in ("a,b,10,4", "b,c,10,timeout", "c,d,10,0"))
+    found = opened(as_csv([*time, "src,dst,sent,received"], *rows))
+    assert (links(found), ratios(found)["a", "b"]) == ("a~b" if time else "a~b b~c", 0.4)
+    assert "rows in which a count is not a number give no delivery ratio: line 3" in found.network.notes
+
+
+def test_counts_that_disagree_are_reported():
+    notes = opened("src,dst,sent,received\na,b,10,4\nb,c,10,12\n").network.notes
+    assert "the counts sent and received are missing or disagree" in notes[-1]
+
+
+def test_a_percentage_of_lost_frames_is_not_a_count():
+    found = opened("src,dst,sent,lost (%)\na,b,200,10\nb,c,200,100\n")
+    assert ratios(found) == {("a", "b"): 0.9, ("b", "a"): 0.9}
+
+
+def test_unicast_is_not_a_negation():
+    assert ratios(opened("src,dst,unicast_pdr\na,b,0.9\n"))["a", "b"] == 0.9
 
 
 def test_the_role_pdr_names_any_column():

@@ -10,6 +10,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import read_movements
 from engine.networks.formats.choice import Question
+from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables.table import Table
 from engine.scenario.read_file import open_file
 from tests.engine.networks import random_tables
@@ -89,7 +90,65 @@ def test_a_random_table_with_a_decisive_column_is_read_correctly_or_has_the_righ
         rows, truth = kind(r)
         separator = r.choice(",;\t")
         text = "".join(separator.join(map(str, row)) + "\n" for row in rows)
-        assert truth in map(truth_of, results(text)), text
+        if kind is random_tables.pandas_header and "1" in truth.nodes:  # `0,1` may be the only link of node 0
+            assert "add --header 1" in opened(text).network.notes[0], text
+            assert truth_of(opened(text, header=1, columns=ENDS)) == truth, text
+        else:
+            assert truth in map(truth_of, results(text)), text
+
+
+@pytest.mark.parametrize(
+    ("header", "row"),
+    [
+        *((f"id,x,y,{names}", "{k},{x},{y},{a},{b}") for names in ("row,col", "floor,room", "rack,slot")),
+        *((f"id,x,y,{names}", "{k},{x},{y},{a},k{b}") for names in ("cluster,role", "power,kind")),
+        *((f"id,{names},x,y", "{k},{a},{b},{x},{y}") for names in ("row,col", "floor,room", "room,floor")),
+        ("id,rack,slot,x,y", "n{k},{a},{b},{x},{y}"),
+        ("name,rack,slot,x,y", "n{k},{a},{b},{x},{y}"),
+        ("id,name,rack,slot,x,y", "{k},n{k},{a},{b},{x},{y}"),
+    ],
+)
+def test_a_grid_of_attributes_does_not_make_nodes_mobile(header, row):
+    rows = (row.format(k=k, x=k % 10 * 5, y=k // 10 * 5, a=k // 10, b=k % 10) for k in range(100))
+    found = opened("\n".join([header, *rows]))
+    assert (len(ids(found)), found.mobility) == (100, None)
+
+
+@pytest.mark.parametrize(
+    "title", ["wireless_quality", "wireless_lqi", "bidirectional_lqi", "vpn_connected", "wireless_up"]
+)
+def test_a_name_that_only_contains_a_property_may_say_that_there_is_no_link(title):
+    assert "a~b" in map(links, answers(f"src,dst,{title}\na,b,1\nb,c,0\n").values())
+
+
+def test_two_bare_columns_may_begin_with_the_only_link_of_node_0():
+    found = opened("0,1\n1,2\n2,4\n4,1\n")
+    assert links(found) == "0~1 1~2 1~4 2~4"
+    assert "add --header 1" in found.network.notes[0]
+
+
+def test_a_single_weak_gain_is_not_a_mark():
+    assert links(opened(",a,b,c\na,0,-103.2,-50\nb,-103.2,0,-60\nc,-50,-60,0\n")) == "a~b a~c b~c"
+    assert "-103.2" not in " ".join(
+        opened(",a,b,c\na,0,-103.2,-50\nb,-70,0,-60\nc,-55,-61,0\n").network.notes
+    )
+
+
+def test_the_title_of_a_marked_matrix_fits_every_mark():
+    assert {form.name: form.title for form in FORMATS}["marked-matrix"].endswith("with a mark for no link")
+
+
+@pytest.mark.parametrize(
+    ("text", "nodes"),
+    [
+        ("id,x,y\nLab,0,0\nLab Count,5,5\nYard,9,9\n", ["Lab", "Lab Count", "Yard"]),
+        ("source,target\n1,2\nSum 1,2\n2,3\n", ["1", "2", "Sum 1", "3"]),
+        (",a,b,c\na,0,1,1\nb,1,0,1\nc,1,1,2\n", list("abc")),
+        (",a,b,c,d\na,0,1,0,1\nb,0,0,1,1\nc,1,0,0,1\nd,1,0,0,1\n", list("abcd")),
+    ],
+)
+def test_nodes_that_resemble_totals_are_kept(text, nodes):
+    assert ids(opened(text)) == nodes
 
 
 def test_a_random_movement_log_is_never_read_as_static_nodes():

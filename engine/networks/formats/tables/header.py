@@ -98,9 +98,9 @@ def may_be_header(rows: list[Row], divider: str) -> bool:
 
 
 def _are_labels(rows: list[Row], ids: set[str], divider: str) -> bool:
-    """Whether `0, 1` does not fit the rows below it: a column has no whole number, or the ids do not count on from 0."""
+    """Whether `0, 1` does not fit the rows below it: a column has no whole number, or neither id occurs again."""
     columns = [*zip(*(row.cells for row in rows[1:]), strict=False)][0 if ids.isdisjoint("01") else 2 :]
-    is_apart = "0" not in ids and ids != {str(k + 1) for k in range(len(ids))} and 2 < len(ids) <= len(rows)
+    is_apart = ids.isdisjoint("01") and 2 < len(ids) <= len(rows)
     return (is_apart and divider != BLANK) or not all(any(map(str.isdigit, cells)) for cells in columns)
 
 

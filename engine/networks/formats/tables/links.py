@@ -12,7 +12,7 @@ from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.ratios import add_links, on_channel, with_measures
 from engine.networks.formats.tables.evidence import begins_with_counts, first_end
 from engine.networks.formats.tables.header import may_be_header
-from engine.networks.formats.tables.rows import OUR_EDGE_LIST
+from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST
 from engine.networks.formats.tables.table import table_of
 from engine.networks.network import Network
 
@@ -62,7 +62,11 @@ def doubts(table: Table, ends: Sequence[Sequence[str]], may_have_header: bool = 
     if may_have_header and (
         begins_with_counts(table)
         or may_be_header(table.rows, table.divider)
-        or (table.divider == "," and ends[0] == ["0", "1"] and sum("0" in cells for cells in ends) == 1)
+        or (
+            table.divider not in (BLANK, "->")
+            and ends[0] == ["0", "1"]
+            and sum("0" in cells for cells in ends) == 1
+        )
     ):
         line = table.rows[0].line
         notes.append(f"line {line} was read as ids; if it is a header or a count, add --header {line}")

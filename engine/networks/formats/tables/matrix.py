@@ -82,10 +82,12 @@ def _is_total(name: str) -> bool:
 
 
 def _ends_with_totals(matrix: Matrix) -> bool:
-    """Whether the last column sums each row, or is named as a total and has an entry on the diagonal unlike the first."""
-    rows = matrix.entries
-    are_sums = all(math.isclose(row[-1], sum(row[:-1]), rel_tol=0.01) for row in rows)
-    return rows[-1][-1] != 0 and (are_sums or (_is_total(matrix.names[-1]) and rows[-1][-1] != rows[0][0]))
+    """Whether the last row and column hold sums, or are named as totals and end the diagonal unlike its first entry."""
+    rows, is_named = matrix.entries, _is_total(matrix.names[-1])
+    lines = chain(rows, zip(*rows, strict=True))
+    are_sums = all(math.isclose(line[-1], sum(line[:-1]), rel_tol=0.01) for line in lines)
+    are_sums &= is_named or len(rows) > 3  # the entries of three nodes may add up by chance
+    return rows[-1][-1] != 0 and (are_sums or (is_named and rows[-1][-1] != rows[0][0]))
 
 
 def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
@@ -103,7 +105,7 @@ def mark_in(entries: list[list[float]]) -> float:
     low, high = min(values), max(values)
     if low == -1 or 0 in values:
         return low if low == -1 else 0
-    if low <= -99 or (low < 0 and [*chain(*entries)].count(low) > len(entries)):
+    if (low <= -99 and low % 1 == 0) or (low < 0 and [*chain(*entries)].count(low) > len(entries)):
         return low
     return high if high in (999, 9_999, 65_535, 99_999, 999_999) else 0
 

@@ -88,15 +88,15 @@ def _sort_out_comments(table: Table, comments: list[Row]) -> None:
 
 
 def _cut_subtotals(table: Table) -> None:
-    """Leaves out rows of numbers whose label names a group, as `gw Total` does, or is a total beside a missing id."""
+    """Leaves out rows of numbers that lack an id, if their label is a total, perhaps of a group as in `gw Total`."""
     ids = [k for role, k in table.columns.items() if role in ("id", "source", "target")] or [0, 1]
     found, names = {}, set(table.titles)
     for row in table.rows:
         label, *others = [cell for cell in row.cells if cell] or [""]
         splits = (label.partition(BLANK), label.rpartition(BLANK)[::-1]) if BLANK in label else ()
         is_total = any(group in names and TOTAL.fullmatch(word) for word, _, group in splits)
-        is_total |= any(row.cells[k : k + 1] == [""] for k in ids) and bool(TOTAL.fullmatch(label))
-        if is_total and others and _are_sums(others):
+        lacks_id = any(row.cells[k : k + 1] == [""] for k in ids)
+        if lacks_id and (is_total or TOTAL.fullmatch(label)) and others and _are_sums(others):
             found[row.line] = label
         else:
             names.update(row.cells)

@@ -21,6 +21,7 @@ from engine.networks.formats.ratios import (
     not_a_ratio,
     on_channel,
     ratios_in,
+    uncounted_lines,
     unused_measures,
     with_measures,
 )
@@ -188,7 +189,9 @@ class _Rows:
             raise table.error(None, allowed, "delivery ratios of several channels")
         self.recording = Recording(table.name)
         draft = self.recording.draft
-        draft.notes += table.notes
+        draft.notes += table.notes + unused_measures(table, self.columns)
+        if lines := uncounted_lines(table, self.columns):
+            self.table = table = replace(table, rows=[row for row in table.rows if row.line not in lines])
         self.cells = [table.cells(row, self.columns) for row in table.rows]
         if not self.cells:
             raise ScenarioError(table.name, "0 rows", "at least one contact", "no contacts")
@@ -239,7 +242,6 @@ class _Rows:
     def finish(self, kind: str, what: str) -> NetworkFile:
         """The network of the recording."""
         self.recording.draft.notes += self.table.left_out(self.columns.values())
-        self.recording.draft.notes += unused_measures(self.table, self.columns)
         return self.recording.finish(kind, self.table.read_as(what, self.columns))
 
 
