@@ -36,6 +36,8 @@
     ['latitude', 'latitude'],
     ['longitude', 'longitude'],
   ] as const
+  /** A column after the last chosen column keeps such a role from its name. */
+  const MEASURES = new Set<string>(['loss', 'pdr', 'back', 'sent', 'received', 'lost'])
 
   const lines = $derived(reading.preview?.first_lines ?? [])
   const rows = $derived(reading.preview?.first_rows ?? [])
@@ -50,8 +52,10 @@
   /** A refused file may be a table whose titles are unknown. */
   const isTable = $derived(rows.length > 0 && (format ? format.has_columns : !reading.network))
   let columns = $derived(
-    (reading.preview?.columns ?? []).map((byTitle, k) =>
-      reading.choice.columns.length ? (reading.choice.columns[k] ?? '-') : byTitle,
+    (reading.preview?.columns ?? []).map(
+      (byTitle, k) =>
+        reading.choice.columns[k] ??
+        (!reading.choice.columns.length || MEASURES.has(byTitle) ? byTitle : '-'),
     ),
   )
 
