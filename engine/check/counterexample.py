@@ -10,8 +10,6 @@ from engine.check.case import Case, Event
 from engine.check.failure import EXPECTED, Failure
 from engine.check.findings import in_words
 from engine.check.model import subject
-from engine.core.promises import CHECKED_NODES
-from engine.documents.wording import listed
 from engine.run.sharing import shared
 from engine.scenario import expectation
 from engine.scenario.scenario import load_scenario
@@ -67,7 +65,7 @@ class Counterexample:
     def sentence(self) -> str:
         """The network, what happens in it, and what goes wrong."""
         case, failure = self.case, self.failure
-        network = listed(["–".join(link) for link in case.links] or case.routers, CHECKED_NODES)
+        network = ", ".join(["–".join(link) for link in case.links] or case.routers)
         if case.homes:
             network += " with " + " and ".join(map("{} at {}".format, case.clients, case.homes))
         if root := self.protocol.get("params", {}).get("root"):

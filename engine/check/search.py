@@ -58,8 +58,7 @@ class Checker:
         if not self.promises:
             raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
         self.protocol = {"name": name, **({"params": dict(params)} if params else {})}
-        # An exercise has its own case with every channel, if it states its limits.
-        self._channels = channel_names(self.spec, params or {}) if self._is_judged else ()
+        self._params = dict(params or {})
         self.stray, self.short_cases, self.excused = "", 0, False
         self.passed: Counter[Promise] = Counter()
         self.deliveries: Counter[Promise] = Counter()
@@ -87,8 +86,10 @@ class Checker:
         failure, owed = self.examine(case)
         if failure is not None:
             return Counterexample(self.protocol, case, failure)
+        # The case above has validated the parameters. An exercise states its own limits.
+        channels = channel_names(self.spec, self._params) if self._is_judged else ()
         for case in settled_cases(
-            self.spec, self.promises, seed, number, trees=self._trees, channels=self._channels
+            self.spec, self.promises, seed, number, trees=self._trees, channels=channels
         ):
             if failure := self.examine(case)[0]:
                 return Counterexample(self.protocol, case, failure)

@@ -10,6 +10,7 @@ from engine.check.findings import Findings
 from engine.check.model import Model
 from engine.check.play import Delivery, Observed
 from engine.check.search import Checker
+from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
 from engine.layers import dead_ends, duplicates, records, undelivered
 from engine.registry import PROTOCOLS, protocol
@@ -74,6 +75,12 @@ def test_a_fault_in_the_last_channel_is_found(mutate, channels):
     found = smallest("flooding", [7], promises, params)
     assert found.failure.kind is Kind.MISSED
     assert len({event["channel"] for event in found.case.events}) == channels
+
+
+@pytest.mark.parametrize("channels", ["abc", None, [1]])
+def test_an_invalid_number_of_channels_is_named(channels):
+    with pytest.raises(ScenarioError, match=r"params\.channels"):
+        Checker("flooding", params={"channels": channels}).search([7])
 
 
 def test_an_unsubscription_that_toggles_is_found(mutate):
