@@ -115,6 +115,7 @@ def _redundant_requests(settle_s: float) -> list[Event]:
     return [
         *requests("subscribe", 0, [(b, "x"), (b, "x"), (b, "y"), (b, "y"), (c, "x"), (c, "y")]),
         *requests("unsubscribe", settle_s, [(a, "x"), (b, "y"), (c, "x"), (c, "x")]),
+        *requests("publish", settle_s + 0.25, [(a, "x"), (a, "y")]),  # the other subscriptions must survive
         *requests("publish", 2 * settle_s, product(LINE, "xy")),
     ]
 

@@ -10,6 +10,7 @@ from engine.check.findings import Findings
 from engine.check.model import Model
 from engine.check.play import Delivery, Observed
 from engine.check.search import Checker
+from engine.check.targeted import settled_cases
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
 from engine.layers import dead_ends, duplicates, records, undelivered
@@ -81,6 +82,18 @@ def test_a_fault_in_the_last_channel_is_found(mutate, channels):
 def test_an_invalid_number_of_channels_is_named(channels):
     with pytest.raises(ScenarioError, match=r"params\.channels"):
         Checker("flooding", params={"channels": channels}).search([7])
+
+
+def test_an_unsubscription_that_briefly_cancels_other_channels_is_found():
+    (case,) = settled_cases(protocol("flooding"), [Promise.QUIET], 1, 8, trees=False, channels="xyz")
+    model, spec = Model(case), protocol("flooding")
+    owed = [(p.t, s.node, k) for k, p in enumerate(model.publications, 1) for s in p.subscriptions]
+    later = [Delivery(*delivery) for delivery in owed if delivery[0] >= 2 * spec.promised.settle_s]
+    found = Findings(spec, {Promise.QUIET, Promise.CHURN}, model, Observed(later))
+    assert [(failure.kind, failure.node) for failure in found.failures] == [
+        (Kind.MISSED, "B"),
+        (Kind.MISSED, "C"),
+    ]
 
 
 def test_an_unsubscription_that_toggles_is_found(mutate):
