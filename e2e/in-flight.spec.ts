@@ -54,8 +54,9 @@ test('a student holds, drops and delivers single copies, and undoes that', async
   await expect(list(page).getByRole('status')).toHaveText('2nd PUB from 1 to 2 was delivered early.')
   await until(page, () => window.ringcast.publications.map((p) => p.delivered).join() === '0,1')
 
-  await button(page, 'Undo the latest action').click()
+  await page.keyboard.press('u')
   await expect(button(page, 'Deliver 2nd PUB from 1 to 2')).toBeVisible()
+  await expect(list(page).getByRole('status')).not.toContainText('delivered early')
   await clickNode(page, '0')
   await list(page).getByLabel('Only from and to 0').check()
   await expect(rows(page)).toHaveCount(1)

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from engine.check.domains import grown_row, stray_value
 from engine.check.failure import Failure, Kind
 from engine.check.guard import Guard, NotLocal, TimeStands
+from engine.core.checked_port import STORM
 from engine.core.errors import Interruption, PluginError, ScenarioError
 from engine.core.trace import DELIVER, SEND
 from engine.run.run import Run
@@ -74,6 +75,7 @@ def play(
     judged: bool = True,
     on_second: Callable[[Run], None] | None = None,
     check_time: Callable[[], None] | None = None,
+    as_shown: bool = False,
 ) -> Observed:
     """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused.
 
@@ -81,12 +83,13 @@ def play(
     rows: whether to look for rows that have outgrown their declarations, at the end.
     on_second: called before each second of the run.
     check_time: called before each rule that may act.
+    as_shown: whether a message storm ends as early as in a run that the editor shows.
     """
     run = Run(load_scenario(document), drawn=False, judged=judged)
     if judged:
         run.sample_s = SAMPLE_S
     sim = run.simulation.interpreted().sim
-    guard, seen = Guard(sim, check_time), Observed()
+    guard, seen = Guard(sim, check_time, as_shown=as_shown), Observed()
     if guarded:
         guard.watch_state()
     try:
@@ -102,6 +105,8 @@ def play(
         kind, text = Kind.NOT_LOCAL, error.clause(_place(error))
     except PluginError as error:
         kind, text = Kind.RAISES, f"a rule fails in {str(error).removesuffix('.')}"
+        if STORM in text:
+            kind, text = Kind.STORM, "the messages have multiplied so much that the editor stops the run"
     except ScenarioError as error:
         if error.path.startswith("events"):
             raise

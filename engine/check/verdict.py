@@ -63,7 +63,9 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
         check_time()
 
     document = as_document(scenario) | {"duration_s": max(expect.by_s, BEFORE_S)}
-    seen = play(document, guarded=expect.what == "locality", on_second=look, check_time=check_time)
+    seen = play(
+        document, guarded=expect.what == "locality", on_second=look, check_time=check_time, as_shown=True
+    )
     found = _outcome(expect, runs[0], seen, check_time)
     if found.fails and runs[0].broken_assumption():
         return replace(found, happened=f"{found.happened} {OUTSIDE_FIFO}")

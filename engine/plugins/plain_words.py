@@ -127,6 +127,8 @@ def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, word
     line = linecache.getline(at.tb_frame.f_code.co_filename, at.tb_lineno)
     layers, text = {layer.key: layer for layer in spec.layers}, str(error)
     missing = re.findall(r"has no attribute '(\w+)'", text) if isinstance(error, AttributeError) else []
+    if missing and not nearest(missing[0], [*layers, "env", "par"]):
+        line = re.sub(rf"\bst\.(?={missing[0]}\b)", f"st.{spec.layers[-1].key}.", line)  # as in `st.seen`
     for key, name, after in re.findall(r"\bst\.(\w+)\.(\w+)(?=(.*))", line):
         if key not in layers:
             continue

@@ -69,10 +69,14 @@
     const resume = async (): Promise<void> => (await import('../code/edit/trial.svelte')).trial.resume(kept)
     if (!run.edited)
       untrack(() =>
-        notices.showWithRun('The reload has ended the run of your code', 'This run uses the original code.', {
-          label: 'Run my code again',
-          run: () => void resume(),
-        }),
+        notices.showWithRun(
+          'The reload has ended the run of your code',
+          'This run uses a built-in protocol.',
+          {
+            label: 'Run my code again',
+            run: () => void resume(),
+          },
+        ),
       )
   })
 

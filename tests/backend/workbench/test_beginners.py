@@ -7,6 +7,7 @@ import pytest
 
 from backend import lessons
 from engine import registry
+from engine.check.verdict import verdict
 from engine.core.errors import PluginError
 from engine.plugins import load
 from engine.plugins.editor_advice import IN_EDITOR
@@ -111,6 +112,10 @@ CONTAINERS = [
     ("set", "", ADD, ", state=set"),
     ("set", "", ADD, ""),
     ("dict", "", "st.flood.seen = {}", ""),
+    ("set", "", "st.seen = set()", ""),
+    ("set", "", "st.seen[v].add(1)", ""),
+    ("dict", "", "st.seen = {}", ""),
+    ("list", IN_CLASS + "other: list[int]", "st.seen = []", STATE),
     ("list", IN_CLASS + "other: list[int]", "st.flood.seen = []", STATE),
     ("set", "seen = set()", "seen.add(1)", ""),
     ("dict", "SEEN = {}", "SEEN[v] = 1", ""),
@@ -156,6 +161,15 @@ def test_a_storm_is_stopped_while_it_is_small(sandbox, storm, most, side, order)
     with pytest.raises(PluginError, match=r"message storm.*\(at node \d+\).*Press Check"):
         run.advance(3)
     assert sum(run.simulation.sim.sent_by) < most
+
+
+def test_the_verdict_on_a_storm_names_the_moment_at_which_the_editor_stops_it(sandbox):
+    run = run_in_editor(sandbox, NO_STOP, expect={"what": "no-error", "by_s": 3})
+    found = verdict(run.scenario)
+    run.advance(found.t)
+    with pytest.raises(PluginError, match=rf"message storm.*\(at node {found.node}\)"):
+        run.advance(found.t + 0.002)
+    assert (found.fails, found.should) == (True, "The messages should die down.")
 
 
 def test_a_stopped_storm_counts_all_that_has_happened_however_it_was_sliced(sandbox):

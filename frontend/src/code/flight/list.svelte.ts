@@ -61,6 +61,12 @@ class FlightList {
 
   /** Keeps the list up to date for as long as the calling component lives. */
   follow(): void {
+    let commands = 0
+    $effect(() => {
+      // After Undo, the outcome of the latest action is no longer true.
+      if (run.events.length < commands) untrack(() => this.say(''))
+      commands = run.events.length
+    })
     $effect(() => {
       const { asked } = this
       if (!asked && run.state?.playing) this.answer = null
