@@ -105,9 +105,9 @@
     flex: 0 0 calc(var(--share) - var(--lent, 0px));
     border-top: 1px solid var(--line);
   }
-  /* On a phone, a structure is only as wide as the stage is high. */
+  /* On a phone, a structure is only as wide as the stage is high. A comparison needs the room for its tabs. */
   @media (max-width: 640px) {
-    :global(:where(.split:has(.pictures[data-pane='overlay']))) .under {
+    :global(:where(.split:has(.maps:not(.compared) .pictures[data-pane='overlay']))) .under {
       --share: 46%;
     }
   }

@@ -47,7 +47,7 @@
 </script>
 
 <div
-  class={['maps', runs.length === 2 && 'two', runs.length > 2 && 'many']}
+  class={['maps', compares && 'compared', runs.length === 2 && 'two', runs.length > 2 && 'many']}
   data-testid={compares ? 'comparison' : null}
   bind:clientWidth={width}
 >

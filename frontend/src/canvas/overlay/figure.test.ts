@@ -124,3 +124,38 @@ it.each([17, 40])('the sign of a cut link covers no text in the middle of a ring
   }
   expect(outcomes).toEqual(new Set([true, false]))
 })
+
+it.each(SIZES.slice(0, 2))(
+  'the label of a failed node covers no name on a ring of %i × %i px',
+  (width, height) => {
+    vi.stubGlobal('Path2D', Object)
+    for (const n of [6, 12, 17])
+      for (let v = 0; v < n; v++) {
+        const made = example(n)
+        failNode(made, v)
+        const { marks, seats } = new Figure(RING, sceneOf(made, width, height))
+        if (!marks.named) continue
+        const ctx = new SvgContext(width, height)
+        const labels: Point[] = []
+        ctx.measureText = () => ({ width: 48 }) as TextMetrics
+        ctx.fillText = (text, x, y) => void (text.endsWith(' failed') && labels.push({ x, y }))
+        marks.paint(ctx as unknown as CanvasRenderingContext2D, {
+          node: -1,
+          publisher: -1,
+          delivered: new Set(),
+        })
+        expect(labels).toHaveLength(1)
+        const { x, y } = labels[0]!
+        const covered = seats.filter((seat) => seat && Math.abs(seat.x - x) < 28 && Math.abs(seat.y - y) < 11)
+        expect(covered, `node ${v} of ${n}`).toEqual([])
+      }
+  },
+)
+
+it('keeps all positions of the ring while it has lost several nodes', () => {
+  const made = example(17)
+  const { length } = made.walk
+  const others = [...new Set(made.walk)].filter((v) => v !== made.walk.at(-1))
+  for (const v of others.slice(0, 3)) failNode(made, v)
+  expect(new Figure(RING, sceneOf(made, 1100, 560)).drawing.seats).toHaveLength(length)
+})

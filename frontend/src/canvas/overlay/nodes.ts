@@ -114,8 +114,10 @@ export class Marks {
     if (labelled.size > MOST_LABELS) return
     ctx.font = `600 ${Math.min(12 * theme.scale, 11 * scaleOf(this.scene))}px ${theme.sans}`
     const wanted = [...labelled].map(([node, seat]) => {
-      const label = this.beside(seat, world.names[node] + (isAlive(state, node) ? '' : ' failed'))
-      return { ...label, otherY: 2 * seat.y - label.y, width: ctx.measureText(label.text).width }
+      const text = world.names[node] + (isAlive(state, node) ? '' : ' failed')
+      const { width } = ctx.measureText(text)
+      const label = this.clearOfNames(seat, this.beside(seat, text), width)
+      return { ...label, otherY: 2 * seat.y - label.y, width }
     })
     for (const label of apart(wanted, 13 * theme.scale)) writeLabel(ctx, this.scene, label)
   }
@@ -144,6 +146,21 @@ export class Marks {
     const { box, theme } = this.scene
     const away = Math.max(8, this.radius) + 6 + 7 * theme.scale
     return { text, x, y: y + (2 * y < box.top + box.bottom ? away : -away) }
+  }
+
+  /** Moves a label that would cover the name in another mark sideways, towards the picture's middle. */
+  private clearOfNames(seat: Seat, label: Label, width: number): Label {
+    const { box, theme } = this.scene
+    const away = this.radius + 8 + width / 2
+    const x = seat.x + (2 * seat.x < box.left + box.right ? away : -away)
+    const isClear = (at: Point): boolean =>
+      this.seats.every(
+        (other) =>
+          !other ||
+          Math.abs(other.x - at.x) >= this.half + width / 2 ||
+          Math.abs(other.y - at.y) >= this.radius + 6 * theme.scale,
+      )
+    return (this.named && [label, { ...label, x, y: seat.y }, { ...label, x }].find(isClear)) || label
   }
 
   /** A ring around a seat. */

@@ -49,7 +49,8 @@ export function ringOf(state: State, part: number, wrongMask = FLAG.anyWrong): R
     if (flags[v]! & FLAG.root) believed = Math.max(believed, ringLength[v]!)
   }
   // A corrupted root may believe anything: a ring visits each node at most twice per link of its tree.
-  const most = Math.max(1, 2 * nodes.length)
+  // After failures, the nodes still hold the positions of a ring that may have had all nodes of the network.
+  const most = Math.max(1, 2 * flags.length)
   const counted = believed > 0 && believed <= most ? believed : Math.min(furthest, most)
   let seats = seat(state, nodes, counted, wrongMask)
   // The tour around a tree of n nodes has 2 (n − 1) positions: until everybody has one the ring is drawn at least that
