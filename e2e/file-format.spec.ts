@@ -54,6 +54,18 @@ test('a chosen reading decides the role of every column @slow', async ({ page })
     await expect(panel.getByRole('combobox', { name: `Column ${k + 1}` })).toHaveValue(role)
 })
 
+for (const [measure, roles] of Object.entries({ pdr: ['pdr', '-'], loss: ['-', 'loss'] }))
+  test(`the menus show that a chosen reading uses the column ${measure} @slow`, async ({ page }) => {
+    const panel = await openFile(page, 'both.csv', 'source,target,pdr,loss\na,b,0.7,0.2\nb,c,0.6,0.1\n')
+    await panel
+      .getByRole('button', { name: new RegExp(`^3 nodes and 2 links.*${measure} = ${measure}`) })
+      .click()
+    await expect(panel.getByTestId('network-facts')).toContainText('3 nodes, 2 links')
+    await panel.getByText('Say which column is which').click()
+    for (const [k, role] of roles.entries())
+      await expect(panel.getByRole('combobox', { name: `Column ${k + 3}` })).toHaveValue(role)
+  })
+
 test('the columns of a table can be named @slow', async ({ page }) => {
   const panel = await openFile(page, 'hof.csv', 'Ost;Ding;Nord\n0;barn;0\n10;well;0\n10;gate;10\n')
   await panel.getByText('Say which column is which').click()

@@ -36,7 +36,7 @@
     ['latitude', 'latitude'],
     ['longitude', 'longitude'],
   ] as const
-  /** A column after the last chosen column keeps such a role from its name. */
+  /** A column after the last chosen column keeps such a role from its name, unless the choice names a measure. */
   const MEASURES = new Set<string>(['loss', 'pdr', 'back', 'sent', 'received', 'lost'])
 
   const lines = $derived(reading.preview?.first_lines ?? [])
@@ -51,13 +51,14 @@
   ])
   /** A refused file may be a table whose titles are unknown. */
   const isTable = $derived(rows.length > 0 && (format ? format.has_columns : !reading.network))
-  let columns = $derived(
-    (reading.preview?.columns ?? []).map(
+  let columns = $derived.by(() => {
+    const chosen = reading.choice.columns
+    const namesMeasure = chosen.some((role) => MEASURES.has(role))
+    return (reading.preview?.columns ?? []).map(
       (byTitle, k) =>
-        reading.choice.columns[k] ??
-        (!reading.choice.columns.length || MEASURES.has(byTitle) ? byTitle : '-'),
-    ),
-  )
+        chosen[k] ?? (!chosen.length || (MEASURES.has(byTitle) && !namesMeasure) ? byTitle : '-'),
+    )
+  })
 
   let header = $derived(reading.choice.header ?? null)
   /** One of the candidates was chosen. It says how the file was read, and its network needs the room. */
