@@ -105,7 +105,7 @@ def play(
         kind, text = Kind.NOT_LOCAL, error.clause(_place(error))
     except PluginError as error:
         kind, text = Kind.RAISES, f"a rule fails in {str(error).removesuffix('.')}"
-        if STORM in text:
+        if as_shown and f"multiply into a {STORM}" in text:
             kind, text = Kind.STORM, "the messages have multiplied so much that the editor stops the run"
     except ScenarioError as error:
         if error.path.startswith("events"):

@@ -16,6 +16,7 @@ from engine.core.port import Port
 from engine.documents.wording import listed, nearest
 from engine.plugins.containers import container_named, container_with, instead_of
 from engine.plugins.misuse import TAKES_A_SLOT
+from engine.plugins.parts import is_built_in
 
 
 class Words(NamedTuple):
@@ -127,8 +128,12 @@ def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, word
     line = linecache.getline(at.tb_frame.f_code.co_filename, at.tb_lineno)
     layers, text = {layer.key: layer for layer in spec.layers}, str(error)
     missing = re.findall(r"has no attribute '(\w+)'", text) if isinstance(error, AttributeError) else []
-    if missing and not nearest(missing[0], [*layers, "env", "par"]):
-        line = re.sub(rf"\bst\.(?={missing[0]}\b)", f"st.{spec.layers[-1].key}.", line)  # as in `st.seen`
+    own = [
+        layer.key for layer in spec.layers if not all(map(is_built_in, [*layer.every, *layer.on.values()]))
+    ]
+    without_layer = 0  # as in `st.seen`
+    if own and missing and not nearest(missing[0], [*layers, "env", "par"]):
+        line, without_layer = re.subn(rf"\bst\.(?={missing[0]}\b)", f"st.{own[-1]}.", line)
     for key, name, after in re.findall(r"\bst\.(\w+)\.(\w+)(?=(.*))", line):
         if key not in layers:
             continue
@@ -147,10 +152,10 @@ def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, word
                     problem, f"For one number at each node, import Column and write `{name}: Column[int]`"
                 )
         else:
-            problem = f"st.{key} has no {name}"
+            problem = f"st has no {name}" if without_layer else f"st.{key} has no {name}"
             made = next(iter(re.findall(r"^(?:\[\w+\])? *= *(\{|\[|\w+\()", after)), "")
             container = container_with(method) or {"{": "dict", "[": "list"}.get(made, container_named(made))
-            container = container or ("" if declared else "set")
+            container = container or ("" if declared or without_layer else "set")
         if container:
             return Words(problem, instead_of(container, key, name, has_state=state is not NoState))
     return None

@@ -105,10 +105,10 @@ def _coverage(planned: Sequence[Job], results: Sequence[Result | None]) -> Cover
             entry, state="not finished", note=f"{len(done):,} of its {len(planned):,} parts were run."
         )
     if cut := [job.nodes for job, result in zip(planned, done, strict=True) if result.cut_short]:
-        sizes = " and ".join(map(str, sorted(set(cut))))
+        sizes = f"{min(cut)} to {max(cut)}" if min(cut) < max(cut) else cut[0]
         note = (
             f"{len(cut):,} of its {len(planned):,} parts reached a limit, so some schedules were not tried. "
-            f"These parts have {sizes} nodes."
+            f"This happened on networks of {sizes} nodes."
         )
         return replace(entry, state="cut short", note=note)
     return entry if entry.cases else replace(entry, note="There was nothing to test within these bounds.")

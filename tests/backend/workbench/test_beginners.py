@@ -138,6 +138,18 @@ def test_a_container_as_state_gets_an_example_that_works(sandbox, container, top
     assert (found["mistake"], [line["text"] for line in found["printed"]]) == (None, expected)
 
 
+@pytest.mark.parametrize("rule", ["st.tree.parent[v]", "st.neighbours[v]"])
+def test_an_unknown_name_in_st_is_not_taken_for_a_container(sandbox, rule):
+    remedy = output(sandbox, BARE.format(top="", rule=rule, state=""))["mistake"]["remedy"]
+    assert remedy.startswith("Use one of the declared names")
+
+
+def test_the_example_for_a_container_in_st_uses_the_layer_of_the_rule(sandbox):
+    text = BARE.format(top="from ringcast.declare import NEIGHBOURHOOD", rule="st.seen = set()", state="")
+    text = text.replace("FLOOD))", "FLOOD, NEIGHBOURHOOD))")
+    assert "`st.flood.seen[v][x % 256] = x`" in output(sandbox, text)["mistake"]["remedy"]
+
+
 NO_STOP = SOURCE.replace("if st.flood.seen[v][k] != m.publication", "if True")
 STORMS = {
     "identical copies": NO_STOP,

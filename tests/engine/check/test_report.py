@@ -31,6 +31,7 @@ def test_a_search_that_is_cut_short_is_not_called_exhaustive():
     cut, passes, *left_out = report.sentence.split(". ")
     assert ["was left out" in sentence for sentence in left_out] == [True, True]
     assert (report.outcome, short.state) == ("passed", "cut short")
+    assert short.note.endswith("This happened on networks of 2 nodes.")
     assert (short.title.lower() in passes, short.title.lower() in cut, "cut short" in cut) == (
         False,
         True,

@@ -84,7 +84,7 @@ def test_an_invalid_number_of_channels_is_named(channels):
         Checker("flooding", params={"channels": channels}).search([7])
 
 
-def test_an_unsubscription_that_briefly_cancels_other_channels_is_found():
+def test_the_other_channels_are_owed_right_after_an_unsubscription():
     (case,) = settled_cases(protocol("flooding"), [Promise.QUIET], 1, 8, trees=False, channels="xyz")
     model, spec = Model(case), protocol("flooding")
     owed = [(p.t, s.node, k) for k, p in enumerate(model.publications, 1) for s in p.subscriptions]

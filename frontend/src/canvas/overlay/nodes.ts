@@ -116,8 +116,9 @@ export class Marks {
     const wanted = [...labelled].map(([node, seat]) => {
       const text = world.names[node] + (isAlive(state, node) ? '' : ' failed')
       const { width } = ctx.measureText(text)
-      const label = this.clearOfNames(seat, this.beside(seat, text), width)
-      return { ...label, otherY: 2 * seat.y - label.y, width }
+      const usual = this.beside(seat, text)
+      const label = this.clearOfNames(seat, usual, width)
+      return { ...label, otherY: label.y === seat.y ? usual.y : 2 * seat.y - label.y, width }
     })
     for (const label of apart(wanted, 13 * theme.scale)) writeLabel(ctx, this.scene, label)
   }
@@ -157,6 +158,7 @@ export class Marks {
       this.seats.every(
         (other) =>
           !other ||
+          other === seat ||
           Math.abs(other.x - at.x) >= this.half + width / 2 ||
           Math.abs(other.y - at.y) >= this.radius + 6 * theme.scale,
       )

@@ -27,6 +27,8 @@ class FlightList {
   holdS = $state(1)
   busy = $state(false)
   private answer = $state.raw<Answer | null>(null)
+  /** The number of the run's events when the list last looked. */
+  private commands = 0
   private asking = $state(false)
   private said = $state.raw({ text: '', isError: false, at: '' })
 
@@ -61,11 +63,10 @@ class FlightList {
 
   /** Keeps the list up to date for as long as the calling component lives. */
   follow(): void {
-    let commands = 0
     $effect(() => {
       // After Undo, the outcome of the latest action is no longer true.
-      if (run.events.length < commands) untrack(() => this.say(''))
-      commands = run.events.length
+      if (run.events.length < this.commands) untrack(() => this.say(''))
+      this.commands = run.events.length
     })
     $effect(() => {
       const { asked } = this
