@@ -27,6 +27,11 @@ RENAMED = (
     "    publication: int", "    number: int", "m.publication, m.hops", "m.number, m.hops",
     "deliver(v, m.channel, m.publication)", "deliver(v, m.channel, m.number)",
 )  # fmt: skip
+RELABELLED = (
+    "ROUTES = Layer(", "from ringcast.declare import Message\nROUTES = Layer(",
+    "    state=Routes,",
+    '    state=Routes, messages=(Message(Pub, "P", "local", "p"), Message(Sub, "S", "local", "s")),',
+)  # fmt: skip
 # A periodic message that has a bit for each wanted channel.
 BITS = (
     RENEW, "            pass\n", "    channel: int\n\n\nclass Pub", "    wanted: int\n\n\nclass Pub",
@@ -335,11 +340,9 @@ WRONG = {
         "on_pub})\nfrom dataclasses import replace\n"
         "PROTOCOL = replace(PROTOCOL, layers=tuple(replace(x, judge=None) for x in PROTOCOL.layers))",
     ),
-    "calls its publications something else": (
-        OVER, LEASES, "solution", COUNT_DOWN, "",
-        "ROUTES = Layer(", "from ringcast.declare import Message\nROUTES = Layer(",
-        "    state=Routes,",
-        '    state=Routes, messages=(Message(Pub, "P", "local", "p"), Message(Sub, "S", "local", "s")),',
+    "calls its publications something else": (STALE, LEASES, "solution", COUNT_DOWN, "", *RELABELLED),
+    "calls its publications something else, and sends them into every branch": (
+        OVER, LEASES, "solution", " and st.routes.behind[v][m.channel][j] > 0", "", *RELABELLED,
     ),
     "declares its routes as inputs": (
         "st.routes.behind is an Input", LEASES, "start", "Cube, Int,", "Cube, Input as Int,",
