@@ -13,7 +13,7 @@ from __future__ import annotations
 import marshal
 from collections.abc import Callable, Collection
 from math import inf
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from engine import ENGINE_VERSION
 from engine.commands.command import Command
@@ -37,6 +37,7 @@ from engine.scenario.scenario import Scenario, as_document, load_event, load_sce
 CHECK_S = 1.0  # between two checks of tables and depth: fixed times, whatever the engine, judges and slices
 IDLE_S = 60.0  # how far a step goes at most while no engine event is pending
 BRIEF = 4_000  # records between two calls of `drain`: see `watch`
+T = TypeVar("T")
 
 _MOVED = ("CHANNELS", "HAS_NUMBA", "LARGE_NODES", "NODES_PER_SAMPLE", "RAREST_SAMPLES", "WORTH_COMPILING")
 keep_constants(__name__, "engine.run.setup", **{name: vars(setup)[name] for name in _MOVED})
@@ -118,10 +119,7 @@ class Run(DeprecatedMembers):
             check = self._next_check
             stop = min(until, grid, step, check, last_check, until if due is None else due)
             before = sim.events
-            try:
-                done = self.simulation.run(stop, budget)
-            finally:  # if a rule raises, the run is still shown, with all that has happened until then
-                self._collect()
+            done = self._collecting(self.simulation.run, stop, budget)
             if not done:
                 until, budget = self.now, None  # the rest of this moment, its sample and commands too
                 continue
@@ -196,10 +194,7 @@ class Run(DeprecatedMembers):
             grid = min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)
             stop = min(inf if due is None else due, grid, self._next_check, last_check)
             if stop >= t:
-                try:
-                    self.simulation.step()
-                finally:
-                    self._collect()
+                self._collecting(self.simulation.step)
                 break
             self.advance(stop)
             last_check = inf if stop == last_check else last_check
@@ -226,10 +221,7 @@ class Run(DeprecatedMembers):
             self._next_check = (self.now // CHECK_S + 1) * CHECK_S
         if event.disturbs:
             self.recoveries.fault(self.now, event.do, self.simulation.sim.counts)
-        try:
-            self.simulation.run(self.now)  # what the command started at this very moment
-        finally:
-            self._collect()
+        self._collecting(self.simulation.run, self.now)  # what the command started at this very moment
         if self.sample_s < inf:
             self._sample()
 
@@ -303,6 +295,13 @@ class Run(DeprecatedMembers):
         names = {m.name for m in messages} if trace == "all" else set(trace.split(","))
         kinds = [m.shape == "publication" or m.name in names for m in messages]
         self.simulation.watch(None if trace == "none" else kinds, self._watched)
+
+    def _collecting(self, play: Callable[..., T], *arguments: float | None) -> T:
+        """Play, then take the new records. If a rule raises, the run still shows all that has happened until then."""
+        try:
+            return play(*arguments)
+        finally:
+            self._collect()
 
     def _collect(self) -> None:
         """Take the new records: the delivery books read them first."""
