@@ -10,30 +10,19 @@ import gc
 import os
 import signal
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from contextlib import redirect_stdout
+from importlib import import_module
 from typing import NoReturn
 
-from backend.address import add_address
-from backend.cli import check, documents, figure, lesson, new, operator, page, play, study, worst
-from backend.cli import compile as compiling
-from backend.errors import Refusal
-from backend.extras import MissingExtra, require
-from backend.http.players import fork_server
+from backend.cli.commands import COMMANDS
 from backend.platforms import spark_problem, use_utf8_output
-from backend.terminal import clear_progress
 from engine import ENGINE_VERSION
 from engine.core.errors import PluginError, ScenarioError
-from engine.plugins import found, option
-from engine.registry import plugin_mistake, protocols, register
 
-SERVE_HELP = "start the web server; Ctrl-C stops it"
-BENCH_HELP = "measure the speed of the engines, and compare it with other programs"
+SERVE_HELP, BENCH_HELP = COMMANDS["serve"].help, COMMANDS["bench"].help
 WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile")  # and `sweep`, in spark_batch
-SPARK_COMMANDS = {
-    "sweep": "simulate a scenario with many parameter values and seeds, on this machine or on a Spark cluster",
-    "cluster": "start or stop a small Spark cluster on this machine, for tests",
-}
+SPARK_COMMANDS = {name: COMMANDS[name].help for name in ("sweep", "cluster")}
 
 
 class Parser(argparse.ArgumentParser):
@@ -43,82 +32,33 @@ class Parser(argparse.ArgumentParser):
         self.exit(2, f"{self.prog}: {message}; see {self.prog} --help\n")
 
 
-def parser() -> argparse.ArgumentParser:
-    """The parser of all commands."""
+def parser(names: Collection[str] | None = None) -> argparse.ArgumentParser:
+    """The parser of all commands. With `names`, the other commands are listed but do not know their arguments."""
     top = Parser(
         prog="ringcast", description="See, break and measure publish/subscribe protocols for ad-hoc networks."
     )
     top.add_argument("--version", action="version", version=f"ringcast {ENGINE_VERSION}")
     commands = top.add_subparsers(dest="command", metavar="COMMAND", required=True)
 
-    serve = commands.add_parser("serve", help=SERVE_HELP, description=SERVE_HELP)
-    add_address(serve)
-    serve.add_argument(
-        "--sweep-key-file",
-        dest="sweep_key",
-        type=_key_in,
-        metavar="FILE",
-        help="require the key in this file for running sweeps (default: RINGCAST_SWEEP_KEY, or no key)",
-    )
-    serve.add_argument(
-        "--lessons",
-        metavar="DIR",
-        help="also offer the lessons and exercises in this folder (default: RINGCAST_LESSONS)",
-    )
-    serve.set_defaults(run=_serve)
+    wanted = COMMANDS.values() if names is None else [COMMANDS[name] for name in names if name in COMMANDS]
+    modules = {command.module for command in wanted if command.module}
+    for name, command in COMMANDS.items():
+        if command.module not in modules:
+            commands.add_parser(name, help=command.help, add_help=False)
+            continue
+        if name not in commands.choices:
+            import_module(f"{__name__}.{command.module}").add_to(commands)
+        if name in WITH_PLUGINS:
+            from engine.plugins.option import add_option
 
-    operator.add_to(commands)
-    play.add_to(commands)
-    check.add_to(commands)
-    new.add_to(commands)
-    documents.add_to(commands)
-    lesson.add_to(commands)
-    figure.add_to(commands)
-    worst.add_to(commands)
-    study.add_to(commands)
-    compiling.add_to(commands)
-    page.add_to(commands)
-    for name in WITH_PLUGINS:
-        option.add_option(commands.choices[name])
-    # These parse their own arguments.
-    commands.add_parser("bench", help=BENCH_HELP, add_help=False)
-    for name, text in SPARK_COMMANDS.items():
-        commands.add_parser(name, help=text, add_help=False)
+            add_option(commands.choices[name])
     return top
-
-
-def _key_in(path: str) -> str:
-    """A key comes in a file, since every user of a machine can read a command line."""
-    try:
-        with open(path, encoding="utf-8-sig", errors="replace") as file:
-            key = file.read(1_000).strip()
-    except OSError as error:
-        raise argparse.ArgumentTypeError(f"the file cannot be read: {error.strerror}") from None
-    if not key or "\0" in key:
-        raise argparse.ArgumentTypeError("the file holds no key")
-    return key
-
-
-def _serve(args: argparse.Namespace) -> int:
-    if args.plugin:
-        found.hand_down(protocols().values())
-    if args.sweep_key is not None:
-        os.environ["RINGCAST_SWEEP_KEY"] = args.sweep_key
-    if args.lessons is not None:
-        os.environ["RINGCAST_LESSONS"] = args.lessons
-    if args.root_path is not None:
-        os.environ["RINGCAST_ROOT_PATH"] = args.root_path
-    if args.proxies is not None:
-        os.environ["RINGCAST_PROXIES"] = args.proxies or "none"
-    if os.environ.get("RINGCAST_PROCESSES", "1") == "1":
-        fork_server.start()
-    from backend.cli.serve import serve  # imports the web server, which no other command needs
-
-    return serve(args.host, args.port, args.https)
 
 
 def _start_spark_command(argv: Sequence[str]) -> NoReturn:
     """Replace this process by one for Spark. Raises: MissingExtra"""
+    from backend.extras import MissingExtra, require
+
     if problem := spark_problem():
         raise MissingExtra(f"{argv[0]} {problem}")
     require("spark", argv[0])
@@ -145,56 +85,76 @@ def main(argv: Sequence[str] | None = None) -> int:
     argv = list(argv)
     use_utf8_output()
     try:
-        if argv[:1] == ["bench"]:
-            require("research", "bench")
-            from backend.research.bench import main as bench
-
-            return bench(argv[1:])
-        if argv[:1] and argv[0] in SPARK_COMMANDS:
-            _start_spark_command(argv)
-        args = parser().parse_args(argv)
-        with redirect_stdout(sys.stderr):  # what a plug-in prints is no part of the command's result
-            for file in () if "loads_plugins" in args else getattr(args, "plugin", ()):
-                register(file)
-        run: Callable[[argparse.Namespace], int] = args.run
-        code = run(args)
-        sys.stdout.flush()
-        return code
-    except PluginError as error:
-        return _bug(error)  # which names the plug-in, or shows the traceback
-    except (ScenarioError, MissingExtra) as error:
-        return _user_mistake(str(error))
-    except Refusal as refusal:
-        e = refusal.error
-        return _user_mistake(f"{e.path}: {e.message} (found {e.value}); allowed: {e.allowed}")
-    except MemoryError:
-        return _user_mistake("out of memory; try a smaller network or a shorter run")
+        return _run(argv)
     except KeyboardInterrupt:
-        clear_progress()
-        print("stopped", file=sys.stderr)
+        _say("stopped")
         return 130
-    except OSError as error:
-        if error.errno in (errno.ENOSPC, errno.EDQUOT):
-            return _user_mistake("the disk is full")
-        if error.filename is not None:
-            return _user_mistake(f"{error.filename}: {os.strerror(error.errno or 0)}")
-        return _bug(error)
     except Exception as error:
-        return _bug(error)
+        if (mistake := _as_mistake(error)) is None:
+            return _bug(error)
+        return _user_mistake(mistake)
+
+
+def _run(argv: list[str]) -> int:
+    if argv[:1] == ["bench"]:
+        from backend.extras import require
+
+        require("research", "bench")
+        from backend.research.bench import main as bench
+
+        return bench(argv[1:])
+    if argv[:1] and argv[0] in SPARK_COMMANDS:
+        _start_spark_command(argv)
+    args = parser([word for word in argv if not word.startswith("-")][:1]).parse_args(argv)
+    for file in () if "loads_plugins" in args else getattr(args, "plugin", ()):
+        from engine.registry import register
+
+        with redirect_stdout(sys.stderr):  # what a plug-in prints is no part of the command's result
+            register(file)
+    run: Callable[[argparse.Namespace], int] = args.run
+    code = run(args)
+    sys.stdout.flush()
+    return code
+
+
+def _as_mistake(error: Exception) -> str | None:
+    """The message for a mistake of the user; None for an error in Ringcast or in a plug-in."""
+    if isinstance(error, MemoryError):  # first, because imports need memory
+        return "out of memory; try a smaller network or a shorter run"
+    if isinstance(error, OSError):
+        if error.errno in (errno.ENOSPC, errno.EDQUOT):
+            return "the disk is full"
+        return None if error.filename is None else f"{error.filename}: {os.strerror(error.errno or 0)}"
+    if isinstance(error, ScenarioError):
+        return None if isinstance(error, PluginError) else str(error)
+    from backend.errors import Refusal
+    from backend.extras import MissingExtra
+
+    if isinstance(error, Refusal):
+        e = error.error
+        return f"{e.path}: {e.message} (found {e.value}); allowed: {e.allowed}"
+    return str(error) if isinstance(error, MissingExtra) else None
+
+
+def _say(line: str) -> None:
+    """Print a line on standard error, in place of the progress line."""
+    if terminal := sys.modules.get("backend.terminal"):  # without it, there is no progress line
+        terminal.clear_progress()
+    print(line, file=sys.stderr)
 
 
 def _user_mistake(message: str) -> int:
-    clear_progress()
-    print("ringcast: " + " ".join(message.split()), file=sys.stderr)
+    _say("ringcast: " + " ".join(message.split()))
     return 2
 
 
 def _bug(error: Exception) -> int:
+    from engine.registry import plugin_mistake
+
     if os.environ.get("RINGCAST_TRACEBACK"):
         raise error
     if mistake := plugin_mistake(error):
         return _user_mistake(str(mistake))
-    clear_progress()
     text = " ".join(f"{type(error).__name__}: {error}".split())
-    print(f"ringcast: internal error, {text}; set RINGCAST_TRACEBACK=1 to see the traceback", file=sys.stderr)
+    _say(f"ringcast: internal error, {text}; set RINGCAST_TRACEBACK=1 to see the traceback")
     return 1

@@ -10,6 +10,7 @@ from pathlib import Path
 from textwrap import fill
 from typing import TYPE_CHECKING, Any
 
+from backend.cli.commands import add_command
 from backend.cli.files import open_output, read_file
 from backend.terminal import clear_progress, count, seconds, seed, show_progress, show_share
 from engine.core.errors import ScenarioError
@@ -29,11 +30,7 @@ WIDTH = 100
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = (
-        "test a protocol's promises (its delivery guarantees), and shrink a failure to a minimal "
-        "network; exits with code 1 on a failure"
-    )
-    command = commands.add_parser("check", help=text, description=text)
+    command = add_command(commands, "check")
     command.add_argument(
         "protocol",
         nargs="?",

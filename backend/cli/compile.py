@@ -5,6 +5,7 @@ import sys
 import time
 from typing import Any
 
+from backend.cli.commands import add_command
 from engine.registry import protocol, protocols
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -14,8 +15,7 @@ LOWEST_PRIORITY = 19  # the largest nice value
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = "compile protocols now, so that runs need not wait for it"
-    command = commands.add_parser("compile", help=text, description=text)
+    command = add_command(commands, "compile")
     command.add_argument(
         "protocol", nargs="*", metavar="PROTOCOL", help="only these protocols (default: all)"
     )

@@ -6,6 +6,7 @@ import sys
 from collections.abc import Iterable
 from typing import Any
 
+from backend.cli.commands import add_command
 from backend.cli.files import read_file
 from backend.cli.input_options import OPTIONS, add_options, by_file, lists_formats
 from engine.core.deprecation import keep_constants
@@ -16,8 +17,7 @@ from engine.documents.limits import MAX_DOCUMENT
 
 def add_to(commands: Any) -> None:
     """Add the four commands."""
-    text = "print facts about a network, or convert it to another format"
-    topology = commands.add_parser("topology", help=text, description=text)
+    topology = add_command(commands, "topology")
     topology.add_argument(
         "network",
         metavar="NAME_OR_FILE",
@@ -32,18 +32,15 @@ def add_to(commands: Any) -> None:
     add_options(topology)
     topology.set_defaults(run=_topology)
 
-    text = "print the scenario in a share link"
-    unlink = commands.add_parser("unlink", help=text, description=text)
+    unlink = add_command(commands, "unlink")
     unlink.add_argument("fragment", help="the link, or its part after # (- for standard input)")
     unlink.set_defaults(run=_unlink)
 
-    text = "list the protocols and their parameters"
-    listing = commands.add_parser("protocols", help=text, description=text)
+    listing = add_command(commands, "protocols")
     listing.add_argument("--json", action="store_true", help="print them as JSON")
     listing.set_defaults(run=_protocols)
 
-    text = "print a document's JSON schema"
-    schema = commands.add_parser("schema", help=text, description=text)
+    schema = add_command(commands, "schema")
     schema.add_argument("name", help="scenario, topology, event, run-report or protocols")
     schema.set_defaults(run=_schema)
 

@@ -5,6 +5,7 @@ import json
 from contextlib import nullcontext
 from typing import Any
 
+from backend.cli.commands import add_command
 from backend.extras import require
 from backend.research.figures import FIGURES, SCALES, make
 from backend.terminal import clear_progress, show_share
@@ -13,8 +14,7 @@ from engine.documents.locations import output_path
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = "reproduce a figure of a paper, and compare it with the paper's claims"
-    command = commands.add_parser("figure", help=text, description=text)
+    command = add_command(commands, "figure")
     command.add_argument("name", choices=FIGURES, metavar="ID", help=f"one of: {', '.join(FIGURES)}")
     command.add_argument("--out", required=True, type=output_path, metavar="DIR", help="folder for the files")
     command.add_argument(

@@ -8,6 +8,7 @@ import textwrap
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from backend.cli.commands import add_command
 from backend.cli.files import read_file
 from engine.documents.limits import MAX_DOCUMENT
 
@@ -18,12 +19,8 @@ if TYPE_CHECKING:
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = (
-        "simulate lessons or check exercises, and print the results; without a file, list the "
-        "measures that lessons can use"
-    )
     grading = "To grade an answer to an exercise, use `ringcast check --exercise NAME --plugin FILE.py`."
-    lesson = commands.add_parser("lesson", help=text, description=text, epilog=grading)
+    lesson = add_command(commands, "lesson", epilog=grading)
     lesson.add_argument("files", metavar="FILE", nargs="*", help="a lesson (docs/write-a-lesson.md)")
     lesson.set_defaults(run=_check)
 

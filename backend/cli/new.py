@@ -5,6 +5,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+from backend.cli.commands import add_command
 from engine.core.errors import ScenarioError
 from engine.plugins.declaration import NAME, NAME_RULE
 from engine.plugins.starting_point import template
@@ -20,8 +21,7 @@ PACKAGES = (
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = "write a working protocol to NAME.py, as a template for your own"
-    command = commands.add_parser("new", help=text, description=text)
+    command = add_command(commands, "new")
     command.add_argument("name", metavar="NAME", help="the name of the protocol, such as my-flood")
     command.set_defaults(run=_new)
 

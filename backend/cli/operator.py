@@ -8,19 +8,19 @@ from contextlib import closing
 from typing import Any
 from urllib.parse import quote, urlsplit
 
+from backend.cli.commands import COMMANDS, add_command
 from backend.cli.data_folder import CERTIFICATE, noted
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 
-LIST = "list the sessions and sweeps of the running server"
-END = "end any user's session or sweep on the running server"
+LIST = COMMANDS["list"].help
 TIMEOUT_S = 60
 
 
 def add_to(commands: argparse._SubParsersAction[Any]) -> None:
     """Add both commands."""
-    commands.add_parser("list", help=LIST, description=LIST).set_defaults(run=_list)
-    end = commands.add_parser("end", help=END, description=END)
+    add_command(commands, "list").set_defaults(run=_list)
+    end = add_command(commands, "end")
     end.add_argument("id", help="an id that `ringcast list` prints")
     end.set_defaults(run=_end)
 

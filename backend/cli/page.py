@@ -4,17 +4,18 @@ import argparse
 from typing import Any
 from urllib.parse import urlsplit
 
+from backend.cli.commands import COMMANDS, add_command
 from backend.settings import Settings
 from backend.static_page import docs, publish
 from engine.core.errors import ScenarioError
 from engine.documents.locations import output_path
 
-HELP = "write the web UI that needs no server, as a folder for a static host and as a standalone HTML file"
+HELP = COMMANDS["page"].help
 
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    page = commands.add_parser("page", help=HELP, description=HELP)
+    page = add_command(commands, "page")
     page.add_argument("--out", type=output_path, required=True, metavar="DIR", help="the folder")
     page.add_argument(
         "--address",

@@ -12,6 +12,7 @@ from contextlib import ExitStack, redirect_stdout
 from io import StringIO
 from typing import Any
 
+from backend.cli.commands import add_command
 from backend.cli.deprecated import Source as ReleasedSource
 from backend.cli.documents import list_formats, print_notes, print_reading
 from backend.cli.files import open_output, read_file
@@ -38,8 +39,7 @@ SILENT_S = 1.0
 
 def add_to(commands: Any) -> None:
     """Add the two commands."""
-    text = "simulate a scenario to its end and write its report"
-    run = commands.add_parser("run", help=text, description=text)
+    run = add_command(commands, "run")
     run.add_argument("file", nargs="?", help="a scenario document (- for standard input)")
     run.add_argument(
         "--topology",
@@ -86,8 +86,7 @@ def add_to(commands: Any) -> None:
     )
     run.set_defaults(run=_run)
 
-    text = "simulate a scenario to its end and print its share link (the part after #)"
-    link = commands.add_parser("link", help=text, description=text)
+    link = add_command(commands, "link")
     link.add_argument("file", help="a scenario document (- for standard input)")
     link.add_argument(
         "--until", type=seconds, help="virtual seconds to simulate (default: the document's duration_s)"

@@ -6,6 +6,7 @@ import os
 import sys
 from typing import Any
 
+from backend.cli.commands import add_command
 from backend.research.studies import CASES, STUDIES
 from backend.research.studies.common import Document
 from backend.terminal import clear_progress, count, seed, show_share
@@ -16,8 +17,7 @@ MAX_PRINTED = 3  # scenarios of failed cases, without --out
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = "test a claim on many random cases"
-    command = commands.add_parser("study", help=text, description=text)
+    command = add_command(commands, "study")
     command.add_argument("name", choices=STUDIES, metavar="NAME", help=f"one of: {', '.join(STUDIES)}")
     defaults = ", ".join(f"{name} {cases:,}" for name, cases in CASES.items())
     command.add_argument("--cases", type=count, help=f"cases for each protocol (default: {defaults})")

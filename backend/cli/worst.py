@@ -6,6 +6,7 @@ import os
 import sys
 from typing import Any
 
+from backend.cli.commands import add_command
 from backend.cli.files import open_output, read_file
 from backend.terminal import clear_progress, count, seed, show_share
 from engine.documents.json_reader import parse_json
@@ -16,8 +17,7 @@ from engine.run.worst_start import worst
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = "search for a corrupted state from which a protocol takes a long time to stabilise"
-    command = commands.add_parser("worst", help=text, description=text)
+    command = add_command(commands, "worst")
     command.add_argument(
         "file", help="a scenario document (- for standard input); its state is corrupted after the last fault"
     )

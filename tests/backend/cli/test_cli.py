@@ -16,7 +16,8 @@ from unittest.mock import Mock
 import pytest
 
 from backend import extras, terminal
-from backend.cli import main, play
+from backend.cli import main, parser, play
+from backend.cli.commands import COMMANDS
 from backend.http.run_report import Report
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
@@ -463,3 +464,22 @@ def test_run_prints_the_warnings_of_its_report_and_the_encoding(tmp_path, capsys
     out, errors = capsys.readouterr()
     (warning,) = json.loads(out)["warnings"]
     assert (f"warning: {warning}" in errors, "Windows-1252" in errors) == (True, True)
+
+
+@pytest.mark.parametrize("words", [["--help"], ["--version"], ["no-such-command"]])
+def test_the_list_of_commands_loads_neither_a_command_nor_the_engine(words):
+    script = "import atexit, sys; atexit.register(lambda: print(*sys.modules)); import backend.cli; backend.cli.main()"
+    done = subprocess.run([sys.executable, "-c", script, *words], capture_output=True, text=True, check=False)
+    loaded = set(done.stdout.splitlines()[-1].split())
+    assert {name for name in loaded if name.startswith("backend.cli.")} == {"backend.cli.commands"}
+    assert not loaded & {"pydantic", "engine.registry"}
+
+
+@pytest.mark.parametrize("name", [name for name, command in COMMANDS.items() if command.module])
+def test_a_command_has_the_same_help_alone_as_among_all(name, capsys):
+    for top in (parser([name]), parser()):
+        with pytest.raises(SystemExit):
+            top.parse_args([name, "--help"])
+    alone, among_all = capsys.readouterr().out.split(f"usage: ringcast {name} ")[1:]
+    assert alone == among_all
+    assert parser([name]).format_help() == parser().format_help()

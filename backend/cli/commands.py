@@ -1,0 +1,58 @@
+"""The table of commands. A command's module is imported only when that command runs, so `--help` is fast."""
+
+from argparse import ArgumentParser
+from typing import Any, NamedTuple
+
+
+class Command(NamedTuple):
+    """`module`: the module of this package whose `add_to` adds the command; empty if it parses its own arguments."""
+
+    module: str
+    help: str
+
+
+COMMANDS = {
+    "serve": Command("serve_options", "start the web server; Ctrl-C stops it"),
+    "list": Command("operator", "list the sessions and sweeps of the running server"),
+    "end": Command("operator", "end any user's session or sweep on the running server"),
+    "run": Command("play", "simulate a scenario to its end and write its report"),
+    "link": Command("play", "simulate a scenario to its end and print its share link (the part after #)"),
+    "check": Command(
+        "check",
+        "test a protocol's promises (its delivery guarantees), and shrink a failure to a minimal network; "
+        "exits with code 1 on a failure",
+    ),
+    "new": Command("new", "write a working protocol to NAME.py, as a template for your own"),
+    "topology": Command("documents", "print facts about a network, or convert it to another format"),
+    "unlink": Command("documents", "print the scenario in a share link"),
+    "protocols": Command("documents", "list the protocols and their parameters"),
+    "schema": Command("documents", "print a document's JSON schema"),
+    "lesson": Command(
+        "lesson",
+        "simulate lessons or check exercises, and print the results; without a file, list the measures that "
+        "lessons can use",
+    ),
+    "figure": Command("figure", "reproduce a figure of a paper, and compare it with the paper's claims"),
+    "worst": Command(
+        "worst", "search for a corrupted state from which a protocol takes a long time to stabilise"
+    ),
+    "study": Command("study", "test a claim on many random cases"),
+    "compile": Command("compile", "compile protocols now, so that runs need not wait for it"),
+    "page": Command(
+        "page",
+        "write the web UI that needs no server, as a folder for a static host and as a standalone HTML file",
+    ),
+    "bench": Command("", "measure the speed of the engines, and compare it with other programs"),
+    "sweep": Command(
+        "", "simulate a scenario with many parameter values and seeds, on this machine or on a Spark cluster"
+    ),
+    "cluster": Command("", "start or stop a small Spark cluster on this machine, for tests"),
+}
+"""In the order of `ringcast --help`. The commands of one module stand together."""
+
+
+def add_command(commands: Any, name: str, **options: Any) -> ArgumentParser:
+    """Add the parser of this command, still without its arguments."""
+    text = COMMANDS[name].help
+    parser: ArgumentParser = commands.add_parser(name, help=text, description=text, **options)
+    return parser

@@ -1,0 +1,61 @@
+"""The options of `ringcast serve`. This module imports little, so that the fork server starts early."""
+
+import argparse
+import os
+from typing import Any
+
+from backend.address import add_address
+from backend.cli.commands import add_command
+from backend.http.players import fork_server
+
+
+def add_to(commands: Any) -> None:
+    """Add the command."""
+    serve = add_command(commands, "serve")
+    add_address(serve)
+    serve.add_argument(
+        "--sweep-key-file",
+        dest="sweep_key",
+        type=_key_in,
+        metavar="FILE",
+        help="require the key in this file for running sweeps (default: RINGCAST_SWEEP_KEY, or no key)",
+    )
+    serve.add_argument(
+        "--lessons",
+        metavar="DIR",
+        help="also offer the lessons and exercises in this folder (default: RINGCAST_LESSONS)",
+    )
+    serve.set_defaults(run=_serve)
+
+
+def _key_in(path: str) -> str:
+    """A key comes in a file, since every user of a machine can read a command line."""
+    try:
+        with open(path, encoding="utf-8-sig", errors="replace") as file:
+            key = file.read(1_000).strip()
+    except OSError as error:
+        raise argparse.ArgumentTypeError(f"the file cannot be read: {error.strerror}") from None
+    if not key or "\0" in key:
+        raise argparse.ArgumentTypeError("the file holds no key")
+    return key
+
+
+def _serve(args: argparse.Namespace) -> int:
+    if args.plugin:
+        from engine.plugins import found
+        from engine.registry import protocols
+
+        found.hand_down(protocols().values())
+    if args.sweep_key is not None:
+        os.environ["RINGCAST_SWEEP_KEY"] = args.sweep_key
+    if args.lessons is not None:
+        os.environ["RINGCAST_LESSONS"] = args.lessons
+    if args.root_path is not None:
+        os.environ["RINGCAST_ROOT_PATH"] = args.root_path
+    if args.proxies is not None:
+        os.environ["RINGCAST_PROXIES"] = args.proxies or "none"
+    if os.environ.get("RINGCAST_PROCESSES", "1") == "1":
+        fork_server.start()
+    from backend.cli.serve import serve  # imports the web server, which no other command needs
+
+    return serve(args.host, args.port, args.https)
