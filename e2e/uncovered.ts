@@ -160,8 +160,6 @@ function findProblems(): string[] {
     if (element) parts.push({ element, box, kind: 'node', name: `node ${id} of ${picture}` })
   }
 
-  /** In a dense network names cannot avoid all nodes. */
-  const FEW_NODES = 12
   for (const picture of window.ringcast.pictures) {
     const { clientWidth: width, clientHeight: height, dataset } = picture.element
     if (!width || !height || !isShown(picture.element)) continue
@@ -177,7 +175,7 @@ function findProblems(): string[] {
       if (left < -SLACK || top < -SLACK || right > width + SLACK || bottom > height + SLACK)
         problems.add(`${name} is cut off by the picture ${dataset['picture']}`)
       // A centred text is the name inside a node.
-      if (spots.length > FEW_NODES || pen.textAlign === 'center') return
+      if (pen.textAlign === 'center') return
       for (const spot of spots)
         if (spot.x > left && spot.x < right && spot.y > top && spot.y < bottom)
           problems.add(`node number ${spot.node} is covered by ${name}`)

@@ -5,22 +5,28 @@ import type { Hop } from '../paths'
 import { isVector } from '../paint'
 import type { Canvas2D, Ink, Theme } from '../theme'
 import type { Name } from './names'
-import { LOOK, reach, type Scene } from './scene'
+import { reach, widestReach, type Scene } from './scene'
 
 /** Space (px) between a name and the edge of the picture. */
 const EDGE = 8
+/** In a crowd, a name moves away from its node by one of these distances (px) if it then covers no node. */
+const FAR = [16, 32, 52, 76, 104]
+const DIRECTIONS = 16
+/** A name keeps its place unless another place costs this much less. */
+const KEEP = 7
 
 interface Place {
   dx: number
   dy: number
   align: CanvasTextAlign
-  /** The place is one line further from the node. */
-  far?: boolean
+  /** How much further from the node the place is than usual, px. A line then leads to the name. */
+  far?: number
 }
 
 /** Chooses places for names and keeps them while the picture moves. */
 export class Labels {
   private places = new Map<number, Place & { width: number }>()
+  private lastFailed: number | undefined
 
   /** Forgets the places of labels, after the camera has come to rest elsewhere. */
   replace(): void {
@@ -36,6 +42,9 @@ export class Labels {
     choose: boolean,
   ): void {
     const taken: Box[] = []
+    // The sign of a failed node is larger than the node.
+    choose ||= scene.failed[0] !== this.lastFailed
+    this.lastFailed = scene.failed[0]
     for (const label of labels) {
       const x = scene.sx[label.node]!
       const y = scene.sy[label.node]!
@@ -57,6 +66,7 @@ export class Labels {
       this.places.set(label.node, place)
       const box = inside(boxOf(x, y, place, width, label.size), scene.camera.width)
       taken.push(box)
+      if (place.far) paintLeader(ctx, scene, label.node, box)
       const base = y + place.dy
       write(ctx, scene, name, box.left, base, font, 'ink')
       if (caption) write(ctx, scene, caption, box.left + nameWidth, base, plain, 'ink-2')
@@ -80,27 +90,31 @@ export class Labels {
     const links = [...from.keys()]
       .filter((k) => from[k] === label.node || to[k] === label.node)
       .map((k) => ({ from: from[k]!, to: to[k]! }))
+    const margin = widestReach(scene.r)
     let best: Place = { dx: gap, dy: 4, align: 'left' }
     let least = Infinity
     for (const place of candidates(gap)) {
+      let cost = place.far ? 10 + place.far / 8 : 0
+      if (cost - KEEP >= least) break
       const wanted = boxOf(x, y, place, width, label.size)
       const box = inside(wanted, camera.width)
-      let cost = (box.top < 4 || box.bottom > camera.height - 4 ? 50 : 0) + (place.far ? 8 : 0)
       if (box.left !== wanted.left) cost += 8
-      for (const t of taken) if (overlap(box, t)) cost += 40
-      const a = camera.worldAt(box.left - 5, box.top - 5)
-      const b = camera.worldAt(box.right + 5, box.bottom + 5)
+      let covered = box.top < 4 || box.bottom > camera.height - 4 ? 3 : 0
+      for (const t of taken) if (overlap(box, t)) covered += 2
+      const a = camera.worldAt(box.left - margin, box.top - margin)
+      const b = camera.worldAt(box.right + margin, box.bottom + margin)
       grid.within(a.x, a.y, b.x, b.y, (i) => {
-        const [px, py] = [sx[i]!, sy[i]!]
-        if (px > box.left - 5 && px < box.right + 5 && py > box.top - 5 && py < box.bottom + 5)
-          cost += scene.look[i] === LOOK.leaf || scene.look[i] === LOOK.inner ? 2 : 6
-        if (px > box.left && px < box.right && py > box.top && py < box.bottom)
-          cost += i === label.node ? 100 : 20
+        const away = Math.max(box.left - sx[i]!, sx[i]! - box.right, box.top - sy[i]!, sy[i]! - box.bottom)
+        const space = i === label.node ? away : away - reach(scene.look[i]!, scene.r) + HALO
+        if (Math.min(away, space) < 0) covered += i === label.node ? 5 : 1
+        else if (space < HALO && i !== label.node) cost += 6
       })
+      if (place.far && covered) continue
+      cost += 40 * covered
       for (const hop of path.slice(-120)) if (crosses(scene, hop, box)) cost += 3
       for (const link of links) if (crosses(scene, link, box)) cost += 3
       const same = before && before.dx === place.dx && before.dy === place.dy && before.align === place.align
-      if (same) cost -= 7
+      if (same) cost -= KEEP
       if (cost < least) {
         least = cost
         best = place
@@ -110,6 +124,7 @@ export class Labels {
   }
 }
 
+/** The places for a name, the nearest first. */
 function candidates(gap: number): Place[] {
   const near = gap * 0.7
   return [
@@ -121,9 +136,32 @@ function candidates(gap: number): Place[] {
     { dx: -near, dy: near + 9, align: 'right' },
     { dx: -near, dy: -near, align: 'right' },
     { dx: near, dy: near + 9, align: 'left' },
-    { dx: 0, dy: -gap - 16, align: 'center', far: true },
-    { dx: 0, dy: gap + 26, align: 'center', far: true },
+    ...FAR.flatMap((far) =>
+      Array.from({ length: DIRECTIONS }, (_, i): Place => {
+        const angle = (2 * Math.PI * i) / DIRECTIONS
+        const [u, v] = [Math.cos(angle), Math.sin(angle)]
+        const align = u > 0.1 ? 'left' : u < -0.1 ? 'right' : 'center'
+        return { dx: (gap + far) * u, dy: (gap + far + 5) * v + 4, align, far }
+      }),
+    ),
   ]
+}
+
+/** A thin line from a node to the nearest point of its name. It is dotted, so that it does not look like a link. */
+function paintLeader(ctx: CanvasRenderingContext2D, scene: Scene, node: number, box: Box): void {
+  const [x, y] = [scene.sx[node]!, scene.sy[node]!]
+  const dx = Math.max(box.left - 2, Math.min(box.right + 2, x)) - x
+  const dy = Math.max(box.top, Math.min(box.bottom, y)) - y
+  const start = Math.min(1, reach(scene.look[node]!, scene.r) / Math.hypot(dx, dy))
+  ctx.strokeStyle = scene.theme.color.ink
+  ctx.lineWidth = 1.2
+  ctx.lineCap = 'butt'
+  ctx.setLineDash([1.5, 2])
+  ctx.beginPath()
+  ctx.moveTo(x + start * dx, y + start * dy)
+  ctx.lineTo(x + dx, y + dy)
+  ctx.stroke()
+  ctx.setLineDash([])
 }
 
 function boxOf(x: number, y: number, place: Place, width: number, size: number): Box {
