@@ -25,6 +25,8 @@ const WHOLE: Frame = { scale: 1, x: 0, y: 0 }
 
 export interface OverlayOptions extends PictureOptions {
   history?: Attachments
+  /** Receives the size of the structure that is shown, in words. */
+  onSize?(size: string): void
 }
 
 export class OverlayView extends Picture {
@@ -244,6 +246,7 @@ export class OverlayView extends Picture {
         bottom: y + height * scale - (split ? ROW : PADDING),
       },
     })
+    this.options.onSize?.(this.figure.drawing.size ?? '')
     this.stale = { drawing: false, ground: true, live: true }
   }
 

@@ -20,7 +20,6 @@ const healed: Summary = {
   checked: true,
   layers: [],
   parts: [{ size: 209, wrong: 0, since: 1 }],
-  ringLength: 416,
   stopwatch: { phase: 'healing', cause: null, more: 0, start: 62, stop: null },
   version: 1,
 }

@@ -27,6 +27,7 @@
   let host: HTMLElement
   let overlay = $state.raw<Overlay | null>()
   let zoomed = $state(false)
+  let size = $state('')
 
   onMount(() => {
     structure.load().then(
@@ -40,6 +41,7 @@
       ...inputOf(shown),
       history: shown.attachments,
       fixed: !main,
+      onSize: (text) => (size = text),
       onCamera: () => (zoomed = made.isZoomed),
     })
     view = made
@@ -66,8 +68,6 @@
     (!connecting && !shown.hunting && (shown.summary?.parts.length ?? 0) > 1 && structure.partitioned) ||
       structure.caption,
   )
-
-  const size = $derived((shown.summary && structure.size?.(shown.summary)) ?? '')
 </script>
 
 <section class="pane" aria-label={label}>

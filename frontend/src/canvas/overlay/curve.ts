@@ -1,4 +1,5 @@
 /** Quadratic curves: `c` is the control point. */
+import { distanceToSegment } from '../grid'
 import type { Point } from '../types'
 
 export interface Curve {
@@ -29,4 +30,19 @@ export function trace(ctx: CanvasRenderingContext2D, curve: Curve, u = 1): void 
   const end = along(curve, u)
   ctx.moveTo(a.x, a.y)
   ctx.quadraticCurveTo(a.x + (c.x - a.x) * u, a.y + (c.y - a.y) * u, end.x, end.y)
+}
+
+export const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
+
+/** A curve is measured as so many straight pieces. */
+const PIECES = 8
+
+export function distanceToCurve(curve: Curve, { x, y }: Point): number {
+  let [least, a] = [Infinity, curve.a]
+  for (let i = 1; i <= PIECES; i++) {
+    const b = along(curve, i / PIECES)
+    least = Math.min(least, distanceToSegment(x, y, a.x, a.y, b.x, b.y))
+    a = b
+  }
+  return least
 }

@@ -48,6 +48,8 @@ export interface Label extends Point {
 export interface Drawing {
   /** By node, or by position if nodes have several. */
   seats: readonly (Seat | undefined)[]
+  /** The size of the structure in words. */
+  size?: string
   /** The room at each seat, px. */
   room: { width: number; height: number }
   /** The ground shows which nodes are wrong. */

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { FLAG, LINK } from '../../run/model'
 import { SvgContext } from '../svg'
 import type { Point } from '../types'
-import { along } from './curve'
+import { along, distanceToCurve } from './curve'
 import { Figure } from './figure'
 import { paintGround } from './painter'
 import { RING } from './ring'
@@ -158,4 +158,18 @@ it('keeps all positions of the ring while it has lost several nodes', () => {
   const others = [...new Set(made.walk)].filter((v) => v !== made.walk.at(-1))
   for (const v of others.slice(0, 3)) failNode(made, v)
   expect(new Figure(RING, sceneOf(made, 1100, 560)).drawing.seats).toHaveLength(length)
+})
+
+it.each([6, 9, 12, 17])('no node inside a ring of %i nodes stands on a shortcut', (n) => {
+  for (let leaf = 1; leaf < n; leaf++) {
+    const made = example(n)
+    if (made.state.parent.includes(leaf)) continue
+    made.state.part[leaf] = 1
+    made.world.from.forEach((v, k) => (made.state.link[k]! &= [v, made.world.to[k]].includes(leaf) ? 0 : ~0))
+    const figure = new Figure(RING, sceneOf(made, 1100, 560))
+    const inside = figure.seats.slice(figure.drawing.seats.length)
+    expect(inside.map((seat) => seat?.node)).toEqual([leaf])
+    for (const { from, to } of figure.links)
+      expect(distanceToCurve(figure.curve(from, to), inside[0]!)).toBeGreaterThan(figure.marks.radius)
+  }
 })

@@ -3,10 +3,9 @@
  * nodes and links stay in the picture, so that they can be restored there.
  */
 import { hasFailed, isAlive, isCut, type DrawnLink } from '../failures'
-import { distanceToSegment } from '../grid'
 import { LinkKind, linkKind } from '../tree'
 import type { Hit, Point, Via } from '../types'
-import { along, straight, type Curve } from './curve'
+import { along, apart, distanceToCurve, straight, type Curve } from './curve'
 import type { Drawing, Overlay, Scene, Seat, SeatLink } from './drawing'
 import { Marks, scaleOf } from './nodes'
 
@@ -18,8 +17,6 @@ const MOST_WAITING = 12
 const MOST_UNORDERED = 64
 /** How far from a seat and from a link the pointer may be, px. */
 const REACH = { mouse: [18, 5], touch: [28, 14], keyboard: [0, 0] } as const
-/** A curve is measured as so many straight pieces. */
-const PIECES = 8
 
 export class Figure {
   readonly ends: Overlay['ends']
@@ -145,7 +142,7 @@ export class Figure {
     if (k < 0 && seat < 0) seat = nearest(seats, toSeat, marks.radius + linkReach / 2)
     if (k < 0 && seat < 0) {
       const lines = [...this.links, ...this.loose, ...this.failed].map((way) => this.drawn(way))
-      k = link([...hops, ...lines], ({ curve }) => toCurve(curve, at), linkReach)
+      k = link([...hops, ...lines], ({ curve }) => distanceToCurve(curve, at), linkReach)
     }
     if (k >= 0) return { hit: { link: k }, seat: -1 }
     if (seat < 0) seat = drawing.seatAt?.(at) ?? nearest(seats, toSeat, marks.radius + seatReach)
@@ -179,8 +176,6 @@ function rowBelow({ box }: Scene, nodes: readonly number[]): Seat[] {
   }))
 }
 
-const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
-
 /** The index of the item with the least distance below `reach`; -1: none. */
 function nearest<T>(items: readonly T[], distance: (item: T) => number, reach: number): number {
   let best = -1
@@ -189,14 +184,4 @@ function nearest<T>(items: readonly T[], distance: (item: T) => number, reach: n
     if (found < reach) [best, reach] = [i, found]
   })
   return best
-}
-
-function toCurve(curve: Curve, { x, y }: Point): number {
-  let [least, a] = [Infinity, curve.a]
-  for (let i = 1; i <= PIECES; i++) {
-    const b = along(curve, i / PIECES)
-    least = Math.min(least, distanceToSegment(x, y, a.x, a.y, b.x, b.y))
-    a = b
-  }
-  return least
 }

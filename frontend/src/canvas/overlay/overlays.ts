@@ -1,6 +1,5 @@
 /** The structures that can be drawn, by the name that layers declare in `overlays`. The first that is built is shown. */
 import type { Summary } from '../../run/measures/summary'
-import { count } from '../../util/format'
 import type { Overlay } from './drawing'
 import { RING } from './ring'
 
@@ -8,8 +7,6 @@ export interface Structure {
   title: string
   /** How to read it. */
   caption: string
-  /** Its size in words. */
-  size?(summary: Summary): string
   /** Whether this network has anything to show; default: it has. */
   suits?(summary: Summary): boolean
   /** Replaces the caption while the network is partitioned. */
@@ -25,13 +22,6 @@ export const OVERLAYS: Readonly<Record<string, Structure>> = {
       'A walk around the spanning tree gives a node one position for each visit. Links outside the tree are shortcuts across the ring. Amber: wrong position.',
     partitioned:
       'Each partition has its own ring. A node of another partition is drawn inside this ring only if a cut link leads to it. Click a partition below to see its ring.',
-    size({ ringLength, parts }) {
-      // A tree of n nodes makes a ring of 2(n − 1) positions.
-      const due = Math.max(0, 2 * ((parts[0]?.size ?? 0) - 1))
-      if (!ringLength) return 'not closed yet'
-      if (ringLength === due) return `${count(due)} positions`
-      return `${count(ringLength)} → ${count(due)}${due < 1000 ? ' positions' : ''}`
-    },
     load: async () => RING,
   },
   zones: {

@@ -33,3 +33,9 @@ test('nodes that are still choosing their links are not called partitions', () =
     { text: '5 nodes not connected yet', root: -1 },
   ])
 })
+
+test('the whole line leads to the only other partition', () => {
+  expect(describeParts([{ root: 1, names: ['b'] }], () => true)).toEqual([
+    { text: 'Other partition: node b', root: 1 },
+  ])
+})

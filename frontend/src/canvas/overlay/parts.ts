@@ -3,12 +3,12 @@ import { count, plural } from '../../util/format'
 import type { Theme } from '../theme'
 
 export interface OtherPart {
-  /** The node that a click selects, which brings its partition into the picture; -1: none. */
+  /** The node that a click selects, which brings its partition into the picture. */
   root: number
   names: string[]
 }
 
-/** A piece of the line, and the node that a click on it selects. */
+/** A piece of the line, and the node that a click on it selects; -1: none. */
 export interface Piece {
   text: string
   root: number
@@ -40,11 +40,14 @@ export function describeParts(
     return [plain(`${plural(nodes, 'node')} not connected yet`)].filter(({ text }) => fits(text))
   const noun = parts.length > 1 ? 'partitions' : 'partition'
   const unit = nodes > 1 ? 'nodes' : 'node'
-  const line = (start: string, texts: string[], end = ''): Piece[] => [
-    plain(start),
-    ...texts.flatMap((text, i) => [plain(i ? ', ' : ''), { text, root: parts[i]!.root }]),
-    plain(end),
-  ]
+  const line = (start: string, texts: string[], end = ''): Piece[] =>
+    parts.length === 1
+      ? [{ text: start + texts[0] + end, root: parts[0]!.root }]
+      : [
+          plain(start),
+          ...texts.flatMap((text, i) => [plain(i ? ', ' : ''), { text, root: parts[i]!.root }]),
+          plain(end),
+        ]
   const wordings: Piece[][] = []
   if (nodes <= MOST_NAMES) {
     const named = parts.map(({ names }) => names.join(' + '))

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { createState, FLAG, LINK, type State } from '../../run/model'
 import { Circle } from './circle'
 import { along } from './curve'
-import { partsOf, ringOf, shortcuts, stepBetween, tickStep } from './positions'
+import { partsOf, ringOf, shortcuts, sizeOf, stepBetween, tickStep } from './positions'
 import { groupPositions } from './ring'
 import { worldOf } from '../../run/worldFixture'
 
@@ -101,6 +101,18 @@ describe('the ring', () => {
       { part: 1, size: 1, root: 5 },
     ])
     expect(ringOf(s, 1)).toMatchObject({ members: 1, length: 1 })
+  })
+
+  it('keeps its length in a partition that has just lost the root, and has its own size in words', () => {
+    const s = example()
+    s.part.set([0, 0, 0, 0, 1, 1])
+    expect(ringOf(s, 1)).toMatchObject({ length: 10, members: 2, placed: 2 })
+    expect(partsOf(s)[1]).toEqual({ part: 1, size: 2, root: 4 })
+    expect([0, 1].map((part) => sizeOf(ringOf(s, part)))).toEqual(['10 → 6 positions', '10 → 2 positions'])
+    s.ringLength.set([6, 6, 6, 6, 0, 0])
+    expect([0, 1].map((part) => sizeOf(ringOf(s, part)))).toEqual(['6 positions', '2 positions to fill'])
+    s.part[5] = 2
+    expect(sizeOf(ringOf(s, 2))).toBe('A single node has no ring')
   })
 
   it('has a shortcut for the one link that is not in the tree', () => {

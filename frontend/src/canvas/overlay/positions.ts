@@ -1,11 +1,14 @@
 /** The virtual ring as the nodes believe it to be. It may be unfinished or contradictory. */
 import { FLAG, type State, type World } from '../../run/model'
+import { count } from '../../util/format'
 import { LinkKind, linkKind } from '../tree'
 
 export interface Ring {
   part: number
-  /** Number of positions, from the root or from the highest position known. */
+  /** The number of positions that are drawn. */
   length: number
+  /** The number of positions that the nodes believe the ring to have; 0: they do not know. */
+  believed: number
   /** Node at each position, -1 where nobody is. */
   owner: Int32Array
   /** Living nodes of this part, and how many of them have a position. */
@@ -17,6 +20,7 @@ export interface Ring {
 export interface Part {
   part: number
   size: number
+  /** Its root, or its first node while it has no root. */
   root: number
 }
 
@@ -27,7 +31,7 @@ export function partsOf(state: State): Part[] {
     const p = state.part[v]!
     if (p < 0 || !(state.flags[v]! & FLAG.alive)) continue
     let part = parts.get(p)
-    if (!part) parts.set(p, (part = { part: p, size: 0, root: -1 }))
+    if (!part) parts.set(p, (part = { part: p, size: 0, root: v }))
     part.size++
     if (state.flags[v]! & FLAG.root) part.root = v
   }
@@ -37,7 +41,6 @@ export function partsOf(state: State): Part[] {
 export function ringOf(state: State, part: number, wrongMask = FLAG.anyWrong): Ring {
   const { flags, pos, posStart, ringLength, depth } = state
   const nodes: number[] = []
-  let believed = 0
   let furthest = 0
   let deepest = 0
   for (let v = 0; v < flags.length; v++) {
@@ -45,19 +48,31 @@ export function ringOf(state: State, part: number, wrongMask = FLAG.anyWrong): R
     nodes.push(v)
     deepest = Math.max(deepest, depth[v]!)
     for (let i = posStart[v]!; i < posStart[v + 1]!; i++) furthest = Math.max(furthest, pos[i]! + 1)
-    // If several nodes believe to be the root, use the longest ring.
-    if (flags[v]! & FLAG.root) believed = Math.max(believed, ringLength[v]!)
   }
-  // A corrupted root may believe anything: a ring visits each node at most twice per link of its tree.
+  // A corrupted node may believe anything: a ring visits each node at most twice per link of its tree.
   // After failures, the nodes still hold the positions of a ring that may have had all nodes of the network.
   const most = Math.max(1, 2 * flags.length)
-  const counted = believed > 0 && believed <= most ? believed : Math.min(furthest, most)
+  // If several nodes believe to be the root, the longest ring counts. A partition that has just lost its root keeps the old ring.
+  const roots = nodes.filter((v) => flags[v]! & FLAG.root)
+  const believed = (roots.length ? roots : nodes).reduce(
+    (longest, v) => (ringLength[v]! <= most ? Math.max(longest, ringLength[v]!) : longest),
+    0,
+  )
+  const counted = believed || Math.min(furthest, most)
   let seats = seat(state, nodes, counted, wrongMask)
   // The tour around a tree of n nodes has 2 (n − 1) positions: until everybody has one the ring is drawn at least that
   // long, so that it is seen to fill up.
   const due = Math.max(counted, 2 * (nodes.length - 1))
   if (seats.placed < nodes.length && due > counted) seats = seat(state, nodes, due, wrongMask)
-  return { ...seats, part, length: seats.owner.length, members: nodes.length, deepest }
+  return { ...seats, part, length: seats.owner.length, believed, members: nodes.length, deepest }
+}
+
+/** The size of the ring in words, with the size that it will have once it is correct. */
+export function sizeOf({ believed, members }: Ring): string {
+  if (members < 2) return members ? 'A single node has no ring' : ''
+  const due = 2 * (members - 1)
+  if (believed === due) return `${count(due)} positions`
+  return believed ? `${count(believed)} → ${count(due)} positions` : `${count(due)} positions to fill`
 }
 
 /** Assigns positions to the nodes that claim them. */

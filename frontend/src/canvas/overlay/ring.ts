@@ -6,10 +6,10 @@ import { hasFailed, isAlive, linkBetween } from '../failures'
 import { LinkKind, linkKind } from '../tree'
 import type { Point } from '../types'
 import { Circle } from './circle'
-import { trace, type Curve } from './curve'
+import { apart, distanceToCurve, trace, type Curve } from './curve'
 import type { Drawing, Label, Overlay, Scene, Seat, SeatLink } from './drawing'
 import { halfWidth, scaleOf, thinLine } from './nodes'
-import { chordOf, ringOf, shortcuts, stepBetween, tickStep, type Ring } from './positions'
+import { chordOf, ringOf, shortcuts, sizeOf, stepBetween, tickStep, type Ring } from './positions'
 
 /** Longest spoke, and length per hop of depth. */
 const SPOKE = 33
@@ -22,6 +22,9 @@ const SAMPLE = 90
 /** Up to so many positions, subscriptions that travel over the tree are drawn too. */
 export const MOST_POSITIONS = 64
 
+/** The radii of the circles for nodes inside the ring, as shares of its radius, and the places on each circle. */
+const INNER = [0.58, 0.7, 0.45]
+const PLACES = 48
 /** The label of a node inside the ring reaches this far beyond its mark, towards the middle, px. */
 const LABEL = 28
 /** A picture that is smaller has no room for numbers, px. */
@@ -105,6 +108,7 @@ function draw(scene: Scene): Drawing {
   }
   return {
     seats,
+    size: sizeOf(ring),
     room: roomOn(g),
     showsWrong: measures.hop > 0,
     order: [...owner.keys()],
@@ -139,7 +143,7 @@ function withFailed({ world, state }: Scene, owner: Int32Array): Int32Array {
   })
 }
 
-/** Seats on a smaller circle, each as near as possible to a position of one of the node's neighbours. */
+/** Seats on smaller circles, each as near as possible to a position of one of the node's neighbours. */
 function placeInside(
   scene: Spokes,
   owner: Int32Array,
@@ -155,18 +159,28 @@ function placeInside(
     if (near.has(a) && first.has(b)) near.set(a, first.get(b)!)
     if (near.has(b) && first.has(a)) near.set(b, first.get(a)!)
   })
-  const radius = g.radius * 0.58
-  const slots = Math.max(nodes.length, Math.floor((2 * Math.PI * radius) / (36 * scaleOf(scene))))
-  const inner = new Circle(g.cx, g.cy, radius, slots)
-  const covers = (slot: number): boolean =>
-    coversMiddle(scene, inner.at(slot)) ||
-    avoid.some(({ x, y }) => Math.hypot(inner.at(slot).x - x, inner.at(slot).y - y) < 24 * scaleOf(scene))
-  const taken = new Set([...Array(slots).keys()].filter(covers).slice(0, slots - nodes.length))
+  const gap = 36 * scaleOf(scene)
+  const circles = INNER.map((share) => new Circle(g.cx, g.cy, share * g.radius, PLACES))
+  // A node on a shortcut would seem to be linked to its ends. A large ring has no space between its shortcuts.
+  const lines = g.length > MOST_POSITIONS ? [] : scene.chords.map(({ from, to }) => g.chord(from, to))
+  const places = circles.flatMap((circle, depth) =>
+    Array.from({ length: PLACES }, (_, i) => {
+      const at = circle.at(i)
+      const covers = coversMiddle(scene, at) || avoid.some((sign) => apart(sign, at) < (2 * gap) / 3)
+      const onLine = lines.some((line) => distanceToCurve(line, at) < 0.4 * gap)
+      return { at, turn: i / PLACES, cost: (covers ? 4 : 0) + (onLine ? 1 : 0) + 0.05 * depth }
+    }),
+  )
   return nodes.map((node) => {
-    let slot = Math.round((near.get(node)! / Math.max(1, g.length)) * slots) % slots
-    while (taken.has(slot)) slot = (slot + 1) % slots
-    taken.add(slot)
-    return { node, ...inner.at(slot) }
+    const wanted = near.get(node)! / Math.max(1, g.length)
+    const costOf = ({ turn, cost }: (typeof places)[number]): number =>
+      cost + Math.min(Math.abs(turn - wanted), 1 - Math.abs(turn - wanted))
+    const { at } = places.reduce((best, place) => (costOf(place) < costOf(best) ? place : best))
+    for (const place of places) {
+      const overlap = 1 - apart(place.at, at) / gap
+      if (overlap > 0) place.cost += 8 * (1 + overlap)
+    }
+    return { node, ...at }
   })
 }
 

@@ -15,7 +15,6 @@ function model(): Model {
   state.parent.set([-1, 0, -1, -1])
   state.root.set([0, 0, 2, -1])
   state.part.set([0, 0, 1, -1])
-  state.ringLength.fill(2)
   return {
     world: worldOf(['a', 'b', 'c', 'd'], [], { epoch: 0, root: 0, channels: ['c'] }),
     state,
@@ -30,7 +29,7 @@ describe('a summary', () => {
   it('counts nodes, and what is wrong in every part', () => {
     const since: (number | null)[] = []
     const s = summarise(model(), [{ name: 'tree', title: 'Tree' }], since, new Stopwatch().read())
-    expect(s).toMatchObject({ alive: 3, joined: 3, subscribers: 1, wrong: 1, ringLength: 2 })
+    expect(s).toMatchObject({ alive: 3, joined: 3, subscribers: 1, wrong: 1 })
     expect(s.parts).toEqual([
       { size: 2, wrong: 0, since: null },
       { size: 1, wrong: 1, since: null },

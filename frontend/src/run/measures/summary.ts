@@ -46,7 +46,6 @@ export interface Summary {
   judgedUpTo?: string | undefined
   /** Connected parts, largest first. */
   parts: Part[]
-  ringLength: number
   stopwatch: Reading
   /** Rises with every change of the nodes' state. */
   version: number
@@ -65,7 +64,7 @@ export function summarise(
 ): Summary {
   const parts: Part[] = []
   const roots: Map<number, number>[] = []
-  let [alive, wrong, lost, learned, learning, subscribers, clients, ringLength] = [0, 0, 0, 0, 0, 0, 0, 0]
+  let [alive, wrong, lost, learned, learning, subscribers, clients] = [0, 0, 0, 0, 0, 0, 0]
   const { healing } = state
   for (let v = 0; v < world.n; v++) {
     const flags = state.flags[v] ?? 0
@@ -73,7 +72,6 @@ export function summarise(
     alive++
     if (flags & FLAG.subscriber) subscribers++
     if (state.home[v] !== v || state.broker[v] !== v) clients++
-    if (flags & FLAG.root && (state.part[v] ?? -1) <= 0) ringLength = state.ringLength[v] ?? 0
     const is = flags & FLAG.anyWrong ? 1 : 0
     wrong += is
     if (flags & healing.place) lost++
@@ -133,7 +131,6 @@ export function summarise(
     })),
     judgedUpTo: top === declared.at(-1)?.name ? undefined : titles.get(top),
     parts,
-    ringLength,
     stopwatch,
     version: state.version,
   }
