@@ -38,7 +38,6 @@ const STEPS: Step[] = [
       [/\btree\b/i, 'join into a tree'],
       [/\bring\b/i, 'a ring around that tree'],
       [/pub\/sub/i, 'route to the subscribers (pub/sub)'],
-      [/\bround/i, 'A round is one turn'],
     ],
   },
   {
@@ -53,7 +52,16 @@ const STEPS: Step[] = [
     ],
   },
 ]
-const NEVER_EXPLAINED = [/\bwave\b/i, /\bPUB\b/, /\bSUB\b/, /legitimate/i, /\bflood/i, /overlay/i, /digest/i]
+const NEVER_EXPLAINED = [
+  /\bround/i,
+  /\bwave\b/i,
+  /\bPUB\b/,
+  /\bSUB\b/,
+  /legitimate/i,
+  /\bflood/i,
+  /overlay/i,
+  /digest/i,
+]
 
 /** The tab's title and all text that is drawn, without the text for screen readers only. */
 const visibleText = (page: Page): Promise<string> =>

@@ -18,7 +18,9 @@
   const watch = $derived(run.summary?.stopwatch)
   const isHealed = $derived(watch?.phase === 'legitimate' && Boolean(watch.cause))
   const partitions = $derived(run.summary?.parts.length ?? 1)
-  const whatHealed = $derived(partitions > 1 ? `each of the ${partitions} separate parts` : 'the network')
+  const whatHealed = $derived(
+    partitions > 1 ? `each of the ${partitions} partitions, which cannot reach each other,` : 'the network',
+  )
   let sending = $state(false)
 
   /** The publisher of the earlier report sends another, so that only the fault can change the way. */
@@ -81,7 +83,7 @@
     }),
     layers: () => ({
       title: 'It healed layer by layer.',
-      text: 'Four rows of the timeline each show a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong. A round is one turn for every router.',
+      text: 'Four rows of the timeline each show a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong.',
       action: 'Next',
       next,
     }),

@@ -7,6 +7,7 @@
   import { durationText, clock, count, plural, percentOf, times } from '../util/format'
   import { onTick } from '../state/animationLoop'
   import { exposeTimes } from '../state/hook'
+  import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { WINDOW_S } from '../run/measures/deliveryRatio'
@@ -143,7 +144,7 @@
     const [seconds, rounds] = [recovery?.seconds[layer], recovery?.rounds[layer]]
     if (!seconds || typeof rounds !== 'number' || !countsFrom(run.summary?.stopwatch, recovery?.t))
       return `${media.narrow ? '' : 'since '}${clock(since, 0)}`
-    if (media.narrow) return durationText(seconds)
+    if (media.narrow || introduction.chapter) return durationText(seconds)
     return `${durationText(seconds)}, ${plural(rounds, 'round')}`
   }
 
@@ -151,7 +152,7 @@
     const seconds = recovery?.seconds[layer]
     if (!recovery || !seconds) return `All correct since ${clock(since, 1)}`
     const cause = recovery.t > 0 ? `the latest change, at ${clock(recovery.t, 1)}` : 'the start'
-    return `All correct ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after ${cause}; since ${clock(since, 1)}`
+    return `All correct ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after ${cause}; since ${clock(since, 1)}. A round is one turn for every node.`
   }
 
   /** The offered speed that is nearest to the present one. */
