@@ -36,7 +36,7 @@ test('why one subscriber missed a publication, and the way to another', async ({
   await expect(rows).toHaveCount(2)
   await rows.nth(1).getByRole('button', { name: '0 to 1' }).click()
   await expect(page.getByTestId('why-hop')).toContainText('0 → 1')
-  await expect(page.getByTestId('why-hop')).toContainText('node 1 told this, by SUB')
+  await expect(page.getByTestId('why-hop')).toContainText('this was set by SUB from node 1')
 
   await page.getByRole('button', { name: 'Messages', exact: true }).click()
   const diagram = page.getByTestId('diagram')
@@ -77,7 +77,7 @@ test('who set a fact and a routing entry of a node @slow', async ({ page }) => {
   await page.getByRole('button', { name: '1, distance 2: who set this?' }).click()
   await page.getByRole('row').getByRole('button', { name: '4' }).first().click()
   await expect(origin).toHaveText(
-    /^At 00:\d\d\.\d node 3 told this, by SUB\. Node 4 had begun it, on a timer/,
+    /^At 00:\d\d\.\d this was set by SUB from node 3\. Node 4 had begun it, on a timer/,
   )
 })
 

@@ -224,7 +224,8 @@ def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any
     note = f"{about} {names[c]}. {found['note']}"
     marked = sum(row["in_use"] for row in rows)
     if used is not None and marked:
-        note += f" {used.id} used the marked {'entry' if marked == 1 else 'entries'}."
+        rows_text = "row" if marked == 1 else "rows"
+        note += f" The last publication that this node sent, {used.id}, used the pink {rows_text}."
     return {
         "title": found["title"],
         "columns": [name for name, _ in found["columns"]],

@@ -143,7 +143,7 @@ def in_words(origin: Origin, names: Sequence[str]) -> str:
         sender = names[last.sender]
         text += f", because of {last.name} from {sender}"
         if not origin.on_timer:
-            text = f"{sender} told this, by {last.name}"
+            text = f"this was set by {last.name} from {sender}"
         if first is not last:
             text += f". {capitalised(names[first.sender])} had begun it"
         else:

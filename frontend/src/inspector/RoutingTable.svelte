@@ -29,7 +29,6 @@
       .map((name, i) => ({ name, i }))
       .filter(({ name }) => !(media.narrow && /candidate/i.test(name))),
   )
-  const used = $derived(table.rows.some((row) => row.in_use))
   const wrong = $derived(up && table.rows.some((row) => row.wrong))
 </script>
 
@@ -87,7 +86,6 @@
   <p>No entries.</p>
 {/if}
 <p class="help">
-  {#if used}<b class="pub">In use</b> by the latest publication.{/if}
   {#if wrong}<span class="stale">Wrong</span>: not correct yet.{/if}
   {table.note}
   {#if table.rows.length}Click an entry to see who set it.{/if}
@@ -176,9 +174,5 @@
   }
   .help {
     margin-top: 5px;
-  }
-  .pub {
-    color: var(--pub);
-    font-weight: 600;
   }
 </style>

@@ -40,7 +40,7 @@ def test_the_way_of_a_publication_and_why_another_was_lost(server: Serving) -> N
     found = server.http.get(
         f"/api/sessions/{session['id']}/nodes/{entry['node']}/origin", params=asked
     ).json()
-    assert found["text"].startswith("node 1 told this, by SUB. Node 4 had begun it")
+    assert found["text"].startswith("this was set by SUB from node 1. Node 4 had begun it")
     assert [m["sender"] for m in found["messages"]] == ["1", "2", "3", "4"]
     assert entry["t"] - 10.0 < found["t"] < entry["t"]
     (row,) = second["rows"]

@@ -119,4 +119,4 @@ def test_a_request_is_named() -> None:
     run, start = replays(flooded, 20.3)
     read = entries(run.protocol.layer("filters"), 0, 20.3)
     text = in_words(origin(start, read, 1, 0, 20.3), run.network.names)
-    assert text == "node 2 told this, by SUB. Node 3 had begun it, when asked to subscribe."
+    assert text == "this was set by SUB from node 2. Node 3 had begun it, when asked to subscribe."

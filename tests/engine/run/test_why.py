@@ -188,7 +188,7 @@ def test_a_hop_names_the_entry_that_decided_it_and_who_had_told_it() -> None:
         ]
         assert 30.0 - 3.3 < found.messages[-1].sent < found.t < 30.0
         begun = ". Node 3 had begun it, on" if k < 2 else ", sent on"
-        text = f"node {k + 1} told this, by SUB{begun} a timer that runs every 3 s."
+        text = f"this was set by SUB from node {k + 1}{begun} a timer that runs every 3 s."
         assert in_words(found, run.network.names) == text
 
 
