@@ -23,7 +23,7 @@
     if (stepping.message) return stepping.message
     if (pointed) return pointed.caption
     if (call) return callText(call, name)
-    if (typeof trace === 'string' && run.edited && trial.mistake?.line)
+    if (typeof trace === 'string' && trial.runsTried && trial.mistake?.line)
       return `The run stopped at an error in line ${trial.mistake.line}.`
     if (typeof trace === 'string') return `The lines that ran cannot be shown: ${trace}.`
     if (stepping.busy) return 'Searching…'

@@ -26,7 +26,7 @@
   let view = $state.raw<EditorView>()
   const key = ownKey(draft.origin)
   const differenceSlot = new Compartment()
-  const mistake = $derived(trial.code?.origin === draft.origin ? trial.mistake : null)
+  const mistake = $derived(trial.isAboutDraft ? trial.mistake : null)
 
   function create(parent: HTMLElement): () => void {
     const made = new EditorView({

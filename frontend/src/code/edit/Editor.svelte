@@ -36,8 +36,7 @@
   /** The template and the exercises are no protocols of the sandbox. */
   const beside = $derived(original ?? protocols.find(({ name }) => name === previous))
   const canRun = $derived(draft.name !== '' && run.scenario !== null)
-  const isTried = $derived(trial.code?.origin === draft.origin)
-  const mistake = $derived(isTried ? trial.mistake : null)
+  const mistake = $derived(trial.isAboutDraft ? trial.mistake : null)
 
   const report = (error: unknown): void => void (trial.problem = asProblem(error))
 
@@ -117,11 +116,11 @@
   {#if draft.name}
     {#key draft.name}<CodeField bind:this={field} showsDifference={showsDifference && draft.changed} />{/key}
   {:else}<div class="grow"></div>{/if}
-  {#if isTried && trial.printed.length}<Printed printed={trial.printed} />{/if}
+  {#if trial.isAboutDraft && trial.printed.length}<Printed printed={trial.printed} />{/if}
 
   <div class="notes scroll">
     {#if showsDifference && !draft.changed}<p class="help">The code is the same as the original.</p>{/if}
-    {#if isOther && !(run.edited && (trial.busy || mistake))}
+    {#if isOther}
       <p class="help" data-testid="other-code">
         The map shows {run.edited ? 'an earlier run' : `the built-in ${run.protocol?.title}`}. Run, Play and
         Step use this code.

@@ -36,11 +36,17 @@ class Trial {
   /** The sandbox has `code`, so its output is about that. */
   private isLoaded = false
 
+  /** Whether the run that is shown executes the code that was tried last, so that `mistake` is about this run. */
+  readonly runsTried = $derived(this.code !== null && sandbox.code?.text === this.code.text)
   /** Whether the run that is shown executes the code in the editor. */
   readonly runsDraft = $derived(
     run.edited && run.protocol?.name === sandbox.protocol?.name
-      ? sandbox.code?.text === draft.text
+      ? this.runsTried && this.code?.text === draft.text
       : !draft.changed && draft.origin === run.protocol?.name,
+  )
+  /** Whether `mistake` and `printed` are about the draft. A reset of the draft makes them obsolete. */
+  readonly isAboutDraft = $derived(
+    this.code?.origin === draft.origin && (draft.changed || this.code.text === draft.text),
   )
 
   constructor() {
@@ -87,6 +93,8 @@ class Trial {
     const { protocol, mistake, printed } = await sandbox.load(code.file, code.text)
     if (code !== this.code) return null
     Object.assign(this, { mistake, printed, isLoaded: protocol !== null })
+    // A run that played on would be taken for a run of the refused code.
+    if (protocol === null && session.owner && run.state?.playing) session.pause()
     return protocol
   }
 

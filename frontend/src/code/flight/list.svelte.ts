@@ -28,7 +28,7 @@ class FlightList {
   busy = $state(false)
   private answer = $state.raw<Answer | null>(null)
   /** The number of the run's events when the list last looked. */
-  private commands = 0
+  private eventCount = 0
   private asking = $state(false)
   private said = $state.raw({ text: '', isError: false, at: '' })
 
@@ -65,8 +65,8 @@ class FlightList {
   follow(): void {
     $effect(() => {
       // After Undo, the outcome of the latest action is no longer true.
-      if (run.events.length < this.commands) untrack(() => this.say(''))
-      this.commands = run.events.length
+      if (run.events.length < this.eventCount) untrack(() => this.say(''))
+      this.eventCount = run.events.length
     })
     $effect(() => {
       const { asked } = this
