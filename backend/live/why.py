@@ -7,6 +7,7 @@ from collections import deque
 from collections.abc import Callable
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
+from math import nextafter
 from typing import Any
 from weakref import ref
 
@@ -18,6 +19,7 @@ from engine.core.errors import ScenarioError
 from engine.run.code.files import Files
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, pending
+from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.run.why.answer import why
 from engine.run.why.layer_messages import layer_messages
@@ -93,7 +95,7 @@ def who_set(
     ids, names = tuple(run.network.ids), tuple(run.network.names)
     if node not in ids:
         raise ScenarioError("node", node, "the id of a node", "there is no such node")
-    at = run.now if t is None else min(t, track.present.now)
+    at = min(run.now if t is None else t, _latest(track.present))
     key: str | int
     if isinstance(shown, int):
         channels = run.simulation.topics.names
@@ -109,9 +111,14 @@ def who_set(
 def what_was_said(track: Track, layer: str, t: float) -> Callable[[], dict[str, Any]]:
     """Finds the messages of a layer in the second after time t. Like `who_set`, and with the same errors."""
     run, past = track.present, Past(track.present.scenario, track.snapshots)
-    found, at = _layer(run, layer), max(0.0, min(t, run.now))
-    until = min(at + SAID_S, run.now)
+    found, at = _layer(run, layer), max(0.0, min(t, _latest(run)))
+    until = min(at + SAID_S, _latest(run))
     return lambda: layer_messages(past.start, found, at, until)
+
+
+def _latest(run: Run) -> float:
+    """The latest time that a replay can reach. The moment at which a rule raised an error has no end."""
+    return nextafter(run.now, 0.0) if has_stopped(run) else run.now
 
 
 def _layer(run: Run, name: str) -> Layer:

@@ -10,6 +10,11 @@ from engine.plugins import blame
 Method = TypeVar("Method", bound=Callable[..., Any])
 
 
+def has_stopped(run: object) -> bool:
+    """Whether a rule has raised an error, after which the run cannot continue."""
+    return "mistake" in vars(run)
+
+
 def blames_plugin(method: Method) -> Method:
     """For methods of a run. They raise PluginError, with the exception as its cause.
 

@@ -14,13 +14,14 @@ from functools import cache
 from math import nextafter
 
 from engine.core.declare import NONE
-from engine.core.errors import ScenarioError
+from engine.core.errors import PluginError, ScenarioError
 from engine.core.port import LOCAL
 from engine.core.trace import DELIVER, RECV, SEND, Record
 from engine.run.code.files import Files, Place
 from engine.run.code.outputs import Output, watch_outputs
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, is_final, is_travelling, pending
+from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.run.simulation import Simulation
 from engine.run.why.case import Case, Reason, decided_by
@@ -92,7 +93,7 @@ def why(
     sent_at = _watch_sends(run, publication.number, files or Files(run.protocol))
     run.watch("publications")
     events = run.events
-    if not run.advance(publication.t, MOST_EVENTS):
+    if not _advance(run, publication.t, MOST_EVENTS):
         problem = "the run would have to be replayed for too long"
         raise ScenarioError("publication", publication.id, "a later one", problem)
     parents = None
@@ -133,6 +134,13 @@ def why(
     )
 
 
+def _advance(run: Run, t: float, budget: int | None = None) -> bool:
+    """Like `Run.advance`. If a rule's error has stopped the run, the replay ends at the same error."""
+    with suppress(PluginError):
+        return run.advance(t, budget)
+    return True
+
+
 def _watch_sends(run: Run, number: int, files: Files) -> dict[int, Place]:
     """Fills up with the lines that send messages of this publication."""
     found: dict[int, Place] = {}
@@ -149,7 +157,7 @@ def _pending_at(start: Start, replay: Run, number: int, now: float) -> dict[int,
     """The pending deliveries at time `now`, which `replay` may not have reached."""
     if replay.now < now and not is_final(replay, replay.publications[number - 1]):
         replay = start(now)
-        replay.advance(now)
+        _advance(replay, now)
     return pending(replay, replay.publications[number - 1])
 
 
@@ -162,7 +170,7 @@ def _play(
     left.note(run.simulation, publication, missed)
 
     def advance(t: float) -> bool:
-        return run.advance(t, max(1, last_event - run.events))
+        return _advance(run, t, max(1, last_event - run.events))
 
     def waiting() -> set[int]:
         return missed & pending(run, replayed).keys() if missed else set()
@@ -176,6 +184,8 @@ def _play(
             advance(due)
             left.note(run.simulation, publication, before)
         records += run.drain()
+        if has_stopped(run):
+            break
         if run.now >= end:
             if end >= now or not (waiting() or read(records, kinds, publication.number).under_way()):
                 break
@@ -194,7 +204,7 @@ def _teller(
         run = start(max(0.0, publication.t - LOOK_BACK_S))
         nodes = {look.node for look in watch.looks.values() if look.wrong}
         found = ChangeWatch(run, nodes, entries(watch.layer, publication.channel, publication.t))
-        done = run.advance(until, MOST_EVENTS)
+        done = _advance(run, until, MOST_EVENTS)
         found.take_records()
         return found if done else None
 
