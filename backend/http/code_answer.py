@@ -96,7 +96,8 @@ class StateTable(BaseModel):
     index: str = Field(description="what the rows stand for, such as `slot`; empty: there is only one row")
     columns: list[StateColumn]
     rows: list[StateRow]
-    has_more: bool = Field(description="whether rows are left out")
+    has_more: bool = Field(description="whether rows are left out for lack of space")
+    has_unused: bool = Field(description="whether rows are left out that still have their initial values")
 
 
 class RuleCall(BaseModel):

@@ -1,6 +1,7 @@
 """A node's variables as tables, with the entries that a rule has changed.
 
 Variables of one layer that have the same axes share a table: a column for each variable, and a row for each index.
+Rows that are not in use are left out: ring positions that a node does not have, and the untouched rows of a store.
 """
 
 from collections import defaultdict
@@ -9,6 +10,7 @@ from itertools import islice
 from typing import Any
 
 from engine.core.declare import Field, fields
+from engine.layers.virtual_ring import Ring
 from engine.run.code import words
 from engine.run.code.variables import Change
 from engine.run.simulation import Simulation
@@ -16,6 +18,8 @@ from engine.run.simulation import Simulation
 MOST_ROWS = 12
 Indices = tuple[int, ...]
 HEADINGS = {"pos": "own position k", "near": "position of the neighbour"}
+MEANINGFUL = {"slot", "channel", "pos", "near"}
+"""Along these axes, each row is about something that exists, so its initial values are information too."""
 
 
 def tables(simulation: Simulation, v: int, changes: Sequence[Change]) -> list[dict[str, Any]]:
@@ -28,7 +32,7 @@ def tables(simulation: Simulation, v: int, changes: Sequence[Change]) -> list[di
         own = [change for change in changes if change.key == layer.key]
         for axes, group in groups.items():
             table = _table(simulation, v, layer.key, axes, group, own)
-            if table["rows"]:
+            if table["rows"] or (table["has_unused"] and layer is simulation.spec.layers[-1]):
                 found.append({"title": layer.title, **table})
     return sorted(found, key=lambda t: all(cell["old"] is None for row in t["rows"] for cell in row["cells"]))
 
@@ -40,13 +44,19 @@ def _table(
     values = {field.name: getattr(state, field.name)[v] for field in group}
     group = [field for field in group if not field.axes or values[field.name] != []]
     old = {(c.field.name, _row_of(c.field, c.indices)): c.old for c in changes if c.field in group}
-    entries = (
-        _row_of(field, at)
-        for field in group[:1]
-        for at in _indices(simulation, v, field.axes, values[field.name])
-    )
+    starts = {field.name: field.kind.initial(simulation.sim.st.env, v) for field in group}
+    is_store, has_unused = not MEANINGFUL.issuperset(axes), False
+    entries: list[Indices] = []
+    for at in _indices(simulation, v, group[0].axes, values[group[0].name]) if group else ():
+        row = _row_of(group[0], at)
+        if is_store and all(_read(field, values[field.name], row) == starts[field.name] for field in group):
+            has_unused = True
+        elif len(entries) <= MOST_ROWS:
+            entries.append(row)
+        else:
+            break
     changed = (at for _, at in old if len(at) == len(axes))
-    rows = list(dict.fromkeys([*islice(changed, MOST_ROWS), *islice(entries, MOST_ROWS + 1)]))
+    rows = list(dict.fromkeys([*islice(changed, MOST_ROWS), *entries]))
 
     def cell(field: Field, at: Indices) -> dict[str, str | None]:
         was = words.entry(simulation, v, field, old[field.name, at]) if (field.name, at) in old else None
@@ -67,6 +77,7 @@ def _table(
             for at in sorted(rows[:MOST_ROWS])
         ],
         "has_more": len(rows) > MOST_ROWS,
+        "has_unused": has_unused,
     }
 
 
@@ -75,16 +86,28 @@ def _row_of(field: Field, indices: Indices) -> Indices:
     return tuple(k for axis, k in zip(field.axes, indices, strict=False) if axis != "1")
 
 
-def _indices(simulation: Simulation, v: int, axes: tuple[str, ...], value: Any) -> Iterator[Indices]:
-    """The indices of a variable's entries, without channels that the run does not use."""
+def _indices(
+    simulation: Simulation, v: int, axes: tuple[str, ...], value: Any, outer: Indices = ()
+) -> Iterator[Indices]:
+    """The indices of a variable's entries that are in use, below the indices `outer`."""
     if not axes:
-        yield ()
+        yield outer
         return
     size = len(value) if hasattr(value, "__len__") else 0
-    if axes[0] == "channel" and not simulation.spec.by_content:
-        size = min(size, max(1, len(simulation.topics.names)))
-    for k in range(size):
-        yield from ((k, *rest) for rest in _indices(simulation, v, axes[1:], _entry(value, k)))
+    in_use = _in_use(simulation, v, axes[0], outer)
+    for k in range(min(size, in_use) if isinstance(in_use, int) else size):
+        yield from _indices(simulation, v, axes[1:], _entry(value, k), (*outer, k))
+
+
+def _in_use(simulation: Simulation, v: int, axis: str, outer: Indices) -> Any:
+    """How many entries at the start of this axis are in use; None: all."""
+    if axis == "channel" and not simulation.spec.by_content:
+        return max(1, len(simulation.topics.names))
+    keys = [layer.key for layer in simulation.spec.layers if layer.state is Ring]
+    if not keys or axis not in ("pos", "near"):
+        return None
+    ring = getattr(simulation.sim.st, keys[0])
+    return ring.size[v] if axis == "pos" else _entry(ring.near_size[v], outer[-1])
 
 
 def _read(field: Field, value: Any, row: Indices) -> Any:

@@ -7,7 +7,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
 <div class="tables scroll" tabindex="0" role="group" aria-label="Variables of node {node}">
-  {#each tables as { title, index, columns, rows, has_more }, k (k)}
+  {#each tables as { title, index, columns, rows, has_more, has_unused }, k (k)}
     <table>
       <caption>{title} <span class="mute">at {node}</span></caption>
       <thead>
@@ -30,7 +30,14 @@
             {/each}
           </tr>
         {/each}
-        {#if has_more}<tr><td colspan={columns.length + 1} class="mute">and more rows</td></tr>{/if}
+        {#if has_more || has_unused}
+          <tr>
+            <td colspan={columns.length + 1} class="mute note">
+              {#if has_more}More rows are not shown.
+              {:else}All {rows.length ? 'other ' : ''}rows have their initial values.{/if}
+            </td>
+          </tr>
+        {/if}
       </tbody>
     </table>
   {/each}
@@ -71,7 +78,8 @@
     font-weight: 400;
     color: var(--ink-3);
   }
-  .index {
+  .index,
+  .note {
     font-family: var(--sans);
   }
   tbody tr {

@@ -1718,8 +1718,10 @@ export interface StateTable {
   index: string;
   columns: StateColumn[];
   rows: StateRow[];
-  /** whether rows are left out */
+  /** whether rows are left out for lack of space */
   has_more: boolean;
+  /** whether rows are left out that still have their initial values */
+  has_unused: boolean;
 }
 
 /** One engine event, or until every live node has ticked once more, or a second; pauses first. */

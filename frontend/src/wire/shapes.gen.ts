@@ -300,7 +300,7 @@ export const SHAPES = {
 
   StateRow: {"label": "string", "cells": {"list": "StateCell"}},
 
-  StateTable: {"title": "string", "index": "string", "columns": {"list": "StateColumn"}, "rows": {"list": "StateRow"}, "has_more": "boolean"},
+  StateTable: {"title": "string", "index": "string", "columns": {"list": "StateColumn"}, "rows": {"list": "StateRow"}, "has_more": "boolean", "has_unused": "boolean"},
 
   Step: {"type": {"is": ["step"]}, "what": {"is": ["event", "round", "second"]}, "back": "boolean"},
 

@@ -4,6 +4,7 @@ import pytest
 
 from engine.run.code.files import Files
 from engine.run.code.search import Position, Search, Target
+from engine.run.code.tables import tables
 from engine.run.run import Run
 from tests.engine.run.test_code import FLOODING, LINE, ROOT, next_call, played, traced
 
@@ -95,3 +96,26 @@ def test_a_call_names_its_slot_and_marks_its_changes_in_the_tables():
     assert len(marked) == len(call["changes"])
     (by_slot,) = (table for table in call["tables"] if table["index"] == "slot")
     assert [row["label"] for row in by_slot["rows"]] == ["0 (0)", "1 (2)"]
+
+
+def test_tables_list_only_the_ring_positions_that_a_node_has():
+    """The ring follows a spanning tree of the triangle, so it has 4 positions, although the nodes have 6 slots."""
+    links = [["a", "b"], ["b", "c"], ["a", "c"]]
+    topology = {"kind": "explicit", "nodes": [{"id": x} for x in "abc"], "links": links}
+    events = [{"t": 1, "do": "subscribe", "node": "c", "channel": "news"}]
+    run = played(LINE | {"topology": topology, "protocol": {"name": "psvr"}, "events": events}, 19)
+    own, known, routes = [], 0, 0
+    for v in range(3):
+        rows = {table["index"]: table["rows"] for table in tables(run.simulation, v, [])}
+        own += [row["cells"][0]["value"] for row in rows["own position k"]]
+        known += len(rows["slot, position of the neighbour"])
+        routes += len(rows["channel, own position k"])
+    assert (sorted(own), known, routes) == (["0", "1", "2", "3"], 8, 4)
+
+
+def test_a_store_lists_only_the_rows_that_were_written():
+    def stores(t):
+        found = tables(played(LINE, t).simulation, 1, [])
+        return [(len(x["rows"]), x["has_more"]) for x in found if x["has_unused"]]
+
+    assert (stores(9), stores(11)) == ([(0, False)], [(1, False)])
