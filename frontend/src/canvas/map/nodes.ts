@@ -154,6 +154,15 @@ function paintInside(
   ctx.fillText(world.names[v]!, sx[v]!, sy[v]! + r * 0.06)
 }
 
+/** Paints the name in a node again on a small disc, so that messages at the node do not hide the name. */
+export function paintNameOnTop(ctx: CanvasRenderingContext2D, scene: Scene, v: number): void {
+  ctx.fillStyle = scene.theme.color.paper
+  ctx.beginPath()
+  ctx.arc(scene.sx[v]!, scene.sy[v]!, scene.r * 0.7, 0, 2 * Math.PI)
+  ctx.fill()
+  paintInside(ctx, scene, v, LOOK.inner)
+}
+
 /** Repaints only around `changed`: clears their squares and paints every node that touches them. */
 export function repaintNodes(
   ctx: CanvasRenderingContext2D,

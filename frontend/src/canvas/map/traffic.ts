@@ -4,6 +4,8 @@ import { intactHops } from '../failures'
 import type { MessageSprites } from '../messageSprites'
 import { LOSSES } from '../../run/symbols'
 import { drawnAt, LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
+import { namedInside } from './names'
+import { paintNameOnTop } from './nodes'
 import { DOTS, type Scene } from './scene'
 
 /** Paints the path of the current publication thick, older ones thin. */
@@ -83,6 +85,8 @@ export function paintMessages(
   const { sx, sy, theme, world, r } = scene
   // Messages keep to the right, so that opposite ones do not overlap.
   const lane = Math.max(1.5, Math.min(4, r * 0.75))
+  const arrow = Math.max(4.2, Math.min(14, 2.35 * r))
+  const covered = new Set<number>()
   messageSprites.clear()
   visitFlights(flights, now, speed, longest, kinds, (k, u, strength) => {
     const a = flights.from[k]!
@@ -96,8 +100,10 @@ export function paintMessages(
     const x = sx[a]! + dx * along - Math.sin(angle) * aside
     const y = sy[a]! + dy * along + Math.cos(angle) * aside
     messageSprites.add(of, x, y, angle, strength, k)
+    const near = along < 0.5 ? a : b
+    if (namedInside(scene, near) && Math.hypot(x - sx[near]!, y - sy[near]!) < r / 2 + arrow)
+      covered.add(near)
   })
-  const arrow = Math.max(4.2, Math.min(14, 2.35 * r))
   const { losses } = flights
   visitLosses(losses, now, speed, (k, u) => {
     const [at, other] = [losses.node[k]!, losses.from[k]!]
@@ -116,4 +122,5 @@ export function paintMessages(
     )
   })
   messageSprites.paint(ctx, theme, arrow, r < DOTS ? r : Math.max(2.2, Math.min(6, 0.85 * r)))
+  for (const v of covered) paintNameOnTop(ctx, scene, v)
 }
