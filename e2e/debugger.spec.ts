@@ -77,9 +77,11 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
   const events = [...LINE.events, { t: 4, do: 'fail-node', node: '1' }]
   const expected = { what: 'delivery', by_s: 8, node: '2', publication: 1 }
   await openSession(page, { ...LINE, events, expect: expected })
-  await expect(page.getByTestId('verdict')).toContainText('Node 2 should get what 0 publishes at 5 s')
+  await expect(page.getByTestId('verdict')).toContainText('Node 2 should deliver what 0 publishes at 5 s')
   await button(page, 'Show me').click()
-  await expect(page.getByTestId('verdict')).toContainText('Node 2 has not received it by 8 s.')
+  await expect(page.getByTestId('verdict')).toContainText(
+    'Node 2 has not delivered it to its application by 8 s.',
+  )
   await expect(page.getByTestId('failing-node')).toBeVisible()
   await expect(page.getByTestId('stopwatch')).not.toContainText('All correct')
   await until(page, () => !window.ringcast.playing && window.ringcast.t === 8)
@@ -120,6 +122,20 @@ test('Play and Step run the code in the editor, and a reload offers it again @sl
   await button(page, 'Run').focus()
   await page.evaluate(() => (document.activeElement as HTMLElement).blur())
   await newRun(page, () => page.keyboard.press('Space'))
+  await expect(page.getByLabel('Printed by the code')).toContainText('second')
+
+  // Refused code pauses the earlier run, and the note stays. Without the mistake, Play starts a new run.
+  await append('; (')
+  expect(await page.evaluate(() => window.ringcast.playing)).toBe(true)
+  await button(page, 'Run').click()
+  await expect(page.getByRole('button', { name: /^Error in line/ })).toBeVisible()
+  await expect(page.getByTestId('other-code')).toContainText('an earlier run')
+  await until(page, () => !window.ringcast.playing)
+  await line(page, 'net.deliver(').click()
+  await page.keyboard.press('End')
+  for (const _ of '; (') await page.keyboard.press('Backspace')
+  await newRun(page, () => button(page, 'Play').click())
+  await expect(page.getByRole('button', { name: /^Error in line/ })).toBeHidden()
   await expect(page.getByLabel('Printed by the code')).toContainText('second')
 
   await page.reload()

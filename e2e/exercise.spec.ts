@@ -28,7 +28,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await check.getByRole('button', { name: 'Open the smallest failing run' }).click()
   await expect(page).toHaveTitle(/Counterexample: missed/)
   await expect(page.getByTestId('verdict')).toContainText(
-    /Node . should get what . publishes at 8 s exactly once\.\s+Node . has not received it/,
+    /Node . should deliver what . publishes at 8 s exactly once\.\s+Node . has not delivered it/,
   )
   await expect(page.getByTestId('failing-node')).toBeVisible()
   await expect(page.getByTestId('stopwatch')).toContainText(/this code fails at 9\.0 s|Delivery missed/)

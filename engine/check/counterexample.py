@@ -67,7 +67,8 @@ class Counterexample:
         case, failure = self.case, self.failure
         network = ", ".join(["–".join(link) for link in case.links] or case.routers)
         if case.homes:
-            network += " with " + " and ".join(map("{} at {}".format, case.clients, case.homes))
+            clients = " and ".join(map("the client {} at {}".format, case.clients, case.homes))
+            network += f" with {clients} (a client is a node whose only link is to its router)"
         if root := self.protocol.get("params", {}).get("root"):
             network += f", whose root is {root}"
         if case.delay_s is not None:

@@ -54,22 +54,19 @@ class Guard(Port):
 
     `count_routed` is not guarded, because its node is the subscriber that a statistic is about, and not the acting node.
     `check_time` is called before each rule that may act, and can end the run with an Interruption.
-    `as_shown` keeps the editor's early end of a message storm.
     """
 
     __slots__ = ("_breach", "_check_time", "_count", "_moment", "_net", "acting")
     _sim: Simulator
 
-    def __init__(
-        self, sim: Simulator, check_time: Callable[[], None] | None = None, *, as_shown: bool = False
-    ) -> None:
+    def __init__(self, sim: Simulator, check_time: Callable[[], None] | None = None) -> None:
         super().__init__(sim)
         self.acting, self._check_time = NONE, check_time
         self._moment, self._count = 0.0, 0
         self._breach: NotLocal | None = None
         self._net, sim.net = sim.net, self
         # A check in the editor must have the same verdict as elsewhere.
-        if isinstance(self._net, CheckedPort) and not as_shown:
+        if isinstance(self._net, CheckedPort):
             self._net.repeats = None
         self._wrap_rules()
         if sim.spec.origin is not None:

@@ -124,11 +124,16 @@ def faults(network: Case, protocol: Mapping[str, Any], t: float) -> Iterator[tup
             yield fault, f"A fault wrote {shown} into every entry of st.{key}.{f.name}"
 
 
+def on_line(seed: int, events: Sequence[Event] = ()) -> Case:
+    """A case on the network A–B–C."""
+    return Case(seed, LINE, tuple(pairwise(LINE)), events=tuple(events))
+
+
 def _line(seed: int, settle_s: float, channels: Sequence[str], *meanwhile: Event) -> Case:
     """Both ends subscribe to each channel, and publish after two settling times."""
     pairs = list(product((LINE[0], LINE[-1]), channels))
     events = (*requests("subscribe", 0, pairs), *meanwhile, *requests("publish", 2 * settle_s, pairs))
-    return Case(seed, LINE, tuple(pairwise(LINE)), events=events)
+    return on_line(seed, events)
 
 
 def _values(kind: Kind, env: Env, source: str, now: float) -> Sequence[float]:

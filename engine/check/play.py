@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from engine.check.domains import grown_row, stray_value
 from engine.check.failure import Failure, Kind
 from engine.check.guard import Guard, NotLocal, TimeStands
-from engine.core.checked_port import STORM
+from engine.core.checked_port import CheckedPort, MessageStorm
 from engine.core.errors import Interruption, PluginError, ScenarioError
 from engine.core.trace import DELIVER, SEND
 from engine.run.run import Run
@@ -89,7 +89,10 @@ def play(
     if judged:
         run.sample_s = SAMPLE_S
     sim = run.simulation.interpreted().sim
-    guard, seen = Guard(sim, check_time, as_shown=as_shown), Observed()
+    net = sim.net
+    guard, seen = Guard(sim, check_time), Observed()
+    if as_shown and isinstance(net, CheckedPort):
+        net.end_storms_in_editor()
     if guarded:
         guard.watch_state()
     try:
@@ -105,7 +108,7 @@ def play(
         kind, text = Kind.NOT_LOCAL, error.clause(_place(error))
     except PluginError as error:
         kind, text = Kind.RAISES, f"a rule fails in {str(error).removesuffix('.')}"
-        if as_shown and f"multiply into a {STORM}" in text:
+        if isinstance(error.__cause__, MessageStorm):
             kind, text = Kind.STORM, "the messages have multiplied so much that the editor stops the run"
     except ScenarioError as error:
         if error.path.startswith("events"):

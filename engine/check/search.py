@@ -58,7 +58,6 @@ class Checker:
         if not self.promises:
             raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
         self.protocol = {"name": name, **({"params": dict(params)} if params else {})}
-        self._params = dict(params or {})
         self.stray, self.short_cases, self.excused = "", 0, False
         self.passed: Counter[Promise] = Counter()
         self.deliveries: Counter[Promise] = Counter()
@@ -87,7 +86,7 @@ class Checker:
         if failure is not None:
             return Counterexample(self.protocol, case, failure)
         # The case above has validated the parameters. An exercise states its own limits.
-        channels = channel_names(self.spec, self._params) if self._is_judged else ()
+        channels = channel_names(self.spec, self.protocol.get("params", {})) if self._is_judged else ()
         for case in settled_cases(
             self.spec, self.promises, seed, number, trees=self._trees, channels=channels
         ):

@@ -10,13 +10,22 @@ Only the last hop is tested, because the routes further back are renewed until t
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import pairwise, product
+from itertools import product
 from typing import Any, NamedTuple
 
 from engine.check.case import Case, Event
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
-from engine.check.leases import LINE, MOST_EVENTS, faults, follow_publications, prepared, requests, traffic
+from engine.check.leases import (
+    LINE,
+    MOST_EVENTS,
+    faults,
+    follow_publications,
+    on_line,
+    prepared,
+    requests,
+    traffic,
+)
 from engine.check.networks import NAMES
 from engine.check.stated_limits import star
 
@@ -56,7 +65,7 @@ class StaleRoutes:
     def _cases(self) -> Iterator[tuple[Case, list[Probe], str]]:
         """Each case has its probes and a clause about its fault. The first case of a network has all probes."""
         first, last = LINE[0], LINE[-1]
-        line = Case(self.seed, LINE, tuple(pairwise(LINE)))
+        line = on_line(self.seed)
         ends = [Probe(a, c, b) for c in self.channels for a, b in ((first, last), (last, first))]
         quiet = self._leaving(line, ends)
         yield quiet, ends, ""

@@ -10,13 +10,13 @@ disconnected subscriber.
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import combinations, pairwise, product
+from itertools import combinations, product
 from math import ceil
 
 from engine.check.case import Case, Event
 from engine.check.domains import PLAIN
 from engine.check.generate import CHANNELS, NEED_CYCLES, Story
-from engine.check.leases import LINE, requests
+from engine.check.leases import LINE, on_line, requests
 from engine.check.model import BURST, is_connected, matches
 from engine.check.networks import ROUND, Dice, network, size_of, tree
 from engine.check.stated_limits import crowded
@@ -87,9 +87,9 @@ def settled_cases(
     if "publish" in spec.services and number % ROUND == 6:
         yield begin(3, clients=False).overflow()
     if "publish" in spec.services and number % ROUND == 7 and len(channels) > len(CHANNELS):
-        yield _on_line(seed, crowded(LINE, channels, spec.promised.settle_s))
+        yield on_line(seed, crowded(LINE, channels, spec.promised.settle_s))
     if "unsubscribe" in spec.services and number % ROUND == 8 and channels:
-        yield _on_line(seed, _redundant_requests(spec.promised.settle_s))
+        yield on_line(seed, _redundant_requests(spec.promised.settle_s))
     if spec.promised.single_leaver and "unsubscribe" in spec.services and number % 8 == 3:
         yield begin(min(size_of(number), 6), clients=False).leave()
     if not spec.promised.stores:
@@ -103,10 +103,6 @@ def settled_cases(
     meanwhile = [p for p in (Promise.LINK_FAILS, Promise.MERGE) if p in promises]
     if can_leave and meanwhile and number % 2 == 1:
         yield begin(dice.between(4, 7), clients=True, fault=Promise.LINK_FAILS).absence(meanwhile)
-
-
-def _on_line(seed: int, events: Sequence[Event]) -> Case:
-    return Case(seed, LINE, tuple(pairwise(LINE)), events=tuple(events))
 
 
 def _redundant_requests(settle_s: float) -> list[Event]:

@@ -100,9 +100,9 @@ def _check_names(expect: Expectation, run: Run) -> None:
 
 def _in_general(expect: Expectation) -> str:
     return {
-        "delivery": "Every subscriber should get each publication exactly once.",
+        "delivery": "Every subscriber should deliver each publication exactly once.",
         "judged-delivery": "Publications should arrive while the judges call every layer correct.",
-        "no-delivery": "Only subscribers should get a publication, and only a real publication.",
+        "no-delivery": "Only subscribers should deliver a publication, and only a real publication.",
         "no-route": "A publication should not follow a route that leads to no subscriber.",
         "correct": f"Every layer should be correct at {expect.by_s:g} s.",
         "locality": SHOULD[Kind.NOT_LOCAL],
@@ -138,10 +138,12 @@ def _delivery(
 ) -> Verdict:
     """`times`: when the node got the publication. `wrong_s`: the last time at which a judge called a layer wrong."""
     name = _name(run, node)
-    should = f"Node {name} should get {_named(run, p)} exactly once."
+    should = f"Node {name} should deliver {_named(run, p)} exactly once."
     if len(times) > 1:
-        return Verdict(True, times[1], node, should, f"Node {name} gets a second copy at {times[1]:.2f} s.")
-    happened = f"Node {name} has not received it by {expect.by_s:g} s"
+        return Verdict(
+            True, times[1], node, should, f"Node {name} delivers it a second time at {times[1]:.2f} s."
+        )
+    happened = f"Node {name} has not delivered it to its application by {expect.by_s:g} s"
     if expect.what == "delivery":
         return Verdict(not times, expect.by_s, node, should, f"{happened}.")
     is_judged = run.protocol.layers[-1].judge is not None
@@ -152,9 +154,9 @@ def _delivery(
 
 def _altered(run: Run, p: Publication, delivery: Delivery) -> Verdict:
     name, t = _name(run, delivery.node), delivery.t
-    should = f"Node {name} should get {_named(run, p)} as it was published."
+    should = f"Node {name} should deliver {_named(run, p)} as it was published."
     return Verdict(
-        True, t, delivery.node, should, f"Node {name} gets it {wrongly(run.protocol)} at {t:.2f} s."
+        True, t, delivery.node, should, f"Node {name} delivers it {wrongly(run.protocol)} at {t:.2f} s."
     )
 
 
@@ -166,14 +168,16 @@ def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
         name = _name(run, node)
         if not 1 <= number <= len(run.publications) or run.publications[number - 1].t > t:
             if expect.publication is None:
-                should = f"Node {name} should get only what has been published."
-                yield Verdict(True, t, node, should, f"At {t:.2f} s it gets a publication that nobody made.")
+                should = f"Node {name} should deliver only what has been published."
+                yield Verdict(
+                    True, t, node, should, f"At {t:.2f} s it delivers a publication that nobody made."
+                )
             continue
         p = run.publications[number - 1]
         is_stranger = run.network.index(node) not in {p.node, *p.expected, *p.out_of_reach}
         if expect.publication == number or (expect.node is None and is_stranger):
-            should = f"Node {name} has no subscription, so it should not get {_named(run, p)}."
-            yield Verdict(True, t, node, should, f"Node {name} gets it at {t:.2f} s.")
+            should = f"Node {name} has no subscription, so it should not deliver {_named(run, p)}."
+            yield Verdict(True, t, node, should, f"Node {name} delivers it at {t:.2f} s.")
         elif delivery in seen.altered and expect.publication is None:
             yield _altered(run, p, delivery)
 

@@ -19,6 +19,10 @@ STORM = "message storm"  # the web UI looks for these words
 ONCE = "Pass each message on only once. `ringcast check` shows the smallest network on which this happens"
 
 
+class MessageStorm(ProtocolBug):
+    """The editor has ended a message storm while it was small."""
+
+
 class CheckedPort(Port):
     """A `Port` that checks its arguments. The built-in protocols have tests instead, and stay faster."""
 
@@ -28,9 +32,15 @@ class CheckedPort(Port):
         super().__init__(sim)
         self._timers = 0  # calls of `after`
         self._latest, self._at_once = 0.0, 0  # the time of the latest, and the calls at that time
-        in_editor = sim.spec.origin is not None and sim.spec.origin.in_editor
-        self.repeats: Counter[Any] | None = Counter() if in_editor else None
+        self.repeats: Counter[Any] | None = None
         self._second = 0
+        self.end_storms_in_editor()
+
+    def end_storms_in_editor(self) -> None:
+        """From now on a message storm raises MessageStorm, if the protocol runs in the editor."""
+        origin = self._sim.spec.origin
+        if origin is not None and origin.in_editor:
+            self.repeats = Counter()
 
     def unicast(self, v: int, j: int, m: Any) -> None:
         self._check_message(v, m)
@@ -65,7 +75,7 @@ class CheckedPort(Port):
             if repeats[key] > most:
                 what = f"publication {number}" if number > 0 else f"the same {type(m).__name__}"
                 problem = f"messages multiply into a {STORM}: {what} was sent {most:,} times within a second"
-                raise ProtocolBug(problem, remedy=ONCE)
+                raise MessageStorm(problem, remedy=ONCE)
 
     def send(self, v: int, m: Any) -> None:
         self._check_message(v, m)
@@ -101,8 +111,7 @@ class CheckedPort(Port):
     def _check_message(self, v: int, m: Any) -> None:
         kind = self._sim.kinds.get(type(m))
         if kind is None:
-            remedy = "Send an instance of a message class that has a rule: on={MessageClass: rule}"
-            raise ProtocolBug(f"{m!r:.60} is not a message of this protocol", remedy=remedy)
+            raise _no_message(m)
         numbers = (*m[:-1], *m[-1]) if self._sim.listed[kind] else m
         for x in (v, *numbers):
             if type(x) is not int or not -LARGEST <= x <= LARGEST:
@@ -114,5 +123,19 @@ class CheckedPort(Port):
     def _check_numbers(self, what: str, values: dict[str, Any]) -> None:
         for name, value in values.items():
             if not (isinstance(value, Integral) and abs(int(value)) <= LARGEST):
-                remedy = "Use whole numbers of up to 63 bits, such as int(1000 * net.now()) for a time"
+                remedy = "Use whole numbers of up to 63 bits"
+                if isinstance(value, float):
+                    remedy += ". Divide with //, and write int(1000 * net.now()) for a time"
+                elif hasattr(value, "_fields"):
+                    remedy += ". Take a number from a message as m.FIELD"
                 raise ProtocolBug(f"{name} of {what} is {value!r:.40}", remedy=remedy)
+
+
+def _no_message(m: Any) -> ProtocolBug:
+    if isinstance(m, type):
+        remedy = f"Make a message with {m.__name__}({', '.join(getattr(m, '_fields', ()))})"
+        return ProtocolBug(f"{m.__name__} is a class, and not a message", remedy=remedy)
+    remedy = "The last argument must be a message, as in net.unicast(v, j, m) and net.broadcast(v, m)"
+    if hasattr(m, "_fields"):
+        remedy = f"Give its class a rule in the Layer: on={{{type(m).__name__}: rule}}"
+    return ProtocolBug(f"{m!r:.60} is not a message of this protocol", remedy=remedy)

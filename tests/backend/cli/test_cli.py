@@ -66,7 +66,10 @@ def test_run_gives_a_verdict_on_the_expectation(call, subscriber, outcome):
     }
     code, out, err = call("run", "-", stdin=json.dumps(document).encode())
     assert (code, type(json.loads(out))) == (0, dict)
-    assert f"ringcast: expectation {outcome}: Node B should get what A publishes at 10 s exactly once." in err
+    assert (
+        f"ringcast: expectation {outcome}: Node B should deliver what A publishes at 10 s exactly once."
+        in err
+    )
     assert "not tested" in call("run", "-", "--until", "2", stdin=json.dumps(document).encode())[2]
     for change, reason in [
         ({"by_s": 1e6}, "after the end of the run"),

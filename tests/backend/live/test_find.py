@@ -91,8 +91,8 @@ def test_the_verdict_is_about_the_scenario_without_the_owners_commands(server):
         "fails": True,
         "t": 11,
         "node": "1",
-        "should": "Node 1 should get what 0 publishes at 10 s exactly once.",
-        "happened": "Node 1 has not received it by 11 s.",
+        "should": "Node 1 should deliver what 0 publishes at 10 s exactly once.",
+        "happened": "Node 1 has not delivered it to its application by 11 s.",
     }
 
 

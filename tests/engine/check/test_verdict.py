@@ -29,11 +29,11 @@ CASE = Case(1, ("A", "B", "C"), (("A", "B"), ("B", "C")), events=EVENTS, guarded
 @pytest.mark.parametrize(
     ("old", "new", "kind", "node", "words"),
     [
-        (DELIVER, "pass", Kind.MISSED, "C", "C has not received it"),
-        (DELIVER, f"{DELIVER}; {DELIVER}", Kind.TWICE, "C", "second copy at 130.02 s"),
-        (DELIVER, "net.deliver(v, 0, 9999)", Kind.MISSED, "C", "C has not received it"),
+        (DELIVER, "pass", Kind.MISSED, "C", "C has not delivered it"),
+        (DELIVER, f"{DELIVER}; {DELIVER}", Kind.TWICE, "C", "a second time at 130.02 s"),
+        (DELIVER, "net.deliver(v, 0, 9999)", Kind.MISSED, "C", "C has not delivered it"),
         (DELIVER, f"{DELIVER}; net.deliver(v, 0, 9999)", Kind.UNWANTED, "C", "that nobody made"),
-        ("st.flood.wants[v] >> m.channel & 1", "v > 0", Kind.UNWANTED, "B", "B gets it at 130.01 s"),
+        ("st.flood.wants[v] >> m.channel & 1", "v > 0", Kind.UNWANTED, "B", "B delivers it at 130.01 s"),
         (DELIVER, "1 // 0", Kind.RAISES, "C", "ZeroDivisionError"),
         (DELIVER, f"{DELIVER}; max(st.flood.wants)", Kind.NOT_LOCAL, "C", "st.flood.wants"),
     ],
