@@ -96,6 +96,8 @@ def _advice(task: Task, progress: CheckProgress | None, *, is_built_in: bool = F
 def _work(
     name: str | None, plugins: Sequence[Path], task: Task, runner: Runner, text: str, sender: Any
 ) -> None:
+    if task.exercise is not None:  # an answer would print in every case; the workers inherit this
+        os.dup2(os.open(os.devnull, os.O_WRONLY), 2)
     os.dup2(2, 1)  # what the code prints must not get into a report on standard output
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent ends this process
 

@@ -77,9 +77,12 @@ def _fused(handler: Callable[..., None]) -> Fused:
     loop.iter = ast.Name("receivers of the frame", ast.Load())
     loop.body = [constants.visit(statement) for statement in rule.body]
     assignments = [
-        ast.copy_location(ast.Assign([ast.Name(text, ast.Store())], ast.parse(text, mode="eval").body), node)
-        for text, node in constants.found.items()
+        ast.Assign([ast.Name(text, ast.Store())], ast.parse(text, mode="eval").body)
+        for text in constants.found
     ]
+    for assignment, first_use in zip(assignments, constants.found.values(), strict=True):
+        for part in ast.walk(assignment):  # an error, such as a misspelt field, names the line that uses it
+            ast.copy_location(part, first_use)
     rule.args.args = [ast.arg(name) for name in (st, net, "receivers of the frame", m)]
     rule.body, rule.returns, rule.args.defaults = [*assignments, loop], None, []
     # Tracebacks show the handler.

@@ -27,7 +27,7 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (IndexError, "Keep the index within its axis, whatever a message or a fault has written"),
     (ZeroDivisionError, "State may be 0 at any time: divide by max(1, x)"),
     (RecursionError, "Let the rule end, and go on with net.after(v, 0.0, m)"),
-    (TypeError, "Check the arguments and their types. A field of the state needs its node: st.KEY.FIELD[v]"),
+    (TypeError, "Check the types of the values in this line; print(…) before it shows them"),
     (
         SystemExit,
         "A plug-in only declares, and a rule ends with `return`. Put other code below `if __name__ == '__main__':`",

@@ -13,7 +13,7 @@ from engine.core.declare import Layer, NoState, ProtocolSpec
 from engine.core.errors import PluginError
 from engine.core.source import reachable
 from engine.plugins.containers import container_named, instead_of
-from engine.plugins.parts import is_foreign
+from engine.plugins.parts import is_foreign, layer_of
 from engine.plugins.scope import Scope, Shared, is_container
 
 RANDOM = "Use net.uniform(v), a number from 0 to 1 that follows from the seed"
@@ -47,15 +47,9 @@ def check_determinism(spec: ProtocolSpec) -> None:
         except (OSError, SyntaxError):  # typed at a prompt, or a lambda within a longer statement
             continue
         scope = Scope(f, tree, given)
-        for line, problem, remedy in _faults(tree, f, scope, _layer_of(f, spec)):
+        for line, problem, remedy in _faults(tree, f, scope, layer_of(f.__code__.co_name, spec)):
             raise PluginError(PurePath(f.__code__.co_filename).name, first + line - 1, problem, remedy)
         ahead += scope.calls()
-
-
-def _layer_of(f: FunctionType, spec: ProtocolSpec) -> Layer:
-    """The highest layer whose rules call this function; the top layer if that cannot be told."""
-    calling = (x for x in spec.layers[::-1] if f in reachable([*x.every, *x.on.values(), *x.back.values()]))
-    return next(calling, spec.layers[-1])
 
 
 def _faults(tree: ast.AST, f: FunctionType, scope: Scope, layer: Layer) -> Iterator[tuple[int, str, str]]:

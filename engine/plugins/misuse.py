@@ -4,7 +4,7 @@ They can go unnoticed in a run, so they are found in the source. Only the editor
 """
 
 import ast
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator
 from itertools import product
 
@@ -21,6 +21,8 @@ COMPARE_ALIKE = (
     "Compare a slot with a slot, as in `k != j`, where j is the slot through which the message arrived. "
     "To compare nodes, write net.sender(v, k) for the node in slot k"
 )
+NUMBER = "number"
+"""The meaning of a value that is neither a node nor a slot, such as a channel."""
 GROWS, SHRINKS = ("append", "extend", "insert"), ("pop", "remove", "clear")
 Mistake = tuple[int, str, str]
 """The line, the problem and the remedy."""
@@ -32,9 +34,35 @@ def check_use(spec: ProtocolSpec) -> None:
     declared = {(layer.key, f.name): f for layer in spec.layers for f in fields(layer.state)}
     nodes = list(ast.walk(ast.parse(spec.origin.text)))
     shrinks = any(map(_may_shorten, nodes))
-    functions = (_Function(x, declared) for x in nodes if isinstance(x, ast.FunctionDef))
+    functions = _functions(nodes, declared)
     if found := min((x for f in functions for x in f.mistakes(shrinks=shrinks)), default=None):
         raise PluginError(spec.origin.file, *found)
+
+
+def _functions(nodes: list[ast.AST], declared: dict[tuple[str, str], Field]) -> list["_Function"]:
+    """The functions of a file. A parameter of a helper function has the meaning on which all calls agree."""
+    defined = [x for x in nodes if isinstance(x, ast.FunctionDef)]
+    uses = Counter(x.id for x in nodes if isinstance(x, ast.Name))
+    uses.update(x.name for x in defined)
+    passed: dict[str, dict[str, str]] = {}
+    while True:  # each round reaches the helpers one call further from the rules
+        functions = [_Function(x, declared, passed.get(x.name)) for x in defined]
+        calls: defaultdict[str, list[tuple[_Function, ast.Call]]] = defaultdict(list)
+        for caller in functions:
+            for name, call in caller.calls():
+                calls[name].append((caller, call))
+        before = len(passed)
+        for x in defined:
+            # The name has no other use than its definition and these calls, which all come from rules.
+            if uses[x.name] == 1 + len(calls[x.name]) > 1 and all(f.is_known for f, _ in calls[x.name]):
+                passed[x.name] = _agreed([f.arguments(call, x) for f, call in calls[x.name]])
+        if len(passed) == before:
+            return [_Function(x, declared, passed.get(x.name)) for x in defined]
+
+
+def _agreed(calls: list[dict[str, str]]) -> dict[str, str]:
+    kinds = {name: {call.get(name, "") for call in calls} - {"NONE"} for name in calls[0]}
+    return {name: found.pop() for name, found in kinds.items() if len(found) == 1}
 
 
 def _may_shorten(x: ast.AST) -> bool:
@@ -44,19 +72,49 @@ def _may_shorten(x: ast.AST) -> bool:
 
 
 class _Function:
-    def __init__(self, function: ast.FunctionDef, declared: dict[tuple[str, str], Field]) -> None:
+    """`passed`: the meanings of its parameters, if only rules and their helpers call it."""
+
+    def __init__(
+        self, function: ast.FunctionDef, declared: dict[tuple[str, str], Field], passed: dict[str, str] | None
+    ) -> None:
         self._nodes, self._declared = list(ast.walk(function)), declared
         names = [argument.arg for argument in function.args.args]
         # Only in the parameters of a rule is v certain to be a node, and j certain to be a slot.
         is_rule = names[1:3] == ["net", "v"] and "j" not in (names[0], *names[4:])
-        self._meanings = meanings(function) if is_rule else {}
+        known = ({"v": NODE, "j": SLOT} if is_rule else {}) | {k: x for k, x in (passed or {}).items() if x}
+        self.is_known = is_rule or passed is not None
+        self._meanings = meanings(function, known) if self.is_known else {}
         stores = Counter(x.id for x in self._nodes if isinstance(x, ast.Name) and type(x.ctx) is ast.Store)
         stores.update(x.arg for x in self._nodes if isinstance(x, ast.arg))
+        self._counters: set[str] = set()  # the variables of loops over a range
         self._values: dict[str, ast.expr] = {}  # of the local variables that are assigned only once
         for x in self._nodes:
             match x:
                 case ast.Assign([ast.Name(name)], value) if stores[name] == 1:
                     self._values[name] = value
+                case ast.For(ast.Name(name), ast.Call(ast.Name("range" | "own")) as items) if self.is_known:
+                    is_over_nodes = any(getattr(y, "attr", "") == "n" for y in ast.walk(items))
+                    if stores[name] == 1 and not is_over_nodes and not self._meanings.get(name):
+                        self._counters.add(name)
+
+    def calls(self) -> Iterator[tuple[str, ast.Call]]:
+        """Its calls of functions by their names."""
+        return (
+            (x.func.id, x) for x in self._nodes if isinstance(x, ast.Call) and isinstance(x.func, ast.Name)
+        )
+
+    def arguments(self, call: ast.Call, called: ast.FunctionDef) -> dict[str, str]:
+        """The meanings of the arguments of one of its calls, by parameter."""
+        if any(isinstance(x, ast.Starred) for x in call.args):
+            return {}
+        given = dict(zip((x.arg for x in called.args.args), call.args, strict=False))
+        given |= {x.arg: x.value for x in call.keywords if x.arg}
+        return {name: self._as_argument(x) for name, x in given.items()}
+
+    def _as_argument(self, x: ast.expr) -> str:
+        if getattr(x, "id", "") == "NONE":
+            return "NONE"
+        return self._meaning(x) or (NUMBER if self._is_no_node(x) else "")
 
     def mistakes(self, *, shrinks: bool) -> Iterator[Mistake]:
         """`shrinks`: the file may drop an entry of a row for each new entry, so that the row keeps its size."""
@@ -74,6 +132,8 @@ class _Function:
                     if part := self._part(target):
                         problem = f"{ast.unparse(target)} is given a {kind}, but state holds only numbers"
                         yield x.lineno, problem, instead_of(kind, *part[0], has_state=True)
+                case ast.Assign([row], value) | ast.AugAssign(row, _, value) if self._is_number(value):
+                    yield from self._whole_row(row)
                 case ast.Subscript(field, index) if self._is_no_node(index):
                     yield from self._without_node(field, index)
 
@@ -84,12 +144,29 @@ class _Function:
             problem = f"the first index of {name} must be the node v, but is {first}"
             yield field.lineno, problem, f"Each node has its own part of the state. Write {own}"
 
+    def _whole_row(self, row: ast.expr) -> Iterator[Mistake]:
+        part = self._part(row) if isinstance(row, ast.Subscript) else None
+        if part and part[1] <= len(self._declared[part[0]].axes) and self._begins_with_node(row):
+            name = ast.unparse(row)
+            remedy = f"Assign to one of its entries: {name}[k]"
+            yield row.lineno, f"{name} is a whole row, but is given a number", remedy
+
+    def _begins_with_node(self, x: ast.expr) -> bool:
+        while isinstance(x, ast.Subscript) and isinstance(x.value, ast.Subscript):
+            x = x.value
+        return isinstance(x, ast.Subscript) and self._meaning(x.slice) == NODE
+
+    def _is_number(self, x: ast.expr) -> bool:
+        return isinstance(getattr(x, "value", None), int | float) or self._is_no_node(x)
+
     def _is_no_node(self, x: ast.expr) -> bool:
-        """Whether this is a slot, a channel or the number of a publication, or the remainder of such a value."""
+        """Whether this is a slot, a channel, a counter or the number of a publication, or its remainder."""
         match self._value(x):
             case ast.BinOp(left, ast.Mod()):
                 x = left
-        return getattr(self._value(x), "attr", "") in ("publication", "channel") or self._meaning(x) == SLOT
+        if getattr(self._value(x), "attr", "") in ("publication", "channel"):
+            return True
+        return self._meaning(x) in (SLOT, NUMBER) or getattr(x, "id", "") in self._counters
 
     def _unlike(self, left: ast.expr, right: ast.expr) -> Iterator[Mistake]:
         for pair in product([left], getattr(right, "elts", [right])):

@@ -37,11 +37,15 @@ def _called(call: ast.Call) -> str:
     return str(getattr(call.func, "id", getattr(call.func, "attr", "")))
 
 
-def meanings(function: ast.FunctionDef) -> dict[str, str]:
-    """What the local variables stand for. A variable that is given values of several kinds is left out."""
+def meanings(function: ast.FunctionDef, known: dict[str, str] | None = None) -> dict[str, str]:
+    """What the local variables stand for. A variable that is given values of several kinds is left out.
+
+    known: what the parameters stand for. By default, their names tell.
+    """
     parameters = [argument.arg for argument in function.args.args]
     acting = parameters[2] if parameters[1:2] == ["net"] and len(parameters) > 2 else "v"
-    given = {name: {{acting: NODE, "j": SLOT}.get(name, "")} for name in parameters}
+    known = {acting: NODE, "j": SLOT} if known is None else known
+    given = {name: {known.get(name, "")} for name in parameters}
     sources: dict[ast.expr, str] = {}
     for x in ast.walk(function):
         match x:
@@ -50,7 +54,7 @@ def meanings(function: ast.FunctionDef) -> dict[str, str]:
             case ast.Assign([ast.Tuple([target, *_])], ast.Call() as call) if _called(call) == "closest":
                 sources[target] = SLOT
             case ast.Assign([target], value):
-                sources[target] = _meaning(value, {acting: NODE, "j": SLOT})
+                sources[target] = _meaning(value, known)
             case ast.Name(name, ast.Store()):
                 given.setdefault(name, set()).add(sources.get(x, ""))
     return {name: next(iter(kinds)) for name, kinds in given.items() if len(kinds) == 1}
@@ -172,5 +176,7 @@ def _rules(frames: Iterator[tuple[FrameType, int]]) -> Iterator[tuple[SimulatorS
             _, net, node = frame.f_code.co_varnames[:3]
             sim = getattr(frame.f_locals.get(net), "_sim", None)
             v = frame.f_locals.get(node if node.isidentifier() else "v")  # see engine.core.loop_fusion
+            if v is None and not node.isidentifier():  # before the loop, on behalf of the first receiver
+                v = next((receiver for receiver, _ in frame.f_locals[node]), None)
             if isinstance(sim, SimulatorState) and type(v) is int and 0 <= v < sim.n:
                 yield sim, v

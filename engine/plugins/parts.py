@@ -7,7 +7,7 @@ from hashlib import blake2b
 from types import FunctionType, ModuleType
 from typing import Any
 
-from engine.core.declare import ProtocolSpec, fields
+from engine.core.declare import Layer, ProtocolSpec, fields
 from engine.core.source import names, reachable
 
 NOT_PLUGINS = {"backend", "engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
@@ -30,6 +30,15 @@ def own_functions(spec: ProtocolSpec) -> list[FunctionType]:
         given += [layer.place, layer.facts, layer.table, layer.check]
         given += vars(layer.judge).values() if layer.judge else ()
     return [f for f in reachable(given[::-1]) if is_foreign(f)]
+
+
+def layer_of(function: str, spec: ProtocolSpec) -> Layer:
+    """The highest layer whose rules call the plug-in's function of this name; the top layer if none does."""
+    for layer in reversed(spec.layers):
+        called = reachable([*layer.every, *layer.on.values(), *layer.back.values()])
+        if any(f.__code__.co_name == function and is_foreign(f) for f in called):
+            return layer
+    return spec.layers[-1]
 
 
 def own_classes(spec: ProtocolSpec) -> list[type]:

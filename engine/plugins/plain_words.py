@@ -16,7 +16,7 @@ from engine.core.port import Port
 from engine.documents.wording import listed, nearest
 from engine.plugins.containers import container_named, container_with, instead_of
 from engine.plugins.misuse import TAKES_A_SLOT
-from engine.plugins.parts import is_built_in
+from engine.plugins.parts import is_built_in, layer_of
 
 
 class Words(NamedTuple):
@@ -26,9 +26,26 @@ class Words(NamedTuple):
     remedy: str = ""
 
 
-NODE = "A field of the state has an entry for each node: write st.KEY.FIELD[v]"
+NODE = "Add an index. st.KEY.FIELD[v] is the value at node v, and st.KEY.FIELD[v][k] is an entry of its table"
+OVER_A_RANGE = "Loop over it, as in `for k in slots(st, v)`, and skip a value with `if`"
+PLAIN_NUMBERS = (
+    "Nodes, slots and the fields of messages are plain numbers. A node's state is st.KEY.FIELD[v], and it sends with "
+    "net.unicast(v, j, m)"
+)
+CHANGED_COPY = (
+    "Assign to st.KEY.FIELD[v]. Since messages cannot be changed, send a copy: m._replace(FIELD=value)"
+)
 NUMBER = "'(int|float)'"
 TYPES = (
+    (r"can only concatenate str|'int' and 'str'", "this mixes a text and a number",
+     'To print both, separate them with a comma: print("node", v)'),
+    (r"'(function|method)'", "this uses a function without calling it", "Add its arguments in parentheses"),
+    (r"_tuplegetter", "this uses the field of a class, which has no value",
+     "Write st.KEY.FIELD[v] for the state, and m.FIELD for a message"),
+    (r"'range' and|and 'range'|'range' object", "this uses a range as a number or as a list",
+     OVER_A_RANGE),
+    (r"cannot unpack non-iterable", "this assigns a single value to several names", "Assign it to a single name"),
+    (r"tuple indices must be integers or slices, not str", "this looks up a name in square brackets", "Write m.FIELD"),
     (rf"'list' and {NUMBER}|{NUMBER} and 'list'|can only concatenate list", "this uses a list as a number", NODE),
     (rf"{NUMBER} (object )?(is not (subscriptable|iterable|a container)|does not support item|has no len)",
      "this uses a number as a list", "Leave out an index, or count with range(n)"),
@@ -36,6 +53,8 @@ TYPES = (
      "Divide with //, and take a number from a message as m.FIELD"),
     (r"'NoneType'", "this uses None as a value", "Let the function return a value in every case. For no node, write NONE"),
     (r"object is not callable", "this calls something that is not a function", "Write an index in square brackets: x[k]"),
+    (r"object is not subscriptable", "this has an index where none belongs",
+     "In the state, the index follows the name of a field: st.KEY.FIELD[v]"),
 )  # fmt: skip
 """Words of a TypeError, the problem and the remedy."""
 SYNTAX = (
@@ -50,6 +69,7 @@ SYNTAX = (
     (r"unexpected indent", "this line is indented more than the one before", "Align the two"),
     (r"unindent does not match", "this line is aligned with no block above", "Indent by four spaces for each block"),
     (r"inconsistent use of tabs", "this line mixes tabs and spaces", "Indent by four spaces for each block"),
+    (r"Missing parentheses in call to 'print'", "print needs parentheses", "Write print(…)"),
     (r"^invalid syntax", "Python cannot read this line", ""),
 )  # fmt: skip
 OTHER_LANGUAGES = {"&&": "and", "||": "or", "++": "+= 1", "else if": "elif", "!": "not"}
@@ -58,6 +78,12 @@ WRONG_CALL = re.compile(
 )
 NET_CLASS = "(?:Port|CheckedPort|Guard)"
 TO_A_NEIGHBOUR = "To send to the neighbour in slot j, write net.unicast(v, j, m)"
+SENDER = "The node that has sent the message is net.sender(v, j), and j is its slot"
+NEIGHBOURS = "Loop over the neighbours with `for k in slots(st, v)`. The node in slot k is net.sender(v, k)"
+EXPECTED_NAMES = dict.fromkeys(("sender", "src"), SENDER) | dict.fromkeys(
+    ("neighbours", "neighbors"), NEIGHBOURS
+)
+"""Names that other simulators have, and what to write here."""
 READS_ONLY = (ast.Name, ast.Attribute, ast.Subscript, ast.Constant, ast.BinOp, ast.UnaryOp)
 
 
@@ -97,16 +123,17 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:
         case NameError():
             names = [*frame.f_code.co_varnames, *frame.f_globals, *vars(builtins)]
             guess = nearest(quoted, _public(names), cutoff=0.75)
-            return Words(
-                f"the name {quoted} is not known here", f"Write {guess}, if you mean that" if guess else ""
-            )
+            remedy = f"Write {guess}, if you mean that" if guess else EXPECTED_NAMES.get(quoted, "")
+            return Words(f"the name {quoted} is not known here", remedy)
         case ModuleNotFoundError():
             return Words(f"there is no module {quoted}")
         case ImportError(name=str(module)):
             guess = nearest(quoted, _public(dir(sys.modules[module])))
             return Words(f"{module} has no {quoted}", f"Write {guess}, if you mean that" if guess else "")
+        case AttributeError() | TypeError() if words := _wrong_argument(at):
+            return words
         case AttributeError():
-            return _attribute(error, _failed(at))
+            return _attribute(error, at)
         case IndexError():
             return _index(_failed(at), at)
         case KeyError() if at.tb_next is None:
@@ -128,20 +155,20 @@ def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, word
     line = linecache.getline(at.tb_frame.f_code.co_filename, at.tb_lineno)
     layers, text = {layer.key: layer for layer in spec.layers}, str(error)
     missing = re.findall(r"has no attribute '(\w+)'", text) if isinstance(error, AttributeError) else []
-    own = [
-        layer.key for layer in spec.layers if not all(map(is_built_in, [*layer.every, *layer.on.values()]))
-    ]
     without_layer = 0  # as in `st.seen`
-    if own and missing and not nearest(missing[0], [*layers, "env", "par"]):
-        line, without_layer = re.subn(rf"\bst\.(?={missing[0]}\b)", f"st.{own[-1]}.", line)
+    if missing and not nearest(missing[0], [*layers, "env", "par"]):
+        own = layer_of(at.tb_frame.f_code.co_name, spec)
+        line, without_layer = re.subn(rf"\bst\.(?={missing[0]}\b)", f"st.{own.key}.", line)
     for key, name, after in re.findall(r"\bst\.(\w+)\.(\w+)(?=(.*))", line):
         if key not in layers:
             continue
         state, problem = layers[key].state, words.problem
         method = next(iter(re.findall(r"^(?:\[\w+\])?\.(\w+)\(", after)), "")
         declared = getattr(state, "_fields", ())
+        if name in declared and without_layer:
+            return Words(f"st has no {name}", f"Name the layer too: st.{key}.{name}[v]")
         if name in declared:
-            is_searched = isinstance(error, TypeError) and re.search("not iterable|not a container", text)
+            is_searched = " in " in line and re.search("not iterable|not a container", text)
             container = container_with(method) if [method] == missing else "list" if is_searched else ""
         elif [name] != missing or (not hasattr(state, name) and nearest(name, list(declared))):
             continue
@@ -177,20 +204,39 @@ def _failed(at: TracebackType) -> ast.expr | None:
         return None
 
 
-def _attribute(error: AttributeError, failed: ast.expr | None) -> Words:
+def _wrong_argument(at: TracebackType) -> Words | None:
+    """For an error inside a function of ringcast.declare that the plug-in has called."""
+    if at.tb_next is None:
+        return None
+    code = at.tb_next.tb_frame.f_code
+    if not is_built_in(at.tb_frame.f_globals.get(code.co_name)):
+        return None
+    call = f"{code.co_name}({', '.join(code.co_varnames[: code.co_argcount])})"
+    return Words(f"{code.co_name} is given a wrong argument", f"Compare your arguments with {call}")
+
+
+def _attribute(error: AttributeError, at: TracebackType) -> Words:
+    failed = _failed(at)
+    while isinstance(failed, ast.Attribute) and error.name not in (None, failed.attr):
+        failed = failed.value  # a fused rule reads st.KEY.FIELD in one step
     owner = ast.unparse(failed.value) if isinstance(failed, ast.Attribute) else "this"
     if re.search("can't set attribute|has no setter|read-only", str(error)):
-        return Words(f"the fields of {owner} cannot be changed")
+        return Words(f"the fields of {owner} cannot be changed", CHANGED_COPY)
     if not error.name:
         return Words()
     things = Port if isinstance(error.obj, Port) else error.obj
     known = list(getattr(things, "_fields", ())) or _public(dir(things))
     problem = f"{owner} has no {error.name}"
-    if isinstance(error.obj, list | int | float):
-        kind = "a list" if isinstance(error.obj, list) else "a number"
-        return Words(
-            f"{owner} is {kind}, which has no {error.name}", "State is numbers in rows: read and assign them"
-        )
+    if error.name in EXPECTED_NAMES:
+        return Words(problem, EXPECTED_NAMES[error.name])
+    if isinstance(error.obj, int | float):
+        return Words(f"{owner} is a number, which has no {error.name}", PLAIN_NUMBERS)
+    if isinstance(error.obj, range):
+        return Words(f"{owner} is a range, which has no {error.name}", OVER_A_RANGE)
+    if isinstance(error.obj, list):
+        problem = f"{owner} is a list, which has no {error.name}"
+        if owner.startswith("st."):
+            return Words(problem, "State is numbers in rows: read and assign them")
     if guess := nearest(error.name, known):
         return Words(problem, f"Write {guess}, if you mean that. It has: {listed(known, 12)}")
     return Words(problem, f"Use one of the declared names: {listed(known, 12)}")

@@ -143,6 +143,13 @@ def test_the_report_of_a_solution_that_prints(tmp_path):
     assert [one["state"] for one in report["promises"]] == ["ok"] * 3 + ["not tested"] * 9
 
 
+def test_grading_shows_nothing_that_the_answer_prints(tmp_path):
+    printing = START.replace("# Try: print(v,", 'print("MINE", v,') + "print('MINE')\n"
+    (tmp_path / "answer.py").write_text(printing, "utf-8")
+    done = ringcast(tmp_path, "check", "--exercise", "write-flooding", "--plugin", "answer.py")
+    assert (printing.count("MINE"), done.returncode, "MINE" in done.stdout + done.stderr) == (2, 1, False)
+
+
 def test_the_report_of_a_failure_has_its_run(tmp_path):
     status, report = graded(tmp_path, START)
     assert (status, report["outcome"], report["promises"][0]["state"]) == (1, "failed", "failed")

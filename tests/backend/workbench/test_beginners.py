@@ -87,6 +87,23 @@ def test_an_error_names_the_node(sandbox):
     assert mistake["message"] == "this divides by 0 (at node b)"
 
 
+@pytest.mark.parametrize(
+    ("wrong", "message"),
+    [
+        ("m.chanel", "m has no chanel"),
+        ("st.flod.seen[v]", "st has no flod"),
+        ("st.flood.sen", "st.flood has no sen"),
+    ],
+)
+def test_a_misspelt_name_in_a_fused_rule_has_its_line_and_its_node(sandbox, wrong, message):
+    """The first rule that runs here is the fused rule for a broadcast."""
+    text = SOURCE.replace(
+        "on_pub(st, net, v, NONE, Pub(m.channel, m.publication))", "net.broadcast(v, Pub(0, 1))"
+    )
+    mistake = output(sandbox, text.replace(DELIVER, wrong))["mistake"]
+    assert (mistake["line"], mistake["message"]) == (30, f"{message} (at node b)")
+
+
 BARE = """from ringcast.declare import SUBSCRIPTIONS, Layer, NamedTuple, ProtocolSpec, Publish
 {top}
 def on_publish(st, net, v, j, m):
@@ -138,10 +155,16 @@ def test_a_container_as_state_gets_an_example_that_works(sandbox, container, top
     assert (found["mistake"], [line["text"] for line in found["printed"]]) == (None, expected)
 
 
-@pytest.mark.parametrize("rule", ["st.tree.parent[v]", "st.neighbours[v]"])
-def test_an_unknown_name_in_st_is_not_taken_for_a_container(sandbox, rule):
+@pytest.mark.parametrize(
+    ("rule", "advice"),
+    [
+        ("st.tree.parent[v]", "Use one of the declared names"),
+        ("st.neighbours[v]", "Loop over the neighbours"),
+    ],
+)
+def test_an_unknown_name_in_st_is_not_taken_for_a_container(sandbox, rule, advice):
     remedy = output(sandbox, BARE.format(top="", rule=rule, state=""))["mistake"]["remedy"]
-    assert remedy.startswith("Use one of the declared names")
+    assert remedy.startswith(advice)
 
 
 def test_the_example_for_a_container_in_st_uses_the_layer_of_the_rule(sandbox):
@@ -210,6 +233,27 @@ def test_the_step_of_a_stopped_storm_is_its_error(sandbox):
     assert "message storm" in answer["error"]["message"]
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        NO_STOP,
+        SOURCE.replace(DELIVER, "1 / 0"),
+        SOURCE.replace("net.broadcast(v, m)", "net.broadcast(v, m); 1 / 0"),
+    ],
+    ids=["storm", "error at the subscriber", "error at the publisher"],
+)
+def test_the_route_of_a_publication_is_shown_up_to_the_error(sandbox, text):
+    sandbox.load(text)
+    id = sandbox.play(GRID)
+    answer = sandbox.ask("GET", f"sessions/{id}/publications/1/why")
+    assert answer["hops"][0]["sender"] == "0"
+    (row,) = answer["rows"]
+    if text is NO_STOP:  # the subscriber is in the opposite corner of a grid of 3 by 3
+        assert (row["node"], row["state"], len(row["way"])) == ("8", "arrived", 4)
+    else:
+        assert row["state"] != "arrived"
+
+
 def test_heavy_traffic_of_right_code_is_no_storm(sandbox):
     events = [{"t": 1, "do": "publish", "node": "0", "channel": "a"}] * 200
     run = run_in_editor(sandbox, SOURCE, topology={"kind": "grid", "rows": 12, "cols": 12}, events=events)
@@ -261,6 +305,26 @@ def test_copies_that_differ_only_in_their_list_are_no_storm(sandbox):
     run = run_in_editor(sandbox, text.replace("net.broadcast(v, m)", "pass"))
     run.advance(3)
     assert run.simulation.sim.sent_by[0] == 150
+
+
+@pytest.mark.parametrize(
+    ("helpers", "call", "first"),
+    [
+        ("def f(st, v, n):\n    return st.flood.seen[n % 4]", "f(st, v, m.publication)", "n % 4"),
+        ("def f(st, back):\n    return st.flood.seen[back]", "f(st, j); f(st, back=NONE)", "back"),
+        ("def f(st, v):\n    return [st.flood.seen[k] for k in slots(st, v)]", "f(st, v)", "k"),
+        ("def f(st, v):\n    for c in range(4):\n        st.flood.seen[c]", "f(st, v)", "c"),
+        ("def g(st, x):\n    st.flood.seen[x]\ndef f(st, c):\n    g(st, c)", "f(st, m.channel)", "x"),
+        ("def f(st, j):\n    return st.flood.seen[j][0]", "f(st, v)", None),
+        ("def f(st, x):\n    return st.flood.seen[x][0]", "f(st, v); f(st, j)", None),
+        ("def f(st, x):\n    x = 0\n    return st.flood.seen[x][0]", "f(st, j)", None),
+        ("def judge(st, truth):\n    for w in range(len(truth)):\n        st.flood.seen[w]", "pass", None),
+    ],
+)
+def test_a_forgotten_node_is_found_in_helper_functions(sandbox, helpers, call, first):
+    mistake = sandbox.load(BARE.format(top=f"{ROW}\n{helpers}", rule=call, state=STATE))["mistake"]
+    expected = first and f"the first index of st.flood.seen must be the node v, but is {first}"
+    assert (mistake and mistake["message"]) == expected
 
 
 OWN_PART = "Each node has its own part of the state. Write"
