@@ -10,8 +10,8 @@ import { reach, widestReach, type Scene } from './scene'
 /** Space (px) between a name and the edge of the picture. */
 const EDGE = 8
 /** In a crowd, a name moves away from its node by one of these distances (px) if it then covers no node. */
-const FAR = [16, 32, 52, 76, 104]
-const DIRECTIONS = 16
+const FAR = [16, 32, 52, 76, 104, 136, 172, 220, 280]
+const DIRECTIONS = 24
 /** A name keeps its place unless another place costs this much less. */
 const KEEP = 7
 

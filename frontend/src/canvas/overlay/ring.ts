@@ -329,11 +329,11 @@ function paintMiddle(ctx: CanvasRenderingContext2D, scene: Spokes, figure: strin
 }
 
 /** Positions that lie close together share one label: "160, 162". */
-export function groupPositions(g: Circle, positions: readonly number[], apart = 26): number[][] {
+export function groupPositions(g: Circle, positions: readonly number[], least = 26): number[][] {
   const groups: number[][] = []
   for (const p of positions.toSorted((a, b) => a - b)) {
     const group = groups.at(-1)
-    if (group && (p - group.at(-1)!) * g.pitch < apart) group.push(p)
+    if (group && (p - group.at(-1)!) * g.pitch < least) group.push(p)
     else groups.push([p])
   }
   return groups
