@@ -157,7 +157,9 @@ class _Function:
         return isinstance(x, ast.Subscript) and self._meaning(x.slice) == NODE
 
     def _is_number(self, x: ast.expr) -> bool:
-        return isinstance(getattr(x, "value", None), int | float) or self._is_no_node(x)
+        x = self._value(x)
+        is_constant = isinstance(x, ast.Constant) and isinstance(x.value, int | float)
+        return is_constant or getattr(x, "attr", "") in ("publication", "channel")
 
     def _is_no_node(self, x: ast.expr) -> bool:
         """Whether this is a slot, a channel, a counter or the number of a publication, or its remainder."""

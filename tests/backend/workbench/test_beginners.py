@@ -327,6 +327,12 @@ def test_a_forgotten_node_is_found_in_helper_functions(sandbox, helpers, call, f
     assert (mistake and mistake["message"]) == expected
 
 
+def test_a_row_of_slots_may_be_assigned_to_a_row(sandbox):
+    top = f'from ringcast.declare import Slot\n{ROW}\n    back: Annotated[Table[int], "4", Slot()]'
+    text = BARE.format(top=top, rule="st.flood.seen[v] = st.flood.back[v]", state=STATE)
+    assert sandbox.load(text)["mistake"] is None
+
+
 OWN_PART = "Each node has its own part of the state. Write"
 ROW = (
     "from ringcast.declare import Annotated, Int, NodeId, Table\n"
