@@ -57,7 +57,7 @@ class Checker:
         self.promises = tuple(dict.fromkeys(promises)) or self.spec.promised.made
         if not self.promises:
             raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
-        self.protocol = {"name": name, **({"params": dict(params)} if params else {})}
+        self.protocol: dict[str, Any] = {"name": name, **({"params": dict(params)} if params else {})}
         self.stray, self.short_cases, self.excused = "", 0, False
         self.passed: Counter[Promise] = Counter()
         self.deliveries: Counter[Promise] = Counter()
