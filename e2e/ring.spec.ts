@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { expect, legitimate, menuItem, openSession, speed, until } from './page.ts'
+import { expect, legitimate, menuItem, openSession, rested, speed, until } from './page.ts'
 
 /** Fig. 5 of the paper: the walk around its tree visits these nodes. */
 const WALK = [...'recacedbde']
@@ -229,4 +229,34 @@ test('every structure takes the stage and can be saved, and flooding keeps its m
   await openExample(page, 'flood')
   await page.locator('[data-picture=network]').press('o')
   await arrived(page, 'network')
+})
+
+test('the links follow their nodes to the end of a glide, however late its last frame comes', async ({
+  page,
+}) => {
+  await openExample(page, 'out-of-reach')
+  await rested(page)
+  const [glided, repainted] = await page.evaluate(() => {
+    const picture = window.ringcast.pictures.find(({ element }) => element.dataset.picture === 'network')!
+    const inside = picture as unknown as {
+      world: { x: Float32Array; y: Float32Array }
+      setWorld(world: object): void
+      setTheme(): void
+      frame(now: number): void
+    }
+    const linksAfter = (ms: number): string => {
+      for (const end = performance.now() + ms; performance.now() < end;);
+      inside.frame(window.ringcast.t)
+      const layers = picture.element.querySelectorAll<HTMLCanvasElement>('[data-layer^=links]')
+      return [...layers].findLast(({ style }) => style.display !== 'none')!.toDataURL()
+    }
+    // The nodes change places, so the camera stays where it is.
+    const { world } = inside
+    inside.setWorld({ ...world, x: world.x.toReversed(), y: world.y.toReversed() })
+    linksAfter(0)
+    const last = linksAfter(1500)
+    inside.setTheme()
+    return [last, linksAfter(1500)]
+  })
+  expect(glided === repainted).toBe(true)
 })

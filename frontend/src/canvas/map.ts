@@ -163,6 +163,7 @@ export class TopologyView extends Picture {
       speed,
       wall,
       moved: gliding || panned,
+      glided: gliding,
       settled: view.settled(wall),
       reducedMotion: this.stage.reducedMotion,
       grid: this.grid,

@@ -36,6 +36,8 @@ export interface Moment {
   wall: number
   /** The camera or a node has moved since the last frame. */
   moved: boolean
+  /** A node has moved since the last frame, which may have been the last step of its way. */
+  glided: boolean
   /** Nothing has moved for a while. */
   settled: boolean
   /** Without motion. */
@@ -117,7 +119,7 @@ export class Painter {
   }
 
   paint(m: Moment): void {
-    if (m.scene.layout.moving) this.stale.ground = this.stale.nodes = this.tintStale = true
+    if (m.glided) this.stale.ground = this.stale.nodes = this.tintStale = true
     this.paintGround(m)
     this.paintTrails(m)
     this.paintTint(m)
@@ -164,12 +166,12 @@ export class Painter {
     if (any) this.trails.repaint(scene.camera, (ctx) => paintTrails(ctx, scene, paths, now, reducedMotion))
   }
 
-  private paintTint({ scene, settled, wall }: Moment): void {
+  private paintTint({ scene, settled, glided, wall }: Moment): void {
     const { tint, tints } = this
     tints.show(tint !== null)
     if (!tint) return
     // As with the links: a fifth of the time at most, unless nodes move.
-    const due = scene.layout.moving || wall - this.tintPainted > tints.cost * 5
+    const due = glided || wall - this.tintPainted > tints.cost * 5
     if (!tints.follow(scene.camera, settled) && !(this.tintStale && due)) return
     tints.repaint(scene.camera, (ctx) => tint(ctx, scene))
     this.tintPainted = wall
