@@ -11,6 +11,7 @@ import { reach, widestReach, type Scene } from './scene'
 const EDGE = 8
 /** In a crowd, a name moves away from its node by one of these distances (px) if it then covers no node. */
 const FAR = [16, 32, 52, 76, 104, 136, 172, 220, 280]
+const FAR_IF_OPTIONAL = 32
 const DIRECTIONS = 24
 /** A name keeps its place unless another place costs this much less. */
 const KEEP = 7
@@ -21,6 +22,8 @@ interface Place {
   align: CanvasTextAlign
   /** How much further from the node the place is than usual, px. A line then leads to the name. */
   far?: number
+  /** The name would cover a node or another name there. */
+  covers?: boolean
 }
 
 /** Chooses places for names and keeps them while the picture moves. */
@@ -64,6 +67,7 @@ export class Labels {
       if (!place || choose || place.width !== width || isPushed)
         place = { ...this.choose(scene, label, width, taken, grid, path, place), width }
       this.places.set(label.node, place)
+      if (place.covers && label.optional) continue
       const box = inside(boxOf(x, y, place, width, label.size), scene.camera.width)
       taken.push(box)
       if (place.far) paintLeader(ctx, scene, label.node, box)
@@ -95,7 +99,7 @@ export class Labels {
     let least = Infinity
     for (const place of candidates(gap)) {
       let cost = place.far ? 10 + place.far / 8 : 0
-      if (cost - KEEP >= least) break
+      if (cost - KEEP >= least || (label.optional && (place.far ?? 0) > FAR_IF_OPTIONAL)) break
       const wanted = boxOf(x, y, place, width, label.size)
       const box = inside(wanted, camera.width)
       if (box.left !== wanted.left) cost += 8
@@ -117,7 +121,7 @@ export class Labels {
       if (same) cost -= KEEP
       if (cost < least) {
         least = cost
-        best = place
+        best = { ...place, covers: covered > 0 }
       }
     }
     return best
@@ -147,21 +151,23 @@ function candidates(gap: number): Place[] {
   ]
 }
 
-/** A thin line from a node to the nearest point of its name. It is dotted, so that it does not look like a link. */
+/** A frame around a name, and a line from there to its node. */
 function paintLeader(ctx: CanvasRenderingContext2D, scene: Scene, node: number, box: Box): void {
+  const { color } = scene.theme
   const [x, y] = [scene.sx[node]!, scene.sy[node]!]
-  const dx = Math.max(box.left - 2, Math.min(box.right + 2, x)) - x
+  const [left, right] = [box.left - HALO, box.right + HALO]
+  const dx = Math.max(left, Math.min(right, x)) - x
   const dy = Math.max(box.top, Math.min(box.bottom, y)) - y
-  const start = Math.min(1, reach(scene.look[node]!, scene.r) / Math.hypot(dx, dy))
-  ctx.strokeStyle = scene.theme.color.ink
-  ctx.lineWidth = 1.2
-  ctx.lineCap = 'butt'
-  ctx.setLineDash([1.5, 2])
+  const start = Math.min(1, (reach(scene.look[node]!, scene.r) - 2) / Math.hypot(dx, dy))
   ctx.beginPath()
   ctx.moveTo(x + start * dx, y + start * dy)
   ctx.lineTo(x + dx, y + dy)
+  ctx.roundRect(left, box.top, right - left, box.bottom - box.top, HALO)
+  ctx.fillStyle = color.paper
+  ctx.fill()
+  ctx.strokeStyle = color.focus
+  ctx.lineWidth = 1.4
   ctx.stroke()
-  ctx.setLineDash([])
 }
 
 function boxOf(x: number, y: number, place: Place, width: number, size: number): Box {

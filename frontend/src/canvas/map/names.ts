@@ -7,6 +7,8 @@ export interface Name {
   caption: string
   size: number
   weight: number
+  /** The node's symbol says the same, so the name is left out where it has no room near the node. */
+  optional?: boolean
 }
 
 export interface Focus {
@@ -30,11 +32,11 @@ const FEW = 12
 export function namesToShow(scene: Scene, focus: Focus): Name[] {
   const { look, world, r, camera, failed } = scene
   const names = new Map<number, Name>()
-  const add = (node: number, size = 12, weight = 600): void => {
+  const add = (node: number, size = 12, weight = 600, optional = false): void => {
     if (node < 0 || names.has(node)) return
     const caption = captionOf(scene, node, focus)
     if (caption || !namedInside(scene, node))
-      names.set(node, { node, caption, size: size * scene.theme.scale, weight })
+      names.set(node, { node, caption, size: size * scene.theme.scale, weight, optional })
   }
   add(focus.node, 13, 700)
   for (const v of focus.pointed ?? []) if (v < world.n) add(v, 13, 700)
@@ -43,13 +45,14 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     if (link >= 0) for (const ends of [world.from, world.to]) add(ends[link]!)
   for (const v of failed.slice(0, 5)) add(v, 12, 700)
   if (camera.width >= NARROW) {
+    const optional = world.n > FEW
     let roots = 0
     for (let v = 0; v < world.n && roots < 4; v++)
       if (isRoot(look[v]!)) {
-        add(v)
+        add(v, 12, 600, optional)
         roots++
       }
-    add(focus.publisher)
+    add(focus.publisher, 12, 600, optional)
   }
   if (world.n <= FEW || showsAllNames(world.n, r)) for (let v = 0; v < world.n; v++) add(v, 12, 500)
   return [...names.values()]
