@@ -206,9 +206,9 @@ def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any
         [(to, m) for _, a, to, m in used.sends if a == v] if used is not None and used.channel == c else []
     )
     root = simulation.overlay("tree", "root")
-    owner = {
-        p: w for w, row in enumerate(positions(simulation)) for p in row if root is None or root[w] == root[v]
-    }
+    # The table of a failed node refers to a ring that may have been renumbered since.
+    current = positions(simulation) if sim.alive[v] else []
+    owner = {p: w for w, row in enumerate(current) for p in row if root is None or root[w] == root[v]}
     rows: list[dict[str, Any]] = [
         {
             "cells": [

@@ -194,6 +194,14 @@ def test_unsubscribing_is_forgotten_and_routing_correct_meanwhile(made: Any) -> 
     converge(run, 30.0)
 
 
+def test_the_table_of_a_failed_node_names_no_owners_of_a_later_ring() -> None:
+    run = fig_5()
+    run.command({"do": "fail-node", "node": "c"})
+    run.advance(run.now + 30)
+    table = views.inspect(run.simulation, run.network.index("c"), "c")["table"]
+    assert [row["cells"][:2] for row in table["rows"]] == [["2", "3"], ["4", "7"]]
+
+
 def test_the_inspector_shows_its_table() -> None:
     run = fig_5()
     d = run.network.index("d")
