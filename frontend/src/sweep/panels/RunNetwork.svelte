@@ -52,14 +52,14 @@
         class="picture"
         role="img"
         aria-label={picture?.parent
-          ? 'The network, with its final tree in bold and the root as a square'
-          : 'The network'}
+          ? 'The network before any fault or change, with its correct tree in bold and the root as a square'
+          : 'The network before any fault or change'}
       >
         <NetworkPicture network={picture} />
       </div>
     {/if}
     <figcaption>
-      {facts}{#if shape}<br />{shape}{/if}
+      {#if network}The network before any fault or change:<br />{/if}{facts}{#if shape}<br />{shape}{/if}
     </figcaption>
   </figure>
 {/if}

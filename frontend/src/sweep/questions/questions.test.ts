@@ -229,6 +229,10 @@ describe('the ready questions', () => {
     const { name, base } = healing(twice).document
     expect(name).toBe('Which protocol heals fastest after this fault?')
     expect(base.events).toMatchObject([{ node: '0', t: 0 }, { node: '1' }])
+    expect(base.name).toContain('after 1 earlier change')
+    expect(healing(twice).notes.join()).toMatch(
+      /earlier changes take place at the start of each run: .*0 fails/,
+    )
     expect(base.duration_s).toBeLessThan(120)
     expect(healing(twice, 100).document.base.events).toMatchObject([{ node: '0' }])
   })
