@@ -57,6 +57,7 @@ export class TimelineView {
   private painted = NaN
   /** How far the run is, while a moment of its past is shown. */
   private present: number | null = null
+  private measuredAt = 0
   /** What the overview showed last. */
   private length = 0
   private paintedWidth = 0
@@ -113,6 +114,12 @@ export class TimelineView {
   setPresent(t: number | null): void {
     if (t === null && this.present !== null) this.timeWindow.follow()
     this.present = t
+    this.stale = true
+  }
+
+  /** Sets when the first measurement of the links is over. */
+  setMeasuredAt(t: number): void {
+    this.measuredAt = t
     this.stale = true
   }
 
@@ -213,7 +220,18 @@ export class TimelineView {
       this.length = length
       this.paintedWidth = width
     }
-    const scene: LaneScene = { geometry, curves, theme, window, width, now, at, scale, deliveryRatio }
+    const scene: LaneScene = {
+      geometry,
+      curves,
+      theme,
+      window,
+      width,
+      now,
+      at,
+      scale,
+      deliveryRatio,
+      measuredAt: this.measuredAt,
+    }
     ctx.save()
     ctx.beginPath()
     ctx.rect(0, -OVERSCAN, width + 2, this.height + 2 * OVERSCAN)

@@ -5,6 +5,7 @@
   import type { Caption, Chapter } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { opening } from '../state/open.svelte'
+  import { outcomeOf } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { media } from '../util/media.svelte'
@@ -20,6 +21,14 @@
   const partitions = $derived(run.summary?.parts.length ?? 1)
   const whatHealed = $derived(
     partitions > 1 ? `each of the ${partitions} partitions, which cannot reach each other,` : 'the network',
+  )
+  const missedEarlier = $derived(
+    run.headline?.topic === 'missed'
+      ? ' The missed deliveries belong to reports sent during the healing.'
+      : '',
+  )
+  const reachedAll = $derived(
+    introduction.after !== null && !outcomeOf(introduction.after.publication).missed,
   )
   let sending = $state(false)
 
@@ -69,14 +78,14 @@
     healing: () => ({
       title: `The router is off, and ${isHealed ? `${whatHealed} has healed` : 'nobody is told'}.`,
       text: isHealed
-        ? 'Green marks the routers that have corrected their information. Send another report to see which route it takes now.'
+        ? `Green marks the routers that have corrected their information.${missedEarlier} Send another report to see which route it takes now.`
         : 'Its neighbours notice only its silence. Amber marks routers with outdated information, and the stopwatch times the healing. Meanwhile a report can miss subscribers, or be sent over every link, which turns the map pink.',
       action: 'Send a report',
       next: isHealed && !sending ? () => void reportAgain() : null,
     }),
     detour: () => ({
       title: 'A report after the healing.',
-      text: detourText(introduction.before, introduction.after),
+      text: detourText(introduction.before, introduction.after) + (reachedAll ? missedEarlier : ''),
       action: 'Next',
       next,
       busy: !introduction.after?.publication.final,
@@ -89,7 +98,7 @@
     }),
     overlay: () => ({
       title: 'Messages follow this ring.',
-      text: `A walk around the tree gives each router one numbered position for each visit. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, use the map button above${media.phone ? '' : ' or the key O'}.`,
+      text: `A walk around the tree gives each router one numbered position for each visit, so a router can appear many times. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, use the map button above${media.phone ? '' : ' or the key O'}.`,
       action: 'Explore',
       next,
       other: { label: 'Learn how it works', run: learn },

@@ -85,6 +85,15 @@ describe('the state of the network', () => {
     expect([0, 1].map(claims)).toEqual([true, false])
   })
 
+  it('counts the routers under the root of each partition, and does not add others to them', () => {
+    const parts = [200, 9].map((size) => ({ size, wrong: 1, since: null }))
+    const stopwatch = { ...healed.stopwatch, phase: 'growing' as const }
+    expect(said({ joined: 206, wrong: 150, lost: 5, learning: 145, parts, stopwatch })).toEqual([
+      '206 of 209 routers have found the root of their partition.',
+      '145 routers in the tree must learn a new number',
+    ])
+  })
+
   it('tells who has lost its place from who needs a number', () => {
     expect(said({ wrong: 209, lost: 1, learning: 208 })).toEqual([
       '1 router has not noticed yet.',

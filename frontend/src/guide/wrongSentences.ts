@@ -28,11 +28,21 @@ export const wrongSentences: Explain = (s, kind, outlook, topic) => {
   return s.wrong > s.lost ? [...lost, wrongAbove(s, kind)] : lost
 }
 
+const growsTree = (s: Summary, kind: Kind): boolean =>
+  s.stopwatch.phase === 'growing' && kind.tree && s.joined < s.alive
+
+/** The subject of a sentence about `k` nodes that have their place. "More" needs a sentence that counted the others. */
+function others(k: number, s: Summary, kind: Kind): string {
+  if (!s.lost) return plural(k, kind.node)
+  return growsTree(s, kind) ? `${plural(k, kind.node)} in the tree` : `${count(k)} more`
+}
+
 function lookingForPlace(s: Summary, kind: Kind): Sentence {
-  if (kind.tree && s.joined < s.alive)
+  const root = s.parts.length > 1 ? `the root of ${s.joined === 1 ? 'its' : 'their'} partition` : 'the root'
+  if (growsTree(s, kind))
     return {
       glyph: 'wrong',
-      text: `${count(s.joined)} of ${plural(s.alive, kind.node)} ${verb(s.joined, 'have')} found the root.`,
+      text: `${count(s.joined)} of ${plural(s.alive, kind.node)} ${verb(s.joined, 'have')} found ${root}.`,
     }
   const what = kind.neighbours && !kind.tree ? 'neighbours' : 'position'
   return {
@@ -67,7 +77,7 @@ const routesAreJudged = (s: Summary, kind: Kind): boolean => kind.routes && !s.j
 /** Those that have their place, and something wrong above it. */
 function wrongAbove(s: Summary, kind: Kind): Sentence {
   const k = s.wrong - s.lost
-  const subject = s.lost ? `${count(k)} more ${verb(k, 'have')}` : who(k, kind, 'have')
+  const subject = `${others(k, s, kind)} ${verb(k, 'have')}`
   const wrong = s.layers.filter(({ sign }) => sign === 'learning')
   if (routesAreJudged(s, kind) && wrong.every((layer) => layer === s.layers.at(-1)))
     return { glyph: 'learning', text: `${subject} wrong routes.` }
@@ -96,7 +106,7 @@ function numbers(s: Summary, kind: Kind, outdated: boolean): Sentence[] {
         more: kind.routes ? 'Until all agree, a message can miss some subscribers.' : '',
       },
     ]
-  const subject = s.lost > 0 ? `${rest} more` : plural(s.learning, kind.node)
+  const subject = others(s.learning, s, kind)
   return [
     { glyph: 'learning', text: `${subject} must learn a new`, term: 'number', more: above && `${above}.` },
   ]

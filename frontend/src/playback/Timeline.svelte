@@ -121,6 +121,7 @@
       : run.measures.marks
   $effect(() => view?.setMarks(marks()))
   $effect(() => view?.setPresent(run.state?.present ?? null))
+  $effect(() => view?.setMeasuredAt(run.state?.measured_at ?? 0))
   /** Branches may have gone further than this one. */
   $effect(() => view?.setFurthest(Math.max(0, ...session.branches.others.map((branch) => branch.t))))
 

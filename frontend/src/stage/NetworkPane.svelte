@@ -5,7 +5,7 @@
   import { TopologyView } from '../canvas/map'
   import type { Hit, Padding, Point, Via } from '../canvas/types'
   import { comparison } from '../state/comparison.svelte'
-  import { count } from '../util/format'
+  import { count, plural } from '../util/format'
   import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
   import { opening } from '../state/open.svelte'
@@ -94,7 +94,7 @@
     if (!summary) return ''
     return (
       `${count(world.n)} nodes, ${count(summary.alive)} up; ${count(summary.links)} links; ${summary.subscribers} subscribe; ` +
-      (run.hunting ? 'a fault is hidden. ' : `${summary.wrong} nodes have incorrect state. `) +
+      (run.hunting ? 'a fault is hidden. ' : `${plural(summary.wrong, 'node')} with incorrect state. `) +
       'Arrow keys move between nodes, Enter goes to the actions, ? lists the keys.'
     )
   })

@@ -112,7 +112,7 @@ describe('the ring', () => {
     s.ringLength.set([6, 6, 6, 6, 0, 0])
     expect([0, 1].map((part) => sizeOf(ringOf(s, part)))).toEqual(['6 positions', '2 positions to fill'])
     s.part[5] = 2
-    expect(sizeOf(ringOf(s, 2))).toBe('A single node has no ring')
+    expect(sizeOf(ringOf(s, 2))).toBe('1 node, no ring')
   })
 
   it('has a shortcut for the one link that is not in the tree', () => {

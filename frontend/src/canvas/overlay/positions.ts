@@ -69,7 +69,7 @@ export function ringOf(state: State, part: number, wrongMask = FLAG.anyWrong): R
 
 /** The size of the ring in words, with the size that it will have once it is correct. */
 export function sizeOf({ believed, members }: Ring): string {
-  if (members < 2) return members ? 'A single node has no ring' : ''
+  if (members < 2) return members ? '1 node, no ring' : ''
   const due = 2 * (members - 1)
   if (believed === due) return `${count(due)} positions`
   return believed ? `${count(believed)} → ${count(due)} positions` : `${count(due)} positions to fill`

@@ -17,6 +17,8 @@ export interface LaneScene {
   now: number
   /** The moment shown. */
   at: number
+  /** Until this time the nodes measure their links, and no layer is called correct. */
+  measuredAt: number
   /** Count that fills each lane. */
   scale: readonly number[]
   deliveryRatio: DeliveryRatio | null
@@ -90,13 +92,13 @@ function paintLine(
   ctx.lineWidth = 2
   ctx.lineCap = 'butt'
   ctx.beginPath()
-  let from = Math.max(s.window.from, s.curves.t[0]!)
+  let from = Math.max(s.window.from, s.curves.t[0]!, s.measuredAt)
   for (const hump of stretches) {
     if (hump.t[0]! > from) {
       ctx.moveTo(timeToX(s, from), base)
       ctx.lineTo(timeToX(s, hump.t[0]!), base)
     }
-    from = hump.open ? Infinity : hump.t[hump.t.length - 1]!
+    from = hump.open ? Infinity : Math.max(from, hump.t[hump.t.length - 1]!)
   }
   if (from < end) {
     ctx.moveTo(timeToX(s, from), base)

@@ -213,3 +213,9 @@ it('does not mistake a fault for the subscription before it', () => {
     expect(headlineOf(quietFacts(summaryOf(watch.read(), [6]), promised)).word).toBe('Healing')
   }
 })
+
+it('names the partitions beside missed deliveries, unless a fault is hidden', () => {
+  const facts = { ...quietFacts(summaryOf(reading('legitimate'), [4, 2]), promised), missed: 3 }
+  expect(headlineOf(facts).detail).toBe('in the last minute; the network has 2 partitions')
+  expect(headlineOf({ ...facts, hunting: true }).detail).not.toContain('partitions')
+})

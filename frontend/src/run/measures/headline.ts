@@ -126,7 +126,7 @@ const RULES = {
       Math.max(f.missed, f.missedLatest),
       'Delivery missed',
       'Deliveries missed',
-      `${f.missed ? 'in the last minute' : 'by the last message'}${settled(f)}`,
+      `${f.missed ? 'in the last minute' : 'by the last message'}${split(f) || settled(f)}`,
       'missed',
     ),
   duplicates: (f) =>
@@ -240,6 +240,10 @@ function causeOf(f: Facts): string {
 }
 
 const since = (f: Facts): string => `since ${causeOf(f)}`
+
+/** Keeps the partitions on the screen while missed deliveries make the headline. They would give a hidden fault away. */
+const split = ({ summary: { parts }, hunting }: Facts): string =>
+  parts.length > 1 && !hunting ? `; the network has ${count(parts.length)} partitions` : ''
 
 /** Keeps the time to heal on the screen while another number is the large one. */
 function settled(f: Facts): string {
