@@ -35,7 +35,9 @@ class FilePreview(BaseModel):
     first_rows: list[list[str]] = Field(
         description="the same lines as the cells of a table; empty if the file is not a table"
     )
-    columns: list[str] = Field(description="the meaning of each column according to the header, or `-`")
+    columns: list[str] = Field(
+        description="the meaning of each column according to the parameter `columns` and the header, or `-`"
+    )
     candidates: list[str] = Field(
         description="format names from GET /api/formats; for a file that was read, its format"
     )

@@ -1,6 +1,7 @@
 """What a user needs to say what a file is: the formats to choose from, and the file's first lines."""
 
 import io
+from collections.abc import Sequence
 from contextlib import suppress
 from itertools import islice
 
@@ -10,6 +11,7 @@ from backend.errors import ErrorBody, FileCandidate, FilePreview, Problem
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.networks.formats.choice import Question
+from engine.networks.formats.format import COLUMNS as ROLES
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
 from engine.networks.formats.ratios import with_measures
 from engine.networks.formats.registry import FORMATS
@@ -45,12 +47,13 @@ class RefusedFile(Exception):
         max_size: int,
         sheet: str = "",
         header: int | None = None,
+        columns: Sequence[str] = (),
     ) -> None:
         super().__init__(str(error))
         candidates = list(error.candidates) if isinstance(error, UnclearFormat) else []
         readings = error.readings if isinstance(error, Question) else ()
         beginning = preview(
-            data, filename, max_size, candidates, readings[0].sheet if readings else sheet, header
+            data, filename, max_size, candidates, readings[0].sheet if readings else sheet, header, columns
         )
         beginning.readings = [FileCandidate(**reading._asdict()) for reading in readings]
         self.body = ErrorBody(error=Problem(**error.as_dict()), preview=beginning)
@@ -80,8 +83,9 @@ def preview(
     candidates: list[str],
     sheet: str = "",
     header: int | None = None,
+    columns: Sequence[str] = (),
 ) -> FilePreview:
-    """As much of the beginning of a file as can be shown."""
+    """As much of the beginning of a file as can be shown, with the role of each column after the user's `columns`."""
     found = FilePreview(
         first_lines=[], first_rows=[], columns=[], candidates=candidates, readings=[], sheets=[]
     )
@@ -96,10 +100,20 @@ def preview(
             table = table_of(content.sample)
             rows = [table.titles] * bool(table.titles) + [row.cells for row in table.rows[:ROWS]]
             found.first_rows = [[_shortened(cell, CELL_LENGTH) for cell in row[:COLUMNS]] for row in rows]
-            used = table.columns if table.is_placed else with_measures(table, table.columns)
-            roles = {column: name for name, column in used.items()}
-            found.columns = [roles.get(k, "-") for k in range(max(map(len, found.first_rows), default=0))]
+            found.columns = ["-"] * max(map(len, found.first_rows), default=0)
+            for role, k in _roles(content.sample, columns).items():
+                found.columns[k : k + 1] = [role] * (k < len(found.columns))
     return found
+
+
+def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
+    """The columns that are read. A choice that the table refuses is returned as it is, so that it can be corrected."""
+    chosen = [role.strip().lower() for role in columns]
+    try:
+        table = table_of(content.chosen(chosen, None))
+        return table.columns if table.is_placed else with_measures(table, table.columns)
+    except ScenarioError:
+        return {role: k for k, role in enumerate(chosen) if role in ROLES}
 
 
 def _shortened(text: str, length: int) -> str:

@@ -120,10 +120,12 @@ def read(
             header=header,
             channel=channel,
         )
-        beginning = preview(data, filename, most_bytes, [_choice(opened)], opened.network.sheet, header)
+        beginning = preview(
+            data, filename, most_bytes, [_choice(opened)], opened.network.sheet, header, columns
+        )
         return _described(opened, most_nodes, beginning)
     except ScenarioError as error:
-        raise RefusedFile(error, data, filename, most_bytes, sheet, header) from error
+        raise RefusedFile(error, data, filename, most_bytes, sheet, header, columns) from error
 
 
 def read_movement_file(
@@ -153,10 +155,12 @@ def read_movement_file(
             origin=origin,
         )
         opened = OpenedFile(file.network, file.mobility)
-        beginning = preview(data, filename, most_bytes, [_choice(opened)], opened.network.sheet, header)
+        beginning = preview(
+            data, filename, most_bytes, [_choice(opened)], opened.network.sheet, header, columns
+        )
         return _described(opened, most_nodes, beginning)
     except ScenarioError as error:
-        raise RefusedFile(error, data, filename, most_bytes, sheet, header) from error
+        raise RefusedFile(error, data, filename, most_bytes, sheet, header, columns) from error
 
 
 def _choice(opened: OpenedFile) -> str:

@@ -574,7 +574,7 @@ export interface FilePreview {
   first_lines: string[];
   /** the same lines as the cells of a table; empty if the file is not a table */
   first_rows: string[][];
-  /** the meaning of each column according to the header, or `-` */
+  /** the meaning of each column according to the parameter `columns` and the header, or `-` */
   columns: string[];
   /** format names from GET /api/formats; for a file that was read, its format */
   candidates: string[];

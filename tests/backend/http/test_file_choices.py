@@ -138,3 +138,17 @@ def test_a_track_in_degrees_is_projected_around_the_origin_of_the_network(server
     body = {"text": track, "nodes": ["west", "east"], "origin": topology["origin"]}
     paths = server.http.post("/api/mobility", json=body).json()["mobility"]["paths"]
     assert paths == {"west": [[0, topology["nodes"][0]["x"], 0], [9, 0, 0]]}
+
+
+@pytest.mark.parametrize(
+    ("columns", "roles"),
+    [
+        ("source,target", ["pdr", "-"]),
+        ("source,target,-,loss", ["-", "loss"]),
+        ("source,target,-,-", ["-", "-"]),
+    ],
+)
+def test_the_preview_has_the_roles_that_follow_from_the_chosen_columns(server, columns, roles):
+    data = b"source,target,pdr,loss\na,b,0.7,0.2\nb,c,0.6,0.1\n"
+    found = server.http.post("/api/networks", params={"columns": columns}, content=data).json()
+    assert found["preview"]["columns"] == ["source", "target", *roles]

@@ -26,9 +26,9 @@
     ['state', 'link state'],
     ['loss', 'link loss'],
     ['pdr', 'delivery ratio'],
-    ['back', 'ratio back'],
+    ['back', 'reverse delivery ratio'],
     ['sent', 'frames sent'],
-    ['received', 'received'],
+    ['received', 'frames received'],
     ['lost', 'frames lost'],
     ['x', 'x'],
     ['y', 'y'],
@@ -36,8 +36,6 @@
     ['latitude', 'latitude'],
     ['longitude', 'longitude'],
   ] as const
-  /** A column after the last chosen column keeps such a role from its name, unless the choice names a measure. */
-  const MEASURES = new Set<string>(['loss', 'pdr', 'back', 'sent', 'received', 'lost'])
 
   const lines = $derived(reading.preview?.first_lines ?? [])
   const rows = $derived(reading.preview?.first_rows ?? [])
@@ -51,14 +49,7 @@
   ])
   /** A refused file may be a table whose titles are unknown. */
   const isTable = $derived(rows.length > 0 && (format ? format.has_columns : !reading.network))
-  let columns = $derived.by(() => {
-    const chosen = reading.choice.columns
-    const namesMeasure = chosen.some((role) => MEASURES.has(role))
-    return (reading.preview?.columns ?? []).map(
-      (byTitle, k) =>
-        chosen[k] ?? (!chosen.length || (MEASURES.has(byTitle) && !namesMeasure) ? byTitle : '-'),
-    )
-  })
+  let columns = $derived(reading.preview?.columns ?? [])
 
   let header = $derived(reading.choice.header ?? null)
   /** One of the candidates was chosen. It says how the file was read, and its network needs the room. */
@@ -220,7 +211,7 @@
   }
   .columns {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 9em;
+    grid-template-columns: minmax(0, 1fr) 13em;
     align-items: center;
     gap: 6px 10px;
     margin-top: 8px;
