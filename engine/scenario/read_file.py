@@ -25,6 +25,7 @@ from engine.networks.formats.left_out import with_rivals_of_links
 from engine.networks.formats.ratios import no_channels
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables import TABLES
+from engine.networks.formats.tables.matrix import MATRICES
 from engine.networks.formats.tables.readings import readings_of
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.traces.contacts import CONTACTS, contact_readings
@@ -194,7 +195,10 @@ def _of_tables(content: Content) -> list[Reading]:
     if content.is_xml or (content.text.lstrip().startswith("{") and not content.columns):
         return []
     try:
-        found, contacts = readings_of(content), contact_readings(content)
+        found = readings_of(content)
+        if found and all(r.format in MATRICES and r.fit == Fit.BY_HEADER for r in found):
+            return found  # its nodes may be called a, b and t
+        contacts = contact_readings(content)
         if any(r.fit == Fit.BY_HEADER for r in contacts):  # an edge list would leave out the times
             found = [r._replace(fit=Fit.POSSIBLE) if r.format == "edgelist" else r for r in found]
         elif not content.columns:

@@ -21,8 +21,10 @@ from engine.networks.formats.times import date_column, seconds_in, time_column
 from engine.networks.formats.titles import is_id, is_time, meaning_of
 
 _STEP = re.compile(
-    r"(?i)(sim.?|time.?)?(step|frame|tick|epoch|round|iteration|sec(ond)?|milli(second)?|ms|elapsed|clock|time)s?"
+    r"(?i)(sim.?|time.?)?(step|frame|tick|epoch|round|iter(ation)?|sample|snapshot|cycle|sec(ond)?|milli(second)?|ms"
+    r"|elapsed|clock|time)s?"
 )
+_OF_A_SITE = re.compile(r"(?i)room|rack|cluster|role|kind|zone|level|ring|building|layer|sector")
 UNTITLED = {"time": 0, "id": 1, "x": 2, "y": 3}
 MOST_COLUMNS = 16
 """Times and ids are looked for in this many columns, if the header does not name them."""
@@ -147,7 +149,7 @@ def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int],
                 found[time, node] = Fit.BY_HEADER if is_certain else Fit.DOUBTFUL
         elif _STEP.fullmatch(table.title(time)) and nodes > 1 and _are_in_order(moments, ids, 1.5):
             found[time, node] = Fit.BY_VALUES if node == table.columns.get("id") else Fit.DOUBTFUL
-        elif has_own_ids and time not in times and _are_attributes(table, time, node):
+        elif has_own_ids and time not in times and _are_attributes(table, time, node, is_grid):
             continue
         elif (
             nodes > 1
@@ -162,11 +164,11 @@ def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int],
     return found
 
 
-def _are_attributes(table: Table, time: int, node: int) -> bool:
+def _are_attributes(table: Table, time: int, node: int, is_grid: bool) -> bool:
     """Whether two columns beside distinct ids describe static nodes, as `floor` and `room` do, and are not a log.
 
-    In a log, either the column of nodes is named as an id, or the ids only number the rows and both columns come before
-    the position.
+    In a log, either the column of nodes is named as an id, or the ids only number the rows and neither column has the
+    name of an attribute. After the position, the two columns must also have a row for each pair of their values.
     """
     has_names = table.has("name") and table.is_key(table.columns["name"])
     if has_names or meaning_of(table.title(time)) == "attribute":
@@ -174,9 +176,10 @@ def _are_attributes(table: Table, time: int, node: int) -> bool:
     if is_id(table.title(node)):
         return False
     is_after = max(time, node) > table.columns["x" if table.has("x", "y") else "latitude"]
-    return (
-        is_after or not table.is_counted(table.columns["id"]) or meaning_of(table.title(node)) == "attribute"
+    is_named = meaning_of(table.title(node)) == "attribute" or any(
+        _OF_A_SITE.match(table.title(k)) for k in (time, node)
     )
+    return is_named or (is_after and not is_grid) or not table.is_counted(table.columns["id"])
 
 
 def _are_in_order(moments: list[str], ids: list[str], least: float = 2) -> bool:

@@ -16,6 +16,7 @@ from engine.networks.formats.parsed_table import (
     cells_of,
     has_neighbours,
     level_in,
+    once,
     roles_at,
     shares_in,
 )
@@ -209,6 +210,7 @@ def _times(table: Table, pairs: Pairs, others: dict[int, str], used: Columns) ->
             yield {"time": k}
 
 
+@once
 def series_in(table: Table, k: int) -> list[float]:
     """The numbers of a column, or the digits of its dates as numbers; nothing unless each row has such a value."""
     cells = cells_of(table, k)

@@ -1,9 +1,11 @@
 """A table after parsing, which all readers of tables share: its rows, its columns, and what their cells state."""
 
-from collections.abc import Iterable, Sequence
+import re
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
+from functools import wraps
 from operator import itemgetter
-from typing import NamedTuple
+from typing import Any, NamedTuple, TypeVar, cast
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
@@ -14,6 +16,9 @@ from engine.networks.formats.titles import is_neighbour, is_percent, is_time
 DATA = "{}"
 """The cell that stands for the attributes which NetworkX writes in braces."""
 
+_Derive = TypeVar("_Derive", bound=Callable[..., object])
+_ORDERS_OF_DATES = ((0, 1, 2), (2, 1, 0), (2, 0, 1))  # where the year, the month and the day stand
+
 
 class Row(NamedTuple):
     """The cells of a line. `is_comment`: it begins as comments do, though it may be titles or a node such as #1."""
@@ -21,6 +26,18 @@ class Row(NamedTuple):
     line: int
     cells: list[str]
     is_comment: bool = False
+
+
+def once(derive: _Derive) -> _Derive:
+    """Keeps the results of a function of a table in that table, whose rows must be final by then."""
+
+    @wraps(derive)
+    def kept(table: "Table", *args: object) -> object:
+        if (key := (derive, args)) not in table._derived:
+            table._derived[key] = derive(table, *args)
+        return table._derived[key]
+
+    return cast(_Derive, kept)
 
 
 @dataclass
@@ -43,7 +60,7 @@ class Table:
     above: list[Row] = field(default_factory=list)  # captions and comments
     unit: str = ""  # of the axes whose names have no unit
     settled: int = 0  # how many columns the user has given a role or "-"
-    _columns: dict[int, list[str]] = field(default_factory=dict, init=False, repr=False, compare=False)
+    _derived: dict[object, Any] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def has(self, *names: str) -> bool:
         """Whether it has all these columns."""
@@ -54,11 +71,10 @@ class Table:
         """Whether it has the columns of a position."""
         return self.has("x", "y") or self.has("latitude", "longitude")
 
+    @once
     def column(self, k: int) -> list[str]:
-        """The cells of a column, in the rows that are long enough. The list is cached, so `rows` must be final."""
-        if k not in self._columns:
-            self._columns[k] = [row.cells[k] for row in self.rows if len(row.cells) > k]
-        return self._columns[k]
+        """The cells of a column, in the rows that are long enough."""
+        return [row.cells[k] for row in self.rows if len(row.cells) > k]
 
     def is_key(self, k: int) -> bool:
         """Whether each row has a value of its own in the column."""
@@ -77,11 +93,15 @@ class Table:
         return is_time(self.title(k)) or (k < 40 and all(map(MOMENT.fullmatch, self.column(k) or [""])))
 
     def is_clock(self, k: int) -> bool:
-        """Whether the column is named as a time, or has dates in the order of the rows, unlike `last_seen`."""
-        if is_time(self.title(k)) or self.title(k).startswith("time_"):
+        """Whether the column is named as a time, or has times in the order of the rows and no name like `last_seen`."""
+        title = self.title(k).lower()
+        if is_time(title) or title.startswith("time_"):
             return True
-        days = [cell[:10] for cell in self.column(k)] if self.has_times(k) else []
-        return bool(days) and (days[0][4:5] != "-" or sorted(days) in (days, days[::-1]))
+        if not self.has_times(k) or title.startswith(("last", "install")):
+            return False
+        moments = [[*map(int, re.findall(r"\d+", cell[:20]))] for cell in self.column(k)]
+        orders = ([itemgetter(*order)(moment) for moment in moments] for order in _ORDERS_OF_DATES)
+        return any(sorted(days) in (days, days[::-1]) for days in orders)
 
     def where(self, row: Row) -> str:
         """The place of a row, for errors."""

@@ -10,7 +10,7 @@ from statistics import fmean
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, number_in
 from engine.networks.formats.draft import Draft
-from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, roles_at, shares_in
+from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, once, roles_at, shares_in
 from engine.networks.formats.titles import (
     is_count_of,
     is_delivery_ratio,
@@ -91,11 +91,16 @@ def _counted_shares(table: Table, used: Columns) -> list[float]:
 
     The list is empty if the counts contradict each other, or if `sent` or `received` is missing in a row.
     """
-    roles, shares = [role for role in COUNTS if role in used], []
-    for cells in zip(*(cells_of(table, used[role]) for role in roles), strict=True):
+    return _shares_of(table, *((role, used[role]) for role in COUNTS if role in used))
+
+
+@once
+def _shares_of(table: Table, *counts: tuple[str, int]) -> list[float]:
+    roles, shares = [role for role, _ in counts], []
+    for cells in zip(*(cells_of(table, k) for _, k in counts), strict=True):
         a, b = (0.0 if cell in MISSING else nan if (n := number_in(cell)) is None else n for cell in cells)
-        sent, received = (a + b, a) if "sent" not in used else (a, b if "received" in used else a - b)
-        is_missing = "received" in used and cells[roles.index("received")] in MISSING
+        sent, received = (a + b, a) if "sent" not in roles else (a, b if "received" in roles else a - b)
+        is_missing = "received" in roles and cells[roles.index("received")] in MISSING
         if is_missing or not sent or received < 0 or received > sent:
             return []
         shares.append(received / sent)

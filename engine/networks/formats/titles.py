@@ -97,12 +97,12 @@ _MEANINGS = {
         r"time|zeit|date$|start|begin|onset|first|since|^end|end$|stop|termin|last|until|(from|to)$|^(von|bis|t\d)$"
     ),
     "state": re.compile(r"stat(e|us)|^event|^action"),
-    "quality": re.compile(
-        r"^(p|tq|lqi?|up|value|tx|rx|sent)$|ratio$|pdr|prr|qual|prob|strength|rssi|snr|count|receiv|deliver|connect|link(ed)?$|active"
-    ),
     "property": re.compile(
         r"^(is)?((un|uni|bi)?direct(ed|ion|ional)|a?symmetric(al)?|wire(d|less)?|(in|out)doors?|encrypt(ed|ion)"
-        r"|selected|backbone|vpn)$"
+        r"|selected|backbone|vpn)(link|edge|connection)?$"
+    ),
+    "quality": re.compile(
+        r"^(p|tq|lqi?|up|value|tx|rx|sent)$|ratio$|pdr|prr|qual|prob|strength|rssi|snr|count|receiv|deliver|connect|link(ed)?$|active"
     ),
 }
 _BRACKETS = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
@@ -167,8 +167,10 @@ def may_be_measures(titles: Sequence[str], columns: Sequence[int]) -> bool:
 
 
 def are_paired(titles: Sequence[str]) -> bool:
-    """Whether two unknown names were made for each other, as `V1` and `V2`, `mac_a` and `mac_b`, or `u` and `v`."""
+    """Whether two unknown names were made for each other, as `V1` and `V2`, `src_ip` and `dst_ip`, or `u` and `v`."""
     a, b = (word_and_unit(title)[0] for title in [*titles, "", ""][:2])
+    if any(a.startswith(s) and b == t + a.removeprefix(s) for s, t in (("source", "target"), ("src", "dst"))):
+        return True
     return a[:-1] == b[:-1] and a[-1:] + b[-1:] in ("01", "12", "ab", "uv", "ij", "st", "vw")
 
 

@@ -90,11 +90,7 @@ def test_a_random_table_with_a_decisive_column_is_read_correctly_or_has_the_righ
         rows, truth = kind(r)
         separator = r.choice(",;\t")
         text = "".join(separator.join(map(str, row)) + "\n" for row in rows)
-        if kind is random_tables.pandas_header and "1" in truth.nodes:  # `0,1` may be the only link of node 0
-            assert "add --header 1" in opened(text).network.notes[0], text
-            assert truth_of(opened(text, header=1, columns=ENDS)) == truth, text
-        else:
-            assert truth in map(truth_of, results(text)), text
+        assert truth in map(truth_of, results(text)), text
 
 
 @pytest.mark.parametrize(
@@ -125,6 +121,36 @@ def test_two_bare_columns_may_begin_with_the_only_link_of_node_0():
     found = opened("0,1\n1,2\n2,4\n4,1\n")
     assert links(found) == "0~1 1~2 1~4 2~4"
     assert "add --header 1" in found.network.notes[0]
+
+
+@pytest.mark.parametrize("rows", ["1,2\n2,3\n", "0,2\n1,2\n2,3\n"])
+def test_the_header_of_pandas_has_a_note_where_it_equals_a_plain_link(rows):
+    assert "add --header 1" in opened("0,1\n" + rows).network.notes[0]
+    assert "0~1" not in links(opened("0,1\n" + rows, header=1, columns=ENDS))
+
+
+def test_the_header_of_pandas_needs_no_question_if_another_row_has_that_link():
+    found = opened("0,1,2\n1,2,1.35\n0,1,6.25\n2,3,0.5\n")
+    assert links(found) == "0~1 1~2 2~3"
+    assert "--header" not in " ".join(found.network.notes)
+
+
+@pytest.mark.parametrize("names", ["sample,who", "k,Fahrzeug"])
+def test_a_log_after_the_position_is_not_read_as_static_nodes(names):
+    rows = (f"{k + 1},{7 * k},{k},{k // 2},{'ab'[k % 2]}" for k in range(6))
+    found = answers("\n".join([f"id,x,y,{names}", *rows]))
+    assert set(found["--format movement-table --columns=-,x,y,time,id"].mobility.paths) == {"a", "b"}
+
+
+@pytest.mark.parametrize("day", ["{}.0{}.2024", "{}/0{}/2024", "0{1}/{0}/2024"])
+def test_dates_of_any_form_make_a_track_only_if_they_are_in_order(day):
+    def table(title, *days):
+        return f"x,y,{title}\n" + "".join(f"{k},{9 * k},{day.format(*d)}\n" for k, d in enumerate(days))
+
+    assert ids(opened(table("seen", (14, 2), (12, 1), (13, 3)))) == list("012")
+    assert ids(opened(table("last_seen", (14, 1), (12, 2), (13, 3)))) == list("012")
+    with pytest.raises(ScenarioError, match="positions with a time"):
+        opened(table("seen", (14, 1), (12, 2), (13, 3)))
 
 
 def test_a_single_weak_gain_is_not_a_mark():
@@ -252,6 +278,9 @@ def test_the_candidates_include_matrices_lists_and_distant_columns(text):
         "interaction,selected,source,target\npp,false,a,b\npd,false,b,c\n",
         "src,dst,rssi,delay\na,b,-60,0\nb,a,-70,2\nb,c,-65,1\n",
         "source,target,wireless\na,b,yes\nb,c,no\n",
+        "source,target,wireless_link\na,b,yes\nb,c,no\n",
+        "source,target,rssi\nid,id,dBm\na,b,-60\nb,c,-70\n",
+        "0,a,b\n1,b,c\n",
         "source,target,directed\na,b,1\nb,c,0\n",
         ",a,b,c\na,,-70,\nb,-70,,-70\nc,,-70,\n",
         "source,target,key,length\na,b,0,0\na,b,1,7\nb,c,0,9\n",
@@ -332,6 +361,11 @@ ROOMS = "kitchen,hall\nhall,attic\nhall,porch\n"
         ("u v\na b\nb c\n", "--format edgelist --header 1", "a~b b~c"),
         ("alice bob\ncarol dave\ndave erin\n", "--format edgelist --header 0", "alice~bob carol~dave dave~erin"),
         ("4 3\n1 2\n2 3\n3 4\n", "--format edgelist --header 1", "1~2 2~3 3~4"),
+        ("4\n3\n0 2\n0 1\n1 3\n", "--format edgelist --header 2", "0~1 0~2 1~3"),
+        ("A,B\nb,c\nc,d\n", "--format edgelist --header 1", "b~c c~d"),
+        ("0,1,2\n1,2,3\n2,3,9\n2,4,3\n", "--format edgelist --header 1", "1~2 2~3 2~4"),
+        ("1.0e+02 2.0e+02\n2.0e+02 3.0e+02\n", "--format edgelist", "100~200 200~300"),
+        ("source,target\na,\"['b', 'c']\"\nb,['d']\n", "--format adjlist", "a~b a~c b~d"),
         ("4 4 3\n1 2 1\n1 3 1\n3 4 1\n", "--format edgelist --header 1", "1~2 1~3 3~4"),
         ("20 11 12\n20 13 14\n40 11 12\n40 12 15\n", "--format edgelist --columns=-,source,target", "11~12 12~15 13~14"),
         ("1 2 100 200 1 0\n1 3 150 260 1 0\n2 3 300 400 1 0\n", "--format edgelist", "1~2 1~3 2~3"),
@@ -379,6 +413,9 @@ def test_rival_columns_are_asked_about_even_with_a_format():
         (",a,b,c\na,0%,90%,0%\nb,90%,0%,5%\nc,0%,5%,0%\n", "a~b b~c"),
         ("tx,rx,rssi\n1,2,-60\n1,3,-70\n", "1~2 1~3"),
         ("Node A,Node Z,km\nBonn,Ulm,350\nUlm,Hof,270\n", "Bonn~Ulm Hof~Ulm"),
+        ("gw,rx_node\nsource_node,rx_node\ngw,hall\n", "gw~hall gw~rx_node rx_node~source_node"),
+        ("SOURCE_SITE,TARGET_SITE,post\n1,2,p7\n2,3,p8\n", "1~2 2~3"),
+        (",a,b,t\na,0,1,0\nb,1,0,1\nt,0,1,0\n", "a~b b~t"),
         ("source,target\nint,int\n1,2\n", "1~2"),
         (",a,b,c\na,no,yes,no\nb,yes,no,yes\nc,no,yes,no\n", "a~b b~c"),
         (",gw,hall\ngw,#N/A,1\nhall,1,#N/A\n", "gw~hall"),

@@ -72,7 +72,8 @@ def places_or_links(table: Table, ends: Ends, columns: tuple[str, ...]) -> tuple
     if ends.nodes <= {"0", "1"} and size > 2:  # a matrix that is not square
         return False, not table.column(2)
     if not are_whole:  # 2.0 may be the node 2, and -1 the parent of a root
-        are_links = ends.is_dense and not ends.has_loops and "".join(ends.nodes - {"-1"}).isdigit()
+        are_links = ends.is_dense or (ends.is_tight and ends.overlap)
+        are_links &= not ends.has_loops and "".join(ends.nodes - {"-1"}).isdigit()
         is_mixed = any(map(str.isdigit, firsts)) and not has_ids and not ends.are_values
         is_weighted = len(columns) == 3 and not has_ids and all(map(str.isdigit, firsts))
         return bool(columns) and not is_weighted and not (is_mixed and are_links), are_links
@@ -144,19 +145,21 @@ def odd_end(table: Table, ends: Ends) -> ScenarioError | None:
     return None
 
 
-def begins_with_counts(table: Table) -> bool:
-    """Whether the first row may count the nodes and links that follow, as in METIS, Matrix Market and Inet files."""
-    first, *rows = (row.cells for row in table.rows)
+def begins_with_counts(table: Table) -> int:
+    """How many rows at the top may count the nodes and links, as in METIS, Matrix Market and Inet files: 0, 1 or 2."""
+    size = 2 if [len(row.cells) for row in table.rows[:3]] == [1, 1, 2] else 1
+    first = [cell for row in table.rows[:size] for cell in row.cells]
+    rows = [row.cells for row in table.rows[size:]]
     if len(rows) < 2 or len(first) > 3 or not all(re.fullmatch(r"[0-9]{1,9}", cell) for cell in first):
-        return False
+        return 0
     n, m, nodes = int(first[0]), int(first[-1]), {cell for row in rows for cell in row[:2]}
     widths = list(map(len, rows))
     if len(first) == 1:
-        return n in (len(nodes), len(rows)) and min(widths) > 1
+        return int(n in (len(nodes), len(rows)) and min(widths) > 1)
     is_size = n == len(nodes) or n >= max(len(nodes), *(number_in(node) or 0 for node in nodes))
     is_metis = n == len(rows) and 2 * int(first[1]) == sum(widths) and len(set(widths)) > 1
     is_inet = n + m == len(rows) and len(first) < min(widths)
-    return is_metis or is_inet or (is_size and m == len(rows) and first[0] == first[-2])
+    return size * (is_metis or is_inet or (is_size and m == len(rows) and first[0] == first[-2]))
 
 
 def two_tables(table: Table, ends: Ends) -> ScenarioError | None:

@@ -6,7 +6,7 @@ from itertools import pairwise
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
-from engine.networks.formats.parsed_table import Row, counts_rows
+from engine.networks.formats.parsed_table import Row, Table, counts_rows
 from engine.networks.formats.tables.rows import BLANK
 from engine.networks.formats.titles import are_paired, columns_of, is_neighbour, is_time, moves_ends, stem_of
 
@@ -29,13 +29,15 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
     top = rows[: 10 * MOST_CAPTIONS]
     for k, row in enumerate(said[:MOST_CAPTIONS] if chosen is None else ()):
         below = [other for other in top if other.line > row.line] or said[k + 1 :]
-        if are_known_titles(header_in(row, below, divider), below, divider, is_first=k == 0):
+        recurs = len(row.cells) == 2 and any(
+            len(o.cells) == 2 and {*o.cells} & {*row.cells} for o in said[:k]
+        )
+        if not recurs and are_known_titles(header_in(row, below, divider), below, divider, is_first=k == 0):
             return row, row.line
     for row in [row for row in rows if row.line < said[0].line and chosen is None][-1:]:
         header = _uncommented(row, said[0])  # NumPy and SNAP write the header as a comment
-        is_named = are_known_titles(header.cells, said, divider, False) or moves_ends(
-            header.cells, divider == BLANK
-        )
+        is_named = are_known_titles(header.cells, said, divider, is_first=False)
+        is_named |= moves_ends(header.cells, divider == BLANK)
         if is_named and len(header.cells) == len(said[0].cells):
             return header, header.line
     for k, row in enumerate(said[:8]):
@@ -78,30 +80,40 @@ def later_headers(rows: list[Row], is_placed: bool) -> list[Row]:
     return found
 
 
-def may_be_header(rows: list[Row], divider: str) -> bool:
+def may_be_header(table: Table) -> bool:
     """Whether the first row has two names that never recur, and that are not formed like the names below."""
-    first, others = rows[0].cells, {cell for row in rows[1:] for cell in row.cells[:2]}
-    if len(first) < 2 or not others or divider == "->":
+    first, others = table.rows[0].cells, {*table.column(0)[1:], *table.column(1)[1:]}
+    if len(first) < 2 or not others or table.divider == "->":
         return False
-    if first == [str(k) for k in range(len(first))]:  # pandas counts its columns
-        return _are_labels(rows, others, divider)
-    if not others.isdisjoint(first[:2]):
-        return False
+    if counts_columns(table):
+        return _are_labels(table, others)
     names = first[:2] if first[2:] == ["0"] or all(map(str.isdigit, others)) else first
-    if any(number_in(cell) is not None for cell in names) or not all(map(_TITLE.fullmatch, first[:2])):
+    if not others.isdisjoint(first[:2]) or any(number_in(cell) is not None for cell in names):
         return False
     if all(len(cell) == 1 for cell in (*first[:2], *others)):
-        name = "".join(first[:2])
-        return name.lower() in ("uv", "ij", "st", "vw") or (name.islower() and "".join(others).isupper())
+        name, rest = "".join(first[:2]), "".join(others)
+        is_other_case = (name.islower() and rest.isupper()) or (name.isupper() and rest.islower())
+        return is_other_case or name.lower() in ("uv", "ij", "st", "vw")
     forms = {re.sub(r"\d+", "0", cell) for cell in others}
-    return not any(re.sub(r"\d+", "0", cell) in forms for cell in first[:2])
+    return all(_TITLE.fullmatch(cell) and re.sub(r"\d+", "0", cell) not in forms for cell in first[:2])
 
 
-def _are_labels(rows: list[Row], ids: set[str], divider: str) -> bool:
-    """Whether `0, 1` does not fit the rows below it: a column has no whole number, or neither id occurs again."""
-    columns = [*zip(*(row.cells for row in rows[1:]), strict=False)][0 if ids.isdisjoint("01") else 2 :]
-    is_apart = ids.isdisjoint("01") and 2 < len(ids) <= len(rows)
-    return (is_apart and divider != BLANK) or not all(any(map(str.isdigit, cells)) for cells in columns)
+def counts_columns(table: Table) -> bool:
+    """Whether the first row is `0, 1, …`, as pandas names columns, and no other row links 0 and 1 anyway."""
+    first, *rows = (row.cells for row in table.rows)
+    return first == [*map(str, range(max(2, len(first))))] and {"0", "1"} not in ({*row[:2]} for row in rows)
+
+
+def _are_labels(table: Table, ids: set[str]) -> bool:
+    """Whether such a row stands out from the rows below. Among ids that count from 0 or 1, it looks like any link."""
+    width, is_apart = len(table.rows[0].cells), ids.isdisjoint("01")
+    if not all(
+        any(map(str.isdigit, table.column(k)[1:] or "0")) for k in range(width)[2 - 2 * is_apart :][:20]
+    ):
+        return True
+    has_gaps = max(number_in(node) or 0 for node in ids) > 1.5 * len(ids) + 0.5
+    is_stray = width > 2 or (2 < len(ids) <= len(table.rows) and (is_apart or has_gaps))
+    return is_stray and "0" not in ids and table.divider != BLANK
 
 
 def with_units(cells: list[str], divider: str) -> list[str]:
@@ -124,7 +136,7 @@ def are_known_titles(cells: list[str], below: list[Row], divider: str, is_first:
     if not complete:
         return is_first and len(cells) == 2
     if stem := stem_of(cells[at[0]]):  # and node1 and node2
-        is_data = any(row[k].lower().startswith(stem) for row in complete for k in at)
+        is_data = any(row[k].lower()[:-1].startswith(stem) for row in complete for k in at)
         is_data &= all(number_in(cell) is None for cell in complete[0])
         is_row = _is_as_wide(complete[0], cells) and all(number_in(cell) is None for cell in cells)
         return (is_first or len(cells) > 2) and is_row and not is_data and bool(cells[0] or complete[2:])

@@ -11,7 +11,7 @@ from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.ratios import add_links, on_channel, with_measures
 from engine.networks.formats.tables.evidence import begins_with_counts, first_end
-from engine.networks.formats.tables.header import may_be_header
+from engine.networks.formats.tables.header import counts_columns, may_be_header
 from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST
 from engine.networks.formats.tables.table import table_of
 from engine.networks.network import Network
@@ -38,39 +38,39 @@ def read_links(content: Content) -> NetworkFile:
         if marks := {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}:
             ends = [["" if cell in marks else cell for cell in cells] for cells in ends]
             draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
-        draft.notes += doubts(table, ends, bool(table.rows) and not table.titles and content.header is None)
+        draft.notes += doubts(table, ends)
+        if table.rows and not table.titles and content.header is None:
+            draft.notes += _first_row_notes(table)
     ids = table.ids((cell for cells in ends for cell in cells), draft.notes)
     rows = zip(map(table.where, table.rows), ends, strict=True)
     ends = [[draft.named(ids[cell], where) for cell in cells if cell] for where, cells in rows]
     draft.without_end = sum(len(nodes) < 2 and table.has("source") for nodes in ends)
-    if draft.without_end and (
-        alone := len(draft.nodes.keys() - {n for pair in ends if pair[1:] for n in pair})
-    ):
+    alone = len(draft.nodes.keys() - {node for pair in ends if pair[1:] for node in pair})
+    if draft.without_end and alone:
         draft.notes.append(f"nodes that appear only in rows with one end, and have no links: {alone:,}")
     add_links(table, used, ends, draft)
     return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", used))
 
 
-def doubts(table: Table, ends: Sequence[Sequence[str]], may_have_header: bool = False) -> list[str]:
+def doubts(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
     """Notes on cells that are read as nodes, although they may mean something else."""
     left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
     nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)
     odd = {cell for cell in left ^ right if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")}
     odd |= {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
     listed = ", ".join(sorted(odd))[:100]
-    notes = [f"read as nodes, not as missing values or lists: {listed}"] if odd else []
-    if may_have_header and (
-        begins_with_counts(table)
-        or may_be_header(table.rows, table.divider)
-        or (
-            table.divider not in (BLANK, "->")
-            and ends[0] == ["0", "1"]
-            and sum("0" in cells for cells in ends) == 1
-        )
-    ):
-        line = table.rows[0].line
-        notes.append(f"line {line} was read as ids; if it is a header or a count, add --header {line}")
-    return notes
+    return [f"read as nodes, not as missing values or lists: {listed}"] if odd else []
+
+
+def _first_row_notes(table: Table) -> list[str]:
+    """A note on a first row that was read as a link, although it may be none."""
+    counts = begins_with_counts(table)
+    line, is_pandas = (
+        table.rows[counts > 1].line,
+        table.divider not in (BLANK, "->") and counts_columns(table),
+    )
+    is_unsure = bool(is_pandas or counts or may_be_header(table))
+    return [f"line {line} was read as ids; if it is a header or a count, add --header {line}"] * is_unsure
 
 
 def write_links(network: Network) -> str:

@@ -102,6 +102,8 @@ def _by_header(table: Table) -> list[Reading]:
     for ends in plain[:1]:  # even `from` and `to` may be times, while the ends have names that we do not know
         is_since = table.title(ends.at[0]).lower() in ("from", "von") and ends.are_numbers
         found += _rivals(ends) if ends.are_values or (is_since and not ends.is_tight) else []
+        if table.rows[1:] and ends.at == (0, 1) and all(re.match(r"\[.*\]$", c) for c in table.column(1)):
+            found.append(Reading("adjlist", Fit.DOUBTFUL))  # pandas writes lists so
     if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):
         found.append(_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
     return found or _by_unknown_header(table)
@@ -168,13 +170,14 @@ def _declared(content: Content, table: Table) -> list[Reading]:
 
 def _by_values(content: Content, table: Table) -> list[Reading]:
     """A table without an evident header. Its first row may still be a header, or count the nodes and links."""
-    found, first, has_counts = _of_rows(content, table), table.rows[0], evidence.begins_with_counts(table)
+    found, counts = _of_rows(content, table), evidence.begins_with_counts(table)
+    size, first = counts or 1, table.rows[0]
     may_be = content.extension not in LINK_EXTENSIONS or are_paired(first.cells)
-    may_be = may_be and any(reading.format for reading in found) and may_be_header(table.rows, table.divider)
-    if content.header is not None or not (has_counts or may_be):
+    may_be = may_be and any(reading.format for reading in found) and may_be_header(table)
+    if content.header is not None or not (counts or may_be):
         return found
-    doubt = table.error(first, "", f"ambiguous: {'counts' if has_counts else 'a header'} or a link")
-    choices = {first.line: _of_rows(content, replace(table, rows=table.rows[1:])), 0: found}
+    doubt = table.error(first, "", f"ambiguous: {'counts' if counts else 'a header'} or a link")
+    choices = {table.rows[size - 1].line: _of_rows(content, replace(table, rows=table.rows[size:])), 0: found}
     return [reading.doubted(line, doubt) for line, readings in choices.items() for reading in readings]
 
 

@@ -14,7 +14,9 @@ from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
 
 _COUNT = re.compile(rf"\(?\d+ {COUNTED}\)?", re.IGNORECASE)
-_TYPE = re.compile(r"(?i)(u?int(eger)?|long|float|double|real|number|str(ing)?|text|(var)?char|bool)\d*|")
+_TYPE = re.compile(
+    r"(?i)(u?int(eger)?|long|float|double|real|number|str(ing)?|text|(var)?char|bool)\d*|id|dBm|"
+)
 keep_names(__name__, "engine.networks.formats.tables.header", "MOST_CAPTIONS")
 
 

@@ -25,6 +25,7 @@ from engine.networks.formats.ratios import (
     unused_measures,
     with_measures,
 )
+from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.links import doubts
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.times import (
@@ -131,7 +132,8 @@ def _fitting(content: Content) -> dict[str, Columns]:
 
 def _are_sightings(table: Table) -> bool:
     times = series_in(table, 0) if _are_ends(table, _SIGHTING) and table.is_numeric(0) else []
-    goes_on = len(set(times)) > 1 and sorted(times) == times
+    is_index = first_end(table) and len({*zip(table.column(1), table.column(2), strict=True)}) == len(times)
+    goes_on = len(set(times)) > 1 and sorted(times) == times and not is_index
     return goes_on and _overlap(table, 1, 2) > 2 * _overlap(table, 0, 1)
 
 
