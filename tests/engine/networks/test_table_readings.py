@@ -193,6 +193,7 @@ def test_a_matrix_keeps_its_marks_as_links_if_the_user_says_so():
 
 def test_dates_in_no_order_do_not_make_positions_without_ids_a_track():
     assert ids(opened("x,y,last_seen\n9,6,2024-01-14\n3,1,2024-01-12\n8,9,2024-01-13\n")) == list("012")
+    assert ids(opened("last_seen,x,y\n2024-01-14,9,6\n2024-01-12,3,1\n")) == list("01")
     with pytest.raises(ScenarioError, match="positions with a time"):
         opened("x,y,seen\n9,6,2024-01-12\n3,1,2024-01-13\n8,9,2024-01-14\n")
 

@@ -117,15 +117,10 @@ def _cut_end(table: Table) -> None:
     while len(table.rows) > 1 and len(cut) < 5:
         cells = table.rows[-1].cells
         first, *others = [cell for cell in cells if cell.strip()] or [""]
-        is_total = (
-            TOTAL.fullmatch(first)
-            and _are_sums(others)
-            and not any(first in r.cells for r in table.rows[:-1])
-        )
-        is_remark = table.titles and not others and first.count(BLANK) >= (1 if len(cells) == 1 else 3)
         is_count = _COUNT.fullmatch(BLANK.join([first, *others]))
-        is_count = is_count if is_count and not any(cells[-1] in r.cells for r in table.rows[:-1]) else None
-        if not (is_total or is_remark or is_count):
+        word = cells[-1] if is_count else first if TOTAL.fullmatch(first) and _are_sums(others) else None
+        is_remark = table.titles and not others and first.count(BLANK) >= (1 if len(cells) == 1 else 3)
+        if not is_remark and (word is None or any(word in row.cells for row in table.rows[:-1])):
             break
         cut.insert(0, table.rows.pop())
     table.note("totals or remarks below the table left out", cut)
