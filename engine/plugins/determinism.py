@@ -47,7 +47,7 @@ def check_determinism(spec: ProtocolSpec) -> None:
         except (OSError, SyntaxError):  # typed at a prompt, or a lambda within a longer statement
             continue
         scope = Scope(f, tree, given)
-        for line, problem, remedy in _faults(tree, f, scope, layer_of(f.__code__.co_name, spec)):
+        for line, problem, remedy in _faults(tree, f, scope, layer_of(f.__code__, spec)):
             raise PluginError(PurePath(f.__code__.co_filename).name, first + line - 1, problem, remedy)
         ahead += scope.calls()
 

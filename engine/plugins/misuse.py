@@ -92,7 +92,11 @@ class _Function:
             match x:
                 case ast.Assign([ast.Name(name)], value) if stores[name] == 1:
                     self._values[name] = value
-                case ast.For(ast.Name(name), ast.Call(ast.Name("range" | "own")) as items) if self.is_known:
+                case ast.For(
+                    ast.Name(name), ast.Call(ast.Name("range" | "own")) as items
+                ) | ast.comprehension(ast.Name(name), ast.Call(ast.Name("range" | "own")) as items) if (
+                    self.is_known
+                ):
                     is_over_nodes = any(getattr(y, "attr", "") == "n" for y in ast.walk(items))
                     if stores[name] == 1 and not is_over_nodes and not self._meanings.get(name):
                         self._counters.add(name)
@@ -157,9 +161,17 @@ class _Function:
         return isinstance(x, ast.Subscript) and self._meaning(x.slice) == NODE
 
     def _is_number(self, x: ast.expr) -> bool:
-        x = self._value(x)
-        is_constant = isinstance(x, ast.Constant) and isinstance(x.value, int | float)
-        return is_constant or getattr(x, "attr", "") in ("publication", "channel")
+        match self._value(x):
+            case ast.Constant(int() | float()) | ast.UnaryOp(ast.USub()) | ast.BinOp(_, ast.Mod()):
+                return True
+            case ast.Attribute(ast.Name(), "publication" | "channel") | ast.Name("NONE"):
+                return True
+            case ast.Name(name):
+                return name in self._counters or (name, self._meanings.get(name)) in (
+                    ("v", NODE),
+                    ("j", SLOT),
+                )
+        return False
 
     def _is_no_node(self, x: ast.expr) -> bool:
         """Whether this is a slot, a channel, a counter or the number of a publication, or its remainder."""

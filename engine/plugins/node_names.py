@@ -46,6 +46,8 @@ def meanings(function: ast.FunctionDef, known: dict[str, str] | None = None) -> 
     acting = parameters[2] if parameters[1:2] == ["net"] and len(parameters) > 2 else "v"
     known = {acting: NODE, "j": SLOT} if known is None else known
     given = {name: {known.get(name, "")} for name in parameters}
+    assigned = {x.id for x in ast.walk(function) if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store)}
+    unchanged = {name: meaning for name, meaning in known.items() if name not in assigned}
     sources: dict[ast.expr, str] = {}
     for x in ast.walk(function):
         match x:
@@ -54,7 +56,7 @@ def meanings(function: ast.FunctionDef, known: dict[str, str] | None = None) -> 
             case ast.Assign([ast.Tuple([target, *_])], ast.Call() as call) if _called(call) == "closest":
                 sources[target] = SLOT
             case ast.Assign([target], value):
-                sources[target] = _meaning(value, known)
+                sources[target] = _meaning(value, unchanged)
             case ast.Name(name, ast.Store()):
                 given.setdefault(name, set()).add(sources.get(x, ""))
     return {name: next(iter(kinds)) for name, kinds in given.items() if len(kinds) == 1}

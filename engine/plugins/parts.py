@@ -4,7 +4,7 @@ import inspect
 import sys
 from collections.abc import Iterator
 from hashlib import blake2b
-from types import FunctionType, ModuleType
+from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from engine.core.declare import Layer, ProtocolSpec, fields
@@ -32,13 +32,18 @@ def own_functions(spec: ProtocolSpec) -> list[FunctionType]:
     return [f for f in reachable(given[::-1]) if is_foreign(f)]
 
 
-def layer_of(function: str, spec: ProtocolSpec) -> Layer:
-    """The highest layer whose rules call the plug-in's function of this name; the top layer if none does."""
-    for layer in reversed(spec.layers):
-        called = reachable([*layer.every, *layer.on.values(), *layer.back.values()])
-        if any(f.__code__.co_name == function and is_foreign(f) for f in called):
-            return layer
-    return spec.layers[-1]
+def layer_of(code: CodeType, spec: ProtocolSpec) -> Layer:
+    """The highest layer whose rules call this code of the plug-in; the top layer if none does."""
+    own = [
+        (layer, f.__code__)
+        for layer in reversed(spec.layers)
+        for f in reachable([*layer.every, *layer.on.values(), *layer.back.values()])
+        if is_foreign(f)
+    ]
+    same = [layer for layer, other in own if other is code]
+    # A fused rule is a copy that has only the name of its original.
+    named = [layer for layer, other in own if other.co_name == code.co_name]
+    return (same or named or [spec.layers[-1]])[0]
 
 
 def own_classes(spec: ProtocolSpec) -> list[type]:

@@ -54,7 +54,7 @@ TYPES = (
     (r"'NoneType'", "this uses None as a value", "Let the function return a value in every case. For no node, write NONE"),
     (r"object is not callable", "this calls something that is not a function", "Write an index in square brackets: x[k]"),
     (r"object is not subscriptable", "this has an index where none belongs",
-     "In the state, the index follows the name of a field: st.KEY.FIELD[v]"),
+     "Only a list or a row takes an index. In the state, the index follows a field: st.KEY.FIELD[v]"),
 )  # fmt: skip
 """Words of a TypeError, the problem and the remedy."""
 SYNTAX = (
@@ -84,6 +84,8 @@ EXPECTED_NAMES = dict.fromkeys(("sender", "src"), SENDER) | dict.fromkeys(
     ("neighbours", "neighbors"), NEIGHBOURS
 )
 """Names that other simulators have, and what to write here."""
+LAYERS = {"subscriptions": "SUBSCRIPTIONS", "hood": "NEIGHBOURHOOD", "tree": "SPANNING_TREE"}
+"""The layers of ringcast.declare, by their keys in the state."""
 READS_ONLY = (ast.Name, ast.Attribute, ast.Subscript, ast.Constant, ast.BinOp, ast.UnaryOp)
 
 
@@ -130,7 +132,7 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:
         case ImportError(name=str(module)):
             guess = nearest(quoted, _public(dir(sys.modules[module])))
             return Words(f"{module} has no {quoted}", f"Write {guess}, if you mean that" if guess else "")
-        case AttributeError() | TypeError() if words := _wrong_argument(at):
+        case AttributeError() | TypeError() if words := _wrong_argument(error, at):
             return words
         case AttributeError():
             return _attribute(error, at)
@@ -157,7 +159,7 @@ def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, word
     missing = re.findall(r"has no attribute '(\w+)'", text) if isinstance(error, AttributeError) else []
     without_layer = 0  # as in `st.seen`
     if missing and not nearest(missing[0], [*layers, "env", "par"]):
-        own = layer_of(at.tb_frame.f_code.co_name, spec)
+        own = layer_of(at.tb_frame.f_code, spec)
         line, without_layer = re.subn(rf"\bst\.(?={missing[0]}\b)", f"st.{own.key}.", line)
     for key, name, after in re.findall(r"\bst\.(\w+)\.(\w+)(?=(.*))", line):
         if key not in layers:
@@ -204,13 +206,18 @@ def _failed(at: TracebackType) -> ast.expr | None:
         return None
 
 
-def _wrong_argument(at: TracebackType) -> Words | None:
+def _wrong_argument(error: Exception, at: TracebackType) -> Words | None:
     """For an error inside a function of ringcast.declare that the plug-in has called."""
     if at.tb_next is None:
         return None
     code = at.tb_next.tb_frame.f_code
     if not is_built_in(at.tb_frame.f_globals.get(code.co_name)):
         return None
+    if type(getattr(error, "obj", None)).__name__ == "State" and (
+        layer := LAYERS.get(getattr(error, "name", ""))
+    ):
+        remedy = f"Import {layer} from ringcast.declare, and add it to layers=(…) before your own layer"
+        return Words(f"{code.co_name} needs the layer {layer}", remedy)
     call = f"{code.co_name}({', '.join(code.co_varnames[: code.co_argcount])})"
     return Words(f"{code.co_name} is given a wrong argument", f"Compare your arguments with {call}")
 
@@ -221,14 +228,15 @@ def _attribute(error: AttributeError, at: TracebackType) -> Words:
         failed = failed.value  # a fused rule reads st.KEY.FIELD in one step
     owner = ast.unparse(failed.value) if isinstance(failed, ast.Attribute) else "this"
     if re.search("can't set attribute|has no setter|read-only", str(error)):
-        return Words(f"the fields of {owner} cannot be changed", CHANGED_COPY)
+        return Words(f"the fields of {owner} cannot be changed", "" if owner == "net" else CHANGED_COPY)
     if not error.name:
         return Words()
     things = Port if isinstance(error.obj, Port) else error.obj
     known = list(getattr(things, "_fields", ())) or _public(dir(things))
     problem = f"{owner} has no {error.name}"
     if error.name in EXPECTED_NAMES:
-        return Words(problem, EXPECTED_NAMES[error.name])
+        declared = f"It has: {listed(known, 12)}. " if hasattr(things, "_fields") and owner != "st" else ""
+        return Words(problem, declared + EXPECTED_NAMES[error.name])
     if isinstance(error.obj, int | float):
         return Words(f"{owner} is a number, which has no {error.name}", PLAIN_NUMBERS)
     if isinstance(error.obj, range):

@@ -225,7 +225,7 @@ def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any
     marked = sum(row["in_use"] for row in rows)
     if used is not None and marked:
         rows_text = "row" if marked == 1 else "rows"
-        note += f" The last publication that this node sent, {used.id}, used the pink {rows_text}."
+        note += f" The last publication that this node sent, {used.id}, used the highlighted {rows_text}."
     return {
         "title": found["title"],
         "columns": [name for name, _ in found["columns"]],

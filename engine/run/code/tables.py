@@ -11,6 +11,7 @@ from typing import Any
 
 from engine.core.declare import Field, fields
 from engine.layers.virtual_ring import Ring
+from engine.plugins.parts import is_foreign
 from engine.run.code import words
 from engine.run.code.variables import Change
 from engine.run.simulation import Simulation
@@ -32,7 +33,8 @@ def tables(simulation: Simulation, v: int, changes: Sequence[Change]) -> list[di
         own = [change for change in changes if change.key == layer.key]
         for axes, group in groups.items():
             table = _table(simulation, v, layer.key, axes, group, own)
-            if table["rows"] or (table["has_unused"] and layer is simulation.spec.layers[-1]):
+            is_studied = layer is simulation.spec.layers[-1] or is_foreign(layer.state)
+            if table["rows"] or (table["has_unused"] and is_studied):
                 found.append({"title": layer.title, **table})
     return sorted(found, key=lambda t: all(cell["old"] is None for row in t["rows"] for cell in row["cells"]))
 

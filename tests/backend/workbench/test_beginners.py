@@ -167,6 +167,32 @@ def test_an_unknown_name_in_st_is_not_taken_for_a_container(sandbox, rule, advic
     assert remedy.startswith(advice)
 
 
+def test_a_function_that_needs_a_missing_layer_names_that_layer(sandbox):
+    text = BARE.format(top="from ringcast.declare import slots", rule="slots(st, v)", state="")
+    assert output(sandbox, text)["mistake"]["remedy"].startswith("Import NEIGHBOURHOOD")
+    text = text.replace("import slots", "import NEIGHBOURHOOD, slots").replace(
+        "FLOOD))", "NEIGHBOURHOOD, FLOOD))"
+    )
+    assert output(sandbox, text)["mistake"] is None
+
+
+ROWS = f'from ringcast.declare import *\n{IN_CLASS}seen: Annotated[Table[int], "4"]\n    sent: Column[int]\n'
+
+
+@pytest.mark.parametrize(
+    ("helper", "rule", "problem"),
+    [
+        *(("", f"st.flood.seen[v] = {x}", "is a whole row") for x in ("NONE", "-1", "j", "v", "m.publication % 4")),
+        ("", "[st.flood.seen[c] for c in range(4)]", "must be the node v"),
+        ("def f(st, net, v, k):\n    k = net.sender(v, k); w = k; return w == v", "f(st, net, v, j)", None),
+        ("def f(st, x, v):\n    x = v; y = x; st.flood.sent[y] = 1", "f(st, m.channel, v)", None),
+    ],
+)  # fmt: skip
+def test_only_certain_misuse_of_rows_and_slots_is_refused(sandbox, helper, rule, problem):
+    mistake = output(sandbox, BARE.format(top=ROWS + helper, rule=rule, state=STATE))["mistake"]
+    assert problem in mistake["message"] if problem else mistake is None
+
+
 def test_the_example_for_a_container_in_st_uses_the_layer_of_the_rule(sandbox):
     text = BARE.format(top="from ringcast.declare import NEIGHBOURHOOD", rule="st.seen = set()", state="")
     text = text.replace("FLOOD))", "FLOOD, NEIGHBOURHOOD))")

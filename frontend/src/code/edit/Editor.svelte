@@ -92,7 +92,7 @@
     {#if draft.beforeReset}
       <button class="chip" onclick={() => draft.undoReset()}>Undo the reset</button>
     {:else}
-      <button class="chip" disabled={!draft.changed} onclick={() => draft.reset()}>Reset</button>
+      <button class="chip" disabled={!draft.changed} onclick={() => trial.reset()}>Reset</button>
     {/if}
     <button
       class="icon"

@@ -31,6 +31,8 @@ class Trial {
   beforeReload = $state('')
   /** The draft that the edited run was started from, and the protocol beside which it was open. */
   private played: { name: string; protocol: string } | null = null
+  /** The code that had been tried last when the draft was reset. */
+  private discarded = $state.raw<ChangedCode | null>(null)
   /** Counts the attempts, so that a later one overtakes an earlier one. */
   private attempts = 0
   /** The sandbox has `code`, so its output is about that. */
@@ -46,7 +48,7 @@ class Trial {
   )
   /** Whether `mistake` and `printed` are about the draft. A reset of the draft makes them obsolete. */
   readonly isAboutDraft = $derived(
-    this.code?.origin === draft.origin && (draft.changed || this.code.text === draft.text),
+    this.code?.origin === draft.origin && (this.code !== this.discarded || this.code.text === draft.text),
   )
 
   constructor() {
@@ -57,6 +59,12 @@ class Trial {
       const beside = draft.protocol || this.beforeReload
       keepEditedRun(isEdited && scenario && name ? { draft: name, scenario, t: state?.t ?? 0, beside } : null)
     })
+  }
+
+  /** Restores the original code in the editor. */
+  reset(): void {
+    this.discarded = this.code
+    draft.reset()
   }
 
   /** Repeats the edited run that a reload has ended, up to the moment that was shown. */

@@ -78,19 +78,17 @@ export function faultOf({ scenario, now, network }: Situation, protocols: readon
   }
   const widened = together.some(specific)
   const more = general.length > 1 ? `, with ${plural(general.length - 1, 'other fault')}` : ''
-  const earlier = before.length ? `, after ${plural(before.length, 'earlier change')}` : ''
   const titles = before.slice(0, LISTED).map((event) => eventTitle(event, network.nameOf))
   if (before.length > LISTED) titles.push(`${before.length - LISTED} more`)
   return {
     before: before.map((event) => ({ ...event, t: 0 })),
     events: general,
-    title:
-      eventTitle(general[0] ?? last, network.nameOf) + (widened ? ' in all variables' : '') + more + earlier,
+    title: eventTitle(general[0] ?? last, network.nameOf) + (widened ? ' in all variables' : '') + more,
     after: widened ? 'a corruption of all variables' : 'this fault',
     at: time(last),
     notes: [
       widened ? 'All variables are corrupted, because each protocol has different variables.' : '',
-      earlier && `The earlier changes take place at the start of each run: ${titles.join('; ')}.`,
+      before.length ? `The earlier changes take place at the start of each run: ${titles.join('; ')}.` : '',
     ].filter(Boolean),
   }
 }

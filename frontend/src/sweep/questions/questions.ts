@@ -7,7 +7,7 @@
  */
 import { mobilityOf } from '../../run/mobility'
 import type { Scenario } from '../../run/scenario'
-import { andList } from '../../util/format'
+import { andList, plural } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
 import type { ListAxis, SweepDocument } from '../document'
 import { DELIVERY_RATIO } from '../measures'
@@ -225,7 +225,8 @@ function withFault(
   const { events, over } = scheduled(fault, ready)
   const traffic = protocols.every(publishes) ? trafficOf(roles, built, ready) : { events: [] }
   const all = [...events, ...traffic.events].toSorted((a, b) => (a.t ?? 0) - (b.t ?? 0))
-  const name = nameOf(setting, roles, fault.title)
+  const earlier = fault.before.length ? `, after ${plural(fault.before.length, 'earlier change')}` : ''
+  const name = nameOf(setting, roles, fault.title + earlier)
   return { base: { ...setting.scenario, name, ...traffic, events: all, duration_s: over + healing }, healing }
 }
 
