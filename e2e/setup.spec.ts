@@ -35,6 +35,16 @@ test('a protocol is set up from what it declares, and numbers out of range are n
   await expect(panel.getByLabel(/^Lease(?! per)/)).toHaveValue('3')
 })
 
+test('another protocol keeps the chosen root', async ({ page }) => {
+  await newRun(page, () => page.getByRole('button', { name: 'See PSVR' }).click())
+  await page.getByRole('button', { name: /^PSVR corrected/ }).click()
+  const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
+  await panel.getByLabel('Protocol').selectOption('psvr2')
+  await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())
+  await until(page, () => window.ringcast.node('a')?.depth === 3)
+  expect(await page.evaluate(() => window.ringcast.node('r')?.root)).toBe(true)
+})
+
 test('what only the server can know is refused where it was asked for @slow', async ({ page }) => {
   const before = await page.evaluate(() => window.ringcast.session)
   await page.getByRole('button', { name: /^PSVR/ }).click()

@@ -49,6 +49,9 @@ class Figures(BaseModel):
         description="from publishing to the last subscriber, on average over all publications that reached one"
     )
     duplicates: int = Field(description="deliveries beyond the first of a node")
+    subscription_upkeep_per_s: float | None = Field(
+        description="the part of `upkeep_per_s` about subscriptions"
+    )
     upkeep_per_s: float | None = Field(
         description="control overhead: messages per second of all nodes, except publications"
     )

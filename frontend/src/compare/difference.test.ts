@@ -28,7 +28,7 @@ describe('the first difference', () => {
     const runs = [observed('A', [9, 0, 0, 5, 5, 5, 0]), observed('B', [9, 0, 0, 2, 0, 0, 0])]
     expect(firstDifference(runs)).toEqual({
       t: 4,
-      text: 'At 0:04 everything is correct with B, but not with A.',
+      text: 'At 0:04 every layer is correct with B, but not with A.',
     })
   })
 
@@ -37,7 +37,7 @@ describe('the first difference', () => {
     later.curves.t = later.curves.t.map((t) => t + 0.25)
     expect(firstDifference([observed('A', [9, 0, 0, 5, 0, 0, 0]), later])).toEqual({
       t: 4,
-      text: 'At 0:04 everything is correct with A, but not with B.',
+      text: 'At 0:04 every layer is correct with A, but not with B.',
     })
   })
 

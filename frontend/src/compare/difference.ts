@@ -123,7 +123,7 @@ function inCorrectness(runs: readonly Observed[]): Difference | null {
       andList(runs.flatMap(({ title }, k) => (correct[k] === which ? [title] : [])))
     return {
       t,
-      text: `At ${momentText(t)} everything is correct with ${titles(true)}, but not with ${titles(false)}.`,
+      text: `At ${momentText(t)} every layer is correct with ${titles(true)}, but not with ${titles(false)}.`,
     }
   }
   return null

@@ -105,11 +105,11 @@ const MEASURED: readonly Measured[] = [
   },
   {
     key: 'subscription',
-    label: 'Messages per subscription',
-    help: 'The control messages about subscriptions, per subscription and per minute that it lasts.',
+    label: 'Subscription messages per second',
+    help: 'The part of the control overhead that is about subscriptions.',
     better: 'less',
-    value: (f) => f.messages_per_subscription,
-    text: (x) => `${number(x)}/min`,
+    value: (f) => f.subscription_upkeep_per_s,
+    text: number,
   },
   {
     key: 'bytes',

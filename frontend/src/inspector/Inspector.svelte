@@ -57,7 +57,7 @@
         {:catch}<NotLoaded />{/await}
       {:else}
         <section class="first">
-          <h2 class="aloud">{run.scenario?.name || run.protocol?.title || 'The network'}</h2>
+          <h2 class="aloud">{run.protocol?.title || 'The network'}</h2>
           <Words />
         </section>
       {/if}

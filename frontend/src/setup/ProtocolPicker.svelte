@@ -36,8 +36,11 @@
   })
 
   const same = $derived(chosen?.name === run.protocol?.name)
-  const currentParams = $derived(
-    same ? (run.scenario?.protocol.params ?? {}) : startingParams(chosen, run.scenario, models),
+  const ownParams = $derived(run.scenario?.protocol.params ?? {})
+  const adjusted = $derived(same ? {} : startingParams(chosen, run.scenario, models))
+  /** Another root would give another tree and ring, although the network stays the same. */
+  const currentParams = $derived<Record<string, unknown>>(
+    same ? ownParams : { root: ownParams['root'], ...adjusted },
   )
   const value = (p: Param): unknown => draft[p.name] ?? currentParams[p.name] ?? p.default
   const integer = (p: Param): boolean => p.kind === 'int'
@@ -219,10 +222,8 @@
             text={warningText(caution.text, chosen.params)}
           />{/each}
         <span class="help">
-          The network stays the same: {plural(
-            run.world.n,
-            'node',
-          )}.{#if !same && Object.keys(currentParams).length}{' '}The parameters are adjusted to the radio.{/if}
+          The network stays the same: {plural(run.world.n, 'node')}.{#if Object.keys(adjusted).length}{' '}The
+            parameters are adjusted to the radio.{/if}
         </span>
       </StartRun>
     </form>

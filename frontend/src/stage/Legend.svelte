@@ -22,7 +22,7 @@
       ['subscriber', serves ? 'subscriber' : null],
       builds('brokers') ? ['broker', 'broker'] : ['forwards', serves ? 'forwards' : 'node'],
       ['wrong', 'wrong'],
-      ['pub', named('publication', run.messageOf('publication'))],
+      ['pub', named(serves ? 'publication' : 'message', run.messageOf('publication'))],
       ['sub', named('subscription', runs.map((one) => one.messageOf('subscription')).find(Boolean))],
       ['tree', builds('tree') ? 'tree' : null],
       run.world.quality

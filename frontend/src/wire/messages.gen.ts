@@ -533,6 +533,8 @@ export interface Figures {
   last_delivery_s: number | null;
   /** deliveries beyond the first of a node */
   duplicates: number;
+  /** the part of `upkeep_per_s` about subscriptions */
+  subscription_upkeep_per_s: number | null;
   /** control overhead: messages per second of all nodes, except publications */
   upkeep_per_s: number | null;
   /** sent by all nodes since the start, pending publications included */

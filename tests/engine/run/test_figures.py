@@ -49,6 +49,7 @@ def test_the_figures_are_those_of_the_trace(protocol: str) -> None:
             sent[run.protocol.messages[record[6]].shape] += 1
     assert found["messages_per_publication"] == sent["publication"] / len(PUBLISHED)
     assert found["upkeep_per_s"] == (sent["subscription"] + sent["structure"]) / END_S
+    assert found["subscription_upkeep_per_s"] == sent["subscription"] / END_S
     minutes = (70 + 50 + 50) / 60  # 7 unsubscribes at 70
     assert found["messages_per_subscription"] == pytest.approx(sent["subscription"] / minutes)
 

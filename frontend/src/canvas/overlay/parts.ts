@@ -1,5 +1,5 @@
 /** The other partitions of a split network: a line of text that names their nodes, or gives their sizes. */
-import { count, plural } from '../../util/format'
+import { andList, count, plural } from '../../util/format'
 import type { Theme } from '../theme'
 
 export interface OtherPart {
@@ -40,18 +40,18 @@ export function describeParts(
     return [plain(`${plural(nodes, 'node')} not connected yet`)].filter(({ text }) => fits(text))
   const noun = parts.length > 1 ? 'partitions' : 'partition'
   const unit = nodes > 1 ? 'nodes' : 'node'
-  const line = (start: string, texts: string[], end = ''): Piece[] =>
+  const line = (start: string, texts: string[], end = '', between = ', '): Piece[] =>
     parts.length === 1
       ? [{ text: start + texts[0] + end, root: parts[0]!.root }]
       : [
           plain(start),
-          ...texts.flatMap((text, i) => [plain(i ? ', ' : ''), { text, root: parts[i]!.root }]),
+          ...texts.flatMap((text, i) => [plain(i ? between : ''), { text, root: parts[i]!.root }]),
           plain(end),
         ]
   const wordings: Piece[][] = []
   if (nodes <= MOST_NAMES) {
-    const named = parts.map(({ names }) => names.join(' + '))
-    wordings.push(line(`Other ${noun}: ${unit} `, named))
+    const named = parts.map(({ names }) => andList(names))
+    wordings.push(line(`Other ${noun}: ${unit} `, named, '', '; '))
   }
   if (nodes === parts.length && nodes > 1)
     wordings.push([{ text: `${count(nodes)} other nodes are isolated`, root: parts[0]!.root }])
