@@ -108,12 +108,12 @@ def preview(
 
 def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
     """The columns that are read. A choice that the table refuses is returned as it is, so that it can be corrected."""
-    chosen = [role.strip().lower() for role in columns]
+    chosen = [role if (role := given.strip().lower()) in ROLES else "-" for given in columns]
     try:
         table = table_of(content.chosen(chosen, None))
         return table.columns if table.is_placed else with_measures(table, table.columns)
     except ScenarioError:
-        return {role: k for k, role in enumerate(chosen) if role in ROLES}
+        return {role: k for k, role in enumerate(chosen) if role != "-"}
 
 
 def _shortened(text: str, length: int) -> str:

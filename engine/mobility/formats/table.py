@@ -21,10 +21,12 @@ from engine.networks.formats.times import date_column, seconds_in, time_column
 from engine.networks.formats.titles import is_id, is_time, meaning_of
 
 _STEP = re.compile(
-    r"(?i)(sim.?|time.?)?(step|frame|tick|epoch|round|iter(ation)?|sample|snapshot|cycle|sec(ond)?|milli(second)?|ms"
+    r"(?i)(sim.?|time.?)?(step|frame|tick|epoch|round|iter(ation)?|sample(?!s)|snapshot|cycle|sec(ond)?|milli(second)?|ms"
     r"|elapsed|clock|time)s?"
 )
-_OF_A_SITE = re.compile(r"(?i)room|rack|cluster|role|kind|zone|level|ring|building|layer|sector")
+_OF_A_SITE = re.compile(
+    r"(?i)(room|rack|cluster|role|kind|zone|level|ring|building|layer|sector)([\W_]?(id|no|nr|number))?"
+)
 UNTITLED = {"time": 0, "id": 1, "x": 2, "y": 3}
 MOST_COLUMNS = 16
 """Times and ids are looked for in this many columns, if the header does not name them."""
@@ -177,7 +179,7 @@ def _are_attributes(table: Table, time: int, node: int, is_grid: bool) -> bool:
         return False
     is_after = max(time, node) > table.columns["x" if table.has("x", "y") else "latitude"]
     is_named = meaning_of(table.title(node)) == "attribute" or any(
-        _OF_A_SITE.match(table.title(k)) for k in (time, node)
+        _OF_A_SITE.fullmatch(table.title(k)) for k in (time, node)
     )
     return is_named or (is_after and not is_grid) or not table.is_counted(table.columns["id"])
 

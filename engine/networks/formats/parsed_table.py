@@ -97,8 +97,10 @@ class Table:
         title = self.title(k).lower()
         if is_time(title) or title.startswith("time_"):
             return True
-        if not self.has_times(k) or title.startswith(("last", "install")):
+        if not self.has_times(k) or re.match(r"last.?seen|install", title):
             return False
+        if re.match(r"\d+:", self.column(k)[0]):  # times of day begin again at midnight
+            return True
         moments = [[*map(int, re.findall(r"\d+", cell[:20]))] for cell in self.column(k)]
         orders = ([itemgetter(*order)(moment) for moment in moments] for order in _ORDERS_OF_DATES)
         return any(sorted(days) in (days, days[::-1]) for days in orders)

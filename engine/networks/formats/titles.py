@@ -98,8 +98,8 @@ _MEANINGS = {
     ),
     "state": re.compile(r"stat(e|us)|^event|^action"),
     "property": re.compile(
-        r"^(is)?((un|uni|bi)?direct(ed|ion|ional)|a?symmetric(al)?|wire(d|less)?|(in|out)doors?|encrypt(ed|ion)"
-        r"|selected|backbone|vpn)(link|edge|connection)?$"
+        r"^(is)?(((un|uni|bi)?direct(ed|ion|ional)|a?symmetric(al)?|wired)(link|edge|connection)?|wire(less)?"
+        r"|(in|out)doors?|encrypt(ed|ion)|selected|backbone|vpn)$"
     ),
     "quality": re.compile(
         r"^(p|tq|lqi?|up|value|tx|rx|sent)$|ratio$|pdr|prr|qual|prob|strength|rssi|snr|count|receiv|deliver|connect|link(ed)?$|active"
@@ -169,8 +169,9 @@ def may_be_measures(titles: Sequence[str], columns: Sequence[int]) -> bool:
 def are_paired(titles: Sequence[str]) -> bool:
     """Whether two unknown names were made for each other, as `V1` and `V2`, `src_ip` and `dst_ip`, or `u` and `v`."""
     a, b = (word_and_unit(title)[0] for title in [*titles, "", ""][:2])
-    if any(a.startswith(s) and b == t + a.removeprefix(s) for s, t in (("source", "target"), ("src", "dst"))):
-        return True
+    for start, end in (("source", "target"), ("src", "dst")):
+        if a.startswith(start) and b == end + (what := a.removeprefix(start)):
+            return not meaning_of(what)  # ports and floors describe the ends
     return a[:-1] == b[:-1] and a[-1:] + b[-1:] in ("01", "12", "ab", "uv", "ij", "st", "vw")
 
 

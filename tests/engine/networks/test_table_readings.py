@@ -279,7 +279,7 @@ def test_the_candidates_include_matrices_lists_and_distant_columns(text):
         "interaction,selected,source,target\npp,false,a,b\npd,false,b,c\n",
         "src,dst,rssi,delay\na,b,-60,0\nb,a,-70,2\nb,c,-65,1\n",
         "source,target,wireless\na,b,yes\nb,c,no\n",
-        "source,target,wireless_link\na,b,yes\nb,c,no\n",
+        "source,target,symmetric_link\na,b,yes\nb,c,no\n",
         "source,target,rssi\nid,id,dBm\na,b,-60\nb,c,-70\n",
         "0,a,b\n1,b,c\n",
         "source,target,directed\na,b,1\nb,c,0\n",
@@ -672,3 +672,33 @@ def test_a_sheet_or_a_header_that_does_not_exist_is_named(data, options, problem
 
 def test_two_bare_columns_of_numbers_with_hyphens_need_no_option():
     assert links(opened("0-0 79-61\n79-61 158-122\n", "x.edges")) == "0-0~79-61 158-122~79-61"
+
+
+@pytest.mark.parametrize(
+    ("text", "nodes"),
+    [
+        ("source,testbed\nsource,target\n1,2\n2,3\n", "1 2 3"),
+        ("x,metres\ny,metres\n\nx,y\n1,2\n30,4\n50,9\n", "0 1 2"),
+        ("source,testbed A\ndate,2024-03-05\n\nsource,target\na,b\nb,c\n", "a b c"),
+        ("addr3,x,y\n00:1a:2b,0,0\n00:12:34,5,1\n00:ff:01,9,2\n", "00:12:34 00:1a:2b 00:ff:01"),
+        ("source,target\n[::1],[::2]\n[::2],[::3]\n", "[::1] [::2] [::3]"),
+        ("id,x,y,samples,type\n1,0,0,1,red\n2,5,0,1,blue\n3,9,0,2,red\n4,7,7,2,blue\n", "1 2 3 4"),
+    ],
+)
+def test_captions_and_unusual_ids_do_not_hide_an_evident_table(text, nodes):
+    assert sorted(ids(opened(text))) == nodes.split()
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "src_port,dst_port,left,right\n1,2,a,b\n2,3,b,c\n3,1,c,d\n1,2,d,e\n",
+        "x,y,at\n0,0,23:59:50\n5,1,23:59:55\n9,2,00:00:00\n14,3,00:00:05\n",
+        "last_fix,x,y\n2024-03-05 10:00:00,0,0\n2024-03-05 10:00:05,5,1\n2024-03-05 10:00:10,9,2\n",
+        "source,target,wireless_link\na,b,1\nb,c,1\na,c,0\n",
+        "1 a b\n2 b c\n3 a c\n4 c d\n",
+    ],
+)
+def test_a_table_that_may_mean_two_things_is_not_read_without_an_option(text):
+    with pytest.raises(ScenarioError, match=r"ambiguous|unknown column names"):
+        opened(text)

@@ -29,10 +29,10 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
     top = rows[: 10 * MOST_CAPTIONS]
     for k, row in enumerate(said[:MOST_CAPTIONS] if chosen is None else ()):
         below = [other for other in top if other.line > row.line] or said[k + 1 :]
-        recurs = len(row.cells) == 2 and any(
-            len(o.cells) == 2 and {*o.cells} & {*row.cells} for o in said[:k]
-        )
-        if not recurs and are_known_titles(header_in(row, below, divider), below, divider, is_first=k == 0):
+        above = {cell for other in said[:k] if len(other.cells) == 2 for cell in other.cells}
+        recurs = len(row.cells) == 2 and not above.isdisjoint(row.cells)
+        is_link = recurs and tuple(map(str.lower, row.cells)) not in _PAIRS
+        if not is_link and are_known_titles(header_in(row, below, divider), below, divider, is_first=k == 0):
             return row, row.line
     for row in [row for row in rows if row.line < said[0].line and chosen is None][-1:]:
         header = _uncommented(row, said[0])  # NumPy and SNAP write the header as a comment

@@ -10,7 +10,6 @@ from dataclasses import replace
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import (
     MISSING,
-    MOMENT,
     as_cell,
     degrees_in,
     listed_in,
@@ -131,7 +130,7 @@ def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]
     if "id" not in columns and "name" in columns:
         columns["id"] = columns.pop("name")
     if table.is_placed and "id" not in columns:
-        first = {cell for cell in table.column(0) if cell and not MOMENT.fullmatch(cell)}
+        first = set() if table.has_times(0) else set(table.column(0)) - {""}
         if 0 not in known.values() and len(first) == len(table.rows) and not content.columns:
             columns["id"] = 0
         elif table.left_out(columns.values()):

@@ -102,7 +102,8 @@ def _by_header(table: Table) -> list[Reading]:
     for ends in plain[:1]:  # even `from` and `to` may be times, while the ends have names that we do not know
         is_since = table.title(ends.at[0]).lower() in ("from", "von") and ends.are_numbers
         found += _rivals(ends) if ends.are_values or (is_since and not ends.is_tight) else []
-        if table.rows[1:] and ends.at == (0, 1) and all(re.match(r"\[.*\]$", c) for c in table.column(1)):
+        are_bracketed = [{cell[:1] for cell in table.column(k)} == {"["} for k in (0, 1)]
+        if table.rows[1:] and len(table.titles) == 2 and are_bracketed == [False, True]:
             found.append(Reading("adjlist", Fit.DOUBTFUL))  # pandas writes lists so
     if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):
         found.append(_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))

@@ -62,7 +62,7 @@ def _take_header(table: Table, header: Row, is_chosen: bool) -> None:
     table.columns, is_worded = columns_of(table.titles), None in map(number_in, header.cells)
     extra = {row.line: row for row in table.rows[:1] if all(map(_TYPE.fullmatch, row.cells))}
     extra |= {row.line: row for row in table.rows if is_worded and row.cells == header.cells}
-    table.note("repeated headers left out", list(extra.values()))
+    table.note("repeated headers, types or units left out", list(extra.values()))
     later = later_headers([row for row in table.rows if row.line not in extra], table.is_placed)
     if later and not is_chosen:
         raise SeveralTables(table.where(later[0]), later[0].cells, [row.line for row in (header, *later)])

@@ -132,7 +132,8 @@ def _fitting(content: Content) -> dict[str, Columns]:
 
 def _are_sightings(table: Table) -> bool:
     times = series_in(table, 0) if _are_ends(table, _SIGHTING) and table.is_numeric(0) else []
-    is_index = first_end(table) and len({*zip(table.column(1), table.column(2), strict=True)}) == len(times)
+    is_index = table.divider == "," and times[:1] == [0] and first_end(table)  # as pandas writes it
+    is_index = is_index and len({*zip(table.column(1), table.column(2), strict=True)}) == len(times)
     goes_on = len(set(times)) > 1 and sorted(times) == times and not is_index
     return goes_on and _overlap(table, 1, 2) > 2 * _overlap(table, 0, 1)
 
