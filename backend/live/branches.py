@@ -40,7 +40,7 @@ class Branch:
     """A document, and how far it was played.
 
     `own`: how many events it had when it began; undo takes back those after them, and then returns to the branch `before`.
-    `reached`, `expected`: how many subscribers the latest publication had reached, and how many it should.
+    `reached`, `expected`: how many subscribers the latest finished publication had reached, and how many it should.
     """
 
     scenario: Scenario

@@ -70,7 +70,10 @@ def _origin(track: Track, asked: Find) -> Position:
     """Where the search begins. The step that is shown is not found again."""
     run = track.run
     if asked.from_s is not None:
-        return Position(min(asked.from_s, track.present.now), track.present.events if asked.back else -1)
+        events = track.present.events if asked.back else -1
+        if asked.from_events is not None:
+            events = min(asked.from_events - asked.back, track.present.events)
+        return Position(min(asked.from_s, track.present.now), events)
     if not asked.back:
         return Position(run.now, run.events)
     if run.before_step is not None:
@@ -89,7 +92,11 @@ def _not_found(t: float, found: Outcome) -> ScenarioError:
 async def _go(session: Session, t: float, events: int | None, back: bool) -> None:
     """Show the step that ends with this number of events. None: show the end of the instant t."""
     main, present = session.main, session.main.present
-    is_past = t < present.now or (events is not None and (back or events < present.events))
+    # A present that was not reached by a step shows its whole instant, so even its last step needs a replay.
+    is_shown_alone = events == present.events and present.before_step is not None
+    is_past = t < present.now or (
+        events is not None and (back or (events <= present.events and not is_shown_alone))
+    )
     if is_past and events is None:
         await time_controls.seek(session, t)
     elif is_past and events is not None:

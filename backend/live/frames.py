@@ -7,6 +7,7 @@ from backend.live import binary_frames, run_messages
 from backend.live.binary_frames import Drop, Send, State
 from backend.live.messages import MAX_SENDS, World
 from backend.live.trace_reader import TRAFFIC, TraceBatch
+from engine.core.scheduling import all_copies
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DROP, FADING, LOSS, SEND, Record
 from engine.core.underlay import access_slot
 from engine.run import views
@@ -113,9 +114,13 @@ class Frames:
             self._newcomers = self._frame(True, [*state.full(), *events], 0)
         return self._newcomers
 
+    @property
+    def _knows_flights(self) -> bool:
+        return self._takes_off != AIRBORNE and not self.run.simulation.compiled
+
     def _not_among(self, rows: list[Send]) -> list[Send]:
         """The traffic in flight that these rows lack, because a replay sends no frames. Only for the interpreted engine."""
-        if self._takes_off == AIRBORNE or self.run.simulation.compiled:
+        if not self._knows_flights:
             return []
 
         def arrival(row: Send) -> tuple[float, ...]:
@@ -144,7 +149,7 @@ class Frames:
         return [*rows, *delayed]
 
     def _without_lost(self, rows: list[Send]) -> list[Send]:
-        """These rows, without finished hops to nodes that never received the latest publication.
+        """These rows, without finished or dropped hops to nodes that never received the latest publication.
 
         A newcomer is not told of past losses, and would draw such a hop as if it had arrived. Routers that only relay a
         far message do not count as receivers, so its hops stay.
@@ -153,11 +158,13 @@ class Frames:
             return rows
         latest, messages = self.run.publications[-1], self.run.protocol.messages
         reached = self.run.simulation.receivers_of(latest)
+        copies = all_copies(self.run.simulation.readable()) if self._knows_flights else ()
+        flying = {(copy.sender, copy.receiver, copy.kind) for copy in copies}
 
         def is_lost(row: Send) -> bool:
-            start, flight, _, w, _, _, number, kind = row
-            has_ended = number == latest.number and start + flight < self.run.now
-            return has_ended and w not in reached and not messages[kind].is_far
+            start, flight, v, w, _, _, number, kind = row
+            has_ended = start + flight < self.run.now or (self._knows_flights and (v, w, kind) not in flying)
+            return number == latest.number and has_ended and w not in reached and not messages[kind].is_far
 
         return [row for row in rows if not is_lost(row)]
 

@@ -113,6 +113,10 @@ class Find(Strict):
     from_s: Annotated[float, Field(ge=0)] | None = Field(
         default=None, description="the virtual time at which the search begins; null: the moment shown"
     )
+    from_events: Annotated[int, Field(ge=0)] | None = Field(
+        default=None,
+        description="with `from_s`: the number of events up to the end of the step at which it begins",
+    )
     run: Annotated[int, Field(ge=0)] = Field(
         default=0, description="0: the session's run; 1 and up: a compared run"
     )

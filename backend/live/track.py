@@ -23,9 +23,12 @@ from backend.live.start import Start
 from backend.live.state_machine import Playback
 from backend.live.viewer import Viewer
 from backend.settings import Settings
+from engine.run.delivery_states import is_final
 from engine.run.run import Run
 from engine.scenario.scenario import as_document
 
+RECENT = 10
+"""The number of recent publications among which a branch looks for a finished publication."""
 EVENTS_AT_ONCE = 1_000
 """Single steps until other sessions have their turn."""
 START_S = 1.0
@@ -91,9 +94,13 @@ class Track:
         """The current branch, up to date."""
         branch, run = self.branches.current, self.present
         branch.scenario, branch.t = run.scenario, run.now
-        for latest in run.publications[-1:]:
-            branch.expected = len(latest.expected)
-            branch.reached = len(latest.expected & latest.delivered.keys())
+        for latest in reversed(run.publications[-RECENT:]):
+            reached = len(latest.expected & latest.delivered.keys())
+            if reached == len(latest.expected) or is_final(run, latest):
+                branch.reached, branch.expected = reached, len(latest.expected)
+                break
+        else:
+            branch.reached = branch.expected = 0
         return branch
 
     # --- playing

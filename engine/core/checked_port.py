@@ -16,7 +16,10 @@ MOST_REPEATS = 200
 The starting code of the exercise on the forwarding rule repeats a PUB 128 times and then ends. It must not be stopped.
 """
 STORM = "message storm"  # the web UI looks for these words
-ONCE = "Pass each message on only once. `ringcast check` shows the smallest network on which this happens"
+ONCE = (
+    "Pass each message on only once, and not back through the slot j that it came from. "
+    "`ringcast check` shows the smallest network on which this happens"
+)
 
 
 class MessageStorm(ProtocolBug):

@@ -188,6 +188,15 @@ class _Function:
             if sides.keys() == {SLOT, NODE}:
                 problem = f"{sides[SLOT]} is a slot, but it is compared with the node {sides[NODE]}"
                 yield left.lineno, problem, COMPARE_ALIKE
+            elif NODE in sides and any(
+                isinstance(x, ast.Constant) and isinstance(x.value, str) for x in pair
+            ):
+                problem = f"{sides[NODE]} is the number of a node, so it never equals a text"
+                yield (
+                    left.lineno,
+                    problem,
+                    f"`print` shows the name of a node. For its number, print int({sides[NODE]})",
+                )
 
     def _meaning(self, x: ast.expr) -> str:
         if self._is_node(x):

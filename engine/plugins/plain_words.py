@@ -32,9 +32,7 @@ PLAIN_NUMBERS = (
     "Nodes, slots and the fields of messages are plain numbers. A node's state is st.KEY.FIELD[v], and it sends with "
     "net.unicast(v, j, m)"
 )
-CHANGED_COPY = (
-    "Assign to st.KEY.FIELD[v]. Since messages cannot be changed, send a copy: m._replace(FIELD=value)"
-)
+CHANGED_COPY = "To change a message, send a copy: m._replace(FIELD=value). To change the state, assign to st.KEY.FIELD[v]"
 NUMBER = "'(int|float)'"
 TYPES = (
     (r"can only concatenate str|'int' and 'str'", "this mixes a text and a number",

@@ -99,6 +99,9 @@ class Stepping {
     this.busy = true
     this.say('')
     try {
+      // The run of the new code pauses at the end of the instant, but the search continues from the step that was shown.
+      const { state } = comparison.inspected
+      const origin = session.otherCode && state ? { from_s: state.t, from_events: state.events } : {}
       if (session.otherCode && !(await session.otherCode.load())) return
       await whenTrue(() => Boolean(reading.source) || !run.live)
       const asked = ask()
@@ -108,6 +111,7 @@ class Stepping {
       reading.sought = { ...query, node }
       if (query.lines && reading.chooseSought()) return
       const outcome = await session.find({
+        ...(query.lines && origin),
         ...query,
         node,
         run: comparison.runs.indexOf(comparison.inspected),

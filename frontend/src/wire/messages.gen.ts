@@ -603,6 +603,8 @@ export interface Find {
   back?: boolean;
   /** the virtual time at which the search begins; null: the moment shown */
   from_s?: number | null;
+  /** with `from_s`: the number of events up to the end of the step at which it begins */
+  from_events?: number | null;
   /** 0: the session's run; 1 and up: a compared run */
   run?: number;
 }

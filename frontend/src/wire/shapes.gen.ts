@@ -108,7 +108,7 @@ export const SHAPES = {
 
   FilePreview: {"first_lines": {"list": "string"}, "first_rows": {"list": {"list": "string"}}, "columns": {"list": "string"}, "candidates": {"list": "string"}, "channels": {"list": "number"}, "readings": {"list": "FileCandidate"}, "sheets": {"list": "string"}},
 
-  Find: {"type": {"is": ["find"]}, "ref": "number", "lines": {"map": {"list": "number"}}, "sends": {"any": ["string", {"list": "string"}, "null"]}, "node": {"any": ["string", "null"]}, "back": "boolean", "from_s": {"any": ["number", "null"]}, "run": "number"},
+  Find: {"type": {"is": ["find"]}, "ref": "number", "lines": {"map": {"list": "number"}}, "sends": {"any": ["string", {"list": "string"}, "null"]}, "node": {"any": ["string", "null"]}, "back": "boolean", "from_s": {"any": ["number", "null"]}, "from_events": {"any": ["number", "null"]}, "run": "number"},
 
   Flooded: {"publication": "number", "reason": "string"},
 

@@ -24,6 +24,23 @@ def at(server, id):
     return round(trace["t"], 6), [call["node"] for call in trace["calls"]]
 
 
+def test_a_new_session_continues_from_a_step_within_an_instant(server):
+    """After an edit, the debugger repeats the run up to the end of the instant that was shown."""
+    first, *others = (server.create({"scenario": LINE, "play": False}) for _ in range(3))
+    with server.viewer(first) as viewer:
+        find(viewer, lines={FLOODING: [line_of("net.deliver(")]})
+        find(viewer, lines={FLOODING: []}, back=True)
+        assert at(server, first["id"]) == (10.002, ["0"])
+        shown = latest(server, first["id"])
+    for session, back, expected in zip(
+        others, (False, True), [(10.002, ["2"]), (10.001, ["1"])], strict=True
+    ):
+        with server.viewer(session) as viewer:
+            play_to(viewer, shown["t"])
+            find(viewer, lines={FLOODING: []}, back=back, from_s=shown["t"], from_events=shown["events"])
+            assert at(server, session["id"]) == expected
+
+
 @pytest.mark.hosts("local", "processes")
 def test_find_moves_through_the_past_and_the_present_without_changing_the_run(server):
     session, plain = (server.create({"scenario": LINE, "play": False}) for _ in range(2))

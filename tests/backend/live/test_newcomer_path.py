@@ -13,10 +13,22 @@ def test_a_lost_hop_is_drawn_only_while_it_is_in_flight(monkeypatch, engine, t, 
     events = [subscribe("4"), publish("0", 20.0), {"t": 20.12, "do": "fail-link", "link": ["2", "3"]}]
     radio = {"kind": "ideal", "delay_s": 0.05}
     run = play(scenario({"kind": "line", "n": 5}, events, radio=radio), t, engine=engine)
+    assert hops_for_newcomers(monkeypatch, run) == hops
+
+
+def test_a_dropped_hop_is_not_drawn(monkeypatch):
+    radio = {"kind": "ideal", "delay_s": 0.05}
+    run = play(scenario({"kind": "line", "n": 5}, [subscribe("4"), publish("0", 20.0)], radio=radio), 20.07)
+    assert hops_for_newcomers(monkeypatch, run) == [(0, 1), (1, 2)]
+    run.command({"do": "drop-message", "from": "1", "to": "2", "message": "PUB"})
+    assert hops_for_newcomers(monkeypatch, run) == [(0, 1)]
+
+
+def hops_for_newcomers(monkeypatch, run):
     sent = []
     monkeypatch.setattr(binary_frames, "events", lambda _, rows, **__: sent.extend(rows) or [])
     frames = Frames()
     frames.replace_run(run, run)
     frames.take()
     frames.for_newcomers()
-    assert [row[2:4] for row in sent if row[6] == 1] == hops
+    return [row[2:4] for row in sent if row[6] == 1]

@@ -13,6 +13,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, Viewer, kind, scenario
+from tests.engine.run.test_code import LINE
 
 pytestmark = pytest.mark.hosts("local", "processes")
 
@@ -161,6 +162,19 @@ def test_a_command_in_the_past_makes_a_branch_and_a_refused_one_does_not(server:
         assert viewer.all("document")[-1]["events"] == [{"t": 10.0, "do": "fail-node", "node": "2"}]
         assert moment(ask(viewer, "undo", 3))[0] == 10.0
         assert moment(ask(viewer, "undo", 4)) == moment(now), "back from the fork"
+
+
+def test_a_branch_counts_the_deliveries_of_a_finished_publication(server: Serving) -> None:
+    second = {"t": 15, "do": "publish", "node": "0", "channel": "news"}
+    with server.viewer(
+        server.create({"scenario": {**LINE, "events": [*LINE["events"], second]}, "play": False})
+    ) as viewer:
+        play_to(viewer, 15.001)
+        viewer.send(type="seek", t=5.0)
+        shown(viewer, 5.0)
+        viewer.command(1, do="fail-node", node="1")
+        (branch,) = viewer.all("branches")[-1]["others"]
+        assert (branch["reached"], branch["expected"]) == (1, 1)
 
 
 def test_undo_and_redo_lead_to_and_fro_and_lose_nothing(server: Serving) -> None:

@@ -183,6 +183,7 @@ ROWS = f'from ringcast.declare import *\n{IN_CLASS}seen: Annotated[Table[int], "
     ("helper", "rule", "problem"),
     [
         *(("", f"st.flood.seen[v] = {x}", "is a whole row") for x in ("NONE", "-1", "j", "v", "m.publication % 4")),
+        ("", "print(v == 'b')", "never equals a text"),
         ("", "[st.flood.seen[c] for c in range(4)]", "must be the node v"),
         ("def f(st, net, v, k):\n    k = net.sender(v, k); w = k; return w == v", "f(st, net, v, j)", None),
         ("def f(st, x, v):\n    x = v; y = x; st.flood.sent[y] = 1", "f(st, m.channel, v)", None),
