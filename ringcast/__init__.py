@@ -15,6 +15,8 @@ check_packages("engine")
 
 if TYPE_CHECKING:
     from backend.python.checks import CheckResult, check
+    from backend.real.node import Node
+    from backend.real.topics import Message
     from engine import ENGINE_VERSION as __version__  # noqa: F401, N811
     from engine.core.errors import ScenarioError
     from engine.registry import protocols, register
@@ -23,6 +25,8 @@ if TYPE_CHECKING:
 
 __all__ = [
     "CheckResult",
+    "Message",
+    "Node",
     "Run",
     "ScenarioError",
     "SweepResults",
@@ -36,6 +40,8 @@ __all__ = [
 ]
 _MODULES = {
     "backend.python.checks": ("CheckResult", "check"),
+    "backend.real.node": ("Node",),
+    "backend.real.topics": ("Message",),
     "engine.core.errors": ("ScenarioError",),
     "engine.registry": ("protocols", "register"),
     "ringcast._runs": ("Run", "examples", "run"),

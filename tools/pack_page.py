@@ -21,8 +21,9 @@ from engine.scenario.scenario import load_scenario
 SERVER = Path("/server")
 STDLIB = Path("/stdlib")
 LEFT_OUT = (
-    "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/cli/", "backend/research/", "engine/compiled/",
-    "engine/kernels/", "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
+    "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/cli/", "backend/real/", "backend/research/",
+    "backend/live/real_session", "engine/compiled/", "engine/kernels/",
+    "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",
     "numpy/fft/",
     "numpy/lib/recfunctions", "numpy/ma/", "numpy/polynomial/", "numpy/random/", "numpy/testing/", "numpy/typing/",

@@ -184,6 +184,21 @@ def insert_slot(spec: ProtocolSpec, st: Any, v: int, j: int, peers: Peers) -> No
                 column[v].insert(j, [start] * size)
 
 
+def remove_slot(spec: ProtocolSpec, st: Any, v: int, j: int, peers: Peers) -> None:
+    """The reverse of `insert_slot`: the neighbour behind slot j of node v is gone (already from `peers`)."""
+    reset_slot(spec, st, v, j)
+    for key, field in columns(spec):
+        column = getattr(getattr(st, key), field.name)
+        if isinstance(field.kind, Slot):
+            column[v] = _shifted(column[v], j + 1, -1)
+        for depth, axis in enumerate(field.axes):
+            for row in column[v] if depth else [column[v]]:
+                if axis == "slot":
+                    del row[j : j + 1]  # a field that is not needed has no entries
+                elif axis == "pos":
+                    del row[max(1, len(peers[v])) :]
+
+
 def make_room_for_positions(
     spec: ProtocolSpec, st: Any, nodes: Iterable[int], peers: Peers, reverse_slots: Peers
 ) -> None:
@@ -216,11 +231,11 @@ def _insert(row: list[Any], fresh: list[Any], axis: str, j: int) -> None:
     row[place:place] = fresh
 
 
-def _shifted(pointers: Any, j: int) -> Any:
-    """Pointers to slots after a new slot j was inserted."""
+def _shifted(pointers: Any, j: int, by: int = 1) -> Any:
+    """Pointers to slots after the slots from j on have moved."""
     if isinstance(pointers, list):
-        return [_shifted(x, j) for x in pointers]
-    return pointers + 1 if pointers >= j else pointers
+        return [_shifted(x, j, by) for x in pointers]
+    return pointers + by if pointers >= j else pointers
 
 
 def corrupt(

@@ -1,0 +1,305 @@
+"""One node of an unchanged protocol: its own row of the state, its timers, and `net`.
+
+Each field of the state is a dictionary with the single key v, so a rule that reads another node fails. An item on the
+link is (kind, fields, payload, mark). Rules know a publication only by its number; the host keeps the payloads, and
+attaches one to every message with a field `publication`. The mark is 0, except in a testbed.
+"""
+
+from bisect import bisect_left
+from collections import defaultdict, deque
+from collections.abc import Callable, Mapping
+from typing import Annotated, Any, NamedTuple
+
+from msgspec import DecodeError, Meta, Raw, msgpack
+
+from backend.real.context import Context
+from backend.real.frames import encode
+from backend.real.link import Link
+from engine.core import storage
+from engine.core.declare import NONE, Content, Env, Field, Input, ProtocolSpec, TooSmall, fields, has_list
+from engine.core.errors import ProtocolBug
+from engine.core.simulator import JITTER
+
+IDS = 1 << 31
+LARGEST = (1 << 63) - 1
+PAYLOADS = 8192
+"""The host keeps at least so many of the latest payloads, and at most twice as many."""
+AT_ONCE = 1000
+"""Messages of the node to itself that are handled before frames and timers have their turn."""
+CHECK_TABLES_S = 5.0
+_decode_item = msgpack.Decoder(tuple[Annotated[int, Meta(ge=0)], Raw, bytes | None, int]).decode
+_new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
+
+
+class Program(NamedTuple):
+    """What all nodes run: the protocol, `st.env` and `st.par`. `contents`: the number of filters and of events."""
+
+    spec: ProtocolSpec
+    env: Env
+    par: Any
+    contents: int
+
+
+def needs_small_ids(spec: ProtocolSpec) -> bool:
+    """Whether node ids index a table, so that they must be below `env.n`."""
+    return any("node" in f.axes for _, f in storage.columns(spec))
+
+
+def wire_bounds(program: Program, field: Field) -> tuple[int, int]:
+    """The values that a neighbour may send in a field of a message.
+
+    A declared domain says what a fault may write, and correct nodes exceed it: a beacon's distance is declared up to n
+    but counts up to `max_depth`, and `publication` is declared as 0. So only a value that indexes a table has an
+    upper bound.
+    """
+    spec, env, kind = program.spec, program.env, field.kind
+    if spec.by_content and field.name in ("channel", "event", "filter", "filters"):
+        return kind.lo, program.contents - 1
+    if kind.hi == "channel":
+        return kind.lo, env.channels - 1
+    if kind.hi == "node" and needs_small_ids(spec):
+        return kind.lo, env.n - 1
+    return NONE if kind.lo >= 0 else -LARGEST, LARGEST
+
+
+class Host:
+    """Node v. It is `net` for the rules, and the upper layer of its link.
+
+    `inputs` are the values of input fields by name. `peers`: the neighbours of all nodes, if these are known in advance.
+    """
+
+    def __init__(
+        self,
+        context: Context,
+        program: Program,
+        v: int,
+        link: Link,
+        inputs: Mapping[str, int],
+        peers: list[list[int]] | None = None,
+    ) -> None:
+        spec, env, par, _ = program
+        self._context, self._spec, self._link, self.v = context, spec, link, v
+        self.peers = [] if peers is None else peers[v]  # in the order of their ids, as rules expect
+        # Storage sizes some rows by the degree of a neighbour, for which the largest possible degree has to stand in.
+        unknown: Any = defaultdict(lambda: range(env.n - 1), {v: self.peers})
+        self._network: storage.Peers = peers or unknown
+        self._has_fixed_slots, self._ids = peers is not None, env.n if needs_small_ids(spec) else IDS
+        declared = list(storage.columns(spec))
+        rows: dict[str, dict[int, Any]] = {
+            f"{key}.{f.name}": {v: inputs.get(f.name, storage.make(f, v, self._network, env, par))}
+            for key, f in declared
+        }
+        self.st = storage.create(spec, env, par, self._network, content=_channels_as_content(env), given=rows)
+        self._inputs = [(f, rows[f"{key}.{f.name}"]) for key, f in declared if isinstance(f.kind, Input)]
+        self._fill_neighbours()
+        self._kinds = {m.type: k for k, m in enumerate(spec.messages)}
+        self._handlers = [spec.handler(k) for k in range(len(spec.message_types))]
+        self._decoders = [_decoder(program, m.type) for m in spec.messages]
+        self._listed = [has_list(m.type) for m in spec.messages]
+        self._carries = ["publication" in m.type.__annotations__ for m in spec.messages]
+        self._gates: list[Any] = [None] * len(spec.messages)
+        gate = None
+        for layer in spec.layers:
+            for message in layer.on:
+                self._gates[self._kinds[message]] = gate
+            gate = rows[f"{layer.key}.{layer.gate}"] if layer.gate else gate
+        self._payloads: dict[int, bytes] = {}
+        self._older_payloads: dict[int, bytes] = {}
+        self._to_itself: deque[Any] = deque()
+        self._epoch, self._now, self._cause = context.time(), 0.0, 0
+        self.on_deliver: Callable[[int, int, bytes], None] = lambda channel, publication, payload: None
+        link.upper = self
+
+    def start(self, epoch: float | None = None) -> None:
+        """Start the link and the timers. `epoch`: the time of the context at which `net.now()` was 0."""
+        self._epoch = self._context.time() if epoch is None else epoch
+        self._link.start()
+        for layer in self._spec.layers:
+            for rule, name in layer.every.items():
+                period_s = getattr(self.st.par, name)
+                self._context.later(period_s * self.uniform(self.v), self._tick, rule, period_s)
+        self._context.every(CHECK_TABLES_S, self._check_tables)
+
+    def _tick(self, rule: Callable[..., None], period_s: float) -> None:
+        jitter = self._context.random.uniform(1 - JITTER, 1 + JITTER)
+        self._context.later(period_s * jitter, self._tick, rule, period_s)
+        self._act(0, rule)
+
+    def _check_tables(self) -> None:
+        for f, column in self._inputs:
+            if isinstance(f.kind, TooSmall) and column[self.v]:
+                self._context.warn("table full", f"a table was full; raise the parameter {f.kind.parameter}")
+
+    def _act(self, cause: int, rule: Callable[..., None], *args: Any) -> None:
+        """Run a rule, and then the rules for what it sends to the node itself. The clock stands still meanwhile."""
+        self._now, self._cause, left = self._context.time() - self._epoch, cause, AT_ONCE
+        while True:
+            try:
+                rule(self.st, self, self.v, *args)
+            except Exception as error:  # the node goes on, as it does after a memory fault
+                self._context.warn("rule failed", f"the rule {rule.__name__} failed: {error!r}")
+            if not self._to_itself:
+                return
+            if left == 0:
+                break
+            m, left = self._to_itself.popleft(), left - 1
+            rule, args = self._handlers[self._kinds[type(m)]], (NONE, m)
+        while self._to_itself:
+            self._context.later(0.0, self._handle_own, self._to_itself.popleft())
+
+    def _handle_own(self, m: Any) -> None:
+        self._act(0, self._handlers[self._kinds[type(m)]], NONE, m)
+
+    # --- for the application
+
+    def request(self, service: str, *args: int) -> None:
+        """Ask the protocol for one of its services, such as `subscribe`."""
+        self._handle_own(self._spec.services[service](*args))
+
+    def publish(self, channel: int, publication: int, payload: bytes) -> None:
+        """Publish under a number that no other publication has."""
+        self._keep(publication, payload)
+        self.request("publish", channel, publication)
+
+    def _keep(self, publication: int, payload: bytes) -> None:
+        if len(self._payloads) >= PAYLOADS:
+            self._payloads, self._older_payloads = {}, self._payloads
+        self._payloads[publication] = payload
+
+    def _payload(self, publication: int) -> bytes | None:
+        return self._payloads.get(publication) or self._older_payloads.get(publication)
+
+    # --- for the link
+
+    def meet(self, w: int) -> bool:
+        if w in self.peers:
+            return True
+        if self._has_fixed_slots or len(self.peers) >= self.st.env.n - 1 or w >= self._ids:
+            return False
+        j = bisect_left(self.peers, w)
+        self.peers.insert(j, w)
+        storage.insert_slot(self._spec, self.st, self.v, j, self._network)
+        self._fill_neighbours()
+        return True
+
+    def part(self, w: int) -> None:
+        if not self._has_fixed_slots:
+            j = self.peers.index(w)
+            del self.peers[j]
+            storage.remove_slot(self._spec, self.st, self.v, j, self._network)
+            self._fill_neighbours()
+
+    def _fill_neighbours(self) -> None:
+        for f, column in self._inputs:
+            if (f.name, f.axes) == ("peer", ("slot",)):
+                column[self.v] = list(self.peers)
+            elif (f.name, f.axes) == ("degree", ()):
+                column[self.v] = len(self.peers)
+
+    def receive(self, w: int, item: Raw) -> None:
+        try:
+            kind, m, mark = self._unpack(item)
+        except (ValueError, DecodeError, IndexError, RecursionError):
+            self._context.warn("malformed", f"node {w} sends messages that do not fit their declaration")
+            return
+        j, gate = bisect_left(self.peers, w), self._gates[kind]
+        passes = gate is None or bool(gate[self.v][j])
+        if mark:
+            self._note_arrival(mark, w, kind, passes)
+        if passes:
+            self._act(mark, self._handlers[kind], j, m)
+        else:
+            self._context.counters["filtered"] += 1
+
+    def came_back(self, w: int, item: Raw) -> None:
+        try:
+            kind, m, mark = self._unpack(item)
+        except DecodeError as error:
+            self._context.warn(
+                "malformed", f"this node sends messages that do not fit their declaration: {error}"
+            )
+            return
+        if (returned := self._spec.returned[kind]) != NONE:
+            self._act(mark, self._handlers[returned], self.peers.index(w), m)
+
+    def _unpack(self, item: Raw) -> tuple[int, Any, int]:
+        """The kind, the message and the mark of an item. Its payload is kept."""
+        kind, values, payload, mark = _decode_item(item)
+        m = _new_tuple(self._spec.messages[kind].type, self._decoders[kind](values))
+        if self._listed[kind] and m.size != len(m[-1]):
+            raise ValueError("the list has another size")
+        if payload and self._carries[kind]:
+            self._keep(m.publication, payload)
+        return kind, m, mark
+
+    # --- for a testbed, which traces messages
+
+    def _mark(self, to: int, kind: int, values: list[Any]) -> int:
+        return 0
+
+    def _note_arrival(self, mark: int, w: int, kind: int, passes: bool) -> None:
+        pass
+
+    # --- net
+
+    def broadcast(self, v: int, m: Any) -> None:
+        self._link.broadcast(self._pack(NONE, m))
+
+    def unicast(self, v: int, j: int, m: Any) -> None:
+        if j == NONE:
+            self.broadcast(v, m)
+        elif 0 <= j < len(self.peers):
+            self._link.unicast(self.peers[j], self._pack(self.peers[j], m))
+        else:
+            raise ProtocolBug(f"there is no slot {j}")
+
+    def _pack(self, to: int, m: Any) -> Raw:
+        kind = self._kinds[type(m)]
+        values: list[Any]
+        if self._listed[kind]:
+            values = [*map(int, m[:-1]), list(map(int, m[-1][: m.size]))]
+        else:
+            values = list(map(int, m))  # a rule may pass True for 1
+        payload = self._payload(m.publication) if self._carries[kind] else None
+        return Raw(encode((kind, values, payload, self._mark(to, kind, values))))
+
+    def after(self, v: int, delay: float, m: Any) -> None:
+        if self._listed[self._kinds[type(m)]]:
+            m = type(m)(*m[:-1], tuple(m[-1][: m.size]))
+        if delay > 0.0:
+            self._context.later(delay, self._handle_own, m)
+        else:
+            self._to_itself.append(m)
+
+    def deliver(self, v: int, channel: int, publication: int) -> None:
+        if (payload := self._payload(publication)) is not None:
+            self.on_deliver(channel, publication, payload)
+
+    def count_routed(self, v: int, publication: int) -> None:
+        pass
+
+    def sender(self, v: int, j: int) -> int:
+        return self.peers[j] if 0 <= j < len(self.peers) else NONE
+
+    def uniform(self, v: int) -> float:
+        return self._context.random.random()
+
+    def now(self) -> float:
+        return self._now
+
+
+def _decoder(program: Program, message: type) -> Callable[[Raw], Any]:
+    """Reads the fields of a message, and raises DecodeError for any that is outside its `wire_bounds`."""
+    bounds = (wire_bounds(program, f) for f in fields(message))
+    types: list[Any] = [Annotated[int, Meta(ge=lo, le=hi)] for lo, hi in bounds]
+    sequence: Any = tuple
+    if has_list(message):
+        types[-1] = sequence[types[-1], ...]
+    return msgpack.Decoder(sequence[tuple(types)]).decode
+
+
+def _channels_as_content(env: Env) -> Content:
+    """Filters and events for content-based protocols: filter c matches only event c, so both are channels."""
+    each = range(env.channels)
+    matches = [[int(a == b) for b in each] for a in each]
+    return Content(matches, [[c] for c in each], [[c] for c in each], [[] for _ in each])

@@ -1,0 +1,329 @@
+"""What the radio does for a simulated node, over datagrams: broadcast, and unicast with acknowledgements.
+
+Theory of operation. A node accepts a sender's frames only after the sender has answered a random challenge with its
+present boot number, and then only with rising counters (as in RFC 8967, section 4.3). So a recorded frame cannot be
+replayed, and nobody needs a common clock or a disk. The reply also has the sender's name and settings; a sender with
+other settings never becomes a neighbour.
+
+Each neighbour has one unicast frame in flight at a time, which keeps the order. Messages that wait meanwhile share the
+next frame. After the last try, the frame's messages and all waiting messages return to the host. Broadcasts are not
+acknowledged, and can overtake unicasts.
+
+A node with long queues answers BUSY instead of ACK. Its neighbours then pause between frames, so their queues grow
+too, until the publisher has to wait. Since nobody stops sending, a cycle of busy nodes cannot deadlock.
+"""
+
+import asyncio
+from collections import deque
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from typing import Any, Protocol, TypeAlias
+
+from cryptography.exceptions import InvalidTag
+from msgspec import DecodeError, Raw, msgpack
+
+from backend.real.context import Context, log, printable, put_bounded
+from backend.real.frames import HEADER, OVERHEAD, ROOM, Cipher, What, decode_body, encode
+
+Address: TypeAlias = tuple[Any, ...]
+Settings: TypeAlias = dict[str, str]
+
+ACK_WAITS_S = (0.05, 0.1, 0.2, 0.4)
+BUSY_PAUSE_S = 0.02
+BUSY_ITEMS, MOST_ITEMS = 256, 8192
+"""The length of a queue that slows the senders, and the length at which further items are dropped."""
+BROADCASTS_PER_S, BROADCAST_BURST = 400, 32
+"""Nothing else limits broadcast frames. Wi-Fi sends them at its lowest rate, of a few Mbit/s."""
+KEEPALIVE_S, FORGET_S = 2.0, 60.0
+HANDSHAKE_S = 0.04
+"""The least time between two challenges, or two replies, to one sender."""
+MOST_STRANGERS = 1024
+_decode_introduction = msgpack.Decoder(tuple[str, Settings]).decode
+
+
+class Upper(Protocol):
+    """The layer above a link. Neighbours are node ids."""
+
+    def meet(self, w: int) -> bool:
+        """A new neighbour; False refuses it."""
+
+    def part(self, w: int) -> None:
+        """The neighbour has long been silent."""
+
+    def receive(self, w: int, item: Raw) -> None:
+        """An item from a neighbour."""
+
+    def came_back(self, w: int, item: Raw) -> None:
+        """The neighbour has not acknowledged this item."""
+
+
+@dataclass(slots=True)
+class Neighbour:
+    """A sender that has answered a challenge."""
+
+    name: str
+    cipher: Cipher
+    address: Address
+    counters: list[int]  # the latest, of other frames and of broadcasts: Wi-Fi reorders these two classes
+    heard_s: float = 0.0
+    taken: int = -1  # the number of its latest unicast
+    queue: deque[Raw] = field(default_factory=deque)
+    in_flight: list[Raw] = field(default_factory=list)
+    number: int = 0  # of the frame in flight
+    timer: asyncio.Handle | None = None  # for the next try, or for the end of a pause
+
+
+@dataclass(slots=True)
+class Stranger:
+    """A sender with the key that is not a neighbour, or whose boot number is new."""
+
+    nonce: int
+    challenged_s: float = float("-inf")
+    answered_s: float = float("-inf")
+    refused_boot: int | None = None
+
+
+class Link:
+    """The link layer of node `v`. Broadcasts go to `listed`, and unless that is a multicast group, to all neighbours."""
+
+    upper: Upper
+
+    def __init__(
+        self,
+        context: Context,
+        v: int,
+        name: str,
+        settings: Settings,
+        key: bytes,
+        send: Callable[[bytes, Address], object],
+        listed: Sequence[Address],
+        *,
+        multicast: bool = False,
+    ) -> None:
+        self._context, self._counters, self._v, self._key = context, context.counters, v, key
+        self._settings, self._introduction = settings, [Raw(encode((name, settings)))]
+        self._transmit, self._listed, self._multicast = send, listed, multicast
+        self._cipher, self._counter = Cipher(key, v, context.random.getrandbits(64)), 0
+        self.neighbours: dict[int, Neighbour] = {}
+        self._strangers: dict[int, Stranger] = {}
+        self._broadcasts: deque[Raw] = deque()
+        self._broadcast_s = float("-inf")  # when the broadcasts so far would have ended at the highest rate
+        self._waiting: dict[int, Neighbour] = {}  # neighbours whose queue may be due
+        self._flush_is_due = self._is_paced = False
+        self.is_congested_above: Callable[[], bool] = lambda: False
+        self.on_progress: Callable[[], None] = lambda: None
+
+    def start(self) -> None:
+        """Make the node known."""
+        self._keep_up()
+        self._context.every(KEEPALIVE_S, self._keep_up)
+
+    def _keep_up(self) -> None:
+        now = self._context.time()
+        if now - self._broadcast_s >= KEEPALIVE_S:
+            self._broadcast([])
+        for w, x in list(self.neighbours.items()):
+            if now - x.heard_s > FORGET_S and x.timer is None and not x.queue:
+                del self.neighbours[w]
+                self.upper.part(w)
+                log.info("neighbour %s is gone", x.name)
+
+    # --- sending
+
+    @property
+    def is_busy(self) -> bool:
+        """Whether a queue is so long that senders should wait."""
+        if len(self._broadcasts) >= BUSY_ITEMS:
+            return True
+        return any(len(x.queue) >= BUSY_ITEMS for x in self.neighbours.values())
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether everything has been sent, and acknowledged or given up."""
+        return not (self._broadcasts or any(x.queue or x.in_flight for x in self.neighbours.values()))
+
+    def broadcast(self, item: Raw) -> None:
+        """Send to all neighbours."""
+        self._enqueue(self._broadcasts, item)
+
+    def unicast(self, w: int, item: Raw) -> None:
+        """Send to one neighbour."""
+        if (x := self.neighbours.get(w)) is None:  # a testbed gives slots to nodes that were never heard
+            self._context.later(ACK_WAITS_S[0], self.upper.came_back, w, item)
+            return
+        self._waiting[w] = x
+        self._enqueue(x.queue, item)
+
+    def _enqueue(self, queue: deque[Raw], item: Raw) -> None:
+        if len(queue) >= MOST_ITEMS:
+            self._context.warn("queue full", "messages are dropped, because a queue is full")
+            return
+        queue.append(item)
+        if not self._flush_is_due:
+            self._flush_is_due = True
+            self._context.later(0.0, self._flush)
+
+    def _flush(self) -> None:
+        self._flush_is_due = False
+        while self._broadcasts and not self._is_paced:
+            ahead_s = self._broadcast_s - self._context.time()
+            if ahead_s > BROADCAST_BURST / BROADCASTS_PER_S:
+                self._is_paced = True
+                self._context.later(1 / BROADCASTS_PER_S, self._resume_broadcasts)
+            else:
+                self._broadcast(_batch(self._broadcasts))
+        for w, x in self._waiting.items():
+            if x.queue and x.timer is None:
+                x.in_flight, x.number = _batch(x.queue), self._counter
+                self._try(w, x, 0)
+        self._waiting.clear()
+        self.on_progress()
+
+    def _resume_broadcasts(self) -> None:
+        self._is_paced = False
+        self._flush()
+
+    def _broadcast(self, items: list[Raw]) -> None:
+        self._broadcast_s = max(self._broadcast_s, self._context.time()) + 1 / BROADCASTS_PER_S
+        others = () if self._multicast else (x.address for x in self.neighbours.values())
+        self._send(list(dict.fromkeys((*self._listed, *others))), What.BROADCAST, -1, 0, items)
+
+    def _try(self, w: int, x: Neighbour, tries: int) -> None:
+        if tries < len(ACK_WAITS_S):
+            if tries:
+                self._counters["retries"] += 1
+            x.timer = self._context.later(ACK_WAITS_S[tries], self._try, w, x, tries + 1)
+            self._send((x.address,), What.UNICAST, w, x.number, x.in_flight)
+            return
+        lost, x.in_flight, x.timer = [*x.in_flight, *x.queue], [], None
+        x.queue.clear()
+        self._counters["unacknowledged"] += len(lost)
+        for item in lost:
+            self.upper.came_back(w, item)
+        self.on_progress()
+
+    def _resume(self, w: int, x: Neighbour) -> None:
+        x.timer, self._waiting[w] = None, x
+        self._flush()
+
+    def _send(self, addresses: Sequence[Address], what: What, to: int, number: int, items: list[Raw]) -> None:
+        self._counter += 1
+        frame = self._cipher.seal(self._counter, encode((what, to, number, items)))
+        for address in addresses:
+            self._transmit(frame, address)
+        self._counters["frames sent"] += len(addresses)
+        self._counters["bytes sent"] += len(addresses) * len(frame)
+
+    # --- receiving
+
+    def receive(self, frame: bytes, address: Address) -> None:
+        """Handle a datagram. Whatever is not a fresh frame of a neighbour is counted and dropped."""
+        was_due, self._flush_is_due = self._flush_is_due, True  # answers leave at once, and together
+        if refusal := self._take(frame, address):
+            self._counters[refusal] += 1
+        self._flush_is_due = was_due
+        if self._waiting or self._broadcasts:
+            self._flush()
+
+    def _take(self, frame: bytes, address: Address) -> str | None:
+        """The reason for dropping the frame; None if it was accepted."""
+        if len(frame) < OVERHEAD:
+            return "not authentic"
+        _, w, boot, counter = HEADER.unpack_from(frame)
+        x = self.neighbours.get(w)
+        if x is not None and x.cipher.boot != boot:
+            x = None
+        cipher = Cipher(self._key, w, boot) if x is None else x.cipher
+        try:
+            what, to, number, items = decode_body(cipher.open(frame))
+        except InvalidTag:
+            text = f"frames from {address[0]} are not authentic; does that node have another key?"
+            self._context.warn("not authentic", text)
+            return None
+        except (DecodeError, RecursionError):
+            return "malformed"
+        if w == self._v:
+            if boot != self._cipher.boot:
+                self._context.warn("own name", f"a node at {address[0]} has the same name as this node")
+            return None
+        is_broadcast = what is What.BROADCAST
+        if not is_broadcast and to != self._v:
+            return "for another node"
+        if x is None:
+            return self._shake_hands(cipher, counter, address, what, number, items)
+        if counter <= x.counters[is_broadcast]:
+            return "replayed"
+        x.counters[is_broadcast], x.address, x.heard_s = counter, address, self._context.time()
+        if what is What.UNICAST:
+            is_busy = self.is_busy or self.is_congested_above()
+            self._send((address,), What.BUSY if is_busy else What.ACK, w, number, [])
+            if number <= x.taken:
+                return "repeated"
+            x.taken = number
+        elif not is_broadcast:
+            self._control(w, x, what, number)
+            return None
+        for item in items:
+            self.upper.receive(w, item)
+        return None
+
+    def _control(self, w: int, x: Neighbour, what: What, number: int) -> None:
+        if what is What.CHALLENGE:
+            self._send((x.address,), What.REPLY, w, number, self._introduction)
+        elif what is not What.REPLY and x.timer is not None and x.in_flight and number == x.number:
+            x.timer.cancel()
+            x.in_flight, x.timer, self._waiting[w] = [], None, x
+            if what is What.BUSY:
+                x.timer = self._context.later(BUSY_PAUSE_S, self._resume, w, x)
+
+    def _shake_hands(
+        self, cipher: Cipher, counter: int, address: Address, what: What, number: int, items: list[Raw]
+    ) -> str | None:
+        """Handle an authentic frame that may be old, because its boot number is not that of a neighbour."""
+        w, now = cipher.sender, self._context.time()
+        stranger = self._strangers.get(w) or Stranger(self._context.random.getrandbits(63))
+        put_bounded(self._strangers, w, stranger, MOST_STRANGERS)
+        if what is What.CHALLENGE and now - stranger.answered_s >= HANDSHAKE_S:
+            stranger.answered_s = now
+            self._send((address,), What.REPLY, w, number, self._introduction)
+        if stranger.refused_boot == cipher.boot:
+            return "other settings"
+        if what is not What.REPLY or number != stranger.nonce:
+            if now - stranger.challenged_s >= HANDSHAKE_S:
+                stranger.challenged_s = now
+                self._send((address,), What.CHALLENGE, w, stranger.nonce, [])
+            return "before handshake"
+        stranger.nonce = self._context.random.getrandbits(63)  # a reply counts only once
+        try:
+            name, settings = _decode_introduction(items[0])
+        except (DecodeError, IndexError, UnicodeError):
+            return "malformed"
+        name = printable(name)
+        if settings != self._settings:
+            stranger.refused_boot = cipher.boot
+            text = f"node {name} at {address[0]} is ignored: {_differences(settings, self._settings)}"
+            self._context.warn("other settings", printable(text))
+        elif (x := self.neighbours.get(w)) is not None:  # it has restarted
+            x.cipher, x.address, x.counters, x.heard_s, x.taken = cipher, address, [counter] * 2, now, -1
+        elif self.upper.meet(w):
+            self.neighbours[w] = Neighbour(name, cipher, address, [counter] * 2, now)
+            log.info("neighbour %s is at %s", name, address[0])
+        else:
+            self._context.warn("no room", f"node {name} is ignored: the network has more nodes than --nodes")
+        return None
+
+
+def _batch(queue: deque[Raw]) -> list[Raw]:
+    """Remove the items of one frame from the queue. An item that is too long for a frame is left to IP to fragment."""
+    batch = [queue.popleft()]
+    size = len(batch[0])
+    while queue and (size := size + len(queue[0])) <= ROOM:
+        batch.append(queue.popleft())
+    return batch
+
+
+def _differences(theirs: Settings, ours: Settings) -> str:
+    names = [name for name in {**ours, **theirs} if theirs.get(name) != ours.get(name)]
+    if "protocol" in names:
+        names = ["protocol"]
+    return "; ".join(f"it has {x} = {theirs.get(x)}, and this node has {ours.get(x)}" for x in names)

@@ -1,0 +1,183 @@
+"""`ringcast.Node`: one node of a real network, for asyncio programs."""
+
+import asyncio
+import os
+import secrets
+import socket
+from collections import deque
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any, Self
+
+from backend.real import topics
+from backend.real.context import Context
+from backend.real.frames import LOOPBACK_KEY, read_key
+from backend.real.host import Host
+from backend.real.link import Link
+from backend.real.program import configure, node_id, real_protocol
+from backend.real.streams import PERIOD_S
+from backend.real.topics import Message, Topics
+from backend.real.udp import Datagrams, Endpoint, shown
+from engine.core.errors import ScenarioError
+
+BUSY_INBOX, MOST_INBOX = 256, 4096
+"""Unread messages that slow the neighbours, and unread messages at which further messages are dropped."""
+YIELD_EVERY = 64
+"""Calls of `publish` after which the event loop has its turn, even if no queue is full."""
+LINGER_S = 1.0
+
+
+class Node:
+    """One node that runs a protocol over UDP, within `async with`. Iterating over it yields the messages that arrive.
+
+        async with ringcast.Node(listen="7264", peers=["7263"]) as node:
+            node.subscribe("chat/#")
+            await node.publish("chat/hall", "Hello")
+            async for message in node:
+                print(message.topic, message.payload)
+
+    listen, peers: addresses as HOST:PORT, HOST, or a PORT on loopback. interface: use multicast there instead of peers.
+    key_file: the file with the shared key, which is required beyond loopback.
+    name: unique in the network; by default the machine's name with a random suffix.
+    protocol, params, nodes: the same on all nodes. `nodes` is an upper bound for their number.
+
+    Raises ScenarioError for arguments that cannot work, and OSError for a key file that cannot be read.
+    """
+
+    def __init__(
+        self,
+        *,
+        listen: str | int | None = None,
+        peers: Sequence[str | int] = (),
+        interface: str | None = None,
+        key_file: str | os.PathLike[str] | None = None,
+        name: str | None = None,
+        protocol: str = "psvr2",
+        params: Mapping[str, Any] | None = None,
+        nodes: int = 64,
+    ) -> None:
+        spec = real_protocol(protocol)
+        self._program, self._settings = configure(spec, params or {}, nodes)
+        self.name = f"{socket.gethostname()[:40]}-{secrets.token_hex(3)}" if name is None else str(name)
+        self._id = node_id(spec, self.name, nodes)
+        listed = [peers] if isinstance(peers, str) else list(map(str, peers))
+        self._endpoint = Endpoint(None if listen is None else str(listen), listed, interface)
+        if key_file is None and not self._endpoint.is_loopback:
+            allowed = "--key-file FILE with the same file on all nodes; `ringcast key FILE` creates it"
+            raise ScenarioError("key file", "nothing", allowed, "a key is required beyond loopback")
+        self._key = LOOPBACK_KEY if key_file is None else read_key(key_file)
+        self._inbox: deque[Message] = deque()
+        self._has_mail, self._has_progressed = asyncio.Event(), asyncio.Event()
+        self._topics: Topics | None = None
+        self._is_open, self._published = False, 0
+
+    async def __aenter__(self) -> Self:
+        if self._is_open:
+            raise RuntimeError("the node is running already")
+        spec, endpoint = self._program.spec, self._endpoint
+        sock = endpoint.open()
+        self.address = shown(sock.getsockname())
+        self.context = context = Context(asyncio.get_running_loop())
+        self._datagrams = Datagrams(context, sock)
+        self._link = link = Link(
+            context,
+            self._id,
+            self.name,
+            self._settings,
+            self._key,
+            self._datagrams.send,
+            endpoint.listed,
+            multicast=endpoint.interface is not None,
+        )
+        # An application that has stopped reading must not slow what the node only relays.
+        link.is_congested_above = lambda: BUSY_INBOX <= len(self._inbox) < MOST_INBOX
+        link.on_progress = self._has_progressed.set
+        context.every(PERIOD_S, self._has_progressed.set)  # kept parts expire
+        chosen = {p.name: 1 for p in spec.all_params() if p.chooses_nodes}
+        host = Host(context, self._program, self._id, link, chosen)
+        self._datagrams.listen(link.receive)
+        host.start()
+        if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
+            self._topics = Topics(context, host, link, self.name, self._arrived)
+            self._topics.has_room = lambda: len(self._inbox) < MOST_INBOX
+        self._is_open = True
+        return self
+
+    async def __aexit__(self, *error: object) -> None:
+        """Stop the node, after at most `LINGER_S` for the messages that its neighbours have not acknowledged."""
+        try:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(LINGER_S):
+                    while not self._link.is_idle:
+                        await self._progress()
+        finally:
+            self._is_open, self.context.stopped = False, True
+            self._datagrams.close()
+            self._has_mail.set()
+            self._has_progressed.set()
+
+    @property
+    def neighbours(self) -> list[str]:
+        """The names of the nodes that this node has heard directly within the last minute."""
+        return sorted(x.name for x in self._link.neighbours.values())
+
+    @property
+    def counters(self) -> dict[str, int]:
+        """How many frames were sent, and how many frames and messages were dropped, by reason."""
+        return dict(sorted(self.context.counters.items()))
+
+    def subscribe(self, topic_filter: str) -> None:
+        """Receive other nodes' messages on these topics; + and # are wildcards as in MQTT. Raises ScenarioError."""
+        self._running().subscribe(topic_filter)
+
+    def unsubscribe(self, topic_filter: str) -> None:
+        """Undo `subscribe` with the same filter."""
+        self._running().unsubscribe(topic_filter)
+
+    async def publish(self, topic: str, payload: bytes | str, *, qos: int = 1, retain: bool = False) -> None:
+        """Send at most 64 kB to the subscribers on other nodes. It waits while the network is congested.
+
+        With `qos=1`, subscribers get the messages once and in order, also across faults of up to 30 s, provided that
+        this node keeps running. With `qos=0`, a message is sent once. Later subscribers get a message with `retain` too.
+        Raises ScenarioError.
+        """
+        data = payload.encode() if isinstance(payload, str) else bytes(memoryview(payload))
+        topics.check(topic, data, qos)
+        (await self.ready_to_publish(qos)).publish(topic, data, qos, retain)
+
+    async def ready_to_publish(self, qos: int) -> Topics:
+        """The layer that takes a message, as soon as it has room."""
+        self._published += 1
+        if self._published % YIELD_EVERY == 0:
+            await asyncio.sleep(0)
+        while self._running().must_wait(qos):
+            await self._progress()
+        return self._running()
+
+    async def _progress(self) -> None:
+        self._has_progressed.clear()
+        await self._has_progressed.wait()
+
+    def _running(self) -> Topics:
+        if not self._is_open:
+            raise RuntimeError("the node is not running; use it within `async with`")
+        if self._topics is None:
+            spec = self._program.spec
+            problem = f"{spec.title} serves no applications"
+            raise ScenarioError("protocol", spec.name, "a publish/subscribe protocol", problem)
+        return self._topics
+
+    def _arrived(self, message: Message) -> None:
+        self._inbox.append(message)
+        self._has_mail.set()
+
+    def __aiter__(self) -> Self:
+        return self
+
+    async def __anext__(self) -> Message:
+        while not self._inbox:
+            if not self._is_open:
+                raise StopAsyncIteration
+            self._has_mail.clear()
+            await self._has_mail.wait()
+        return self._inbox.popleft()

@@ -1,0 +1,85 @@
+"""From a user's choices to what a node runs: the protocol, its parameters, and the node's id."""
+
+from collections.abc import Mapping
+from hashlib import blake2b
+from typing import Any
+
+from backend.real.context import log
+from backend.real.host import IDS, Program, needs_small_ids
+from backend.real.link import Settings
+from engine import ENGINE_VERSION, registry
+from engine.core import storage
+from engine.core.declare import ALL_NODES, NONE, Env, Input, ProtocolSpec, Role
+from engine.core.errors import ScenarioError
+from engine.run.inputs import ALL_WANTS, VALUES
+
+MOST_NODES = 256
+LONGEST_NAME = 64
+DEPTH, TABLE_SIZE, CHANNELS = 16, 256, 8
+"""What a scenario determines in the simulator: the deepest tree, the least size of a table, the number of channels."""
+
+
+def obstacle(spec: ProtocolSpec) -> str | None:
+    """Why a protocol can run only in the simulator; None if it can run on a real network."""
+    inputs = {(f.name, f.axes) for _, f in storage.columns(spec) if isinstance(f.kind, Input)}
+    if spec.has_far_messages:
+        return "it relies on the simulator for routes to distant nodes"
+    if ALL_WANTS in inputs:
+        return "its publishers must know all subscribers"
+    if any(layer.waits_for_tree for layer in spec.layers):
+        return "its nodes must be told when the tree is complete"
+    if any(name not in ("degree", "peer") for name, _ in inputs & VALUES.keys()):
+        return "its nodes must know the layout of the network"
+    return None
+
+
+def real_protocol(name: str) -> ProtocolSpec:
+    """The protocol with this name. Raises ScenarioError, also if it needs global knowledge."""
+    spec = registry.protocol(name)
+    if reason := obstacle(spec):
+        allowed = ", ".join(x.name for x in registry.protocols().values() if not obstacle(x))
+        raise ScenarioError("protocol", name, allowed, f"{spec.title} runs only in the simulator: {reason}")
+    return spec
+
+
+def node_id(spec: ProtocolSpec, name: str, nodes: int) -> int:
+    """The id of the node with this name: the name itself if it is a number, or else its hash. Raises ScenarioError."""
+    if not (0 < len(name.encode(errors="replace")) <= LONGEST_NAME and name.isprintable()):
+        raise ScenarioError("name", name, f"1 to {LONGEST_NAME} bytes of printable text", "not a name")
+    is_number = name.isascii() and name.isdigit()
+    if needs_small_ids(spec) and not (is_number and int(name) < nodes):
+        allowed = f"a number from 0 to {nodes - 1} as the name, different on each node"
+        raise ScenarioError("name", name, allowed, f"{spec.title} has a table with an entry for every node")
+    if is_number and int(name) < IDS:
+        return int(name)
+    return int.from_bytes(blake2b(name.encode(), digest_size=4).digest()) % IDS
+
+
+def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tuple[Program, Settings]:
+    """The program for a network of at most so many nodes, and the settings that neighbours compare.
+
+    Raises ScenarioError.
+    """
+    if type(nodes) is not int or not 2 <= nodes <= MOST_NODES:
+        raise ScenarioError("nodes", nodes, f"a whole number from 2 to {MOST_NODES}", "out of range")
+    root = str(params.get(spec.name_of(Role.ROOT), ""))
+    values = registry.parameters(spec, params, [root])
+    channels = values.get(spec.name_of(Role.CHANNELS), CHANNELS)
+    for p in spec.all_params():
+        if p.chooses_nodes and values[p.name] != ALL_NODES:
+            problem = "a real node cannot choose among nodes that it does not know"
+            raise ScenarioError(f"protocol.params.{p.name}", params[p.name], f'"{ALL_NODES}"', problem)
+        if p.role is Role.MAX_DEPTH:
+            values[p.name] = values[p.name] or DEPTH
+        elif p.role is Role.RECORDS:
+            values[p.name] = values[p.name] or nodes * channels
+        elif p.size is not None and p.kind == "int" and p.name not in params:
+            values[p.name] = min(max(p.default, TABLE_SIZE), int(p.hi))
+    for warning in registry.warnings(spec, values):
+        log.warning("%s", warning)
+    env = Env(nodes, node_id(spec, root, nodes) if root else NONE, channels)
+    source = registry.digest_of(spec.name) or f"Ringcast {ENGINE_VERSION}"
+    settings = {"protocol": spec.name, "source": source, "nodes": nodes, **values}
+    return Program(spec, env, registry.as_tuple(spec, values), channels), {
+        k: str(x) for k, x in settings.items()
+    }

@@ -1,0 +1,141 @@
+"""The socket of a node: UDP to listed peers, or IPv6 link-local multicast on one interface."""
+
+import asyncio
+import errno
+import socket
+import struct
+import sys
+from collections.abc import Callable, Sequence
+from ipaddress import ip_address
+
+from backend.real.context import Context
+from backend.real.link import Address
+from engine.core.errors import ScenarioError
+
+PORT = 7263
+GROUP = "ff02::7263"
+"""Routers never forward a link-local group."""
+RECEIVE_BUFFER = 1 << 20
+READS_AT_ONCE = 64
+"""Datagrams before timers have their turn."""
+
+
+def split_address(text: str, option: str, default_port: int = PORT) -> tuple[str, int]:
+    """The host and port of HOST:PORT, [IPV6]:PORT, HOST, or a PORT on loopback. Raises ScenarioError."""
+    host, port = text, str(default_port)
+    if text.isdigit():
+        host, port = "127.0.0.1", text
+    elif text.count(":") == 1 or "]:" in text:
+        host, _, port = text.rpartition(":")
+    host = host.removeprefix("[").removesuffix("]")
+    if not (host and port.isascii() and port.isdigit() and len(port) < 6 and int(port) < 65_536):
+        raise ScenarioError(option, text, "HOST:PORT, HOST, or a PORT on this machine", "not an address")
+    return host, int(port)
+
+
+def _resolve(text: str, option: str, family: int = socket.AF_UNSPEC) -> tuple[int, Address]:
+    try:
+        found = socket.getaddrinfo(*split_address(text, option), family, socket.SOCK_DGRAM)
+    except (OSError, UnicodeError):
+        allowed = "a known host" + ", with the same IP version as the listening address" * bool(family)
+        raise ScenarioError(option, text, allowed, "the host is not known") from None
+    family, _, _, _, address = min(found, key=lambda entry: entry[0] != socket.AF_INET)
+    return family, address
+
+
+class Endpoint:
+    """Where a node listens, and where its broadcasts go. It opens nothing before `open`. Raises ScenarioError."""
+
+    def __init__(self, listen: str | None, peers: Sequence[str], interface: str | None) -> None:
+        self.interface, self._index = interface, 0
+        self.listed: list[Address]
+        if interface is None:
+            self._family, self._own = _resolve(listen or str(PORT), "listen")
+            self.listed = [_resolve(peer, "peer", self._family)[1] for peer in peers]
+            for peer, address in zip(peers, self.listed, strict=True):
+                if address[1] == 0 or ip_address(address[0]).is_multicast:
+                    raise ScenarioError("peer", peer, "the address and port of one node", "not a peer")
+                if self.is_loopback and not ip_address(address[0]).is_loopback:
+                    allowed = "this peer together with a listening address such as --listen 0.0.0.0"
+                    raise ScenarioError(
+                        "peer", peer, allowed, "a node on loopback cannot reach another machine"
+                    )
+            return
+        if peers or not (listen or "0").isdigit():
+            allowed = "an interface with at most a port to listen on, or peers without an interface"
+            raise ScenarioError("interface", interface, allowed, "multicast needs no addresses")
+        try:
+            self._index = socket.if_nametoindex(interface)
+        except (OSError, ValueError):
+            allowed = ", ".join(name for _, name in socket.if_nameindex())
+            raise ScenarioError("interface", interface, allowed, "no such interface") from None
+        _, port = split_address(listen or str(PORT), "listen")
+        self._family, self._own, self.listed = socket.AF_INET6, ("::", port), [(GROUP, port, 0, self._index)]
+
+    @property
+    def is_loopback(self) -> bool:
+        """Whether only this machine can reach the node."""
+        return ip_address(self._own[0]).is_loopback
+
+    def open(self) -> socket.socket:
+        """The bound socket. Raises ScenarioError."""
+        sock = socket.socket(self._family, socket.SOCK_DGRAM)
+        try:
+            if self.interface is not None:
+                self._join(sock, self.interface)
+            sock.bind(self._own)
+        except OSError as error:
+            sock.close()
+            taken = error.errno == errno.EADDRINUSE
+            problem = "this port is taken" if taken else (error.strerror or "not usable").lower()
+            allowed = "an address of this machine with a free port, such as --listen 7264"
+            raise ScenarioError("listen", shown(self._own), allowed, problem) from None
+        return sock
+
+    def _join(self, sock: socket.socket, interface: str) -> None:
+        if sys.platform == "linux":
+            sock.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, interface.encode())
+            group = socket.inet_pton(socket.AF_INET6, GROUP) + struct.pack("@I", self._index)
+            sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 1)
+            sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_JOIN_GROUP, group)
+            sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_LOOP, 0)
+        else:  # other systems would open the port on every interface
+            raise OSError(errno.ENOTSUP, "multicast works only on Linux; list the peers instead")
+
+
+def shown(address: Address) -> str:
+    """HOST:PORT."""
+    return f"[{address[0]}]:{address[1]}" if ":" in address[0] else f"{address[0]}:{address[1]}"
+
+
+class Datagrams:
+    """Sends and receives on a bound socket without blocking. Network errors are counted, because links come and go."""
+
+    def __init__(self, context: Context, sock: socket.socket) -> None:
+        self._context, self._socket, self._loop = context, sock, asyncio.get_running_loop()
+        sock.setblocking(False)
+        sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, RECEIVE_BUFFER)
+
+    def send(self, frame: bytes, address: Address) -> None:
+        """Send one datagram."""
+        try:
+            self._socket.sendto(frame, address)
+        except OSError as error:
+            self._context.warn("send failed", f"cannot send to {shown(address)}: {error.strerror}")
+
+    def listen(self, receive: Callable[[bytes, Address], None]) -> None:
+        """Pass each datagram to `receive` from now on."""
+        self._loop.add_reader(self._socket, self._read, receive)
+
+    def _read(self, receive: Callable[[bytes, Address], None]) -> None:
+        for _ in range(READS_AT_ONCE):
+            try:
+                frame, address = self._socket.recvfrom(65_536)
+            except OSError:  # nothing is left, or Windows reports that an earlier datagram was refused
+                return
+            receive(frame, address)
+
+    def close(self) -> None:
+        """Stop listening, and close the socket."""
+        self._loop.remove_reader(self._socket)
+        self._socket.close()

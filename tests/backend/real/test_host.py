@@ -1,0 +1,189 @@
+"""Unchanged protocols on hosts and links, in virtual time."""
+
+from random import Random
+
+import pytest
+from msgspec import Raw
+
+from backend.real.frames import encode
+from backend.real.host import LARGEST, Program, wire_bounds
+from backend.real.program import configure, node_id, obstacle, real_protocol
+from engine.core import storage
+from engine.core.declare import fields, has_list
+from engine.core.errors import ScenarioError
+from engine.core.rng import Stream
+from engine.core.trace import SEND
+from engine.registry import BUILT_IN, PROTOCOLS, register
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.backend.real.virtual import Mesh, line, ring
+
+GLOBAL = {"hash", "spine", "rb", "aodv", "sf"}
+REAL = [name for name in BUILT_IN if name not in GLOBAL]
+SERVING = [name for name in REAL if BUILT_IN[name].services]
+
+
+def reaches(mesh, sender, receiver):
+    """Whether a message that is sent only once arrives, and only once."""
+    mesh[receiver].inbox.clear()
+    mesh[sender].topics.publish("news", b"today", 0, False)
+    return mesh.run(2)[receiver].payloads == [b"today"]
+
+
+def test_exactly_the_protocols_with_global_knowledge_are_refused():
+    assert {name for name, spec in BUILT_IN.items() if obstacle(spec)} == GLOBAL
+    with pytest.raises(ScenarioError, match="only in the simulator: its publishers must know"):
+        real_protocol("aodv")
+
+
+@pytest.mark.parametrize("protocol", SERVING)
+def test_each_protocol_delivers_over_several_hops_and_only_to_subscribers(protocol):
+    mesh = Mesh([*ring(6), (3, 6)], protocol).run(25)
+    mesh[6].topics.subscribe("news")
+    assert reaches(mesh.run(15), 0, 6)
+    assert [k for k, station in mesh.stations.items() if station.inbox] == [6]
+    assert mesh.total("rule failed") == mesh.total("malformed") == mesh.total("table full") == 0
+
+
+@pytest.mark.parametrize("protocol", ["psvr2", "psvr", "single-tree", "flooding"])
+def test_the_network_heals_after_the_root_dies_and_after_its_slots_are_freed(protocol):
+    mesh = Mesh(ring(6), protocol)
+    root = min(mesh.stations, key=lambda k: mesh[k].v)
+    before, after = (root - 1) % 6, (root + 1) % 6
+    mesh[after].topics.subscribe("news")
+    assert reaches(mesh.run(40), before, after)
+    mesh.kill(root)
+    assert reaches(mesh.run(90), before, after)
+    assert len(mesh[before].host.peers) == 1
+    mesh.start(root)
+    assert reaches(mesh.run(60), before, after)
+    assert mesh.total("rule failed") == 0
+
+
+@pytest.mark.parametrize("protocol", REAL)
+def test_removing_a_slot_undoes_inserting_it(protocol):
+    host = Mesh([(2, 1), (2, 4), (2, 6)], protocol, nodes=8)[2].host
+    for w in (1, 4, 6):
+        host.meet(w)
+    storage.corrupt(host._spec, host.st, Stream(1, "test"), [host.v], host._network)
+    before = repr(storage.plain(host.st))
+    for w in (0, 3, 7):
+        host.meet(w)
+        assert repr(storage.plain(host.st)) != before
+        host.part(w)
+        assert repr(storage.plain(host.st)) == before
+
+
+@pytest.mark.parametrize("protocol", REAL)
+def test_the_wire_accepts_all_that_the_simulator_sends_even_after_corruption(protocol):
+    spec = BUILT_IN[protocol]
+    events = [{"t": 8, "do": "fail-node", "node": "4"}, {"t": 18, "do": "corrupt", "node": "*", "layer": "*"}]
+    if spec.services:
+        events += [{"t": 5, "do": "subscribe", "node": v, "channel": "news"} for v in "026"]
+        events += [{"t": t + 0.5, "do": "publish", "node": "8", "channel": "news"} for t in range(6, 24)]
+    document = {
+        "version": 1,
+        "topology": {"kind": "grid", "rows": 3, "cols": 3},
+        "protocol": {"name": protocol},
+    }
+    run = Run(
+        load_scenario(document | {"duration_s": 25, "events": sorted(events, key=lambda e: e["t"])}),
+        trace="all",
+        judged=False,
+    )
+    run.advance(25)
+    st = run.simulation.sim.st
+    program, sent = Program(spec, st.env, st.par, 1 << 20), {r[7] for r in run.drain() if r[0] == SEND}
+    assert sent
+    for m in sent:
+        for field, value in zip(fields(type(m)), m, strict=True):
+            low, high = wire_bounds(program, field)
+            assert all(low <= x <= high for x in (value if isinstance(value, tuple) else [value])), m
+
+
+@pytest.mark.parametrize("protocol", REAL)
+def test_random_messages_of_a_neighbour_are_refused_or_handled(protocol, caplog):
+    mesh, random, spec = Mesh(ring(3), protocol, nodes=8).run(8), Random(1), BUILT_IN[protocol]
+
+    def number():
+        return (
+            random.choice([-LARGEST, -2, -1, 40, 2**31, LARGEST])
+            if random.random() < 0.2
+            else random.randrange(8)
+        )
+
+    for _ in range(1500):
+        kind = random.randrange(len(spec.messages))
+        values = [number() for _ in fields(spec.messages[kind].type)]
+        if has_list(spec.messages[kind].type):
+            values[-1] = [number() for _ in range(random.randrange(7))]
+            values[spec.messages[kind].type._fields.index("size")] = len(values[-1])
+        mesh[0].host.receive(mesh[1].v, Raw(encode((kind, values, random.randbytes(3), 0))))
+        mesh.run(0.002)
+    assert [text for text in caplog.messages if "failed" in text] == []
+
+
+@pytest.mark.parametrize(
+    "item", [None, [], [99, [], None, 0], [-1, [], None, 0], [0, [1], None, 0], [0, [0, 0, 0, 8, 1, 1], None, 0],
+             [0, [0, 0, 0, 0, 1, 0.5], None, 0], [1, [2, [1]], None, 0], [1, [1, 1], None, 0]]
+)  # fmt: skip
+def test_an_item_that_is_no_message_is_counted(item):
+    mesh = Mesh(line(2), "psvr2").run(3)
+    mesh[0].host.receive(mesh[1].v, Raw(encode(item)))
+    assert mesh[0].counters["malformed"] == 1
+
+
+def test_a_node_with_other_settings_is_named_and_ignored(caplog):
+    mesh = Mesh(line(3), "psvr2")
+    mesh.start(0, "flooding")
+    mesh.start(2, params={"hello_s": 0.5})
+    assert mesh.run(10)[1].host.peers == []
+    assert (
+        "node host 0 at node is ignored: it has protocol = flooding, and this node has psvr2"
+        in caplog.messages
+    )
+    assert "node host 2 at node is ignored: it has hello_s = 0.5, and this node has 1.0" in caplog.messages
+    assert len(caplog.messages) == 4
+    mesh.start(2)
+    assert mesh.run(3)[1].host.peers == [mesh[2].v]
+
+
+def test_a_plugin_runs_and_cannot_read_another_node(tmp_path, caplog, monkeypatch):
+    from engine.plugins.starting_point import template
+
+    monkeypatch.setitem(PROTOCOLS, "mine", None)  # so that it is removed afterwards
+    (tmp_path / "mine.py").write_text(template("mine").text)
+    register(tmp_path / "mine.py")
+    mesh = Mesh(line(4), "mine")
+    mesh[3].topics.subscribe("news")
+    assert reaches(mesh.run(10), 0, 3)
+
+    def peek(st, net, v):
+        return getattr(layer := getattr(st, st._fields[-1]), layer._fields[0])[v + 1]
+
+    mesh[0].host._act(0, peek)
+    assert caplog.messages == [f"the rule peek failed: KeyError({mesh[0].v + 1})"]
+    assert reaches(mesh, 0, 3)
+
+
+def test_a_named_root_leads():
+    mesh = Mesh(line(4), "psvr2", {"root": "host 2"}).run(10)
+    assert {s.host.st.tree.root[s.v] for s in mesh.stations.values()} == {mesh[2].v}
+
+
+@pytest.mark.parametrize(
+    ("protocol", "params", "nodes", "name", "problem"),
+    [
+        ("psvr2", {"hello": 1}, 64, "a", "no such parameter"),
+        ("psvr2", {"hello_s": 9}, 64, "a", "dropped between two hellos"),
+        ("psvr2", {}, 1, "a", "nodes: out of range"),
+        ("psvr2", {}, 64, "a\nb", "not a name"),
+        ("mft", {"brokers": "b*"}, 64, "1", "cannot choose"),
+        ("mft", {}, 64, "kitchen", "a number from 0 to 63"),
+        ("mft", {}, 64, "64", "a number from 0 to 63"),
+    ],
+)
+def test_wrong_settings_are_refused(protocol, params, nodes, name, problem):
+    spec = real_protocol(protocol)
+    with pytest.raises(ScenarioError, match=problem):
+        node_id(spec, name, configure(spec, params, nodes)[0].env.n)

@@ -1,0 +1,215 @@
+"""The link in virtual time: order, retries, back-pressure, and frames that must be refused."""
+
+import os
+from random import Random
+
+import pytest
+from cryptography.hazmat.primitives.ciphers.aead import ChaCha20Poly1305
+from hypothesis import given
+from hypothesis import strategies as st
+from msgspec import Raw
+
+from backend.real import link
+from backend.real.frames import LOOPBACK_KEY, Cipher, encode, read_key, write_key
+from engine.core.errors import ScenarioError
+from tests.backend.real.virtual import KEY, Mesh, line
+
+
+def items(count, size=0):
+    return [encode((k, bytes(size))) for k in range(count)]
+
+
+def pair(seed=1):
+    return Mesh(line(2), seed=seed).run(1)
+
+
+def send(mesh, sent):
+    for item in sent:
+        mesh[0].link.unicast(1, Raw(item))
+
+
+def test_a_frame_has_the_documented_layout():
+    from hashlib import blake2b
+
+    header = bytes.fromhex("01 00000007 0000000000000009 0000000000000002")
+    key = blake2b(header[:13] + bytes(8), key=KEY, digest_size=32).digest()
+    assert Cipher(KEY, 7, 9).seal(2, b"body") == header + ChaCha20Poly1305(key).encrypt(
+        header[9:], b"body", header
+    )
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_under_loss_each_unicast_arrives_once_and_in_order_or_comes_back(seed):
+    mesh, sent = pair(seed), items(600, 200)
+    mesh.loss = 0.35
+    for k in range(0, 600, 6):
+        send(mesh, sent[k : k + 6])
+        mesh.run(0.3)
+    got, back = mesh.run(2)[1].upper.got, mesh[0].upper.back
+    assert got == [item for item in sent if item in got]
+    assert {*got, *back} == set(sent)
+    assert len(got) > len(sent) / 2
+    assert back
+    assert mesh[1].counters["repeated"] > 0
+    assert max(len(frame) for _, frame, _ in mesh.frames) <= 1280 - 48
+
+
+def test_unicasts_come_back_after_four_tries():
+    mesh, sent = pair(), items(3, 1000)
+    mesh.cut_link(0, 1)
+    send(mesh, sent)
+    assert mesh.run(0.74)[0].upper.back == []
+    assert mesh.run(0.02)[0].upper.back == sent
+    assert mesh[0].counters["retries"] == 3
+    assert mesh[0].link.is_idle
+
+
+def test_a_node_that_lists_nobody_answers_the_node_that_lists_it():
+    mesh = Mesh(line(2))
+    mesh.links = []
+    mesh.start(1)
+    mesh.run(3)[1].link.broadcast(Raw(encode("hello")))
+    assert mesh.run(1)[0].upper.got == [encode("hello")]
+
+
+def test_a_silent_neighbour_is_forgotten_but_a_quiet_neighbour_is_not():
+    mesh = pair().run(200)
+    assert mesh[0].upper.gone == []
+    mesh.kill(1)
+    assert mesh.run(55)[0].upper.gone == []
+    assert mesh.run(10)[0].upper.gone == [1]
+
+
+def test_recorded_frames_are_refused_also_after_either_end_restarts():
+    mesh = pair()
+    send(mesh, items(3, 1000))
+    mesh[0].link.broadcast(Raw(encode("to all")))
+    recorded = [entry for entry in mesh.run(1).frames if entry[0] == 0]
+
+    def replay():
+        before = list(mesh[1].upper.got)
+        for entry in recorded * 2:
+            mesh.hand_over(*entry)
+            mesh.run(0.05)
+        assert mesh[1].upper.got == before
+
+    assert len(mesh[1].upper.got) == 4
+    replay()
+    assert mesh[1].counters["replayed"] == 2 * len(recorded)
+    mesh.start(0)
+    mesh.run(1)
+    replay()
+    send(mesh, [encode("after the restart")])
+    assert mesh.run(1)[1].upper.got[-1] == encode("after the restart")
+    mesh.kill(0)
+    mesh.start(1)
+    replay()
+    assert mesh[1].upper.met == []
+
+
+def test_every_altered_or_shortened_frame_is_refused():
+    mesh = pair()
+    mesh.cut_link(0, 1)
+    send(mesh, [encode("secret")])
+    frame = mesh.run(0.01).frames[-1][1]
+    assert b"secret" not in frame
+    wrong = [frame[:k] for k in range(len(frame))] + [frame + b"\0"]
+    wrong += [(int.from_bytes(frame) ^ 1 << bit).to_bytes(len(frame)) for bit in range(8 * len(frame))]
+    for altered in wrong:
+        mesh.hand_over(0, altered, 1)
+    assert (mesh[1].counters["not authentic"], mesh[1].upper.got) == (len(wrong), [])
+    mesh.hand_over(0, frame, 1)
+    assert mesh[1].upper.got == [encode("secret")]
+
+
+@given(st.lists(st.binary(max_size=200), max_size=20))
+def test_garbage_is_counted_and_gets_no_answer(frames):
+    mesh = pair()
+    sent = len(mesh.frames)
+    for frame in frames:
+        mesh.hand_over(0, frame, 1)
+    assert (mesh[1].counters["not authentic"], len(mesh.frames)) == (len(frames), sent)
+
+
+_VALUES = st.recursive(
+    st.none()
+    | st.integers(-2, 7)
+    | st.integers(-(2**63), 2**64 - 1)
+    | st.binary(max_size=4)
+    | st.text(max_size=4),
+    lambda inner: st.lists(inner, max_size=4),
+)
+_BODIES = st.tuples(st.integers(0, 6), st.just(1), _VALUES, st.lists(_VALUES, max_size=2)) | _VALUES
+
+
+@given(st.lists(_BODIES.map(encode) | st.binary(max_size=30), max_size=10), st.booleans())
+def test_no_authentic_body_raises_or_stops_the_link(bodies, as_neighbour):
+    mesh = Mesh([(0, 1), (1, 2)]).run(1)
+    cipher = mesh[1].link.neighbours[2].cipher if as_neighbour else Cipher(KEY, 9, 9)
+    for counter, body in enumerate([*bodies, b"\x94\0\0\0" + b"\x91" * 60_000], 1000):
+        mesh.hand_over(2, cipher.seal(counter, body), 1)
+    send(mesh, [encode("still works")])
+    assert mesh.run(1)[1].upper.got[-1] == encode("still works")
+
+
+def test_strangers_take_bounded_memory():
+    mesh, random = pair(), Random(1)
+    for w in range(10, 2000):
+        mesh.hand_over(0, Cipher(KEY, w, random.getrandbits(64)).seal(1, encode((0, -1, 0, []))), 1)
+    assert len(mesh[1].link._strangers) == link.MOST_STRANGERS
+    assert mesh[1].upper.met == [0]
+
+
+def test_counters_go_beyond_32_bits():
+    mesh, sent = pair(), items(5, 1000)
+    mesh[0].link._counter = 2**32 - 2
+    send(mesh, sent)
+    assert mesh.run(1)[1].upper.got == sent
+
+
+def test_another_key_and_a_second_use_of_a_name_are_reported_once(caplog):
+    mesh = Mesh(line(3))
+    mesh.start(0, key=bytes(32))
+    mesh.start(2, name="1")
+    assert mesh.run(10)[1].upper.met == []
+    assert caplog.messages.count("a node at node has the same name as this node") == 2  # by each of the two
+    assert caplog.messages.count("frames from node are not authentic; does that node have another key?") == 2
+
+
+def test_a_congested_receiver_slows_its_sender():
+    mesh = pair()
+    mesh[1].link.is_congested_above = lambda: True
+    send(mesh, items(300, 1000))
+    assert mesh[0].link.is_busy
+    assert 40 <= len(mesh.run(1)[1].upper.got) <= 50
+    mesh[1].link.is_congested_above = lambda: False
+    assert len(mesh.run(1)[1].upper.got) == 300
+    assert not mesh[0].link.is_busy
+
+
+def test_broadcasts_are_paced_and_a_full_queue_is_reported(caplog):
+    mesh = pair()
+    for item in items(link.MOST_ITEMS + 5, 1000):
+        mesh[0].link.broadcast(Raw(item))
+    assert 400 <= len(mesh.run(1)[1].upper.got) <= 440
+    assert mesh[0].counters["queue full"] == 5
+    assert caplog.messages == ["messages are dropped, because a queue is full"]
+
+
+def test_a_key_is_private_and_never_overwritten(tmp_path):
+    write_key(tmp_path / "a")
+    write_key(tmp_path / "b")
+    key = read_key(tmp_path / "a")
+    assert len(key) == 32
+    assert key != read_key(tmp_path / "b")
+    assert os.name == "nt" or (tmp_path / "a").stat().st_mode & 0o777 == 0o600
+    with pytest.raises(ScenarioError, match="never overwritten"):
+        write_key(tmp_path / "a")
+    assert read_key(tmp_path / "a") == key
+
+
+@pytest.mark.parametrize("text", [b"", b"password", b"ab" * 31, b"\xff" * 64, LOOPBACK_KEY.hex().encode()])
+def test_a_file_without_a_key_is_refused(tmp_path, text):
+    (tmp_path / "key").write_bytes(text)
+    with pytest.raises(ScenarioError, match="holds no key"):
+        read_key(tmp_path / "key")

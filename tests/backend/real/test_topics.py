@@ -1,0 +1,198 @@
+"""Topics, long payloads, QoS 1 and retained messages, in virtual time."""
+
+from random import Random
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from backend.real import streams, topics
+from backend.real.frames import encode
+from backend.real.topics import Message, check
+from engine.core.errors import ScenarioError
+from tests.backend.real.virtual import Mesh, line, ring
+
+
+def settled(links, subscriber, wanted="#", protocol="psvr2", seed=1):
+    mesh = Mesh(links, protocol, seed=seed)
+    mesh[subscriber].topics.subscribe(wanted)
+    return mesh.run(12)
+
+
+def publish(mesh, k, payload, topic="news", qos=1, retain=False, **more):
+    mesh[k].topics.publish(topic, payload, qos, retain, **more)
+
+
+@pytest.mark.parametrize(
+    ("wanted", "expected"),
+    [
+        ("a/+", ["a/b"]),
+        ("a/#", ["a", "a/b", "a/b/c"]),
+        ("+/b", ["a/b", "x/b"]),
+        ("a", ["a"]),
+        ("$own/#", ["$own/b"]),
+    ],
+)
+def test_filters_match_as_in_mqtt(wanted, expected):
+    mesh = settled(line(3), 2, wanted)
+    for topic in ("a", "a/b", "a/b/c", "x/b", "$own/b"):
+        publish(mesh, 0, b"", topic)
+    assert sorted(mesh.run(1)[2].inbox) == [Message(topic, b"", "host 0", 1, False) for topic in expected]
+    mesh[2].topics.unsubscribe(wanted)
+    publish(mesh, 0, b"", expected[0])
+    assert len(mesh.run(1)[2].inbox) == len(expected)
+
+
+@pytest.mark.parametrize("qos", [0, 1])
+def test_payloads_of_every_size_around_a_part_and_of_64_kb_arrive_whole(qos):
+    mesh = settled(line(3), 2)
+    sent = [Random(size).randbytes(size) for size in (0, *range(990, 1030), 65_536)]
+    for payload in sent:
+        publish(mesh, 0, payload, qos=qos)
+    publish(mesh, 0, sent[-1], "news/" + "x" * 1019, qos)
+    assert mesh.run(2)[2].payloads == [*sent, sent[-1]]
+    assert max(len(frame) for _, frame, _ in mesh.frames) <= 1280 - 48
+
+
+@pytest.mark.parametrize(("protocol", "seed"), [("psvr2", 1), ("psvr2", 2), ("psvr2", 3), ("flooding", 1)])
+def test_qos_1_loses_nothing_through_loss_cuts_kills_and_a_partition(protocol, seed):
+    mesh, sent = settled(ring(8), 4, protocol=protocol, seed=seed), []
+    mesh.loss = 0.1
+    faults = [
+        lambda: mesh.cut_link(1, 2),
+        lambda: mesh.kill(6),  # now there is no route
+        lambda: mesh.start(6),
+        mesh.cut.clear,
+        lambda: mesh.kill(3),
+    ]
+    for fault in faults:
+        fault()
+        for _ in range(40):
+            sent.append(b"%d " % len(sent) * (700 if len(sent) % 10 == 0 else 1))
+            publish(mesh, 0, sent[-1])
+            mesh.run(0.2)
+    assert mesh.run(20)[4].payloads == sent
+    assert mesh[0].counters["parts sent again"] > 0
+
+
+def test_a_message_from_before_the_network_has_formed_arrives():
+    mesh = Mesh(line(4), "psvr2")
+    mesh[3].topics.subscribe("news")
+    publish(mesh, 0, b"early")
+    assert mesh.run(10)[3].payloads == [b"early"]
+
+
+def test_a_subscriber_that_restarts_does_not_get_the_past_again():
+    mesh = settled(line(3), 2)
+    publish(mesh, 0, b"old")
+    assert mesh.run(2)[2].payloads == [b"old"]
+    mesh.start(2).topics.subscribe("news")
+    publish(mesh.run(0.5), 0, b"new")
+    assert mesh.run(15)[2].payloads == [b"new"]
+    assert mesh[2].counters["parts lost"] == 0
+
+
+def test_a_publisher_that_restarts_is_heard_again():
+    mesh = settled(line(3), 2)
+    publish(mesh, 0, b"first life")
+    mesh.run(1).start(0)
+    publish(mesh, 0, b"second life")
+    assert mesh.run(15)[2].payloads == [b"first life", b"second life"]
+
+
+def test_a_loss_after_a_long_partition_is_reported(caplog):
+    mesh = settled(line(3), 2)
+    publish(mesh, 0, b"before")
+    mesh.run(1).cut_link(0, 1)
+    publish(mesh, 0, b"lost")
+    mesh.run(40).cut.clear()
+    publish(mesh, 0, b"after")
+    assert mesh.run(15)[2].payloads == [b"before", b"after"]
+    assert mesh[2].counters["parts lost"] == 1
+    assert "out of reach for too long" in caplog.text
+
+
+def test_a_slow_link_far_away_slows_the_publisher_and_nothing_is_dropped():
+    mesh, count = settled(line(4), 3), 0
+    mesh.delays_s[2] = 0.01
+    for _ in range(1500):
+        while not mesh[0].topics.must_wait(0):
+            publish(mesh, 0, bytes(900), qos=0)
+            count += 1
+        mesh.run(0.01)
+    assert count < 15 * 100 + 4 * 300  # what the slow link carries, and the queues before it
+    assert len(mesh.run(20)[3].inbox) == count
+
+
+def test_a_publisher_waits_while_too_many_parts_are_kept(monkeypatch):
+    monkeypatch.setattr(topics, "MOST_KEPT", 10)
+    mesh = settled(line(2), 1)
+    for _ in range(10):
+        publish(mesh, 0, b"")
+    assert (mesh.run(1)[0].topics.must_wait(1), mesh[0].topics.must_wait(0)) == (True, False)
+    assert not mesh.run(streams.KEEP_S)[0].topics.must_wait(1)
+
+
+def test_qos_1_waits_for_room_in_the_inbox():
+    mesh = settled(line(2), 1)
+    mesh[1].topics.has_room = lambda: False
+    publish(mesh, 0, b"once", qos=0)
+    publish(mesh, 0, b"surely")
+    assert mesh.run(5)[1].inbox == []
+    mesh[1].topics.has_room = lambda: True
+    assert mesh.run(2)[1].payloads == [b"surely"]
+
+
+@pytest.mark.parametrize("qos", [0, 1])
+def test_a_later_subscriber_gets_the_latest_retained_message_once(qos):
+    mesh = settled(line(4), 0)
+    publish(mesh, 0, b"old", qos=qos, retain=True)
+    publish(mesh.run(1), 0, b"not retained", qos=qos)
+    mesh[1].topics.subscribe("news")
+    publish(mesh.run(12), 1, b"new", qos=qos, retain=True)
+    publish(mesh, 2, b"of unknown age", qos=qos, retain=True, stored=True)
+    mesh.run(12)[3].topics.subscribe("news")
+    assert mesh.run(40)[3].inbox[-1] == Message("news", b"new", "host 1", qos, True)
+    assert mesh[3].payloads.count(b"new") == 1
+    assert b"old" not in mesh[3].payloads
+    assert mesh[0].payloads == [b"new"]
+
+
+_NUMBERS = st.integers(0, 3) | st.integers(-(2**63), 2**63 - 1)
+_PARTS = st.binary(max_size=12) | st.binary(max_size=12).map(lambda data: b"\0\1\0\0\x96" + data)
+_RECORDS = st.one_of(
+    st.tuples(st.just(0), _NUMBERS, _PARTS),
+    st.tuples(st.just(1), _NUMBERS, _NUMBERS, _NUMBERS, st.none() | _PARTS),
+    st.tuples(st.just(2), st.just(7), _NUMBERS, _NUMBERS, st.floats(), _NUMBERS, st.binary(max_size=4)),
+    st.tuples(st.just(3), _NUMBERS, st.just(7), _NUMBERS),
+)
+
+
+@given(st.lists(_RECORDS.map(encode) | st.binary(max_size=20), max_size=12))
+def test_no_payload_raises_or_stops_the_topics(payloads):
+    mesh = Mesh(line(2), "flooding")
+    mesh[1].topics._streams._origin = 7
+    mesh[1].topics.subscribe("#")
+    publish(mesh.run(3), 1, b"kept")
+    for number, payload in enumerate(payloads):
+        mesh[0].host.publish(number % 8, number, payload)
+    publish(mesh.run(1), 0, b"still works")
+    assert mesh.run(1)[1].payloads[-1] == b"still works"
+    assert mesh.total("rule failed") == 0
+
+
+@pytest.mark.parametrize(
+    ("topic", "size", "qos", "problem"),
+    [
+        *(
+            (topic, 0, 0, "not a topic")
+            for topic in ("", "a/+", "#", "a\0", "a\n", "\ud800", "\uffff", "x" * 1025, 5)
+        ),
+        ("a", 65_537, 0, "65,537 bytes"),
+        ("a", 0, 2, "0 or 1"),
+    ],
+    ids=lambda value: ascii(value)[:12],
+)
+def test_a_message_that_cannot_be_sent_is_refused(topic, size, qos, problem):
+    with pytest.raises(ScenarioError, match=problem):
+        check(topic, bytes(size), qos)
