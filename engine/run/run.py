@@ -28,6 +28,7 @@ from engine.run.checks import check_channels, check_later_events
 from engine.run.checks import checked as checked
 from engine.run.deprecated import DeprecatedMembers
 from engine.run.depth_limit import links_vary, next_limit
+from engine.run.environment import Model
 from engine.run.plugin_mistakes import blames_plugin
 from engine.run.simulation import Simulation
 from engine.run.sizes import MORE_RECORDS as MORE_RECORDS
@@ -56,6 +57,7 @@ class Run(DeprecatedMembers):
     trace: which messages `drain` returns: none, publications, or all. The digest covers all messages in any case.
     engine: interpreted, compiled (many times faster), auto or live. The last two mean compiled, if the protocol
     can be compiled: auto for a run that is long enough to be worth loading the code, live for one that `is_large`.
+    A function instead of a name makes the simulation itself, as for a testbed of real processes.
     compiling: called with the protocol's title before its code is compiled, which takes some seconds, once a machine.
     drawn: whether nodes without a position get one; not needed for runs that nobody looks at, unless nodes know theirs.
     judged: whether wrong variables are counted. Without that, which can save most of the time, `layers` is empty.
@@ -70,7 +72,7 @@ class Run(DeprecatedMembers):
         scenario: Scenario,
         *,
         trace: str = "publications",
-        engine: str = "interpreted",
+        engine: str | Callable[[Model], Simulation] = "interpreted",
         compiling: Callable[[str], None] | None = None,
         drawn: bool = True,
         judged: bool = True,

@@ -117,7 +117,9 @@ class Setup:
             self.protocol, degrees, self.room, as_tuple(self.protocol, self.params), "topology", parts
         )
 
-    def simulate(self, engine: str, compiling: Callable[[str], None] | None) -> Simulation:
+    def simulate(
+        self, engine: str | Callable[[Model], Simulation], compiling: Callable[[str], None] | None
+    ) -> Simulation:
         """The simulation on the chosen engine."""
         movement, planned, nodes = self.movement, self.schedule.planned, len(self.network.ids)
         spec, par = self.protocol, as_tuple(self.protocol, self.params)
@@ -133,6 +135,9 @@ class Setup:
             movement=movement,
             measured={} if movement is not None and not movement.of_clients else self._measured,
         )
+        if not isinstance(engine, str):
+            self.check_memory(compiled=False)
+            return engine(model)
         is_long = self.events_per_s * self.scenario.duration_s > WORTH_COMPILING or nodes > MAX_NODES
         pays = (engine == "auto" and is_long) or (engine == "live" and self.is_large)
         if engine == "compiled" or (pays and spec.compiled and HAS_NUMBA):

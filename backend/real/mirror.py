@@ -1,0 +1,285 @@
+"""An engine that calls no rule: its nodes are processes on loopback, and it mirrors their state and their trace.
+
+`run(until)` waits until the wall clock has reached that time, and then asks all processes for a report at once. So the
+judges see the state of nearly one moment, and `Run`, the report and the web UI work as for a simulation.
+
+A failed node is killed, and a fresh process takes its place, which waits until the node is restored. A failed link
+drops frames at the receiver. A memory fault is drawn here, from the simulator's random stream, and sent to the node.
+
+Unlike a node of `ringcast node`, a process has a slot for each neighbour of the scenario from its start. So its rows have
+the shape that the judges expect.
+"""
+
+import marshal
+import os
+import socket
+import subprocess
+import sys
+import time
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from importlib import import_module
+from multiprocessing.connection import Connection
+from pathlib import Path
+from typing import Any
+
+from backend.real.frames import KEY_BYTES
+from backend.real.watched import Briefing, Report, plain
+from engine.core import storage
+from engine.core.declare import NONE, Content
+from engine.core.errors import ScenarioError
+from engine.core.rng import Stream
+from engine.core.simulator import Simulator
+from engine.core.trace import DEAD_LINK, FILTERED, LOSS, SEND, Record
+
+FRESH_S = 0.02
+"""Reports of this age still count as the present state."""
+ANSWER_S = 120.0
+"""A process that does not answer for so long is taken to hang. A start on a loaded machine is slow."""
+TRAVEL_S = 1.0
+"""A publication counts as on its way for so long after it was last sent, which covers the link's retries."""
+MARKS_PER_PROCESS = 1 << 32
+DROP_COUNTERS = {"lost by chance": LOSS, "lost on failed links": DEAD_LINK, "filtered": FILTERED}
+PACKAGES = Path(__file__).parents[2]
+
+
+class Process:
+    """The process of one node."""
+
+    def __init__(self, briefing: Briefing, sock: socket.socket) -> None:
+        self._name = briefing.name
+        ours, theirs = socket.socketpair()
+        with theirs:
+            shared = theirs.fileno(), sock.fileno()
+            code = f"import sys; sys.path.append({str(PACKAGES)!r}); from backend.real.watched import main; main()"
+            # In its own session, so that Ctrl-C reaches only the testbed. What a plug-in prints is not part of a report.
+            self.popen = subprocess.Popen(
+                [sys.executable, "-P", "-c", code, *map(str, shared)],
+                stdin=subprocess.DEVNULL,
+                stdout=2,
+                pass_fds=shared,
+                start_new_session=True,
+            )
+        self._connection = Connection(ours.detach())
+        self.tell(*briefing)
+
+    def tell(self, *message: Any) -> None:
+        """Send a message. If the process has ended, its next report says so."""
+        with suppress(ConnectionError):
+            self._connection.send_bytes(plain(message))
+
+    def report(self) -> Report:
+        """The answer to the message `report`. Raises ScenarioError."""
+        problem = f"its process has not answered for {ANSWER_S:g} s"
+        try:
+            if self._connection.poll(ANSWER_S):
+                return Report(*marshal.loads(self._connection.recv_bytes()))
+        except (EOFError, ConnectionError):
+            problem = f"its process has ended unexpectedly, with code {self.popen.wait()}"
+        raise ScenarioError(
+            "node", self._name, "rules that return, and enough memory for all processes", problem
+        )
+
+    def kill(self) -> None:
+        """End it with SIGKILL."""
+        self.popen.kill()
+        self.popen.wait()
+        self._connection.close()
+
+
+class Mirror(Simulator):
+    """Call `open` before the first `run`, and `close` in any case."""
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.event_queue.replace([])
+        self.processes: dict[int, Process] = {}
+        self.counters: Counter[str] = Counter()
+        self.lag_s = 0.0  # the longest time by which a command or sample was late
+        self.travelling: dict[
+            int, tuple[float, Any]
+        ] = {}  # by publication: when it was last sent, and the message
+        self._columns = [getattr(getattr(self.st, key), f.name) for key, f in storage.columns(self.spec)]
+        self._sockets: list[socket.socket] = []
+        self._key, self._spawned = os.urandom(KEY_BYTES), 0
+        self._wanted: list[set[int]] = [set() for _ in self.peers]
+        self._held: list[Record] = []
+        self._content = b""
+        self._epoch: float | None = None
+        self._reported_s = 0.0
+
+    def open(self) -> None:
+        """Start the processes, and wait until all are ready."""
+        for _ in range(self.n):
+            self._sockets.append(socket.socket(socket.AF_INET, socket.SOCK_DGRAM))
+            self._sockets[-1].bind(("127.0.0.1", 0))
+        for v in range(self.n):
+            self._spawn(v)
+        import_module("engine.core.bulk_draw")  # with numpy, whose import would delay the first memory fault
+        self._read_reports()
+
+    def close(self) -> None:
+        """End all processes."""
+        while self.processes:
+            self.processes.popitem()[1].kill()
+        for sock in self._sockets:
+            sock.close()
+
+    def _spawn(self, v: int) -> None:
+        spec, st, self._spawned = self.spec, self.st, self._spawned + 1
+        chosen = {p.name for p in spec.all_params() if p.chooses_nodes}
+        declared = zip(storage.columns(spec), self._columns, strict=True)
+        briefing = Briefing(
+            spec.name,
+            spec.origin is not None,
+            (st.env.n, st.env.root, st.env.channels),
+            {name: getattr(st.par, name) for name in st.par._fields},
+            v,
+            self.names[v],
+            {f.name: column[v] for (_, f), column in declared if f.name in chosen},
+            self.peers,
+            [sock.getsockname() for sock in self._sockets],
+            self._key,
+            self._spawned * MARKS_PER_PROCESS,
+        )
+        self.processes[v] = Process(briefing, self._sockets[v])
+
+    def _go(self, v: int) -> None:
+        with suppress(BlockingIOError):  # frames that arrived while the node was off
+            while True:
+                self._sockets[v].recv(1, socket.MSG_DONTWAIT)
+        if self._content:
+            self.processes[v].tell("set_values", "content", marshal.loads(self._content))
+        self._tell_losses([v])
+        self.processes[v].tell("go", self._epoch)
+        for channel in sorted(
+            self._wanted[v]
+        ):  # the simulator keeps subscriptions; an application repeats them
+            self.processes[v].tell("request", "subscribe", channel)
+
+    # --- time
+
+    def clock(self) -> float:
+        """The seconds since the nodes started. The first call starts them."""
+        if self._epoch is None:
+            self._epoch = time.monotonic()
+            for v in range(self.n):
+                self._go(v)
+        return time.monotonic() - self._epoch
+
+    def run(self, until: float, budget: int | None = None) -> bool:
+        time.sleep(max(0.0, until - self.clock()))
+        if until > self._reported_s + FRESH_S:
+            self.lag_s = max(self.lag_s, self.clock() - until)
+            self._read_reports()
+        self.now = max(self.now, float(until))
+        # A later record may follow from a record that its node has yet to report.
+        complete = min(self.now, self._reported_s)
+        self.trace += [record for record in self._held if record[1] <= complete]
+        self._held = [record for record in self._held if record[1] > complete]
+        self.travelling = {k: x for k, x in self.travelling.items() if x[0] > self.now - TRAVEL_S}
+        return True
+
+    def _read_reports(self) -> None:
+        self._reported_s = 0.0 if self._epoch is None else self.clock()
+        running = [v for v in range(self.n) if self.alive[v]]
+        for v in running:
+            self.processes[v].tell("report", self.traced)
+        for v in running:
+            self._take(v, self.processes[v].report())
+        self._held.sort(key=lambda record: record[1])
+
+    def _take(self, v: int, report: Report) -> None:
+        for k, data in report.rows.items():
+            self._columns[k][v] = marshal.loads(data)
+        for record in report.records:
+            if record[0] == SEND:
+                m = self.spec.messages[record[6]].type(
+                    *(tuple(x) if type(x) is list else x for x in record[7])
+                )
+                record = (*record[:7], m)
+                self._note_travel(record[1], m)
+            self._held.append(record)
+        for kind, (count, entries) in enumerate(zip(report.sent, report.entries, strict=True)):
+            row, size, entry = self.sizes[kind]
+            self.counts[kind] += count
+            self.traffic[row][v] += count * size + entries * entry
+        self.sent_by[v] += sum(report.sent)
+        self.events += sum(report.sent)
+        self.counters.update(report.counters)
+        for name, reason in DROP_COUNTERS.items():
+            self.dropped[reason] = self.counters[name]
+
+    def _note_travel(self, t: float, m: Any) -> None:
+        if hasattr(m, "publication"):
+            self.travelling[m.publication] = t, m
+
+    # --- commands
+
+    def inject(self, v: int, m: Any, slot: int = NONE) -> None:
+        if not self.alive[v]:
+            return
+        if self.spec.by_content:
+            tables = {name: getattr(self.st.content, name) for name in Content._fields}
+            if (content := plain(tables)) != self._content:
+                self._content = content
+                self._tell_running("set_values", "content", tables)
+        service = self.spec.messages[self.kinds[type(m)]].name
+        if service == "publish":
+            self._note_travel(self.now, m)
+            self.processes[v].tell("publish_number", *m)
+        else:
+            (self._wanted[v].add if service == "subscribe" else self._wanted[v].discard)(m[0])
+            self.processes[v].tell("request", service, *m)
+            self._read_reports()
+
+    def _tell_running(self, *message: Any) -> None:
+        for v in range(self.n):
+            if self.alive[v]:
+                self.processes[v].tell(*message)
+
+    def set_alive(self, v: int, alive: bool) -> None:
+        if alive:
+            self.processes[v].tell(
+                "set_values", "par", {x: getattr(self.st.par, x) for x in self.st.par._fields}
+            )
+            self._go(v)
+        else:
+            self._read_reports()
+            self.processes.pop(v).kill()
+            self._spawn(v)
+        super().set_alive(v, alive)
+
+    def set_links(self, works: Mapping[tuple[int, int], bool]) -> None:
+        super().set_links(works)
+        self._tell_losses(sorted({w for _, w in works}))
+
+    def set_loss(self, share: float) -> None:
+        super().set_loss(share)
+        self._tell_losses(range(self.n))
+
+    def set_link_losses(self, losses: Mapping[tuple[int, int], float]) -> None:
+        super().set_link_losses(losses)
+        self._tell_losses(sorted({w for _, w in losses}))
+
+    def _tell_losses(self, receivers: Sequence[int]) -> None:
+        for w in receivers if self.processes else ():
+            incoming = zip(self.peers[w], self.reverse_slots[w], strict=True)
+            losses = {v: self.loss[v][j] if self.works[v][j] else 1.0 for v, j in incoming}
+            self.processes[w].tell("set_losses", {v: share for v, share in losses.items() if share})
+
+    def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
+        self._read_reports()
+        before = {v: [plain(column[v]) for column in self._columns] for v in nodes}
+        super().corrupt(stream, nodes, **which)
+        for v in nodes:
+            rows = {
+                k: column[v] for k, column in enumerate(self._columns) if plain(column[v]) != before[v][k]
+            }
+            if self.alive[v]:
+                self.processes[v].tell("set_rows", rows)
+
+    def set_parameter(self, name: str, value: int) -> None:
+        super().set_parameter(name, value)
+        self._tell_running("set_values", "par", {name: value})

@@ -1,0 +1,124 @@
+"""A run whose nodes are real processes, and its comparison with the simulator."""
+
+import sys
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from statistics import median
+from typing import Any
+
+from backend.real.mirror import Mirror
+from backend.real.program import real_protocol
+from engine.commands.command import Command
+from engine.core.errors import ScenarioError
+from engine.plugins.found import hand_down
+from engine.run.environment import Model
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.run.simulation import InterpretedSimulation
+from engine.scenario.scenario import Scenario
+
+MOST_PROCESSES = 64
+COMMANDS = (
+    "subscribe", "unsubscribe", "publish", "fail-node", "restore-node", "remove-node", "fail-link", "restore-link",
+    "remove-link", "change-links", "partition", "restore-all", "set-loss", "loss-burst", "corrupt", "storm", "plant",
+    "guess", "note",
+)  # fmt: skip
+"""All other commands move or add nodes, or reach into the simulator's queue of events."""
+MOST_FAULTS = 20
+"""Rows of a comparison."""
+
+
+class RealSimulation(InterpretedSimulation):
+    """What judges and readers see of the processes."""
+
+    sim: Mirror
+
+    def __init__(self, model: Model) -> None:
+        if (nodes := len(model.network.ids)) > MOST_PROCESSES:
+            allowed = f"at most {MOST_PROCESSES} nodes, because each is a process"
+            raise ScenarioError("topology", nodes, allowed, "too many nodes for a testbed")
+        super().__init__(model, model.new_engine(Mirror))
+        self._power_on()
+
+    def pending_messages(self, kinds: Collection[int]) -> list[Any]:
+        return [m for _, m in self.sim.travelling.values() if self.sim.kinds[type(m)] in kinds]
+
+
+def check_command(command: Command, path: str) -> None:
+    """Raises ScenarioError for a command that real processes cannot carry out."""
+    if command.do not in COMMANDS:
+        raise ScenarioError(f"{path}.do", command.do, ", ".join(COMMANDS), "not possible in a testbed")
+    if command.new_nodes:
+        raise ScenarioError(f"{path}.do", command.do, "a storm without joins", "no node can join a testbed")
+
+
+def check(scenario: Scenario) -> None:
+    """Raises ScenarioError for a scenario that only the simulator can run."""
+    if sys.platform == "win32":
+        raise ScenarioError("testbed", "Windows", "Linux, macOS or WSL", "not available on this system")
+    real_protocol(scenario.protocol.name)
+    if scenario.mobility.moves:
+        raise ScenarioError(
+            "mobility", scenario.mobility.kind, "static nodes", "the nodes of a testbed cannot move"
+        )
+    if scenario.radio.constant_delay_s is None:
+        allowed = '"ideal", with any loss'
+        raise ScenarioError("radio.kind", scenario.radio.kind, allowed, "a testbed has no model of a radio")
+    for k, event in enumerate(scenario.events):
+        check_command(event, f"events[{k}]")
+
+
+@contextmanager
+def real_run(scenario: Scenario, *, drawn: bool = False) -> Iterator[Run]:
+    """A run with a process for each node. Its time begins with the first `advance`. Raises ScenarioError."""
+    check(scenario)
+    run = Run(scenario, trace="none", engine=RealSimulation, drawn=drawn)
+    hand_down([run.protocol])
+    try:
+        mirror_of(run).open()
+        yield run
+    finally:
+        mirror_of(run).close()
+
+
+def mirror_of(run: Run) -> Mirror:
+    """The engine of a `real_run`."""
+    assert isinstance(run.simulation, RealSimulation)
+    return run.simulation.sim
+
+
+def real_report(run: Run) -> dict[str, Any]:
+    """The usual report without a digest, because a real run cannot be replayed, and with the nodes' counters."""
+    mirror = mirror_of(run)
+    testbed = {"lag_s": round(mirror.lag_s, 3), "counters": dict(sorted(mirror.counters.items()))}
+    return run_report(run) | {"digest": None, "testbed": testbed}
+
+
+def comparison(simulated: dict[str, Any], real: dict[str, Any]) -> list[str]:
+    """The lines of a table that compares two reports of one scenario."""
+    rows = [("", "simulated", "real")]
+    rows += [(a, x, y) for (a, x), (_, y) in zip(_results(simulated), _results(real), strict=True)]
+    widths = [max(len(row[k]) for row in rows) for k in range(3)]
+    return [f"{a:<{widths[0]}}  {x:>{widths[1]}}  {y:>{widths[2]}}" for a, x, y in rows]
+
+
+def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
+    published, delivery = report["publications"], report["delivery"]
+    # A latency counts from the first send, because the testbed's command takes a while to reach the publisher.
+    arrivals = [
+        (x["t"], x["t"] - (p["sends"] or [p])[0]["t"]) for p in published for x in p["delivered"].values()
+    ]
+    if published:
+        yield "delivered", f"{delivery['delivered']:,} of {delivery['expected']:,}"
+        yield "duplicates", f"{sum(p['duplicates'] for p in published):,}"
+        yield "first delivery", f"{min(arrivals)[0]:.1f} s" if arrivals else "none"
+        yield "median latency", f"{1000 * median(x for _, x in arrivals):.1f} ms" if arrivals else "none"
+    yield "messages sent", f"{sum(report['messages'].values()):,}"
+    faults = report["stabilisation"]["faults"] if report["legitimacy"] else []
+    # Power-on is left out if commands of the same moment take its place.
+    faults = [f for f in faults if f["caused_by"] or all(other is f or other["t"] > 0 for other in faults)]
+    requests = {"subscribe", "unsubscribe"}
+    for fault in [f for f in faults if f["t"] == 0 or f["caused_by"].keys() - requests][:MOST_FAULTS]:
+        cause = f"{', '.join(fault['caused_by'])} at {fault['t']:g} s" if fault["t"] else "the start"
+        seconds = fault["layers"]["all"]["seconds"]
+        yield f"correct after {cause}", "not yet" if seconds is None else f"{seconds:.1f} s"

@@ -1,0 +1,182 @@
+"""One process of a testbed: a host and a link as in `ringcast node`, which the testbed controls over a connection.
+
+The testbed first sends a `Briefing`, and then the names and arguments of methods of `Watched`. The process answers only
+`report`, so it never waits for the testbed. It ends when the connection closes, even if the testbed was killed.
+"""
+
+import asyncio
+import marshal
+import socket
+import sys
+from collections import namedtuple
+from contextlib import suppress
+from importlib import import_module
+from multiprocessing.connection import Connection
+from typing import Any, NamedTuple
+
+from backend.real.context import Context
+from backend.real.host import Host, Program
+from backend.real.link import Address, Link
+from backend.real.udp import Datagrams
+from engine.core import storage
+from engine.core.declare import Env, ProtocolSpec
+from engine.core.trace import DELIVER, DROP, FILTERED, RECV, SEND, Record
+
+PAYLOAD = bytes(20)
+"""As long as a payload in the simulator."""
+CONTENTS = 1 << 20
+NODE_BITS = 8
+"""The lowest bits of a mark are its sender."""
+
+
+class Briefing(NamedTuple):
+    """What a process has to know before it starts. `marks`: a number above all marks of the node's earlier processes."""
+
+    protocol: str
+    is_plugin: bool
+    env: tuple[int, int, int]
+    par: dict[str, Any]
+    v: int
+    name: str
+    inputs: dict[str, int]
+    peers: list[list[int]]
+    addresses: list[Address]
+    key: bytes
+    marks: int
+
+
+class Report(NamedTuple):
+    """What has happened since the previous report. `rows`: the changed fields, by their place in `storage.columns`."""
+
+    rows: dict[int, bytes]
+    records: list[Record]
+    sent: list[int]  # messages, by kind
+    entries: list[int]  # of their lists
+    counters: dict[str, int]
+
+
+def plain(value: Any) -> bytes:
+    """Bytes for the other end of the connection. In this version of the format, equal values give equal bytes."""
+    return marshal.dumps(value, 2)
+
+
+class Watched(Host):
+    """A host that reports its state and its messages, and whose incoming links can fail."""
+
+    def __init__(self, briefing: Briefing, connection: Connection, sock: socket.socket) -> None:
+        spec, context = _protocol(briefing), Context(asyncio.get_running_loop())
+        self._connection, self._addresses = connection, briefing.addresses
+        self._datagrams = Datagrams(context, sock)
+        listed = [briefing.addresses[w] for w in briefing.peers[briefing.v]]
+        link = Link(context, briefing.v, briefing.name, {}, briefing.key, self._datagrams.send, listed)
+        par = namedtuple("Par", list(briefing.par))(**briefing.par)
+        program = Program(spec, Env(*briefing.env), par, CONTENTS)
+        super().__init__(context, program, briefing.v, link, briefing.inputs, briefing.peers)
+        self._columns = [getattr(getattr(self.st, key), f.name) for key, f in storage.columns(spec)]
+        self._reported: dict[int, bytes] = {}
+        self._records: list[Record] = []
+        self._sent, self._entries = [0] * len(spec.messages), [0] * len(spec.messages)
+        self._traced, self._marks = self._carries, briefing.marks
+        self._losses: dict[Address, float] = {}
+
+    # --- what the testbed calls, besides `request`
+
+    def go(self, epoch: float) -> None:
+        """Start the node."""
+        self._datagrams.listen(self._receive_unless_lost)
+        self.start(epoch)
+
+    def publish_number(self, channel: int, publication: int) -> None:
+        """Publish, as the scenario's application does."""
+        self.publish(channel, publication, PAYLOAD)
+
+    def set_losses(self, losses: dict[int, float]) -> None:
+        """Drop these shares of the frames from these neighbours. The senders are not told."""
+        self._losses = {self._addresses[w]: share for w, share in losses.items()}
+
+    def set_rows(self, rows: dict[int, Any]) -> None:
+        """Overwrite fields of the state."""
+        for k, row in rows.items():
+            self._columns[k][self.v] = row
+            self._reported.pop(k, None)
+
+    def set_values(self, part: str, values: dict[str, Any]) -> None:
+        """Overwrite entries of `st.par` or `st.content`."""
+        for name, value in values.items():
+            setattr(getattr(self.st, part), name, value)
+
+    def report(self, traced: list[bool]) -> None:
+        """Send a `Report`, and trace these kinds of messages from now on."""
+        rows = {k: plain(column[self.v]) for k, column in enumerate(self._columns)}
+        changed = {k: row for k, row in rows.items() if self._reported.get(k) != row}
+        counters = self._context.counters
+        self._connection.send_bytes(
+            plain((changed, self._records, self._sent, self._entries, dict(counters)))
+        )
+        self._reported, self._records, self._traced = rows, [], traced
+        self._sent, self._entries = [0] * len(traced), [0] * len(traced)
+        counters.clear()
+
+    # --- tracing
+
+    def _receive_unless_lost(self, frame: bytes, address: Address) -> None:
+        share = self._losses.get(address)
+        if share is None or self.uniform(self.v) >= share:
+            self._link.receive(frame, address)
+        else:
+            self._context.counters["lost on failed links" if share == 1.0 else "lost by chance"] += 1
+
+    def _mark(self, to: int, kind: int, values: list[Any]) -> int:
+        self._sent[kind] += 1
+        if self._listed[kind]:
+            self._entries[kind] += len(values[-1])
+        if not self._traced[kind]:
+            return 0
+        self._marks += 1
+        mark = self._marks << NODE_BITS | self.v
+        self._records.append((SEND, self._now, mark, self._cause or -1, self.v, to, kind, values))
+        return mark
+
+    def _note_arrival(self, mark: int, w: int, kind: int, passes: bool) -> None:
+        arrival = self._context.time() - self._epoch, mark, self.v, w, kind
+        self._records.append((RECV, *arrival) if passes else (DROP, *arrival, FILTERED))
+
+    def deliver(self, v: int, channel: int, publication: int) -> None:
+        self._records.append((DELIVER, self._now, self._cause or -1, v, int(channel), int(publication)))
+
+
+def _protocol(briefing: Briefing) -> ProtocolSpec:
+    if briefing.is_plugin:
+        from engine.registry import protocol
+
+        return protocol(briefing.protocol)
+    # The registry would take several times as long to import, in each of the processes.
+    module = import_module(f"engine.protocols.{briefing.protocol.replace('-', '_')}")
+    return next(
+        x for x in vars(module).values() if isinstance(x, ProtocolSpec) and x.name == briefing.protocol
+    )
+
+
+async def _obey(connection: Connection, sock: socket.socket) -> None:
+    node, loop = (
+        Watched(Briefing(*marshal.loads(connection.recv_bytes())), connection, sock),
+        asyncio.get_running_loop(),
+    )
+    ended: asyncio.Future[None] = loop.create_future()
+
+    def read() -> None:
+        try:
+            name, *args = marshal.loads(connection.recv_bytes())
+            getattr(node, name)(*args)
+        except Exception as error:
+            loop.remove_reader(connection)
+            ended.set_exception(error)
+
+    loop.add_reader(connection, read)
+    await ended
+
+
+def main() -> None:
+    """The process. Its two arguments are the file descriptors of the connection and of the node's UDP socket."""
+    with suppress(EOFError, ConnectionError):  # the testbed has ended
+        asyncio.run(_obey(Connection(int(sys.argv[1])), socket.socket(fileno=int(sys.argv[2]))))
