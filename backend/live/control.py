@@ -67,6 +67,7 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
         if viewer.role != "owner" and not isinstance(message, WATCHERS_MAY):
             problem = "only the owner can do that"
             raise ScenarioError(message.type, viewer.role, "the session's owner", problem)
+        session.check(message)
         if isinstance(message, Vote) and track is not session.main:
             raise ScenarioError("vote", track.id, f"on the socket of {session.id}", "a person has one vote")
         seeks = isinstance(message, Seek)

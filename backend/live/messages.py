@@ -860,6 +860,10 @@ class Welcome(Outgoing):
         None, description="the server was killed during the run, which was recovered at this time"
     )
     compared: list[ComparedInfo] = Field(description="the runs that are compared with this run")
+    real_commands: list[str] | None = Field(
+        None,
+        description="a testbed of real processes accepts these commands, and no replay; null: a simulation",
+    )
 
 
 ServerMessage: TypeAlias = Annotated[

@@ -15,6 +15,7 @@ from collections import deque
 from collections.abc import Awaitable, Callable
 from dataclasses import asdict
 from math import inf
+from typing import Any
 
 from backend.errors import Refusal
 from backend.live import messages
@@ -47,6 +48,9 @@ FRAME_SHARE = 4.0
 
 class Session(Actor):
     """Make and `start` it inside a running event loop. `run` and `snapshots` are those of the main track."""
+
+    real_commands: tuple[str, ...] | None = None
+    """If the nodes are real processes: the commands that they can carry out."""
 
     def __init__(
         self,
@@ -112,6 +116,9 @@ class Session(Actor):
     def viewers(self) -> list[Viewer]:
         """One socket of each person: those of the track that has the most."""
         return max((track.broadcast.viewers for track in self.tracks), key=len)
+
+    def check(self, message: Any) -> None:
+        """Raises ScenarioError for a viewer's message that this kind of session never accepts."""
 
     # --- the task
 
@@ -305,7 +312,8 @@ class Session(Actor):
         count, record = len(self.viewers), self.record
         if track is self.main:
             moment = None if record.moment is None else asdict(record.moment)
-            track.join(viewer, self.comparison.infos(), note=self.note, moment=moment, set_back=self.set_back)
+            about = {"note": self.note, "moment": moment, "set_back": self.set_back}
+            track.join(viewer, self.comparison.infos(), real_commands=self.real_commands, **about)
             self.hall.join(viewer)
         elif track in self.tracks:
             track.join(viewer, [])

@@ -62,7 +62,7 @@ class Sessions(SessionHost[Session]):
         return {id: len(session.viewers) for id, session in self.live.items()}
 
     def _left_at(self, live: Session) -> float | None:
-        return None if live.playback.viewers else live.playback.left_at
+        return None if live.playback.viewers or live.real_commands else live.playback.left_at
 
     # --- from disk to memory
 
@@ -87,6 +87,10 @@ class Sessions(SessionHost[Session]):
             )
             await self.saving.everything(session.record)
             return self._admit(session)
+
+    def add_testbed(self, session: Session) -> None:
+        """Let a session of real processes work until the server stops. No route leads here."""
+        self._admit(session).record.saving = None
 
     async def _begin(
         self, scenario: Scenario, start: Start, example: str | None
@@ -142,6 +146,9 @@ class Sessions(SessionHost[Session]):
 
     async def _ask(self, id: str, ask: Callable[[Session], Awaitable[T]]) -> T:
         session = await self.visit(id)
+        if session.real_commands:
+            message = "this needs a replay, which a testbed of real processes cannot give"
+            raise Refusal(404, "session", id, "the id of a simulated run", message)
         session.post(session.notice)
         try:
             async with asyncio.timeout(REPLAY_WAIT_S):
@@ -227,6 +234,8 @@ class Sessions(SessionHost[Session]):
     async def _park_all(self) -> None:
         """Small networks first. After `stop_s` seconds only documents are written, to be replayed."""
         end = time.monotonic() + self.settings.stop_s
+        for id in [id for id, session in self.live.items() if session.real_commands]:
+            await self._end(self.live.pop(id), "the operator has stopped the testbed")
         sessions = sorted(self.live.values(), key=lambda s: len(s.run.network.ids))
         self.live.clear()
         message = "the server is stopping; the session is saved, and returns when the server restarts"

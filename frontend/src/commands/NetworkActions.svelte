@@ -92,24 +92,24 @@
         onstart={onclose}
       />{/await}{/if}
   <div class="row loss"><GlyphIcon name="loss" /><LossField ondone={onclose} /></div>
-  {#if losesTooLittle()}<button class="item" onclick={() => then(loseAsMeasured)}>
+  {#if !run.real && losesTooLittle()}<button class="item" onclick={() => then(loseAsMeasured)}>
       <GlyphIcon name="loss" />Use measured link loss, in a new run
     </button>{/if}
-  <button class="item" onclick={() => then(showFlight)}>
-    <Icon name="traffic" />Deliver, hold or drop a message…
-  </button>
+  {#if !run.real}<button class="item" onclick={() => then(showFlight)}>
+      <Icon name="traffic" />Deliver, hold or drop a message…
+    </button>{/if}
   <button class="item" onclick={() => then(cutInTwo)}>
     <GlyphIcon name={COMMANDS.partition.symbol} />{COMMANDS.partition.title}
   </button>
   {#if walking}<button class="item" onclick={() => then(() => act({ do: walking }))}>
       <GlyphIcon name={COMMANDS[walking].symbol} />{COMMANDS[walking].title}
-    </button>{:else}<button class="item" onclick={() => then(() => (ui.setup = 'mobility'))}>
+    </button>{:else if !run.real}<button class="item" onclick={() => then(() => (ui.setup = 'mobility'))}>
       <GlyphIcon name="move" />Make nodes mobile…
     </button>{/if}
   <hr />
-  <button class="item" onclick={() => then(() => ui.place({ do: 'add-node', node: null }))}>
-    <GlyphIcon name={COMMANDS['add-node'].symbol} />{COMMANDS['add-node'].title}
-  </button>
+  {#if !run.real}<button class="item" onclick={() => then(() => ui.place({ do: 'add-node', node: null }))}>
+      <GlyphIcon name={COMMANDS['add-node'].symbol} />{COMMANDS['add-node'].title}
+    </button>{/if}
   <button class="item" onclick={() => then(restoreAll)}>
     <GlyphIcon name="restore" />Restore everything that failed
   </button>

@@ -80,7 +80,7 @@
     {@render children?.()}
   </div>
 {:else if target && !session.poll}
-  <p class="help">You are watching. Make your own copy to act.</p>
+  <p class="help">You are watching.{shown.real ? '' : ' Make your own copy to act.'}</p>
 {/if}
 
 <style>

@@ -52,7 +52,10 @@ export function subscribes(v: number, channel = run.defaultChannel()): boolean {
 function available(name: CommandName, target: 'node' | 'link', state: Record<string, boolean>): boolean {
   const { menu } = COMMANDS[name]
   return (
-    menu?.target === target && (!menu.when || state[menu.when] === true) && fits({ do: name }, run.protocol)
+    menu?.target === target &&
+    run.real?.includes(name) !== false &&
+    (!menu.when || state[menu.when] === true) &&
+    fits({ do: name }, run.protocol)
   )
 }
 
@@ -118,7 +121,7 @@ export function keysFor(target: 'node' | 'link'): [key: string, what: string][] 
   const found = new Map<string, string[]>()
   for (const name of NAMES) {
     const { menu, title } = COMMANDS[name]
-    if (menu?.target === target && fits({ do: name }, run.protocol))
+    if (menu?.target === target && run.real?.includes(name) !== false && fits({ do: name }, run.protocol))
       found.set(menu.key, [...(found.get(menu.key) ?? []), title.toLowerCase()])
   }
   return [...found].map(([key, titles]) => [key.toUpperCase(), titles.join(', or ')])

@@ -66,7 +66,7 @@
           {text}{#if term}{' '}<Term {term} />.{/if}
         </b>
         {#if more}<span class="rest">{more}</span>{/if}
-        {#if latest && run.offers('publish') && i === sentences.length - 1}
+        {#if latest && !run.real && run.offers('publish') && i === sentences.length - 1}
           <button class="link" onclick={() => (ui.why = latest.number)}>
             {outcomeOf(latest).missed ? 'Why?' : 'Its route'}
           </button>

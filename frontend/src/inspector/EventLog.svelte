@@ -3,6 +3,7 @@
   import { folded, groupOf, symbolOf, textOf } from '../run/measures/eventLog'
   import type { Entry, Group, LogLine } from '../run/measures/eventLog'
   import { comparison } from '../state/comparison.svelte'
+  import { run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { clock, plural } from '../util/format'
   import { COMMANDS } from '../run/commands'
@@ -114,7 +115,7 @@
             </button>
             {#if open}
               {const number = $derived(Number(/^p(\d+)$/.exec(entry.key)?.[1]))}
-              {#if number}
+              {#if number && !run.real}
                 <button class="link" onclick={() => (ui.why = number)}>Explain its route</button>
               {/if}
               <ol>

@@ -104,7 +104,7 @@
           summary.subscribers,
           'subscriber',
         )}{/if}
-      {#if shown.state}
+      {#if shown.state && !shown.real}
         <p data-testid="events">
           {comparison.compares ? `${comparison.titleOf(shown)}: ` : ''}{plural(shown.state.events, 'event')} simulated
         </p>

@@ -99,13 +99,13 @@
           {const key = $derived(`${id}/${fact.layer}/${fact.label}`)}
           <dt title={fact.help}>{fact.label}</dt>
           <dd title="{fact.value}{fact.count > 0 ? `; ${fact.count} wrong in ${fact.layer}` : ''}">
-            <button
-              aria-expanded={asked === key}
-              aria-label="{fact.value}: who set this?"
-              onclick={() => (asked = asked === key ? '' : key)}
-            >
-              {fact.value}
-            </button>
+            {#if run.real}{fact.value}{:else}<button
+                aria-expanded={asked === key}
+                aria-label="{fact.value}: who set this?"
+                onclick={() => (asked = asked === key ? '' : key)}
+              >
+                {fact.value}
+              </button>{/if}
             {#if seen.up && judged.has(fact.layer) && (fact.wrong || !run.hunting)}<i
                 title={fact.wrong ? 'wrong' : 'correct'}
               >

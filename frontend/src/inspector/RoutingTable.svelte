@@ -55,7 +55,7 @@
                     {age.toFixed(1)} s
                   </span>
                 {:else}
-                  {#if i === 1}<button
+                  {#if i === 1 && !run.real}<button
                       class="mono"
                       aria-expanded={asked === row.key}
                       title="Who set this?"
@@ -88,7 +88,7 @@
 <p class="help">
   {#if wrong}<span class="stale">Wrong</span>: not correct yet.{/if}
   {table.note}
-  {#if table.rows.length}Click an entry to see who set it.{/if}
+  {#if table.rows.length && !run.real}Click an entry to see who set it.{/if}
 </p>
 
 <style>

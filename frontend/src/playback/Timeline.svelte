@@ -78,17 +78,18 @@
   $effect(() => {
     if (!host) return
     const { lanes } = session
+    const seeks = session.owner && !run.real
     const made = new TimelineView(host, {
       laneHeight,
       phone: media.phone,
       delivery: delivers,
       onMark: (mark) => {
-        if (mark.symbol === 'pub') ui.why = run.measures.deliveryRatio.numberAt(mark.t)
+        if (mark.symbol === 'pub' && !run.real) ui.why = run.measures.deliveryRatio.numberAt(mark.t)
         if (ui.why !== null) return
         if (mark.node >= 0) run.select({ node: mark.node })
-        if (session.owner) session.seek(mark.t)
+        if (seeks) session.seek(mark.t)
       },
-      onSeek: session.owner ? (t) => session.seek(t) : undefined,
+      onSeek: seeks ? (t) => session.seek(t) : undefined,
       onWindow: (_from, _to, follows) => (following = follows),
       onOverview: (width, seconds) => (overview = { width, seconds }),
     })
@@ -169,54 +170,56 @@
   {:else}
     <div class="transport" role="toolbar" aria-label="Time">
       <span class="now" bind:this={face} data-testid="clock">00:00.000</span>
-      <SkipBack refusal={disabled ? why : ''} />
-      <button
-        class="play"
-        aria-label={playing ? 'Pause' : 'Play'}
-        title={disabled || ended ? why : playing ? 'Pause (Space)' : 'Play (Space)'}
-        disabled={disabled || ended}
-        onclick={() => session.toggle()}
-      >
-        <Icon name={playing ? 'pause' : 'play'} />
-      </button>
-      <label class="quiet speed" title={disabled ? why : 'Simulated seconds per second'}>
-        <span class="aloud">Speed</span>
-        <select value={near} {disabled} onchange={(e) => session.speed(Number(e.currentTarget.value))}>
-          {#each SPEEDS as value (value)}<option {value}>{times(value)}</option>{/each}
-        </select>
-        <Icon name="chevron" small />
-      </label>
-      {#if slow}
-        <span class="help desk" title="This network is too large for the chosen speed">
-          reaches {times(run.state?.achieved ?? 0)}
-        </span>
-      {/if}
-      {#if !disabled}<span class="desk"><JumpMenu /></span>{/if}
-      {#if run.state?.until && (playing || run.state.until.what !== 'time')}
-        <span class="help" role="status">
-          {playing ? 'Runs until' : 'Paused:'}
-          {untilText(run.state.until)}
-        </span>
-      {/if}
-      {#if undoable}
+      {#if !run.real}
+        <SkipBack refusal={disabled ? why : ''} />
         <button
-          class="ghost desk"
-          {disabled}
-          title={disabled ? why : UNDO[undoable]}
-          onclick={() => void undo()}
+          class="play"
+          aria-label={playing ? 'Pause' : 'Play'}
+          title={disabled || ended ? why : playing ? 'Pause (Space)' : 'Play (Space)'}
+          disabled={disabled || ended}
+          onclick={() => session.toggle()}
         >
-          <Icon name="undo" />Undo
+          <Icon name={playing ? 'pause' : 'play'} />
         </button>
-      {/if}
-      {#if run.state?.redoable}
-        <button
-          class="ghost desk"
-          {disabled}
-          title="Redo what you undid (Shift U)"
-          onclick={() => void redo()}
-        >
-          <Icon name="redo" />Redo
-        </button>
+        <label class="quiet speed" title={disabled ? why : 'Simulated seconds per second'}>
+          <span class="aloud">Speed</span>
+          <select value={near} {disabled} onchange={(e) => session.speed(Number(e.currentTarget.value))}>
+            {#each SPEEDS as value (value)}<option {value}>{times(value)}</option>{/each}
+          </select>
+          <Icon name="chevron" small />
+        </label>
+        {#if slow}
+          <span class="help desk" title="This network is too large for the chosen speed">
+            reaches {times(run.state?.achieved ?? 0)}
+          </span>
+        {/if}
+        {#if !disabled}<span class="desk"><JumpMenu /></span>{/if}
+        {#if run.state?.until && (playing || run.state.until.what !== 'time')}
+          <span class="help" role="status">
+            {playing ? 'Runs until' : 'Paused:'}
+            {untilText(run.state.until)}
+          </span>
+        {/if}
+        {#if undoable}
+          <button
+            class="ghost desk"
+            {disabled}
+            title={disabled ? why : UNDO[undoable]}
+            onclick={() => void undo()}
+          >
+            <Icon name="undo" />Undo
+          </button>
+        {/if}
+        {#if run.state?.redoable}
+          <button
+            class="ghost desk"
+            {disabled}
+            title="Redo what you undid (Shift U)"
+            onclick={() => void redo()}
+          >
+            <Icon name="redo" />Redo
+          </button>
+        {/if}
       {/if}
       <span class="grow"></span>
       {#if run.state && !playing}<FlightButton />{/if}

@@ -89,6 +89,8 @@ export class Run {
   session = $state('')
   scenario = $state.raw<Scenario | null>(null)
   protocol = $state.raw<Protocol | null>(null)
+  /** If the nodes are real processes, which cannot be paused or replayed: the commands that they can carry out. */
+  real = $state.raw<string[] | null>(null)
   world = $state.raw<World>(emptyWorld)
   components = $state.raw<number[]>([])
   state = $state.raw<RunState | null>(null)
@@ -287,6 +289,7 @@ export class Run {
     this.session = message.session
     this.scenario = asScenario(message.scenario)
     this.protocol = message.protocol
+    this.real = message.real_commands ?? null
     this.kinds = message.protocol.messages.map(({ name, shape }) => ({
       name,
       shape: shape === 'local' ? 'structure' : shape,

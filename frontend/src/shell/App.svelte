@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte'
   import { comparison } from '../state/comparison.svelte'
-  import EmbedBar from './EmbedBar.svelte'
   import { embedding, showsPanel } from '../util/embedding'
   import { expose } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
@@ -115,12 +114,13 @@
     if (button && (e.key === 'Enter' || (e.key === ' ' && !clicked))) return
     if (button && e.key === ' ') button.blur()
     // While a sweep or an answer is shown, keys do not change the hidden run.
-    const done = session.owner && !sweepPage.sweep && ui.why === null && pressTime(e)
+    const done = session.owner && !run.real && !sweepPage.sweep && ui.why === null && pressTime(e)
     if (done || (!e.ctrlKey && !e.metaKey && handle(e.key))) e.preventDefault()
   }
 
   /** Handles a key; false: it has no meaning here. */
   function handle(pressed: string): boolean {
+    if (run.real && /^[vhw]$/i.test(pressed)) return false
     switch (pressed) {
       case '?':
         ui.keys = !ui.keys
@@ -233,7 +233,15 @@
     ui.presenting && 'presenting',
   ]}
 >
-  {#if !ui.presenting}{#if embedding}<EmbedBar />{:else}<TopBar />{/if}{/if}
+  {#if !ui.presenting}
+    {#if embedding || run.real}
+      {#await embedding ? import('./EmbedBar.svelte') : import('./TestbedBar.svelte')}
+        <header></header>
+      {:then { default: Bar }}
+        <Bar />
+      {/await}
+    {:else}<TopBar />{/if}
+  {/if}
   {#if sweepPage.sweep}
     {#await loadSweep() then { default: Sweep }}
       <Sweep id={sweepPage.sweep.id} />

@@ -3,6 +3,7 @@
   import { keysFor } from '../commands/actions'
   import { TIME_ACTIONS } from '../state/timeActions'
   import type { TimeAction } from '../state/timeActions'
+  import { run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { inPage } from '../wire/connection'
   import DocsLink from '../ui/DocsLink.svelte'
@@ -29,6 +30,16 @@
       [['Enter'], 'open the selected run'],
     ],
   ]
+  const TIME: [string, [string[], string][]][] = [
+    ['Time', [...timeKeys(undefined), [['?'], 'this list']]],
+    ['Back to', timeKeys('back')],
+    ['Forward to', timeKeys('on')],
+  ]
+  const CODE: [string[], string][] = [
+    [['V'], 'view the code of the protocol'],
+    [['Ctrl', 'Enter'], 'while editing it: run your code'],
+    [['H'], 'list the messages in flight, to deliver, hold or drop them'],
+  ]
   const keys = $derived<[string, [string[], string][]][]>([
     [
       'Network',
@@ -42,9 +53,7 @@
         [['Shift', 'arrows'], 'pan'],
         [['/'], 'find a node by its name'],
         [['O'], 'swap the map and the protocol’s structure, such as the ring'],
-        [['V'], 'view the code of the protocol'],
-        [['Ctrl', 'Enter'], 'while editing it: run your code'],
-        [['H'], 'list the messages in flight, to deliver, hold or drop them'],
+        ...(run.real ? [] : CODE),
         [['T'], 'present: large type, for a projector'],
         ...(inPage ? [] : IN_CLASS),
         [['Esc'], 'deselect, close, cancel'],
@@ -52,10 +61,8 @@
     ],
     ['Selected node', [...keysOf('node'), [['I'], 'inspect']]],
     ['Selected link', keysOf('link')],
-    ['Time', [...timeKeys(undefined), [['?'], 'this list']]],
-    ['Back to', timeKeys('back')],
-    ['Forward to', timeKeys('on')],
-    ...(inPage ? [] : [SWEEP]),
+    ...(run.real ? [] : TIME),
+    ...(inPage || run.real ? [] : [SWEEP]),
   ])
   let box = $state.raw<HTMLElement>()
   $effect(() => box?.focus())

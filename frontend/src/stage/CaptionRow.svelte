@@ -34,7 +34,7 @@
 <div class="captions" {@attach keepHeight(layout)}>
   <Reconnecting />
   <OnDisk />
-  {#if run.welcomed && isCounterexample(run.scenario)}
+  {#if run.welcomed && !run.real && isCounterexample(run.scenario)}
     {#await import('../guide/Counterexample.svelte') then { default: Counterexample }}
       {#key run.session}<Counterexample />{/key}
     {/await}

@@ -30,30 +30,34 @@
     {#await import('../compare/Figures.svelte') then { default: Figures }}<Figures />{/await}
   {/if}
   <div class="list">
-    <button class="item" onclick={learn}><Icon name="book" />Lessons</button>
-    <button class="item" onclick={() => show('network')}><Icon name="net" />Choose a network</button>
-    <button class="item" onclick={() => show('protocol')}><Icon name="list" />Protocol and parameters</button>
-    <button class="item" onclick={() => void showPublishedPsvr()}>
-      <Icon name="play" />See PSVR as published
-    </button>
-    {#if session.owner}<button class="item" onclick={() => show('compare')}>
-        <Icon name="plus" />Compare with another protocol
-      </button>{/if}
-    <button class="item" onclick={() => show('radio')}><Icon name="radio" />Radio</button>
-    {#if run.offers('publish')}<button class="item" onclick={() => show('traffic')}>
-        <Icon name="traffic" />Automatic traffic
-      </button>{/if}
-    <button class="item" onclick={() => show('mobility')}><Icon name="move" />Movement of the nodes</button>
-    {#if !inPage && !run.edited}
-      <button class="item" onclick={() => sweepPage.open(null)}>
-        <Icon name="sweep" />Sweep: repeat with other settings
+    {#if !run.real}
+      <button class="item" onclick={learn}><Icon name="book" />Lessons</button>
+      <button class="item" onclick={() => show('network')}><Icon name="net" />Choose a network</button>
+      <button class="item" onclick={() => show('protocol')}>
+        <Icon name="list" />Protocol and parameters
       </button>
-    {/if}
-    <button class="item" onclick={() => (ui.share = true)}><Icon name="share" />Share this moment</button>
-    {#if session.owner}
-      <button class="item" disabled={undoes() === null} onclick={() => void undo()}>
-        <Icon name="undo" />{undoes() === 'run' ? 'Back to the previous run' : 'Undo the latest action'}
+      <button class="item" onclick={() => void showPublishedPsvr()}>
+        <Icon name="play" />See PSVR as published
       </button>
+      {#if session.owner}<button class="item" onclick={() => show('compare')}>
+          <Icon name="plus" />Compare with another protocol
+        </button>{/if}
+      <button class="item" onclick={() => show('radio')}><Icon name="radio" />Radio</button>
+      {#if run.offers('publish')}<button class="item" onclick={() => show('traffic')}>
+          <Icon name="traffic" />Automatic traffic
+        </button>{/if}
+      <button class="item" onclick={() => show('mobility')}><Icon name="move" />Movement of the nodes</button>
+      {#if !inPage && !run.edited}
+        <button class="item" onclick={() => sweepPage.open(null)}>
+          <Icon name="sweep" />Sweep: repeat with other settings
+        </button>
+      {/if}
+      <button class="item" onclick={() => (ui.share = true)}><Icon name="share" />Share this moment</button>
+      {#if session.owner}
+        <button class="item" disabled={undoes() === null} onclick={() => void undo()}>
+          <Icon name="undo" />{undoes() === 'run' ? 'Back to the previous run' : 'Undo the latest action'}
+        </button>
+      {/if}
     {/if}
     <button class="item" onclick={() => theme.toggle()}>
       <Icon name={theme.name === 'dark' ? 'sun' : 'moon'} />{theme.name === 'dark' ? 'Light' : 'Dark'} theme

@@ -1,6 +1,7 @@
 <!-- On small screens: the run, its events, and everything else. -->
 <script lang="ts">
   import { embedding } from '../util/embedding'
+  import { run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { Tab } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -17,7 +18,7 @@
   {#each TABS as [tab, title, icon] (tab)}
     <button aria-pressed={ui.tab === tab} onclick={() => (ui.tab = tab)}><Icon name={icon} />{title}</button>
   {/each}
-  {#if !embedding}
+  {#if !embedding && !run.real}
     <button aria-pressed={ui.source !== null} onclick={() => ui.toggleSource()}>
       <Icon name="code" />Code
     </button>

@@ -8,7 +8,7 @@ import { opening } from './open.svelte'
 import { ui } from './openPanels.svelte'
 import { Entries, type Place } from './places'
 import { sweepPage } from './sweepPage.svelte'
-import { addressKey, readAddress, readSweepPath } from './url'
+import { addressKey, readAddress, readSweepPath, saveSession } from './url'
 import { newRunKey } from './visitedRuns'
 
 const ACTIONS = ['pointerdown', 'click', 'keydown', 'change', 'drop']
@@ -35,6 +35,9 @@ function currentPlace(): Place {
 /** The place of an entry that has only an address, because the user has followed a link or typed it. */
 function placeOfAddress(): Place {
   const address = readAddress(location.pathname, location.hash)
+  // The token then leaves the address bar, which a projector may show.
+  if (address.kind === 'watch' && address.token)
+    saveSession({ id: address.session, token: address.token, from: addressKey(address) })
   const sweep = readSweepPath(location.pathname)
   const lesson = address.kind === 'lesson' ? address : null
   const keepsRun = opening.key !== '' && (sweep ?? lesson) !== null

@@ -24,6 +24,7 @@ describe('an address', () => {
     expect(readAddress('/s/9f3c', '')).toEqual({ kind: 'short', id: '9f3c' })
     expect(readAddress('/s/%zz', '')).toEqual({ kind: 'short', id: '%zz' })
     expect(readAddress('/', '#watch.k3j-2')).toEqual({ kind: 'watch', session: 'k3j-2' })
+    expect(readAddress('/', '#watch.k3j.a_B')).toEqual({ kind: 'watch', session: 'k3j', token: 'a_B' })
     expect(readAddress('/', '#main')).toEqual({ kind: 'none' })
     expect(readAddress('/', '')).toEqual({ kind: 'none' })
   })

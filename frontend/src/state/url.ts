@@ -10,20 +10,21 @@ export type Address =
   | { kind: 'link'; fragment: string }
   | { kind: 'change'; fragment: string }
   | { kind: 'short'; id: string }
-  | { kind: 'watch'; session: string }
+  | { kind: 'watch'; session: string; token?: string }
   | { kind: 'lesson'; name: string; step: number; result: string | null }
   | { kind: 'none' }
 
 /**
  * Reads an address: `#s1.…` (a whole scenario), `#c1.…` (one with changed code), `/s/<id>` (kept by the server),
- * `#watch.<session>`, `#lesson.<name>` with a step (`.2`) or a result to beat (`.s1.…`).
+ * `#watch.<session>` (for a testbed's operator with `.<token>`),
+ * `#lesson.<name>` with a step (`.2`) or a result to beat (`.s1.…`).
  */
 export function readAddress(pathname: string, hash: string): Address {
   const fragment = hash.replace(/^#/, '')
   if (/^s\d+\./.test(fragment)) return { kind: 'link', fragment }
   if (/^c\d+\./.test(fragment)) return { kind: 'change', fragment }
-  const watch = /^watch\.([\w-]{1,64})$/.exec(fragment)
-  if (watch?.[1]) return { kind: 'watch', session: watch[1] }
+  const watch = /^watch\.([\w-]{1,64})(?:\.([\w-]{1,64}))?$/.exec(fragment)
+  if (watch?.[1]) return { kind: 'watch', session: watch[1], token: watch[2] }
   const lesson = /^lesson\.([\w-]{1,100})(?:\.(\d{1,2}|s\d+\..+))?$/.exec(fragment)
   if (lesson?.[1]) {
     const more = lesson[2] ?? '1'

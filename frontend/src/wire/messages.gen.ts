@@ -2096,6 +2096,8 @@ export interface Welcome {
   set_back: number | null;
   /** the runs that are compared with this run */
   compared: ComparedInfo[];
+  /** a testbed of real processes accepts these commands, and no replay; null: a simulation */
+  real_commands: string[] | null;
 }
 
 /** What became of a publication. */

@@ -1,0 +1,56 @@
+"""A session whose run is a testbed of real processes. Its time is the wall clock, and nothing of it can be replayed."""
+
+import secrets
+from math import inf
+from typing import Any
+
+from backend.live import messages
+from backend.live.clock import Pace
+from backend.live.session import Session
+from backend.live.start import Start
+from backend.real import testbed
+from backend.settings import Settings
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_TIME_S
+from engine.run.run import Run
+from engine.scenario.scenario import load_event
+
+IN_REAL_TIME = (
+    *messages.WATCHERS_MAY,
+    messages.Play,
+    messages.Command,
+    messages.Point,
+    messages.Look,
+    messages.Ask,
+    messages.ClosePoll,
+)
+
+
+class RealPace(Pace):
+    """The clock of the processes, which never waits for the session."""
+
+    def __init__(self, run: Run) -> None:
+        super().__init__()
+        self._clock = testbed.mirror_of(run).clock
+
+    def target(self, wall: float, t: float) -> float:
+        return max(t, round(self._clock(), 4))
+
+
+class RealSession(Session):
+    """Shows a `real_run`. The nodes start when the first viewer arrives."""
+
+    real_commands = testbed.COMMANDS
+
+    def __init__(self, run: Run, settings: Settings) -> None:
+        own = settings.model_copy(update={"snapshots_mb": 0, "pause_s": inf, "max_virtual_s": MAX_TIME_S})
+        super().__init__(secrets.token_hex(8), secrets.token_urlsafe(24), run, own, Start(play=True))
+        self.playback.pace = RealPace(run)
+        self.record.sound = False  # from a disk, it would return as a simulation
+
+    def check(self, message: Any) -> None:
+        if not isinstance(message, IN_REAL_TIME):
+            problem = "a testbed runs in real time, so it cannot be paused or replayed"
+            raise ScenarioError(message.type, "a testbed", "a simulated run", problem)
+        if isinstance(message, messages.Command):
+            testbed.check_command(load_event({**message.event, "t": 0.0}), "event")

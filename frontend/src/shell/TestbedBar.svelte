@@ -1,0 +1,72 @@
+<!-- The header of a testbed, whose network and protocol only its operator's command line can choose. -->
+<script lang="ts">
+  import DocsLink from '../ui/DocsLink.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { alive } from '../commands/actions'
+  import { plural } from '../util/format'
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import { ui } from '../state/openPanels.svelte'
+
+  const processes = $derived.by(() => {
+    void run.summary // the nodes' flags are not reactive
+    return run.world.ids.filter((_, v) => alive(v)).length
+  })
+</script>
+
+<header>
+  <h1><span class="desk">Ringcast testbed:{' '}</span>{run.protocol?.title}</h1>
+  <p class="real" data-testid="real-time">
+    <b>Real time</b>
+    <span>{plural(processes, 'process', 'processes')}<span class="desk">{' '}talking UDP</span></span>
+  </p>
+  <span class="grow"></span>
+  {#if !session.owner}<span class="mute desk">You are watching</span>{/if}
+  <div class="desk"><DocsLink page="real-network.html" label="About testbeds" /></div>
+  <button
+    class="icon desk"
+    aria-label="Present"
+    title="Present: large type, for a projector (T)"
+    onclick={() => ui.present(true)}
+  >
+    <Icon name="present" />
+  </button>
+</header>
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--s4);
+    min-width: 0;
+    padding: 0 var(--s4);
+    white-space: nowrap;
+    background: var(--panel);
+    border-bottom: 1px solid var(--line);
+  }
+  header :global(p) {
+    margin: 0;
+  }
+  h1 {
+    overflow: hidden;
+    font-size: 16px;
+    font-weight: 700;
+    text-overflow: ellipsis;
+  }
+  .real {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+  }
+  b {
+    padding: 2px 10px;
+    border-radius: 999px;
+    color: var(--panel);
+    background: var(--ink);
+  }
+  @media (max-width: 799px) {
+    .desk {
+      display: none;
+    }
+  }
+</style>
