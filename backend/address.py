@@ -5,8 +5,8 @@ import argparse
 from backend.root_path import checked_root_path
 
 
-def add_address(parser: argparse.ArgumentParser) -> None:
-    """Add --host, --class, --port, --https, --root-path and --proxies."""
+def add_host_and_port(parser: argparse.ArgumentParser) -> None:
+    """Add --host, --class and --port."""
     where = parser.add_mutually_exclusive_group()
     where.add_argument(
         "--host", default="127.0.0.1", help="address to listen on (default: %(default)s, this machine only)"
@@ -21,6 +21,11 @@ def add_address(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--port", type=_port, default=8000, help="port; 0 chooses a free one (default: %(default)s)"
     )
+
+
+def add_address(parser: argparse.ArgumentParser) -> None:
+    """Add --host, --class, --port, --https, --root-path and --proxies."""
+    add_host_and_port(parser)
     parser.add_argument("--https", action="store_true", help="serve HTTPS with a self-signed certificate")
     parser.add_argument(
         "--root-path",

@@ -21,7 +21,8 @@ from engine import ENGINE_VERSION
 from engine.core.errors import PluginError, ScenarioError
 
 SERVE_HELP, BENCH_HELP = COMMANDS["serve"].help, COMMANDS["bench"].help
-WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile")  # and `sweep`, in spark_batch
+WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile", "node", "testbed")
+"""And `sweep`, in spark_batch."""
 SPARK_COMMANDS = {name: COMMANDS[name].help for name in ("sweep", "cluster")}
 
 

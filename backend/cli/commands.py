@@ -23,6 +23,12 @@ COMMANDS = {
         "exits with code 1 on a failure",
     ),
     "new": Command("new", "write a working protocol to NAME.py, as a template for your own"),
+    "node": Command("node", "run one node of a protocol on a real network, over UDP; Ctrl-C stops it"),
+    "key": Command("node", "write a new key for the nodes of a real network to a file"),
+    "testbed": Command(
+        "testbed",
+        "run a scenario with a real process for each node, and compare the result with the simulator",
+    ),
     "topology": Command("documents", "print facts about a network, or convert it to another format"),
     "unlink": Command("documents", "print the scenario in a share link"),
     "protocols": Command("documents", "list the protocols and their parameters"),

@@ -106,7 +106,7 @@ def _run(args: argparse.Namespace) -> int:
         allowed = "a file for one of them: --report F or --trace F.jsonl"
         raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
-        scenario = _scenario(args.file, args.topology, args.mobility, args.options)
+        scenario = read_scenario(args.file, args.topology, args.mobility, args.options)
         run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine")
         write_trace = _ignore
         if args.trace:
@@ -153,7 +153,7 @@ def _verdict(run: Run) -> list[str]:
 def _link(args: argparse.Namespace) -> int:
     from backend.http import share_links  # its models take a while to load
 
-    run = start_run(_scenario(args.file), "none", "auto", "--engine")
+    run = start_run(read_scenario(args.file), "none", "auto", "--engine")
     _play(run, args.until, _ignore)
     link = share_links.make_link(run)
     if args.question is not None:
@@ -162,7 +162,7 @@ def _link(args: argparse.Namespace) -> int:
     return 0
 
 
-def _scenario(
+def read_scenario(
     name: str | None, topology: str | None = None, mobility: str | None = None, options: Iterable[Given] = ()
 ) -> Scenario:
     """The scenario of this file, or without a file a proposed scenario, with the given network and movements."""

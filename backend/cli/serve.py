@@ -8,6 +8,7 @@ import logging
 import os
 import socket
 import sys
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
@@ -113,6 +114,7 @@ class Server(uvicorn.Server):
     def __init__(self, config: uvicorn.Config, app: ASGIApp, greeting: str) -> None:
         super().__init__(config)
         self.state, self.greeting = state_of(app), greeting
+        self.on_started: Callable[[], None] = lambda: None  # called in the event loop, before the greeting
 
     def announce(self, text: str) -> None:
         """Tell whoever started the server."""
@@ -130,6 +132,7 @@ class Server(uvicorn.Server):
     async def startup(self, sockets: list[socket.socket] | None = None) -> None:
         await super().startup(sockets)
         if self.started:
+            self.on_started()
             self.announce(self.greeting)
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:

@@ -1,0 +1,196 @@
+"""`ringcast node` and `ringcast key`: one node of a protocol on a real network."""
+
+import argparse
+import asyncio
+import json
+import logging
+import signal
+import sys
+import threading
+from collections.abc import Callable, Coroutine
+from concurrent.futures import CancelledError
+from contextlib import redirect_stdout, suppress
+from typing import Any, TypeVar
+
+from backend.cli.commands import add_command
+from backend.real.context import log, printable
+from backend.real.frames import write_key
+from backend.real.node import Node
+from backend.real.topics import MOST_PAYLOAD, check
+from backend.real.udp import PORT, split_address
+
+T = TypeVar("T")
+MQTT_PORT = 1883
+
+
+def add_to(commands: Any) -> None:
+    """Add the two commands."""
+    add = (node := add_command(commands, "node")).add_argument
+    add(
+        "--listen",
+        metavar="ADDRESS",
+        help=f"the UDP address of this node: HOST:PORT, HOST, or a PORT on loopback (default: 127.0.0.1:{PORT})",
+    )
+    add(
+        "--peer",
+        action="append",
+        default=[],
+        metavar="ADDRESS",
+        help="the address of a neighbour; can be repeated",
+    )
+    add(
+        "--interface",
+        metavar="NAME",
+        help="find the neighbours by link-local multicast on this interface (Linux)",
+    )
+    add("--key-file", metavar="FILE", help="the shared key from `ringcast key`; required beyond loopback")
+    add("--name", help="a name that no other node has (default: the machine's name with a random suffix)")
+    add(
+        "--subscribe",
+        action="append",
+        default=[],
+        metavar="FILTER",
+        help="print the messages on these topics, with + and # as wildcards; can be repeated",
+    )
+    add("--publish", metavar="TOPIC", help="publish each line of standard input on this topic")
+    add(
+        "--qos",
+        type=int,
+        choices=(0, 1),
+        default=1,
+        help="1 (default) repairs losses, and 0 sends each line once",
+    )
+    add(
+        "--mqtt",
+        metavar="HOST:PORT",
+        help="experimental: publish the messages of the MQTT broker on this machine, and pass it the messages for "
+        "--subscribe (default: all) instead of printing them",
+    )
+    add("--protocol", default="psvr2", help="the protocol, the same on all nodes (default: %(default)s)")
+    add(
+        "--param",
+        action="append",
+        default=[],
+        type=_parameter,
+        metavar="NAME=VALUE",
+        help="a parameter of the protocol, the same on all nodes; can be repeated",
+    )
+    add(
+        "--nodes",
+        type=int,
+        default=64,
+        metavar="N",
+        help="an upper bound for the number of nodes, the same on all nodes (default: %(default)s)",
+    )
+    node.set_defaults(run=_node)
+
+    key = add_command(commands, "key")
+    key.add_argument("file", metavar="FILE", help="the new file, to be copied to every machine")
+    key.set_defaults(run=_key)
+
+
+def _parameter(text: str) -> tuple[str, Any]:
+    name, equals, value = text.partition("=")
+    if not equals:
+        raise argparse.ArgumentTypeError(f"{text!r} is not NAME=VALUE, such as hello_s=0.5")
+    try:
+        return name, json.loads(value)
+    except ValueError:
+        return name, value
+
+
+def _key(args: argparse.Namespace) -> int:
+    write_key(args.file)
+    print(f"Wrote {args.file}. Copy it to every machine, and start the nodes with --key-file {args.file}")
+    return 0
+
+
+def survive_closed_pipes() -> None:
+    """Let a write to a closed pipe or connection raise an exception, instead of ending the process silently."""
+    if sys.platform != "win32" and threading.current_thread() is threading.main_thread():
+        signal.signal(signal.SIGPIPE, signal.SIG_IGN)
+
+
+def _node(args: argparse.Namespace) -> int:
+    logging.basicConfig(format="%(message)s")
+    log.setLevel(logging.INFO)
+    survive_closed_pipes()
+    if args.publish is not None:
+        check(args.publish, b"", args.qos)
+    broker = None if args.mqtt is None else split_address(args.mqtt, "--mqtt", MQTT_PORT)
+    node = Node(
+        listen=args.listen,
+        peers=args.peer,
+        interface=args.interface,
+        key_file=args.key_file,
+        name=args.name,
+        protocol=args.protocol,
+        params=dict(args.param),
+        nodes=args.nodes,
+    )
+    # Windows' default loop cannot watch a socket. What a plug-in prints is not a message.
+    runner = asyncio.Runner(loop_factory=asyncio.SelectorEventLoop)
+    with runner, redirect_stdout(sys.stderr), suppress(KeyboardInterrupt):
+        runner.run(_serve(node, args, broker))
+    log.info("stopped; %s", ", ".join(f"{name}: {count:,}" for name, count in node.counters.items()))
+    return 0
+
+
+async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] | None) -> None:
+    loop, stop = asyncio.get_running_loop(), asyncio.Event()
+    if sys.platform != "win32":
+        loop.add_signal_handler(signal.SIGTERM, stop.set)
+
+    def call(action: Coroutine[Any, Any, T]) -> T:
+        return asyncio.run_coroutine_threadsafe(action, loop).result()
+
+    async def publish(line: bytes) -> None:
+        await node.publish(args.publish, line, qos=args.qos)
+
+    def publish_lines() -> None:
+        with open(0, "rb", closefd=False) as lines:
+            while line := lines.readline(MOST_PAYLOAD + 2):
+                payload = line.removesuffix(b"\n").removesuffix(b"\r")
+                if len(payload) <= MOST_PAYLOAD:
+                    call(publish(payload))
+                    continue
+                log.warning("a line is not published, because it has more than %s bytes", f"{MOST_PAYLOAD:,}")
+                while line and not line.endswith(b"\n"):
+                    line = lines.readline(MOST_PAYLOAD)
+
+    def print_messages() -> None:
+        with suppress(OSError), open(1, "wb", closefd=False) as out:
+            while True:
+                m = call(node.__anext__())
+                line = f"{m.topic} {m.sender}: {m.payload.decode(errors='backslashreplace')}"
+                out.write(printable(line).encode() + b"\n")
+                out.flush()
+        loop.call_soon_threadsafe(stop.set)  # nobody reads any more, as after `| head`
+
+    async with node:
+        for wanted in args.subscribe or ["#"] * (broker is not None):
+            node.subscribe(wanted)
+        if args.publish is not None:
+            await node.ready_to_publish(args.qos)  # refuses a protocol that serves no applications
+            _in_background(publish_lines)
+        where = node.address + (f" on {args.interface}" if args.interface else "")
+        log.info("node %s runs %s at %s; Ctrl-C stops it", node.name, args.protocol, where)
+        if broker is None:
+            _in_background(print_messages)
+            await stop.wait()
+        else:
+            from backend.real.mqtt import Bridge
+
+            await Bridge(node, *broker).run(stop)
+
+
+def _in_background(work: Callable[[], None]) -> None:
+    """Do blocking input or output in a thread, so that a slow terminal or pipe cannot delay the protocol's timers."""
+
+    def until_stopped() -> None:
+        with suppress(
+            RuntimeError, StopAsyncIteration, CancelledError, OSError
+        ):  # the node or the input has ended
+            work()
+
+    threading.Thread(target=until_stopped, daemon=True).start()

@@ -1,0 +1,135 @@
+"""`ringcast testbed`: run a scenario with a real process for each node."""
+
+import argparse
+import json
+import signal
+import sys
+import threading
+from contextlib import nullcontext, redirect_stdout, suppress
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from backend.address import add_host_and_port
+from backend.cli.commands import add_command
+from backend.cli.documents import print_notes
+from backend.cli.files import open_output
+from backend.cli.node import survive_closed_pipes
+from backend.cli.play import EVENTS_PER_SLICE, needs_layout, read_scenario, start_run
+from backend.terminal import clear_progress, seconds, show_progress
+from engine.documents.locations import output_name
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import Scenario
+
+LATE_S = 0.5
+"""From this lag on, the user is told that the times are not reliable."""
+
+
+def add_to(commands: Any) -> None:
+    """Add the command."""
+    command = add_command(commands, "testbed")
+    command.add_argument("file", help="a scenario document (- for standard input)")
+    command.add_argument(
+        "--report",
+        type=output_name,
+        metavar="F",
+        help="file for the report (default: standard output, or no report with --serve)",
+    )
+    length = command.add_mutually_exclusive_group()
+    length.add_argument(
+        "--until", type=seconds, help="real seconds to run (default: the document's duration_s)"
+    )
+    length.add_argument(
+        "--serve",
+        action="store_true",
+        help="show the processes in the web UI, until Ctrl-C; the next options apply",
+    )
+    add_host_and_port(command)
+    command.set_defaults(run=_testbed)
+
+
+def _testbed(args: argparse.Namespace) -> int:
+    from backend.real import testbed
+
+    scenario = read_scenario(args.file)
+    testbed.check(scenario)
+    survive_closed_pipes()
+    if threading.current_thread() is threading.main_thread():
+        signal.signal(signal.SIGTERM, signal.default_int_handler)
+    name = args.report or (None if args.serve else "-")
+    with (
+        open_output(name) if name else nullcontext() as out
+    ):  # first, so that a wrong name does not cost the run
+        with redirect_stdout(sys.stderr):
+            run, simulated = (_serve(scenario, args), None) if args.serve else _run(scenario, args.until)
+        report = testbed.real_report(run)
+        if out is not None:
+            json.dump(report, out, indent=2, ensure_ascii=False)
+            out.write("\n")
+    with redirect_stdout(sys.stderr):
+        simulated = simulated or _simulate(run.scenario, run.now)  # with all commands of the operator
+    print("\n".join(testbed.comparison(run_report(simulated), report)), file=sys.stderr)
+    warnings = run.warnings()
+    if (lag_s := report["testbed"]["lag_s"]) > LATE_S:
+        warnings.append(f"the machine was too busy: events and measurements were up to {lag_s:.1f} s late")
+    print_notes([f"warning: {warning}" for warning in warnings])
+    return 0
+
+
+def _simulate(scenario: Scenario, end: float) -> Run:
+    simulated = start_run(scenario, "none", "interpreted", "")
+    while not simulated.advance(end, EVENTS_PER_SLICE["interpreted"]):
+        show_progress(f"simulating for the comparison: {simulated.now:,.0f} of {end:,.0f} s ")
+    clear_progress()
+    return simulated
+
+
+def _run(scenario: Scenario, until: float | None) -> tuple[Run, Run]:
+    """The real run and the simulated run, both at their end."""
+    from backend.real.testbed import real_run
+
+    end = scenario.duration_s if until is None else until
+    with real_run(scenario, drawn=needs_layout(scenario)) as run:
+        simulated = _simulate(
+            scenario, end
+        )  # this finds a mistake in the scenario without waiting for its time
+        print(f"Running {len(run.network.ids)} processes for {end:g} s of real time", flush=True)
+        while run.now < end:
+            show_progress(f"{run.now:,.0f} of {end:,.0f} s ")
+            run.advance(min(end, run.now + 1.0))
+        clear_progress()
+    return run, simulated
+
+
+def _serve(scenario: Scenario, args: argparse.Namespace) -> Run:
+    """The real run, when the server has stopped."""
+    from backend.cli.serve import listening, make_server
+    from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host
+    from backend.live.real_session import RealSession
+    from backend.real.testbed import real_run
+    from backend.settings import Settings
+
+    with (
+        listening(args.host, args.port) as sock,
+        TemporaryDirectory() as data,
+        real_run(scenario, drawn=True) as run,
+    ):
+        settings = Settings.from_env(data=Path(data), processes=False, compile_ahead=False, root_path="")
+        server, port = make_server(settings, args.host, sock), sock.getsockname()[1]
+        is_public = args.host in ALL_ADDRESSES
+        own = http_url("127.0.0.1" if is_public else args.host, port, https=False)
+        public = http_url(lan, port, https=False) if is_public and (lan := lan_host(args.host)) else own
+
+        def show_testbed() -> None:
+            server.state.sessions.add_testbed(session := RealSession(run, settings))
+            server.greeting = (
+                f"{len(run.network.ids)} processes are ready, and start with the first viewer; Ctrl-C stops them.\n"
+                f"Control them at {own}/#watch.{session.id}.{session.token}\n"
+                f"Others watch at {public}/#watch.{session.id}"
+            )
+
+        server.on_started = show_testbed
+        with suppress(KeyboardInterrupt):  # uvicorn raises it again after its clean stop
+            server.run(sockets=[sock])
+    return run

@@ -1,0 +1,269 @@
+"""Real sockets and processes, on loopback. The tests wait for states, so they pass on a loaded machine."""
+
+import asyncio
+import json
+import re
+import signal
+import socket
+import subprocess
+import sys
+from contextlib import ExitStack
+
+import httpx2
+import psutil
+import pytest
+from websockets.sync.client import connect
+
+import ringcast
+from backend.cli import main
+from backend.live.messages import VERSION
+from backend.real import testbed
+from engine.core.errors import ScenarioError
+from engine.plugins.starting_point import template
+from engine.registry import BUILT_IN
+from engine.scenario.scenario import load_scenario
+
+RINGCAST = [sys.executable, "-m", "backend.cli"]
+PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "encoding": "utf-8"}
+
+
+def scenario(protocol="psvr2", events=(), **more):
+    document = {
+        "version": 1,
+        "topology": {"kind": "grid", "rows": 2, "cols": 2},
+        "protocol": {"name": protocol},
+    }
+    return document | {"events": list(events), "duration_s": 3} | more
+
+
+def test_three_terminals_are_a_network(tmp_path):
+    key = str(tmp_path / "mesh.key")
+    assert main(["key", key]) == 0
+    with ExitStack() as stack:
+
+        def start(name, *arguments):
+            command = [*RINGCAST, "node", "--name", name, "--listen", "0", "--key-file", key, *arguments]
+            process = stack.enter_context(subprocess.Popen(command, **PIPES))
+            stack.callback(process.kill)
+            greeting = process.stderr.readline()
+            assert greeting.startswith(f"node {name} runs psvr2 at 127.0.0.1:")
+            return process, greeting.split()[5].rstrip(";")
+
+        carol, address = start("carol", "--subscribe", "chat/+")
+        bob, address = start("bob", "--peer", address)
+        alice, _ = start("alice", "--peer", address, "--publish", "chat/hall")
+        alice.stdin.write("Grüße\r\n" + "x" * 200_000 + "\n\x1b[2Jthe end")
+        alice.stdin.close()
+        assert carol.stdout.readline() == "chat/hall alice: Grüße\n"
+        assert carol.stdout.readline() == "chat/hall alice: \\x1b[2Jthe end\n"
+        for process in alice, bob, carol:
+            process.terminate()
+            assert (process.wait(), process.stdout.read()) == (0, "")
+        said = alice.stderr.read()
+        assert "a line is not published, because it has more than 65,536 bytes" in said
+        assert "neighbour bob is at 127.0.0.1" in said
+        assert said.splitlines()[-1].startswith("stopped; ")
+
+
+def test_the_asyncio_api_carries_a_burst_in_order():
+    sent = [b"%d" % k * 100 for k in range(3000)]
+
+    async def exchange():
+        async with (
+            ringcast.Node(listen=0, name="b") as b,
+            ringcast.Node(listen=0, peers=[b.address], name="a") as a,
+        ):
+            b.subscribe("burst/#")
+            await a.publish("burst", "first")
+            assert await anext(b) == ringcast.Message("burst", b"first", "a", 1, False)
+            assert (a.neighbours, b.neighbours) == (["b"], ["a"])
+
+            async def publish():
+                for payload in sent:
+                    await a.publish("burst/data", payload)
+
+            async def receive():
+                return [(await anext(b)).payload for _ in sent]
+
+            assert (await asyncio.gather(publish(), receive()))[1] == sent
+            assert "queue full" not in a.counters
+        assert [m async for m in b] == []
+        with pytest.raises(RuntimeError, match="not running"):
+            await a.publish("burst", "late")
+
+    asyncio.run(exchange())
+
+
+@pytest.mark.parametrize(
+    ("arguments", "problem"),
+    [
+        ("--listen 0.0.0.0", "a key is required beyond loopback"),
+        ("--interface lo", "a key is required beyond loopback"),
+        ("--interface nothing0", "no such interface"),
+        ("--interface lo --peer 8601", "multicast needs no addresses"),
+        ("--peer 192.0.2.1", "cannot reach another machine"),
+        ("--peer 127.0.0.1:99999", "not an address"),
+        ("--peer 0", "not a peer"),
+        ("--key-file /nothing/key", "No such file"),
+        ("--protocol hash", "runs only in the simulator"),
+        ("--param hello_s=never", "not a number"),
+        ("--publish a/#", "not a topic"),
+        ("--listen 0 --subscribe a#", "not a topic filter"),
+        ("--listen 0 --protocol token-ring --publish a", "serves no applications"),
+        ("--listen {taken}", "this port is taken"),
+    ],
+)
+def test_a_mistake_of_a_node_takes_one_line(arguments, problem, capsys, caplog):
+    caplog.set_level("WARNING", "ringcast.node")  # so that the command's level is undone afterwards
+    with socket.socket(type=socket.SOCK_DGRAM) as taken:
+        taken.bind(("127.0.0.1", 0))
+        assert main(["node", *arguments.format(taken=taken.getsockname()[1]).split()]) == 2
+    (line,) = capsys.readouterr().err.splitlines()
+    assert problem in line
+
+
+def until(run, condition):
+    while not condition():
+        run.advance(run.now + 0.1)
+
+
+def is_correct(run):
+    return not any(run.samples[-1][1]) if run.samples else False
+
+
+def delivers(run):
+    run.command({"do": "publish", "node": "0", "channel": "news"})
+    run.advance(run.now + 0.5)
+    return bool(run.publications[-1].delivered)
+
+
+def test_a_testbed_heals_after_real_faults_and_leaves_no_process():
+    subscribe = {"t": 0, "do": "subscribe", "node": "3", "channel": "news"}
+    with testbed.real_run(load_scenario(scenario(events=[subscribe]))) as run:
+        processes = testbed.mirror_of(run).processes
+        started = [process.popen for process in processes.values()]
+        until(run, lambda: is_correct(run) and delivers(run))
+        assert run.publications[-1].delivered[3][1] == 2  # hops
+        run.command({"do": "fail-node", "node": "3"})
+        assert started[3].returncode == -signal.SIGKILL
+        started.append(processes[3].popen)
+        run.command({"do": "restore-node", "node": "3"})
+        run.command({"do": "fail-link", "link": ["0", "1"]})
+        run.command({"do": "corrupt", "node": "*", "layer": "*"})
+        assert not is_correct(run)
+        until(run, lambda: is_correct(run) and delivers(run))
+        assert run.simulation.overlay("neighbourhood", "up")[0] == [0, 1]
+    assert [process.returncode for process in started] == [-signal.SIGKILL] * 5
+    report = testbed.real_report(run)
+    assert report["dropped"]["dead-link"] > 0
+    assert "rule failed" not in report["testbed"]["counters"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", ["flooding", "brokers", "mft", "token-ring"])
+def test_each_kind_of_protocol_works_in_a_testbed(protocol):
+    with testbed.real_run(load_scenario(scenario(protocol))) as run:
+        until(run, lambda: is_correct(run))
+        if BUILT_IN[protocol].services:
+            run.command({"do": "subscribe", "node": "3", "channel": "news"})
+            until(run, lambda: delivers(run))
+    assert not {"rule failed", "malformed"} & testbed.mirror_of(run).counters.keys()
+
+
+@pytest.mark.slow
+def test_the_command_reports_on_a_plugin_beside_the_simulator(tmp_path):
+    (tmp_path / "mine.py").write_text(template("mine").text)
+    events = [{"t": 0, "do": "subscribe", "node": "3", "channel": "news"}]
+    events += [{"t": 1, "do": "publish", "node": "0", "channel": "news"}]
+    command = [*RINGCAST, "testbed", "-", "--plugin", str(tmp_path / "mine.py")]
+    done = subprocess.run(
+        command, input=json.dumps(scenario("mine", events)), capture_output=True, text=True, check=True
+    )
+    report = json.loads(done.stdout)
+    assert (report["digest"], report["end_s"], len(report["publications"])) == (None, 3, 1)
+    assert sum(report["messages"].values()) > 0
+    assert done.stderr.splitlines()[1].split() == ["simulated", "real"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("stop", [signal.SIGTERM, signal.SIGKILL])
+def test_no_process_survives_a_testbed_that_is_stopped(stop):
+    with subprocess.Popen([*RINGCAST, "testbed", "-", "--until", "100"], **PIPES) as process:
+        try:
+            process.stdin.write(json.dumps(scenario()))
+            process.stdin.close()
+            assert process.stderr.readline().startswith("Running 4 processes")
+            assert len(psutil.Process(process.pid).children()) == 4
+        finally:
+            process.send_signal(stop)
+        # The nodes have the same pipe, which therefore ends only when all of them have.
+        assert process.stderr.read() == ("stopped\n" if stop == signal.SIGTERM else "")
+
+
+@pytest.mark.parametrize(
+    ("document", "problem"),
+    [
+        (scenario("aodv"), "only in the simulator"),
+        (
+            scenario(events=[{"t": 1, "do": "corrupt-messages", "share": 0.5}]),
+            r"events\[0\].do: not possible",
+        ),
+        (scenario(topology={"kind": "grid", "rows": 9, "cols": 9}), "at most 64 nodes"),
+    ],
+)
+def test_a_scenario_that_only_the_simulator_can_run_is_refused(document, problem):
+    with pytest.raises(ScenarioError, match=problem), testbed.real_run(load_scenario(document)):
+        pass
+
+
+@pytest.mark.slow
+def test_a_served_testbed_obeys_only_its_operator_and_never_replays(tmp_path):
+    (tmp_path / "grid.json").write_text(json.dumps(scenario()))
+    command = [
+        *RINGCAST,
+        "testbed",
+        tmp_path / "grid.json",
+        "--serve",
+        "--port",
+        "0",
+        "--report",
+        tmp_path / "report",
+    ]
+    with subprocess.Popen(command, **PIPES) as process, ExitStack() as stack:
+        stack.callback(process.kill)
+        assert process.stderr.readline().startswith("4 processes are ready")
+        host, id, token = re.search(r"//(\S+)/#watch\.(\w+)\.(\S+)", process.stderr.readline()).groups()
+        assert process.stderr.readline().endswith(f"/#watch.{id}\n")
+
+        def answer(viewer, **message):
+            viewer.send(json.dumps(message))
+            texts = (json.loads(frame) for frame in viewer if isinstance(frame, str))
+            return next(x for x in texts if x["type"] in ("welcome", "done", "error"))
+
+        with (
+            connect(f"ws://{host}/ws/{id}", proxy=None, max_queue=None) as operator,
+            connect(f"ws://{host}/ws/{id}", proxy=None, max_queue=None) as watcher,
+        ):
+            assert "fail-node" in answer(operator, type="hello", v=VERSION, token=token)["real_commands"]
+            assert answer(watcher, type="hello", v=VERSION)["role"] == "watcher"
+            kill = {"type": "command", "ref": 1, "event": {"do": "fail-node", "node": "1"}}
+            assert "only the owner" in answer(watcher, **kill)["message"]
+            before = set(psutil.Process(process.pid).children())
+            assert answer(operator, **kill)["type"] == "done"
+            assert sum(not child.is_running() for child in before) == 1
+            for message in {"type": "pause"}, {"type": "seek", "t": 0}, {"type": "undo", "ref": 2}:
+                assert "runs in real time" in answer(operator, **message)["message"]
+            garble = {"do": "corrupt-messages", "share": 1}
+            assert (
+                "not possible in a testbed"
+                in answer(operator, type="command", ref=3, event=garble)["message"]
+            )
+        for route in ("link", "publications/1/why"):
+            refusal = httpx2.get(f"http://{host}/api/sessions/{id}/{route}", trust_env=False, timeout=None)
+            assert "needs a replay" in refusal.text
+        process.terminate()
+        assert "correct after fail-node" in process.stderr.read()
+        assert process.wait() == 0
+    assert [event["do"] for event in json.loads((tmp_path / "report").read_text())["scenario"]["events"]] == [
+        "fail-node"
+    ]
