@@ -11,6 +11,7 @@ PARTS = (
     "kernels",
     "live",
     "moving",
+    "node",
     "ns3",
     "radio",
     "scale",

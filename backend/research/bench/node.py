@@ -1,0 +1,182 @@
+"""`ringcast bench node`: latency, relaying, memory and the pause after a silent failure, of real nodes and of Zenoh.
+
+Every node is a process on loopback, and messages have 32 bytes and QoS 0. A line of five nodes gives the first results,
+which are those of the node in the middle. For the pause, two relays connect a publisher with a subscriber, and the relay
+in use is suspended: its links then fall silent, and no connection is closed.
+"""
+
+import argparse
+import json
+import socket
+import subprocess
+import sys
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from importlib.metadata import version
+from importlib.util import find_spec
+from itertools import pairwise
+from statistics import median
+from typing import Any
+
+import psutil
+
+from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
+from backend.terminal import count
+from engine.core.errors import ScenarioError
+
+CONTENDERS = {"ringcast": "Ringcast, PSVR 2", "zenoh": "Zenoh", "zenoh-tuned": "Zenoh, lease of 3.2 s"}
+LINE, DIAMOND = ((0, 1), (1, 2), (2, 3), (3, 4)), ((0, 1), (0, 2), (1, 3), (2, 3))
+PACED_RATE, PROBE_RATE = 1000, 50
+SETTLE_S, PATIENCE_S = 4.0, 60.0
+HEAD = (
+    "contender",
+    "latency per hop, ms",
+    "relayed per CPU second, in a burst",
+    f"the same at {PACED_RATE:,} per second",
+    "lost",
+    "memory, MB",
+    "pause, s",
+)
+
+
+class Process:
+    """One node, which `node_process` runs."""
+
+    def __init__(self, stack: ExitStack, **me: Any) -> None:
+        command = [sys.executable, "-m", "backend.research.bench.node_process", json.dumps(me)]
+        self.popen = subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1
+        )
+        stack.enter_context(self.popen)
+        stack.callback(self.popen.kill)
+
+    def tell(self, line: str) -> None:
+        """Give a command, without waiting for its answer."""
+        assert self.popen.stdin is not None
+        self.popen.stdin.write(line + "\n")
+
+    def ask(self, line: str) -> Any:
+        """The answer to a command."""
+        assert self.popen.stdout is not None
+        self.tell(line)
+        return json.loads(self.popen.stdout.readline())
+
+
+@contextmanager
+def _network(contender: str, links: Sequence[tuple[int, int]]) -> Iterator[list[Process]]:
+    """The processes, once messages get from the first to the last."""
+    nodes = range(links[-1][1] + 1)
+    with ExitStack() as stack:
+        kind = socket.SOCK_DGRAM if contender == "ringcast" else socket.SOCK_STREAM
+        sockets = [stack.enter_context(socket.socket(type=kind)) for _ in nodes]
+        for sock in sockets:
+            sock.bind(("127.0.0.1", 0))
+        ports = sorted(sock.getsockname()[1] for sock in sockets)
+        stack.close()
+        processes = []
+        for k in nodes:
+            peers = [ports[a + b - k] for a, b in links if k in (a, b)]
+            processes.append(
+                Process(stack, contender=contender, k=k, port=ports[k], peers=peers, is_sink=k == nodes[-1])
+            )
+            processes[-1].ask("cpu")
+        for _ in _patiently(contender):
+            if _send(processes, 1, 0):
+                break
+        time.sleep(SETTLE_S)
+        processes[-1].ask("arrivals")
+        yield processes
+
+
+def _patiently(contender: str) -> Iterator[None]:
+    end = time.monotonic() + PATIENCE_S
+    while time.monotonic() < end:
+        yield
+    raise ScenarioError(
+        "--contender", contender, "a less busy machine", f"nothing arrived for {PATIENCE_S:g} s"
+    )
+
+
+def _send(processes: list[Process], messages: int, rate: int) -> list[list[float]]:
+    """The times of publishing and of arrival, once nothing more arrives."""
+    processes[0].ask(f"publish {messages} {rate}")
+    arrivals: list[list[float]] = []
+    while len(arrivals) < messages:
+        time.sleep(0.5)
+        if not (more := processes[-1].ask("arrivals")):
+            break
+        arrivals += more
+    return arrivals
+
+
+def _relayed(processes: list[Process], messages: int, rate: int) -> tuple[float, int]:
+    """The messages that the middle node relays per CPU second, and the messages that are lost."""
+    before = processes[2].ask("cpu")
+    arrived = len(_send(processes, messages, rate))
+    return arrived / (processes[2].ask("cpu") - before), messages - arrived
+
+
+def _pause(contender: str) -> float:
+    with _network(contender, DIAMOND) as processes:
+        before = {relay: relay.ask("cpu") for relay in processes[1:3]}
+        _send(processes, PACED_RATE, PACED_RATE)
+        in_use = max(before, key=lambda relay: float(relay.ask("cpu") - before[relay]))
+        processes[0].tell(f"publish {int(2 * PATIENCE_S * PROBE_RATE)} {PROBE_RATE}")
+        time.sleep(1.0)
+        psutil.Process(in_use.popen.pid).suspend()
+        failed_at, arrivals = time.monotonic(), []
+        for _ in _patiently(contender):
+            time.sleep(0.5)
+            arrivals += processes[-1].ask("arrivals")
+            if arrivals and arrivals[-1][0] > failed_at + 5.0:  # after the protocol's own timeout, too
+                break
+    return float(max(b[1] - a[1] for a, b in pairwise(arrivals)))
+
+
+def _row(contender: str, burst: int, faults: int) -> list[str]:
+    with _network(contender, LINE) as processes:
+        latency_s = median(arrived - sent for sent, arrived in _send(processes, 2 * PROBE_RATE, PROBE_RATE))
+        in_burst, lost_in_burst = _relayed(processes, burst, 0)
+        paced, lost_paced = _relayed(processes, min(burst, 3 * PACED_RATE), PACED_RATE)
+        memory = peak_mb(processes[2].popen.pid)
+    pauses = sorted(f"{_pause(contender):5.1f}" for _ in range(faults))
+    numbers = [
+        three_digits(1000 * latency_s / len(LINE)),
+        *(f"{round(x, -2):,.0f}" for x in (in_burst, paced)),
+    ]
+    pause = " to ".join(dict.fromkeys(x.strip() for x in (pauses[0], pauses[-1])))
+    return [CONTENDERS[contender], *numbers, f"{lost_in_burst + lost_paced:,}", f"{memory:.0f}", pause]
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    """The command's options."""
+    parser.add_argument(
+        "--contender",
+        action="append",
+        choices=CONTENDERS,
+        help="default: all; Zenoh needs `pip install eclipse-zenoh`",
+    )
+    parser.add_argument(
+        "--burst", type=count, default=30_000, help="messages in the burst (default %(default)s)"
+    )
+    parser.add_argument(
+        "--faults", type=count, default=3, help="silent failures to measure (default %(default)s)"
+    )
+    parser.add_argument(
+        "--write", metavar="DIR", help="also write the table into performance.md in this folder"
+    )
+
+
+def measure(args: argparse.Namespace) -> int:
+    """Print a row for each contender."""
+    has_zenoh = find_spec("zenoh") is not None
+    chosen = args.contender or list(CONTENDERS)
+    rows = [_row(name, args.burst, args.faults) for name in chosen if name == "ringcast" or has_zenoh]
+    zenoh = (
+        f"Zenoh {version('eclipse-zenoh')}"
+        if has_zenoh
+        else "Zenoh is not installed (pip install eclipse-zenoh)"
+    )
+    publish(f"{table(HEAD, rows)}\n\n{machine()}; {zenoh}.\n", "ringcast bench node --write docs", args.write)
+    return 0

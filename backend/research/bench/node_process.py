@@ -1,0 +1,84 @@
+"""One process of `ringcast bench node`: a node of Ringcast or a router of Zenoh, on loopback.
+
+Its argument is a JSON object with `contender`, `k`, `port`, `peers` and `is_sink`. It answers each line of its input with
+a line: `publish COUNT RATE` (0: as fast as possible), `arrivals`, or `cpu`.
+"""
+
+import asyncio
+import json
+import sys
+import time
+from collections.abc import Awaitable, Callable
+from contextlib import AsyncExitStack
+from importlib import import_module
+from struct import Struct
+from typing import Any
+
+TOPIC = "bench"
+PAYLOAD = Struct("!d24x")
+"""32 bytes, which begin with the time of publishing."""
+TUNED_LEASE_MS = 3200
+"""As long as the time after which a node of Ringcast drops a silent neighbour."""
+Publish = Callable[[bytes], Awaitable[None]]
+
+
+async def _ringcast(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable[[bytes], None]) -> Publish:
+    from backend.real.node import Node
+
+    node = await stack.enter_async_context(Node(name=str(me["k"]), listen=me["port"], peers=me["peers"]))
+
+    async def receive() -> None:
+        async for message in node:
+            arrived(message.payload)
+
+    if me["is_sink"]:
+        node.subscribe(TOPIC)
+        stack.callback(asyncio.create_task(receive()).cancel)
+    return lambda payload: node.publish(TOPIC, payload, qos=0)
+
+
+async def _zenoh(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable[[bytes], None]) -> Publish:
+    zenoh = import_module("zenoh")
+    tuning = {"link": {"tx": {"lease": TUNED_LEASE_MS}}} if me["contender"] == "zenoh-tuned" else {}
+    config = {
+        "mode": "router",
+        "scouting": {"multicast": {"enabled": False}, "gossip": {"enabled": False}},
+        "listen": {"endpoints": [f"tcp/127.0.0.1:{me['port']}"]},
+        "connect": {"endpoints": [f"tcp/127.0.0.1:{port}" for port in me["peers"] if port < me["port"]]},
+        "transport": {"shared_memory": {"enabled": False}, **tuning},
+    }
+    session = stack.enter_context(zenoh.open(zenoh.Config.from_json5(json.dumps(config))))
+    if me["is_sink"]:
+        stack.enter_context(
+            session.declare_subscriber(TOPIC, lambda sample: arrived(sample.payload.to_bytes()))
+        )
+    publisher = session.declare_publisher(TOPIC, congestion_control=zenoh.CongestionControl.BLOCK)
+
+    async def publish(payload: bytes) -> None:
+        publisher.put(payload)
+
+    return publish
+
+
+async def _serve(me: dict[str, Any]) -> None:
+    arrivals: list[tuple[float, ...]] = []
+    async with AsyncExitStack() as stack:
+        start = _ringcast if me["contender"] == "ringcast" else _zenoh
+        publish = await start(
+            stack, me, lambda data: arrivals.append((*PAYLOAD.unpack(data), time.monotonic()))
+        )
+        while words := (await asyncio.to_thread(sys.stdin.readline)).split():
+            if words[0] == "publish":
+                begin, rate = time.monotonic(), int(words[2])
+                for k in range(int(words[1])):
+                    if rate:
+                        await asyncio.sleep(begin + k / rate - time.monotonic())
+                    await publish(PAYLOAD.pack(time.monotonic()))
+            taken = arrivals[:] if words[0] == "arrivals" else []
+            del arrivals[: len(taken)]  # Zenoh's thread may append meanwhile
+            sys.stdout.write(json.dumps(taken if words[0] == "arrivals" else time.process_time()) + "\n")
+            sys.stdout.flush()
+
+
+if __name__ == "__main__":
+    asyncio.run(_serve(json.loads(sys.argv[1])))
