@@ -10,7 +10,7 @@ export type Address =
   | { kind: 'link'; fragment: string }
   | { kind: 'change'; fragment: string }
   | { kind: 'short'; id: string }
-  | { kind: 'watch'; session: string; token?: string }
+  | { kind: 'watch'; session: string; token?: string | undefined }
   | { kind: 'lesson'; name: string; step: number; result: string | null }
   | { kind: 'none' }
 
