@@ -135,7 +135,7 @@ def test_qos_1_loses_duplicates_and_reorders_nothing_through_cuts_and_kills(mesh
             count += 1
             time.sleep(0.02)
 
-    # After each step exactly one route is left, and it is the route that could not be used before.
+    # Each step but the last leaves one route, which the step before had broken.
     steps = [
         [lambda: cut(5, 6, works=False)],
         [lambda: cut(2, 3, works=False), lambda: cut(5, 6, works=True)],
@@ -151,6 +151,18 @@ def test_qos_1_loses_duplicates_and_reorders_nothing_through_cuts_and_kills(mesh
         assert [subscriber.line() for _ in range(first, count)] == [f"count {k}" for k in range(first, count)]
     publisher.process.stdin.write("end\n")
     assert subscriber.line() == "count end"
+
+
+def test_a_message_waits_until_a_partition_ends(mesh):
+    subscriber, middle = mesh.subscribe(FAR, "letter"), [(2, 3), (6, 7)]
+    for link in middle:
+        mesh.network.set_link(*link, works=False)
+    mesh.publish(NEAR, "letter", "late")
+    with pytest.raises(queue.Empty):  # which also shows that there is no other way between the hosts
+        subscriber.lines.get(timeout=6)
+    for link in middle:
+        mesh.network.set_link(*link, works=True)
+    assert subscriber.line() == "letter late"
 
 
 def test_messages_wait_while_the_broker_restarts(mesh):

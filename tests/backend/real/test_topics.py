@@ -196,3 +196,16 @@ def test_no_payload_raises_or_stops_the_topics(payloads):
 def test_a_message_that_cannot_be_sent_is_refused(topic, size, qos, problem):
     with pytest.raises(ScenarioError, match=problem):
         check(topic, bytes(size), qos)
+
+
+@pytest.mark.slow
+def test_fifty_hosts_carry_two_hundred_messages_a_second():
+    links = [(k, k + 1) for k in range(50) if k % 10 < 9] + [(k, k + 10) for k in range(40)]
+    mesh, subscribers, sent = Mesh(links, "psvr2", nodes=64), (9, 25, 40, 49), [b"%d" % k for k in range(400)]
+    for k in subscribers:
+        mesh[k].topics.subscribe("news")
+    mesh.run(15)
+    for payload in sent:
+        publish(mesh, 0, payload, qos=0)
+        mesh.run(0.005)
+    assert [mesh.run(0.2)[k].payloads for k in subscribers] == [sent] * 4
