@@ -109,7 +109,13 @@ def _document(
     if not os.path.exists(name):
         allowed = f"a dict, a file, or an example: {one_of(name, names)}"
         raise ScenarioError(what, name, allowed, "no such file or example")
-    tree = parse_json(read_file(name, MAX_DOCUMENT), name)
+    try:
+        tree = parse_json(read_file(name, MAX_DOCUMENT), name)
+    except ScenarioError as error:
+        if what != "scenario" or name.lower().endswith(".json") or "--plugin" in error.allowed:
+            raise
+        allowed = f"{error.allowed}; pass a network file as topology={name!r}"
+        raise ScenarioError(error.path, error.value, allowed, error.problem) from None
     if not isinstance(tree, dict):
         raise ScenarioError(name, tree, "a JSON object", f"not a {what} document")
     return tree

@@ -59,7 +59,8 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
     if frame.empty:
         raise ScenarioError("DataFrame", "no rows", "a row for each link, node or position", "empty")
     options = dict(options)
-    if _is_matrix(frame) and "columns" not in options:
+    if "columns" not in options and (matrix := _as_matrix(frame, options.get("format"))) is not None:
+        frame = matrix
         if not mark_in(frame.select_dtypes("number").fillna(0).to_numpy().tolist()):
             options.setdefault("format", "matrix")
         frame = frame.rename_axis(index=[""]).reset_index()
@@ -98,6 +99,8 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
 def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:
     """Remember the values that became these node ids, so that results name the nodes as the DataFrame does."""
     columns = [list(column) for column in zip(*_cells(frame), strict=True)]
+    if _as_matrix(frame, None) is not None:  # its entries are no nodes
+        columns = []
     for column in (*columns, frame.index.tolist()):
         found = {text_of(cell): cell for cell in map(as_whole, column) if cell is not None}
         if all(text in ids for text in found):
@@ -105,13 +108,46 @@ def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:
                 labels.add(tuple(label) if isinstance(label, list) else label)
 
 
-def _is_matrix(frame: Any) -> bool:
-    """As `networkx.to_pandas_adjacency` makes it. Under default labels, a few rows of links may be square too."""
-    if not frame.index.equals(frame.columns):
-        return False
-    cells = frame.to_numpy()
-    has_default_labels = list(frame.columns) == list(range(len(frame)))
-    return not has_default_labels or bool((cells == cells.T).all() and not cells.diagonal().any())
+def _texts(labels: Any) -> list[str]:
+    return [text_of(as_whole(label)) for label in labels.tolist()]
+
+
+def _is_default(labels: Any) -> bool:
+    return _texts(labels) == list(map(str, range(len(labels))))
+
+
+def _as_matrix(frame: Any, chosen: str | None) -> Any:
+    """The rows in the order of the columns if both have the same labels, as in `networkx.to_pandas_adjacency`; or None.
+
+    Under default labels, a few rows of links may be square too. `chosen` is the format that the user gave.
+    """
+    if len(frame) != len(frame.columns) or sorted(rows := _texts(frame.index)) != sorted(
+        _texts(frame.columns)
+    ):
+        return None
+    places = {text: k for k, text in enumerate(_texts(frame.columns))}
+    matrix = frame.iloc[sorted(range(len(rows)), key=lambda k: places[rows[k]])]
+    if chosen in MATRICES or not _is_default(frame.columns) or frame.index.dtype.kind not in "iuf":
+        return matrix
+    cells, is_reordered = _cells(matrix), len(rows) > 2 and not _is_default(frame.index)
+    is_regular = is_reordered or cells == list(map(list, zip(*cells, strict=True)))
+    return matrix if is_regular and not any(row[k] for k, row in enumerate(cells)) else None
+
+
+def check_labels(frame: Any, loaded: Loaded, given: Input) -> None:
+    """Refuse a matrix that was read without the labels of its rows or columns. Raises: ScenarioError"""
+    if loaded.format not in MATRICES or len(frame) != len(frame.columns):
+        return
+    if _as_matrix(frame, given.options.get("format")) is not None:
+        return
+    has_rows = _is_default(frame.index) or None not in frame.index.names
+    if not (has_rows and (given.options["header"] or _is_default(frame.columns))):
+        found = " and ".join(", ".join(_texts(labels[:3])) for labels in (frame.index, frame.columns))
+        allowed = (
+            "the same labels on both axes, with --format matrix; if rows and columns are in the same order, "
+            "copy the labels with frame.set_axis(frame.index, axis=1) or frame.set_axis(frame.columns)"
+        )
+        raise ScenarioError("DataFrame", found, allowed, "ambiguous: the labels of the rows and columns")
 
 
 def _meaning_of_index(frame: Any) -> str:

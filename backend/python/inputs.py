@@ -90,6 +90,7 @@ class Inputs:
             allowed = f"a NetworkX graph, a DataFrame, a dict, a file, or a built-in network: {refusal.error.allowed}"
             raise ScenarioError("topology", file.name, allowed, "no such file or network") from None
         if frames.is_frame(value):
+            frames.check_labels(value, loaded, file)
             loaded = frames.with_ids_of_index(value, loaded, file)
         if frames.is_frame(value) and isinstance(loaded.topology, Explicit):
             frames.add_labels(value, {node.id for node in loaded.topology.nodes}, self._labels)

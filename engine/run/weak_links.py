@@ -5,6 +5,7 @@ The values are the `protocol_hints` of the radio, which the web UI offers when a
 
 from collections.abc import Iterator
 from dataclasses import replace
+from statistics import fmean
 
 from engine.core.declare import ProtocolSpec, Role
 from engine.networks.network import Network
@@ -20,6 +21,8 @@ HOPELESS = 0.2
 """A link that delivers less than this share of frames in a direction is of no practical use."""
 MOST_CUT_OFF = 0.25
 """The share of nodes that a threshold which a warning names may cut off."""
+MOST_TIMEOUTS = 0.02
+"""How many working links of the whole network may time out in a hello period without a warning."""
 STEPS = 20  # a threshold that a warning names is a multiple of 1 / STEPS
 
 Link = tuple[int, int]
@@ -131,13 +134,30 @@ def _too_lenient(made: Setup, name: str) -> list[str]:
             suited[name] = round(suited[name] * STEPS - 1) / STEPS
     weak, working = {link for link, ratio in ratios if ratio < suited[name] - 1e-9}, len(dict(ratios))
     if not weak:
-        return []
+        return _too_hasty(made, suited, ratios)
     better = ", ".join(f"{key} = {value:g}" for key, value in suited.items() if value > made.params[key])
     which = "links" if working == len(network.links) else "two-way links"
     return [
         f"{len(weak):,} of {working:,} {which} deliver less than {100 * suited[name]:g} % of their frames in a "
         f"direction, and {spec.title} builds its routes on such weak links. A threshold makes the routes break less "
         f"often, so that fewer publications are lost or have to be flooded. Better values: {better}"
+    ]
+
+
+def _too_hasty(made: Setup, suited: dict[str, float], ratios: list[tuple[Link, float]]) -> list[str]:
+    """No threshold can choose between equally weak links, but a longer timeout keeps them in use."""
+    timeout_s, hello_s = (made.params.get(key, 0.0) for key in ("hello_timeout_s", "hello_s"))
+    if not (ratios and hello_s) or timeout_s >= suited.get("hello_timeout_s", 0.0):
+        return []
+    timeouts = fmean((1.0 - ratio) ** (timeout_s // hello_s) for _, ratio in ratios) * len(dict(ratios))
+    if timeouts <= MOST_TIMEOUTS:
+        return []
+    times = (p.name for p in made.protocol.all_params() if p.unit == "s" and p.name in suited)
+    better = ", ".join(f"{key} = {suited[key]:g}" for key in times if suited[key] > made.params[key])
+    return [
+        f"The links deliver {100 * fmean(ratio for _, ratio in ratios):.0f} % of their frames on average, so "
+        f"nodes often miss several hellos in a row and drop a neighbour, which breaks the routes of "
+        f"{made.protocol.title}. A longer timeout keeps these neighbours. Better values: {better}"
     ]
 
 

@@ -213,6 +213,34 @@ def test_the_labels_in_a_data_frame_may_be_any_text_or_tuples(nodes):
     assert hops(run) == {nodes[0]: 2}
 
 
+@pytest.mark.parametrize("kind", [nx.Graph, nx.DiGraph])
+@pytest.mark.parametrize("nodes", [[0, 1, 2, 3], [30, 10, 40, 20], list("0123"), list("cadb")])
+def test_the_rows_and_columns_of_a_matrix_are_matched_by_their_labels(nodes, kind):
+    matrix, expected = nx.to_pandas_adjacency(nx.path_graph(nodes, kind)), nx.path_graph(nodes).edges
+    for order in ([3, 2, 1, 0], [2, 0, 3, 1], [1, 0, 2, 3]):
+        reordered = matrix.iloc[order]
+        for frame in (reordered, matrix.iloc[:, order], reordered.rename(columns=str)):
+            with warnings.catch_warnings(action="ignore"):  # a note says that the matrix is not symmetric
+                run = ringcast.run(frame, protocol="flooding", duration_s=1)
+            assert nx.utils.edges_equal(run.graph().edges, expected)
+
+
+@pytest.mark.parametrize(
+    ("index", "columns"), [("abc", range(3)), (range(3), [5, 6, 7]), ("abc", "bcd"), ([2, 0, 1], "abc")]
+)
+def test_the_labels_of_a_matrix_are_never_dropped(index, columns):
+    frame = pd.DataFrame(nx.to_numpy_array(nx.path_graph(3)), list(index), list(columns))
+    with pytest.raises(ringcast.ScenarioError, match="the same labels on both axes"):
+        ringcast.run(frame, protocol="flooding", duration_s=1)
+
+
+@pytest.mark.parametrize("data", [b"a,b\nb,c\n", b"\x1f\x8b\x08\x00\x00"])
+def test_a_network_file_in_place_of_a_scenario_names_the_keyword(data, tmp_path):
+    (path := tmp_path / "links").write_bytes(data)
+    with pytest.raises(ringcast.ScenarioError, match="topology="):
+        ringcast.run(path)
+
+
 def test_a_square_data_frame_of_links_is_not_taken_for_a_matrix():
     run = ringcast.run(pd.DataFrame([(0, 1), (2, 0)]), **traffic(2, 1))
     assert hops(run) == {1: 2}

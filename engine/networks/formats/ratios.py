@@ -191,7 +191,8 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
     if any(values[1:] for values in measured.values()):
         draft.notes.append("the delivery ratios of several rows for the same direction were averaged")
     draft.notes += unused_measures(table, used)
-    for k, title in enumerate(table.titles[:MOST_COLUMNS] or ["weight"] * 3):
+    untitled = [""] * (max(used["source"], used["target"]) + 1) + ["weight"]
+    for k, title in enumerate(table.titles[:MOST_COLUMNS] or untitled):
         is_weight = meaning_of(title) == "quality" or "weight" in title.lower()
         if is_weight and k not in used.values() and not is_loss(title):
             cells = Counter(compress(cells_of(table, k), (ratio != 0 for ratio in ratios)))
@@ -210,7 +211,8 @@ def unused_measures(table: Table, used: Columns) -> list[str]:
         return [f"rows in which a count is not a number give no delivery ratio: line {lines[0]}{more}"]
     taken = {k for role, k in used.items() if role != "state"}
     for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
-        if k not in taken and (is_loss(title) or has_shares(table, k)):
+        is_untitled = not title and any(0 < level < 1 for level in _levels(table, k))
+        if k not in taken and (is_loss(title) or is_untitled or has_shares(table, k)):
             options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(title))
             start = f"the links lose nothing; if {table.title(k)} is the share of the frames that "
             return [start + "; if it is the share that ".join(options)]
@@ -228,7 +230,7 @@ def _option(used: Columns, role: str, k: int) -> str:
 def channel_columns(table: Table) -> list[int]:
     """The columns that name the radio channel of each row."""
     words = [word_and_unit(title)[0] for title in table.titles[:MOST_COLUMNS]]
-    return [words.index("channel")] if "channel" in words else []
+    return [words.index(word) for word in ("channel", "chan", "ch") if word in words][:1]
 
 
 def on_channel(table: Table, channel: int | None) -> Table:

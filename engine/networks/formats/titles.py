@@ -91,6 +91,7 @@ _MEANINGS = {
     "attribute": re.compile(
         r"^(w|nr?o?|km|m|key|min|max|row|col(umn)?|([xyz]|lat|lon)\d?)?$|weight|cost|dist|delay|latency|hops|lost|errors|retr|channel|floor"
         r"|(?<!val)id$|^(src|dst)?port|index|unnamed|label|name|class|type|group|year"
+        r"|^ch(an)?$|^(tx|transmit)(pow|pwr)|^[xyz](source|target|src|dst)$|^(source|target|src|dst)[xyz]$"
     ),
     "duration": re.compile(r"^dur|duration|dauer|^len(gth)?"),
     "time": re.compile(

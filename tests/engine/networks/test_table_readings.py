@@ -702,3 +702,35 @@ def test_captions_and_unusual_ids_do_not_hide_an_evident_table(text, nodes):
 def test_a_table_that_may_mean_two_things_is_not_read_without_an_option(text):
     with pytest.raises(ScenarioError, match=r"ambiguous|unknown column names"):
         opened(text)
+
+
+@pytest.mark.parametrize("weight", ["", ",0.5"])
+@pytest.mark.parametrize("last", ["2,5", "5,6"])
+def test_an_index_that_the_sources_follow_is_a_question(last, weight):
+    rows = (f"{k},{ends}{weight}\n" for k, ends in enumerate(["1,2", "2,3", "3,4", "4,5", last]))
+    found = answers("".join(rows))
+    (file,) = [
+        file for options, file in found.items() if "=-,source" in options and "header 1" not in options
+    ]
+    assert set(links(file).split()) == {"1~2", "2~3", "3~4", "4~5", last.replace(",", "~")}
+    assert "nevertheless" not in "".join(file.network.notes)
+
+
+@pytest.mark.parametrize("title", ["txpower", "x_source", "target_y", "ch"])
+def test_zeros_of_powers_positions_and_channels_are_links(title):
+    assert links(opened(f"src,dst,{title}\na,b,0\nb,c,10\n")) == "a~b b~c"
+
+
+def test_a_column_ch_is_a_channel():
+    assert links(opened("src,dst,ch\na,b,11\nb,c,26\n", channel=26)) == "b~c"
+
+
+@pytest.mark.parametrize(
+    ("text", "note"),
+    [
+        (",,pdr,pdr\n,,mean,std\nsrc,dst,,\na,b,0.9,\na,c,0.8,\n", "--columns=source,target,pdr"),
+        ("from,to\n2,100000\n1e+05,4\n", "different nodes, such as '100000' and '1e+05'"),
+    ],
+)
+def test_a_note_names_untitled_ratios_and_ids_with_exponents(text, note):
+    assert note in "".join(opened(text).network.notes)

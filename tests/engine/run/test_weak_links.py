@@ -117,3 +117,13 @@ def test_every_protocol_accepts_its_suited_parameters(radio):
     for spec in protocols().values():
         suited = suited_params(spec, radio.protocol_hints)
         assert parameters(spec, suited, ["a"]).items() >= suited.items()
+
+
+@pytest.mark.parametrize("traced", [False, True])
+@pytest.mark.parametrize("ratio", [0.3, 0.5, 0.65, 0.75])
+def test_equally_weak_links_bring_a_warning_that_names_the_timeout(ratio, traced):
+    ratios = [[ratio, ratio]] * 4
+    (warning,) = run_on(ratios, traced=traced).warnings()
+    assert warning.startswith(f"The links deliver {100 * ratio:.0f} %")
+    assert named_values(warning) == {"hello_timeout_s": 19.2}
+    assert run_on(ratios, params=named_values(warning), traced=traced).warnings() == []

@@ -95,7 +95,9 @@ def are_ends_later(ends: Ends, later: Ends) -> bool:
     if not (later.are_ids and later.are_numbers) or len(later.right) < 2:
         return False
     if ends.is_graph:  # a tree that lists the parent of each node counts its rows, too
-        return later.overlap and table.is_counted(0) and any(int(b) > int(a) + 1 for a, b in ends.pairs)
+        is_index = "0" in ends.left and (table.column(3) or all(int(a) < int(b) for a, b in later.pairs))
+        is_ahead = (int(b) > int(a) + 1 for a, b in ends.pairs)
+        return later.overlap and table.is_counted(0) and bool(is_index or any(is_ahead))
     if ends.are_values or not ends.are_numbers:
         return later.overlap
     may_recur = len(ends.left) > 1 and (later.is_tight or not table.is_key(0))

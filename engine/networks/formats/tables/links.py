@@ -65,10 +65,8 @@ def doubts(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
 def _first_row_notes(table: Table) -> list[str]:
     """A note on a first row that was read as a link, although it may be none."""
     counts = begins_with_counts(table)
-    line, is_pandas = (
-        table.rows[counts > 1].line,
-        table.divider not in (BLANK, "->") and counts_columns(table),
-    )
+    line = table.rows[counts > 1].line
+    is_pandas = table.divider not in (BLANK, "->") and counts_columns(table)
     is_unsure = bool(is_pandas or counts or may_be_header(table))
     return [f"line {line} was read as ids; if it is a header or a count, add --header {line}"] * is_unsure
 
