@@ -114,6 +114,7 @@ class Mirror(Simulator):
         for _ in range(self.n):
             self._sockets.append(socket.socket(socket.AF_INET, socket.SOCK_DGRAM))
             self._sockets[-1].bind(("127.0.0.1", 0))
+            self._sockets[-1].setblocking(False)
         for v in range(self.n):
             self._spawn(v)
         import_module("engine.core.bulk_draw")  # with numpy, whose import would delay the first memory fault
@@ -148,7 +149,7 @@ class Mirror(Simulator):
     def _go(self, v: int) -> None:
         with suppress(BlockingIOError):  # frames that arrived while the node was off
             while True:
-                self._sockets[v].recv(1, socket.MSG_DONTWAIT)
+                self._sockets[v].recv(1)
         if self._content:
             self.processes[v].tell("set_values", "content", marshal.loads(self._content))
         self._tell_losses([v])

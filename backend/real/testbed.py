@@ -1,6 +1,6 @@
 """A run whose nodes are real processes, and its comparison with the simulator."""
 
-import sys
+import os
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from statistics import median
@@ -54,7 +54,7 @@ def check_command(command: Command, path: str) -> None:
 
 def check(scenario: Scenario) -> None:
     """Raises ScenarioError for a scenario that only the simulator can run."""
-    if sys.platform == "win32":
+    if os.name == "nt":
         raise ScenarioError("testbed", "Windows", "Linux, macOS or WSL", "not available on this system")
     real_protocol(scenario.protocol.name)
     if scenario.mobility.moves:
