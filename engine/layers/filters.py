@@ -91,9 +91,9 @@ def keep(st: Any, v: int, j: int, who: int, f: int, now: float) -> bool:
 
 def is_wanted_behind(st: FiltersState, v: int, j: int, event: int) -> bool:
     """Whether a filter behind slot j matches the event."""
-    table = st.filters
-    for k in range(end_of_records(table, v)):
-        if table.who[v][k] != NONE and table.towards[v][k] == j and matches(st, table.filter[v][k], event):
+    who, towards, filters = st.filters.who[v], st.filters.towards[v], st.filters.filter[v]
+    for k in range(end_of_records(st.filters, v)):
+        if towards[k] == j and who[k] != NONE and matches(st, filters[k], event):
             return True
     return False
 

@@ -22,6 +22,7 @@ from typing import Any
 from engine.core.declare import NONE, Param, Role, Voids
 from engine.core.demand import Size
 from engine.core.promises import Promise
+from engine.core.search import where
 from engine.layers.by_content import MOST, matches
 
 LARGEST = (1 << 31) - 1  # publication number
@@ -118,19 +119,29 @@ def end_of_records(table: Any, v: int) -> int:
 
 def find_record(table: Any, v: int, who: int, f: int) -> int:
     """The record of a subscription, or NONE."""
-    for k in range(end_of_records(table, v)):
-        if table.who[v][k] == who and table.filter[v][k] == f:
+    end = end_of_records(table, v)
+    for k in where(table.who[v], who, 0, end):
+        if table.filter[v][k] == f:
             return k
+        for later in where(table.filter[v], f, k, end):  # this subscriber may have many filters
+            if table.who[v][later] == who:
+                return later
+        break
     return NONE
+
+
+def free_record(table: Any, v: int) -> int:
+    """The first record that is free, or the end of those in use."""
+    for k in where(table.who[v], NONE, 0, end_of_records(table, v)):
+        return k
+    return end_of_records(table, v)
 
 
 def write_record(table: Any, v: int, who: int, f: int, now: float) -> int:
     """The record of a subscription, renewed, or a new one; NONE: there is no room."""
     k = find_record(table, v, who, f)
     if k == NONE:
-        k = 0
-        while k < end_of_records(table, v) and table.who[v][k] != NONE:
-            k += 1
+        k = free_record(table, v)
         if k == len(table.who[v]):
             table.full[v] = 1
             return NONE

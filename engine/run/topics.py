@@ -1,7 +1,7 @@
 """What subscriptions and publications are about, by number, and who subscribes: channels, or filters and events."""
 
 from collections.abc import Container, Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, TypeAlias
 
 from engine.core.declare import NONE, Content
 from engine.documents.content import (
@@ -16,7 +16,10 @@ from engine.documents.content import (
     values,
     wildcard_key,
 )
-from engine.documents.topic_filters import begins_with_wildcard
+from engine.documents.topic_filters import begins_with_wildcard, has_wildcards
+
+Key: TypeAlias = int | tuple[str, str]
+"""What filters and events are indexed by: a hash of `engine.documents.content`, or an attribute with its whole text."""
 
 
 class Channels:
@@ -95,9 +98,10 @@ class Contents(Channels):
         self._filters: list[Mapping[str, Any]] = []
         self._events: list[Mapping[str, Any]] = []
         self._numbers: dict[tuple[str, str], int] = {}
-        self._filters_by_key: dict[int, list[int]] = {}  # each under one of its keys
-        self._filters_with_key: dict[int, list[int]] = {}
-        self._events_by_key: dict[int, list[int]] = {}
+        self._filters_by_key: dict[Key, list[int]] = {}  # each under one of its keys
+        self._filters_with_key: dict[Key, list[int]] = {}
+        self._events_by_key: dict[Key, list[int]] = {}
+        self._matched_by: list[set[int]] = []  # by event: the filters that match it
         self._with_wildcard_key: set[str] = set()  # attributes
 
     @property
@@ -110,10 +114,11 @@ class Contents(Channels):
             self._filters.append(content)
             # Whatever matches has a value with the same key for every attribute, so the smallest is as good as any.
             keys = sorted({filter_key(name, wanted) for name, wanted in content.items()})
-            filed = keys[0]
+            texts = [x for x in _texts(content) if not has_wildcards(x[1])]  # fewer events share these
+            filed = texts[0] if texts else keys[0]
             self._tables.filter_keys.append(keys + [NONE] * (MAX_ATTRIBUTES - len(keys)))
             self._tables.matches.append(bytearray(len(self._events)))
-            self._compare_filters(number, filed, sorted({*keys, *map(wildcard_key, content)}))
+            self._compare_filters(number, filed, [*sorted({*keys, *map(wildcard_key, content)}), *texts])
             self._filters_by_key.setdefault(filed, []).append(number)
             self._compare([number], self._events_by_key.get(filed, ()))
         return number
@@ -126,7 +131,8 @@ class Contents(Channels):
             self._tables.keys.append(self._row_of_keys(content))
             for row in self._tables.matches:
                 row.append(0)
-            for k in _keys(content, content.keys()):
+            self._matched_by.append(set())
+            for k in (*_keys(content, content.keys()), *_texts(content)):
                 self._events_by_key.setdefault(k, []).append(number)
                 self._compare(self._filters_by_key.get(k, ()), [number])
         return number
@@ -158,9 +164,11 @@ class Contents(Channels):
     def _compare(self, filters: Iterable[int], events: Iterable[int]) -> None:
         for f in filters:
             for e in events:
-                self._tables.matches[f][e] = matches(self._filters[f], self._events[e])
+                if matches(self._filters[f], self._events[e]):
+                    self._tables.matches[f][e] = 1
+                    self._matched_by[e].add(f)
 
-    def _compare_filters(self, new: int, filed: int, keys: Sequence[int]) -> None:
+    def _compare_filters(self, new: int, filed: Key, keys: Sequence[Key]) -> None:
         """Note which filters cover the new one, and which it covers. `keys`: its own, and those of wider filters."""
         covered_by, filters = self._tables.covered_by, self._filters
         wider = (f for k in keys for f in self._filters_by_key.get(k, ()))
@@ -178,9 +186,7 @@ class Contents(Channels):
             self._add_wildcard_keys(f)
 
     def matching(self, event: int) -> set[int]:
-        rows, keys = self._tables.matches, self._tables.keys[event]
-        filters = {f for k in keys for f in self._filters_by_key.get(k, ()) if rows[f][event]}
-        return set().union(*(self.subscribers.get(f, ()) for f in filters))
+        return set().union(*(self.subscribers.get(f, ()) for f in self._matched_by[event]))
 
     def filter_name(self, number: int) -> str:
         return in_words(self._filters[number]) if 0 <= number < len(self._filters) else "?"
@@ -223,6 +229,11 @@ def _keys(event: Mapping[str, Any], with_wildcard_key: Container[str]) -> list[i
     keys = [key(name, x) for name, given in event.items() for x in values(given)]
     keys += [wildcard_key(name) for name in sorted(event) if name in with_wildcard_key]
     return list(dict.fromkeys(keys))
+
+
+def _texts(content: Mapping[str, Any]) -> list[tuple[str, str]]:
+    """Each value that is text, with its attribute."""
+    return [(name, x) for name, given in content.items() for x in values(given) if isinstance(x, str)]
 
 
 def _with_tuples(content: Mapping[str, Any]) -> dict[str, Any]:

@@ -73,3 +73,32 @@ def test_nodes_are_sorted_by_their_keys(n):
     key, order = Random(n).sample(range(1000), n), [0] * n
     sort_nodes(order, key, n)
     assert order == sorted(range(n), key=key.__getitem__)
+
+
+def many_topics(count):
+    events = [{"t": 10, "do": "subscribe", "node": "4", "channel": f"a/{i}"} for i in range(count)]
+    return load_scenario(document_of("brokers", {"kind": "line", "n": 5}, events, 11))
+
+
+def test_four_times_the_subscriptions_take_at_most_five_times_the_work():
+    def lines(count):
+        scenario = many_topics(count)
+        return lines_run(lambda: Run(scenario, judged=False).advance(11))
+
+    lines(1)  # the first run loads code
+    assert lines(400) < 5 * lines(100)
+
+
+def test_the_judges_skip_most_commands_of_a_burst_and_find_the_same_times(monkeypatch):
+    def played():
+        run = Run(many_topics(100))
+        run.advance(11)
+        return run
+
+    skipping = played()
+    monkeypatch.setattr("engine.run.run.BURST", 100)
+    complete = played()
+    assert len(complete.samples) - len(skipping.samples) == 100 - 33
+    assert dict(skipping.samples) == dict(complete.samples)
+    assert skipping.since == complete.since
+    assert skipping.recoveries.as_plain() == complete.recoveries.as_plain()
