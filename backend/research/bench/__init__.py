@@ -13,6 +13,7 @@ PARTS = (
     "moving",
     "node",
     "ns3",
+    "protocols",
     "radio",
     "scale",
     "spark",

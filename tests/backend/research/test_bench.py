@@ -241,3 +241,17 @@ def test_scale_plays_until_the_network_is_legitimate(tmp_path: Path) -> None:
     assert re.search(
         r"^\| 100 +\| 17\.9 +\| 64,916 ", (tmp_path / "performance.md").read_text(), re.MULTILINE
     )
+
+
+@pytest.mark.slow
+def test_protocols_are_compared_with_psvr(tmp_path: Path) -> None:
+    argv = ["protocols", "--nodes", "30", "--protocols", "flooding", "psvr", "--write", str(tmp_path)]
+    assert main(argv) == 0
+    lines = (tmp_path / "performance.md").read_text().splitlines()
+    rows = [
+        [cell.strip().replace(",", "") for cell in line.split("|")[1:-1]] for line in lines if "| 30 " in line
+    ]
+    flooding, psvr = rows
+    assert (flooding[0], psvr[0], psvr[5]) == ("flooding", "psvr", "1.0")
+    assert int(flooding[2]) < int(psvr[2])
+    assert float(flooding[5]) == pytest.approx(float(flooding[4]) / float(psvr[4]), rel=0.02, abs=0.06)

@@ -1,0 +1,124 @@
+"""`ringcast bench protocols`: the time of an event and the memory of every protocol, on the compiled engine.
+
+Each run has a process of its own, which does what `ringcast run` does: it sets a run up, plays it with digest and judges,
+and writes the report.
+"""
+
+import argparse
+import gc
+import time
+from concurrent.futures import ProcessPoolExecutor
+from itertools import product
+from multiprocessing import get_context
+from typing import NamedTuple
+
+from backend.memory import available_bytes
+from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
+from backend.terminal import clear_progress, count, show_progress
+from engine.documents import limits
+from engine.documents.locations import output_name
+from engine.registry import BUILT_IN
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+MARK = "ringcast bench protocols --write docs"
+PROTOCOLS = [name for name, spec in BUILT_IN.items() if spec.services]
+REFERENCE = "psvr"
+HEAD = ("protocol", "nodes", "events", "simulation, s", "ns/event", "× PSVR", "peak MB")
+DURATION_S, PUBLISH_FROM_S = 60.0, 40.0
+SUBSCRIBERS = 10
+MOST_NODES = {"source-trees": 200}
+"""Every message of this protocol lists all nodes, and every node stores n entries for each neighbour."""
+
+
+class Cost(NamedTuple):
+    """What one run took; the time is the CPU time of playing."""
+
+    events: int
+    play_s: float
+    peak_mb: float
+
+    @property
+    def event_s(self) -> float:
+        """The time of an event."""
+        return self.play_s / self.events
+
+
+def set_up(protocol: str, nodes: int) -> Run:
+    """A protocol with its defaults, ten subscribers and four publishers, on a random geometric network."""
+    document = {
+        "version": 1,
+        "seed": 1,
+        "topology": {"kind": "geometric", "n": nodes, "mean_degree": 10},
+        "protocol": {"name": protocol},
+        "workload": {
+            "publishers": 4,
+            "subscribers": SUBSCRIBERS,
+            "rate_per_s": 0.1,
+            "start_s": PUBLISH_FROM_S,
+        },
+        "duration_s": DURATION_S,
+    }
+    with limits.by_memory(available_bytes()):
+        return Run(load_scenario(document), trace="none", engine="compiled", drawn=False)
+
+
+def compile_for(protocol: str, nodes: int) -> None:
+    """Compile the protocol unless the cache has it, so that the memory of the compiler is not measured."""
+    set_up(protocol, nodes).advance(0.0)
+
+
+def cost(protocol: str, nodes: int) -> Cost:
+    """Play one run in this process."""
+    run = set_up(protocol, nodes)
+    run.advance(0.0)
+    begin = time.process_time()
+    run.advance(DURATION_S)
+    play_s = time.process_time() - begin
+    run_report(run)
+    return Cost(run.events, play_s, peak_mb())
+
+
+def row(protocol: str, nodes: int, costs: dict[tuple[str, int], Cost]) -> list[str]:
+    """The cells under `HEAD`."""
+    own, reference = costs[protocol, nodes], costs.get((REFERENCE, nodes))
+    ratio = "–" if reference is None else f"{own.event_s / reference.event_s:.1f}"
+    times = f"{own.play_s:,.2f}", three_digits(own.event_s * 1e9)
+    return [protocol, f"{nodes:,}", f"{own.events:,}", *times, ratio, three_digits(own.peak_mb)]
+
+
+def size(text: str) -> int:
+    """A number of nodes that the scenario fits into."""
+    if (nodes := count(text)) < 2 * SUBSCRIBERS:
+        raise argparse.ArgumentTypeError(f"{text} nodes are too few: take at least {2 * SUBSCRIBERS}")
+    return nodes
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    """The command's options."""
+    parser.add_argument("--nodes", type=size, nargs="+", default=[10_000], help="sizes (default 10,000)")
+    parser.add_argument(
+        "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"
+    )
+    parser.add_argument(
+        "--write", type=output_name, metavar="FOLDER", help="also update performance.md in this folder"
+    )
+
+
+def measure(args: argparse.Namespace) -> int:
+    """Run the benchmark and print the table."""
+    costs: dict[tuple[str, int], Cost] = {}
+    with ProcessPoolExecutor(
+        1, get_context("spawn"), gc.set_threshold, gc.get_threshold(), max_tasks_per_child=1
+    ) as pool:
+        for wanted, protocol in product(args.nodes, args.protocols):
+            nodes = min(wanted, MOST_NODES.get(protocol, wanted))
+            if (protocol, nodes) not in costs:
+                show_progress(f"{protocol}, {nodes:,} nodes ")
+                pool.submit(compile_for, protocol, nodes).result()
+                costs[protocol, nodes] = pool.submit(cost, protocol, nodes).result()
+    clear_progress()
+    rows = [row(protocol, nodes, costs) for protocol, nodes in costs]
+    publish(f"Machine: {machine()}.\n\n{table(HEAD, rows)}\n", MARK, args.write)
+    return 0
