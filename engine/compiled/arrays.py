@@ -41,13 +41,17 @@ def create(
     stack: Stack,
     links: storage.Links,
     periods: NDArray[np.float64],
-    longest: int,
+    rows: tuple[int, int],
     seed: int,
     delay_s: float,
     medium: Medium | None,
     home: Sequence[int],
 ) -> Any:
-    """The arrays for a network without any frames or events; `longest`: the most entries of a list that a node holds."""
+    """The arrays for a network without any frames or events.
+
+    `rows`: the entries of the longest row that a node holds, and of the longest row that a message can carry.
+    """
+    longest, carried = rows
     n, width = len(links.offset) - 1, stack.width
     timers, most = n * len(periods), int(max(links.degree, default=0))
     far = stack.spec.has_far_messages
@@ -85,17 +89,17 @@ def create(
         "returned": np.array(stack.spec.returned, np.int64),
         "frame_t": np.zeros(frames),
         "frame": np.zeros((frames + EXTRA_ROWS, kernel.F_FIELDS + width), np.int64),
-        "lists": np.zeros(4 * need_list + longest + 1, np.int64),
+        "lists": np.zeros(4 * need_list + carried + 1, np.int64),
         "receivers": np.zeros((most + 1, 2), np.int32),
         "delayed": np.zeros((0, kernel.C_OVERTAKEN + 1), np.int64),
         "split": np.zeros(0, np.int64),
         "due": np.zeros((entries, 2)),
         "local": np.zeros((local, kernel.E_SIZE + 1 + width), np.int64),
         "next_entry": np.full(entries, NONE, np.int32),
-        "heap": np.zeros(entries, np.int32),
+        "heap": np.zeros((entries, kernel.H_ENTRY + 1)),
         "bucket": np.full(_power_of_two(max(64, int(2 * inverse))), NONE, np.int32),
         "free": np.arange(entries - 1, timers - 1, -1, dtype=np.int32),
-        "local_list": np.zeros((local, longest + 1 if any(stack.lists) else 0), np.int64),
+        "local_list": np.zeros((local, carried + 1 if any(stack.lists) else 0), np.int64),
         "counts": np.zeros(len(stack.kinds), np.int64),
         "sent_by": np.zeros(n, np.int64),
         "traffic": np.zeros((TRAFFIC_ROWS, n), np.int64),
@@ -126,14 +130,18 @@ def create(
         fields |= {
             "home": np.array(home, np.int32),
             "hops": np.zeros((n, n), np.int16),
-            "known": np.zeros(n, np.int8),
-            "order": np.zeros(n, np.int32),
+            "way": np.zeros((n, n), np.int8),
+            "known": np.zeros(n + 1, np.int8),
+            "usable": np.zeros(len(links.near), np.int64),
+            "order": np.zeros(n + 1, np.int32),
+            "best": np.zeros(n, np.int64),
         }
     if medium is not None:
         fields |= {
             "radio": np.array(medium.radio),
             "mac": np.array(medium.mac, np.int64),
             "ratios": np.array(medium.ratios, np.float64),
+            "ratio_guide": frames_in_flight.ratio_guide(medium.ratios),
             "bit_hazards": np.array(medium.bit_hazards),
             "decay": np.array(DECAY),
             "fades": np.array(medium.fades),
@@ -197,7 +205,7 @@ def enlarge(net: Any) -> Any:
     ):
         net = doubled(net, names, int(rows))
     if "mac" in net._fields and transmissions.lacks_room(net):
-        net = net._replace(**_as_arrays(transmissions.tables(transmissions.plain(net), net.signals_at)))
+        net = net._replace(**_as_arrays(transmissions.enlarged(net)))
     return net
 
 
@@ -254,9 +262,13 @@ def enlarge_local(net: Any) -> Any:
     free[k[kernel.FREE] : k[kernel.FREE] + len(fresh)] = fresh
     k[kernel.FREE] += len(fresh)
     entries = {name: longer(getattr(net, name), size) for name in ("due", "next_entry", "heap")}
-    names = ("local", "local_list", *(("frames", "start_s") if "frames" in net._fields else ()))
+    lists = np.zeros((size - timers, net.local_list.shape[1]), np.int64)
+    in_use = np.flatnonzero(net.local[:, kernel.E_SIZE])  # the rest stays untouched, and so takes no memory
+    most = net.local[:, kernel.E_SIZE].max()
+    lists[in_use, :most] = net.local_list[in_use, :most]
+    names = ("local", *(("frames", "start_s") if "frames" in net._fields else ()))
     messages = {name: longer(getattr(net, name), size - timers) for name in names}
-    return net._replace(free=free, **entries, **messages)
+    return net._replace(free=free, local_list=lists, **entries, **messages)
 
 
 def allow_lists(net: Any, size: int) -> Any:

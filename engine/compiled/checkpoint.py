@@ -7,7 +7,7 @@ import numpy as np
 from engine.compiled.simulator import CompiledSimulator
 from engine.core.message_copy import MessageCopy
 
-LEFT_OUT = {"trace", "traced", "watched", "offset", "streams"}
+LEFT_OUT = {"trace", "traced", "watched", "offset", "streams", "ratio_guide"}
 """Arrays that only serve a reader, or follow from network and seed."""
 
 
@@ -21,7 +21,7 @@ def save(sim: CompiledSimulator) -> dict[str, Any]:
         "delayed": [copy.as_plain() for copy in sim.delayed],
         "delayed_publications": sim.delayed_publications,
         "arrays": {name: (x.shape, x.tobytes()) for name, x in arrays.items() if name not in LEFT_OUT},
-        "columns": [column.data.tobytes() for column in sim.columns],
+        "columns": [column.saved() for column in sim.columns],
     }
 
 
@@ -36,5 +36,5 @@ def load(sim: CompiledSimulator, saved: dict[str, Any]) -> None:
     copies = [MessageCopy.from_plain(sim.spec, copy) for copy in saved["delayed"]]
     sim.set_delayed(copies, saved["delayed_publications"])
     for column, data in zip(sim.columns, saved["columns"], strict=True):
-        column.data[:] = np.frombuffer(data, column.data.dtype)
+        column.restore(data)
     sim.watch(*sim.watching)

@@ -21,7 +21,16 @@ import numba
 from numba.core.errors import NumbaError
 from numba.extending import overload_method
 
-from engine.compiled import cache, event_loop, frames_in_flight, kernel, machine_code, subset, underlay
+from engine.compiled import (
+    cache,
+    event_loop,
+    frames_in_flight,
+    kernel,
+    machine_code,
+    sparse,
+    subset,
+    underlay,
+)
 from engine.compiled.memory import (
     Reference,
     at,
@@ -51,6 +60,8 @@ _NET_SCOPE: dict[str, Any] = {
     if not name.startswith("__")
 } | {"ROUTED": ROUTED, "HOPS": HOPS, "ACCESS": ACCESS, "P_PROTOCOL": P_PROTOCOL}
 """All that the methods of `net` may call and read. It is part of the cache's key."""
+ROUTES = "from engine.compiled.underlay import prefetch_route"
+NO_ROUTES = "@inlined\ndef prefetch_route(net, v, frame):\n    pass\n"
 NO_SHARED_MEDIUM = "@inlined\ndef end_flight(st, net, x):\n    pass\n"
 SHARED_MEDIUM = """
 from engine.compiled.frames_in_flight import (
@@ -133,6 +144,7 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         "prefetch_row": prefetch_row,
         "view": view,
         "reference": reference,
+        "is_nearly_full": sparse.is_nearly_full,
     }
     text = [
         f'"""The {spec.name} stack as one function: generated from its declarations; do not edit."""',
@@ -144,6 +156,7 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         "from engine.core.medium import FRAME_DUE",
         "from engine.core.rng import P_LOSS, P_TIMER",
         "from engine.compiled.underlay import access_slot",
+        ROUTES if spec.has_far_messages else NO_ROUTES,
         f"FAR = {spec.has_far_messages}",
         f"Net = namedtuple('Net', {' '.join(kernel.FIELDS + more_fields)!r}, module=__name__)",
         f"Par = namedtuple('Par', {' '.join(parameters)!r}, module=__name__)",
@@ -153,6 +166,7 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         _run_timer(spec, scope),
         _handle_frame(stack, scope),
         _gate_opens(gate_fields),
+        f"@inlined\ndef pools_nearly_full(st):\n    return {_pools_nearly_full(spec) or False}",
         _prefetch(stack),
         _take_sample(stack, scope),
         _copied(event_loop),
@@ -301,6 +315,7 @@ def _handle_frame(stack: Stack, scope: dict[str, Any]) -> str:
             handle + "\ni += 1", 1
         )
         room = " and not nearly_full(net)" if kind in stack.sending else ""
+        room += " and not pools_nearly_full(st)" if _pools_nearly_full(stack.spec) else ""
         cases.append((kind, _lines(body, kind=kind, arguments=", ".join(arguments), room=room)))
     text = """
         @inlined
@@ -312,6 +327,12 @@ def _handle_frame(stack: Stack, scope: dict[str, Any]) -> str:
             return i == count
         """
     return _lines(text, cases=_if_chain("kind", cases))
+
+
+def _pools_nearly_full(spec: ProtocolSpec) -> str:
+    """A condition with one table of each pool; empty if no table is sparse."""
+    tables = {f.axes: f"st.{key}.{f.name}" for key, f in columns(spec) if f.is_sparse}
+    return " or ".join(f"is_nearly_full({table})" for table in tables.values())
 
 
 def _gate_opens(gate_fields: list[str]) -> str:

@@ -12,7 +12,6 @@ from engine.compiled import arrays, kernel
 from engine.compiled.frames_in_flight import M_HOPS, M_PUBLICATION
 from engine.compiled.lazy_rows import LazyRows
 from engine.compiled.simulator import CompiledSimulator
-from engine.compiled.storage import Column
 from engine.core import checkpoint, frames_in_flight
 from engine.core.declare import NONE
 from engine.core.medium import (
@@ -44,7 +43,7 @@ def reshape(sim: CompiledSimulator, change: Callable[[Simulator], object]) -> No
     sim.trace += other.trace
     _from_interpreted(sim, other)
     for old, new in zip(before, sim.columns, strict=True):
-        _fill(new, old, columns[new.path].rows)
+        new.fill(columns[new.path].rows, old)
 
 
 def to_interpreted(sim: CompiledSimulator, columns: dict[str, Any] | None = None) -> Simulator:
@@ -178,14 +177,6 @@ def _message(sim: CompiledSimulator, kind: int, numbers: list[int], entries: Any
 # --- from the interpreted engine
 
 
-def _fill(new: Column, old: Column, rows: dict[int, Any]) -> None:
-    """Fill a field with these parts of some nodes, and with the old parts of all others."""
-    changed = np.array(list(rows), np.int64)
-    same = np.setdiff1d(np.arange(len(old.table())), changed)
-    new.data[new.places(same)] = old.data[old.places(same)]
-    new.data[new.places(changed)] = list(_flat(rows.values(), len(new.offsets)))
-
-
 def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     """Take network and events from an interpreted engine of the same stack and seed; the log of publications is kept."""
     old, frames = sim.net, publication_frames(sim)
@@ -198,7 +189,7 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     net, k = sim.net, sim.k
     net.clock[kernel.NOW], net.clock[kernel.SAMPLE_S] = other.now, old.clock[kernel.SAMPLE_S]
     k[kernel.EVENTS], k[kernel.OBSERVE], k[kernel.LOSSY] = other.events, other.observing, other.lossy
-    net.counts[:], net.dropped[:], net.travel[:] = other.counts, other.dropped, other.travel
+    net.counts[:], net.dropped[:], net.travel.flat = other.counts, other.dropped, other.travel
     net.sent_by[:] = other.sent_by
     net.traffic[:], net.radio_s[:] = other.meter()
     net.drawn[:] = [streams.drawn for streams in other.streams]
@@ -303,8 +294,3 @@ def _take_frame(sim: CompiledSimulator, t: float, header: tuple[int, ...], m: An
     sim.net.frame_t[k[kernel.TAIL]] = t
     k[kernel.LIST_TAIL] = end
     k[kernel.TAIL] += 1
-
-
-def _flat(column: Any, depth: int) -> Any:
-    """The entries of nested lists, in order."""
-    return column if depth == 0 else (x for row in column for x in _flat(row, depth - 1))

@@ -97,6 +97,11 @@ def handle_frame(st: Any, net: Any, f: int) -> bool:
     raise NotImplementedError
 
 
+def pools_nearly_full(st: Any) -> bool:
+    """Whether two more rules might fill the pool of a sparse table."""
+    raise NotImplementedError
+
+
 def gate_opens(st: Any, gate: int, place: int) -> bool:
     """Whether gate number `gate` admits messages at a slot."""
     raise NotImplementedError
@@ -119,6 +124,11 @@ def prefetch_node_offsets(st: Any, v: Int) -> None:
 
 def prefetch_node(st: Any, timer: Int, v: Int) -> None:
     """Prefetch the state of a node that this timer uses."""
+    raise NotImplementedError
+
+
+def prefetch_route(net: Any, v: Int, frame: Any) -> None:
+    """Prefetch the route on which v will pass on a frame, if the protocol has messages to far nodes."""
     raise NotImplementedError
 
 
@@ -160,6 +170,8 @@ def prefetch_frames(st: Any, net: Any) -> None:
                 prefetch_slot_rows(st, row[F_KIND], net.link[e][L_BACK])
             else:
                 prefetch_slot(st, row[F_KIND], net.link[e][L_BACK])
+        if ahead == 2 and j >= 0:
+            prefetch_route(net, net.link[first][L_NODE], row)
 
 
 @inlined
@@ -312,7 +324,7 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
     st, net, truth = reference(state), reference(arrays), reference(known)
     k = net.k
     while True:
-        if nearly_full(net):
+        if nearly_full(net) or pools_nearly_full(st):
             return FULL
         if k[HANDLING] != 0:
             last = len(net.frame_t)

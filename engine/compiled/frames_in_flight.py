@@ -5,6 +5,7 @@ row behind the frames in flight. `queue_frame` then makes an entry of it, or one
 unfair. The text below the mark is copied into the generated module of a protocol whose frames share a medium.
 """
 
+from collections.abc import Sequence
 from typing import Any
 
 import numpy as np
@@ -91,15 +92,16 @@ from engine.core.trace import AIRBORNE, FILTERED
 from engine.core.transmissions import lacks_room
 
 FIELDS = (
-    *("radio", "mac", "ratios", "bit_hazards", "decay", "fades", "fade_base"),
+    *("radio", "mac", "ratios", "ratio_guide", "bit_hazards", "decay", "fades", "fade_base"),
     *("frames", "start_s", "queue", "transceiver", "reassembly"),
-    *("tx_counters", "tx_since", "tx_node", "tx_time", "tx_entry"),
-    *("latest_heard", "heard_before", "nearby", "nearby_mw"),
+    *("tx_counters", "tx_since", "tx_node", "tx_time"),
+    *("heard", "heard_count", "nearby", "nearby_mw", "reached"),
     *("signals_at", "signal_to", "signal_mw", "mean_mw", "link_mw", "link_hazard", "link_period"),
 )
 """Fields of `net` besides those of `kernel`; see engine.core.frames_in_flight."""
 M_PUBLICATION, M_HOPS, FRAME_WIDTH = 12, 13, 14  # of `frames`, besides those of the medium; and its width
 SENDING_ROW = 1  # behind the frames in flight and the row of a local message
+GUIDE_SHIFT = 44  # leaves the exponent of a float and eight bits of its mantissa
 _GOLD = np.uint64(GOLD)
 
 inlined(occupy)
@@ -162,18 +164,24 @@ def fade_index(net: Any, pair: int, period: int) -> int:
     return factor
 
 
-@not_inlined
+def ratio_guide(ratios: Sequence[float]) -> Any:
+    """For each value of the leading bits of a ratio, from those of the first ratio on: where its search begins."""
+    first, last = (
+        np.array([ratios[0], ratios[-1]] if len(ratios) else [0.0, 0.0]).view(np.int64) >> GUIDE_SHIFT
+    )
+    lowest = (np.arange(first, last + 1) << GUIDE_SHIFT).view(np.float64)
+    return np.searchsorted(ratios, lowest).astype(np.int32)
+
+
+@inlined
 def ratio_index(net: Any, ratio: float) -> int:
-    low, high = 0, len(net.ratios)
-    if ratio >= net.ratios[high - 1]:
-        return high
-    while low < high:
-        middle = (low + high) // 2
-        if net.ratios[middle] <= ratio:
-            low = middle + 1
-        else:
-            high = middle
-    return low
+    ratios, guide = net.ratios, net.ratio_guide
+    cell = (bits_of_time(ratio) >> GUIDE_SHIFT) - (bits_of_time(ratios[0]) >> GUIDE_SHIFT)
+    i: Int = guide[min(max(cell, 0), len(guide) - 1)]
+    i += ratios[i] <= ratio  # as a rule this is the only step, and it needs no branch
+    while i < len(ratios) and ratios[i] <= ratio:
+        i += 1
+    return i
 
 
 @not_inlined

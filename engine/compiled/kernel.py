@@ -59,6 +59,9 @@ RECORD = 8  # numbers of a record in `trace`, without its message
 NOW, DELAY, INVERSE, SAMPLE_S = range(4)  # of clock; INVERSE: buckets a second
 F_SEQ, F_NODE, F_SLOT, F_KIND, F_PUBLICATION, F_HOPS, F_LIST, F_SIZE, F_FIELDS = range(9)  # of a frame's row
 D_TIME, D_SEQ = range(2)  # of `due`, one row an entry: when, and its sequence number (exact up to 2^53)
+H_ENTRY = (
+    2  # of `heap`, whose rows begin with a copy of the entry's `due`: comparing them needs no other memory
+)
 E_NODE, E_SLOT, E_KIND, E_SIZE = range(4)  # of the row of a local message
 C_SEQ, C_SENDER, C_RECEIVER, C_OVERTAKEN = range(4)  # of `delayed`, one row a copy
 C_DISORDER = 4  # the first of its further columns, which hold its `disorder` with each kind of message
@@ -409,10 +412,21 @@ def return_message(net: Any, v: int, j: int, kind: int, fields: Any, entries: An
 
 
 @inlined
+def is_before(a: Any, b: Any) -> bool:
+    """Whether one row of `due` or `heap` comes before another. It has no branch, which the processor could not predict."""
+    return (a[D_TIME] < b[D_TIME]) | ((a[D_TIME] == b[D_TIME]) & (a[D_SEQ] < b[D_SEQ]))
+
+
+@inlined
 def earlier(net: Any, x: Int, y: Int) -> bool:
     """Whether entry x comes before entry y."""
-    a, b = net.due[x], net.due[y]
-    return a[D_TIME] < b[D_TIME] or (a[D_TIME] == b[D_TIME] and a[D_SEQ] < b[D_SEQ])
+    return is_before(net.due[x], net.due[y])
+
+
+@inlined
+def copy_row(to: Any, row: Any) -> None:
+    """Copy a row of `heap`."""
+    to[D_TIME], to[D_SEQ], to[H_ENTRY] = row[D_TIME], row[D_SEQ], row[H_ENTRY]
 
 
 @inlined
@@ -432,11 +446,11 @@ def push(net: Any, x: int) -> None:
     """Add entry x to the queue."""
     k = net.k
     if k[IS_HEAP] == 1:
-        at = k[QUEUED]
-        while at > 0 and earlier(net, x, net.heap[(at - 1) >> 1]):
-            net.heap[at] = net.heap[(at - 1) >> 1]
+        heap, due, at = net.heap, net.due[x], k[QUEUED]
+        while at > 0 and is_before(due, heap[(at - 1) >> 1]):
+            copy_row(heap[at], heap[(at - 1) >> 1])
             at = (at - 1) >> 1
-        net.heap[at] = x
+        heap[at][D_TIME], heap[at][D_SEQ], heap[at][H_ENTRY] = due[D_TIME], due[D_SEQ], x
     else:
         number = bucket_of(net, x)
         b = number & (len(net.bucket) - 1)
@@ -455,7 +469,7 @@ def first_entry(net: Any) -> int:
     if k[QUEUED] == 0:
         return NONE
     if k[IS_HEAP] == 1:
-        return net.heap[0]
+        return int(net.heap[0][H_ENTRY])
     if k[FIRST_ENTRY] < 0:
         find_first_entry(net)
     return k[FIRST_ENTRY]
@@ -496,7 +510,7 @@ def remove_first(net: Any, x: int) -> None:
     k = net.k
     k[QUEUED] -= 1
     if k[IS_HEAP] == 1:
-        sift_down(net, net.heap[k[QUEUED]])
+        sift_down(net)
         return
     b = k[FIRST_BUCKET] & (len(net.bucket) - 1)
     if net.bucket[b] == x:
@@ -516,18 +530,18 @@ def remove_first(net: Any, x: int) -> None:
 
 
 @not_inlined
-def sift_down(net: Any, x: int) -> None:
-    """Replace the root of the heap, of QUEUED entries, by entry x."""
-    size, at = net.k[QUEUED], 0
+def sift_down(net: Any) -> None:
+    """Replace the root of the heap, of QUEUED entries, by the row behind these."""
+    heap, size, at = net.heap, net.k[QUEUED], 0
+    last = heap[size]
     while 2 * at + 1 < size:
         child = 2 * at + 1
-        if child + 1 < size and earlier(net, net.heap[child + 1], net.heap[child]):
-            child += 1
-        if not earlier(net, net.heap[child], x):
+        child += is_before(heap[child + 1], heap[child])  # at most `last`, which ends the loop
+        if not is_before(heap[child], last):
             break
-        net.heap[at] = net.heap[child]
+        copy_row(heap[at], heap[child])
         at = child
-    net.heap[at] = x
+    copy_row(heap[at], last)
 
 
 @not_inlined

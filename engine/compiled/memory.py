@@ -46,7 +46,7 @@ ENTRY = OFFSET.width // 8  # bytes of an offset
 
 
 class Memory(types.Type):
-    """Base of the four types below; `entry`: type of a stored entry, `stride`: bytes from one entry to the next."""
+    """Base of the types below; `entry`: type of a stored entry, `stride`: bytes from one entry to the next."""
 
     parts: tuple[tuple[str, Any], ...] = ()
 
@@ -85,6 +85,18 @@ class Cube(Memory):
     )
 
 
+class SparseRow(Memory):
+    """The row of node v in a `SparseTable`."""
+
+    parts = (("data", types.voidptr), ("size", types.intp), ("index", types.voidptr), ("v", types.intp))
+
+
+class SparseTable(Memory):
+    """Rows that store only what rules have written: see engine.compiled.sparse."""
+
+    parts = (("data", types.voidptr), ("size", types.intp), ("index", types.voidptr), ("width", types.intp))
+
+
 def _model(kind: type[Memory]) -> None:
     @register_model(kind)
     class Model(models.StructModel):
@@ -92,7 +104,7 @@ def _model(kind: type[Memory]) -> None:
             super().__init__(manager, kind, list(kind.parts))
 
 
-for _kind in (Row, Grid, Table, Cube):
+for _kind in (Row, Grid, Table, Cube, SparseRow, SparseTable):
     _model(_kind)
 
 
@@ -109,8 +121,10 @@ class _Item(AbstractTemplate):
         memory, i = args
         if not isinstance(i, types.Integer):
             return None
-        if isinstance(memory, Row):
+        if isinstance(memory, (Row, SparseRow)):
             return signature(memory.value, memory, types.intp)
+        if isinstance(memory, SparseTable):
+            return signature(SparseRow(memory.entry, memory.stride), memory, types.intp)
         if isinstance(memory, (Grid, Table)):
             return signature(Row(memory.entry, memory.stride), memory, types.intp)
         if isinstance(memory, Cube):
@@ -124,7 +138,7 @@ class _Store(AbstractTemplate):
         if isinstance(value, types.Float) and isinstance(getattr(row, "entry", None), types.Integer):
             return None  # Python would keep the fraction
         if (
-            isinstance(row, Row)
+            isinstance(row, (Row, SparseRow))
             and isinstance(i, types.Integer)
             and isinstance(value, (types.Number, types.Boolean))
         ):
@@ -147,13 +161,22 @@ def _check(context: Any, builder: Any, wrong: Any, error: type, text: str, *, al
             context.call_conv.return_user_exc(builder, error, (text,))
 
 
-def _in_range(context: Any, builder: Any, i: Any, size: Any) -> None:
+def check_index(context: Any, builder: Any, i: Any, size: Any) -> None:
+    """Raise IndexError unless 0 ≤ i < size, in code that checks its indices."""
     _check(context, builder, builder.icmp_unsigned(">=", i, size), IndexError, "index out of range")
+
+
+def _only(access: Any, what: Any) -> Any:
+    """Tell LLVM that this load or store touches only memory of that type, so that it need not load other memory again."""
+    module = access.module
+    kind = module.add_metadata([str(what), module.add_metadata(["ringcast"]), WORD(0)])
+    access.set_metadata("tbaa", module.add_metadata([kind, kind, WORD(0)]))
+    return access
 
 
 def _pointer(context: Any, builder: Any, kind: Memory, row: Any, i: Any) -> Any:
     """A typed pointer to entry i of a row."""
-    _in_range(context, builder, i, row.size)
+    check_index(context, builder, i, row.size)
     stored = context.get_data_type(kind.entry)
     return builder.bitcast(_advance(builder, row.data, i, kind.stride), stored.as_pointer())
 
@@ -162,7 +185,7 @@ def _pointer(context: Any, builder: Any, kind: Memory, row: Any, i: Any) -> Any:
 def _read(context: Any, builder: Any, sig: Any, args: Any) -> Any:
     kind = sig.args[0]
     value = builder.load(_pointer(context, builder, kind, new(context, builder, kind, args[0]), args[1]))
-    return context.cast(builder, value, kind.entry, kind.value)
+    return context.cast(builder, _only(value, kind.entry), kind.entry, kind.value)
 
 
 @lower_builtin(operator.setitem, Row, types.Integer, types.Number)
@@ -174,14 +197,14 @@ def _write(context: Any, builder: Any, sig: Any, args: Any) -> Any:
         back = context.cast(builder, stored, kind.entry, kind.value)
         lost = builder.icmp_signed("!=", back, args[2])
         _check(context, builder, lost, OverflowError, "beyond its declared domain", always=True)
-    builder.store(stored, place)
+    _only(builder.store(stored, place), kind.entry)
     return context.get_dummy_value()
 
 
 @lower_builtin(operator.getitem, Grid, types.Integer)
 def _grid_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
     kind, grid = sig.args[0], new(context, builder, sig.args[0], args[0])
-    _in_range(context, builder, args[1], grid.size)
+    check_index(context, builder, args[1], grid.size)
     result = new(context, builder, sig.return_type)
     result.data = _advance(builder, grid.data, builder.mul(args[1], grid.width), kind.stride)
     result.size = grid.width
@@ -191,7 +214,7 @@ def _grid_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 def _offset(builder: Any, offsets: Any, v: Any) -> Any:
     """offsets[v]."""
     place = builder.gep(builder.bitcast(offsets, OFFSET.as_pointer()), [v])
-    return builder.sext(builder.load(place), WORD)
+    return builder.sext(_only(builder.load(place), "offset"), WORD)
 
 
 def _bounds(builder: Any, offsets: Any, v: Any) -> tuple[Any, Any]:
@@ -202,7 +225,7 @@ def _bounds(builder: Any, offsets: Any, v: Any) -> tuple[Any, Any]:
 @lower_builtin(operator.getitem, Table, types.Integer)
 def _table_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
     kind, table = sig.args[0], new(context, builder, sig.args[0], args[0])
-    _in_range(context, builder, args[1], table.size)
+    check_index(context, builder, args[1], table.size)
     begin, end = _bounds(builder, table.offset, args[1])
     result = new(context, builder, sig.return_type)
     result.data, result.size = _advance(builder, table.data, begin, kind.stride), builder.sub(end, begin)
@@ -212,7 +235,7 @@ def _table_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
 @lower_builtin(operator.getitem, Cube, types.Integer)
 def _cube_table(context: Any, builder: Any, sig: Any, args: Any) -> Any:
     cube = new(context, builder, sig.args[0], args[0])
-    _in_range(context, builder, args[1], cube.size)
+    check_index(context, builder, args[1], cube.size)
     begin, end = _bounds(builder, cube.outer, args[1])
     result = new(context, builder, sig.return_type)
     result.data, result.size = cube.data, builder.sub(end, begin)
@@ -420,7 +443,7 @@ def _unboxing(kind: type[Memory]) -> None:
         )
 
 
-for _kind in (Row, Table, Cube):
+for _kind in (Row, Table, Cube, SparseTable):
     _unboxing(_kind)
 
 
@@ -523,4 +546,4 @@ def _load(context: Any, builder: Any, kind: Any, address: Any, name: str) -> Any
     member = _member(kind, name)
     assert member is not None
     place = cgutils.gep_inbounds(builder, address, 0, member[0])
-    return place if isinstance(member[1], types.NamedTuple) else builder.load(place)
+    return place if isinstance(member[1], types.NamedTuple) else _only(builder.load(place), "member")

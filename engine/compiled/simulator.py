@@ -96,7 +96,7 @@ class CompiledSimulator:
         )
         own = self.stack.truths
         declared = [(key, field) for key, shape in own.items() for field in fields(shape)]
-        self._truth_columns = storage.make(declared, env, self.links, self.par)
+        self._truth_columns = storage.make(declared, env, self.links, self.par, sparse=False)
         self._structure, self._whole = legitimacy.blank(self.links), legitimacy.blank(self.links)
         self.truth = self.stack.truth(*self._structure, **storage.tables(own, self._truth_columns))
         self._most = int(getattr(self.par, self.spec.name_of(Role.MOST_NEIGHBOURS), self.n))
@@ -106,9 +106,18 @@ class CompiledSimulator:
         self.type_key = (tuple(type(x) for x in par), tuple(kinds))
         every = [name for layer in self.spec.layers for name in layer.every.values()]
         self.periods = np.array([float(getattr(par, name)) for name in every])
-        longest = max(int(max(self.links.degree, default=0)), env.channels, storage.longest(self.columns))
+        least = max(int(max(self.links.degree, default=0)), env.channels)
+        longest = max([least, *(c.longest for c in self.columns)])
+        carried = max([least, *(c.longest for c in self.columns if not c.field.is_sparse)])
         self.net = arrays.create(
-            self.stack, self.links, self.periods, longest, self.seed, self.delay_s, self.medium, self.home
+            self.stack,
+            self.links,
+            self.periods,
+            (longest, carried),
+            self.seed,
+            self.delay_s,
+            self.medium,
+            self.home,
         )
         self.k[kernel.TRIES] = self.tries
         self.watch(*self.watching)
@@ -304,6 +313,7 @@ class CompiledSimulator:
         """Hash the words if there are many; enlarge arrays that are nearly full."""
         self._hash_if_full()
         self.net = arrays.enlarge(self.net)
+        storage.make_room(self.columns)
 
     def _advance(self, until: float, sample_until: float) -> int:
         try:

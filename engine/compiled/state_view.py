@@ -10,7 +10,7 @@ import numpy as np
 
 from engine.compiled.memory import Ragged
 from engine.compiled.simulator import CompiledSimulator
-from engine.compiled.storage import Column
+from engine.compiled.storage import Column, SparseColumn
 
 
 class StateView:
@@ -19,7 +19,7 @@ class StateView:
     def __init__(self, sim: CompiledSimulator) -> None:
         self._sim = sim
         self._held: list[Column] = []
-        self._kept: dict[tuple[str, str], _CopiedColumn] = {}
+        self._kept: dict[tuple[str, str], _CopiedColumn | _CopiedRecords] = {}
         self._asked = False  # for a column that is new, since the last `changed`
 
     def state(self) -> Any:
@@ -33,7 +33,8 @@ class StateView:
         """A field as nested lists."""
         if (kept := self._kept.get((key, name))) is None:
             column = next(c for c in self._sim.columns if (c.layer, c.field.name) == (key, name))
-            kept = self._kept[key, name] = _CopiedColumn(column)
+            kept = _CopiedRecords(column) if isinstance(column, SparseColumn) else _CopiedColumn(column)
+            self._kept[key, name] = kept
             self._asked = True
         return kept.lists
 
@@ -85,4 +86,27 @@ class _CopiedColumn:
         table = Ragged(data, row_of)
         for row in np.unique(np.searchsorted(row_of, where, side="right") - 1).tolist():
             self._rows[row][:] = table[row].tolist()
+        return True
+
+
+class _CopiedRecords:
+    """The same for a sparse column."""
+
+    def __init__(self, column: SparseColumn) -> None:
+        self._column, self._was = column, column.data[: column.pool.used].copy()
+        self.lists = column.table().lists()
+
+    def refresh(self) -> bool:
+        """Copy what has changed; whether anything has."""
+        pool = self._column.pool
+        data = self._column.data[: pool.used].copy()
+        differs = np.append(self._was, np.full(len(data) - len(self._was), data[0])) != data
+        self._was = data
+        if not differs.any():
+            return False
+        nodes = np.arange(pool.n)
+        sizes, places, records = pool.stored(nodes)
+        changed = (x[differs[records]].tolist() for x in (np.repeat(nodes, sizes), places, data[records]))
+        for v, i, value in zip(*changed, strict=True):
+            self.lists[v][i] = value
         return True

@@ -13,10 +13,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from engine.compiled.memory import Flat, Ragged, Ragged3
+from engine.compiled.pool import Pool, Pooled, runs
+from engine.compiled.sparse import END
 from engine.core.bulk_draw import draw
 from engine.core.declare import NONE, Env, Field, Input, Kind, ProtocolSpec, Seconds, Slot, written_by_fault
 from engine.core.errors import ProtocolBug
 from engine.core.rng import Stream
+from engine.core.search import where_not
 
 Ints = NDArray[np.int64]
 Offsets = NDArray[np.int32]
@@ -113,63 +116,151 @@ def owners(offsets: tuple[Offsets, ...]) -> Ints:
     return np.repeat(np.arange(len(outer) - 1), np.diff(bounds))
 
 
-class Column(NamedTuple):
-    """A declared field in flat form."""
+class Column:
+    """A declared field in flat form; `layer` is the key of its layer."""
 
-    layer: str  # its key
-    field: Field
-    data: NDArray[Any]
-    offsets: tuple[Offsets, ...]
+    def __init__(self, layer: str, field: Field, table: Flat) -> None:
+        self.layer, self.field, self.offsets, self._table = layer, field, table.offsets, table
 
     @property
     def path(self) -> str:
         """`layer.field`."""
         return f"{self.layer}.{self.field.name}"
 
-    def places(self, nodes: Ints) -> Ints:
-        """Where the entries of these nodes are."""
-        return _places(*self.spans(nodes))
+    @property
+    def data(self) -> NDArray[Any]:
+        """Its entries."""
+        return self._table.data
 
-    def spans(self, nodes: Ints) -> tuple[Ints, Ints]:
-        """The first entry of each of these nodes, and their number."""
+    @property
+    def longest(self) -> int:
+        """The number of entries of its longest row."""
+        return int(np.diff(self.offsets[-1]).max(initial=0)) if self.offsets else 0
+
+    def table(self) -> Flat:
+        """The field as handlers index it."""
+        return self._table
+
+    def entries(self, nodes: Ints) -> tuple[Ints, Ints]:
+        """Where in `data` the entries of these nodes are, and how many each node has."""
         if not self.offsets:
             return nodes, np.ones(len(nodes), np.int64)
         first, last = self.offsets[0][nodes], self.offsets[0][nodes + 1]
         if len(self.offsets) == 2:
             first, last = self.offsets[1][first], self.offsets[1][last]
-        return first.astype(np.int64), (last - first).astype(np.int64)
+        sizes = (last - first).astype(np.int64)
+        return runs(first.astype(np.int64), sizes), sizes
 
-    def table(self) -> Flat:
-        """The field as handlers index it."""
-        return (Flat, Ragged, Ragged3)[len(self.offsets)](self.data, *self.offsets)
+    def stored(self, nodes: Ints) -> tuple[Ints, Ints]:
+        """The same, but entries that have never left their value of power-on may be missing."""
+        return self.entries(nodes)
+
+    def fill(self, rows: Mapping[int, Any], old: Column | None = None) -> None:
+        """Fill a new field with these parts of some nodes, as nested lists, and with the `old` parts of all others."""
+        changed = np.array(list(rows), np.int64)
+        if old is not None:
+            same = np.setdiff1d(np.arange(len(old.table())), changed)
+            self.data[self.entries(same)[0]] = old.data[old.entries(same)[0]]
+        self.data[self.entries(changed)[0]] = list(_flat(rows.values(), len(self.offsets)))
+
+    def saved(self) -> Any:
+        """Plain data for `restore`."""
+        return self.data.tobytes()
+
+    def restore(self, saved: Any) -> None:
+        """Take what a field of the same network has saved."""
+        self.data[:] = np.frombuffer(saved, self.data.dtype)
 
 
-def make(declared: Sequence[tuple[str, Field]], env: Env, links: Links, par: Any) -> list[Column]:
-    """Every one of these fields (with the key of its layer) at power-on."""
+class SparseColumn(Column):
+    """A sparse field. `data` has an entry for each record of its pool, and is replaced when the pool grows."""
+
+    _table: Pooled
+
+    @property
+    def pool(self) -> Pool:
+        """The pool that it shares with the other sparse fields over its axis."""
+        return self._table.pool
+
+    @property
+    def longest(self) -> int:
+        return self.pool.width
+
+    def entries(self, nodes: Ints) -> tuple[Ints, Ints]:
+        sizes, _, records = self.pool.stored(nodes)
+        if (sizes < (width := self.pool.width)).any():
+            records = self.pool.records_for(np.repeat(nodes, width), np.tile(np.arange(width), len(nodes)))
+        return records, np.full(len(nodes), width)
+
+    def stored(self, nodes: Ints) -> tuple[Ints, Ints]:
+        sizes, _, records = self.pool.stored(nodes)
+        return records, sizes
+
+    def fill(self, rows: Mapping[int, Any], old: Column | None = None) -> None:
+        if isinstance(old, SparseColumn):
+            self._table.write(*old._table.written(np.setdiff1d(np.arange(old.pool.n), list(rows))))
+        start = self.data[0].item()
+        written = [(v, i, row[i]) for v, row in rows.items() for i in where_not(row, start)]
+        if written:
+            nodes, places, values = zip(*written, strict=True)
+            self._table.write(np.array(nodes), np.array(places), values)
+
+    def saved(self) -> Any:
+        index = self.pool.index[: self.pool.index[END]]
+        return index.tobytes() if self._table.name == "f0" else None, self.data[: self.pool.used].tobytes()
+
+    def restore(self, saved: Any) -> None:
+        index, data = saved
+        if index is not None:  # the first field of the pool
+            self.pool.restore(index)
+        self.data[: self.pool.used] = np.frombuffer(data, self.data.dtype)
+
+
+def _flat(column: Any, depth: int) -> Any:
+    """The entries of nested lists, in order."""
+    return column if depth == 0 else (x for row in column for x in _flat(row, depth - 1))
+
+
+def make(
+    declared: Sequence[tuple[str, Field]], env: Env, links: Links, par: Any, *, sparse: bool = True
+) -> list[Column]:
+    """Every one of these fields (with the key of its layer) at power-on. Without `sparse`, all entries are stored."""
     groups: dict[tuple[Any, ...], list[tuple[str, Field]]] = {}
     for key, field in declared:
         alone = (key, field.name) if len(field.axes) == 2 else None  # read field by field
-        groups.setdefault((field.axes, field.kind.needs, alone), []).append((key, field))
-    created = {}
-    same = {links.offset.tobytes(): links.offset}  # equal offsets are stored once: rules read them often
-    for (axes, needs, _), members in groups.items():
-        offsets = tuple(same.setdefault(x.tobytes(), x) for x in shape(axes, needs, links, env, par))
-        records = _records(
-            [entry(field.kind, env) for _, field in members], int(offsets[-1][-1]) if offsets else env.n
+        groups.setdefault((field.axes, field.kind.needs, sparse and field.is_sparse, alone), []).append(
+            (key, field)
         )
+    created: dict[tuple[str, str], Column] = {}
+    same = {links.offset.tobytes(): links.offset}  # equal offsets are stored once: rules read them often
+    for (axes, needs, is_sparse, _), members in groups.items():
+        types = [entry(field.kind, env) for _, field in members]
+        if is_sparse:
+            blank = _records(types, 1)
+            for i, (_, field) in enumerate(members):
+                blank[f"f{i}"] = field.kind.initial(env, 0)
+            pool = Pool(env.n, int(_width(axes[0], links, env, par).max(initial=0)), blank)
+            for i, (key, field) in enumerate(members):
+                created[key, field.name] = SparseColumn(key, field, Pooled(pool, f"f{i}"))
+            continue
+        offsets = tuple(same.setdefault(x.tobytes(), x) for x in shape(axes, needs, links, env, par))
+        records = _records(types, int(offsets[-1][-1]) if offsets else env.n)
         for i, (key, field) in enumerate(members):
             data = records[f"f{i}"]
             if field.kind.start == "self":
                 data[:] = owners(offsets) if offsets else np.arange(env.n)
             else:
                 data[:] = field.kind.initial(env, 0)
-            created[key, field.name] = Column(key, field, data, offsets)
+            created[key, field.name] = Column(
+                key, field, (Flat, Ragged, Ragged3)[len(offsets)](data, *offsets)
+            )
     return [created[key, field.name] for key, field in declared]
 
 
-def longest(held: list[Column]) -> int:
-    """The number of entries of the longest row: the longest list that a message can carry."""
-    return max((int(np.diff(c.offsets[-1]).max(initial=0)) for c in held if c.offsets), default=0)
+def make_room(held: list[Column]) -> None:
+    """Enlarge the pools of sparse fields that are nearly full."""
+    for pool in {c.pool for c in held if isinstance(c, SparseColumn)}:
+        pool.make_room()
 
 
 def _records(types: list[Any], count: int) -> NDArray[Any]:
@@ -206,8 +297,7 @@ def reset_node(held: list[Column], env: Env, v: int) -> None:
     """Reset node v to its state at power-on, except for its inputs."""
     for column in held:
         if not isinstance(column.field.kind, Input):
-            begin, size = (int(x[0]) for x in column.spans(np.array([v])))
-            column.data[begin : begin + size] = column.field.kind.initial(env, v)
+            column.data[column.stored(np.array([v]))[0]] = column.field.kind.initial(env, v)
 
 
 def reset_slots(held: list[Column], env: Env, nodes: Ints, slots: Ints) -> None:
@@ -218,20 +308,14 @@ def reset_slots(held: list[Column], env: Env, nodes: Ints, slots: Ints) -> None:
             continue
         start = nodes if kind.start == "self" else np.full(len(nodes), kind.initial(env, 0))
         if isinstance(kind, Slot):
-            begins, sizes = column.spans(nodes)
-            places = _places(begins, sizes)
+            places, sizes = column.stored(nodes)
             column.data[places[column.data[places] == np.repeat(slots, sizes)]] = NONE
         if column.field.axes[:1] == ("slot",):
             rows = offsets[0][nodes] + slots
             begins, sizes = rows, np.ones(len(rows), np.int64)
             if len(offsets) == 2:
                 begins, sizes = offsets[1][rows], offsets[1][rows + 1] - offsets[1][rows]
-            column.data[_places(begins, sizes)] = np.repeat(start, sizes)
-
-
-def _places(begins: Ints, sizes: Ints) -> Ints:
-    """The numbers from each of `begins` on, so many as `sizes` says."""
-    return np.arange(int(sizes.sum())) + np.repeat(begins - ends(sizes)[:-1], sizes)
+            column.data[runs(begins, sizes)] = np.repeat(start, sizes)
 
 
 def corrupt(
@@ -255,8 +339,7 @@ def corrupt(
             continue
         if field_name is not None and field.name != field_name:
             continue
-        begin, sizes = column.spans(np.array(nodes, np.int64))
-        where = _places(begin, sizes)
+        where, sizes = column.entries(np.array(nodes, np.int64))
         if (written := written_by_fault(field.kind, value, now)) is not None:
             column.data[where] = written
             continue

@@ -5,13 +5,33 @@ from typing import Any
 import numpy as np
 from numba.extending import register_jitable
 
-from engine.compiled.kernel import L_BACK, L_NODE, L_WORKS, SEQ, WORKS, Int, not_inlined, record_drop
+from engine.compiled.kernel import (
+    F_FIELDS,
+    L_BACK,
+    L_NODE,
+    L_SLOT,
+    L_WORKS,
+    SEQ,
+    WORKS,
+    Int,
+    inlined,
+    not_inlined,
+    record_drop,
+)
+from engine.compiled.memory import prefetch, prefetch_row
 from engine.core.declare import NONE
 from engine.core.trace import DEAD_LINK
 from engine.core.underlay import access_slot
 
-FIELDS = ("home", "hops", "known", "order")
-"""Fields of `net` besides those of `kernel`: hops[goal][v] of every router, valid if known[goal]; `order` is scratch."""
+FIELDS = ("home", "hops", "way", "known", "usable", "order", "best")
+"""Fields of `net` besides those of `kernel`.
+
+hops[goal][v] and way[goal][v], the slot that leads there, are valid for every router v if known[goal]. `usable` is valid if
+the last entry of `known` is set. `order` and `best` are scratch.
+"""
+LAST_WAY = 127  # stands for this slot and all later slots
+SLOT_BITS = 32
+SLOT_MASK, UNSEEN = (1 << SLOT_BITS) - 1, (1 << 62)
 
 register_jitable(_nrt=False)(access_slot)
 
@@ -24,22 +44,43 @@ def works(net: Any, e: Int) -> bool:
 
 
 @not_inlined
-def find_routes(net: Any, goal: Int) -> None:
-    """Find the hops from every router to this one."""
-    hops, order, found, i = net.hops[goal], net.order, 0, 0
+def find_usable(net: Any) -> None:
+    """Note for each link the neighbour and its slot for the link. A link that cannot be used leads to its own node."""
     for v in range(len(net.alive)):
-        hops[v] = NONE
+        for e in range(net.offset[v], net.offset[v + 1]):
+            w = net.link[e][L_NODE]
+            net.usable[e] = (w if net.alive[w] and works(net, e) else v) << SLOT_BITS | net.link[e][L_SLOT]
+    net.known[len(net.alive)] = 1
+
+
+@not_inlined
+def find_routes(net: Any, goal: Int) -> None:
+    """Find the hops and the first slot from every router to this one, by a breadth-first search.
+
+    best[w] holds both in one number, so that the minimum is the first slot with the fewest hops, and no branch is needed.
+    """
+    best, order, usable, n = net.best, net.order, net.usable, len(net.alive)
+    if net.known[n] == 0:
+        find_usable(net)
+    for v in range(n):
+        best[v] = UNSEEN
+    found, i = 0, 0
     if net.alive[goal]:
-        hops[goal], order[0], found = 0, goal, 1
+        best[goal], order[0], found = 0, goal, 1
     while i < found:
         v = order[i]
         i += 1
+        prefetch(usable, net.offset[order[min(i + 3, found - 1)]])
+        farther = (best[v] | SLOT_MASK) + 1
         for e in range(net.offset[v], net.offset[v + 1]):
-            link = net.link[e]
-            w = link[L_NODE]
-            if hops[w] == NONE and net.alive[w] and works(net, e):
-                hops[w], order[found] = hops[v] + 1, w
-                found += 1
+            w = usable[e] >> SLOT_BITS
+            before = best[w]
+            best[w], order[found] = min(before, farther | (usable[e] & SLOT_MASK)), w
+            found += before == UNSEEN
+    hops, way = net.hops[goal], net.way[goal]
+    for v in range(n):
+        hops[v] = NONE if best[v] == UNSEEN else best[v] >> SLOT_BITS
+        way[v] = NONE if best[v] == UNSEEN else min(best[v] & SLOT_MASK, LAST_WAY)
     net.known[goal] = 1
 
 
@@ -72,13 +113,25 @@ def next_slot(net: Any, v: Int, w: Int) -> Int:
         return np.int64(access_slot(w))
     if home[v] != v:
         return np.int64(access_slot(home[v]))
-    left = distance(net, v, w) - 1
-    if left >= 0:
-        hops = net.hops[home[w]]
-        for e in range(net.offset[v], net.offset[v + 1]):
-            if works(net, e) and hops[net.link[e][L_NODE]] == left:
-                return np.int64(e - net.offset[v])
-    return np.int64(NONE)
+    goal = home[w]
+    if net.known[goal] == 0:
+        find_routes(net, goal)
+    j, first = net.way[goal][v], net.offset[v]
+    if j == LAST_WAY:
+        hops = net.hops[goal]
+        while not (works(net, first + j) and hops[net.link[first + j][L_NODE]] == hops[v] - 1):
+            j += 1
+    return np.int64(j)
+
+
+@inlined
+def prefetch_route(net: Any, v: Int, frame: Any) -> None:
+    """Prefetch what v needs to pass on a frame. As a rule `to` is its first field; if not, this is only useless."""
+    w = frame[F_FIELDS]
+    if 0 <= w < len(net.home):
+        prefetch(net.way[net.home[w]], v)
+        prefetch_row(net.link, net.offset[v])
+        prefetch_row(net.link, net.offset[v] + 4)
 
 
 @not_inlined

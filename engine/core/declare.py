@@ -41,9 +41,15 @@ from engine.core.rng import Stream
 NONE = -1
 LARGEST = (1 << 31) - 1  # of a field without a kind
 
+_SPARSE = ...  # marks the type; it is the same object in every process
 T = TypeVar("T")
 Column: TypeAlias = list[T]
 Table: TypeAlias = list[list[T]]
+Sparse: TypeAlias = Annotated[list[list[T]], _SPARSE]
+"""A `Table` in which most entries keep their value of power-on. The compiled engine stores only the other entries.
+
+Rules use it like any table, and find its entries with `engine.core.search`. A row that messages carry is not sparse.
+"""
 Cube: TypeAlias = list[list[list[T]]]
 Ints: TypeAlias = Sequence[int]
 """The one bounded list a message may carry; its length is the message's field `size`."""
@@ -93,6 +99,7 @@ class Kind:
     unit: str = ""
     name: str = "int"
     needs: str = ""
+    sparse: bool = field(default=False, kw_only=True)  # set for a field that is declared as `Sparse`
 
     def top(self, env: Env) -> int:
         """The largest value of the domain."""
@@ -565,6 +572,14 @@ class Field(NamedTuple):
     axes: tuple[str, ...]
     kind: Kind
 
+    @property
+    def is_sparse(self) -> bool:
+        """Whether the compiled engine stores only the entries that differ from one value of power-on."""
+        kind = self.kind
+        is_regular = len(self.axes) == 1 and self.axes[0] not in ("slot", "pos") and not kind.needs
+        has_one_start = kind.start == NONE if isinstance(kind, Slot) else kind.start != "self"
+        return kind.sparse and is_regular and has_one_start
+
 
 @cache
 def fields(declared: type) -> tuple[Field, ...]:
@@ -573,6 +588,8 @@ def fields(declared: type) -> tuple[Field, ...]:
     for name, hint in get_type_hints(declared, include_extras=True).items():
         holds, *axes = get_args(hint) if get_origin(hint) is Annotated else (hint,)
         kind = axes.pop() if axes and isinstance(axes[-1], Kind) else _kind_of(declared, name, holds)
+        if axes[:1] == [_SPARSE]:
+            axes, kind = axes[1:], replace(kind, sparse=True)
         found.append(Field(name, tuple(axes), kind))
     return tuple(found)
 

@@ -228,7 +228,7 @@ class FramesInFlight:
     def play(self, x: int, t: float) -> int:
         """Continue frame x; at its end serve whoever receives it. Returns how many might have."""
         if transmissions.lacks_room(self):
-            self._set(transmissions.tables(transmissions.plain(self), self.signals_at))
+            self._set(transmissions.enlarged(self))
         rules = self.rules
         if not rules.continue_frame(self, x, t):
             if self.frames[x][M_STATE] == ON_AIR:

@@ -37,6 +37,7 @@ from engine.core.medium import (
     BIT_S,
     CANCELLED,
     CARRIER_SENSE,
+    COHERENCE_S,
     CSMA,
     ENDED,
     L_BACK,
@@ -246,9 +247,9 @@ def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
     net.call_at(x, end)
     period, alone = fading_period(net, t), not others_send(net, v, t, t)
     weakest = FOLLOW_RATIO * net.radio[NOISE]
-    for signal in range(net.signals_at[v], net.signals_at[v + 1]):
-        w = net.signal_to[signal]
-        mw = net.signal_mw[signal] * fading(net, v, w, period)
+    for k in range(find_listeners(net, v, t, weakest)):
+        w = net.signal_to[net.reached[k]]
+        mw = net.signal_mw[net.reached[k]] * fading(net, v, w, period)
         if mw <= weakest or mw < net.radio[SENSITIVITY]:
             continue
         radio = net.transceiver[w]
@@ -261,6 +262,20 @@ def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
             follows = mw > weakest + FOLLOW_RATIO * others
         if follows and net.alive[w]:
             radio[FOLLOWED], radio[SINCE], radio[POWER], radio[IDLE_AT] = float(v), t, mw, end
+
+
+def find_listeners(net: Any, v: int, t: float, weakest: float) -> int:
+    """Put the signals of v into `reached`, except some that their receivers cannot follow from t on; returns how many."""
+    reached, signal_mw, count, left = net.reached, net.signal_mw, 0, 0
+    least = weakest if net.radio[COHERENCE_S] == 0.0 else -1.0  # fading may strengthen any signal
+    for signal in range(net.signals_at[v], net.signals_at[v + 1]):
+        reached[count] = signal
+        count += signal_mw[signal] > least  # without a branch, which the processor could not predict
+    for k in range(count):
+        radio = net.transceiver[net.signal_to[reached[k]]]
+        reached[left] = reached[k]
+        left += (radio[IDLE_AT] <= t) | (radio[SINCE] > t - SAME_MOMENT_S)
+    return left
 
 
 def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
@@ -371,13 +386,21 @@ def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: floa
     As in ns-3, a stretch of time ends only where another frame begins, and has the interference of its last moment.
     """
     t, total = begin, 0.0
-    for k in range(count - 1, -2, -1):
+    for k in range(find_later(net, count, begin + SAME_MOMENT_S) - 1, -2, -1):
         until = end if k < 0 else net.tx_time[net.nearby[k]][BEGIN]
         if until > t + SAME_MOMENT_S:
             noise = net.radio[NOISE] + nearby_power(net, w, count, t + SAME_MOMENT_S, until - SAME_MOMENT_S)
             total += (until - t) / net.radio[BIT_S] * bit_hazard(net, signal / noise)
             t = until
     return total
+
+
+def find_later(net: Any, count: int, t: float) -> int:
+    """How many of the `count` in `nearby` begin after t. They are the first ones."""
+    later = 0
+    for k in range(count):
+        later += net.tx_time[net.nearby[k]][BEGIN] > t
+    return later
 
 
 def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:

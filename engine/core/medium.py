@@ -328,11 +328,17 @@ def draw_loss(net: Any, v: int, e: int, bits: int, hazard: float) -> int:
 
 def nearby_power(net: Any, w: int, count: int, begun: float, t: float) -> float:
     """The power at w, at time t, of those among the `count` in `nearby` that have begun by the time `begun`."""
-    total, period = 0.0, fading_period(net, t)
+    total, nearby, nearby_mw, tx_time = 0.0, net.nearby, net.nearby_mw, net.tx_time
+    if net.radio[COHERENCE_S] == 0.0:
+        for k in range(count - 1, -1, -1):
+            times = tx_time[nearby[k]]
+            total += nearby_mw[k] * ((times[BEGIN] <= begun) & (times[END] > t))
+        return total
+    period = fading_period(net, t)
     for k in range(count - 1, -1, -1):
-        times = net.tx_time[net.nearby[k]]
+        times = tx_time[nearby[k]]
         if times[BEGIN] <= begun and times[END] > t:
-            total += net.nearby_mw[k] * fading(net, net.tx_node[net.nearby[k]], w, period)
+            total += nearby_mw[k] * fading(net, net.tx_node[nearby[k]], w, period)
     return total
 
 

@@ -46,12 +46,18 @@ def _width(axis: str, degree: int, env: Env, par: Any) -> int:
     return size[axis] if axis in size else int(getattr(par, axis))
 
 
-def entries(spec: ProtocolSpec, degrees: Sequence[int], env: Env, par: Any) -> int:
-    """How many entries the state has in a network whose nodes have so many neighbours; nothing is allocated."""
+def entries(spec: ProtocolSpec, degrees: Sequence[int], env: Env, par: Any, known: int | None = None) -> int:
+    """How many entries the state has in a network whose nodes have so many neighbours; nothing is allocated.
+
+    With `known`, a sparse row over all nodes counts only with so many entries and those of the neighbours.
+    """
     nodes = Counter(degrees)
     total = 0
     for _, field in columns(spec):
         if field.axes and field.kind.needs and not getattr(par, field.kind.needs):
+            continue
+        if known is not None and field.is_sparse and field.axes == ("node",):
+            total += sum(count * min(env.n, known + d) for d, count in nodes.items())
             continue
         # A node's positions are kept by each of its neighbours: "near" sums up to its own degree, seen from there.
         axes = ["pos" if axis == "near" else axis for axis in field.axes]

@@ -2,37 +2,38 @@
 
 Both engines run this source; `net` is described in `engine.core.medium`.
 
-Theory of operation. Transmissions are numbered in the order in which they are added. `tx_node`, `tx_time` and `tx_entry`
-are a ring buffer of those that overlap any that is not over yet. Each node has a linked list of the transmissions that it
-sends or hears, the latest first. A reference in such a list is a transmission's number, then the node's place among its
-hearers; the sender has place 0. `latest_heard` holds the first reference of each node. `heard_before`, another ring
-buffer, holds the next reference for each hearer of each transmission. A list ends at a transmission that has left the
-ring, so nothing is unlinked.
+Theory of operation. Transmissions are numbered in the order in which they are added. `tx_node` and `tx_time` are a ring
+buffer of those that overlap any that is not over yet. Each node has a list of the latest transmissions that it sends or
+hears: a small ring buffer in `heard`, with the number and the mean power of each. `heard_count` says how many it has got.
+A search goes back until it finds a transmission that has left the ring, so nothing is removed from a list. If a list
+is too short for that, all transmissions are searched, and `lacks_room` asks for longer lists.
 
 The lists are an index: they are filled when somebody asks, and not at all while only a few transmissions are on the air.
+Loops over them add up conditions instead of branching on them, because the processor cannot predict these branches.
 """
 
+from array import array
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import Any
 
 from engine.core.declare import NONE
 
 # Columns of `tx_counters`. The first four are numbers of transmissions: the oldest in the ring, the oldest that may not be
-# over, the oldest that is in no list yet, the next one. NEXT_ENTRY: the next one's place in `heard_before`.
-(FIRST, ONGOING, INDEXED, NEXT, NEXT_ENTRY) = range(5)
+# over, the oldest that is in no list yet, the next one. ROOM: of a list; CROWDED: 1 once a list has been too short.
+(FIRST, ONGOING, INDEXED, NEXT, ROOM, CROWDED) = range(6)
 (BEGIN, END, ADDED) = range(3)  # columns of `tx_time`; a transmission may be added before it begins
-PLACE_BITS = 20  # of a reference
 FEW = 3  # so many transmissions are searched faster than they are indexed
+LEAST_ROOM = 8
 
 
 def add_transmission(net: Any, v: int, now: float, begin: float, end: float) -> None:
     """Add a transmission by node v. Forget those that ended before `tx_since`: they overlap none that is still going on."""
     counters, times, mask = net.tx_counters, net.tx_time, len(net.tx_node) - 1
     i = counters[NEXT] & mask
-    net.tx_node[i], net.tx_entry[i] = v, counters[NEXT_ENTRY]
+    net.tx_node[i] = v
     times[i][BEGIN], times[i][END], times[i][ADDED] = begin, end, now
     counters[NEXT] += 1
-    counters[NEXT_ENTRY] += 1 + net.signals_at[v + 1] - net.signals_at[v]
     while times[counters[ONGOING] & mask][END] < now:
         counters[ONGOING] += 1
     since, number = now, counters[ONGOING]
@@ -46,10 +47,9 @@ def add_transmission(net: Any, v: int, now: float, begin: float, end: float) -> 
 
 
 def lacks_room(net: Any) -> bool:
-    """Whether one more transmission might not fit; `tables` makes larger ones."""
-    counters, size = net.tx_counters, len(net.tx_node)
-    entries = counters[NEXT_ENTRY] - net.tx_entry[counters[FIRST] & (size - 1)] + len(net.latest_heard)
-    return counters[NEXT] - counters[FIRST] >= size or entries > len(net.heard_before)
+    """Whether one more transmission might not fit, or the lists are too short; `enlarged` makes larger tables."""
+    counters = net.tx_counters
+    return counters[NEXT] - counters[FIRST] >= len(net.tx_node) or counters[CROWDED] == 1
 
 
 def others_send(net: Any, v: int, begin: float, end: float) -> bool:
@@ -78,16 +78,21 @@ def find_nearby(net: Any, w: int, but: int, t: float) -> int:
         return search_all(net, w, but, t, 0)
     if counters[INDEXED] < counters[NEXT]:
         fill_lists(net)
-    reference = net.latest_heard[w]
-    while reference >> PLACE_BITS >= first:
-        i, place = (reference >> PLACE_BITS) & mask, reference & ((1 << PLACE_BITS) - 1)
-        v = net.tx_node[i]
-        if v != but and lasts_beyond(net, net.tx_time[i][END], t):
-            net.nearby[count] = i
-            net.nearby_mw[count] = net.signal_mw[net.signals_at[v] + place - 1] if place > 0 else 0.0
-            count += 1
-        reference = net.heard_before[(net.tx_entry[i] + place) & (len(net.heard_before) - 1)]
-    return count
+    heard, nearby, nearby_mw, nodes, times = net.heard, net.nearby, net.nearby_mw, net.tx_node, net.tx_time
+    room, top, since = counters[ROOM], net.heard_count[w], net.tx_since[0]
+    for k in range(top - 1, max(0, top - room) - 1, -1):
+        at = 2 * (w * room + (k & (room - 1)))
+        number = int(heard[at])
+        if number < first:
+            return count
+        i = number & mask
+        end = times[i][END]
+        nearby[count], nearby_mw[count] = i, heard[at + 1]
+        count += (nodes[i] != but) & (end > t) & (end >= since)
+    if top <= room:
+        return count
+    counters[CROWDED] = 1
+    return search_all(net, w, but, t, 0)
 
 
 def search_all(net: Any, w: int, but: int, t: float, unheard: int) -> int:
@@ -107,18 +112,17 @@ def search_all(net: Any, w: int, but: int, t: float, unheard: int) -> int:
 
 def fill_lists(net: Any) -> None:
     """Put the transmissions that are in no list yet into those of their senders and hearers."""
-    counters, latest, before = net.tx_counters, net.latest_heard, net.heard_before
-    signal_to, signal_mw, mask = net.signal_to, net.signal_mw, len(net.heard_before) - 1
+    counters, heard, heard_count = net.tx_counters, net.heard, net.heard_count
+    signal_to, signal_mw, room = net.signal_to, net.signal_mw, counters[ROOM]
     for number in range(max(counters[INDEXED], counters[FIRST]), counters[NEXT]):
-        i = number & (len(net.tx_node) - 1)
-        v, entry, reference = net.tx_node[i], net.tx_entry[i], number << PLACE_BITS
-        before[entry & mask], latest[v] = latest[v], reference
-        for signal in range(net.signals_at[v], net.signals_at[v + 1]):
-            entry += 1
-            reference += 1
-            if signal_mw[signal] > 0.0:
-                w = signal_to[signal]
-                before[entry & mask], latest[w] = latest[w], reference
+        v, as_float = net.tx_node[number & (len(net.tx_node) - 1)], float(number)
+        own = net.signals_at[v] - 1  # stands for the sender
+        for signal in range(own, net.signals_at[v + 1]):
+            w, mw = (v, 0.0) if signal == own else (signal_to[signal], signal_mw[signal])
+            if mw > 0.0 or signal == own:
+                top = heard_count[w]
+                at = 2 * (w * room + (top & (room - 1)))
+                heard[at], heard[at + 1], heard_count[w] = as_float, mw, top + 1
     counters[INDEXED] = counters[NEXT]
 
 
@@ -127,7 +131,7 @@ def fill_lists(net: Any) -> None:
 
 def clear_lists(net: Any) -> None:
     """Have the lists filled anew, because powers have changed."""
-    net.latest_heard[:] = [NONE] * len(net.latest_heard)
+    net.heard_count[:] = [0] * len(net.heard_count)
     net.tx_counters[INDEXED] = 0
 
 
@@ -141,21 +145,24 @@ def plain(net: Any) -> dict[str, Any]:
     }
 
 
-def tables(saved: dict[str, Any], signals_at: Sequence[int]) -> dict[str, list[Any]]:
+def tables(saved: dict[str, Any], signals_at: Sequence[int], room: int = LEAST_ROOM) -> dict[str, Any]:
     """The tables of `net` with the transmissions that `plain` gave, and at least as much room again."""
-    nodes, n, entries = saved.get("tx_node", []), len(signals_at) - 1, [0]
-    for v in nodes:
-        entries.append(entries[-1] + 1 + int(signals_at[v + 1] - signals_at[v]))
+    nodes, n = saved.get("tx_node", []), len(signals_at) - 1
     size = 2 << (len(nodes) + 8).bit_length()
     free = size - len(nodes)
     return {
-        "tx_counters": [0, 0, 0, len(nodes), entries[-1]],
+        "tx_counters": [0, 0, 0, len(nodes), room, 0],
         "tx_since": [0.0],
         "tx_node": [*nodes, *[0] * free],
         "tx_time": [[begin, end, 0.0] for begin, end in [*saved.get("tx_time", []), *[(0.0, 0.0)] * free]],
-        "tx_entry": [*entries[:-1], *[0] * free],
-        "latest_heard": [NONE] * n,
-        "heard_before": [NONE] * (2 << (entries[-1] + n).bit_length()),
+        "heard": array("d", [0.0]) * (2 * n * room),
+        "heard_count": [0] * n,
         "nearby": [0] * size,
         "nearby_mw": [0.0] * size,
+        "reached": [0] * (1 + max((int(b - a) for a, b in pairwise(signals_at)), default=0)),
     }
+
+
+def enlarged(net: Any) -> dict[str, Any]:
+    """The tables of `net` with the room that `lacks_room` has asked for."""
+    return tables(plain(net), net.signals_at, int(net.tx_counters[ROOM] << net.tx_counters[CROWDED]))

@@ -18,6 +18,7 @@ from typing import Any
 
 from engine.core.declare import NONE, Handler, Layer, Message, Net, Param, Period
 from engine.core.demand import Demand, Size
+from engine.core.search import where, where_not
 from engine.layers.aodv_discovery import (
     abandon_search,
     on_rrep,
@@ -112,13 +113,20 @@ def clean(st: AodvState, net: Net, v: int) -> None:
     for j in range(len(a.failed_s[v])):
         if a.failed_s[v][j] > now:
             a.failed_s[v][j] = NEVER
-    for w in range(st.env.n):
-        if a.until[v][w] > horizon or a.seen_s[v][w] > now:
+    for w in where_not(a.seen_s[v], NEVER):
+        if a.seen_s[v][w] > now:
             a.next[v][w], a.until[v][w], a.seen_s[v][w] = NONE, NEVER, NEVER
+    for w in where_not(a.until[v], NEVER):
+        if a.until[v][w] > horizon:
+            a.next[v][w], a.until[v][w], a.seen_s[v][w] = NONE, NEVER, NEVER
+    for w in where_not(a.next[v], NONE):
         if a.until[v][w] <= now:
             a.next[v][w] = NONE
-        is_sought = a.radius[v][w] > 0 and now <= a.due_s[v][w] <= horizon
-        if not is_sought and (a.radius[v][w] > 0 or a.waiting[v][w] == 1):
+    for w in where_not(a.radius[v], 0):
+        if not now <= a.due_s[v][w] <= horizon:
+            abandon_search(st, v, w)
+    for w in where(a.waiting[v], 1):
+        if a.radius[v][w] == 0:
             abandon_search(st, v, w)
 
 

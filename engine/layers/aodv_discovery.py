@@ -1,6 +1,7 @@
 """AODV's route discovery: searches in expanding rings, requests and replies. Sections are of RFC 3561."""
 
 from engine.core.declare import NONE, Net
+from engine.core.search import where
 from engine.layers.aodv_routes import (
     admit,
     break_link,
@@ -50,9 +51,8 @@ def abandon_search(st: AodvState, v: int, w: int) -> None:
     """§6.3: drop the events that wait for w."""
     st.aodv.radius[v][w], st.aodv.waiting[v][w] = 0, 0
     owed = st.aodv.owed[v]
-    for k in range(len(owed)):
-        if owed[k] == w:
-            owed[k] = NONE
+    for k in where(owed, w):
+        owed[k] = NONE
 
 
 def is_due(st: AodvState, net: Net, v: int, w: int, radius: int) -> bool:

@@ -6,6 +6,7 @@ All three states follow from `next`, `until` and the time.
 """
 
 from engine.core.declare import NONE, Net
+from engine.core.search import where
 from engine.layers.aodv_state import (
     ACTIVE_ROUTE_S,
     ECHO_S,
@@ -128,8 +129,8 @@ def send_waiting(st: AodvState, net: Net, v: int, w: int) -> None:
         owed, kept = a.owed[v], a.kept[v]
         owed[k] = NONE
         # A memory fault can fill the store with one event. Injected events all have the number 0, and are not copies.
-        for i in range(len(owed) if kept[k] > 0 else 0):
-            if owed[i] == w and kept[i] == kept[k]:
+        for i in where(owed, w):
+            if kept[i] == kept[k] > 0:
                 owed[i] = NONE
         net.after(v, 0.0, Send(w, a.topic[v][k], kept[k]))
 
@@ -165,8 +166,8 @@ def on_echo(st: AodvState, net: Net, v: int, j: int, m: Echo) -> None:
 def break_link(st: AodvState, net: Net, v: int, j: int) -> None:
     """§6.11 (i): give up all routes through slot j."""
     a, size = st.aodv, 0
-    for w in range(st.env.n):
-        if a.next[v][w] == j and has_route(st, net, v, w):
+    for w in where(a.next[v], j):
+        if has_route(st, net, v, w):
             size = give_up(st, net, v, w, size)
     if size > 0:
         net.broadcast(v, Rerr(size, a.lost[v]))

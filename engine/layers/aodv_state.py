@@ -2,7 +2,20 @@
 
 from typing import Annotated, NamedTuple, Protocol
 
-from engine.core.declare import NONE, Column, Flag, Hops, Input, Int, Ints, NodeId, Seconds, Slot, Table
+from engine.core.declare import (
+    NONE,
+    Column,
+    Flag,
+    Hops,
+    Input,
+    Int,
+    Ints,
+    NodeId,
+    Seconds,
+    Slot,
+    Sparse,
+    Table,
+)
 from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED, TOPIC
 from engine.layers.stack_state import StackState
 
@@ -36,24 +49,24 @@ class Aodv(NamedTuple):
         Column[float], Seconds("Start of the second in which requests are counted", start=NEVER)
     ]
     requests: Annotated[Column[int], Int("Requests in that second", 0, LARGEST)]
-    next: Annotated[Table[int], "node", Slot("Next hop")]
-    hops: Annotated[Table[int], "node", Hops("Hops")]
-    number: Annotated[Table[int], "node", Int("Sequence number of the route", 0, LARGEST)]
-    until: Annotated[Table[float], "node", Seconds("Valid until", start=NEVER)]
-    used_s: Annotated[Table[float], "node", Seconds("Last used by a precursor", start=NEVER)]
-    answered: Annotated[Table[int], "node", NodeId("Last told of the route")]
-    seen: Annotated[Table[int], "node", Int("Latest request seen from this node", 0, LARGEST)]
-    seen_s: Annotated[Table[float], "node", Seconds("Time of that request", start=NEVER)]
-    window: Annotated[Table[int], "node", Int("Requests seen up to that one, as bits", 0, LARGEST)]
-    radius: Annotated[Table[int], "node", Int("Search radius in hops", 0, MOST_HOPS)]
-    retries: Annotated[Table[int], "node", Int("Repeated network-wide searches", 0, RREQ_RETRIES)]
-    due_s: Annotated[Table[float], "node", Seconds("Next step of the search", start=NEVER)]
-    waiting: Annotated[Table[int], "node", Flag("Events may wait for it")]
+    next: Annotated[Sparse[int], "node", Slot("Next hop")]
+    hops: Annotated[Sparse[int], "node", Hops("Hops")]
+    number: Annotated[Sparse[int], "node", Int("Sequence number of the route", 0, LARGEST)]
+    until: Annotated[Sparse[float], "node", Seconds("Valid until", start=NEVER)]
+    used_s: Annotated[Sparse[float], "node", Seconds("Last used by a precursor", start=NEVER)]
+    answered: Annotated[Sparse[int], "node", NodeId("Last told of the route")]
+    seen: Annotated[Sparse[int], "node", Int("Latest request seen from this node", 0, LARGEST)]
+    seen_s: Annotated[Sparse[float], "node", Seconds("Time of that request", start=NEVER)]
+    window: Annotated[Sparse[int], "node", Int("Requests seen up to that one, as bits", 0, LARGEST)]
+    radius: Annotated[Sparse[int], "node", Int("Search radius in hops", 0, MOST_HOPS)]
+    retries: Annotated[Sparse[int], "node", Int("Repeated network-wide searches", 0, RREQ_RETRIES)]
+    due_s: Annotated[Sparse[float], "node", Seconds("Next step of the search", start=NEVER)]
+    waiting: Annotated[Sparse[int], "node", Flag("Events may wait for it")]
     lost: Annotated[Table[int], "node", NodeId("No longer reached")]
     latest: Annotated[Column[int], LATEST]
-    kept: Annotated[Table[int], "store", KEPT]
-    topic: Annotated[Table[int], "store", TOPIC]
-    owed: Annotated[Table[int], "store", OWED]
+    kept: Annotated[Sparse[int], "store", KEPT]
+    topic: Annotated[Sparse[int], "store", TOPIC]
+    owed: Annotated[Sparse[int], "store", OWED]
 
 
 class Send(NamedTuple):

@@ -8,7 +8,7 @@ parameters:
     owned: Annotated[Column[int], OWNED]              what the node wants itself, see `records`
     own: Annotated[Table[int], "records", OWN]
     seen: Annotated[Table[int], "memory", SEEN]       events by their numbers, modulo the size of this table
-    next: Annotated[Table[int], "node", NEXT]
+    next: Annotated[Sparse[int], "node", NEXT]
     told: Annotated[Table[int], "slot", TOLD]         so that several subscribers behind a slot share an event
 
 It also sets `counts_routed`, for these brokers tell whom they know.

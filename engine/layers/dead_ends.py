@@ -7,12 +7,13 @@ These rules are ours. They change no route.
 
 A layer over `undelivered` declares these fields, calls `turn` to change a route, and takes the rules below:
 
-    dead_end: Annotated[Table[int], "node", DEAD_END]
+    dead_end: Annotated[Sparse[int], "node", DEAD_END]
     highest: Annotated[Column[int], HIGHEST]
     turned_after: Annotated[Table[int], "slot", TURNED_AFTER]
 """
 
 from engine.core.declare import NONE, Int, Net, Slot
+from engine.core.search import where
 from engine.layers.broker_filters import places_of
 from engine.layers.broker_routes import Pub, RoutesState, matched_subscriber, publish, receive
 from engine.layers.broker_tree import is_broker
@@ -68,9 +69,11 @@ def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
         s = matched_subscriber(st, v, k, m.channel)
         if s != NONE and routes.next[v][s] == routes.dead_end[v][s] != NONE:
             keep(routes, v, m.channel, m.publication, s)
-    for s in range(st.env.n if j != NONE else 0):
+    if j == NONE:
+        return
+    for s in where(routes.dead_end[v], j):
         # Only the sender knows the latest filters of s. If the event does not match them, s will ignore it.
-        if routes.dead_end[v][s] == j and routes.next[v][s] != j and not is_matched(st, v, s, m.channel):
+        if routes.next[v][s] != j and not is_matched(st, v, s, m.channel):
             keep(routes, v, m.channel, m.publication, s)
 
 

@@ -3,9 +3,9 @@
 A layer that uses this declares these fields, and adds STORE to its parameters:
 
     latest: Annotated[Column[int], LATEST]
-    kept: Annotated[Table[int], "store", KEPT]
-    topic: Annotated[Table[int], "store", TOPIC]
-    owed: Annotated[Table[int], "store", OWED]      NONE: the place is free
+    kept: Annotated[Sparse[int], "store", KEPT]
+    topic: Annotated[Sparse[int], "store", TOPIC]
+    owed: Annotated[Sparse[int], "store", OWED]      NONE: the place is free
 
 All functions take the layer's state, such as `st.routes`, as `table`.
 """
@@ -13,6 +13,7 @@ All functions take the layer's state, such as `st.routes`, as `table`.
 from typing import Any
 
 from engine.core.declare import NONE, Int, NodeId, Param
+from engine.core.search import where
 
 LARGEST = (1 << 31) - 1  # publication number
 LATEST = Int("Index of the latest event kept", 0, LARGEST)
@@ -31,11 +32,10 @@ STORE = Param(
 
 def keep(table: Any, v: int, channel: int, publication: int, s: int) -> None:
     """Keep an event for subscriber s. Only if the store is full does it replace the oldest event."""
-    size = len(table.owed[v])
-    for k in range(size):
-        if table.owed[v][k] == s and table.kept[v][k] == publication:
+    for k in where(table.owed[v], s):
+        if table.kept[v][k] == publication:
             return
-    k = (table.latest[v] + 1) % size
+    k = (table.latest[v] + 1) % len(table.owed[v])
     make_room(table, v, k)
     table.latest[v], table.kept[v][k], table.topic[v][k], table.owed[v][k] = k, publication, channel, s
 
@@ -53,9 +53,9 @@ def make_room(table: Any, v: int, k: int) -> None:
 
 def oldest_for(table: Any, v: int, s: int) -> int:
     """The place of the oldest event that is kept for subscriber s, or NONE."""
-    size = len(table.owed[v])
-    for i in range(1, size + 1):
-        k = (table.latest[v] + i) % size
-        if table.owed[v][k] == s:
-            return int(k)
+    owed = table.owed[v]
+    for k in where(owed, s, (table.latest[v] + 1) % len(owed)):
+        return k
+    for k in where(owed, s):
+        return k
     return NONE

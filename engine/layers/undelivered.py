@@ -3,7 +3,7 @@
 A layer over the tables of `broker_routes` and `event_store` also declares these fields, takes the rules below, and adds
 PARAMS to its parameters:
 
-    waits: Annotated[Table[int], "node", WAITS]       is set where there are news of a subscriber; then send a `Resend`
+    waits: Annotated[Sparse[int], "node", WAITS]       is set where there are news of a subscriber; then send a `Resend`
     failed: Annotated[Table[float], "slot", FAILED]
 
 The papers send kept events only at news of a subscriber, and what gets lost then is lost: that is `replay` = once. By
@@ -15,6 +15,7 @@ from typing import Annotated, NamedTuple
 
 from engine.core.declare import NONE, Flag, Int, Message, Net, NodeId, Param, Period, Seconds
 from engine.core.demand import Demand, Size
+from engine.core.search import where, where_not
 from engine.layers.broker_routes import (
     EVENT,
     Pub,
@@ -182,9 +183,8 @@ def retry(st: RoutesState, net: Net, v: int) -> None:
     """Every period: try again for all subscribers that events are kept for."""
     if st.par.replay == ONCE:
         return
-    for k in range(len(st.routes.owed[v])):
-        if st.routes.owed[v][k] != NONE:
-            st.routes.waits[v][st.routes.owed[v][k]] = 1
+    for k in where_not(st.routes.owed[v], NONE):
+        st.routes.waits[v][st.routes.owed[v][k]] = 1
     net.after(v, 0.0, Resend(0, 1))
 
 
@@ -193,10 +193,9 @@ def replay_next(st: RoutesState, net: Net, v: int, m: Resend) -> int:
 
     One subscriber after the other, for a rule sends only so much.
     """
-    for s in range(max(0, m.s), st.env.n):
-        if st.routes.waits[v][s] == 1:
-            replay(st, net, v, s, 1 if m.retry == 1 else AT_ONCE)
-            return s
+    for s in where(st.routes.waits[v], 1, m.s):
+        replay(st, net, v, s, 1 if m.retry == 1 else AT_ONCE)
+        return s
     return NONE
 
 

@@ -31,10 +31,11 @@ from engine.core.declare import (
     Net,
     NodeId,
     ProtocolSpec,
-    Table,
+    Sparse,
 )
 from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
+from engine.core.search import where_not
 from engine.layers import application
 from engine.layers.aodv import AODV_LAYER, AodvState, Arrived, Send
 from engine.layers.application import Publish, Subscribe, Unsubscribe
@@ -44,7 +45,7 @@ class Unicasts(NamedTuple):
     """What a node wants, and what all others want."""
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
-    all_wants: Annotated[Table[int], "node", Input("its subscribed channels", 0, "channels")]
+    all_wants: Annotated[Sparse[int], "node", Input("its subscribed channels", 0, "channels")]
 
 
 class Next(NamedTuple):
@@ -75,7 +76,7 @@ def on_publish(st: UnicastState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_next(st: UnicastState, net: Net, v: int, j: int, m: Next) -> None:
-    for s in range(max(0, m.s), st.env.n):
+    for s in where_not(st.unicasts.all_wants[v], 0, m.s):
         if s != v and st.unicasts.all_wants[v][s] >> m.channel & 1:
             net.after(v, 0.0, Send(s, m.channel, m.publication))
             if s + 1 < st.env.n:

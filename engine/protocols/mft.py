@@ -49,11 +49,13 @@ from engine.core.declare import (
     Param,
     ProtocolSpec,
     Seconds,
+    Sparse,
     Table,
 )
 from engine.core.demand import Size
 from engine.core.profile import Family, Profile
 from engine.core.promises import Assumption, Promise, Promises
+from engine.core.search import where, where_not
 from engine.layers import by_content, dead_ends, undelivered
 from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO, set_filter
 from engine.layers.broker_routes import (
@@ -118,25 +120,25 @@ class Routes(NamedTuple):
     who: Annotated[Table[int], "records", WHO]
     filters: Annotated[Table[int], "records", FILTERS]
     full: Annotated[Column[int], FULL]
-    next: Annotated[Table[int], "node", NEXT]
-    t: Annotated[Table[int], "node", T]
-    h: Annotated[Table[int], "node", Hops("Hops to it")]
-    waits: Annotated[Table[int], "node", WAITS]
-    asked: Annotated[Table[float], "node", Seconds("Others were asked for it", start=NEVER)]
+    next: Annotated[Sparse[int], "node", NEXT]
+    t: Annotated[Sparse[int], "node", T]
+    h: Annotated[Sparse[int], "node", Hops("Hops to it")]
+    waits: Annotated[Sparse[int], "node", WAITS]
+    asked: Annotated[Sparse[float], "node", Seconds("Others were asked for it", start=NEVER)]
     told: Annotated[Table[int], "slot", TOLD]
     affected: Annotated[Table[int], "slot", Flag("Has to hear of a migration")]
     failed: Annotated[Table[float], "slot", FAILED]
     latest: Annotated[Column[int], LATEST]
-    kept: Annotated[Table[int], "store", KEPT]
-    topic: Annotated[Table[int], "store", EVENT]
-    owed: Annotated[Table[int], "store", OWED]
+    kept: Annotated[Sparse[int], "store", KEPT]
+    topic: Annotated[Sparse[int], "store", EVENT]
+    owed: Annotated[Sparse[int], "store", OWED]
     listed: Annotated[Table[int], "list_room", Int("Entry of the next BMIG", 0, LARGEST)]
     sending: Annotated[Table[int], "records", FILTER]
-    renewed: Annotated[Table[float], "node", Seconds("Latest BSUB", start=NEVER)]
+    renewed: Annotated[Sparse[float], "node", Seconds("Latest BSUB", start=NEVER)]
     has_routed: Annotated[Column[int], Input("has ever known a subscriber")]
     remembers: Annotated[Column[int], Flag("Has not started again since")]
     skipped: Annotated[Table[int], "slot", Flag("A BMIG ended at this link")]
-    dead_end: Annotated[Table[int], "node", DEAD_END]
+    dead_end: Annotated[Sparse[int], "node", DEAD_END]
     highest: Annotated[Column[int], HIGHEST]
     turned_after: Annotated[Table[int], "slot", TURNED_AFTER]
     was_child: Annotated[Table[int], "slot", Flag("Has migrated to this broker")]
@@ -375,13 +377,13 @@ def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
     # A former child that leads has not migrated since, so its routes to everything beyond v still lead to v.
     leads_back = routes.was_child[v][parent] == 1 and st.overlay.distance[v][parent] == 0
     routes.was_child[v][parent], size = 0, 0
-    for s in range(st.env.n):
-        if routes.dead_end[v][s] == parent:
-            routes.dead_end[v][s] = NONE
+    for s in where(routes.dead_end[v], parent):
+        routes.dead_end[v][s] = NONE
+    for s in where_not(routes.t[v], 0):
         if routes.t[v][s] > 0 and routes.next[v][s] != parent and has_way(st, v, s):
             size = note(st, v, size, s, routes.t[v][s], routes.h[v][s])
     own = size
-    for s in range(st.env.n):
+    for s in where_not(routes.t[v], 0):
         if routes.t[v][s] > 0 and (routes.next[v][s] == parent or not has_way(st, v, s)):
             size = note(st, v, size, s, routes.t[v][s], routes.h[v][s])
             if routes.next[v][s] != parent:  # the hops were those of the old way
@@ -426,9 +428,10 @@ def tell(st: MftState, net: Net, v: int, j: int, s: int) -> None:
 def is_plain(st: MftState, v: int, j: int, m: Bmig) -> bool:
     """Whether a BMIG fits a single migration: both brokers know the same, and all routes to turn had one next hop."""
     routes = st.routes
-    for s in range(st.env.n if m.h == 0 else 0):
-        if routes.t[v][s] > 0 and not is_noted(m, s):
-            return False
+    if m.h == 0:
+        for s in where_not(routes.t[v], 0):
+            if routes.t[v][s] > 0 and not is_noted(m, s):
+                return False
     for i in range(0, m.size - 2, 3):
         s, t, h = m.entries[i], m.entries[i + 1], m.entries[i + 2]
         if s >= st.env.n or routes.t[v][s] != t or routes.next[v][s] == j:
@@ -447,11 +450,11 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
         doubt(st, net, v)
     if m.h == 0:
         routes.was_child[v][j] = 1
-    for s in range(st.env.n if m.h == 0 else 0):
-        if routes.t[v][s] > 0 and not is_noted(m, s):
-            tell(st, net, v, j, s)
-            if routes.next[v][s] == j:
-                routes.dead_end[v][s] = j
+        for s in where_not(routes.t[v], 0):
+            if routes.t[v][s] > 0 and not is_noted(m, s):
+                tell(st, net, v, j, s)
+                if routes.next[v][s] == j:
+                    routes.dead_end[v][s] = j
     for i in range(0, m.size - 2, 3):
         s, t, h = m.entries[i], min(m.entries[i + 1], MOST_T), min(m.entries[i + 2], st.env.n)
         if s >= st.env.n:

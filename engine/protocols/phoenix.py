@@ -20,7 +20,7 @@ from collections import Counter
 from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
-from engine.core.declare import NONE, Column, Int, Layer, Message, Net, NodeId, ProtocolSpec, Table
+from engine.core.declare import NONE, Column, Int, Layer, Message, Net, NodeId, ProtocolSpec, Sparse, Table
 from engine.core.profile import Family, Profile
 from engine.layers import by_content, static_brokers, undelivered
 from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO
@@ -74,15 +74,15 @@ class Routes(NamedTuple):
     who: Annotated[Table[int], "records", WHO]
     filters: Annotated[Table[int], "records", FILTERS]
     full: Annotated[Column[int], FULL]
-    next: Annotated[Table[int], "node", NEXT]
-    moved: Annotated[Table[int], "node", MOVED]
-    waits: Annotated[Table[int], "node", WAITS]
+    next: Annotated[Sparse[int], "node", NEXT]
+    moved: Annotated[Sparse[int], "node", MOVED]
+    waits: Annotated[Sparse[int], "node", WAITS]
     told: Annotated[Table[int], "slot", TOLD]
     failed: Annotated[Table[float], "slot", FAILED]
     latest: Annotated[Column[int], LATEST]
-    kept: Annotated[Table[int], "store", KEPT]
-    topic: Annotated[Table[int], "store", EVENT]
-    owed: Annotated[Table[int], "store", OWED]
+    kept: Annotated[Sparse[int], "store", KEPT]
+    topic: Annotated[Sparse[int], "store", EVENT]
+    owed: Annotated[Sparse[int], "store", OWED]
     repeats: Annotated[Table[int], "records", REPEATS]
     repeat_s: Annotated[Table[float], "records", REPEAT_S]
 

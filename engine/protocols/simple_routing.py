@@ -15,7 +15,7 @@ broker is not reported, and its events are lost. `phoenix` supports mobile clien
 from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
-from engine.core.declare import NONE, Column, Layer, Net, ProtocolSpec, Table
+from engine.core.declare import NONE, Column, Layer, Net, ProtocolSpec, Sparse, Table
 from engine.core.profile import Family, Profile
 from engine.core.promises import Promise
 from engine.layers import by_content, static_brokers
@@ -57,7 +57,7 @@ class Routes(NamedTuple):
     who: Annotated[Table[int], "records", WHO]
     filters: Annotated[Table[int], "records", FILTERS]
     full: Annotated[Column[int], FULL]
-    next: Annotated[Table[int], "node", NEXT]
+    next: Annotated[Sparse[int], "node", NEXT]
     told: Annotated[Table[int], "slot", TOLD]
     repeats: Annotated[Table[int], "records", REPEATS]
     repeat_s: Annotated[Table[float], "records", REPEAT_S]

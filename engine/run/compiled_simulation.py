@@ -3,7 +3,6 @@
 from collections.abc import Callable, Collection, Sequence
 from itertools import pairwise
 from math import inf
-from operator import attrgetter
 from typing import Any
 
 import numpy as np
@@ -203,12 +202,16 @@ class CompiledSimulation(Simulation):
         return found + [copy.message for copy in sim.delayed if copy.kind in kinds]
 
     def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
-        keys, values = attrgetter(key, value)(self.sim.st)
-        nodes = places = np.flatnonzero(keys.data != NONE)
-        for offsets in reversed(keys.offsets):
-            nodes = np.searchsorted(offsets, nodes, side="right") - 1
-        places = places[self.sim.net.alive[nodes] != 0]
-        return list(zip(values.data[places].tolist(), keys.data[places].tolist(), strict=True))
+        keys, values = (next(c for c in self.sim.columns if c.path == path) for path in (key, value))
+        alive = np.flatnonzero(self.sim.net.alive)
+        if keys.field.is_sparse == values.field.is_sparse and keys.field.kind.start == NONE:
+            places = their_places = keys.stored(alive)[0]
+        else:
+            places, their_places = keys.entries(alive)[0], values.entries(alive)[0]
+        used = keys.data[places] != NONE
+        return list(
+            zip(values.data[their_places[used]].tolist(), keys.data[places[used]].tolist(), strict=True)
+        )
 
     def last_sent(self, v: int) -> Publication | None:
         self.last_send = self.sim.last_sent([v])

@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from engine.commands.command import Command
 from engine.commands.publish import Publish
+from engine.commands.request import Request
 from engine.core.declare import NONE, Env, Input, Layer, ProtocolSpec, fields
 from engine.core.errors import ScenarioError
 from engine.core.storage import entries
@@ -24,9 +25,10 @@ class Bytes(NamedTuple):
     slot: int = 0
     entry: int = 0  # of the state
     route: int = 0  # from one node to another, where messages go to far nodes
+    known: int | None = None  # the nodes in a sparse row, besides neighbours; None: all
 
 
-COMPILED = Bytes(node=1_800, slot=250, entry=8, route=2)
+COMPILED = Bytes(node=1_800, slot=250, entry=8, route=3)
 INTERPRETED = Bytes(node=16_000, slot=600, entry=24, route=8)
 MEDIUM = Bytes(node=500, slot=250)
 PUBLICATION = 9
@@ -37,7 +39,10 @@ def parts_of(commands: Sequence[Command], *, compiled: bool, medium: bool) -> li
     """What takes memory in a run with these commands."""
     parts = [MEDIUM] if medium else []
     if compiled:
-        parts += [COMPILED, Bytes(node=PUBLICATION * sum(isinstance(c, Publish) for c in commands))]
+        # A node has entries about those who subscribe or publish, and after a memory fault about all nodes.
+        known = len({c.node for c in commands if isinstance(c, Request)})
+        parts.append(COMPILED._replace(known=None if any(c.corrupts for c in commands) else known))
+        parts.append(Bytes(node=PUBLICATION * sum(isinstance(c, Publish) for c in commands)))
     if not compiled or any(c.reshapes or c.new_nodes for c in commands):
         parts.append(INTERPRETED)
     return parts
@@ -60,9 +65,10 @@ def check_memory(
         limit, program, parts = limits.MAX_STATE, 0, [Bytes(node=0, entry=ENTRY)]
 
     def needed(rows: Sequence[int]) -> int:
-        n, slots, state = len(rows), sum(rows), entries(spec, rows, Env(len(rows), NONE, channels), par)
+        n, slots, env = len(rows), sum(rows), Env(len(rows), NONE, channels)
         routes = n * n if spec.has_far_messages else 0
-        return program + sum(x.node * n + x.slot * slots + x.entry * state + x.route * routes for x in parts)
+        state = sum(x.entry * entries(spec, rows, env, par, x.known) for x in parts if x.entry)
+        return program + state + sum(x.node * n + x.slot * slots + x.route * routes for x in parts)
 
     def smaller(n: int) -> int:
         """The same for a network of n nodes of the same kind: every so many-th node, those with most links first."""

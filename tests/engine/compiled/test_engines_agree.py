@@ -60,3 +60,14 @@ def test_a_difference_is_found() -> None:
 @pytest.mark.slow
 def test_no_index_is_ever_out_of_range() -> None:
     bounds.check([k for k in range(10 * ROUND) if name_of(k) == "psvr" and not has_medium(k)])
+
+
+@pytest.mark.slow
+def test_far_messages_leave_a_node_with_very_many_neighbours_alike() -> None:
+    events = [{"t": 1.5, "do": "fail-node", "node": "135"}]
+    document = {"version": 1, "topology": {"kind": "star", "n": 150}, "protocol": {"name": "spine"}}
+    scenario = load_scenario(document | {"events": events, "duration_s": 3})
+    slow, fast = (Run(scenario, engine=engine, judged=False) for engine in ("interpreted", "compiled"))
+    slow.advance(3.0)
+    fast.advance(3.0)
+    assert (slow.events, slow.digest) == (fast.events, fast.digest)

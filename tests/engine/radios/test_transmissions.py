@@ -31,7 +31,7 @@ def ring(n: int) -> SimpleNamespace:
 
 def add(net: SimpleNamespace, v: int, now: float, begin: float, end: float) -> None:
     if transmissions.lacks_room(net):
-        vars(net).update(transmissions.tables(transmissions.plain(net), net.signals_at))
+        vars(net).update(transmissions.enlarged(net))
     transmissions.add_transmission(net, v, now, begin, end)
 
 

@@ -121,3 +121,20 @@ def test_nodes_join_a_network_beyond_the_constant(monkeypatch: pytest.MonkeyPatc
     beyond.advance(1.0)
     assert len(within.network.ids) == 6
     assert len(beyond.network.ids) > 7
+
+
+def test_sparse_tables_count_in_full_only_where_a_fault_may_fill_them(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    def allocate(*args: Any, **given: Any) -> None:
+        raise NotImplementedError
+
+    monkeypatch.setattr(Model, "new_engine", allocate)
+    plain = document("mft", 10_000, "line")
+    corrupted = plain | {"events": [{"t": 1, "do": "corrupt", "node": "*", "layer": "*"}]}
+    with limits.by_memory(10**9):
+        with pytest.raises(NotImplementedError):
+            Run(load_scenario(plain), engine="compiled")
+        for scenario, engine in ((plain, "interpreted"), (corrupted, "compiled")):
+            with pytest.raises(ScenarioError, match="the limit is 1 GB"):
+                Run(load_scenario(scenario), engine=engine)

@@ -1,0 +1,175 @@
+"""The arrays of sparse tables, which grow between stretches of play. `engine.compiled.sparse` describes their layout."""
+
+from collections.abc import Iterator
+from typing import Any
+
+import numpy as np
+from numba.np.numpy_support import from_dtype
+from numpy.typing import NDArray
+
+from engine.compiled import sparse
+from engine.compiled.memory import Flat, SparseTable
+from engine.compiled.sparse import END, HEADS, LENGTH, PLACE_SHIFT, RECORD_MASK, RECORD_ROOM, RECORDS, WIDTH
+
+Ints = NDArray[np.int64]
+
+
+def runs(begins: Ints, sizes: Ints) -> Ints:
+    """The numbers from each of `begins` on, so many as `sizes` says."""
+    return np.arange(int(sizes.sum())) + np.repeat(begins - (np.cumsum(sizes) - sizes), sizes)
+
+
+def _cells_for(sizes: Ints) -> Ints:
+    """The room that nodes with so many cells have."""
+    room: Ints = np.maximum(sparse.LEAST_CELLS, 1 << np.frexp(sizes - 1)[1].astype(np.int64)) * (sizes > 0)
+    return room
+
+
+class Pool:
+    """The index and the records of n rows of this width. `blank`: an array of one record with the values of power-on."""
+
+    def __init__(self, n: int, width: int, blank: NDArray[Any]) -> None:
+        self.n, self.width, self.records = n, width, blank
+        self.index = np.zeros(HEADS + 2 * n, np.int64)
+        self.index[[END, RECORDS, WIDTH]] = len(self.index), 1, width
+        self.make_room()
+
+    @property
+    def used(self) -> int:
+        """How many records are in use, with record 0."""
+        return int(self.index[RECORDS])
+
+    def make_room(self, records: int = 0, cells: int = 0) -> None:
+        """Make room for so many more records and cells, and for what two rules may write."""
+        end = int(self.index[END])
+        cells += end + sparse.SPARE_CELLS * (self.width + sparse.LEAST_CELLS)
+        if cells > len(self.index):
+            self.index = np.concatenate((self.index[:end], np.zeros(cells + cells // 2 - end, np.int64)))
+        records += self.used + sparse.SPARE_ROWS * self.width
+        if records > len(self.records):
+            as_bytes = self.records.view(f"V{self.records.itemsize}")  # much faster than field by field
+            larger = np.repeat(as_bytes[:1], records + records // 2)
+            larger[: len(as_bytes)] = as_bytes
+            self.records = larger.view(self.records.dtype)
+        self.index[[LENGTH, RECORD_ROOM, sparse.NEARLY_FULL]] = len(self.index), len(self.records), 0
+
+    def restore(self, index: bytes) -> None:
+        """Take the part in use of a saved index. The caller fills the records."""
+        self.index, self.records = np.frombuffer(index, np.int64).copy(), self.records[:1]
+        self.make_room()
+
+    def stored(self, nodes: Ints) -> tuple[Ints, Ints, Ints]:
+        """The number of records of each of these nodes, and the places and the numbers of these records, in order."""
+        sizes = self.index[HEADS + 2 * nodes + 1]
+        cells = self.index[runs(self.index[HEADS + 2 * nodes], sizes)]
+        return sizes, cells >> PLACE_SHIFT, cells & RECORD_MASK
+
+    def records_for(self, nodes: Ints, places: Ints) -> Ints:
+        """The record of the i-th node for the i-th place; those that are missing are added."""
+        whose, wanted = np.unique(nodes), nodes * self.width + places
+        sizes, had, records = self.stored(whose)
+        had += np.repeat(whose * self.width, sizes)
+        codes = np.sort(np.concatenate((had, wanted)), kind="stable")
+        codes = codes[np.diff(codes, prepend=-1) != 0]
+        if len(codes) > len(had):
+            old, records = records, np.zeros(len(codes), np.int64)
+            records[np.searchsorted(codes, had)] = old
+            records[records == 0] = self.used + np.arange(len(codes) - len(had))
+            self._replace_cells(whose, sizes, codes, records)
+        return records[np.searchsorted(codes, wanted)]
+
+    def _replace_cells(self, nodes: Ints, before: Ints, codes: Ints, records: Ints) -> None:
+        """Give these nodes, which had `before` cells, the cells for these sorted `node · width + place`."""
+        sizes = np.diff(np.searchsorted(codes, nodes * self.width), append=len(codes))
+        room, added = _cells_for(sizes), int((sizes - before).sum())
+        room[room == _cells_for(before)] = 0  # these stay where they are
+        self.make_room(added, int(room.sum()))
+        index, heads = self.index, HEADS + 2 * nodes
+        index[heads] = np.where(room > 0, index[END] + np.cumsum(room) - room, index[heads])
+        index[heads + 1] = sizes
+        index[runs(index[heads], sizes)] = codes % self.width << PLACE_SHIFT | records
+        index[[END, RECORDS]] += int(room.sum()), added
+
+
+class Pooled(Flat):
+    """A sparse field: the member `name` of the records of a pool."""
+
+    def __init__(self, pool: Pool, name: str) -> None:
+        self.pool, self.name, self.offsets = pool, name, ()
+        self._numba_type_ = SparseTable(from_dtype(self.data.dtype), pool.records.itemsize)
+
+    @property
+    def data(self) -> NDArray[Any]:  # type: ignore[override]
+        """Its entry in each record, until the pool grows."""
+        return self.pool.records[self.name]
+
+    @property
+    def addresses(self) -> tuple[int, ...]:  # type: ignore[override]
+        """The values of the compiled type."""
+        return self.data.ctypes.data, self.pool.n, self.pool.index.ctypes.data, self.pool.width
+
+    def __len__(self) -> int:
+        return self.pool.n
+
+    def __getitem__(self, v: int) -> "PooledRow":
+        if not 0 <= v < self.pool.n:
+            raise IndexError(v)
+        return PooledRow(self, v)
+
+    def __setitem__(self, v: int, row: Any) -> None:
+        self[v][:] = row
+
+    def written(self, nodes: Ints) -> tuple[Ints, Ints, NDArray[Any]]:
+        """Node, place and value of each entry of these nodes that differs from its value of power-on."""
+        sizes, places, records = self.pool.stored(nodes)
+        values = self.data[records]
+        differs = values != self.data[0]
+        return np.repeat(nodes, sizes)[differs], places[differs], values[differs]
+
+    def write(self, nodes: Ints, places: Ints, values: Any) -> None:
+        """Set these entries."""
+        records = self.pool.records_for(nodes, places)
+        self.data[records] = values
+
+    def lists(self) -> list[Any]:
+        rows = [[self.data[0].item()] * self.pool.width for _ in range(self.pool.n)]
+        for v, i, value in zip(*(x.tolist() for x in self.written(np.arange(self.pool.n))), strict=True):
+            rows[v][i] = value
+        return rows
+
+
+class PooledRow:
+    """The row of node v, which is read and written like an array."""
+
+    def __init__(self, table: Pooled, v: int) -> None:
+        self._table, self._v = table, v
+
+    def __len__(self) -> int:
+        return self._table.pool.width
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(self.tolist())
+
+    def __getitem__(self, i: int | slice) -> Any:
+        return self.tolist()[i]
+
+    def __setitem__(self, i: int | slice, value: Any) -> None:
+        table, pool = self._table, self._table.pool
+        places = range(len(self))[i]
+        if isinstance(places, range):
+            for place, x in zip(places, np.broadcast_to(value, len(places)).tolist(), strict=True):
+                self[place] = x
+        elif record := sparse.record_of(pool.index, self._v, places):
+            table.data[record] = value
+        elif value != table.data[0]:
+            table.data[sparse.add_record(pool.index, self._v, places)] = value
+            if pool.index[sparse.NEARLY_FULL]:
+                pool.make_room()
+
+    def tolist(self) -> list[Any]:
+        """All its entries."""
+        row = [self._table.data[0].item()] * len(self)
+        _, places, values = self._table.written(np.array([self._v]))
+        for i, value in zip(places.tolist(), values.tolist(), strict=True):
+            row[i] = value
+        return row

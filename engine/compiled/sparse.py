@@ -1,0 +1,248 @@
+"""Sparse tables in compiled code, and the loops of `engine.core.search`. `engine.compiled.pool` creates the arrays.
+
+Theory of operation. The `Sparse` fields over the same axis share a pool of records. A node gets a record for a place of
+its row when a rule first writes there anything but the value of power-on. Record 0 and all unused records hold the values
+of power-on, so a place without a record reads record 0, and a new record needs no initialisation.
+
+The index is one array of 64-bit numbers: the counters named below, a head for each node (where its cells begin, and how
+many it has), and the cells. A cell holds a place and its record. The cells of a node are sorted, and have room up to the
+next power of two; beyond that they move to the end of the index. Records never move and are never freed.
+"""
+
+import operator
+from typing import Any
+
+from numba.core import cgutils, types
+from numba.core.imputils import RefType, iternext_impl
+from numba.extending import intrinsic, lower_builtin, models, register_model, type_callable
+
+from engine.compiled.cache import let_compile
+from engine.compiled.memory import WORD, Row, SparseRow, SparseTable, check_index, new
+from engine.core.search import where, where_not
+
+(LENGTH, END, RECORDS, RECORD_ROOM, WIDTH, NEARLY_FULL, HEADS) = range(7)
+"""Counters: the length of the index and its part in use, the same for the records, the length of a row."""
+PLACE_SHIFT = 32
+RECORD_MASK = (1 << PLACE_SHIFT) - 1
+LEAST_CELLS = 4
+SPARE_ROWS, SPARE_CELLS = 2, 8
+"""Records and cells for each place of a row that two rules may use up; see `engine.compiled.kernel`."""
+INDEX = Row(types.int64, 8)
+
+
+def first_cell(index: Any, v: int, i: int) -> int:
+    """The first cell of node v whose place is at least i; the end of its cells if there is none."""
+    low, size = index[HEADS + 2 * v], index[HEADS + 2 * v + 1]
+    if size == index[WIDTH]:
+        return low + i  # type: ignore[no-any-return]
+    least = i << PLACE_SHIFT
+    while size > 0:  # without branches, which the processor could not predict
+        half = (size + 1) >> 1
+        low += half * (index[low + half - 1] < least)
+        size >>= 1
+    return low  # type: ignore[no-any-return]
+
+
+def record_of(index: Any, v: int, i: int) -> int:
+    """The record of node v for place i; 0 if it has none."""
+    cell = first_cell(index, v, i)
+    if cell == index[HEADS + 2 * v] + index[HEADS + 2 * v + 1] or index[cell] >> PLACE_SHIFT != i:
+        return 0
+    return index[cell] & RECORD_MASK  # type: ignore[no-any-return]
+
+
+def add_record(index: Any, v: int, i: int) -> int:
+    """Give node v a record for place i, for which it has none."""
+    begin, size, record = index[HEADS + 2 * v], index[HEADS + 2 * v + 1], index[RECORDS]
+    if not 0 <= i < index[WIDTH]:
+        raise IndexError("index out of range")
+    if record == index[RECORD_ROOM] or index[END] + 2 * size + LEAST_CELLS > index[LENGTH]:
+        raise IndexError("a rule writes to the sparse rows of other nodes")
+    before = first_cell(index, v, i) - begin
+    if size == 0 or (size >= LEAST_CELLS and size & (size - 1) == 0):
+        for k in range(size):
+            index[index[END] + k] = index[begin + k]
+        begin = index[HEADS + 2 * v] = index[END]
+        index[END] += max(LEAST_CELLS, 2 * size)
+    for cell in range(begin + size, begin + before, -1):
+        index[cell] = index[cell - 1]
+    index[begin + before] = i << PLACE_SHIFT | record
+    index[HEADS + 2 * v + 1], index[RECORDS] = size + 1, record + 1
+    has_records = index[RECORDS] + SPARE_ROWS * index[WIDTH] <= index[RECORD_ROOM]
+    has_cells = index[END] + SPARE_CELLS * (index[WIDTH] + LEAST_CELLS) <= index[LENGTH]
+    index[NEARLY_FULL] = 0 if has_records and has_cells else 1
+    return record  # type: ignore[no-any-return]
+
+
+def _next_in_row(row: Any, value: Any, equal: bool, i: int, end: int) -> int:
+    """The first place from i on that holds the value, or any other value; at least `end` if there is none before."""
+    while i < end and (row[i] == value) != equal:
+        i += 1
+    return i
+
+
+def _next_in_records(index: Any, records: Any, v: int, value: Any, equal: bool, i: int, end: int) -> int:
+    """The same in a sparse row."""
+    if (records[0] == value) == equal:  # places without a record count too
+        while i < end and (records[record_of(index, v, i)] == value) != equal:
+            i += 1
+        return i
+    for cell in range(first_cell(index, v, i), index[HEADS + 2 * v] + index[HEADS + 2 * v + 1]):
+        if (records[index[cell] & RECORD_MASK] == value) == equal:
+            return index[cell] >> PLACE_SHIFT  # type: ignore[no-any-return]
+    return end
+
+
+let_compile((first_cell, record_of))
+
+
+# --- reading and writing
+
+
+class _Parts:
+    """A sparse row or table, while code is generated: its index and its records as ordinary rows."""
+
+    def __init__(self, context: Any, builder: Any, kind: Any, value: Any) -> None:
+        self.context, self.builder = context, builder
+        self.struct, self.kind = new(context, builder, kind, value), Row(kind.entry, kind.stride)
+        self.index = self._row(INDEX, self.struct.index, self.counter(LENGTH))
+        self.records = self._row(self.kind, self.struct.data, self.counter(RECORD_ROOM))
+
+    def _row(self, kind: Row, data: Any, size: Any) -> Any:
+        row = new(self.context, self.builder, kind)
+        row.data, row.size = data, size
+        return row._getvalue()
+
+    def counter(self, which: int) -> Any:
+        counters = self.builder.bitcast(self.struct.index, WORD.as_pointer())
+        return self.builder.load(self.builder.gep(counters, [WORD(which)]))
+
+    def call(self, function: Any, i: Any) -> Any:
+        """`function(index, v, i)`."""
+        signature = types.intp(INDEX, types.intp, types.intp)
+        return self.context.compile_internal(
+            self.builder, function, signature, (self.index, self.struct.v, i)
+        )
+
+    def read(self, record: Any) -> Any:
+        read = self.context.get_function(operator.getitem, self.kind.value(self.kind, types.intp))
+        return read(self.builder, (self.records, record))
+
+    def write(self, record: Any, value: Any) -> None:
+        write = self.context.get_function(
+            operator.setitem, types.none(self.kind, types.intp, self.kind.value)
+        )
+        write(self.builder, (self.records, record, value))
+
+
+@lower_builtin(operator.getitem, SparseTable, types.Integer)
+def _table_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    table, row = new(context, builder, sig.args[0], args[0]), new(context, builder, sig.return_type)
+    check_index(context, builder, args[1], table.size)
+    row.data, row.size, row.index, row.v = table.data, table.width, table.index, args[1]
+    return row._getvalue()
+
+
+@lower_builtin(operator.getitem, SparseRow, types.Integer)
+def _read(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    row = _Parts(context, builder, sig.args[0], args[0])
+    check_index(context, builder, args[1], row.struct.size)
+    return row.read(row.call(record_of, args[1]))
+
+
+@lower_builtin(operator.setitem, SparseRow, types.Integer, types.Number)
+def _write(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+    row = _Parts(context, builder, sig.args[0], args[0])
+    check_index(context, builder, args[1], row.struct.size)
+    record = row.call(record_of, args[1])
+    with builder.if_else(builder.icmp_signed("!=", record, WORD(0))) as (has_record, has_none):
+        with has_record:
+            row.write(record, args[2])
+        with has_none:
+            differ = context.get_function(operator.ne, types.boolean(row.kind.value, row.kind.value))
+            with builder.if_then(differ(builder, (row.read(WORD(0)), args[2]))):
+                row.write(row.call(add_record, args[1]), args[2])
+    return context.get_dummy_value()
+
+
+@intrinsic
+def is_nearly_full(typing: Any, table: Any) -> Any:
+    """Whether two more rules might fill the pool of this table."""
+
+    def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+        flag = _Parts(context, builder, sig.args[0], args[0]).counter(NEARLY_FULL)
+        return builder.icmp_signed("!=", flag, WORD(0))
+
+    return types.boolean(table), build
+
+
+# --- `where` and `where_not`
+
+
+class Search(types.SimpleIteratorType):
+    """A loop over the places of such a row that hold a value of this type (`equal`), or any other value."""
+
+    def __init__(self, row: Any, value: Any, equal: bool) -> None:
+        self.row, self.value, self.equal = row, value, equal
+        super().__init__(f"Search({row}, {value}, {equal})", types.intp)
+
+
+@register_model(Search)
+class _SearchModel(models.StructModel):
+    def __init__(self, manager: Any, kind: Search) -> None:
+        parts = [("row", kind.row), ("value", kind.value)]
+        parts += [("begin", types.EphemeralPointer(types.intp)), ("end", types.intp)]
+        super().__init__(manager, kind, parts)
+
+
+def _provide(loop: type[where], equal: bool) -> None:
+    @type_callable(loop)
+    def _type(context: Any) -> Any:
+        def typer(row: Any, value: Any, begin: Any = None, end: Any = None) -> Search | None:
+            if isinstance(row, Row | SparseRow) and isinstance(value, types.Integer | types.Float):
+                return Search(row, types.int64 if isinstance(value, types.Integer) else types.float64, equal)
+            return None
+
+        return typer
+
+    @lower_builtin(loop, types.Any, types.Number)
+    @lower_builtin(loop, types.Any, types.Number, types.Integer)
+    @lower_builtin(loop, types.Any, types.Number, types.Integer, types.Integer)
+    def _begin(context: Any, builder: Any, sig: Any, args: Any) -> Any:
+        search = new(context, builder, sig.return_type)
+        size = new(context, builder, sig.args[0], args[0]).size
+        given = [
+            context.cast(builder, x, kind, types.intp) for x, kind in zip(args[2:], sig.args[2:], strict=True)
+        ]
+        begin, end = *given, *(WORD(0), size)[len(given) :]
+        begin = builder.select(builder.icmp_signed("<", begin, WORD(0)), WORD(0), begin)
+        search.row, search.begin = args[0], cgutils.alloca_once_value(builder, begin)
+        search.end = builder.select(builder.icmp_signed("<", end, size), end, size)
+        search.value = context.cast(builder, args[1], sig.args[1], sig.return_type.value)
+        return search._getvalue()
+
+
+_provide(where, True)
+_provide(where_not, False)
+
+
+@lower_builtin("iternext", Search)
+@iternext_impl(RefType.UNTRACKED)
+def _next(context: Any, builder: Any, sig: Any, args: Any, result: Any) -> None:
+    kind, search = sig.args[0], new(context, builder, sig.args[0], args[0])
+    given: list[tuple[Any, Any]] = [(kind.row, search.row)]
+    function: Any = _next_in_row
+    if isinstance(kind.row, SparseRow):
+        row, function = _Parts(context, builder, kind.row, search.row), _next_in_records
+        given = [(INDEX, row.index), (row.kind, row.records), (types.intp, row.struct.v)]
+    given += [
+        (kind.value, search.value),
+        (types.boolean, context.get_constant(types.boolean, kind.equal)),
+        (types.intp, builder.load(search.begin)),
+        (types.intp, search.end),
+    ]
+    argument_types, arguments = zip(*given, strict=True)
+    i = context.compile_internal(builder, function, types.intp(*argument_types), arguments)
+    builder.store(builder.add(i, WORD(1)), search.begin)
+    result.set_valid(builder.icmp_signed("<", i, search.end))
+    result.yield_(i)
