@@ -322,6 +322,16 @@ test('the ring of one of four runs is legible beside the code @slow', async ({ p
   }
 })
 
+test('the headline stays beside the code at every size @slow', async ({ page }) => {
+  await openFigure(page)
+  await page.keyboard.press('v')
+  await expect(button(page, 'Edit')).toBeVisible()
+  for (const [width, height] of SIZES) {
+    await page.setViewportSize({ width, height })
+    await expect(page.getByTestId('stopwatch').locator('b')).toBeVisible()
+  }
+})
+
 test('the ring has the room of the stage beside the code @slow', async ({ page }) => {
   await openFigure(page)
   await page.getByTestId('swap').click()

@@ -53,6 +53,7 @@ export function findingOf(shown: Shown): Answer {
   })
   const of = `of ${plural(runs, 'run')}`
   const soFar = covered < done ? `So far, from ${count(covered)} of these runs` : 'So far'
+  if (state === 'pending' && done === runs) return instead(`Summarising ${plural(runs, 'run')}`, soFar)
   if (state === 'pending') return instead(`No answer yet, after ${count(done)} ${of}`, soFar)
   if (state === 'stopped') return instead(`No answer: stopped after ${count(done)} ${of}`, soFar)
   if (failed) return instead(`No final answer: ${count(failed)} ${of} failed`, 'Without them')

@@ -1,6 +1,6 @@
 /** Opens the run of a dot, shortly before its worst moment, and compares its digest. */
 import { asProblem } from '../wire/api'
-import { clock, capitalise } from '../util/format'
+import { clock } from '../util/format'
 import { opening } from '../state/open.svelte'
 import { asScenario } from '../run/scenario'
 import type { SweepRun } from '../wire/messages.gen'
@@ -19,7 +19,7 @@ export async function openRun(result: Result, run: SweepRun): Promise<void> {
   const moment =
     run.worst_s === null
       ? ''
-      : `${capitalise(run.worst_why ?? 'its worst moment')} at ${clock(run.worst_s, 2)}.`
+      : `The run was opened just before its worst moment, ${clock(run.worst_s, 2)}${run.worst_why ? ` (${run.worst_why})` : ''}.`
   const warning = `Engine ${run.engine} measured this dot. This engine may simulate the run differently. Run the sweep again to get matching results.`
   try {
     await opening.beginAt(asScenario(run.document), Math.max(0, (run.worst_s ?? 0) - BEFORE_S), run.digest, {

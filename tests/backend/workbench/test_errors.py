@@ -27,7 +27,7 @@ MISTAKES = [
     (FIRST, "k = m.hops", 26, "m has no hops", "channel, publication"),
     (SEND, "net.brodcast(v, m)", 31, "net has no brodcast", "Write broadcast"),
     (SEND, "st.flood.seen[v].add(k)", 31, "st.flood.seen[v] is a list", "st.flood.seen[v][x % 256] = x"),
-    (SEND, "m.channel = 1", 31, "cannot be changed", "messages"),
+    (SEND, "m.channel = 1", 31, "cannot be changed", "send a copy"),
     ("% 256", "% 256 + 300", 27, "st.flood.seen[v] has no entry 301: its entries are 0 to 255", "index"),
     ("% 256", "/ 256", 27, "needs a whole number", "//"),
     ("% 256", "% v", 26, "divides by 0", "max(1, x)"),

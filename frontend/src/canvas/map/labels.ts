@@ -165,8 +165,8 @@ function paintLeader(ctx: CanvasRenderingContext2D, scene: Scene, node: number, 
   ctx.roundRect(left, box.top, right - left, box.bottom - box.top, HALO)
   ctx.fillStyle = color.paper
   ctx.fill()
-  ctx.strokeStyle = color.focus
-  ctx.lineWidth = 1.4
+  ctx.strokeStyle = color.ink
+  ctx.lineWidth = 1.2
   ctx.stroke()
 }
 
