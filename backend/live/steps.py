@@ -9,7 +9,7 @@ from backend.live.track import Track
 from backend.live.why import Past, shown_files
 from engine.core.errors import ScenarioError
 from engine.run.code.files import Files
-from engine.run.code.step import Step, trace_step
+from engine.run.code.step import Step, trace_failure, trace_step
 from engine.run.run import Run
 
 
@@ -21,16 +21,19 @@ class StepQuestion:
     past: Past
     files: Files
     answer: dict[str, Any] | tuple[Any, ...] | None = None
+    mistake: tuple[Any, ...] | None = None
+    """The arguments of the error with which a rule has stopped the run."""
 
     def find(self) -> dict[str, Any]:
         """The answer; for one worker thread at a time. Raises ScenarioError."""
         if self.answer is None:
             try:
-                self.answer = trace_step(self.past.start, self.step, self.files)
+                trace = trace_failure if self.mistake else trace_step
+                self.answer = trace(self.past.start, self.step, self.files) or self.mistake
             except ScenarioError as error:
                 self.answer = error.path, error.value, error.allowed, error.problem
-        if isinstance(self.answer, tuple):
-            raise ScenarioError(*self.answer)
+        if not isinstance(self.answer, dict):
+            raise ScenarioError(*self.answer or ())
         return self.answer
 
 
@@ -40,10 +43,11 @@ _latest: WeakKeyDictionary[Run, StepQuestion] = WeakKeyDictionary()
 def step_question(track: Track) -> StepQuestion:
     """To be asked in the session's turn. While time passes there is no step, and nothing is replayed."""
     run, step = track.run, Step.latest(track.run)
-    if run not in _latest or _latest[run].step != step:
-        _latest[run] = StepQuestion(step, Past(track.present.scenario, track.snapshots), shown_files(track))
+    error = vars(run).get("mistake")
+    mistake = error and (error.path, error.value, error.allowed, error.problem)
+    if run not in _latest or (_latest[run].step, _latest[run].mistake) != (step, mistake):
+        past = Past(track.present.scenario, track.snapshots)
+        _latest[run] = StepQuestion(step, past, shown_files(track), mistake=mistake)
     if track.shared.playback.state in (State.PLAYING, State.STEPPING):
         return replace(_latest[run], answer=step.untraced())
-    if error := vars(run).get("mistake"):  # a rule has raised, so the step has no end
-        return replace(_latest[run], answer=(error.path, error.value, error.allowed, error.problem))
     return _latest[run]

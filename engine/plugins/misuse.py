@@ -126,6 +126,8 @@ class _Function:
             match x:
                 case ast.Call(ast.Attribute(_, "unicast"), [_, to, _]) if self._is_node(to):
                     yield x.lineno, f"{ast.unparse(to)} is a node, but a slot is needed here", TAKES_A_SLOT
+                case ast.Call(ast.Attribute(_, "unicast"), [_, ast.Constant(str(name)), _]):
+                    yield x.lineno, f"{name!r} is a text, but a slot is needed here", TAKES_A_SLOT
                 case ast.Compare(left, [ast.Eq() | ast.NotEq() | ast.In() | ast.NotIn()], [right]):
                     yield from self._unlike(left, right)
                 case ast.Call(ast.Attribute(row, method)) if method in GROWS and not shrinks:

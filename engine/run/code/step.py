@@ -48,14 +48,7 @@ class Step:
 
 def trace_step(start: Callable[[float], Run], step: Step, files: Files) -> dict[str, Any]:
     """What ran in a step, as plain data. `start` gives a copy of the run at a time or before it. Raises ScenarioError."""
-    before = nextafter(step.t, -inf)
-    run = start(before)
-    if step.end.events - run.events > MOST_EVENTS:
-        problem = "the run would have to be replayed for too long"
-        raise ScenarioError("step", step.t, "a smaller network, or an earlier moment", problem)
-    if run.now < before:
-        run.advance(before)
-    run.leave_compiled(judged=False)
+    run = _before(start, step)
     begin = step.begin or run.progress
     _step_to(run, step.t, begin.events)
     calls = _Calls(run, files, begin.events)
@@ -66,6 +59,44 @@ def trace_step(start: Callable[[float], Run], step: Step, files: Files) -> dict[
     commands = (run.event(index)[1].do for index in run.applied[begin.commands : step.end.commands])
     found = {"commands": list(dict.fromkeys(commands)), "calls": calls.found, "more_calls": calls.more}
     return step.untraced() | found
+
+
+def trace_failure(start: Callable[[float], Run], step: Step, files: Files) -> dict[str, Any] | None:
+    """The call of a rule that has stopped the run, as far as it got; None: a replay does not fail. Raises ScenarioError."""
+    run = _before(start, step)
+    if (since := _events_before_error(run, step.t)) is None:
+        return None
+    run = _before(start, step)
+    _step_to(run, step.t, since)
+    calls = _Calls(run, files, since)
+    with unfused(calls.sim):
+        _events_before_error(run, step.t)
+    return step.untraced() | {"calls": calls.found[-1:]} if calls.has_failed else None
+
+
+def _before(start: Callable[[float], Run], step: Step) -> Run:
+    """An interpreted copy of the run just before the moment of a step."""
+    before = nextafter(step.t, -inf)
+    run = start(before)
+    if step.end.events - run.events > MOST_EVENTS:
+        problem = "the run would have to be replayed for too long"
+        raise ScenarioError("step", step.t, "a smaller network, or an earlier moment", problem)
+    if run.now < before:
+        run.advance(before)
+    run.leave_compiled(judged=False)
+    return run
+
+
+def _events_before_error(run: Run, t: float) -> int | None:
+    """Step through time t, and return the number of events before the step that raises; None: no step does."""
+    while run.now <= t:
+        events = run.events
+        try:
+            if not run.step_event():
+                break
+        except ScenarioError:
+            return events
+    return None
 
 
 def _step_to(run: Run, t: float, events: int) -> None:
@@ -80,6 +111,7 @@ class _Calls:
     def __init__(self, run: Run, files: Files, since: int) -> None:
         self.found: list[dict[str, Any]] = []
         self.more = 0
+        self.has_failed = False
         self.simulation = run.simulation.interpreted()
         self.sim = sim = self.simulation.sim
         self._files, self._since = files, since
@@ -115,10 +147,14 @@ class _Calls:
             call["neighbours"] = [self._id(w) for w in self.sim.peers[v]]
             call |= self._received(v, cause, *received) if received else {}
             state = NodeState(self.sim, v)
-            with recorded(self._files.of_frame) as lines:
-                handler(st, net, v, *received)
-            place = self._files.place_of_rule(rule) if lines else None
-            self.found.append(call | {"rule": _plain(place)} | self._effects(v, lines, state))
+            self.has_failed = True
+            try:
+                with recorded(self._files.of_frame) as lines:
+                    handler(st, net, v, *received)
+                self.has_failed = False
+            finally:
+                place = self._files.place_of_rule(rule) if lines else None
+                self.found.append(call | {"rule": _plain(place)} | self._effects(v, lines, state))
 
         return handle
 

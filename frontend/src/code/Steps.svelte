@@ -22,6 +22,8 @@
   const sentence = $derived.by(() => {
     if (stepping.message) return stepping.message
     if (pointed) return pointed.caption
+    if (call && trial.runsTried && trial.mistake?.line && run.state?.stopped)
+      return `The run stopped at an error in line ${trial.mistake.line}. ${callText(call, name)}`
     if (call) return callText(call, name)
     if (typeof trace === 'string' && trial.runsTried && trial.mistake?.line)
       return `The run stopped at an error in line ${trial.mistake.line}.`
@@ -33,11 +35,16 @@
   })
 
   // The map marks the node as it marks those of a lesson.
+  let own: string[] = []
+  let before: readonly string[] = []
   $effect(() => {
     if (!call) return
-    const [before, own] = [untrack(() => ui.pointed), [call.node]]
-    ui.pointed = own
-    return () => queueMicrotask(() => ui.pointed === own && (ui.pointed = before))
+    // The mark of the previous call is removed only later, and must not return after this call.
+    const marked = untrack(() => ui.pointed)
+    if (marked !== own) before = marked
+    const mine = (own = [call.node])
+    ui.pointed = mine
+    return () => queueMicrotask(() => ui.pointed === mine && (ui.pointed = before))
   })
 </script>
 

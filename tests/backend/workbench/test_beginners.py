@@ -183,6 +183,7 @@ ROWS = f'from ringcast.declare import *\n{IN_CLASS}seen: Annotated[Table[int], "
     ("helper", "rule", "problem"),
     [
         *(("", f"st.flood.seen[v] = {x}", "is a whole row") for x in ("NONE", "-1", "j", "v", "m.publication % 4")),
+        ("", "net.unicast(v, 'b', m)", "a slot is needed"),
         ("", "print(v == 'b')", "never equals a text"),
         ("", "[st.flood.seen[c] for c in range(4)]", "must be the node v"),
         ("def f(st, net, v, k):\n    k = net.sender(v, k); w = k; return w == v", "f(st, net, v, j)", None),
@@ -254,10 +255,24 @@ def test_a_stopped_storm_counts_all_that_has_happened_however_it_was_sliced(sand
         before.advance(before.now, 1)
 
 
-def test_the_step_of_a_stopped_storm_is_its_error(sandbox):
-    sandbox.load(NO_STOP)
-    answer = sandbox.ask("GET", f"sessions/{sandbox.play(GRID)}/step", status=422)
-    assert "message storm" in answer["error"]["message"]
+@pytest.mark.parametrize(
+    "text",
+    [
+        NO_STOP,
+        SOURCE.replace("net.broadcast(v, m)", "net.broadcast(v, m); 1 // (v - 3)"),
+        SOURCE.replace("net.broadcast(v, m)", "1 / 0"),
+    ],
+    ids=["storm", "second receiver of a broadcast", "publisher"],
+)
+def test_the_step_of_a_stopped_run_is_the_call_that_has_failed(sandbox, text):
+    sandbox.load(text)
+    session = sandbox.play(GRID)
+    mistake = sandbox.ask("GET", "workbench/output")["mistake"]
+    (call,) = sandbox.ask("GET", f"sessions/{session}/step")["calls"]
+    assert f"(at node {call['node']})" in mistake["message"]
+    assert mistake["line"] in call["lines"][0]["lines"]
+    assert call["tables"]
+    assert sandbox.ask("GET", "workbench/output")["mistake"] == mistake
 
 
 @pytest.mark.parametrize(
