@@ -18,7 +18,7 @@ from urllib.request import urlopen
 
 import psutil
 
-from engine.compiled.cache import home
+from engine.compiled.location import home
 from engine.core.errors import ScenarioError
 from engine.documents.locations import output_path
 from spark_batch.java import java_home, java_options, locale_variables, spark_home

@@ -1,6 +1,6 @@
 """Compiles the protocols in the background, so that the first sweep need not wait for it.
 
-That takes half a minute a protocol, once a machine. It runs in a process of its own with low priority, which ends with
+That takes 5 to 20 s for each protocol, once a machine. It runs in a process of its own with low priority, which ends with
 the server.
 """
 

@@ -9,9 +9,7 @@ The cache only saves time. Whatever is missing or damaged is made again, and a r
 
 import os
 import shutil
-import stat
 import sys
-import tempfile
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack, suppress
 from contextvars import ContextVar
@@ -20,13 +18,11 @@ from types import ModuleType
 from typing import Any
 
 import numba
-from filelock import FileLock
 from numba.extending import register_jitable
-from platformdirs import user_cache_path
 
 from engine.compiled import inlining, machine_code
 from engine.compiled.fingerprint import fingerprint
-from engine.documents.locations import local_path
+from engine.compiled.location import home as home
 
 MAX_FOLDERS = 200  # of about 1 MB; the least recently used are removed
 MARK = ".ringcast-cache"
@@ -41,32 +37,6 @@ checks_indices = ContextVar("checks_indices", default=BOUNDS)
 used: set[Path] = set()
 """The folders that this process has asked for."""
 _callable: dict[int, Callable[..., Any]] = {}
-
-
-def home() -> Path:
-    """The folder of the cache: RINGCAST_CACHE, or the user's own; a temporary folder if that is not writable."""
-    named = os.environ.get("RINGCAST_CACHE")
-    base = local_path(named, "RINGCAST_CACHE") if named else user_cache_path("ringcast", appauthor=False)
-    try:
-        base.mkdir(parents=True, exist_ok=True)
-        with tempfile.TemporaryFile(dir=base):
-            return base
-    except OSError:
-        with suppress(OSError):
-            return _temporary()
-        return base  # nothing is writable, but what is there may still be readable
-
-
-def _temporary() -> Path:
-    """A temporary folder that nobody else can write to, because its content is executed."""
-    if sys.platform != "win32":
-        base = Path(tempfile.gettempdir()) / f"ringcast-{os.getuid()}"
-        with suppress(OSError):
-            base.mkdir(mode=0o700, exist_ok=True)
-            status = base.lstat()
-            if stat.S_ISDIR(status.st_mode) and status.st_uid == os.getuid() and not status.st_mode & 0o022:
-                return base
-    return Path(tempfile.mkdtemp(prefix="ringcast-"))
 
 
 def folder(*roots: object) -> Path:
@@ -147,15 +117,19 @@ def compiled(
     """
     checked, place = checked or BOUNDS, place or folder(function, checked, options)
     dispatcher = numba.njit(nogil=True, boundscheck=checked, **options)(function)
-    dispatcher._cache = machine_code.MachineCode(function, place)
+    dispatcher._cache = files = machine_code.MachineCode(function, place)
     compile_all = inlining.outermost(dispatcher).compile
 
     def compile_(signature: Any) -> Any:
         if place in used:
             _prepare(place)  # the cache may have been deleted since
         with ExitStack() as held:
-            with suppress(OSError, NotImplementedError):  # without locks, two processes may do the same work
-                held.enter_context(FileLock(place / LOCK))
+            if not files.holds(signature, dispatcher.targetctx):
+                from filelock import FileLock  # takes as long as loading the code
+
+                # Without locks, two processes may do the same work.
+                with suppress(OSError, NotImplementedError):
+                    held.enter_context(FileLock(place / LOCK))
             held.callback(checks_indices.reset, checks_indices.set(checked))
             return compile_all(signature)
 

@@ -19,6 +19,8 @@ from numba.core.caching import NullCache
 from numba.core.compiler import CompileResult
 from numba.core.serialize import dumps
 
+from engine.compiled import inlining
+
 SUFFIX = ".nbc"
 CHECKSUM_BYTES = 16
 
@@ -33,6 +35,10 @@ class MachineCode(NullCache):
     def cache_path(self) -> str:
         """The folder."""
         return str(self.place)
+
+    def holds(self, signature: Any, context: Any) -> bool:
+        """Whether the function has been compiled for this signature, and its file is intact."""
+        return _verified(self._file(signature, context.codegen())) is not None
 
     def load_overload(self, signature: Any, context: Any) -> Any:
         """The compiled function, or None if it has to be compiled.
@@ -51,7 +57,10 @@ class MachineCode(NullCache):
     def save_overload(self, signature: Any, result: Any) -> None:
         """Keep a compiled function, unless it contains addresses that are valid only in this process."""
         if not (result.lifted or result.library.has_dynamic_globals):
-            path, content = self._file(signature, result.codegen), dumps((signature, result._reduce()))
+            path, content = (
+                self._file(signature, result.codegen),
+                dumps((signature, inlining.reduced(result))),
+            )
             write(path, _checksum(path, content) + content)
 
     def _file(self, signature: Any, codegen: Any) -> Path:

@@ -34,7 +34,6 @@ from numba.extending import (
     register_model,
     unbox,
 )
-from numba.np import arrayobj
 from numba.np.numpy_support import from_dtype
 from numpy.typing import NDArray
 
@@ -500,7 +499,7 @@ def _converted(context: Any, builder: Any, kind: Any, value: Any) -> Any:
         )
     if inside is kind:
         return value
-    array, result = arrayobj.make_array(kind)(context, builder, value), new(context, builder, inside)
+    array, result = context.make_array(kind)(context, builder, value), new(context, builder, inside)
     result.data = builder.bitcast(array.data, BYTE)
     sizes = cgutils.unpack_tuple(builder, array.shape, kind.ndim)
     result.size = sizes[0]

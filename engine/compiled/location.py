@@ -1,0 +1,38 @@
+"""Where the cache of compiled code is. This module does not import numba, which takes a third of a second."""
+
+import os
+import stat
+import sys
+import tempfile
+from contextlib import suppress
+from pathlib import Path
+
+from platformdirs import user_cache_path
+
+from engine.documents.locations import local_path
+
+
+def home() -> Path:
+    """The folder of the cache: RINGCAST_CACHE, or the user's own; a temporary folder if that is not writable."""
+    named = os.environ.get("RINGCAST_CACHE")
+    base = local_path(named, "RINGCAST_CACHE") if named else user_cache_path("ringcast", appauthor=False)
+    try:
+        base.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryFile(dir=base):
+            return base
+    except OSError:
+        with suppress(OSError):
+            return _temporary()
+        return base  # nothing is writable, but what is there may still be readable
+
+
+def _temporary() -> Path:
+    """A temporary folder that nobody else can write to, because its content is executed."""
+    if sys.platform != "win32":
+        base = Path(tempfile.gettempdir()) / f"ringcast-{os.getuid()}"
+        with suppress(OSError):
+            base.mkdir(mode=0o700, exist_ok=True)
+            status = base.lstat()
+            if stat.S_ISDIR(status.st_mode) and status.st_uid == os.getuid() and not status.st_mode & 0o022:
+                return base
+    return Path(tempfile.mkdtemp(prefix="ringcast-"))
