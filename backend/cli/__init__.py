@@ -5,6 +5,7 @@ our own, and when `check` finds a failure. `-` is standard input or output.
 """
 
 import argparse
+import atexit
 import errno
 import gc
 import os
@@ -71,6 +72,10 @@ def _configure_process(argv: Sequence[str]) -> None:
     """Change the settings of the whole process, which only the `ringcast` command may do."""
     # Runs hold many objects for long, so frequent collections only cost time.
     gc.set_threshold(100_000, 20, 20)
+    if argv[:1] in (["run"], ["link"]):
+        gc.set_threshold(500_000)  # not before the program is loaded
+        os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # no engine needs its threads
+    atexit.register(gc.freeze)  # the last collections would take a sixth of a short command's time
     # Child processes must not import a user's engine.py from the working folder.
     os.environ["PYTHONSAFEPATH"] = "1"
     if hasattr(signal, "SIGPIPE") and argv[:1] != ["serve"]:

@@ -20,7 +20,6 @@ from engine.networks.explicit import Explicit
 from engine.networks.formats.range_offer import OFFER
 from engine.networks.link_trace import LinkTrace
 from engine.networks.topology import Topology
-from engine.scenario.read_file import open_file
 
 
 class Input(NamedTuple):
@@ -55,6 +54,8 @@ class Loaded(NamedTuple):
 
 def load_network(given: Input) -> Loaded:
     """The network in a file, or the built-in network of this name. Raises ScenarioError, Refusal."""
+    from engine.scenario.read_file import open_file  # and all formats, which a scenario does not need
+
     name, options = given.name, dict(given.options)
     range_m = options.pop("range_m", None)
     entry = next((entry for entry in catalogue() if entry.name == name), None)

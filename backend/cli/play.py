@@ -5,7 +5,6 @@ from __future__ import annotations
 import argparse
 import json
 import sys
-import threading
 import time
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack, redirect_stdout
@@ -18,10 +17,14 @@ from backend.cli.documents import list_formats, print_notes, print_reading
 from backend.cli.files import open_output, read_file
 from backend.cli.input_options import FileFlag, Given, add_options, by_file, lists_formats
 from backend.cli.inputs import Input, load_movements, load_network
+from backend.cli.switching import play_to_end
+from backend.cli.unwatched import CompilationNotice as CompilationNotice
+from backend.cli.unwatched import needs_layout as needs_layout
+from backend.cli.unwatched import start_run
 from backend.memory import available_bytes
-from backend.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
+from backend.terminal import clear_progress, gigabytes, seconds, show_progress
 from engine.core.deprecation import keep_constants
-from engine.core.errors import OutsideSubset, ScenarioError
+from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
 from engine.documents.locations import output_name
@@ -74,8 +77,7 @@ def add_to(commands: Any) -> None:
         "--engine",
         choices=("auto", "compiled", "interpreted"),
         default="auto",
-        help="auto (default) chooses the engine that finishes sooner; both give the same results, but only "
-        "interpreted writes traces",
+        help="auto (default) chooses the engine that finishes sooner; both give the same results",
     )
     run.add_argument(
         "--memory",
@@ -107,13 +109,14 @@ def _run(args: argparse.Namespace) -> int:
         raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
         scenario = read_scenario(args.file, args.topology, args.mobility, args.options)
-        run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine")
+        end_s = args.until or scenario.duration_s
+        run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine", end_s)
         write_trace = _ignore
         if args.trace:
             out = files.enter_context(open_output(args.trace))
             message_names = [m.name for m in run.protocol.messages]
 
-            def write_trace(records: list[Record]) -> None:
+            def write_trace(run: Run, records: list[Record]) -> None:
                 for record in records:
                     line = as_json(record, run.network.ids, message_names)
                     if record[0] == COMMAND and record[2] < 0:  # a command that is not in the document
@@ -121,7 +124,7 @@ def _run(args: argparse.Namespace) -> int:
                         line |= {"index": index, "event": event.model_dump(mode="json", by_alias=True)}
                     out.write(json.dumps(line, separators=(",", ":")) + "\n")
 
-        _play(run, args.until, write_trace)
+        run = _play(run, end_s, args.engine == "auto" and not args.trace, write_trace)
         report = files.enter_context(open_output(args.report))
         json.dump(run_report(run), report, indent=2, ensure_ascii=False)
         report.write("\n")
@@ -153,8 +156,9 @@ def _verdict(run: Run) -> list[str]:
 def _link(args: argparse.Namespace) -> int:
     from backend.http import share_links  # its models take a while to load
 
-    run = start_run(read_scenario(args.file), "none", "auto", "--engine")
-    _play(run, args.until, _ignore)
+    scenario = read_scenario(args.file)
+    end_s = args.until or scenario.duration_s
+    run = _play(start_run(scenario, "none", "auto", "--engine", end_s), end_s, auto=True)
     link = share_links.make_link(run)
     if args.question is not None:
         link = share_links.moment_link(link.fragment, args.question)
@@ -196,68 +200,26 @@ def read_scenario(
     return scenario
 
 
-def needs_layout(scenario: Scenario) -> bool:
-    """A layout takes long. It matters to a run only where nodes move, or the network changes."""
-    return scenario.mobility.moves or any(event.new_nodes or event.edits_network for event in scenario.events)
-
-
-def start_run(scenario: Scenario, trace: str, engine: str, option: str) -> Run:
-    """A run that nobody watches. Raises ScenarioError, which names the engine's `option`."""
-    with CompilationNotice() as notice, redirect_stdout(sys.stderr):
-        try:
-            return Run(
-                scenario, trace=trace, engine=engine, compiling=notice.begin, drawn=needs_layout(scenario)
-            )
-        except OutsideSubset as outside:
-            allowed = "auto or interpreted for this protocol"
-            raise ScenarioError(option, engine, allowed, "; ".join(outside.breaches)) from None
-
-
-class CompilationNotice:
-    """Says on standard error that a protocol is being compiled, and counts the seconds on a terminal."""
-
-    def __init__(self) -> None:
-        self._title, self._done = "", threading.Event()
-        self._thread = threading.Thread(target=self._count_seconds, daemon=True)
-
-    def begin(self, title: str) -> None:
-        """The protocol with this title is being compiled."""
-        self._title, self._start = title, time.monotonic()
-        print(f"Compiling {title} for this machine, once; usually 10 to 30 s", file=sys.stderr, flush=True)
-        self._thread.start()
-
-    def _count_seconds(self) -> None:
-        while is_terminal() and not self._done.wait(0.2):
-            show_progress(f"{time.monotonic() - self._start:.0f} s ")
-
-    def __enter__(self) -> CompilationNotice:
-        return self
-
-    def __exit__(self, *error: object) -> None:
-        self._done.set()
-        if self._title:
-            self._thread.join()
-            clear_progress()
-        if self._title and error[0] is None:
-            duration = time.monotonic() - self._start
-            print(f"Compiled {self._title} in {duration:.1f} s", file=sys.stderr, flush=True)
-
-
-def _ignore(records: list[Record]) -> None:
+def _ignore(run: Run, records: list[Record]) -> None:
     """Used instead of writing a trace."""
 
 
-def _play(run: Run, until: float | None, write_trace: Callable[[list[Record]], None]) -> None:
-    """Play to the end. Shows progress if that takes long."""
-    end = run.scenario.duration_s if until is None else until
+def _play(
+    run: Run, end_s: float, auto: bool, write_trace: Callable[[Run, list[Record]], None] = _ignore
+) -> Run:
+    """Play to the end, and return the run that got there. Shows progress if that takes long."""
     start = time.monotonic()
+
+    def show(run: Run) -> None:
+        write_trace(run, run.drain())
+        if time.monotonic() - start > SILENT_S:
+            show_progress(f"{run.now:,.1f} of {end_s:,.1f} s ({run.now / end_s:.0%}), {run.events:,} events ")
+
     with redirect_stdout(sys.stderr):  # a plug-in's rules may print
-        while not run.advance(end, EVENTS_PER_SLICE[run.engine]):
-            write_trace(run.drain())
-            if time.monotonic() - start > SILENT_S:
-                show_progress(f"{run.now:,.1f} of {end:,.1f} s ({run.now / end:.0%}), {run.events:,} events ")
-    write_trace(run.drain())
+        run = play_to_end(run, end_s, EVENTS_PER_SLICE, show, may_switch=auto)
+    write_trace(run, run.drain())
     clear_progress()
+    return run
 
 
 keep_constants(__name__, "backend.cli.inputs.Input", Source=ReleasedSource)

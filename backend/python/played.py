@@ -5,7 +5,9 @@ from functools import cached_property
 from typing import Any
 
 from backend.cli.check import PAGE
-from backend.cli.play import EVENTS_PER_SLICE, needs_layout, start_run
+from backend.cli.play import EVENTS_PER_SLICE
+from backend.cli.switching import play_to_end
+from backend.cli.unwatched import needs_layout, start_run
 from backend.memory import available_bytes
 from backend.python.documents import Request
 from backend.terminal import progress_bar
@@ -40,11 +42,15 @@ class Played:
         self._memory = available_bytes()
         with by_memory(self._memory):
             scenario, end_s, self._labels = read()
-            run = start_run(scenario, "none", engine, "engine")
+            run = start_run(scenario, "none", engine, "engine", end_s)
             with progress_bar(run.protocol.title, end_s) as bar:
-                while not run.advance(end_s, EVENTS_PER_SLICE[run.engine]):
-                    bar.update(run.now - bar.n)
-        self.run = run
+                self.run = play_to_end(
+                    run,
+                    end_s,
+                    EVENTS_PER_SLICE,
+                    lambda run: bar.update(run.now - bar.n),
+                    may_switch=engine == "auto",
+                )
 
     @cached_property
     def nodes(self) -> list[Hashable]:

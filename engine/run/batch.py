@@ -68,7 +68,7 @@ def run_batch(
     done, reporting = count(1), Lock()
 
     def play(parameters: Mapping[str, Any]) -> Row:
-        row = play_one(base, parameters, engine, judged=judged)
+        row = play_one(base, parameters, engine, judged=judged, runs=len(runs))
         if on_progress is not None:
             with reporting:  # otherwise another thread could report a higher count first
                 on_progress(next(done))
@@ -100,16 +100,19 @@ def play_one(
     judged: bool = True,
     pause: Callable[[Run], None] | None = None,
     metrics: Collection[str] = (),
+    runs: int = 1,
 ) -> Row:
     """Plays one run. `pause` is called every `SLICE` events; an exception from it ends the run.
 
     `metrics`: those that are needed. The row has others, too, but none that takes long.
+    `runs`: how many similar runs share the time that the engine auto needs to load or compile code.
     """
     row: Row = {**parameters, "digest": None, "events": None, "end_s": None, "error": None}
     try:
         scenario = load_scenario(varied(base, parameters))
+        planned_s = runs * scenario.duration_s
         with _setup_lock:
-            run = Run(scenario, trace="none", engine=engine, drawn=False, judged=judged)
+            run = Run(scenario, trace="none", engine=engine, drawn=False, judged=judged, planned_s=planned_s)
         while not run.advance(run.scenario.duration_s, None if pause is None else SLICE):
             assert pause is not None
             pause(run)

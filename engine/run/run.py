@@ -57,8 +57,9 @@ class Run(DeprecatedMembers):
 
     trace: which messages `drain` returns: none, publications, or all. The digest covers all messages in any case.
     engine: interpreted, compiled (many times faster), auto or live. The last two mean compiled, if the protocol
-    can be compiled: auto for a run that is long enough to be worth loading the code, live for one that `is_large`.
+    can be compiled: auto for a run that is worth loading or compiling the code, live for a run that `is_large`.
     A function instead of a name makes the simulation itself, as for a testbed of real processes.
+    planned_s: for auto, the virtual seconds that this run and similar runs will simulate; by default its duration.
     compiling: called with the protocol's title before its code is compiled, which takes some seconds, once a machine.
     drawn: whether nodes without a position get one; not needed for runs that nobody looks at, unless nodes know theirs.
     judged: whether wrong variables are counted. Without that, which can save most of the time, `layers` is empty.
@@ -78,6 +79,7 @@ class Run(DeprecatedMembers):
         drawn: bool = True,
         judged: bool = True,
         saved: dict[str, Any] | bytes | None = None,
+        planned_s: float | None = None,
     ) -> None:
         state = None
         if saved is not None:
@@ -85,7 +87,7 @@ class Run(DeprecatedMembers):
             engine = "compiled" if state["simulation"]["compiled"] else "interpreted"
         self.protocol = spec = protocol(scenario.protocol.name)  # `blames_plugin` reads it
         made = setup.Setup(scenario, state, drawn=drawn, judged=judged)
-        super().__init__(made, made.simulate(engine, compiling))
+        super().__init__(made, made.simulate(engine, compiling, planned_s))
         check_channels(scenario, spec, made.room)
         self._tree_setup = None
         if any(layer.waits_for_tree for layer in spec.layers):

@@ -22,6 +22,7 @@ from engine.run import snapshot
 from engine.run.checks import checked, most_subscriptions
 from engine.run.chosen_nodes import ChosenNodes
 from engine.run.depth_limit import first_limit
+from engine.run.engine_choice import WORTH_LOADING, Code
 from engine.run.environment import Model
 from engine.run.live_network import LiveNetwork
 from engine.run.memory import check_memory, parts_of
@@ -33,7 +34,7 @@ from engine.scenario.schedule import Schedule
 
 NODES_PER_SAMPLE = 400  # larger networks are judged less often than the radio's `sample_s`, in proportion
 RAREST_SAMPLES = 50  # times `sample_s`; else the largest networks would not be judged for minutes
-WORTH_COMPILING = 300_000  # events; below this the interpreted engine has ended before the code is loaded
+WORTH_COMPILING = WORTH_LOADING  # its name in 2.1.0
 LARGE_NODES = 2_000  # with more, the interpreted engine does not keep up with the clock for long
 HAS_NUMBA = find_spec("numba") is not None  # else there is no compiled engine, as in a browser
 CHANNELS = 8  # room for them, where the protocol has no parameter for that
@@ -118,7 +119,10 @@ class Setup:
         )
 
     def simulate(
-        self, engine: str | Callable[[Model], Simulation], compiling: Callable[[str], None] | None
+        self,
+        engine: str | Callable[[Model], Simulation],
+        compiling: Callable[[str], None] | None,
+        planned_s: float | None = None,
     ) -> Simulation:
         """The simulation on the chosen engine."""
         movement, planned, nodes = self.movement, self.schedule.planned, len(self.network.ids)
@@ -138,18 +142,33 @@ class Setup:
         if not isinstance(engine, str):
             self.check_memory(compiled=False)
             return engine(model)
-        is_long = self.events_per_s * self.scenario.duration_s > WORTH_COMPILING or nodes > MAX_NODES
-        pays = (engine == "auto" and is_long) or (engine == "live" and self.is_large)
-        if engine == "compiled" or (pays and spec.compiled and HAS_NUMBA):
+        code = Code.of(spec, self.scenario.radio)
+        events = self.events_per_s * (self.scenario.duration_s if planned_s is None else planned_s)
+        weighs = engine == "auto" and nodes <= MAX_NODES
+        wanted = spec.compiled and HAS_NUMBA and (engine == "auto" or (engine == "live" and self.is_large))
+
+        def before_compiling(title: str) -> None:
+            code.note_missing()
+            if weighs and not code.pays(events):
+                raise OutsideSubset(title, ["compiling would take longer than the run"])
+            if compiling is not None:
+                compiling(title)
+
+        if engine == "compiled" or (wanted and (not weighs or code.pays(events))):
             self.check_memory(compiled=True)
-            # Importing numba takes half a second, so only runs that need it do.
+            # Importing numba takes a third of a second, so only runs that need it do.
             from engine.run.compiled_simulation import CompiledSimulation
 
             try:
-                return CompiledSimulation(model, self.sample_s, compiling)
+                simulation = CompiledSimulation(model, self.sample_s, before_compiling)
             except OutsideSubset:
                 if engine == "compiled":
                     raise
+            else:
+                code.note_loaded(simulation.sim.stack.place)
+                return simulation
+        if weighs:
+            code.note_interpreted(events)
         self.check_memory(compiled=False)
         return InterpretedSimulation(model)
 

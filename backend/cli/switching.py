@@ -1,0 +1,141 @@
+"""The engine `auto` during a run: it watches the clock, and changes to the compiled engine when that finishes sooner.
+
+The compiled engine starts again from the beginning. That takes a small part of the time that the run has had, and
+gives the same results. While another core is free, a second process compiles and the interpreted engine goes on, so
+the run ends with whichever is ready first.
+"""
+
+import atexit
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from backend.cli.unwatched import needs_layout, start_run
+from backend.terminal import clear_progress, is_terminal
+from engine.core.errors import Interruption, OutsideSubset, ScenarioError
+from engine.run.engine_choice import Code, Place
+from engine.run.run import Run
+from engine.run.setup import HAS_NUMBA
+from engine.scenario.scenario import Scenario, as_document
+
+READY_S: dict[Place, float] = {"loaded": 0.1, "cached": 0.5, "missing": 10.0}
+"""About how long the compiled engine needs to get ready."""
+BACKGROUND_S = 4.0
+"""No protocol is compiled sooner, so a shorter run starts no second process."""
+REPLAY = 0.15
+"""About which share of the time so far the compiled engine needs to catch up."""
+HINT_S = 2.0
+"""After a longer interpreted run, the user learns how to compile."""
+MEASURE_S = 0.05
+"""The speed of a run is measured over at least this time."""
+MEASURE_EVENTS = 2_000
+
+_compilers: dict[Code, subprocess.Popen[bytes]] = {}
+"""They go on after their run, for later runs of this process, and end with this process."""
+
+
+def play_to_end(
+    run: Run, end_s: float, slices: Mapping[str, int], show: Callable[[Run], object], *, may_switch: bool
+) -> Run:
+    """Play to `end_s`, and return the run that got there: `run`, or with `may_switch` its compiled replacement.
+
+    slices: by engine, the events between two calls of `show`. Raises: ScenarioError
+    """
+    if may_switch and run.engine == "interpreted" and run.protocol.compiled and HAS_NUMBA:
+        run = _interpret(run, end_s, slices[run.engine], show)
+    while not run.advance(end_s, slices[run.engine]):
+        show(run)
+    return run
+
+
+def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object]) -> Run:
+    """Play until the end, until the compiled engine takes over, or until it is clear that it cannot."""
+    code = Code.of(run.protocol, run.scenario.radio)
+    start = measured = time.perf_counter()
+    measured_at, left_s, shown = run.now, 0.0, 0
+    while not run.advance(end_s, min(events, MEASURE_EVENTS)):
+        if run.events - shown >= events:
+            show(run)
+            shown = run.events
+        now = time.perf_counter()
+        if now - measured < max(MEASURE_S, (now - start) / 50) or run.now == measured_at:
+            continue
+        # The lower of two projections counts, so that a single burst of messages decides nothing.
+        latest_s = (now - measured) / (run.now - measured_at) * (end_s - run.now)
+        expected_s, left_s = min(left_s, latest_s) - REPLAY * (now - start), latest_s
+        try:
+            if (compiled := _take_over(run, code, expected_s)) is not None:
+                return compiled
+        except (OutsideSubset, ScenarioError):  # also if its arrays need too much memory
+            return run
+        measured, measured_at = time.perf_counter(), run.now
+    if time.perf_counter() - start > HINT_S and is_terminal() and _is_ahead_of_time(run, code):
+        clear_progress()
+        print(f"After `ringcast compile {code.protocol}`, runs like this one are faster", file=sys.stderr)
+    return run
+
+
+def _is_ahead_of_time(run: Run, code: Code) -> bool:
+    """Whether `ringcast compile` would make the code that this run has lacked."""
+    return run.protocol.origin is None and not code.shares_medium and code.place() == "missing"
+
+
+def _take_over(run: Run, code: Code, left_s: float) -> Run | None:
+    """A new run on the compiled engine, if that finishes sooner than `left_s`. Raises: OutsideSubset, ScenarioError"""
+    if left_s <= READY_S["loaded"]:
+        return None
+    if (place := code.place()) != "missing":
+        if left_s <= READY_S[place]:
+            return None
+        with suppress(_NotCompiled):
+            drawn = needs_layout(run.scenario)
+            return Run(run.scenario, trace="none", engine="compiled", compiling=_refuse, drawn=drawn)
+    # A second process would not know a plug-in that a program has registered.
+    if code not in _compilers and left_s > BACKGROUND_S and run.protocol.origin is None and _cores() > 1:
+        with suppress(OSError):
+            _compilers[code] = _start_compiler(run.scenario)
+    if left_s <= READY_S["missing"] or (code in _compilers and _compilers[code].poll() is None):
+        return None
+    clear_progress()
+    return start_run(run.scenario, "none", "compiled", "engine")
+
+
+class _NotCompiled(Interruption):
+    """The cache does not hold the code after all."""
+
+
+def _refuse(title: str) -> None:
+    raise _NotCompiled
+
+
+def _cores() -> int:
+    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+
+
+def _start_compiler(scenario: Scenario) -> subprocess.Popen[bytes]:
+    """A process that fills the cache by simulating the first instant of the scenario."""
+    words = ("-P", "-m", "backend.cli", "run", "-", "--engine", "compiled", "--until", "1e-9")
+    path = os.pathsep.join(filter(None, (str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH"))))
+    with tempfile.TemporaryFile() as document:
+        document.write(json.dumps(as_document(scenario)).encode())
+        document.seek(0)
+        process = subprocess.Popen(
+            [sys.executable, *words],
+            stdin=document,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+            env={**os.environ, "PYTHONPATH": path},
+        )
+    atexit.register(_end, process)
+    return process
+
+
+def _end(process: subprocess.Popen[bytes]) -> None:
+    process.kill()
+    process.wait()

@@ -1,0 +1,150 @@
+"""The engine auto: its choice before a run, and its change to the compiled engine during a run."""
+
+import subprocess
+import sys
+from collections import Counter
+from itertools import count
+from types import SimpleNamespace
+
+import pytest
+
+from backend.cli import switching
+from engine.compiled.codegen import Stack
+from engine.run import engine_choice
+from engine.run.batch import run_batch
+from engine.run.engine_choice import Code
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+DOCUMENT = {
+    "version": 1,
+    "topology": {"kind": "geometric", "n": 20, "mean_degree": 6},
+    "protocol": {"name": "psvr"},
+    "duration_s": 20.0,
+    "workload": {"publishers": 2, "subscribers": 4, "start_s": 10},
+}
+SCENARIO, CODE = load_scenario(DOCUMENT), Code("psvr", "", False)
+SLICES = {"interpreted": 500, "compiled": 500}
+
+
+@pytest.fixture(autouse=True)
+def new_process(monkeypatch):
+    """The cache holds the code, but this process has not loaded it."""
+    monkeypatch.setattr(engine_choice, "_loaded", set())
+    Run(SCENARIO, engine="compiled")
+    monkeypatch.setattr(engine_choice, "_loaded", set())
+    monkeypatch.setattr(engine_choice, "_interpreted", Counter())
+    monkeypatch.setattr(switching, "_compilers", {})
+
+
+@pytest.fixture
+def cache(monkeypatch, tmp_path):
+    """Whether the cache holds the code, and whether it has a note that says so."""
+    state = SimpleNamespace(holds=False, note=tmp_path / "note")
+    monkeypatch.setattr(Stack, "cold", property(lambda stack: not state.holds))
+    monkeypatch.setattr(Code, "_notes", lambda code: list(tmp_path.glob("note")))
+    return state
+
+
+def chosen(events, **options):
+    events_per_s = Run(SCENARIO).events_per_s
+    return Run(SCENARIO, engine="auto", planned_s=events / events_per_s, **options).engine
+
+
+def played(monkeypatch, slice_s):
+    """A run in which each slice of the interpreted engine seems to take so long. It has about 20 slices."""
+    ticks = count()
+    monkeypatch.setattr(switching, "time", SimpleNamespace(perf_counter=lambda: next(ticks) * slice_s))
+    run = switching.play_to_end(Run(SCENARIO, trace="none"), 20.0, SLICES, lambda run: None, may_switch=True)
+    plain = Run(SCENARIO, trace="none")
+    plain.advance(20.0)
+    assert run_report(run) == run_report(plain)
+    return run.engine
+
+
+def test_the_nearer_the_code_the_shorter_a_run_that_uses_it():
+    assert CODE.place() == "cached"
+    assert CODE._replace(shares_medium=True, digest="other").place() == "missing"
+    assert [chosen(events) for events in (100_000, 300_000, 100_000, 10_000)] == [
+        *("interpreted", "compiled"),
+        *("compiled", "interpreted"),
+    ]
+
+
+@pytest.mark.parametrize("stale_note", [False, True])
+def test_only_a_long_run_waits_for_the_compiler(cache, stale_note):
+    if stale_note:
+        cache.note.touch()
+    told = []
+    assert chosen(500_000, compiling=told.append) == "interpreted"
+    assert (told, CODE.place()) == ([], "missing")
+    assert chosen(6_000_000, compiling=told.append) == "compiled"
+    assert told == ["PSVR"]
+
+
+def test_a_series_of_runs_counts_as_a_whole(cache):
+    assert [chosen(2_000_000) for _ in range(3)] == ["interpreted", "interpreted", "compiled"]
+
+
+def test_the_runs_of_a_batch_share_the_time_to_load():
+    assert run_batch(DOCUMENT, [{}])["method"] == ["interpreted"]
+    assert set(run_batch(DOCUMENT, [{"seed": seed} for seed in range(20)])["method"]) == {"compiled"}
+
+
+def test_the_choice_for_a_cold_cache_does_not_import_numba(monkeypatch, tmp_path):
+    monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
+    script = (
+        "import sys; from engine.run.run import Run; from engine.scenario.scenario import load_scenario\n"
+        f"run = Run(load_scenario({DOCUMENT | {'duration_s': 2000}}), engine='auto')\n"
+        "print(run.engine, 'numba' in sys.modules)"
+    )
+    assert subprocess.check_output([sys.executable, "-c", script], text=True).split() == [
+        "interpreted",
+        "False",
+    ]
+
+
+@pytest.mark.parametrize(("slice_s", "engine"), [(0.01, "interpreted"), (0.2, "compiled")])
+def test_a_run_that_turns_out_long_changes_to_cached_code(monkeypatch, slice_s, engine):
+    assert played(monkeypatch, slice_s) == engine
+
+
+@pytest.mark.parametrize(("slice_s", "engine"), [(0.3, "interpreted"), (2.0, "compiled")])
+def test_with_one_core_a_run_compiles_only_if_that_ends_sooner(monkeypatch, cache, capsys, slice_s, engine):
+    cache.note.touch()
+    monkeypatch.setattr(switching, "_cores", lambda: 1)
+    assert played(monkeypatch, slice_s) == engine
+    assert ("Compiling PSVR" in capsys.readouterr().err) == (engine == "compiled")
+    assert not switching._compilers
+
+
+@pytest.mark.parametrize(
+    ("exit_code", "engine", "compiles"),
+    [(None, "interpreted", False), (0, "compiled", False), (1, "compiled", True)],
+)
+def test_a_run_goes_on_while_a_second_process_compiles(
+    monkeypatch, cache, capsys, exit_code, engine, compiles
+):
+    codes, started = iter([None, None]), []
+
+    def poll():
+        if (code := next(codes, exit_code)) == 0:
+            cache.holds = True
+            cache.note.touch()
+        return code
+
+    monkeypatch.setattr(switching, "_cores", lambda: 2)
+    monkeypatch.setattr(
+        switching, "_start_compiler", lambda x: started.append(x) or SimpleNamespace(poll=poll)
+    )
+    assert played(monkeypatch, 2.0) == engine
+    assert started == [SCENARIO]
+    assert ("Compiling PSVR" in capsys.readouterr().err) == compiles
+
+
+def test_the_second_process_leaves_the_note_that_the_run_waits_for():
+    CODE.note_missing()
+    assert CODE.place() == "missing"
+    assert switching._start_compiler(SCENARIO).wait() == 0
+    assert CODE.place() == "cached"
