@@ -18,8 +18,9 @@ import pyspark.worker  # noqa: E402, F401
 from pyspark.daemon import manager  # noqa: E402
 
 # Preloaded, like pyspark.worker:
-import engine.compiled.simulator  # noqa: E402
-import engine.kernels.studies  # noqa: E402, F401
+import engine.kernels.studies  # noqa: E402
+import engine.run.compiled_simulation  # noqa: E402, F401
+import spark_batch.play  # noqa: E402
 import spark_batch.worker_state  # noqa: E402, F401
 
 if __name__ == "__main__":

@@ -40,9 +40,10 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
     folder = _folder(out)
     with claimed(folder, sweep):
         folder.check_engine()
-        session = _session(spark)
         bar = ProgressBar(sweep.name)
         try:
+            bar.begin(sweep.runs)
+            session = _session(spark)
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
         finally:
             bar.close()

@@ -12,6 +12,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
+from math import inf
 from typing import TypeVar
 
 from engine.core.errors import ScenarioError
@@ -99,6 +100,7 @@ class Job:
         plan = repair.restore_plan(self.folder, sweep, found)
         check_disk(sweep, self.folder)
         check_workers(self.session, self.tag, self._report_step, self._cancelled.is_set)
+        run_s = inf
         if plan is None:
             run_s = self._in_thread(lambda: calibrate(sweep, self._report_step, self._cancelled.is_set).mean)
             plan = plan_for(sweep, run_s, self.session.slots)
@@ -110,7 +112,7 @@ class Job:
         if counter.done < sweep.runs:
             program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
             with Waves(self.session, sweep, plan, self.tag, program, origin) as waves:
-                self._play_missing(waves, summaries, counter, ownership)
+                self._play_missing(waves, summaries, counter, ownership, run_s)
         self._report(counter.progress("summarising"))
         ownership.check()
         summaries.write_final(counter.done, counter.failed)
@@ -120,9 +122,12 @@ class Job:
         self._report(counter.progress())
 
     def _play_missing(
-        self, waves: Waves, summaries: Summaries, counter: ChunkCounter, ownership: Ownership
+        self, waves: Waves, summaries: Summaries, counter: ChunkCounter, ownership: Ownership, run_s: float
     ) -> None:
-        """Simulate the missing chunks, the small ones first, and report progress until they are done."""
+        """Simulate the missing chunks, the small ones first, and report progress until they are done.
+
+        run_s: the duration of a run on the driver, or infinity if it was not measured.
+        """
 
         def store(number: int, data: bytes) -> None:
             ownership.check()
@@ -142,8 +147,9 @@ class Job:
         if first_chunks:
             done, begin = counter.done, time.monotonic()
             waves.play(first_chunks, store, poll)
-            run_s = (time.monotonic() - begin) / max(1, counter.done - done)
-            if run_s * (counter.plan.runs - counter.done) > SHORT_S:
+            # The first chunks also wait for the workers to start, so they may overstate the time.
+            each_s = min(run_s / self.session.slots, (time.monotonic() - begin) / max(1, counter.done - done))
+            if each_s * (counter.plan.runs - counter.done) > SHORT_S:
                 summarise(pairs=False)
         with _PartialSummaries(self, summarise, counter):
             waves.play(self._missing(counter), store, poll)

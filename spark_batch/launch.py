@@ -31,6 +31,7 @@ DEFAULTS = {
     "spark.sql.shuffle.partitions": "4",
     "spark.sql.objectHashAggregate.sortBased.fallbackThreshold": "16",
     "spark.sql.execution.pyspark.udf.simplifiedTraceback.enabled": "true",
+    "spark.python.sql.dataFrameDebugging.enabled": "false",  # it calls Java several times for each expression
     "spark.sql.files.openCostInBytes": "65536",
 }
 YARN_DEFAULTS = {

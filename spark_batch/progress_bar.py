@@ -21,6 +21,11 @@ class ProgressBar:
         self._bar: tqdm[NoReturn] | None = None
         self._logged_at, self._doing = -1e9, ""
 
+    def begin(self, runs: int) -> None:
+        """Show the bar while Spark starts. A log gets no line for that."""
+        if self._is_watched:
+            self._draw(Progress(0, 0, runs), "starting Spark")
+
     def show(self, progress: Progress) -> None:
         """Show the progress."""
         notes = [f"{progress.failed:,} failed"] if progress.failed else []

@@ -46,6 +46,13 @@ def column(name: str) -> Column:
     return f.col(f"`{name}`")
 
 
+def _numbers(values: Sequence[float]) -> Column:
+    """An array of constants, as one expression: `lit` would call Java several times for each value."""
+    from pyspark.sql import functions as f
+
+    return f.expr(f"array({', '.join(f'{float(x)!r}D' for x in values)})")
+
+
 def to_long(rows: DataFrame, metrics: Sequence[str], *keys: str) -> DataFrame:
     """A row for each run and metric: `keys`, `metric` (its index in `metrics`) and `value` (null: the run has none)."""
     from pyspark.sql import functions as f
@@ -75,7 +82,7 @@ def by_point(
     unhealed = value.isNull() & f.col("error").isNull() & _null_is_unhealed(metrics, sweep)
     infinite = f.when(unhealed, f.lit(float("inf")))
     badness = f.coalesce(f.when(metric.isin(high_is_better), -value).otherwise(value), infinite)
-    quantiles = f.percentile(value, f.array(*map(f.lit, QUANTILES)))
+    quantiles = f.percentile(value, _numbers(QUANTILES))
     points = values.groupBy("point", "metric").agg(
         *(f.first(column(axis)).alias(axis) for axis in axes),
         f.count(value).alias("n"),
@@ -156,7 +163,7 @@ def _with_interval(table: DataFrame) -> DataFrame:
     from pyspark.sql import functions as f
 
     df = (f.col("n") - 1).cast("int")
-    tabled = f.element_at(f.array(*map(f.lit, TABLE)), f.greatest(f.lit(1), f.least(df, f.lit(len(TABLE)))))
+    tabled = f.element_at(_numbers(TABLE), f.greatest(f.lit(1), f.least(df, f.lit(len(TABLE)))))
     beyond = beyond_table(df)
     half = f.when(df >= 1, f.when(df <= len(TABLE), tabled).otherwise(beyond) * f.col("sd") / f.sqrt("n"))
     return table.withColumns({"ci95_low": f.col("mean") - half, "ci95_high": f.col("mean") + half})

@@ -62,10 +62,15 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
         allowed = "another folder, or --resume to continue it"
         raise ScenarioError("--out", str(folder), allowed, "this sweep has been started there")
     check_disk(sweep, folder)
-    bar = ProgressBar(sweep.name, logs=True)
-    session = sessions.connect(
-        args.master, sessions.conf(args), lambda state: bar.show(Progress(0, 0, sweep.runs, doing=state))
-    )
+    settings, bar = sessions.conf(args), ProgressBar(sweep.name, logs=True)
+    bar.begin(sweep.runs)
+    try:
+        session = sessions.connect(
+            args.master, settings, lambda state: bar.show(Progress(0, 0, sweep.runs, doing=state))
+        )
+    except BaseException:
+        bar.close()
+        raise
     job = Job(session, folder, "sweep", bar.show)
     try:
         job.play()
