@@ -18,6 +18,7 @@ PARTS = (
     "scale",
     "spark",
     "steps",
+    "waits",
 )
 """The first is the default."""
 FORMER_DEFAULT = "backend.research.bench.interpreted"

@@ -1,0 +1,224 @@
+"""`ringcast bench waits`: how long a user waits for a command to start, for the compiler and for a small sweep.
+
+Each measurement runs a whole command in a new process. With `--against`, another version takes turns with this version.
+"""
+
+import argparse
+import asyncio
+import json
+import os
+import re
+import ssl
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory, mkdtemp
+from typing import Any, NamedTuple
+
+import psutil
+
+from backend.extras import require
+from backend.research.bench.browser import Browser
+from backend.research.bench.report import machine, publish, table, three_digits
+from backend.terminal import clear_progress, count, show_progress
+from engine.core.errors import ScenarioError
+from engine.documents.locations import output_name
+
+RUN = {
+    "version": 1,
+    "topology": {"kind": "geometric", "n": 200, "mean_degree": 10},
+    "protocol": {"name": "psvr"},
+    "workload": {"publishers": 4, "subscribers": 10, "rate_per_s": 0.1, "start_s": 40},
+}
+SWEEP = {
+    "version": 1,
+    "base": {
+        "version": 1,
+        "topology": {"kind": "geometric", "n": 36, "mean_degree": 6},
+        "protocol": {"name": "psvr"},
+        "duration_s": 120,
+        "workload": {"publishers": 4, "subscribers": 8, "start_s": 60},
+    },
+    "axes": [{"path": "radio.loss", "values": [0, 0.05, 0.1, 0.2]}],
+    "repetitions": 25,
+}
+DURATIONS_S = (60, 600)
+COMPILED = ("flooding", "psvr", "mft", "spine")
+CHOOSING_S = 20.0
+"""How long a user looks at the form of a sweep before the click."""
+POLL_S = 0.1
+
+
+class Took(NamedTuple):
+    """Wall-clock time, and the CPU time of all processes; None where the CPU time says nothing."""
+
+    wall_s: float
+    cpu_s: float | None
+
+
+class Version:
+    """The sources of a version of Ringcast, with a cache of its own in the folder `scratch`."""
+
+    def __init__(self, sources: Path, scratch: str) -> None:
+        self.sources, self.scratch, self.cache = sources, scratch, mkdtemp(dir=scratch)
+
+    def _start(self, words: tuple[str, ...], cold: bool, **options: Any) -> subprocess.Popen[bytes]:
+        env = {
+            **os.environ,
+            "PYTHONPATH": str(self.sources),
+            "RINGCAST_CACHE": mkdtemp(dir=self.scratch) if cold else self.cache,
+            "RINGCAST_DATA": mkdtemp(dir=self.scratch),
+            "RINGCAST_COMPILE_AHEAD": "0",
+        }
+        return subprocess.Popen([sys.executable, "-P", "-m", "backend.cli", *words], env=env, **options)
+
+    def command(self, *words: str, document: object = None, cold: bool = False) -> Took:
+        """Time a command that reads `document` from standard input. Raises ScenarioError."""
+        seen: dict[int, float] = {}
+        before, begin, ended = os.times(), time.perf_counter(), threading.Event()
+        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.DEVNULL, "stderr": subprocess.PIPE}
+        with self._start(words, cold, **pipes) as process:
+            threading.Thread(target=_watch, args=(process.pid, seen, ended), daemon=True).start()
+            errors = process.communicate(json.dumps(document).encode())[1].decode(errors="replace")
+        wall_s, after = time.perf_counter() - begin, os.times()
+        ended.set()
+        if process.returncode:
+            raise ScenarioError("command", " ".join(words), "a command that works", errors.strip()[-300:])
+        waited_s = after.children_user + after.children_system - before.children_user - before.children_system
+        return Took(wall_s, max(waited_s, sum(list(seen.values()))))
+
+    def run(self, duration_s: float, engine: str, cold: bool = False) -> Took:
+        """Time `ringcast run`."""
+        return self.command(
+            "run", "-", "--engine", engine, document=RUN | {"duration_s": duration_s}, cold=cold
+        )
+
+    def sweep(self) -> Took:
+        """Time `ringcast sweep`."""
+        out = str(Path(mkdtemp(dir=self.scratch), "sweep"))
+        return self.command("sweep", "-", "--out", out, "--master", "local[2]", document=SWEEP)
+
+    def first_dots(self) -> Took:
+        """On a running server, the time from the click that starts a sweep to its first statistics."""
+        with self._start(("serve", "--port", "0"), False, stdout=subprocess.PIPE) as server:
+            try:
+                assert server.stdout is not None
+                found = re.search(r"http://\S+/", server.stdout.readline().decode())
+                assert found is not None, "the server did not start"
+                return asyncio.run(_click(Browser(found[0], ssl.create_default_context())))
+            finally:
+                server.terminate()
+
+
+def _watch(pid: int, cpu_s: dict[int, float], ended: threading.Event) -> None:
+    """Note the CPU time of a process and its descendants. The system does not add up those that nobody waits for."""
+    while not ended.wait(POLL_S):
+        with suppress(psutil.Error):
+            for process in (root := psutil.Process(pid), *root.children(recursive=True)):
+                cpu_s[process.pid] = sum(process.cpu_times()[:2])
+
+
+async def _click(browser: Browser) -> Took:
+    await browser.ask("api/sweeps/estimate", SWEEP)
+    await asyncio.sleep(CHOOSING_S)
+    begin = time.perf_counter()
+    job = await browser.ask("api/sweeps", SWEEP)
+    while not job["summary_version"] and job["state"] in ("queued", "running"):
+        await asyncio.sleep(POLL_S)
+        job = await browser.ask(f"api/sweeps/{job['id']}")
+    if job["state"] == "failed":
+        raise ScenarioError("sweep", job["state"], "a server that can run sweeps", job["reason"])
+    return Took(time.perf_counter() - begin, None)
+
+
+Case = tuple[str, Callable[[Version], Took]]
+
+
+def _start_cases() -> Iterator[Case]:
+    yield "`ringcast --help`", lambda version: version.command("--help")
+    yield "fixed cost of a compiled run", lambda version: version.run(0.001, "compiled")
+
+
+def _auto_cases() -> Iterator[Case]:
+    for duration_s in DURATIONS_S:
+        run = partial(Version.run, duration_s=duration_s)
+        yield f"{duration_s} s, interpreted", partial(run, engine="interpreted")
+        for cache in ("cold", "warm"):
+            for engine in ("compiled", "auto"):
+                yield f"{duration_s} s, {engine}, {cache}", partial(run, engine=engine, cold=cache == "cold")
+
+
+def _compile_case(name: str) -> Case:
+    return f"compiling {name}", lambda version: version.command("compile", name, cold=True)
+
+
+def _sweep_cases() -> Iterator[Case]:
+    yield "sweep of 100 runs", Version.sweep
+    yield "from the click to the first dots", Version.first_dots
+
+
+PARTS: dict[str, Callable[[], Iterator[Case]]] = {
+    "start": _start_cases,
+    "auto": _auto_cases,
+    "compile": lambda: map(_compile_case, COMPILED),
+    "sweep": _sweep_cases,
+}
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    """The command's options."""
+    parser.add_argument("--only", nargs="+", choices=PARTS, default=list(PARTS), help="default: all")
+    parser.add_argument(
+        "--against",
+        type=Path,
+        metavar="FOLDER",
+        help="also measure the version whose sources are in this folder",
+    )
+    parser.add_argument(
+        "--repeat", type=count, default=1, metavar="N", help="take the fastest of N measurements (default 1)"
+    )
+    parser.add_argument(
+        "--write", type=output_name, metavar="FOLDER", help="also write the table into FOLDER/performance.md"
+    )
+
+
+def cells(own: Took, other: Took | None = None) -> list[str]:
+    """Wall-clock and CPU time, and with another version both as a share of that version's time."""
+    numbers = list(own)
+    if other is not None:
+        numbers += [a / b if a is not None and b else None for a, b in zip(own, other, strict=True)]
+    return ["" if x is None else three_digits(x) for x in numbers]
+
+
+def measure(args: argparse.Namespace) -> int:
+    """Run the benchmark and print its table. Raises ScenarioError, MissingExtra."""
+    sources = [Path(__file__).parents[3]]
+    if args.against is not None:
+        if not (args.against / "backend" / "cli").is_dir():
+            raise ScenarioError(
+                "--against", str(args.against), "a clone of Ringcast", "no sources in this folder"
+            )
+        sources.append(args.against.resolve())
+    if "sweep" in args.only:
+        require("spark", "bench waits")
+    rows = []
+    with TemporaryDirectory(ignore_cleanup_errors=True) as scratch:
+        versions = [Version(folder, scratch) for folder in sources]
+        show_progress("compiling ")
+        for version in versions:  # fills its cache; for the others, Python's own cache is enough
+            version.run(0.001, "interpreted" if args.only == ["compile"] else "compiled")
+        for name, case in (case for part in args.only for case in PARTS[part]()):
+            show_progress(f"{name} ")
+            turns = [[case(version) for version in versions] for _ in range(args.repeat)]
+            rows.append([name, *cells(*map(min, zip(*turns, strict=True)))])
+    clear_progress()
+    head = ("case", "seconds", "CPU seconds", "× other version", "× its CPU time")[: len(rows[0])]
+    publish(
+        f"Machine: {machine()}.\n\n{table(head, rows)}\n", "ringcast bench waits --write docs", args.write
+    )
+    return 0
