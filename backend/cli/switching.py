@@ -30,6 +30,8 @@ BACKGROUND_S = 4.0
 """No protocol is compiled sooner, so a shorter run starts no second process."""
 REPLAY = 0.15
 """About which share of the time so far the compiled engine needs to catch up."""
+UNDISTURBED = 0.9
+"""A run that gets a smaller share of its core is on a busy machine, where a second process would only slow it down."""
 HINT_S = 2.0
 """After a longer interpreted run, the user learns how to compile."""
 MEASURE_S = 0.05
@@ -57,25 +59,27 @@ def play_to_end(
 def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object]) -> Run:
     """Play until the end, until the compiled engine takes over, or until it is clear that it cannot."""
     code = Code.of(run.protocol, run.scenario.radio)
-    start = measured = time.perf_counter()
+    start = measured = time.thread_time()  # CPU time: other programs slow both engines down alike
+    wall_start = time.perf_counter()
     measured_at, left_s, shown = run.now, 0.0, 0
     while not run.advance(end_s, min(events, MEASURE_EVENTS)):
         if run.events - shown >= events:
             show(run)
             shown = run.events
-        now = time.perf_counter()
+        now = time.thread_time()
         if now - measured < max(MEASURE_S, (now - start) / 50) or run.now == measured_at:
             continue
         # The lower of two projections counts, so that a single burst of messages decides nothing.
         latest_s = (now - measured) / (run.now - measured_at) * (end_s - run.now)
         expected_s, left_s = min(left_s, latest_s) - REPLAY * (now - start), latest_s
+        has_free_core = _cores() > 1 and now - start > UNDISTURBED * (time.perf_counter() - wall_start)
         try:
-            if (compiled := _take_over(run, code, expected_s)) is not None:
+            if (compiled := _take_over(run, code, expected_s, has_free_core)) is not None:
                 return compiled
         except (OutsideSubset, ScenarioError):  # also if its arrays need too much memory
             return run
-        measured, measured_at = time.perf_counter(), run.now
-    if time.perf_counter() - start > HINT_S and is_terminal() and _is_ahead_of_time(run, code):
+        measured, measured_at = time.thread_time(), run.now
+    if time.thread_time() - start > HINT_S and is_terminal() and _is_ahead_of_time(run, code):
         clear_progress()
         print(f"After `ringcast compile {code.protocol}`, runs like this one are faster", file=sys.stderr)
     return run
@@ -86,7 +90,7 @@ def _is_ahead_of_time(run: Run, code: Code) -> bool:
     return run.protocol.origin is None and not code.shares_medium and code.place() == "missing"
 
 
-def _take_over(run: Run, code: Code, left_s: float) -> Run | None:
+def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run | None:
     """A new run on the compiled engine, if that finishes sooner than `left_s`. Raises: OutsideSubset, ScenarioError"""
     if left_s <= READY_S["loaded"]:
         return None
@@ -97,7 +101,7 @@ def _take_over(run: Run, code: Code, left_s: float) -> Run | None:
             drawn = needs_layout(run.scenario)
             return Run(run.scenario, trace="none", engine="compiled", compiling=_refuse, drawn=drawn)
     # A second process would not know a plug-in that a program has registered.
-    if code not in _compilers and left_s > BACKGROUND_S and run.protocol.origin is None and _cores() > 1:
+    if code not in _compilers and left_s > BACKGROUND_S and run.protocol.origin is None and has_free_core:
         with suppress(OSError):
             _compilers[code] = _start_compiler(run.scenario)
     if left_s <= READY_S["missing"] or (code in _compilers and _compilers[code].poll() is None):

@@ -52,10 +52,10 @@ def chosen(events, **options):
     return Run(SCENARIO, engine="auto", planned_s=events / events_per_s, **options).engine
 
 
-def played(monkeypatch, slice_s):
+def played(monkeypatch, slice_s, wall_s=0.0):
     """A run in which each slice of the interpreted engine seems to take so long. It has about 20 slices."""
-    ticks = count()
-    monkeypatch.setattr(switching, "time", SimpleNamespace(perf_counter=lambda: next(ticks) * slice_s))
+    clock = SimpleNamespace(thread_time=count(0, slice_s).__next__, perf_counter=count(0, wall_s).__next__)
+    monkeypatch.setattr(switching, "time", clock)
     run = switching.play_to_end(Run(SCENARIO, trace="none"), 20.0, SLICES, lambda run: None, may_switch=True)
     plain = Run(SCENARIO, trace="none")
     plain.advance(20.0)
@@ -111,10 +111,13 @@ def test_a_run_that_turns_out_long_changes_to_cached_code(monkeypatch, slice_s, 
 
 
 @pytest.mark.parametrize(("slice_s", "engine"), [(0.3, "interpreted"), (2.0, "compiled")])
-def test_with_one_core_a_run_compiles_only_if_that_ends_sooner(monkeypatch, cache, capsys, slice_s, engine):
+@pytest.mark.parametrize(("cores", "wall_s"), [(1, 0.0), (2, 60.0)])
+def test_without_a_free_core_a_run_compiles_only_if_that_ends_sooner(
+    monkeypatch, cache, capsys, slice_s, engine, cores, wall_s
+):
     cache.note.touch()
-    monkeypatch.setattr(switching, "_cores", lambda: 1)
-    assert played(monkeypatch, slice_s) == engine
+    monkeypatch.setattr(switching, "_cores", lambda: cores)
+    assert played(monkeypatch, slice_s, wall_s) == engine
     assert ("Compiling PSVR" in capsys.readouterr().err) == (engine == "compiled")
     assert not switching._compilers
 
