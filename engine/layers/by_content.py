@@ -49,6 +49,17 @@ def matches(st: Any, f: int, event: int) -> bool:
     return 0 <= f < len(table) and 0 <= event < len(st.content.keys) and table[f][event] == 1
 
 
+def first_match(st: Any, filters: Any, begin: int, end: int, event: int) -> int:
+    """The first place from `begin` on and before `end` whose filter `matches` the event, or NONE."""
+    table, count = st.content.matches, len(st.content.matches)
+    if 0 <= event < len(st.content.keys):
+        for k in range(begin, end):
+            f = filters[k]
+            if 0 <= f < count and table[f][event] == 1:
+                return k
+    return NONE
+
+
 def covers(st: Any, f: int, other: int) -> bool:
     """Whether filter f matches whatever the other filter matches; numbers that a fault made up cover nothing."""
     if 0 <= other < len(st.content.covered_by):

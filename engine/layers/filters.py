@@ -22,7 +22,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
-from engine.layers.by_content import MOST, ContentState, Publish, covers, matches
+from engine.layers.by_content import MOST, ContentState, Publish, covers, first_match
 from engine.layers.neighbourhood import slots
 from engine.layers.records import (
     end_of_records,
@@ -91,11 +91,11 @@ def keep(st: Any, v: int, j: int, who: int, f: int, now: float) -> bool:
 
 def is_wanted_behind(st: FiltersState, v: int, j: int, event: int) -> bool:
     """Whether a filter behind slot j matches the event."""
-    who, towards, filters = st.filters.who[v], st.filters.towards[v], st.filters.filter[v]
-    for k in range(end_of_records(st.filters, v)):
-        if towards[k] == j and who[k] != NONE and matches(st, filters[k], event):
-            return True
-    return False
+    table, end = st.filters, end_of_records(st.filters, v)
+    k = first_match(st, table.filter[v], 0, end, event)
+    while k != NONE and (table.who[v][k] == NONE or table.towards[v][k] != j):
+        k = first_match(st, table.filter[v], k + 1, end, event)
+    return k != NONE
 
 
 # --- publications

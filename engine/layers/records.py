@@ -23,7 +23,7 @@ from engine.core.declare import NONE, Param, Role, Voids
 from engine.core.demand import Size
 from engine.core.promises import Promise
 from engine.core.search import where
-from engine.layers.by_content import MOST, matches
+from engine.layers.by_content import MOST, first_match, matches
 
 LARGEST = (1 << 31) - 1  # publication number
 CROSSINGS = 4  # of the network, by which one copy of a publication may lag behind another in an overlay
@@ -91,10 +91,7 @@ def remove_own(table: Any, v: int, f: int) -> None:
 
 def is_wanted(st: Any, table: Any, v: int, event: int) -> bool:
     """Whether an own subscription matches the event."""
-    for k in range(table.owned[v]):
-        if matches(st, table.own[v][k], event):
-            return True
-    return False
+    return first_match(st, table.own[v], 0, table.owned[v], event) != NONE
 
 
 def is_first(table: Any, v: int, publication: int) -> bool:
