@@ -138,7 +138,7 @@ def _name(value: Any, k: int) -> str:
     data = data_of(value)
     if isinstance(data, str | os.PathLike):
         name = Path(data).name
-    elif frames.is_frame(data):
+    elif frames.is_table(data):
         name = f"table {k}"
     elif is_graph(data):
         name = str(data.name) or f"graph {k}"

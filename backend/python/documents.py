@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
 from backend import examples
 from backend.cli.files import read_file
 from backend.python.axes import base_and_axes
-from backend.python.frames import is_frame
+from backend.python.frames import is_table
 from backend.python.graphs import is_graph
 from backend.python.labels import Labels
 from backend.python.messages import warn
@@ -83,7 +83,7 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
 
 def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float | None]:
     """The fields of a scenario, and the time at which it was shared."""
-    if is_graph(source) or is_frame(source):
+    if is_graph(source) or is_table(source):
         return {"topology": source}, None
     if isinstance(source, str) and LINK.match(source) and not os.path.exists(source):
         shared = share_link.decode(source)

@@ -4,7 +4,7 @@ import csv
 import io
 import re
 import sys
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from datetime import timedelta
 from typing import Any
 
@@ -31,10 +31,24 @@ def is_frame(value: object) -> bool:
     return isinstance(value, getattr(sys.modules.get("pandas"), "DataFrame", ()))
 
 
+def is_table(value: object) -> bool:
+    """Whether it is a DataFrame, or a Series with a named index such as `groupby` returns."""
+    series: Any = getattr(sys.modules.get("pandas"), "Series", ())
+    return is_frame(value) or (isinstance(value, series) and any(value.index.names))
+
+
+def as_frame(table: Any) -> Any:
+    """The DataFrame of a value for which `is_table` holds."""
+    if is_frame(table):
+        return table
+    return table.to_frame("value" if table.name in (None, *table.index.names) else table.name)
+
+
 def as_rows(frame: Any, path: str) -> list[Any]:
     """The entries of the field at this path. An empty cell leaves its field out. Raises: ScenarioError"""
     items = next((items for pattern, items in LISTS.items() if pattern.fullmatch(path)), None)
-    if items is None or len(frame.columns) != len(items):
+    frame = _with_flat_columns(frame)
+    if items is None or len(frame.columns) != len(items) or _roles_of_index(frame).keys() & items:
         frame = _with_index(frame, "id" if path == "topology.nodes" and "id" not in frame.columns else "")
     names, rows = list(map(str, frame.columns)), _cells(frame)
     if items is None:
@@ -64,8 +78,10 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
         if not mark_in(frame.select_dtypes("number").fillna(0).to_numpy().tolist()):
             options.setdefault("format", "matrix")
         frame = frame.rename_axis(index=[""]).reset_index()
-    elif len(options.get("columns", ())) != len(frame.columns):
-        frame = _with_index(frame, _meaning_of_index(frame))
+    else:
+        frame = _with_flat_columns(frame)
+        if _counts_index(frame, options.get("columns", ())):
+            frame = _with_index(frame, _meaning_of_index(frame))
     has_header = any(isinstance(name, str) for name in frame.columns)
     rows = [list(frame.columns)] * has_header + _cells(frame)
     text = io.StringIO()
@@ -101,6 +117,8 @@ def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:
     columns = [list(column) for column in zip(*_cells(frame), strict=True)]
     if _as_matrix(frame, None) is not None:  # its entries are no nodes
         columns = []
+    else:
+        columns += [frame.index.get_level_values(k).tolist() for k in _named_levels(frame)]
     for column in (*columns, frame.index.tolist()):
         found = {text_of(cell): cell for cell in map(as_whole, column) if cell is not None}
         if all(text in ids for text in found):
@@ -161,12 +179,42 @@ def _meaning_of_index(frame: Any) -> str:
     return "id" if len(known) == len(frame.columns) or frame.index.dtype.kind not in "iu" else ""
 
 
+def _with_flat_columns(frame: Any) -> Any:
+    """The DataFrame with `pdr_mean` for the column `("pdr", "mean")`."""
+    if frame.columns.nlevels == 1:
+        return frame
+    return frame.set_axis(["_".join(filter(None, map(str, name))) for name in frame.columns], axis=1)
+
+
+def _named_levels(frame: Any) -> list[int]:
+    """The levels of the index that count as columns: none unless a level has a name that no column has."""
+    levels = {k: name for k, name in enumerate(frame.index.names) if name not in list(frame.columns)}
+    return list(levels) if any(name is not None for name in levels.values()) else []
+
+
+def _roles_of_index(frame: Any) -> dict[str, int]:
+    return columns_of([str(frame.index.names[k]) for k in _named_levels(frame)])
+
+
+def _counts_index(frame: Any, roles: Sequence[str]) -> bool:
+    """Whether the roles that the user gave begin at the index. Raises: ScenarioError"""
+    if len(roles) != len(frame.columns):
+        return True
+    levels, known = _named_levels(frame), _roles_of_index(frame)
+    if known and all(role in roles[k : k + 1] for role, k in known.items()):
+        return True
+    if levels and {"id", "source"} & {*roles}:
+        names = ", ".join(map(str, _with_index(frame, "").columns))
+        allowed = f"a role or - for each of {names}; or frame.reset_index(drop=True)"
+        raise ScenarioError("columns", ",".join(roles), allowed, "ambiguous: with or without the index")
+    return False
+
+
 def _with_index(frame: Any, name: str) -> Any:
     """The DataFrame with its index as the first columns, if the index has names or gets this `name`."""
-    names = frame.index.names
-    if all(level is not None for level in names):
-        return frame if set(names) & set(frame.columns) else frame.reset_index()
-    if not name:
+    if levels := _named_levels(frame):
+        return frame.reset_index(levels)
+    if not name or None not in frame.index.names:
         return frame
     return frame.set_axis(frame.index.to_flat_index().rename(name)).reset_index()
 

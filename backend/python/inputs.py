@@ -1,5 +1,6 @@
 """The values of `topology` and `mobility` that the loader reads: names, files and DataFrames, with their options."""
 
+import logging
 import os
 from argparse import ArgumentTypeError
 from collections.abc import Callable, Mapping
@@ -18,6 +19,8 @@ from engine.documents.wording import one_of
 from engine.networks.explicit import Explicit
 from engine.networks.topology import load_topology
 
+log = logging.getLogger("ringcast")
+
 DATA = "data"
 """In a dict of options, the key of the file, DataFrame or graph that they apply to."""
 FIELDS = ("topology", "mobility")
@@ -30,7 +33,7 @@ def data_of(value: Any) -> Any:
 
 def is_file(value: Any) -> bool:
     """Whether the loader reads this value of a field. That includes a DataFrame and the name of a built-in network."""
-    return isinstance(data := data_of(value), str | os.PathLike) or frames.is_frame(data)
+    return isinstance(data := data_of(value), str | os.PathLike) or frames.is_table(data)
 
 
 class Inputs:
@@ -83,6 +86,7 @@ class Inputs:
                 assert isinstance(topology, Explicit)
                 plain = _dump(with_range(topology, options["range_m"]))
             return {} if value is None else {"topology": plain}
+        value = frames.as_frame(value) if frames.is_table(value) else value
         file = self._input(value, options)
         try:
             loaded = load_network(file)
@@ -98,9 +102,13 @@ class Inputs:
 
     @staticmethod
     def _input(value: Any, options: Mapping[str, Any]) -> Input:
-        return frames.as_input(value, options) if frames.is_frame(value) else Input(os.fspath(value), options)
+        if frames.is_table(value):
+            return frames.as_input(frames.as_frame(value), options)
+        return Input(os.fspath(value), options)
 
     def _plain(self, loaded: Loaded, file: Input) -> dict[str, Any]:
+        if loaded.read_as:
+            log.info("%s: %s", file.name, loaded.read_as)
         for note in loaded.notes:
             self._warn(f"{file.name}: {with_keywords(note)}")
         parts = {"topology": loaded.topology, "mobility": loaded.mobility}

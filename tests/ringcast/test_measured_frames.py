@@ -57,3 +57,34 @@ def test_delivery_ratios_change_only_the_runs_on_the_measured_radio():
     with pytest.warns(UserWarning, match=r"unreachable \(c\)|^DataFrame"):
         measured = run(links, radio={"kind": "measured"}, **traffic)
     assert (len(plain.deliveries), len(measured.deliveries)) == (2, 1)
+
+
+PACKETS = pd.DataFrame({"src": [1, 1, 2, 2, 1], "dst": [2, 2, 3, 3, 3], "pdr": [0.9, 0.7, 0.5, 0.5, 0]})
+BY_LINK = PACKETS.groupby(["src", "dst"])
+
+
+@pytest.mark.parametrize("options", [{}, {"columns": "source,target"}, {"columns": "source,target,pdr"}])
+@pytest.mark.parametrize(
+    "table",
+    [
+        BY_LINK.mean(),
+        BY_LINK.pdr.mean(),
+        BY_LINK.agg({"pdr": ["mean", "count"]}),
+        BY_LINK.agg({"pdr": ["mean", "count"]}).reset_index(),
+    ],
+)
+def test_named_index_levels_are_columns(table, options):
+    assert set(run(table, **options).graph().edges) == {(1, 2), (2, 3)}
+
+
+def test_roles_that_fit_with_and_without_the_index_are_refused():
+    frame = BY_LINK.pdr.agg(["min", "max"]).rename_axis(["p", "q"])
+    with pytest.raises(ringcast.ScenarioError, match=r"with or without the index.*p, q, min, max"):
+        run(frame, columns="source,target")
+    assert set(run(frame, columns="source,target,-,-").graph().edges) == {(1, 2), (2, 3), (1, 3)}
+
+
+def test_the_reading_of_a_table_is_logged(caplog):
+    with caplog.at_level("INFO", "ringcast"):
+        run(PACKETS[["src", "dst"]])
+    assert "DataFrame: read as links: header in line 1, source = src, target = dst, 5 rows" in caplog.messages

@@ -8,6 +8,9 @@ from collections.abc import Sequence
 COUNTED = "(?:links|edges|nodes|rows|records|entries|connections|devices|sensors)"
 """A pattern for what the line below a table counts."""
 
+FOOTER = r"\(?\d+ rows? (?:in set|selected|affected)[.)]?(?: \([\d.]+ \w+\))?\s*|Completion time: \S+\s*"
+"""A pattern for the line that a database client prints below the result of a query."""
+
 TOTAL = re.compile(
     rf"(?:(?:grand |sub ?)?totals?|(?:total |number of |total number of ){COUNTED}|total (?:result|général|general)"
     r"|sum|average|avg|mean|median|count|(?:gesamt|zwischen)?summe|(?:gesamt|teil)?ergebnis|gesamt|insgesamt|anzahl"

@@ -11,12 +11,13 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.networks.formats.cells import FAILED, MISSING, MOMENT, STATES, from_cell, number_in, spelling_of
 from engine.networks.formats.format import UnclearFormat
-from engine.networks.formats.titles import is_neighbour, is_percent, is_time
+from engine.networks.formats.titles import columns_of, is_neighbour, is_percent, is_time, may_be_measures
 
 DATA = "{}"
 """The cell that stands for the attributes which NetworkX writes in braces."""
 
 _Derive = TypeVar("_Derive", bound=Callable[..., object])
+PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
 _ORDERS_OF_DATES = ((0, 1, 2), (2, 1, 0), (2, 0, 1))  # where the year, the month and the day stand
 
 
@@ -171,6 +172,25 @@ class Table:
             text = "".join(c for c in " ".join(filter(None, rows[0].cells))[:40] if c.isprintable())
             more = f" and {len(rows) - 1:,} more" if len(rows) > 1 else ""
             self.notes.append(f'{what}: line {rows[0].line} ("{text}"){more}')
+
+
+@once
+def alone(table: Table) -> Table:
+    """The table, unless its header names the ends or axes of a second table beside it. Raises ScenarioError."""
+    titles = [title.lower() for title in table.titles[:200]]
+    pair = next((pair for pair in PAIRS if table.has(*pair)), ())
+    at = [table.columns[role] for role in pair] or [k for k, title in enumerate(titles) if title][:2]
+    if len({titles[k] for k in at}) < 2 or any(number_in(titles[k]) is not None for k in at):
+        return table
+    rest = titles[max(at) + 1 :]
+    # pandas renames the second `x` to `x.1`.
+    is_repeated = all(titles[k] in rest or f"{titles[k]}.1" in rest for k in at)
+    beyond = rest[rest.index("") :] if "" in rest else []
+    again = [k for role, k in columns_of(beyond).items() if role in pair]
+    if is_repeated or (len(again) == 2 and not may_be_measures(beyond, again)):
+        allowed = "one table, with all rows below one header; or --columns for the table to read, with - for other columns"
+        raise table.error(None, allowed, "two tables side by side")
+    return table
 
 
 def roles_at(**columns: int) -> tuple[str, ...]:

@@ -213,6 +213,9 @@ def unused_measures(table: Table, used: Columns) -> list[str]:
     for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
         is_untitled = not title and any(0 < level < 1 for level in _levels(table, k))
         if k not in taken and (is_loss(title) or is_untitled or has_shares(table, k)):
+            if not all(0 <= share <= 1 for share in shares_in(table, "loss", k)):
+                advice = "add % to its name, and keep its values between 0 and 100"
+                return [f"the links lose nothing; if {table.title(k)} is a percentage of frames, {advice}"]
             options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(title))
             start = f"the links lose nothing; if {table.title(k)} is the share of the frames that "
             return [start + "; if it is the share that ".join(options)]

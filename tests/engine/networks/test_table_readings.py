@@ -1,10 +1,12 @@
 """The rule for tables: all readings that fit are compared, and the user is asked if they give different networks."""
 
+import io
 import shlex
 from contextlib import suppress
 from copy import deepcopy
 from random import Random
 
+import openpyxl
 import pytest
 
 from engine.core.errors import ScenarioError
@@ -734,3 +736,70 @@ def test_a_column_ch_is_a_channel():
 )
 def test_a_note_names_untitled_ratios_and_ids_with_exponents(text, note):
     assert note in "".join(opened(text).network.notes)
+
+
+@pytest.mark.parametrize("title", ["PDR", "PDR (%)", "pdr_pct", "Loss", "Loss (%)"])
+@pytest.mark.parametrize(
+    "cells",
+    [
+        [(0.95, "0%"), (0.01, "0.00%")],
+        [(0.95, "0.0 %"), ("1%", "@")],
+        [("95%", "@"), (0.01, "0%")],
+        [(95, '0"%"'), (0.01, "0%")],
+        [(95, "0\\%"), (0.01, "0%")],
+    ],
+)
+def test_percentages_in_a_workbook_count_as_they_are_shown(title, cells):
+    book, out = openpyxl.Workbook(), io.BytesIO()
+    book.active.append(["From", "To", title])
+    for row, (ends, (value, code)) in enumerate(zip(("ab", "bc"), cells, strict=True), 2):
+        book.active.append([*ends, value])
+        book.active.cell(row, 3).number_format = code
+    book.save(out)
+    shares = (0.05, 0.99) if "Loss" in title else (0.95, 0.01)
+    quality = opened(
+        out.getvalue(), "x.xlsx", columns=["source", "target", "loss" if "Loss" in title else "pdr"]
+    ).network.topology.quality
+    assert [there for there, _ in quality] == pytest.approx(shares)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        *(
+            f"{header}\na,b,,x,y\nb,c,,y,z\n"
+            for header in ("From,To,,From,To", "From,To,,Source,Target", "u,v,,u,v", "src,dst,n,src.1,dst.1")
+        ),
+        "source,target,source,target\n1,2,3,4\n2,3,4,5\n",
+        "id,x,y,,id,x,y\na,0,0,,d,0,10\nb,10,0,,e,10,10\n",
+        "time,id,x,y,,time,id,x,y\n0,a,0,0,,0,b,5,5\n1,a,1,0,,1,b,6,5\n",
+    ],
+)
+def test_tables_side_by_side_are_refused(text):
+    for data, name in ((text, "x.csv"), (as_workbook(A=[s.split(",") for s in text.split()]), "x.xlsx")):
+        with pytest.raises(ScenarioError, match="two tables side by side"):
+            opened(data, name)
+
+
+def test_columns_select_a_table_beside_another_table():
+    text = "From,To,,From,To\na,b,,x,y\nb,c,,y,z\n"
+    assert links(opened(text, columns=["-", "-", "-", "source", "target"])) == "x~y y~z"
+    assert links(opened("source,x,y,target,x,y\na,0,0,b,1,1\nb,1,1,c,2,2\n")) == "a~b b~c"
+
+
+@pytest.mark.parametrize("footer", ["2 rows in set (0.00 sec)", "2 rows selected.", "(2 rows affected)"])
+@pytest.mark.parametrize("rows", ["SRC DST\na b\nb c", "| src | dst |\n| a | b |\n| b | c |"])
+def test_the_footer_of_a_query_is_left_out(rows, footer):
+    assert ids(opened(f"{rows}\n{footer}\n", "x.txt")) == ["a", "b", "c"]
+
+
+def test_notes_on_a_ditto_mark_and_on_percentages_without_a_sign():
+    assert 'missing values or lists: "' in str(opened('From,To\ngw,a\n"""",b\n').network.notes)
+    text = "src,dst,packet_loss\na,b,0\nb,c,1.5\n"
+    assert "add % to its name" in str(opened(text).network.notes)
+    assert opened(text.replace("loss", "loss %")).network.topology.quality[1][0] == 0.985
+
+
+def test_the_footer_of_a_query_hides_no_header():
+    text = "| id | node_id | peer_id |\n| 1 | 10 | 11 |\n| 2 | 11 | 12 |\n| 3 | 12 | 13 |\n"
+    assert question(text + "3 rows in set (0.00 sec)\n").readings == question(text).readings

@@ -6,12 +6,11 @@ from itertools import pairwise
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
-from engine.networks.formats.parsed_table import Row, Table, counts_rows
+from engine.networks.formats.parsed_table import PAIRS, Row, Table, counts_rows
 from engine.networks.formats.tables.rows import BLANK
 from engine.networks.formats.titles import are_paired, columns_of, is_neighbour, is_time, moves_ends, stem_of
 
 MOST_CAPTIONS = 20
-_PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
 _MEASURES = (metres_in, degrees_in)
 _TITLE = re.compile(r"\D+(\d{1,2}\D*)?")
 _UNIT = re.compile(r"(?m)\n(?=[(\[][^\d\n]*[)\]]$)")
@@ -31,7 +30,7 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
         below = [other for other in top if other.line > row.line] or said[k + 1 :]
         above = {cell for other in said[:k] if len(other.cells) == 2 for cell in other.cells}
         recurs = len(row.cells) == 2 and not above.isdisjoint(row.cells)
-        is_link = recurs and tuple(map(str.lower, row.cells)) not in _PAIRS
+        is_link = recurs and tuple(map(str.lower, row.cells)) not in PAIRS
         if not is_link and are_known_titles(header_in(row, below, divider), below, divider, is_first=k == 0):
             return row, row.line
     for row in [row for row in rows if row.line < said[0].line and chosen is None][-1:]:
@@ -74,7 +73,7 @@ def later_headers(rows: list[Row], is_placed: bool) -> list[Row]:
     for above, row in pairwise(rows):
         if counts[row.cells[0]] == 1 and all(number_in(cell) is None for cell in row.cells):
             names, has_gap = set(columns_of(row.cells)), row.line > above.line + 1
-            has_pair, has_id = any(map(names.issuperset, _PAIRS)), "id" in names and len(names) > 1
+            has_pair, has_id = any(map(names.issuperset, PAIRS)), "id" in names and len(names) > 1
             is_apart = is_placed or (has_gap and not stem_of(row.cells[0]))
             found += [row] * ((has_pair and (is_apart or has_id)) or (has_gap and has_id))
     return found
@@ -124,15 +123,15 @@ def with_units(cells: list[str], divider: str) -> list[str]:
 def are_known_titles(cells: list[str], below: list[Row], divider: str, is_first: bool) -> bool:
     """Whether these words name the two ends of links or the two axes, and the next rows agree."""
     columns = columns_of(cells)
-    pair = next((pair for pair in _PAIRS if set(pair) <= set(columns)), None)
+    pair = next((pair for pair in PAIRS if set(pair) <= set(columns)), None)
     if pair is None or any(_SYNTAX.search(cell) or cell.count("(") != cell.count(")") for cell in cells):
         return False
     at = [columns[name] for name in pair]
     rows = [r.cells for r in below[:50] if r.cells != cells and not re.fullmatch(r"\W+", r.cells[0][:2])]
     complete = [row for row in rows if len(row) > max(at)]
-    if pair != _PAIRS[0]:  # nodes may be called x and y
+    if pair != PAIRS[0]:  # nodes may be called x and y
         is_placed = any(None not in (read(row[k]) for k in at) for row in complete for read in _MEASURES)
-        return is_placed or (is_first and (pair != _PAIRS[1] or "id" in columns))
+        return is_placed or (is_first and (pair != PAIRS[1] or "id" in columns))
     if not complete:
         return is_first and len(cells) == 2
     if stem := stem_of(cells[at[0]]):  # and node1 and node2

@@ -17,7 +17,7 @@ from engine.networks.formats.tables.table import table_of
 from engine.networks.network import Network
 
 _NO_NODE = re.compile(
-    r"(?i)-[12]|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]"
+    r"(?i)-[12]|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]|[\"”〃]|ditto"
 )
 
 

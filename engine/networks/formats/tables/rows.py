@@ -11,7 +11,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import FAILED, is_name, number_in
+from engine.networks.formats.cells import FAILED, FOOTER, is_name, number_in
 from engine.networks.formats.format import SAMPLE, Content
 from engine.networks.formats.parsed_table import DATA, Row
 
@@ -33,7 +33,7 @@ _MEASURED = re.compile(r"=|\d[.:]\d|[(\[\s]-\d|[(\[]\d+ ?[%a-zA-Z]|\d ?(%|dB)")
 _BARS_IN_NAMES = re.compile(r"\w++\|\w++[,;\s]++\w++\|\w++(?:[,;\s].*)?")
 _FAILED = re.compile("|".join(map(re.escape, FAILED)))
 _SPECIAL = re.compile(r'[",;#(]')
-_RULE = re.compile(r"(?=.*[-=_~*─━═]{2})[-=_~*+|:,;\s\u2500-\u257f]+")
+_RULE = re.compile(r"(?=.*[-=_~*─━═]{2})[-=_~*+|:,;\s\u2500-\u257f]+|" + FOOTER)
 _TUPLE = re.compile(r"(?<![^,])\(-?\d+(?:, ?-?\d+)+\)(?![^,])")
 _ARRAY = re.compile(r"\s*\[(?:\[[-+\d.e\s]+\]\s*)+\]\s*")
 _DECIMAL = re.compile(r"[+-]?\d+,\d+°?")

@@ -8,7 +8,7 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import COUNTED, TOTAL, number_in
 from engine.networks.formats.choice import SeveralTables
 from engine.networks.formats.format import Content
-from engine.networks.formats.parsed_table import Row, Table
+from engine.networks.formats.parsed_table import Row, Table, alone
 from engine.networks.formats.tables.header import first_header, header_in, later_headers
 from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
@@ -26,7 +26,7 @@ def table_of(content: Content) -> Table:
         content.tables[content.header] = _read(content)
     table: Table = content.tables[content.header]
     if not content.columns:
-        return table
+        return alone(table)
     width = max([len(table.titles), *(len(row.cells) for row in table.rows)])
     if len(content.columns) > width:
         allowed = f"at most {width}, one for each column of {content.name}"
