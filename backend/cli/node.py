@@ -17,7 +17,7 @@ from backend.real.context import log, printable
 from backend.real.frames import write_key
 from backend.real.node import Node
 from backend.real.topics import MOST_PAYLOAD, check
-from backend.real.udp import PORT, split_address
+from backend.real.udp import PORT, loopback_address
 
 T = TypeVar("T")
 MQTT_PORT = 1883
@@ -117,7 +117,7 @@ def _node(args: argparse.Namespace) -> int:
     survive_closed_pipes()
     if args.publish is not None:
         check(args.publish, b"", args.qos)
-    broker = None if args.mqtt is None else split_address(args.mqtt, "--mqtt", MQTT_PORT)
+    broker = None if args.mqtt is None else loopback_address(args.mqtt, "--mqtt", MQTT_PORT)
     node = Node(
         listen=args.listen,
         peers=args.peer,

@@ -57,6 +57,8 @@ def _testbed(args: argparse.Namespace) -> int:
     survive_closed_pipes()
     if threading.current_thread() is threading.main_thread():
         signal.signal(signal.SIGTERM, signal.default_int_handler)
+        if sys.platform != "win32" and signal.getsignal(signal.SIGHUP) is signal.SIG_DFL:  # not under nohup
+            signal.signal(signal.SIGHUP, lambda *_: signal.raise_signal(signal.SIGTERM))
     name = args.report or (None if args.serve else "-")
     with (
         open_output(name) if name else nullcontext() as out
@@ -115,7 +117,9 @@ def _serve(scenario: Scenario, args: argparse.Namespace) -> Run:
         TemporaryDirectory() as data,
         real_run(scenario, drawn=True) as run,
     ):
-        settings = Settings.from_env(data=Path(data), processes=False, compile_ahead=False, root_path="")
+        settings = Settings.from_env(
+            data=Path(data), processes=False, compile_ahead=False, root_path="", max_sweeps=0
+        )
         server, port = make_server(settings, args.host, sock), sock.getsockname()[1]
         is_public = args.host in ALL_ADDRESSES
         own = http_url("127.0.0.1" if is_public else args.host, port, https=False)

@@ -50,6 +50,7 @@ class Sessions(SessionHost[Session]):
         self.prepared = Prepared(settings.data / "prepared", int(settings.prepared_mb * 1e6))
         self.answers = Answers(self.load)
         self._saved_at = clock()
+        self._has_testbed = False
 
     def start(self, prune: bool = True) -> None:
         super().start(prune)
@@ -69,8 +70,11 @@ class Sessions(SessionHost[Session]):
     async def create(self, scenario: Scenario, start: Start, example: str | None = None) -> Session:
         """A new session. `example`: the name of the one that begins at its own time.
 
-        Raises ScenarioError for what cannot be played, Refusal when there is no room.
+        Raises ScenarioError for what cannot be played, Refusal when there is no room or the server shows a testbed.
         """
+        if self._has_testbed:  # a simulation would delay the testbed's events and measurements
+            message = "this server shows a testbed, and starts no simulations"
+            raise Refusal(403, "session", "new", "a server that was started with `ringcast serve`", message)
         async with self._place():
             id, token = secrets.token_hex(8), secrets.token_urlsafe(24)
             run, start, key = await self._begin(scenario, start, example)
@@ -89,7 +93,8 @@ class Sessions(SessionHost[Session]):
             return self._admit(session)
 
     def add_testbed(self, session: Session) -> None:
-        """Let a session of real processes work until the server stops. No route leads here."""
+        """Run a testbed's session until the server stops, and refuse new sessions. Only the command line calls this."""
+        self._has_testbed = True
         self._admit(session).record.saving = None
 
     async def _begin(

@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable
 from random import Random, SystemRandom
 from typing import Any, TypeVar
@@ -12,8 +12,8 @@ K = TypeVar("K")
 V = TypeVar("V")
 
 REPEAT_WARNING_S = 600.0
-MOST_WARNINGS = 256
-"""Different warnings within `REPEAT_WARNING_S`, so that strangers cannot fill the log."""
+MOST_WARNINGS = 32
+"""Different warnings of one kind within `REPEAT_WARNING_S`, so that strangers cannot fill the log."""
 
 
 class Context:
@@ -24,7 +24,7 @@ class Context:
         self.random = random or SystemRandom()
         self.counters: Counter[str] = Counter()
         self.stopped = False
-        self._warned: set[str] = set()
+        self._warned: defaultdict[str, set[str]] = defaultdict(set)  # the texts, by counter
         self.every(REPEAT_WARNING_S, self._warned.clear)
 
     def later(self, delay_s: float, action: Callable[..., object], *args: Any) -> asyncio.Handle:
@@ -49,9 +49,13 @@ class Context:
     def warn(self, counter: str, text: str, count: int = 1) -> None:
         """Count an incident, and log the text unless it was logged recently."""
         self.counters[counter] += count
-        if text not in self._warned and len(self._warned) < MOST_WARNINGS:
-            self._warned.add(text)
-            log.warning("%s", text)
+        texts = self._warned[counter]
+        if text in texts or len(texts) > MOST_WARNINGS:
+            return
+        texts.add(text)
+        if len(texts) > MOST_WARNINGS:
+            text = f'further warnings of the kind "{counter}" are suppressed for up to {REPEAT_WARNING_S / 60:g} minutes'
+        log.warning("%s", text)
 
 
 def printable(text: str) -> str:

@@ -1,4 +1,4 @@
-"""One node of an unchanged protocol: its own row of the state, its timers, and `net`.
+"""Runs the rules of a protocol for a single real node, in the role that the simulator has for simulated nodes.
 
 Each field of the state is a dictionary with the single key v, so a rule that reads another node fails. An item on the
 link is (kind, fields, payload, mark). Rules know a publication only by its number; the host keeps the payloads, and
@@ -8,6 +8,7 @@ attaches one to every message with a field `publication`. The mark is 0, except 
 from bisect import bisect_left
 from collections import defaultdict, deque
 from collections.abc import Callable, Mapping
+from itertools import islice
 from typing import Annotated, Any, NamedTuple
 
 from msgspec import DecodeError, Meta, Raw, msgpack
@@ -27,6 +28,8 @@ PAYLOADS = 8192
 AT_ONCE = 1000
 """Messages of the node to itself that are handled before frames and timers have their turn."""
 CHECK_TABLES_S = 5.0
+UNREADABLE = ValueError, DecodeError, IndexError, RecursionError
+"""What `Host._unpack` raises for an item that does not fit the declaration of its message."""
 _decode_item = msgpack.Decoder(tuple[Annotated[int, Meta(ge=0)], Raw, bytes | None, int]).decode
 _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
 
@@ -40,17 +43,27 @@ class Program(NamedTuple):
     contents: int
 
 
+class Wire(NamedTuple):
+    """How the host treats one type of message. `gate`: the lower layer's field that says which slots may send it."""
+
+    kind: int
+    decode: Callable[[Raw], Any]
+    ends_in_list: bool
+    has_payload: bool
+    gate: dict[int, Any] | None
+
+
 def needs_small_ids(spec: ProtocolSpec) -> bool:
     """Whether node ids index a table, so that they must be below `env.n`."""
-    return any("node" in f.axes for _, f in storage.columns(spec))
+    axes = {axis for _, field in storage.columns(spec) for axis in field.axes}
+    return "node" in axes
 
 
 def wire_bounds(program: Program, field: Field) -> tuple[int, int]:
     """The values that a neighbour may send in a field of a message.
 
-    A declared domain says what a fault may write, and correct nodes exceed it: a beacon's distance is declared up to n
-    but counts up to `max_depth`, and `publication` is declared as 0. So only a value that indexes a table has an
-    upper bound.
+    The declared range cannot serve as the limit, because it describes only what a memory fault writes. Correct nodes
+    send larger hop counts and publication numbers. A value is therefore limited only where a rule uses it as an index.
     """
     spec, env, kind = program.spec, program.env, field.kind
     if spec.by_content and field.name in ("channel", "event", "filter", "filters"):
@@ -92,17 +105,10 @@ class Host:
         self.st = storage.create(spec, env, par, self._network, content=_channels_as_content(env), given=rows)
         self._inputs = [(f, rows[f"{key}.{f.name}"]) for key, f in declared if isinstance(f.kind, Input)]
         self._fill_neighbours()
-        self._kinds = {m.type: k for k, m in enumerate(spec.messages)}
-        self._handlers = [spec.handler(k) for k in range(len(spec.message_types))]
-        self._decoders = [_decoder(program, m.type) for m in spec.messages]
-        self._listed = [has_list(m.type) for m in spec.messages]
-        self._carries = ["publication" in m.type.__annotations__ for m in spec.messages]
-        self._gates: list[Any] = [None] * len(spec.messages)
-        gate = None
-        for layer in spec.layers:
-            for message in layer.on:
-                self._gates[self._kinds[message]] = gate
-            gate = rows[f"{layer.key}.{layer.gate}"] if layer.gate else gate
+        self._wires = _wires(program, rows)
+        pairs = list(zip(spec.messages, self._wires, strict=True))
+        self._wire_of = {message.type: wire for message, wire in pairs}
+        self._rules = {message.type: spec.handler(wire.kind) for message, wire in pairs}
         self._payloads: dict[int, bytes] = {}
         self._older_payloads: dict[int, bytes] = {}
         self._to_itself: deque[Any] = deque()
@@ -132,23 +138,26 @@ class Host:
 
     def _act(self, cause: int, rule: Callable[..., None], *args: Any) -> None:
         """Run a rule, and then the rules for what it sends to the node itself. The clock stands still meanwhile."""
-        self._now, self._cause, left = self._context.time() - self._epoch, cause, AT_ONCE
-        while True:
-            try:
-                rule(self.st, self, self.v, *args)
-            except Exception as error:  # the node goes on, as it does after a memory fault
-                self._context.warn("rule failed", f"the rule {rule.__name__} failed: {error!r}")
+        self._now, self._cause = self._context.time() - self._epoch, cause
+        self._guarded(rule, *args)
+        for _ in range(AT_ONCE):
             if not self._to_itself:
                 return
-            if left == 0:
-                break
-            m, left = self._to_itself.popleft(), left - 1
-            rule, args = self._handlers[self._kinds[type(m)]], (NONE, m)
+            m = self._to_itself.popleft()
+            self._guarded(self._rules[type(m)], NONE, m)
         while self._to_itself:
             self._context.later(0.0, self._handle_own, self._to_itself.popleft())
 
+    def _guarded(self, rule: Callable[..., None], *args: Any) -> None:
+        """An exception costs only the rest of this rule, and the protocol repairs the state as after a memory fault."""
+        st, v = self.st, self.v
+        try:
+            rule(st, self, v, *args)
+        except Exception as error:
+            self._context.warn("rule failed", f"the rule {rule.__name__} failed: {error!r}")
+
     def _handle_own(self, m: Any) -> None:
-        self._act(0, self._handlers[self._kinds[type(m)]], NONE, m)
+        self._act(0, self._rules[type(m)], NONE, m)
 
     # --- for the application
 
@@ -199,36 +208,37 @@ class Host:
     def receive(self, w: int, item: Raw) -> None:
         try:
             kind, m, mark = self._unpack(item)
-        except (ValueError, DecodeError, IndexError, RecursionError):
+        except UNREADABLE:
             self._context.warn("malformed", f"node {w} sends messages that do not fit their declaration")
             return
-        j, gate = bisect_left(self.peers, w), self._gates[kind]
+        j, gate = bisect_left(self.peers, w), self._wires[kind].gate
         passes = gate is None or bool(gate[self.v][j])
         if mark:
             self._note_arrival(mark, w, kind, passes)
         if passes:
-            self._act(mark, self._handlers[kind], j, m)
+            self._act(mark, self._rules[type(m)], j, m)
         else:
             self._context.counters["filtered"] += 1
 
     def came_back(self, w: int, item: Raw) -> None:
         try:
             kind, m, mark = self._unpack(item)
-        except DecodeError as error:
+        except UNREADABLE as error:
             self._context.warn(
                 "malformed", f"this node sends messages that do not fit their declaration: {error}"
             )
             return
         if (returned := self._spec.returned[kind]) != NONE:
-            self._act(mark, self._handlers[returned], self.peers.index(w), m)
+            self._act(mark, self._spec.handler(returned), self.peers.index(w), m)
 
     def _unpack(self, item: Raw) -> tuple[int, Any, int]:
         """The kind, the message and the mark of an item. Its payload is kept."""
         kind, values, payload, mark = _decode_item(item)
-        m = _new_tuple(self._spec.messages[kind].type, self._decoders[kind](values))
-        if self._listed[kind] and m.size != len(m[-1]):
+        wire = self._wires[kind]
+        m = _new_tuple(self._spec.messages[kind].type, wire.decode(values))
+        if wire.ends_in_list and m.size != len(m[-1]):
             raise ValueError("the list has another size")
-        if payload and self._carries[kind]:
+        if payload and wire.has_payload:
             self._keep(m.publication, payload)
         return kind, m, mark
 
@@ -254,22 +264,23 @@ class Host:
             raise ProtocolBug(f"there is no slot {j}")
 
     def _pack(self, to: int, m: Any) -> Raw:
-        kind = self._kinds[type(m)]
+        kind, _, ends_in_list, has_payload, _ = self._wire_of[type(m)]
         values: list[Any]
-        if self._listed[kind]:
+        if ends_in_list:
             values = [*map(int, m[:-1]), list(map(int, m[-1][: m.size]))]
         else:
             values = list(map(int, m))  # a rule may pass True for 1
-        payload = self._payload(m.publication) if self._carries[kind] else None
+        payload = self._payload(m.publication) if has_payload else None
         return Raw(encode((kind, values, payload, self._mark(to, kind, values))))
 
     def after(self, v: int, delay: float, m: Any) -> None:
-        if self._listed[self._kinds[type(m)]]:
-            m = type(m)(*m[:-1], tuple(m[-1][: m.size]))
-        if delay > 0.0:
-            self._context.later(delay, self._handle_own, m)
-        else:
+        if self._wire_of[type(m)].ends_in_list:  # the rule may reuse its list before the message is due
+            *scalars, entries = m
+            m = _new_tuple(type(m), (*scalars, tuple(islice(entries, m.size))))
+        if delay <= 0.0:
             self._to_itself.append(m)
+            return
+        self._context.later(delay, self._handle_own, m)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
         if (payload := self._payload(publication)) is not None:
@@ -288,6 +299,20 @@ class Host:
         return self._now
 
 
+def _wires(program: Program, rows: Mapping[str, dict[int, Any]]) -> list[Wire]:
+    """The wire of each kind of message. A layer's messages pass the gate of the nearest lower layer that has a gate."""
+    layers = program.spec.layers
+    gates: dict[type, dict[int, Any] | None] = {}
+    for height, layer in enumerate(layers):
+        below = [rows[f"{lower.key}.{lower.gate}"] for lower in layers[:height] if lower.gate]
+        gates.update(dict.fromkeys(layer.on, below[-1] if below else None))
+    types = [message.type for message in program.spec.messages]
+    return [
+        Wire(kind, _decoder(program, x), has_list(x), "publication" in x.__annotations__, gates.get(x))
+        for kind, x in enumerate(types)
+    ]
+
+
 def _decoder(program: Program, message: type) -> Callable[[Raw], Any]:
     """Reads the fields of a message, and raises DecodeError for any that is outside its `wire_bounds`."""
     bounds = (wire_bounds(program, f) for f in fields(message))
@@ -299,7 +324,11 @@ def _decoder(program: Program, message: type) -> Callable[[Raw], Any]:
 
 
 def _channels_as_content(env: Env) -> Content:
-    """Filters and events for content-based protocols: filter c matches only event c, so both are channels."""
-    each = range(env.channels)
-    matches = [[int(a == b) for b in each] for a in each]
-    return Content(matches, [[c] for c in each], [[c] for c in each], [[] for _ in each])
+    """Lets a content-based protocol carry channels: each channel is an event, and a filter for that event alone."""
+    count = env.channels
+    identity = [[0] * c + [1] + [0] * (count - 1 - c) for c in range(count)]
+
+    def lists(length: int) -> list[list[int]]:
+        return [[c] * length for c in range(count)]
+
+    return Content(identity, lists(1), lists(1), lists(0))

@@ -110,7 +110,7 @@ class Link:
         self._broadcast_s = float("-inf")  # when the broadcasts so far would have ended at the highest rate
         self._waiting: dict[int, Neighbour] = {}  # neighbours whose queue may be due
         self._flush_is_due = self._is_paced = False
-        self.is_congested_above: Callable[[], bool] = lambda: False
+        self.application_is_behind: Callable[[], bool] = lambda: False
         self.on_progress: Callable[[], None] = lambda: None
 
     def start(self) -> None:
@@ -255,17 +255,25 @@ class Link:
             return "replayed"
         x.counters[is_broadcast], x.address, x.heard_s = counter, address, self._context.time()
         if what is What.UNICAST:
-            is_busy = self.is_busy or self.is_congested_above()
-            self._send((address,), What.BUSY if is_busy else What.ACK, w, number, [])
-            if number <= x.taken:
-                return "repeated"
-            x.taken = number
-        elif not is_broadcast:
+            return self._take_unicast(w, x, number, items)
+        if is_broadcast:
+            self._hand_up(w, items)
+        else:
             self._control(w, x, what, number)
-            return None
+        return None
+
+    def _take_unicast(self, w: int, x: Neighbour, number: int, items: list[Raw]) -> str | None:
+        """A repetition means that the acknowledgement was lost, so it is acknowledged too."""
+        answer = What.BUSY if self.is_busy or self.application_is_behind() else What.ACK
+        self._send((x.address,), answer, w, number, [])
+        is_new, x.taken = number > x.taken, max(number, x.taken)
+        if is_new:
+            self._hand_up(w, items)
+        return None if is_new else "repeated"
+
+    def _hand_up(self, w: int, items: list[Raw]) -> None:
         for item in items:
             self.upper.receive(w, item)
-        return None
 
     def _control(self, w: int, x: Neighbour, what: What, number: int) -> None:
         if what is What.CHALLENGE:

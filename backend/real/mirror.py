@@ -20,12 +20,12 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from importlib import import_module
-from multiprocessing.connection import Connection
+from multiprocessing.connection import Connection, Pipe
 from pathlib import Path
 from typing import Any
 
 from backend.real.frames import KEY_BYTES
-from backend.real.watched import Briefing, Report, plain
+from backend.real.watched import Briefing, Report, columns_of, plain
 from engine.core import storage
 from engine.core.declare import NONE, Content
 from engine.core.errors import ScenarioError
@@ -50,8 +50,9 @@ class Process:
     def __init__(self, briefing: Briefing, sock: socket.socket) -> None:
         self._name = briefing.name
         ours, theirs = socket.socketpair()
-        with theirs:
-            shared = theirs.fileno(), sock.fileno()
+        watched_end, self._lifeline = Pipe(duplex=False)
+        with theirs, watched_end:
+            shared = theirs.fileno(), sock.fileno(), watched_end.fileno()
             code = f"import sys; sys.path.append({str(PACKAGES)!r}); from backend.real.watched import main; main()"
             # In its own session, so that Ctrl-C reaches only the testbed. What a plug-in prints is not part of a report.
             self.popen = subprocess.Popen(
@@ -86,6 +87,7 @@ class Process:
         self.popen.kill()
         self.popen.wait()
         self._connection.close()
+        self._lifeline.close()
 
 
 class Mirror(Simulator):
@@ -100,7 +102,7 @@ class Mirror(Simulator):
         self.travelling: dict[
             int, tuple[float, Any]
         ] = {}  # by publication: when it was last sent, and the message
-        self._columns = [getattr(getattr(self.st, key), f.name) for key, f in storage.columns(self.spec)]
+        self._columns = columns_of(self.spec, self.st)
         self._sockets: list[socket.socket] = []
         self._key, self._spawned = os.urandom(KEY_BYTES), 0
         self._wanted: list[set[int]] = [set() for _ in self.peers]

@@ -90,7 +90,7 @@ class Node:
             multicast=endpoint.interface is not None,
         )
         # An application that has stopped reading must not slow what the node only relays.
-        link.is_congested_above = lambda: BUSY_INBOX <= len(self._inbox) < MOST_INBOX
+        link.application_is_behind = lambda: BUSY_INBOX <= len(self._inbox) < MOST_INBOX
         link.on_progress = self._has_progressed.set
         context.every(PERIOD_S, self._has_progressed.set)  # kept parts expire
         chosen = {p.name: 1 for p in spec.all_params() if p.chooses_nodes}

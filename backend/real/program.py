@@ -21,16 +21,17 @@ DEPTH, TABLE_SIZE, CHANNELS = 16, 256, 8
 
 def obstacle(spec: ProtocolSpec) -> str | None:
     """Why a protocol can run only in the simulator; None if it can run on a real network."""
-    inputs = {(f.name, f.axes) for _, f in storage.columns(spec) if isinstance(f.kind, Input)}
-    if spec.has_far_messages:
-        return "it relies on the simulator for routes to distant nodes"
-    if ALL_WANTS in inputs:
-        return "its publishers must know all subscribers"
-    if any(layer.waits_for_tree for layer in spec.layers):
-        return "its nodes must be told when the tree is complete"
-    if any(name not in ("degree", "peer") for name, _ in inputs & VALUES.keys()):
-        return "its nodes must know the layout of the network"
-    return None
+    given = {(field.name, field.axes) for _, field in storage.columns(spec) if isinstance(field.kind, Input)}
+    from_scenario = {name for name, _ in given & VALUES.keys()} - {"degree", "peer"}
+    needs = {
+        "it relies on the simulator for routes to distant nodes": spec.has_far_messages,
+        "it needs a global list of the subscriptions": ALL_WANTS in given,
+        "it waits for a global signal that the tree is finished": [
+            x for x in spec.layers if x.waits_for_tree
+        ],
+        "it needs a map of the whole network": from_scenario,
+    }
+    return next((reason for reason, applies in needs.items() if applies), None)
 
 
 def real_protocol(name: str) -> ProtocolSpec:

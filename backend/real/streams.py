@@ -1,14 +1,15 @@
-"""QoS 1 above any protocol: publishers number and keep their parts, and subscribers ask for the parts that they lack.
+"""Reliable, ordered delivery (QoS 1) by negative acknowledgements, which works with any protocol below it.
 
-A stream is what one publisher sends on one channel between a start and its end. Its parts are taken once and in order,
-if the publisher keeps running and can be reached again within `KEEP_S`. While a publisher keeps parts, it repeats its
-latest number, so that the loss of the last part is noticed too.
+A stream is what one publisher sends on one channel between a start and its end. The publisher keeps each numbered part
+for `KEEP_S`, and sends it again on request. It also keeps announcing its latest number, so that a subscriber notices the
+loss of the last part, even after that part has expired.
 
 A request says how long the node has been subscribed. The publisher tells the node to skip older parts, so a node that
-joins or restarts does not receive the past.
+joins or restarts does not receive the past. Likewise, a subscriber reports only the loss of parts that are younger than
+its subscription.
 """
 
-from collections import defaultdict, deque
+from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Annotated
@@ -21,29 +22,37 @@ EVERYBODY = 0
 """The channel of requests, to which all nodes subscribe."""
 KEEP_S, MOST_KEPT = 30.0, 16_384
 PERIOD_S = 0.5
+IDLE_PERIOD_S = 5.0
+"""The time between the announcements of a stream whose parts have all expired."""
 TRANSIT_S = 1.0
 """The longest time that a request is taken to travel. Its subscription is older by that time when it arrives."""
 ASKED_AT_ONCE = 512
 MOST_STREAMS = 4096
 Number = Annotated[int, Meta(ge=0, lt=1 << 62)]
+Origin = Annotated[int, Meta(ge=0, lt=1 << 32)]
+Seconds = Annotated[float, Meta(ge=0, le=1e12)]
 
 
 class Part(Struct, tag=1, array_like=True):
-    """Part `number` of a stream whose oldest kept part is `first`. Without data, it only announces the latest number."""
+    """Part `number` of a stream whose oldest kept part is `first`. Without data, it only announces the latest number.
 
-    origin: int
+    `ages_s` are the ages of the parts 0, `first - 1` (or 0, if none has expired) and `number`.
+    """
+
+    origin: Origin
     first: Number
     number: Number
     data: bytes | None
+    ages_s: tuple[Seconds, Seconds, Seconds]
 
 
 class Ask(Struct, tag=2, array_like=True):
     """A request to `origin` for the parts from `first` on whose byte in `lacks` is 1."""
 
-    origin: int
-    channel: int
-    asker: int
-    subscribed_s: float
+    origin: Origin
+    channel: Number
+    asker: Origin
+    subscribed_s: Seconds
     first: Number
     lacks: bytes
 
@@ -51,8 +60,8 @@ class Ask(Struct, tag=2, array_like=True):
 class Skip(Struct, tag=3, array_like=True):
     """The parts before `number` are older than the subscription of `asker`."""
 
-    origin: int
-    asker: int
+    origin: Origin
+    asker: Origin
     number: Number
 
 
@@ -60,6 +69,9 @@ class Skip(Struct, tag=3, array_like=True):
 class Outgoing:
     """The kept parts of one of this node's streams, each with its time. `first` is the number of the oldest."""
 
+    began_s: float  # the time of part 0
+    expired_s: float  # the time of the latest part that has expired
+    announced_s: float = float("-inf")
     first: int = 0
     kept: deque[tuple[float, bytes]] = field(default_factory=deque)
 
@@ -68,11 +80,11 @@ class Outgoing:
 class Incoming:
     """Another node's stream. `next` is the number to take next, and `end` follows the highest known number."""
 
-    next: int
+    owed: int  # the parts from this number on are known to be younger than the subscription
+    next: int = 0
     end: int = 0
     heard_s: float = 0.0
     asked_s: float = float("-inf")
-    has_begun: bool = False
     early: dict[int, bytes] = field(default_factory=dict)
 
 
@@ -94,7 +106,7 @@ class Streams:
             take,
             is_busy,
         )
-        self._outgoing: defaultdict[int, Outgoing] = defaultdict(Outgoing)
+        self._outgoing: dict[int, Outgoing] = {}
         self._incoming: dict[tuple[int, int], Incoming] = {}
         self._subscribed_at: dict[int, float] = {}
         self.kept = 0
@@ -110,22 +122,31 @@ class Streams:
 
     def publish(self, channel: int, data: bytes) -> None:
         """Send and keep a part. The caller waits while `kept` has reached `MOST_KEPT`."""
-        out = self._outgoing[channel]
-        out.kept.append((self._context.time(), data))
+        now = self._context.time()
+        if (out := self._outgoing.get(channel)) is None:
+            out = self._outgoing[channel] = Outgoing(now, now)
+        out.kept.append((now, data))
         self.kept += 1
-        self._send(channel, Part(self._origin, out.first, out.first + len(out.kept) - 1, data))
+        self._send_part(channel, out.first + len(out.kept) - 1)
+
+    def _send_part(self, channel: int, number: int, *, with_data: bool = True) -> None:
+        out, now = self._outgoing[channel], self._context.time()
+        published_s, data = out.kept[number - out.first] if out.kept else (out.expired_s, None)
+        ages_s = now - out.began_s, now - out.expired_s, now - published_s
+        self._send(channel, Part(self._origin, out.first, number, data if with_data else None, ages_s))
 
     def _keep_up(self) -> None:
         now = self._context.time()
         for channel, out in self._outgoing.items():
             while out.kept and out.kept[0][0] < now - KEEP_S:
-                out.kept.popleft()
+                out.expired_s, _ = out.kept.popleft()
                 out.first, self.kept = out.first + 1, self.kept - 1
-            if out.kept:
-                self._send(channel, Part(self._origin, out.first, out.first + len(out.kept) - 1, None))
+            if out.kept or now - out.announced_s >= IDLE_PERIOD_S:
+                out.announced_s = now
+                self._send_part(channel, out.first + len(out.kept) - 1, with_data=False)
         for (origin, channel), stream in list(self._incoming.items()):
             if stream.next < stream.end and stream.heard_s < now - KEEP_S:  # the publisher is gone
-                self._advance(origin, channel, stream, stream.end, lost=stream.has_begun)
+                self._advance(origin, channel, stream, stream.end)
             self._ask(origin, channel, stream)
 
     def _ask(self, origin: int, channel: int, stream: Incoming) -> None:
@@ -145,32 +166,38 @@ class Streams:
         elif isinstance(record, Skip):
             stream = self._incoming.get((record.origin, channel))
             if stream is not None and record.asker == self._origin:
-                self._advance(record.origin, channel, stream, record.number, lost=False)
+                stream.owed = record.number
+                self._advance(record.origin, channel, stream, record.number)
         elif channel in self._subscribed_at and record.origin != self._origin:
             self._receive_part(channel, record)
 
     def _receive_part(self, channel: int, part: Part) -> None:
         key = part.origin, channel
-        stream = self._incoming.get(key) or Incoming(part.first)
+        stream = self._incoming.get(key) or Incoming(owed=part.number + 1)
+        subscribed_s = self._context.time() - self._subscribed_at[channel]
+        for number, age_s in zip((0, part.first - 1, part.number), part.ages_s, strict=True):
+            if age_s <= subscribed_s:
+                stream.owed = min(stream.owed, number)
         put_bounded(self._incoming, key, stream, MOST_STREAMS)
         stream.end, stream.heard_s = max(stream.end, part.number + 1), self._context.time()
         if part.data is not None and stream.next <= part.number < part.first + 2 * MOST_KEPT:
             stream.early[part.number] = part.data
-        self._advance(part.origin, channel, stream, part.first, lost=stream.has_begun)
+        self._advance(part.origin, channel, stream, part.first)
         self._ask(part.origin, channel, stream)
 
-    def _advance(self, origin: int, channel: int, stream: Incoming, start: int, *, lost: bool) -> None:
+    def _advance(self, origin: int, channel: int, stream: Incoming, start: int) -> None:
         """Stop waiting for the parts before `start`, and take all parts that are next in order."""
         if stream.next < start:
             arrived = sorted(k for k in stream.early if k < start)
-            if lost and (missing := start - stream.next - len(arrived)):
+            owed = max(stream.next, stream.owed)
+            if (missing := start - owed - sum(k >= owed for k in arrived)) > 0:
                 text = "messages with QoS 1 are lost, because their publisher was out of reach for too long"
                 self._context.warn("parts lost", text, missing)
             stream.next = start
             for k in arrived:
                 self._take(origin, channel, stream.early.pop(k))
         while stream.next in stream.early:
-            stream.next, stream.has_begun = stream.next + 1, True
+            stream.next += 1
             self._take(origin, channel, stream.early.pop(stream.next - 1))
 
     def _answer(self, ask: Ask) -> None:
@@ -182,8 +209,6 @@ class Streams:
         for number, lacks in enumerate(ask.lacks, ask.first):
             if lacks and start <= number < out.first + len(out.kept):
                 self._context.counters["parts sent again"] += 1
-                self._send(
-                    ask.channel, Part(self._origin, out.first, number, out.kept[number - out.first][1])
-                )
+                self._send_part(ask.channel, number)
                 if self._is_busy():  # the node will ask again for the rest
                     return

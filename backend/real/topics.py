@@ -4,22 +4,24 @@ The first level of a topic chooses its channel by a hash, and a filter with a wi
 The receiving node then matches the whole topic. A message is cut into parts that fit a frame.
 
 The publisher of a retained message repeats it, for nodes that subscribe later. Of two retained messages on one topic,
-the message with the higher version wins on every node.
+the message with the higher version wins on every node. A message that a broker had stored before its node started has no
+known age, so it gets the lowest version. It still replaces a message that its publisher no longer repeats.
 """
 
 import re
 import time
 import zlib
 from collections.abc import Callable
-from typing import NamedTuple
+from dataclasses import dataclass
+from typing import Annotated, NamedTuple
 
-from msgspec import DecodeError, Struct, msgpack
+from msgspec import DecodeError, Meta, Struct, msgpack
 
 from backend.real.context import Context, put_bounded
 from backend.real.frames import encode
 from backend.real.host import Host
 from backend.real.link import Link
-from backend.real.streams import EVERYBODY, MOST_KEPT, PERIOD_S, Ask, Part, Skip, Streams
+from backend.real.streams import EVERYBODY, MOST_KEPT, PERIOD_S, Ask, Origin, Part, Skip, Streams
 from engine.core.errors import ScenarioError
 from engine.documents import topic_filters
 
@@ -30,8 +32,12 @@ MOST_UNFINISHED = 1024
 MOST_RETAINED, MOST_VERSIONS = 1024, 65_536
 """Retained messages that a node repeats, and topics whose latest version it knows."""
 REPEAT_S, REPEATED_BYTES_PER_S = 10.0, 65_536
-STORED = 1
-"""The version of a retained message of unknown age, which loses against every other version."""
+SILENT_S = 2.5 * REPEAT_S
+"""After this time without a repetition, the publisher of a retained message is taken to be gone."""
+ORIGIN_BITS = 16
+"""A version is a time in milliseconds, followed by so many bits of its publisher's origin."""
+STORED, LAST_TIME = 1, (1 << 46) - 1
+"""The time of a retained message of unknown age, and the highest time."""
 _NONCHARACTERS = "".join(chr(plane << 16 | low) for plane in range(17) for low in (0xFFFE, 0xFFFF))
 _FORBIDDEN = re.compile(f"[\0-\x1f\x7f-\x9f\ud800-\udfff\ufdd0-\ufdef{_NONCHARACTERS}]")
 """Characters for which a broker may close the connection (MQTT 5.0, section 1.5.4)."""
@@ -53,15 +59,25 @@ class Whole(Struct, array_like=True):
     topic: str
     payload: bytes
     sender: str
-    qos: int
-    version: int
+    qos: Annotated[int, Meta(ge=0, le=1)]
+    version: Annotated[int, Meta(ge=0, lt=(LAST_TIME + 1) << ORIGIN_BITS)]
     is_repetition: bool
+
+
+@dataclass(slots=True)
+class Latest:
+    """What a node knows about the retained message of a topic. `digest` is the hash of its payload."""
+
+    version: int
+    sender: str
+    digest: int
+    heard_s: float
 
 
 class Plain(Struct, tag=0, array_like=True):
     """A part with QoS 0."""
 
-    origin: int
+    origin: Origin
     data: bytes
 
 
@@ -84,7 +100,8 @@ class Topics:
         self._seen: set[int] = set()
         self._seen_before: set[int] = set()
         self._unfinished: dict[tuple[int, int, int], tuple[bytes, dict[int, bytes]]] = {}
-        self._versions: dict[str, int] = {}
+        self._latest: dict[str, Latest] = {}
+        self._own_digests: dict[str, int] = {}  # of the last retained payload that this node published
         self._retained: dict[str, tuple[float, Whole]] = {}  # with the time at which each was last sent
         self._repeat_budget = 0.0
         self._streams = Streams(context, self._origin, self._send, self._take_in_order, lambda: link.is_busy)
@@ -107,7 +124,7 @@ class Topics:
         """Undo `subscribe` with the same filter."""
         self._filters.discard(wanted)
         self._follow_filters()
-        self._versions = {t: x for t, x in self._versions.items() if t in self._retained or self._wants(t)}
+        self._latest = {t: x for t, x in self._latest.items() if t in self._retained or self._wants(t)}
 
     def _wants(self, topic: str) -> bool:
         return topic in self._filters or any(topic_filters.matches(f, topic) for f in self._filters)
@@ -131,20 +148,31 @@ class Topics:
         """Whether a publisher has to wait, because a queue is long or too many parts are kept."""
         return self._link.is_busy or (qos > 0 and self._streams.kept >= MOST_KEPT)
 
-    def publish(self, topic: str, payload: bytes, qos: int, retain: bool, *, stored: bool = False) -> None:
-        """Send a message that has passed `check`. `stored`: it was retained at some time before this node started."""
-        whole = Whole(topic, payload, self._name, qos, 0, stored)
+    def publish(
+        self, topic: str, payload: bytes, qos: int, retain: bool, *, stored: bool = False, again: bool = False
+    ) -> None:
+        """Send a message that has passed `check`.
+
+        `stored`: a broker had retained it before this node connected. `again`: the node has read the broker's retained
+        messages before, so a message that it does not know has been published since.
+        """
+        whole = Whole(topic, payload, self._name, qos, 0, False)
         if retain:
-            if stored and topic in self._versions:
+            now, digest, known = self._context.time(), hash(payload), self._latest.get(topic)
+            previous = self._own_digests.get(topic)
+            put_bounded(self._own_digests, topic, digest, MOST_VERSIONS)
+            whole.is_repetition = stored and previous is None and not again
+            if (stored and previous == digest) or (whole.is_repetition and known):
                 return
             # The clock orders versions across restarts. A node whose clock is behind still wins against what it knows.
-            later = max((self._versions.get(topic, 0) >> 16) + 1, time.time_ns() // 1_000_000)
-            whole.version = (STORED if stored else later) << 16 | self._origin & 0xFFFF
-            put_bounded(self._versions, topic, whole.version, MOST_VERSIONS)
+            later = max((known.version >> ORIGIN_BITS) + 1 if known else 0, time.time_ns() // 1_000_000)
+            moment = STORED if whole.is_repetition else min(later, LAST_TIME)
+            whole.version = moment << ORIGIN_BITS | self._origin % (1 << ORIGIN_BITS)
+            put_bounded(self._latest, topic, Latest(whole.version, self._name, digest, now), MOST_VERSIONS)
             if len(self._retained) >= MOST_RETAINED and topic not in self._retained:
                 text = f"a node repeats only {MOST_RETAINED:,} retained messages to later subscribers"
                 self._context.warn("retained forgotten", text)
-            put_bounded(self._retained, topic, (self._context.time(), whole), MOST_RETAINED)
+            put_bounded(self._retained, topic, (now, whole), MOST_RETAINED)
         self._send_parts(whole)
 
     def _repeat_retained(self) -> None:
@@ -223,15 +251,27 @@ class Topics:
             self._context.counters["malformed"] += 1
 
     def _accept(self, whole: Whole) -> None:
-        topic, wanted = whole.topic, self._wants(whole.topic)
-        is_latest = whole.version > self._versions.get(topic, 0)
+        topic, wanted, known = whole.topic, self._wants(whole.topic), self._latest.get(whole.topic)
+        is_latest = is_news = whole.version > 0 and (known is None or self._replaces(whole, known))
         if is_latest:
+            latest = Latest(whole.version, whole.sender, hash(whole.payload), self._context.time())
+            is_news = known is None or known.digest != latest.digest
             self._retained.pop(topic, None)
-            self._versions.pop(topic, None)
+            self._latest.pop(topic, None)
             if wanted:
-                put_bounded(self._versions, topic, whole.version, MOST_VERSIONS)
-        if wanted and (is_latest or not whole.is_repetition):
-            self._arrived(Message(topic, whole.payload, whole.sender, int(whole.qos > 0), is_latest))
+                put_bounded(self._latest, topic, latest, MOST_VERSIONS)
+        elif known and known.version == whole.version:
+            known.heard_s = self._context.time()
+        if wanted and (is_news or not whole.is_repetition):
+            self._arrived(Message(topic, whole.payload, whole.sender, whole.qos, is_latest))
+
+    def _replaces(self, whole: Whole, known: Latest) -> bool:
+        if whole.version >> ORIGIN_BITS != STORED or whole.version >= known.version:
+            return whole.version > known.version
+        if (whole.version - known.version) % (1 << ORIGIN_BITS) == 0 or whole.topic in self._retained:
+            return False  # it was overtaken by its publisher's next message, or this node repeats a later message
+        has_restarted = whole.sender == known.sender
+        return has_restarted or self._context.time() - known.heard_s > SILENT_S
 
 
 def check(topic: str, payload: bytes, qos: int) -> None:

@@ -33,14 +33,27 @@ def split_address(text: str, option: str, default_port: int = PORT) -> tuple[str
     return host, int(port)
 
 
-def _resolve(text: str, option: str, family: int = socket.AF_UNSPEC) -> tuple[int, Address]:
+def _resolve(text: str, option: str, family: int = socket.AF_UNSPEC, port: int = PORT) -> tuple[int, Address]:
     try:
-        found = socket.getaddrinfo(*split_address(text, option), family, socket.SOCK_DGRAM)
+        found = socket.getaddrinfo(*split_address(text, option, port), family, socket.SOCK_DGRAM)
     except (OSError, UnicodeError):
         allowed = "a known host" + ", with the same IP version as the listening address" * bool(family)
         raise ScenarioError(option, text, allowed, "the host is not known") from None
     family, _, _, _, address = min(found, key=lambda entry: entry[0] != socket.AF_INET)
     return family, address
+
+
+def loopback_address(text: str, option: str, default_port: int) -> tuple[str, int]:
+    """The numeric host and the port of a server that gets unencrypted traffic. Raises ScenarioError."""
+    host, port, *_ = _resolve(text, option, port=default_port)[1]
+    if port == 0:
+        raise ScenarioError(option, text, "a port from 1 to 65535", "not the port of a server")
+    if not ip_address(host).is_loopback:
+        allowed = f"a loopback address such as 127.0.0.1:{default_port}"
+        raise ScenarioError(
+            option, text, allowed, "the connection is not encrypted, so it must stay on this machine"
+        )
+    return host, port
 
 
 class Endpoint:

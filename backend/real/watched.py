@@ -1,16 +1,20 @@
 """One process of a testbed: a host and a link as in `ringcast node`, which the testbed controls over a connection.
 
 The testbed first sends a `Briefing`, and then the names and arguments of methods of `Watched`. The process answers only
-`report`, so it never waits for the testbed. It ends when the connection closes, even if the testbed was killed.
+`report`, so it never waits for the testbed. It ends with the testbed, even if that was killed while a rule hangs.
 """
 
 import asyncio
 import marshal
+import os
+import signal
 import socket
 import sys
+import threading
 from collections import namedtuple
 from contextlib import suppress
 from importlib import import_module
+from inspect import getmembers
 from multiprocessing.connection import Connection
 from typing import Any, NamedTuple
 
@@ -60,6 +64,12 @@ def plain(value: Any) -> bytes:
     return marshal.dumps(value, 2)
 
 
+def columns_of(spec: ProtocolSpec, st: Any) -> list[Any]:
+    """The columns of a state, in the order that `Report.rows` refers to."""
+    layers = {layer.key: getattr(st, layer.key) for layer in spec.layers}
+    return [getattr(layers[key], field.name) for key, field in storage.columns(spec)]
+
+
 class Watched(Host):
     """A host that reports its state and its messages, and whose incoming links can fail."""
 
@@ -72,11 +82,11 @@ class Watched(Host):
         par = namedtuple("Par", list(briefing.par))(**briefing.par)
         program = Program(spec, Env(*briefing.env), par, CONTENTS)
         super().__init__(context, program, briefing.v, link, briefing.inputs, briefing.peers)
-        self._columns = [getattr(getattr(self.st, key), f.name) for key, f in storage.columns(spec)]
+        self._columns = columns_of(spec, self.st)
         self._reported: dict[int, bytes] = {}
         self._records: list[Record] = []
         self._sent, self._entries = [0] * len(spec.messages), [0] * len(spec.messages)
-        self._traced, self._marks = self._carries, briefing.marks
+        self._traced, self._marks = [wire.has_payload for wire in self._wires], briefing.marks
         self._losses: dict[Address, float] = {}
 
     # --- what the testbed calls, besides `request`
@@ -128,7 +138,7 @@ class Watched(Host):
 
     def _mark(self, to: int, kind: int, values: list[Any]) -> int:
         self._sent[kind] += 1
-        if self._listed[kind]:
+        if self._wires[kind].ends_in_list:
             self._entries[kind] += len(values[-1])
         if not self._traced[kind]:
             return 0
@@ -152,9 +162,8 @@ def _protocol(briefing: Briefing) -> ProtocolSpec:
         return protocol(briefing.protocol)
     # The registry would take several times as long to import, in each of the processes.
     module = import_module(f"engine.protocols.{briefing.protocol.replace('-', '_')}")
-    return next(
-        x for x in vars(module).values() if isinstance(x, ProtocolSpec) and x.name == briefing.protocol
-    )
+    declared = {spec.name: spec for _, spec in getmembers(module) if isinstance(spec, ProtocolSpec)}
+    return declared[briefing.protocol]
 
 
 async def _obey(connection: Connection, sock: socket.socket) -> None:
@@ -176,7 +185,23 @@ async def _obey(connection: Connection, sock: socket.socket) -> None:
     await ended
 
 
+def _end_with_testbed(lifeline: int) -> None:
+    """End the process when this pipe closes. The testbed holds the other end, and never writes to it."""
+    import fcntl  # Windows lacks it, and must get as far as the testbed's refusal
+
+    def wait() -> None:
+        os.read(lifeline, 1)
+        os._exit(0)
+
+    # On Linux, SIGIO ends even a rule that never releases the interpreter's lock. Other systems need the thread.
+    signal.signal(signal.SIGIO, signal.SIG_DFL)
+    fcntl.fcntl(lifeline, fcntl.F_SETOWN, os.getpid())
+    fcntl.fcntl(lifeline, fcntl.F_SETFL, os.O_ASYNC)
+    threading.Thread(target=wait, daemon=True).start()
+
+
 def main() -> None:
-    """The process. Its two arguments are the file descriptors of the connection and of the node's UDP socket."""
+    """The process. Its arguments are the file descriptors of the connection, the node's UDP socket and the lifeline."""
+    _end_with_testbed(int(sys.argv[3]))
     with suppress(EOFError, ConnectionError):  # the testbed has ended
         asyncio.run(_obey(Connection(int(sys.argv[1])), socket.socket(fileno=int(sys.argv[2]))))

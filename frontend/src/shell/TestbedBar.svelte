@@ -18,7 +18,7 @@
   <h1><span class="desk">Ringcast testbed:{' '}</span>{run.protocol?.title}</h1>
   <p class="real" data-testid="real-time">
     <b>Real time</b>
-    <span>{plural(processes, 'process', 'processes')}<span class="desk">{' '}talking UDP</span></span>
+    <span>{plural(processes, 'process', 'processes')}<span class="desk">{' '}connected by UDP</span></span>
   </p>
   <span class="grow"></span>
   {#if !session.owner}<span class="mute desk">You are watching</span>{/if}

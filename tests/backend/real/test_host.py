@@ -32,7 +32,7 @@ def reaches(mesh, sender, receiver):
 
 def test_exactly_the_protocols_with_global_knowledge_are_refused():
     assert {name for name, spec in BUILT_IN.items() if obstacle(spec)} == GLOBAL
-    with pytest.raises(ScenarioError, match="only in the simulator: its publishers must know"):
+    with pytest.raises(ScenarioError, match="only in the simulator: it needs a global list"):
         real_protocol("aodv")
 
 
@@ -187,3 +187,11 @@ def test_wrong_settings_are_refused(protocol, params, nodes, name, problem):
     spec = real_protocol(protocol)
     with pytest.raises(ScenarioError, match=problem):
         node_id(spec, name, configure(spec, params, nodes)[0].env.n)
+
+
+def test_a_returned_message_with_a_list_of_the_wrong_size_is_reported(caplog):
+    mesh = Mesh(line(2), "psvr2").run(3)
+    kind, message = next((k, m.type) for k, m in enumerate(BUILT_IN["psvr2"].messages) if has_list(m.type))
+    values = [int(f.name == "size") for f in fields(message)][:-1]
+    mesh[0].host.came_back(mesh[1].v, Raw(encode((kind, [*values, []], None, 0))))
+    assert "the list has another size" in caplog.text

@@ -178,11 +178,11 @@ def test_another_key_and_a_second_use_of_a_name_are_reported_once(caplog):
 
 def test_a_congested_receiver_slows_its_sender():
     mesh = pair()
-    mesh[1].link.is_congested_above = lambda: True
+    mesh[1].link.application_is_behind = lambda: True
     send(mesh, items(300, 1000))
     assert mesh[0].link.is_busy
     assert 40 <= len(mesh.run(1)[1].upper.got) <= 50
-    mesh[1].link.is_congested_above = lambda: False
+    mesh[1].link.application_is_behind = lambda: False
     assert len(mesh.run(1)[1].upper.got) == 300
     assert not mesh[0].link.is_busy
 
@@ -213,3 +213,17 @@ def test_a_file_without_a_key_is_refused(tmp_path, text):
     (tmp_path / "key").write_bytes(text)
     with pytest.raises(ScenarioError, match="holds no key"):
         read_key(tmp_path / "key")
+
+
+def test_a_flood_of_one_kind_of_warning_hides_no_other_kind(caplog):
+    mesh = pair()
+    for k in range(300):
+        mesh[0].link.receive(bytes(100), (f"stranger {k}", 1))
+    mesh[0].context.warn("parts lost", "another kind")
+    assert caplog.messages[32:] == [
+        'further warnings of the kind "not authentic" are suppressed for up to 10 minutes',
+        "another kind",
+    ]
+    assert mesh[0].counters["not authentic"] == 300
+    mesh.run(600)[0].link.receive(bytes(100), ("latecomer", 1))
+    assert "latecomer" in caplog.messages[-1]

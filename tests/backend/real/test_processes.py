@@ -3,6 +3,7 @@
 import asyncio
 import json
 import re
+import select
 import signal
 import socket
 import subprocess
@@ -18,6 +19,7 @@ import ringcast
 from backend.cli import main
 from backend.live.messages import VERSION
 from backend.real import testbed
+from backend.real.udp import loopback_address
 from engine.core.errors import ScenarioError
 from engine.plugins.starting_point import template
 from engine.registry import BUILT_IN
@@ -25,6 +27,8 @@ from engine.scenario.scenario import load_scenario
 
 RINGCAST = [sys.executable, "-m", "backend.cli"]
 PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "encoding": "utf-8"}
+# At the deadline, the test's processes are killed and the test fails, also within `readline` or `until`.
+pytestmark = pytest.mark.timeout(120)
 
 
 def scenario(protocol="psvr2", events=(), **more):
@@ -52,9 +56,11 @@ def test_three_terminals_are_a_network(tmp_path):
         carol, address = start("carol", "--subscribe", "chat/+")
         bob, address = start("bob", "--peer", address)
         alice, _ = start("alice", "--peer", address, "--publish", "chat/hall")
+        while not select.select([carol.stdout], [], [], 0.5)[0]:  # until the network has formed
+            print("probe", file=alice.stdin, flush=True)
         alice.stdin.write("Grüße\r\n" + "x" * 200_000 + "\n\x1b[2Jthe end")
         alice.stdin.close()
-        assert carol.stdout.readline() == "chat/hall alice: Grüße\n"
+        assert next(x for x in carol.stdout if x != "chat/hall alice: probe\n") == "chat/hall alice: Grüße\n"
         assert carol.stdout.readline() == "chat/hall alice: \\x1b[2Jthe end\n"
         for process in alice, bob, carol:
             process.terminate()
@@ -74,8 +80,12 @@ def test_the_asyncio_api_carries_a_burst_in_order():
             ringcast.Node(listen=0, peers=[b.address], name="a") as a,
         ):
             b.subscribe("burst/#")
+            probe = asyncio.ensure_future(anext(b))
+            while not (await asyncio.wait([probe], timeout=0.2))[0]:  # until the network has formed
+                await a.publish("burst", "probe")
             await a.publish("burst", "first")
-            assert await anext(b) == ringcast.Message("burst", b"first", "a", 1, False)
+            first = await anext(m async for m in b if m.payload != b"probe")
+            assert first == ringcast.Message("burst", b"first", "a", 1, False)
             assert (a.neighbours, b.neighbours) == (["b"], ["a"])
 
             async def publish():
@@ -110,6 +120,7 @@ def test_the_asyncio_api_carries_a_burst_in_order():
         ("--publish a/#", "not a topic"),
         ("--listen 0 --subscribe a#", "not a topic filter"),
         ("--listen 0 --protocol token-ring --publish a", "serves no applications"),
+        ("--mqtt 127.0.0.1:0", "not the port of a server"),
         ("--listen {taken}", "this port is taken"),
     ],
 )
@@ -120,6 +131,17 @@ def test_a_mistake_of_a_node_takes_one_line(arguments, problem, capsys, caplog):
         assert main(["node", *arguments.format(taken=taken.getsockname()[1]).split()]) == 2
     (line,) = capsys.readouterr().err.splitlines()
     assert problem in line
+
+
+@pytest.mark.parametrize("address", ["192.0.2.1", "192.0.2.1:1883", "[2001:db8::1]:1883", "0.0.0.0"])
+def test_a_broker_beyond_loopback_is_refused(address):
+    with pytest.raises(ScenarioError, match="must stay on this machine"):
+        loopback_address(address, "--mqtt", 1883)  # which only parses a numeric address
+
+
+def test_a_broker_on_loopback_is_accepted():
+    found = [loopback_address(address, "--mqtt", 1883) for address in ("localhost", "1884", "[::1]:5")]
+    assert found == [("127.0.0.1", 1883), ("127.0.0.1", 1884), ("::1", 5)]
 
 
 def until(run, condition):
@@ -186,18 +208,31 @@ def test_the_command_reports_on_a_plugin_beside_the_simulator(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("stop", [signal.SIGTERM, signal.SIGKILL])
-def test_no_process_survives_a_testbed_that_is_stopped(stop):
-    with subprocess.Popen([*RINGCAST, "testbed", "-", "--until", "100"], **PIPES) as process:
+@pytest.mark.parametrize("stop", [signal.SIGTERM, signal.SIGHUP, signal.SIGKILL])
+def test_no_process_survives_a_testbed_that_is_stopped_while_a_rule_hangs(stop, tmp_path):
+    # The rule hangs only in a node's process, and never releases the interpreter's lock.
+    hang = """
+    import itertools, sys
+    if sys.argv[0] == "-c":
+        print("hanging", flush=True)
+        any(itertools.repeat(0))
+"""
+    (tmp_path / "mine.py").write_text(template("mine").text.replace("node v publishes\n", hang))
+    events = [{"t": 0.1, "do": "publish", "node": "0", "channel": "news"}]
+    command = [*RINGCAST, "testbed", "-", "--until", "100", "--plugin", str(tmp_path / "mine.py")]
+    previous = signal.signal(signal.SIGHUP, signal.SIG_DFL)  # the testbed would inherit the setting of nohup
+    with subprocess.Popen(command, **PIPES) as process:
+        signal.signal(signal.SIGHUP, previous)
         try:
-            process.stdin.write(json.dumps(scenario()))
+            process.stdin.write(json.dumps(scenario("mine", events)))
             process.stdin.close()
             assert process.stderr.readline().startswith("Running 4 processes")
+            assert process.stderr.readline() == "hanging\n"
             assert len(psutil.Process(process.pid).children()) == 4
         finally:
             process.send_signal(stop)
         # The nodes have the same pipe, which therefore ends only when all of them have.
-        assert process.stderr.read() == ("stopped\n" if stop == signal.SIGTERM else "")
+        assert process.stderr.read() == ("" if stop == signal.SIGKILL else "stopped\n")
 
 
 @pytest.mark.parametrize(
@@ -261,6 +296,10 @@ def test_a_served_testbed_obeys_only_its_operator_and_never_replays(tmp_path):
         for route in ("link", "publications/1/why"):
             refusal = httpx2.get(f"http://{host}/api/sessions/{id}/{route}", trust_env=False, timeout=None)
             assert "needs a replay" in refusal.text
+        refusal = httpx2.post(
+            f"http://{host}/api/sessions", json={"scenario": scenario()}, trust_env=False, timeout=None
+        )
+        assert (refusal.status_code, "starts no simulations" in refusal.text) == (403, True)
         process.terminate()
         assert "correct after fail-node" in process.stderr.read()
         assert process.wait() == 0

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from backend.real import streams, topics
 from backend.real.frames import encode
-from backend.real.topics import Message, check
+from backend.real.topics import Message, Plain, Whole, check
 from engine.core.errors import ScenarioError
 from tests.backend.real.virtual import Mesh, line, ring
 
@@ -112,6 +112,32 @@ def test_a_loss_after_a_long_partition_is_reported(caplog):
     assert "out of reach for too long" in caplog.text
 
 
+@pytest.mark.parametrize("history", ["none", "received", "before the subscription"])
+@pytest.mark.parametrize("after", [[], [b"after"]])
+@pytest.mark.parametrize("cut_s", [35, 100])
+def test_the_loss_of_the_first_or_last_message_of_a_stream_is_reported(history, after, cut_s):
+    mesh = settled(line(3), 2, "news" if history == "received" else "$nothing")
+    if history != "none":
+        publish(mesh, 0, b"before")
+    mesh.run(3).cut_link(0, 1)
+    mesh[2].topics.subscribe("news")
+    mesh[2].inbox.clear()
+    publish(mesh.run(2), 0, b"lost")
+    mesh.run(cut_s).cut.clear()
+    for payload in after:
+        publish(mesh, 0, payload)
+    assert mesh.run(20)[2].payloads == after
+    assert mesh[2].counters["parts lost"] == 1
+
+
+@pytest.mark.parametrize("age_s", [3, 29, 31, 60])
+def test_a_message_from_before_the_subscription_is_not_reported_as_lost(age_s):
+    mesh = settled(line(3), 1)
+    publish(mesh, 0, b"old")
+    mesh.run(age_s)[2].topics.subscribe("news")
+    assert (mesh.run(45)[2].inbox, mesh.total("parts lost")) == ([], 0)
+
+
 def test_a_slow_link_far_away_slows_the_publisher_and_nothing_is_dropped():
     mesh, count = settled(line(4), 3), 0
     mesh.delays_s[2] = 0.01
@@ -158,11 +184,50 @@ def test_a_later_subscriber_gets_the_latest_retained_message_once(qos):
     assert mesh[0].payloads == [b"new"]
 
 
-_NUMBERS = st.integers(0, 3) | st.integers(-(2**63), 2**63 - 1)
+@pytest.mark.parametrize(("restart_as", "wait_s"), [(None, 1), ("host 0", 15), ("another name", 36)])
+@pytest.mark.parametrize("was_stored", [False, True])
+@pytest.mark.parametrize("value", [b"old", b"new"])
+def test_a_retained_message_that_changed_while_the_bridge_was_away_arrives(
+    restart_as, wait_s, was_stored, value
+):
+    mesh = settled(line(3), 2)
+    publish(mesh, 0, b"old", retain=True, stored=was_stored)
+    mesh.run(2)
+    if restart_as:
+        mesh.start(0, name=restart_as)
+    publish(mesh, 0, value, retain=True, stored=True)
+    expected = list(dict.fromkeys([b"old", value]))
+    assert mesh.run(wait_s)[2].payloads == expected
+    assert mesh.run(40)[2].payloads == expected
+
+
+@pytest.mark.parametrize(("again", "winner"), [(False, b"live"), (True, b"stored")])
+def test_a_stored_message_beats_a_running_publisher_only_if_it_is_known_to_be_later(again, winner):
+    mesh = settled(line(3), 2)
+    mesh[0].topics.subscribe("#")
+    publish(mesh, 1, b"live", retain=True)
+    publish(mesh.run(5), 0, b"stored", retain=True, stored=True, again=again)
+    assert mesh.run(60)[2].payloads == list(dict.fromkeys([b"live", winner]))
+
+
+@pytest.mark.parametrize(("version", "malformed"), [(2**62 - 1, 0), (2**62, 1), (2**64 - 1, 1), (-1, 1)])
+def test_no_version_stops_a_publisher(version, malformed):
+    mesh = settled(line(2), 1)
+    mesh[0].topics.subscribe("#")
+    whole = encode(Whole("news", b"odd", "host 0", 0, version, False))
+    mesh.run(3)[0].host.publish(0, 1, encode(Plain(1, b"\0\1\0\0" + whole)))
+    publish(mesh.run(1), 1, b"next", retain=True)
+    assert mesh.run(25)[0].payloads == [b"next"]
+    assert (mesh[1].counters["malformed"], mesh[0].counters["malformed"]) == (malformed, 0)
+
+
+_NUMBERS = st.integers(0, 3) | st.integers(-(2**63), 2**64 - 1)
 _PARTS = st.binary(max_size=12) | st.binary(max_size=12).map(lambda data: b"\0\1\0\0\x96" + data)
 _RECORDS = st.one_of(
     st.tuples(st.just(0), _NUMBERS, _PARTS),
-    st.tuples(st.just(1), _NUMBERS, _NUMBERS, _NUMBERS, st.none() | _PARTS),
+    st.tuples(
+        st.just(1), _NUMBERS, _NUMBERS, _NUMBERS, st.none() | _PARTS, st.tuples(*[st.floats(0, 9)] * 3)
+    ),
     st.tuples(st.just(2), st.just(7), _NUMBERS, _NUMBERS, st.floats(), _NUMBERS, st.binary(max_size=4)),
     st.tuples(st.just(3), _NUMBERS, st.just(7), _NUMBERS),
 )
