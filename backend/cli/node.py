@@ -21,6 +21,7 @@ from backend.real.udp import PORT, loopback_address
 
 T = TypeVar("T")
 MQTT_PORT = 1883
+PROTOCOL = "psvr2"
 
 
 def add_to(commands: Any) -> None:
@@ -66,7 +67,7 @@ def add_to(commands: Any) -> None:
         help="experimental: publish the messages of the MQTT broker on this machine, and pass it the messages for "
         "--subscribe (default: all) instead of printing them",
     )
-    add("--protocol", default="psvr2", help="the protocol, the same on all nodes (default: %(default)s)")
+    add("--protocol", help=f"the protocol, the same on all nodes (default: {PROTOCOL})")
     add(
         "--param",
         action="append",
@@ -117,6 +118,9 @@ def _node(args: argparse.Namespace) -> int:
     survive_closed_pipes()
     if args.publish is not None:
         check(args.publish, b"", args.qos)
+    if args.plugin and args.protocol is None:
+        log.warning("the node runs %s; choose the plug-in's protocol with --protocol NAME", PROTOCOL)
+    args.protocol = PROTOCOL if args.protocol is None else args.protocol
     broker = None if args.mqtt is None else loopback_address(args.mqtt, "--mqtt", MQTT_PORT)
     node = Node(
         listen=args.listen,

@@ -15,7 +15,8 @@ from backend.cli.commands import add_command
 from backend.cli.documents import print_notes
 from backend.cli.files import open_output
 from backend.cli.node import survive_closed_pipes
-from backend.cli.play import EVENTS_PER_SLICE, needs_layout, read_scenario, start_run
+from backend.cli.play import EVENTS_PER_SLICE, read_scenario
+from backend.cli.unwatched import needs_layout, start_run
 from backend.terminal import clear_progress, seconds, show_progress
 from engine.documents.locations import output_name
 from engine.run.report import run_report

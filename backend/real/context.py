@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Callable
 from random import Random, SystemRandom
@@ -60,7 +61,12 @@ class Context:
 
 def printable(text: str) -> str:
     """The text with escapes in place of control characters, which could command a terminal."""
-    return text if text.isprintable() else "".join(c if c.isprintable() else repr(c)[1:-1] for c in text)
+    return text if text.isprintable() else "".join(c if _is_harmless(c) else repr(c)[1:-1] for c in text)
+
+
+def _is_harmless(c: str) -> bool:
+    """Python does not count other spaces than U+0020 as printable, nor the joiners of Persian and of emoji."""
+    return c.isprintable() or c in "\u200c\u200d" or unicodedata.category(c) == "Zs"
 
 
 def put_bounded(table: dict[K, V], key: K, value: V, most: int) -> None:

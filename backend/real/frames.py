@@ -77,14 +77,20 @@ def write_key(path: str | os.PathLike[str]) -> None:
 
 
 def read_key(path: str | os.PathLike[str]) -> bytes:
-    """The key in a file of `write_key`. Raises ScenarioError and OSError."""
-    with open(path, encoding="utf-8-sig", errors="replace") as file:
-        text = file.read(1_000)
+    """The key in a file of `write_key`. Raises ScenarioError."""
+    allowed = "a file that `ringcast key FILE` has created"
+    if not isinstance(path, str | os.PathLike):
+        raise ScenarioError("key file", repr(path), allowed, "not the name of a file")
+    try:
+        with open(path, encoding="utf-8-sig", errors="replace") as file:
+            text = file.read(1_000)
+    except (OSError, ValueError) as error:
+        problem = getattr(error, "strerror", None) or "not the name of a file"
+        raise ScenarioError("key file", os.fspath(path), allowed, problem) from None
     try:
         key = bytes.fromhex(text)
     except ValueError:
         key = b""
     if len(key) != KEY_BYTES or key == LOOPBACK_KEY:
-        allowed = "a file that `ringcast key FILE` has created"
         raise ScenarioError("key file", os.fspath(path), allowed, "the file holds no key")
     return key

@@ -66,6 +66,7 @@ class Neighbour:
     address: Address
     counters: list[int]  # the latest, of other frames and of broadcasts: Wi-Fi reorders these two classes
     heard_s: float = 0.0
+    earlier_boots: deque[int] = field(default_factory=lambda: deque(maxlen=8))
     taken: int = -1  # the number of its latest unicast
     queue: deque[Raw] = field(default_factory=deque)
     in_flight: list[Raw] = field(default_factory=list)
@@ -311,7 +312,13 @@ class Link:
             stranger.refused_boot = cipher.boot
             text = f"node {name} at {address[0]} is ignored: {_differences(settings, self._settings)}"
             self._context.warn("other settings", printable(text))
-        elif (x := self.neighbours.get(w)) is not None:  # it has restarted
+        elif (x := self.neighbours.get(w)) is not None:  # it has restarted, or has a namesake
+            if cipher.boot in x.earlier_boots:  # a process that has ended cannot answer a new challenge
+                text = (
+                    f"several neighbours are named {name}, so messages are lost; give each node its own name"
+                )
+                self._context.warn("same name", text)
+            x.earlier_boots.append(x.cipher.boot)
             x.cipher, x.address, x.counters, x.heard_s, x.taken = cipher, address, [counter] * 2, now, -1
         elif self.upper.meet(w):
             self.neighbours[w] = Neighbour(name, cipher, address, [counter] * 2, now)

@@ -5,7 +5,7 @@ import os
 import secrets
 import socket
 from collections import deque
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, Self
 
@@ -41,14 +41,14 @@ class Node:
     name: unique in the network; by default the machine's name with a random suffix.
     protocol, params, nodes: the same on all nodes. `nodes` is an upper bound for their number.
 
-    Raises ScenarioError for arguments that cannot work, and OSError for a key file that cannot be read.
+    Raises ScenarioError for arguments that cannot work.
     """
 
     def __init__(
         self,
         *,
         listen: str | int | None = None,
-        peers: Sequence[str | int] = (),
+        peers: Sequence[str | int] | str | int = (),
         interface: str | None = None,
         key_file: str | os.PathLike[str] | None = None,
         name: str | None = None,
@@ -56,11 +56,21 @@ class Node:
         params: Mapping[str, Any] | None = None,
         nodes: int = 64,
     ) -> None:
+        if not isinstance(protocol, str):
+            raise ScenarioError("protocol", repr(protocol), 'a name such as "psvr2"', "not a name")
+        if params is not None and not _has_names(params):
+            raise ScenarioError(
+                "params", repr(params), 'values by name, such as {"hello_s": 0.5}', "not a mapping of names"
+            )
         spec = real_protocol(protocol)
         self._program, self._settings = configure(spec, params or {}, nodes)
         self.name = f"{socket.gethostname()[:40]}-{secrets.token_hex(3)}" if name is None else str(name)
         self._id = node_id(spec, self.name, nodes)
-        listed = [peers] if isinstance(peers, str) else list(map(str, peers))
+        listed = (
+            list(map(str, peers))
+            if isinstance(peers, Iterable) and not isinstance(peers, str)
+            else [str(peers)]
+        )
         self._endpoint = Endpoint(None if listen is None else str(listen), listed, interface)
         if key_file is None and not self._endpoint.is_loopback:
             allowed = "--key-file FILE with the same file on all nodes; `ringcast key FILE` creates it"
@@ -141,9 +151,15 @@ class Node:
         this node keeps running. With `qos=0`, a message is sent once. Later subscribers get a message with `retain` too.
         Raises ScenarioError.
         """
-        data = payload.encode() if isinstance(payload, str) else bytes(memoryview(payload))
+        try:
+            data = payload.encode() if isinstance(payload, str) else bytes(memoryview(payload))
+        except (TypeError, UnicodeError):
+            allowed = "bytes or text; convert a number with str()"
+            raise ScenarioError(
+                "payload", ascii(payload)[:80], allowed, "neither bytes nor valid text"
+            ) from None
         topics.check(topic, data, qos)
-        (await self.ready_to_publish(qos)).publish(topic, data, qos, retain)
+        (await self.ready_to_publish(qos)).publish(topic, data, int(qos), retain)
 
     async def ready_to_publish(self, qos: int) -> Topics:
         """The layer that takes a message, as soon as it has room."""
@@ -181,3 +197,7 @@ class Node:
             self._has_mail.clear()
             await self._has_mail.wait()
         return self._inbox.popleft()
+
+
+def _has_names(params: object) -> bool:
+    return isinstance(params, Mapping) and all(isinstance(name, str) for name in params)

@@ -114,14 +114,13 @@ class Topics:
 
     def subscribe(self, wanted: str) -> None:
         """Receive the messages that match this filter. Raises ScenarioError."""
-        if not (_is_text(wanted) and topic_filters.is_valid_filter(wanted)):
-            allowed = "a topic, in which + stands for one level and a final # for all further levels"
-            raise ScenarioError("filter", wanted, allowed, "not a topic filter")
+        _check_filter(wanted)
         self._filters.add(wanted)
         self._follow_filters()
 
     def unsubscribe(self, wanted: str) -> None:
-        """Undo `subscribe` with the same filter."""
+        """Undo `subscribe` with the same filter. Raises ScenarioError."""
+        _check_filter(wanted)
         self._filters.discard(wanted)
         self._follow_filters()
         self._latest = {t: x for t, x in self._latest.items() if t in self._retained or self._wants(t)}
@@ -289,6 +288,12 @@ def check(topic: str, payload: bytes, qos: int) -> None:
         )
     if qos not in (0, 1):
         raise ScenarioError("qos", qos, "0 or 1", "not supported")
+
+
+def _check_filter(wanted: str) -> None:
+    if not (_is_text(wanted) and topic_filters.is_valid_filter(wanted)):
+        allowed = "a topic, in which + stands for one level and a final # for all further levels"
+        raise ScenarioError("filter", wanted, allowed, "not a topic filter")
 
 
 def _is_text(topic: object) -> bool:

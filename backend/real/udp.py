@@ -79,7 +79,7 @@ class Endpoint:
             raise ScenarioError("interface", interface, allowed, "multicast needs no addresses")
         try:
             self._index = socket.if_nametoindex(interface)
-        except (OSError, ValueError):
+        except (OSError, ValueError, TypeError):
             allowed = ", ".join(name for _, name in socket.if_nameindex())
             raise ScenarioError("interface", interface, allowed, "no such interface") from None
         _, port = split_address(listen or str(PORT), "listen")

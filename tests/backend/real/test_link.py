@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 from msgspec import Raw
 
 from backend.real import link
+from backend.real.context import printable
 from backend.real.frames import LOOPBACK_KEY, Cipher, encode, read_key, write_key
 from engine.core.errors import ScenarioError
 from tests.backend.real.virtual import KEY, Mesh, line
@@ -227,3 +228,18 @@ def test_a_flood_of_one_kind_of_warning_hides_no_other_kind(caplog):
     assert mesh[0].counters["not authentic"] == 300
     mesh.run(600)[0].link.receive(bytes(100), ("latecomer", 1))
     assert "latecomer" in caplog.messages[-1]
+
+
+def test_a_node_between_two_namesakes_warns_but_not_about_restarts(caplog):
+    mesh = Mesh(line(3))
+    for _ in range(3):
+        mesh.run(5).start(0)
+    assert mesh.run(5).total("same name") == 0
+    mesh.start(2, name="0")
+    assert mesh.run(10)[1].counters["same name"] > 0
+    assert caplog.text.count("several neighbours are named 0") == 1
+
+
+def test_only_characters_that_control_a_terminal_are_escaped():
+    ordinary = "a\u200cb\u200dc\xa0d\u3000e"
+    assert printable(ordinary + "\x1b\x9b\u202e\u2028") == ordinary + r"\x1b\x9b\u202e\u2028"

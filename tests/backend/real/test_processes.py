@@ -144,6 +144,30 @@ def test_a_broker_on_loopback_is_accepted():
     assert found == [("127.0.0.1", 1883), ("127.0.0.1", 1884), ("::1", 5)]
 
 
+@pytest.mark.parametrize("value", [21.5, ["x"], {1: 2}, object()], ids=lambda x: type(x).__name__)
+def test_an_argument_of_a_wrong_type_raises_scenario_error(value):
+    for name in ("interface", "key_file", "protocol", "params", "nodes"):
+        with pytest.raises(ScenarioError):
+            ringcast.Node(**{name: value})
+
+    async def use():
+        async with ringcast.Node(listen=0) as node:
+            for name in ("topic", "payload", "qos"):
+                with pytest.raises(ScenarioError):
+                    await node.publish(**{"topic": "a", "payload": "b", name: value})
+            for method in node.subscribe, node.unsubscribe:
+                with pytest.raises(ScenarioError):
+                    method(value)
+
+    asyncio.run(use())
+
+
+def test_a_single_peer_needs_no_list_and_a_missing_key_file_is_a_scenario_error(tmp_path):
+    assert ringcast.Node(peers=8733)._endpoint.listed == [("127.0.0.1", 8733)]  # nothing is opened yet
+    with pytest.raises(ScenarioError, match="No such file"):
+        ringcast.Node(key_file=tmp_path / "missing")
+
+
 def until(run, condition):
     while not condition():
         run.advance(run.now + 0.1)
