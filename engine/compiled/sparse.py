@@ -34,13 +34,13 @@ def first_cell(index: Any, v: int, i: int) -> int:
     """The first cell of node v whose place is at least i; the end of its cells if there is none."""
     low, size = index[HEADS + 2 * v], index[HEADS + 2 * v + 1]
     if size == index[WIDTH]:
-        return low + i  # type: ignore[no-any-return]
+        return low + i
     least = i << PLACE_SHIFT
     while size > 0:  # without branches, which the processor could not predict
         half = (size + 1) >> 1
         low += half * (index[low + half - 1] < least)
         size >>= 1
-    return low  # type: ignore[no-any-return]
+    return low
 
 
 def record_of(index: Any, v: int, i: int) -> int:
@@ -48,7 +48,7 @@ def record_of(index: Any, v: int, i: int) -> int:
     cell = first_cell(index, v, i)
     if cell == index[HEADS + 2 * v] + index[HEADS + 2 * v + 1] or index[cell] >> PLACE_SHIFT != i:
         return 0
-    return index[cell] & RECORD_MASK  # type: ignore[no-any-return]
+    return index[cell] & RECORD_MASK
 
 
 def add_record(index: Any, v: int, i: int) -> int:
@@ -71,7 +71,7 @@ def add_record(index: Any, v: int, i: int) -> int:
     has_records = index[RECORDS] + SPARE_ROWS * index[WIDTH] <= index[RECORD_ROOM]
     has_cells = index[END] + SPARE_CELLS * (index[WIDTH] + LEAST_CELLS) <= index[LENGTH]
     index[NEARLY_FULL] = 0 if has_records and has_cells else 1
-    return record  # type: ignore[no-any-return]
+    return record
 
 
 def _next_in_row(row: Any, value: Any, equal: bool, i: int, end: int) -> int:
@@ -89,7 +89,7 @@ def _next_in_records(index: Any, records: Any, v: int, value: Any, equal: bool, 
         return i
     for cell in range(first_cell(index, v, i), index[HEADS + 2 * v] + index[HEADS + 2 * v + 1]):
         if (records[index[cell] & RECORD_MASK] == value) == equal:
-            return index[cell] >> PLACE_SHIFT  # type: ignore[no-any-return]
+            return index[cell] >> PLACE_SHIFT
     return end
 
 

@@ -132,7 +132,8 @@ class Contents(Channels):
             for row in self._tables.matches:
                 row.append(0)
             self._matched_by.append(set())
-            for k in (*_keys(content, content.keys()), *_texts(content)):
+            found_by: list[int | tuple[str, str]] = [*_keys(content, content.keys()), *_texts(content)]
+            for k in found_by:
                 self._events_by_key.setdefault(k, []).append(number)
                 self._compare(self._filters_by_key.get(k, ()), [number])
         return number
