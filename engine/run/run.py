@@ -35,7 +35,6 @@ from engine.run.sizes import MORE_RECORDS as MORE_RECORDS
 from engine.run.tree_setup import TreeSetup
 from engine.scenario.scenario import Scenario, as_document, load_event, load_scenario
 
-BURST = 32  # commands of one moment that the judges look at one by one
 CHECK_S = 1.0  # between two checks of tables and depth: fixed times, whatever the engine, judges and slices
 IDLE_S = 60.0  # how far a step goes at most while no engine event is pending
 BRIEF = 4_000  # records between two calls of `drain`: see `watch`
@@ -227,18 +226,8 @@ class Run(DeprecatedMembers):
         if event.disturbs:
             self.recoveries.fault(self.now, event.do, self.simulation.sim.counts)
         self._collecting(self.simulation.run, self.now)  # what the command started at this very moment
-        if self.sample_s < inf and not self._can_skip_sample(event):
+        if self.sample_s < inf:
             self._sample()
-
-    def _can_skip_sample(self, event: Command) -> bool:
-        """Whether many commands share this moment, another follows, and a sample in between would change no time.
-
-        That holds once the layers that the command may upset have been wrong at this moment. A request upsets only the
-        top layer.
-        """
-        recovery, upset = self.recoveries.last, self.since[-1:] if isinstance(event, Request) else self.since
-        is_burst = recovery.t == self.now == self.schedule.due and sum(recovery.caused_by.values()) > BURST
-        return is_burst and all(t in (None, self.now) for t in upset)
 
     def command(self, document: dict[str, Any]) -> int:
         """Check a command, let it take effect now, append it to the document; its index there.

@@ -89,16 +89,10 @@ def test_four_times_the_subscriptions_take_at_most_five_times_the_work():
     assert lines(400) < 5 * lines(100)
 
 
-def test_the_judges_skip_most_commands_of_a_burst_and_find_the_same_times(monkeypatch):
-    def played():
-        run = Run(many_topics(100))
+def test_the_judges_look_after_each_of_many_commands_at_one_time():
+    def samples(count):
+        run = Run(many_topics(count))
         run.advance(11)
-        return run
+        return len(run.samples)
 
-    skipping = played()
-    monkeypatch.setattr("engine.run.run.BURST", 100)
-    complete = played()
-    assert len(complete.samples) - len(skipping.samples) == 100 - 33
-    assert dict(skipping.samples) == dict(complete.samples)
-    assert skipping.since == complete.since
-    assert skipping.recoveries.as_plain() == complete.recoveries.as_plain()
+    assert samples(100) - samples(1) == 99
