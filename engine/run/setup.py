@@ -14,7 +14,7 @@ from engine.commands.command import Command
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.declare import NONE, ProtocolSpec, Role
-from engine.core.errors import OutsideSubset
+from engine.core.errors import OutsideSubset, ScenarioError
 from engine.documents.limits import MAX_NODES
 from engine.networks.network import central_node
 from engine.registry import as_tuple, protocol
@@ -22,7 +22,7 @@ from engine.run import snapshot
 from engine.run.checks import checked, most_subscriptions
 from engine.run.chosen_nodes import ChosenNodes
 from engine.run.depth_limit import first_limit
-from engine.run.engine_choice import WORTH_LOADING, Code
+from engine.run.engine_choice import Code
 from engine.run.environment import Model
 from engine.run.live_network import LiveNetwork
 from engine.run.memory import check_memory, parts_of
@@ -34,7 +34,7 @@ from engine.scenario.schedule import Schedule
 
 NODES_PER_SAMPLE = 400  # larger networks are judged less often than the radio's `sample_s`, in proportion
 RAREST_SAMPLES = 50  # times `sample_s`; else the largest networks would not be judged for minutes
-WORTH_COMPILING = WORTH_LOADING  # its name in 2.1.0
+WORTH_COMPILING = 300_000  # only for programs that import it: `engine_choice` has the thresholds in use
 LARGE_NODES = 2_000  # with more, the interpreted engine does not keep up with the clock for long
 HAS_NUMBA = find_spec("numba") is not None  # else there is no compiled engine, as in a browser
 CHANNELS = 8  # room for them, where the protocol has no parameter for that
@@ -118,6 +118,13 @@ class Setup:
             self.protocol, degrees, self.room, as_tuple(self.protocol, self.params), "topology", parts
         )
 
+    def _fits(self, *, compiled: bool) -> bool:
+        try:
+            self.check_memory(compiled=compiled)
+        except ScenarioError:
+            return False
+        return True
+
     def simulate(
         self,
         engine: str | Callable[[Model], Simulation],
@@ -147,14 +154,22 @@ class Setup:
         weighs = engine == "auto" and nodes <= MAX_NODES
         wanted = spec.compiled and HAS_NUMBA and (engine == "auto" or (engine == "live" and self.is_large))
 
+        def prefers_interpreted() -> bool:
+            """The faster engine is preferred, unless it needs too much memory."""
+            if not weighs:
+                return False
+            if code.pays(events) and self._fits(compiled=True):
+                return False
+            return self._fits(compiled=False)
+
         def before_compiling(title: str) -> None:
             code.note_missing()
-            if weighs and not code.pays(events):
+            if prefers_interpreted():
                 raise OutsideSubset(title, ["compiling would take longer than the run"])
             if compiling is not None:
                 compiling(title)
 
-        if engine == "compiled" or (wanted and (not weighs or code.pays(events))):
+        if engine == "compiled" or (wanted and not prefers_interpreted()):
             self.check_memory(compiled=True)
             # Importing numba takes a third of a second, so only runs that need it do.
             from engine.run.compiled_simulation import CompiledSimulation

@@ -138,3 +138,39 @@ def test_sparse_tables_count_in_full_only_where_a_fault_may_fill_them(
         for scenario, engine in ((plain, "interpreted"), (corrupted, "compiled")):
             with pytest.raises(ScenarioError, match="the limit is 1 GB"):
                 Run(load_scenario(scenario), engine=engine)
+
+
+GROWS = {
+    "events": [
+        {"t": 1, "do": "add-link", "link": ["0", "9"]},
+        {"t": 2, "do": "corrupt", "node": "*", "layer": "*"},
+    ]
+}
+"""With these commands, the compiled engine needs the dense state of both engines."""
+
+
+@pytest.mark.parametrize(
+    ("changes", "memory", "has_code", "engine"),
+    [
+        (document("mft", 3_600, "line"), 2 << 30, False, "compiled"),
+        (document("mft", 3_600, "line"), 64 << 30, False, "interpreted"),
+        (document("mft", 3_600, "line"), 64 << 30, True, "compiled"),
+        (document("mft", 3_600, "line") | GROWS, 34 * 10**8, True, "interpreted"),
+    ],
+)
+def test_auto_takes_the_engine_that_has_enough_memory(monkeypatch, changes, memory, has_code, engine):
+    def compiled(model, sample_s, before_compiling):
+        if not has_code:
+            before_compiling("the protocol")
+        raise NotImplementedError("compiled")
+
+    def interpreted(model):
+        raise NotImplementedError("interpreted")
+
+    monkeypatch.setattr("engine.run.compiled_simulation.CompiledSimulation", compiled)
+    monkeypatch.setattr("engine.run.setup.InterpretedSimulation", interpreted)
+    monkeypatch.setattr("engine.run.engine_choice.Code.pays", lambda code, events: has_code)
+    monkeypatch.setattr("engine.run.engine_choice.Code.note_missing", lambda code: None)
+    monkeypatch.setattr("engine.run.engine_choice.Code.note_interpreted", lambda code, events: None)
+    with limits.by_memory(memory), pytest.raises(NotImplementedError, match=engine):
+        Run(load_scenario(changes | {"duration_s": 60}), engine="auto")
