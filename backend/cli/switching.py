@@ -47,12 +47,16 @@ def play_to_end(
 ) -> Run:
     """Play to `end_s`, and return the run that got there: `run`, or with `may_switch` its compiled replacement.
 
-    slices: by engine, the events between two calls of `show`. Raises: ScenarioError
+    slices: by engine, the events between two calls of `show`.
+    show: is given the run that has got furthest, so that progress never falls while the replacement catches up.
+
+    Raises: ScenarioError
     """
+    first = run
     if may_switch and run.engine == "interpreted" and run.protocol.compiled and HAS_NUMBA:
         run = _interpret(run, end_s, slices[run.engine], show)
     while not run.advance(end_s, slices[run.engine]):
-        show(run)
+        show(run if run.events >= first.events and run.now >= first.now else first)
     return run
 
 

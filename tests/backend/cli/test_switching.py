@@ -56,7 +56,11 @@ def played(monkeypatch, slice_s, wall_s=0.0):
     """A run in which each slice of the interpreted engine seems to take so long. It has about 20 slices."""
     clock = SimpleNamespace(thread_time=count(0, slice_s).__next__, perf_counter=count(0, wall_s).__next__)
     monkeypatch.setattr(switching, "time", clock)
-    run = switching.play_to_end(Run(SCENARIO, trace="none"), 20.0, SLICES, lambda run: None, may_switch=True)
+    shown = []
+    run = switching.play_to_end(
+        Run(SCENARIO, trace="none"), 20.0, SLICES, lambda run: shown.append(run.now), may_switch=True
+    )
+    assert shown == sorted(shown)
     plain = Run(SCENARIO, trace="none")
     plain.advance(20.0)
     assert run_report(run) == run_report(plain)
