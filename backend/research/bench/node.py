@@ -24,6 +24,7 @@ import psutil
 from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
 from backend.terminal import count
 from engine.core.errors import ScenarioError
+from engine.documents.locations import output_name
 
 CONTENDERS = {"ringcast": "Ringcast, PSVR 2", "zenoh": "Zenoh", "zenoh-tuned": "Zenoh, lease of 3.2 s"}
 LINE, DIAMOND = ((0, 1), (1, 2), (2, 3), (3, 4)), ((0, 1), (0, 2), (1, 3), (2, 3))
@@ -164,7 +165,10 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--faults", type=count, default=3, help="silent failures to measure (default %(default)s)"
     )
     parser.add_argument(
-        "--write", metavar="DIR", help="also write the table into performance.md in this folder"
+        "--write",
+        type=output_name,
+        metavar="DIR",
+        help="also write the table into performance.md in this folder",
     )
 
 

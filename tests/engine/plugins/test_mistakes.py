@@ -65,7 +65,7 @@ MISTAKES = [
     (SEND, "net.send(v, m)", "net.send(", "Give it a field `to`"),
     ("if st.flood.seen[v][k] != m.publication", "if True", "net.broadcast(", "messages multiply"),
     ("if st.flood.seen", "if st.my_flood.seen", "if st.my_flood", "env, par, subscriptions, flood"),
-    (SEND, "m.channel = 3", "m.channel = 3", "messages cannot be changed"),
+    (SEND, "m.channel = 3", "m.channel = 3", "To change a message, send a copy"),
 ]
 
 
