@@ -34,6 +34,7 @@ from engine.run.deliveries import Publication
 from engine.run.delivery_states import copies_of, is_final
 from engine.run.link_measurement import is_measuring, measured_at, required_quality
 from engine.run.outlook import outlook
+from engine.run.plugin_mistakes import problem_of
 from engine.run.run import Run
 
 RUN_STATE_S = 0.25
@@ -221,7 +222,7 @@ class Broadcast:
             measuring=is_measuring(run),
             by_quality=required_quality(run) > 0,
             measured_at=measured_at(run),
-            stopped=playback.problem if self is main else "",
+            stopped=(playback.problem or problem_of(run)) if self is main else "",
             hunt=run_messages.hunt(self.present),
             warnings=self._latest_warnings(),
         )

@@ -13,6 +13,7 @@ from backend.live.track import EVENTS_AT_ONCE, Track
 from backend.live.why import ANSWERING, Past, shown_files
 from engine.core.errors import ScenarioError
 from engine.run.code.search import Outcome, Position, Search, Target
+from engine.run.plugin_mistakes import has_stopped
 
 AHEAD_S = 300.0
 """The virtual time that a forward search covers at most."""
@@ -45,9 +46,12 @@ async def find(session: Session, asked: Find) -> None:
         found = await session.load.build(search)
     finally:
         ANSWERING.reset(token)
-    if found.hit is None:
+    if found.fails and track is session.main:
+        await _go_to_error(session, found.reached)
+    elif found.hit is None:
         raise _not_found(here.t, found)
-    await _go(session, found.hit.t, found.hit.events if track is session.main else None, asked.back)
+    else:
+        await _go(session, found.hit.t, found.hit.events if track is session.main else None, asked.back)
 
 
 def _target(track: Track, texts: Mapping[str, str], asked: Find) -> Target:
@@ -74,7 +78,7 @@ def _origin(track: Track, asked: Find) -> Position:
         if asked.from_events is not None:
             events = min(asked.from_events - asked.back, track.present.events)
         return Position(min(asked.from_s, track.present.now), events)
-    if not asked.back:
+    if not asked.back or has_stopped(run):
         return Position(run.now, run.events)
     if run.before_step is not None:
         return Position(run.now, run.before_step.events)
@@ -87,6 +91,18 @@ def _not_found(t: float, found: Outcome) -> ScenarioError:
     if found.cut_short:
         problem += ", where the search reached its time limit"
     return ScenarioError("find", t, "another line or node, or a search from another moment", problem)
+
+
+async def _go_to_error(session: Session, t: float) -> None:
+    """Show the present, which a rule stops with an error at time t."""
+    session.look_up()
+    session.playback.fire(Trigger.PAUSE)
+    try:
+        while not session.main.advance(t):
+            await asyncio.sleep(0)
+    except ScenarioError as error:
+        session.playback.fire(Trigger.STEP, goal=t)
+        session.block(error)
 
 
 async def _go(session: Session, t: float, events: int | None, back: bool) -> None:

@@ -237,7 +237,7 @@ class Session(Actor):
         try:
             done = self.main.advance(target, inf if breakpoint is None else breakpoint.next_look(run.now))
         except ScenarioError as error:
-            self._block(error)
+            self.block(error)
             return False
         if breakpoint is not None and breakpoint.happened(run):
             playback.fire(Trigger.PAUSE)
@@ -259,7 +259,7 @@ class Session(Actor):
         self.main.changed |= playback.state is not before
         return False
 
-    def _block(self, error: ScenarioError) -> None:
+    def block(self, error: ScenarioError) -> None:
         """Pause before a command of the document that cannot take effect, as when the network grows too large."""
         replayed = self.playback.replaying
         self.playback.fire(Trigger.BLOCK)

@@ -15,6 +15,12 @@ def has_stopped(run: object) -> bool:
     return "mistake" in vars(run)
 
 
+def problem_of(run: object) -> str:
+    """The error with which a rule has stopped the run; empty: there is none."""
+    mistake = vars(run).get("mistake")
+    return str(mistake.problem or mistake) if mistake else ""
+
+
 def blames_plugin(method: Method) -> Method:
     """For methods of a run. They raise PluginError, with the exception as its cause.
 

@@ -5,12 +5,15 @@ so a backward search replays ever longer windows of the past until a window cont
 """
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from math import inf, nextafter
 from typing import Any, NamedTuple
 
+from engine.core.errors import ScenarioError
 from engine.run.code.files import Files
 from engine.run.code.lines import recorded, unfused, whole_statements
+from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
 
 WINDOW_EVENTS = 500
@@ -45,10 +48,17 @@ class Outcome(NamedTuple):
     hit: Position | None
     reached: float
     cut_short: bool = False
+    fails: bool = False
+    """A rule raises an error at the time `reached`, before any hit."""
 
 
 class _OutOfTime(Exception):
     pass
+
+
+class _RuleFailed(Exception):
+    def __init__(self, t: float) -> None:
+        self.t = t
 
 
 @dataclass
@@ -70,6 +80,8 @@ class Search:
                     return Outcome(step, reached)
         except _OutOfTime:
             return Outcome(None, reached, cut_short=True)
+        except _RuleFailed as failed:
+            return Outcome(None, failed.t, fails=True)
         return Outcome(None, until)
 
     def backwards(self, here: Position, events_per_s: float, *, partly: bool = False) -> Outcome:
@@ -81,12 +93,12 @@ class Search:
         end, window_s = here.t, WINDOW_EVENTS / max(1.0, events_per_s)
         while True:
             begin = max(0.0, end - window_s)
+            hits = []
             try:
-                hits = [
-                    step
-                    for step, hit in self._steps(begin, end)
-                    if (hit < inf and step.events <= here.events) or (partly and hit < here.events)
-                ]
+                with suppress(_RuleFailed):  # the steps before the error remain
+                    for step, hit in self._steps(begin, end):
+                        if (hit < inf and step.events <= here.events) or (partly and hit < here.events):
+                            hits.append(step)
             except _OutOfTime:
                 return Outcome(None, end, cut_short=True)
             if hits or begin == 0.0:
@@ -105,7 +117,12 @@ class Search:
             while _next_time(run) <= end:
                 self._check_time()
                 watch.first_hit = inf
-                run.step_event()
+                try:
+                    run.step_event()
+                except ScenarioError:
+                    if has_stopped(run):
+                        raise _RuleFailed(run.now) from None
+                    raise
                 if run.now <= end:
                     yield Position(run.now, run.events), watch.first_hit
 

@@ -5,11 +5,14 @@ from threading import Event
 import pytest
 
 from backend.live import find as finding
+from engine import registry
 from engine.check.verdict import expectation_of
+from engine.plugins import load
 from engine.scenario.share_link import decode
 from tests.backend.http.test_source import latest
 from tests.backend.live.test_past import ask, play_to
 from tests.backend.support import PATIENCE_S, kind
+from tests.engine.plugins.support import GRID, SOURCE
 from tests.engine.run.test_code import FLOODING, LINE
 from tests.engine.run.test_code_search import line_of
 
@@ -172,3 +175,21 @@ def test_a_backward_search_finds_the_rules_that_commands_ran_in_this_instant(ser
             viewer.command(2, message="PUB", **command)
         assert kind(find(viewer, lines={FLOODING: []}, back=True)) == "done"
         assert at(server, session["id"]) == (10, ["0", "1"])
+
+
+def test_steps_lead_into_a_failing_event_and_back_out_of_it(own_server, own_registry):
+    text = SOURCE.replace("net.broadcast(v, m)", "net.broadcast(v, m); 1 // (v - 3)")
+    registry.add(load.from_source("mine.py", text, registry.BUILT_IN.values()))
+    server = own_server(show_plugins=True)
+    session = server.create({"scenario": GRID, "play": False})
+
+    def step(back=False):
+        assert kind(find(viewer, lines={"mine.py": []}, back=back)) == "done"
+        return at(server, session["id"])[1], bool(viewer.all("run")[-1]["stopped"])
+
+    with server.viewer(session) as viewer:
+        assert [step() for _ in range(3)] == [(["0"], False), (["1"], False), (["3"], True)]
+        assert [step(back=True), step(), step()] == [(["1"], False), (["3"], True), (["3"], True)]
+        assert [step(back=True), step(back=True)] == [(["1"], False), (["0"], False)]
+        viewer.send(type="seek", t=None)
+        viewer.until(lambda m: kind(m) == "run" and m["present"] is None and m["stopped"])
