@@ -93,7 +93,7 @@
     const { summary, world } = shown
     if (!summary) return ''
     return (
-      `${count(world.n)} nodes, ${count(summary.alive)} up; ${count(summary.links)} links; ${summary.subscribers} subscribe; ` +
+      `${count(world.n)} nodes, ${count(summary.alive)} up; ${plural(summary.links, 'link')}; ${summary.subscribers} subscribe; ` +
       (run.hunting ? 'a fault is hidden. ' : `${plural(summary.wrong, 'node')} with incorrect state. `) +
       'Arrow keys move between nodes, Enter goes to the actions, ? lists the keys.'
     )

@@ -100,7 +100,7 @@
   .code {
     --t0: var(--code-size);
     flex: 1;
-    min-height: 72px;
+    min-height: 44px;
     overflow: hidden;
   }
 </style>

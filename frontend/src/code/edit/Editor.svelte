@@ -199,8 +199,11 @@
   .chip:enabled {
     color: var(--ink-2);
   }
+  .notes:has(:global(p)) {
+    min-height: 28px;
+  }
   .notes {
-    flex: none;
+    flex: 0 1 auto;
     max-height: 30%;
     padding: 0 12px;
     border-top: 1px solid var(--line);
