@@ -33,6 +33,7 @@ from engine.compiled import (
 )
 from engine.compiled.memory import (
     Reference,
+    SparseRow,
     at,
     prefetch,
     prefetch_inner,
@@ -445,6 +446,12 @@ def _kind_of(net: Any, m: Any) -> tuple[Stack, int] | None:
     kind = stack.kinds.get(getattr(m, "instance_class", None))  # type: ignore[arg-type]
     if kind is None:
         raise numba.errors.TypingError(f"{m} is not a message of protocol {stack.spec.name}")
+    if stack.lists[kind] and isinstance(
+        m.types[-1], SparseRow
+    ):  # queued messages have no room for such a row
+        listed = f"{m.instance_class.__name__}.{stack.lists[kind]}"
+        problem = f"{listed} is a row of a `Sparse` table; declare a table whose rows are sent as `Table`"
+        raise OutsideSubset(stack.spec.name, [problem])
     return stack, kind
 
 

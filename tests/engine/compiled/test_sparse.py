@@ -1,5 +1,6 @@
 """Sparse tables hold what ordinary tables hold, in less memory, and `where` finds what a plain loop finds."""
 
+from collections.abc import Sequence
 from typing import Annotated, NamedTuple
 
 import numpy as np
@@ -16,6 +17,7 @@ from engine.core.declare import (
     Env,
     Int,
     Layer,
+    NodeId,
     Period,
     ProtocolSpec,
     Seconds,
@@ -24,6 +26,7 @@ from engine.core.declare import (
     Table,
     fields,
 )
+from engine.core.errors import OutsideSubset
 from engine.core.search import where, where_not
 from engine.registry import PROTOCOLS
 from engine.run.run import Run
@@ -142,3 +145,50 @@ def test_memory_follows_the_entries_and_a_view_follows_the_table():
     mark, plain = sim.columns[:2]
     assert mark.pool.used <= 1 + 4 * run.events
     assert len(mark.data) < len(plain.data) / 5
+
+
+class Marks(NamedTuple):
+    size: Annotated[int, Int("size", 0, "n")]
+    marks: Annotated[Sequence[int], Int("mark", 0, 3)]
+
+
+def broadcast_marks(st, net, v):
+    net.broadcast(v, Marks(st.env.n, st.notes.mark[v]))
+
+
+def postpone_marks(st, net, v):
+    net.after(v, 0.1, Marks(st.env.n, st.notes.mark[v]))
+
+
+def on_marks(st, net, v, j, m):
+    note(st, v, m.marks[0])
+
+
+@pytest.mark.parametrize("rule", [broadcast_marks, postpone_marks])
+def test_a_message_with_a_sparse_row_is_refused_by_the_compiled_engine_only(monkeypatch, rule):
+    period = Period("every_s", 0.5)
+    layer = Layer("notes", state=Notes, every={rule: "every_s"}, on={Marks: on_marks}, params=(period,))
+    monkeypatch.setitem(PROTOCOLS, "notes", ProtocolSpec(name="notes", layers=(layer,)))
+    with pytest.raises(
+        OutsideSubset, match=r"Marks\.marks is a row of a `Sparse` table; declare .* as `Table`"
+    ):
+        run_of("compiled").advance(1)
+    monkeypatch.setattr("engine.run.engine_choice.Code.pays", lambda *_: True)
+    run = run_of("auto")
+    run.advance(1)
+    assert run.engine == "interpreted"
+    assert all(run.simulation.sim.st.notes.found)
+
+
+class Ignored(NamedTuple):
+    by_slot: Annotated[Sparse[int], "slot", Int("x", 0, 3)]
+    by_position: Annotated[Sparse[int], "pos", Int("x", 0, 3)]
+    two_axes: Annotated[Sparse[list[int]], "node", "4", Int("x", 0, 3)]
+    own_id: Annotated[Sparse[int], "node", NodeId("x", start="self")]
+    optional: Annotated[Sparse[int], "node", Int("x", 0, 3, needs="option")]
+    first_slot: Annotated[Sparse[int], "node", Slot("x", start=0)]
+
+
+def test_sparse_is_ignored_where_the_manual_says_so():
+    assert not any(field.is_sparse for field in fields(Ignored))
+    assert [field.name for field in fields(Notes) if field.is_sparse] == ["mark", "at", "way"]
