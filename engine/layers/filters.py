@@ -22,6 +22,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.search import where
 from engine.layers.by_content import MOST, ContentState, Publish, covers, first_match
 from engine.layers.neighbourhood import slots
 from engine.layers.records import (
@@ -137,14 +138,22 @@ def judge(st: FiltersState, truth: Truth, wrong: Any) -> None:
 
 def count_wrong(st: FiltersState, truth: Truth, wrong: Any, covering: int) -> None:
     """The same; with `covering` a filter need not be known where another one covers it."""
-    table = st.filters
     for who in range(st.env.n):
-        for i in range(table.owned[who] if truth.alive[who] else 0):
+        if st.filters.owned[who] > 0 and truth.alive[who]:
             for node in range(st.env.n):
                 if node != who and truth.part[node] == truth.part[who]:
-                    j = slot_towards(truth, node, who)
-                    wrong[node] += not is_known(st, truth, node, j, table.own[who][i], covering)
+                    wrong[node] += count_unknown(st, truth, node, who, covering)
     count_stale(st, truth, wrong)
+
+
+def count_unknown(st: FiltersState, truth: Truth, node: int, who: int, covering: int) -> int:
+    """How many filters of subscriber `who` a node does not know behind the link towards that subscriber."""
+    table, j = st.filters, slot_towards(truth, node, who)
+    unknown = table.owned[who]
+    if end_of_records(table, node) > 0:
+        for i in range(table.owned[who]):
+            unknown -= is_known(st, truth, node, j, table.own[who][i], covering)
+    return unknown
 
 
 def count_stale(st: FiltersState, truth: Truth, wrong: Any) -> None:
@@ -170,11 +179,13 @@ def slot_towards(truth: Truth, node: int, goal: int) -> int:
 
 def is_known(st: FiltersState, truth: Truth, node: int, j: int, f: int, covering: int) -> bool:
     """Whether a node has a record of this filter behind slot j, or with `covering` of one that covers it."""
-    table = st.filters
-    for k in range(end_of_records(table, node)):
+    table, end = st.filters, end_of_records(st.filters, node)
+    for k in where(table.filter[node], f, 0, end):
         if table.who[node][k] != NONE and table.towards[node][k] == j:
-            kept = table.filter[node][k]
-            if kept == f or (covering == 1 and covers(st, kept, f)):
+            return True
+    if covering == 1:
+        for k in where(table.towards[node], j, 0, end):
+            if table.who[node][k] != NONE and covers(st, table.filter[node][k], f):
                 return True
     return False
 

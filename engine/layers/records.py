@@ -68,9 +68,8 @@ REMEMBERED = Param(
 
 def find_own(table: Any, v: int, f: int) -> int:
     """The place of a filter among the own subscriptions, or NONE."""
-    for k in range(table.owned[v]):
-        if table.own[v][k] == f:
-            return k
+    for k in where(table.own[v], f, 0, table.owned[v]):
+        return k
     return NONE
 
 

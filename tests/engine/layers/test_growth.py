@@ -96,3 +96,12 @@ def test_the_judges_look_after_each_of_many_commands_at_one_time():
         return len(run.samples)
 
     assert samples(100) - samples(1) == 99
+
+
+def test_judging_a_burst_of_subscriptions_takes_work_in_proportion_to_its_size():
+    def lines(count):
+        scenario = many_topics(count)
+        return lines_run(lambda: Run(scenario).advance(11))
+
+    lines(1)  # the first run loads code
+    assert lines(400) < 5 * lines(100)
