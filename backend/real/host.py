@@ -154,7 +154,9 @@ class Host:
         try:
             rule(st, self, v, *args)
         except Exception as error:
-            self._context.warn("rule failed", f"the rule {rule.__name__} failed: {error!r}")
+            self._context.warn(
+                "rule failed", f"the rule {rule.__name__} failed: {_explained(error, self._spec)}"
+            )
 
     def _handle_own(self, m: Any) -> None:
         self._act(0, self._rules[type(m)], NONE, m)
@@ -297,6 +299,18 @@ class Host:
 
     def now(self) -> float:
         return self._now
+
+
+def _explained(error: Exception, spec: ProtocolSpec) -> str:
+    """An exception of a rule; for a plug-in with the file, the line and a remedy, as in the simulator."""
+    if spec.origin is not None:
+        from engine.plugins.blame import (
+            in_any,
+        )  # the processes of a built-in protocol start faster without it
+
+        if mistake := in_any(error, [spec]):
+            return str(mistake)
+    return repr(error)
 
 
 def _wires(program: Program, rows: Mapping[str, dict[int, Any]]) -> list[Wire]:

@@ -107,6 +107,7 @@ class Link:
         self._cipher, self._counter = Cipher(key, v, context.random.getrandbits(64)), 0
         self.neighbours: dict[int, Neighbour] = {}
         self._strangers: dict[int, Stranger] = {}
+        self._unheard = dict.fromkeys(listed)  # the listed addresses that have sent no authentic frame
         self._broadcasts: deque[Raw] = deque()
         self._broadcast_s = float("-inf")  # when the broadcasts so far would have ended at the highest rate
         self._waiting: dict[int, Neighbour] = {}  # neighbours whose queue may be due
@@ -128,6 +129,16 @@ class Link:
                 del self.neighbours[w]
                 self.upper.part(w)
                 log.info("neighbour %s is gone", x.name)
+
+    def warn_about_silence(self) -> None:
+        """Name the peers that have not answered since the start. A node with another key never answers."""
+        advice = "check that a node with the same key runs there, and that no firewall blocks the port"
+        if not self._multicast:
+            heard = {x.address for x in self.neighbours.values()}
+            for address in [address for address in self._unheard if address not in heard]:
+                log.warning("no answer from %s yet; %s", shown(address), advice)
+        elif not self._strangers:
+            log.warning("no answer on the interface yet; %s", advice)
 
     # --- sending
 
@@ -238,14 +249,17 @@ class Link:
         try:
             what, to, number, items = decode_body(cipher.open(frame))
         except InvalidTag:
-            text = f"frames from {address[0]} are not authentic; does that node have another key?"
+            text = f"frames from {shown(address)} are not authentic; does that node have another key?"
             self._context.warn("not authentic", text)
             return None
         except (DecodeError, RecursionError):
             return "malformed"
         if w == self._v:
             if boot != self._cipher.boot:
-                self._context.warn("own name", f"a node at {address[0]} has the same name as this node")
+                self._context.warn("own name", f"a node at {shown(address)} has the same name as this node")
+            elif address in self._unheard:
+                log.warning("the peer %s is this node itself", shown(address))
+            self._unheard.pop(address, None)
             return None
         is_broadcast = what is What.BROADCAST
         if not is_broadcast and to != self._v:
@@ -292,6 +306,7 @@ class Link:
         w, now = cipher.sender, self._context.time()
         stranger = self._strangers.get(w) or Stranger(self._context.random.getrandbits(63))
         put_bounded(self._strangers, w, stranger, MOST_STRANGERS)
+        self._unheard.pop(address, None)
         if what is What.CHALLENGE and now - stranger.answered_s >= HANDSHAKE_S:
             stranger.answered_s = now
             self._send((address,), What.REPLY, w, number, self._introduction)
@@ -310,7 +325,7 @@ class Link:
         name = printable(name)
         if settings != self._settings:
             stranger.refused_boot = cipher.boot
-            text = f"node {name} at {address[0]} is ignored: {_differences(settings, self._settings)}"
+            text = f"node {name} at {shown(address)} is ignored: {_differences(settings, self._settings)}"
             self._context.warn("other settings", printable(text))
         elif (x := self.neighbours.get(w)) is not None:  # it has restarted, or has a namesake
             if cipher.boot in x.earlier_boots:  # a process that has ended cannot answer a new challenge
@@ -322,10 +337,15 @@ class Link:
             x.cipher, x.address, x.counters, x.heard_s, x.taken = cipher, address, [counter] * 2, now, -1
         elif self.upper.meet(w):
             self.neighbours[w] = Neighbour(name, cipher, address, [counter] * 2, now)
-            log.info("neighbour %s is at %s", name, address[0])
+            log.info("neighbour %s is at %s", name, shown(address))
         else:
             self._context.warn("no room", f"node {name} is ignored: the network has more nodes than --nodes")
         return None
+
+
+def shown(address: Address) -> str:
+    """HOST:PORT."""
+    return f"[{address[0]}]:{address[1]}" if ":" in address[0] else f"{address[0]}:{address[1]}"
 
 
 def _batch(queue: deque[Raw]) -> list[Raw]:

@@ -13,11 +13,11 @@ from backend.real import topics
 from backend.real.context import Context
 from backend.real.frames import LOOPBACK_KEY, read_key
 from backend.real.host import Host
-from backend.real.link import Link
+from backend.real.link import Link, shown
 from backend.real.program import configure, node_id, real_protocol
 from backend.real.streams import PERIOD_S
 from backend.real.topics import Message, Topics
-from backend.real.udp import Datagrams, Endpoint, shown
+from backend.real.udp import Datagrams, Endpoint
 from engine.core.errors import ScenarioError
 
 BUSY_INBOX, MOST_INBOX = 256, 4096
@@ -25,6 +25,8 @@ BUSY_INBOX, MOST_INBOX = 256, 4096
 YIELD_EVERY = 64
 """Calls of `publish` after which the event loop has its turn, even if no queue is full."""
 LINGER_S = 1.0
+SILENCE_S = 5.0
+"""The time after the start at which the node names the peers that have not answered."""
 
 
 class Node:
@@ -107,6 +109,7 @@ class Node:
         host = Host(context, self._program, self._id, link, chosen)
         self._datagrams.listen(link.receive)
         host.start()
+        context.later(SILENCE_S, link.warn_about_silence)
         if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
             self._topics = Topics(context, host, link, self.name, self._arrived)
             self._topics.has_room = lambda: len(self._inbox) < MOST_INBOX

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from ipaddress import ip_address
 
 from backend.real.context import Context
-from backend.real.link import Address
+from backend.real.link import Address, shown
 from engine.core.errors import ScenarioError
 
 PORT = 7263
@@ -114,11 +114,6 @@ class Endpoint:
             sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_LOOP, 0)
         else:  # other systems would open the port on every interface
             raise OSError(errno.ENOTSUP, "multicast works only on Linux; list the peers instead")
-
-
-def shown(address: Address) -> str:
-    """HOST:PORT."""
-    return f"[{address[0]}]:{address[1]}" if ":" in address[0] else f"{address[0]}:{address[1]}"
 
 
 class Datagrams:

@@ -139,10 +139,10 @@ def test_a_node_with_other_settings_is_named_and_ignored(caplog):
     mesh.start(2, params={"hello_s": 0.5})
     assert mesh.run(10)[1].host.peers == []
     assert (
-        "node host 0 at node is ignored: it has protocol = flooding, and this node has psvr2"
+        "node host 0 at node:0 is ignored: it has protocol = flooding, and this node has psvr2"
         in caplog.messages
     )
-    assert "node host 2 at node is ignored: it has hello_s = 0.5, and this node has 1.0" in caplog.messages
+    assert "node host 2 at node:2 is ignored: it has hello_s = 0.5, and this node has 1.0" in caplog.messages
     assert len(caplog.messages) == 4
     mesh.start(2)
     assert mesh.run(3)[1].host.peers == [mesh[2].v]
@@ -164,6 +164,33 @@ def test_a_plugin_runs_and_cannot_read_another_node(tmp_path, caplog, monkeypatc
     mesh[0].host._act(0, peek)
     assert caplog.messages == [f"the rule peek failed: KeyError({mesh[0].v + 1})"]
     assert reaches(mesh, 0, 3)
+
+
+@pytest.mark.parametrize(
+    ("mistake", "problem"),
+    [
+        ("1 // 0", "ZeroDivisionError"),
+        ("st.flood.seen[v + 1]", "KeyError"),
+        ("st.flood.seen[v][999]", "IndexError"),
+        ("st.flood.sen", "AttributeError"),
+        ("net.unicast(v, 7, m)", "there is no slot 7"),
+        ("net.broadcast(v, Pub(0, None))", "TypeError"),
+    ],
+)
+def test_an_error_in_a_plugin_has_its_file_and_line(mistake, problem, tmp_path, caplog, monkeypatch):
+    from engine.plugins.starting_point import template
+
+    monkeypatch.setitem(PROTOCOLS, "mine", None)
+    before, after = template("mine").text.split("node v publishes\n")
+    (tmp_path / "mine.py").write_text(f"{before}\n    {mistake}\n{after}")
+    register(tmp_path / "mine.py")
+    mesh = Mesh(line(2), "mine").run(3)
+    mesh[0].topics.publish("news", b"today", 0, False)
+    assert mesh.run(1).total("rule failed") > 0
+    (warning,) = caplog.messages
+    assert warning.startswith(
+        f"the rule on_publish failed: mine.py:{len(before.splitlines()) + 1}: {problem}"
+    )
 
 
 def test_a_named_root_leads():

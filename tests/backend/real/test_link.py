@@ -173,8 +173,34 @@ def test_another_key_and_a_second_use_of_a_name_are_reported_once(caplog):
     mesh.start(0, key=bytes(32))
     mesh.start(2, name="1")
     assert mesh.run(10)[1].upper.met == []
-    assert caplog.messages.count("a node at node has the same name as this node") == 2  # by each of the two
-    assert caplog.messages.count("frames from node are not authentic; does that node have another key?") == 2
+    assert sorted(caplog.messages) == [
+        *(f"a node at node:{k} has the same name as this node" for k in (1, 2)),
+        *(f"frames from node:{k} are not authentic; does that node have another key?" for k in (0, 1)),
+    ]
+
+
+def test_only_peers_that_never_answer_are_named(caplog):
+    mesh = Mesh([(0, k) for k in range(6)])  # station 0 lists itself too
+    mesh.kill(0)
+    mesh.kill(2)
+    mesh.start(3, key=bytes(32))
+    mesh.start(4, "psvr2")  # it answers, and gets a warning about its settings
+    mesh.run(1).start(0)
+    mesh.run(3).kill(5)
+    mesh.run(2)[0].link.warn_about_silence()
+    named = [text.split()[3] for text in caplog.messages if text.startswith("no answer from")]
+    assert named == ["node:2", "node:3"]
+    assert caplog.messages.count("the peer node:0 is this node itself") == 1
+
+
+def test_a_node_that_is_alone_on_its_interface_says_so(caplog):
+    mesh = Mesh(line(3))
+    mesh.cut_link(1, 2)
+    mesh.run(1).start(2)
+    for station in mesh.run(5).stations.values():
+        station.link._multicast = True
+        station.link.warn_about_silence()
+    assert [text.split(";")[0] for text in caplog.messages] == ["no answer on the interface yet"]
 
 
 def test_a_congested_receiver_slows_its_sender():
