@@ -2,9 +2,7 @@
 
 import argparse
 import json
-import signal
 import sys
-import threading
 from contextlib import nullcontext, redirect_stdout, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -14,6 +12,7 @@ from backend.address import add_host_and_port
 from backend.cli.commands import add_command
 from backend.cli.documents import print_notes
 from backend.cli.files import open_output
+from backend.cli.interruption import Interruption, stop_as_with_ctrl_c
 from backend.cli.node import survive_closed_pipes
 from backend.cli.play import EVENTS_PER_SLICE, read_scenario
 from backend.cli.unwatched import needs_layout, start_run
@@ -25,6 +24,8 @@ from engine.scenario.scenario import Scenario
 
 LATE_S = 0.5
 """From this lag on, the user is told that the times are not reliable."""
+INTERRUPTED = 130
+"""The exit code after Ctrl-C, as for the other commands."""
 
 
 def add_to(commands: Any) -> None:
@@ -56,28 +57,34 @@ def _testbed(args: argparse.Namespace) -> int:
     scenario = read_scenario(args.file)
     testbed.check(scenario)
     survive_closed_pipes()
-    if threading.current_thread() is threading.main_thread():
-        signal.signal(signal.SIGTERM, signal.default_int_handler)
-        if sys.platform != "win32" and signal.getsignal(signal.SIGHUP) is signal.SIG_DFL:  # not under nohup
-            signal.signal(signal.SIGHUP, lambda *_: signal.raise_signal(signal.SIGTERM))
+    stop_as_with_ctrl_c()
     name = args.report or (None if args.serve else "-")
-    with (
-        open_output(name) if name else nullcontext() as out
-    ):  # first, so that a wrong name does not cost the run
+    end = scenario.duration_s if args.until is None else args.until
+    # The file is opened first, so that a wrong name does not cost the run.
+    with Interruption() as interruption, open_output(name) if name else nullcontext() as out:
         with redirect_stdout(sys.stderr):
-            run, simulated = (_serve(scenario, args), None) if args.serve else _run(scenario, args.until)
+            run, simulated = (
+                (_serve(scenario, args, interruption), None)
+                if args.serve
+                else _run(scenario, end, interruption)
+            )
         report = testbed.real_report(run)
         if out is not None:
             json.dump(report, out, indent=2, ensure_ascii=False)
             out.write("\n")
-    with redirect_stdout(sys.stderr):
-        simulated = simulated or _simulate(run.scenario, run.now)  # with all commands of the operator
+    if is_cut_short := not args.serve and (run.now < end or interruption.was_forced):
+        print(f"Stopped after {run.now:g} of {end:g} s; the report covers this time", file=sys.stderr)
+    if interruption.was_forced:  # within a moment, for which the simulator has no counterpart
+        return INTERRUPTED
+    if simulated is None or is_cut_short:
+        with redirect_stdout(sys.stderr):
+            simulated = _simulate(run.scenario, run.now)  # with all commands of the operator
     print("\n".join(testbed.comparison(run_report(simulated), report)), file=sys.stderr)
     warnings = run.warnings()
     if (lag_s := report["testbed"]["lag_s"]) > LATE_S:
         warnings.append(f"the machine was too busy: events and measurements were up to {lag_s:.1f} s late")
     print_notes([f"warning: {warning}" for warning in warnings])
-    return 0
+    return INTERRUPTED if is_cut_short else 0
 
 
 def _simulate(scenario: Scenario, end: float) -> Run:
@@ -88,24 +95,25 @@ def _simulate(scenario: Scenario, end: float) -> Run:
     return simulated
 
 
-def _run(scenario: Scenario, until: float | None) -> tuple[Run, Run]:
-    """The real run and the simulated run, both at their end."""
+def _run(scenario: Scenario, end: float, interruption: Interruption) -> tuple[Run, Run]:
+    """The real run at its end or where it was interrupted, and the simulated run at its end."""
     from backend.real.testbed import real_run
 
-    end = scenario.duration_s if until is None else until
     with real_run(scenario, drawn=needs_layout(scenario)) as run:
-        simulated = _simulate(
-            scenario, end
-        )  # this finds a mistake in the scenario without waiting for its time
+        simulated = _simulate(scenario, end)  # finds a mistake in the scenario without waiting for its time
+        interruption.postpone()
         print(f"Running {len(run.network.ids)} processes for {end:g} s of real time", flush=True)
-        while run.now < end:
-            show_progress(f"{run.now:,.0f} of {end:,.0f} s ")
-            run.advance(min(end, run.now + 1.0))
-        clear_progress()
+        with interruption.unless_stuck():
+            while run.now < end and not interruption.is_requested:
+                with suppress(OSError):  # the terminal may have been closed
+                    show_progress(f"{run.now:,.0f} of {end:,.0f} s ")
+                run.advance(min(end, run.now + 1.0))
+        with suppress(OSError):
+            clear_progress()
     return run, simulated
 
 
-def _serve(scenario: Scenario, args: argparse.Namespace) -> Run:
+def _serve(scenario: Scenario, args: argparse.Namespace, interruption: Interruption) -> Run:
     """The real run, when the server has stopped."""
     from backend.cli.serve import listening, make_server
     from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host
@@ -131,10 +139,11 @@ def _serve(scenario: Scenario, args: argparse.Namespace) -> Run:
             server.greeting = (
                 f"{len(run.network.ids)} processes are ready, and start with the first viewer; Ctrl-C stops them.\n"
                 f"Control them at {own}/#watch.{session.id}.{session.token}\n"
-                f"Others watch at {public}/#watch.{session.id}"
+                f"Others watch at {public}/"
             )
 
         server.on_started = show_testbed
         with suppress(KeyboardInterrupt):  # uvicorn raises it again after its clean stop
             server.run(sockets=[sock])
+        interruption.postpone()
     return run

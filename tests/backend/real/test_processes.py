@@ -67,8 +67,22 @@ def test_three_terminals_are_a_network(tmp_path):
             assert (process.wait(), process.stdout.read()) == (0, "")
         said = alice.stderr.read()
         assert "a line is not published, because it has more than 65,536 bytes" in said
-        assert "neighbour bob is at 127.0.0.1" in said
+        assert f"neighbour bob is at {address}\n" in said
         assert said.splitlines()[-1].startswith("stopped; ")
+
+
+def test_a_node_names_a_peer_that_does_not_answer(monkeypatch, caplog):
+    monkeypatch.setattr("backend.real.node.SILENCE_S", 0.0)
+
+    async def wait(port):
+        async with ringcast.Node(listen=0, peers=port):
+            while not caplog.messages:
+                await asyncio.sleep(0.01)
+
+    with socket.socket(type=socket.SOCK_DGRAM) as silent:
+        silent.bind(("127.0.0.1", 0))
+        asyncio.run(wait(port := silent.getsockname()[1]))
+    assert caplog.messages[0].startswith(f"no answer from 127.0.0.1:{port} yet")
 
 
 def test_the_asyncio_api_carries_a_burst_in_order():
@@ -232,6 +246,29 @@ def test_the_command_reports_on_a_plugin_beside_the_simulator(tmp_path):
 
 
 @pytest.mark.slow
+def test_ctrl_c_keeps_the_report_and_compares_the_time_so_far(tmp_path):
+    (tmp_path / "mine.py").write_text(
+        template("mine").text.replace("node v publishes\n", "\n    print('published', flush=True)\n")
+    )
+    events = [{"t": t, "do": "publish", "node": "0", "channel": "news"} for t in (0.1, 99)]
+    events += [{"t": 0, "do": "subscribe", "node": "3", "channel": "news"}]
+    (tmp_path / "grid.json").write_text(json.dumps(scenario("mine", events, duration_s=100)))
+    command = [*RINGCAST, "testbed", tmp_path / "grid.json", "--plugin", tmp_path / "mine.py"]
+    command += ["--report", tmp_path / "report.json"]
+    with subprocess.Popen(command, **PIPES) as process:
+        try:
+            assert any(line.startswith("Running") for line in process.stderr)
+            assert process.stderr.readline() == "published\n"
+        finally:
+            process.send_signal(signal.SIGINT)
+        said = process.stderr.read()
+    report = json.loads((tmp_path / "report.json").read_text())
+    assert (process.returncode, len(report["publications"])) == (130, 1)
+    assert f"Stopped after {report['end_s']:g} of 100 s" in said
+    assert re.search(r"delivered +\d of 1 +\d of 1\n", said)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("stop", [signal.SIGTERM, signal.SIGHUP, signal.SIGKILL])
 def test_no_process_survives_a_testbed_that_is_stopped_while_a_rule_hangs(stop, tmp_path):
     # The rule hangs only in a node's process, and never releases the interpreter's lock.
@@ -256,7 +293,13 @@ def test_no_process_survives_a_testbed_that_is_stopped_while_a_rule_hangs(stop, 
         finally:
             process.send_signal(stop)
         # The nodes have the same pipe, which therefore ends only when all of them have.
-        assert process.stderr.read() == ("" if stop == signal.SIGKILL else "stopped\n")
+        said, report = process.stderr.read(), process.stdout.read()
+    if stop == signal.SIGKILL:
+        assert said == ""
+    else:
+        assert (
+            said == f"Stopped after {json.loads(report)['end_s']:g} of 100 s; the report covers this time\n"
+        )
 
 
 @pytest.mark.parametrize(
@@ -292,7 +335,7 @@ def test_a_served_testbed_obeys_only_its_operator_and_never_replays(tmp_path):
         stack.callback(process.kill)
         assert process.stderr.readline().startswith("4 processes are ready")
         host, id, token = re.search(r"//(\S+)/#watch\.(\w+)\.(\S+)", process.stderr.readline()).groups()
-        assert process.stderr.readline().endswith(f"/#watch.{id}\n")
+        assert process.stderr.readline().endswith(f"//{host}/\n")
 
         def answer(viewer, **message):
             viewer.send(json.dumps(message))
