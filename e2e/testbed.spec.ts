@@ -15,6 +15,9 @@ const SCENARIO = {
   duration_s: 600,
 }
 
+// The bare address asks for a simulation first.
+test.use({ expectedErrors: [/status of 403/] })
+
 test('a click kills a process of a testbed, and nothing offers a replay @slow', async ({ page }) => {
   const command = ['-m', 'backend.cli', 'testbed', '-', '--serve', '--port', '0']
   const testbed = spawn(join(ROOT, '.venv/bin/python'), command, { cwd: ROOT })
@@ -26,7 +29,11 @@ test('a click kills a process of a testbed, and nothing offers a replay @slow', 
       address = /^Control them at (\S+)/.exec(line)?.[1] ?? ''
       if (address) break
     }
+    await page.goto(new URL(address).origin)
+    await live(page)
+    await expect(page.getByText('You are watching').first()).toBeVisible()
     await page.goto(address)
+    await expect(page.getByText('You are watching')).toHaveCount(0)
     await live(page)
     await page.reload()
     await live(page)

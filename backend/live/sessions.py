@@ -50,7 +50,7 @@ class Sessions(SessionHost[Session]):
         self.prepared = Prepared(settings.data / "prepared", int(settings.prepared_mb * 1e6))
         self.answers = Answers(self.load)
         self._saved_at = clock()
-        self._has_testbed = False
+        self._testbed: str | None = None  # the id of its session
 
     def start(self, prune: bool = True) -> None:
         super().start(prune)
@@ -72,9 +72,12 @@ class Sessions(SessionHost[Session]):
 
         Raises ScenarioError for what cannot be played, Refusal when there is no room or the server shows a testbed.
         """
-        if self._has_testbed:  # a simulation would delay the testbed's events and measurements
+        if self._testbed:  # a simulation would delay the testbed's events and measurements
             message = "this server shows a testbed, and starts no simulations"
-            raise Refusal(403, "session", "new", "a server that was started with `ringcast serve`", message)
+            allowed = "a server that was started with `ringcast serve`"
+            raise Refusal(
+                403, "testbed", self._testbed, allowed, message
+            )  # the web UI then opens this session
         async with self._place():
             id, token = secrets.token_hex(8), secrets.token_urlsafe(24)
             run, start, key = await self._begin(scenario, start, example)
@@ -94,7 +97,7 @@ class Sessions(SessionHost[Session]):
 
     def add_testbed(self, session: Session) -> None:
         """Run a testbed's session until the server stops, and refuse new sessions. Only the command line calls this."""
-        self._has_testbed = True
+        self._testbed = session.id
         self._admit(session).record.saving = None
 
     async def _begin(

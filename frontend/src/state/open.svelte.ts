@@ -171,10 +171,18 @@ class Opening {
       (error.status === 0 || error.status >= 502) &&
       error.problem.path !== 'sessions'
     if (away) this.obstacle = { kind: 'unreachable', problem }
+    else if (problem.path === 'testbed' && address.kind === 'none') this.watchTestbed(problem)
     else {
       const title = address.kind === 'none' ? 'No run could be started' : 'This link cannot be opened'
       this.obstacle = { kind: 'bad-link', title, problem }
     }
+  }
+
+  /** A server that shows a testbed has no other run. */
+  private watchTestbed(refusal: Problem): void {
+    introduction.chapter = null // not `end`, which would count it as seen
+    this.still = null
+    void this.show(newRunKey(), addressKey({ kind: 'watch', session: JSON.parse(refusal.value) as string }))
   }
 
   private async firstVisit(isWanted: () => boolean): Promise<void> {
