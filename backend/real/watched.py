@@ -187,16 +187,18 @@ async def _obey(connection: Connection, sock: socket.socket) -> None:
 
 def _end_with_testbed(lifeline: int) -> None:
     """End the process when this pipe closes. The testbed holds the other end, and never writes to it."""
-    import fcntl  # Windows lacks it, and must get as far as the testbed's refusal
 
     def wait() -> None:
         os.read(lifeline, 1)
         os._exit(0)
 
     # On Linux, SIGIO ends even a rule that never releases the interpreter's lock. Other systems need the thread.
-    signal.signal(signal.SIGIO, signal.SIG_DFL)
-    fcntl.fcntl(lifeline, fcntl.F_SETOWN, os.getpid())
-    fcntl.fcntl(lifeline, fcntl.F_SETFL, os.O_ASYNC)
+    if sys.platform != "win32":  # Windows lacks fcntl, and must get as far as the testbed's refusal
+        import fcntl
+
+        signal.signal(signal.SIGIO, signal.SIG_DFL)
+        fcntl.fcntl(lifeline, fcntl.F_SETOWN, os.getpid())
+        fcntl.fcntl(lifeline, fcntl.F_SETFL, os.O_ASYNC)
     threading.Thread(target=wait, daemon=True).start()
 
 
