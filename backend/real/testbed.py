@@ -119,6 +119,8 @@ def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
     faults = [f for f in faults if f["caused_by"] or all(other is f or other["t"] > 0 for other in faults)]
     requests = {"subscribe", "unsubscribe"}
     for fault in [f for f in faults if f["t"] == 0 or f["caused_by"].keys() - requests][:MOST_FAULTS]:
-        cause = f"{', '.join(fault['caused_by'])} at {fault['t']:g} s" if fault["t"] else "the start"
+        cause = (
+            f"{', '.join(fault['caused_by'])} at {round(fault['t'], 2):g} s" if fault["t"] else "the start"
+        )
         seconds = fault["layers"]["all"]["seconds"]
         yield f"correct after {cause}", "not yet" if seconds is None else f"{seconds:.1f} s"
