@@ -91,6 +91,11 @@ def number_in(cell: str) -> float | None:
     return float(cell.replace(found[1], "").replace(",", ".")) if found else None
 
 
+def quantity_in(cell: str) -> float | None:
+    """The number in a cell such as `95%` or `3 km`, whatever its unit."""
+    return number_in(re.sub(r"(?<=\d)(?: ?%| [a-z]+)$", "", cell[:61]))
+
+
 def metres_in(cell: str, scale: float = 1.0) -> float | None:
     """A length such as `12,5` or `3 km`; `scale`: the metres in a unit where the cell names none."""
     found = _WITH_UNIT.fullmatch(cell[:60])
@@ -121,9 +126,14 @@ def is_name(cell: str) -> bool:
     return 0 < len(cell) <= 200 and cell.count(" ") < 5 and _SYNTAX.search(cell) is None
 
 
+def names_total(cell: str) -> bool:
+    """Whether it may be the label of a total, as a cell beside an empty id or at the edge of a matrix."""
+    return cell == "All" or TOTAL.fullmatch(cell) is not None  # pandas calls its margins All
+
+
 def listed_in(cell: str) -> list[str]:
     """The ids in a cell such as `2;3` or `['b', 'c']`."""
-    return [part for part in re.split(r"[\s,;|'\[\]]+", cell) if part]
+    return [part for part in re.split(r"[\s,;|'\[\]{}]+", cell) if part]
 
 
 def spelling_of(name: str) -> str:
@@ -157,7 +167,9 @@ def as_cell(text: str) -> str:
 
 
 def from_cell(cell: str) -> str:
-    """The id without the apostrophe that `as_cell` adds."""
+    """The id without the apostrophe that `as_cell` adds, or the formula `="007"` with which others keep it a text."""
+    if re.fullmatch(r'="[^"]+"', cell):
+        return cell[2:-1]
     return cell[1:] if cell.startswith("'") and _is_changed_by_spreadsheets(cell) else cell
 
 

@@ -31,7 +31,7 @@ PACKED = {
     b"\x28\xb5\x2f\xfd": "zstd",
 }
 COLUMNS = (
-    *("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target"),
+    *("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target", "group"),
     *("time", "start", "end", "duration", "state", "loss", "pdr", "back", "sent", "received", "lost", "-"),
 )
 """What a column of a table may be; "-" leaves it out."""

@@ -30,7 +30,7 @@ from engine.networks.formats.ratios import (
 )
 from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.table import table_of
-from engine.networks.formats.titles import is_delivery_ratio, is_loss, is_time, meaning_of
+from engine.networks.formats.titles import is_delivery_ratio, is_loss, is_neighbour, is_time, meaning_of
 
 MOST_COLUMNS = 20
 FEW_COLUMNS = 4
@@ -56,6 +56,7 @@ def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Read
                 reading = reading._replace(columns=() if is_default else exact)
             first, *rivals = with_rivals(table, reading, used, measures) if is_likely else [reading]
             rivals[:0] = other_ratios(table, reading, used, measures) if is_likely else []
+            rivals[:0] = _grouped(table, reading, used, measures) if is_likely else []
             found += [first, *rivals[: None if reading.fit else 1]]
         elif reading.format == "csv" and reading.fit == Fit.BY_HEADER:
             found += [reading, *_with_neighbours(table_of(content))]
@@ -69,6 +70,18 @@ def other_ratios(table: Table, reading: Reading, used: Columns, measures: Column
     doubt = table.error(None, "other --columns", "ambiguous: which columns are delivery ratios")
     rival = reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), doubt=doubt)
     return [rival._replace(columns=_roles(used | way, measures)) for way in measures_in(table, used)[1:]]
+
+
+def _grouped(table: Table, reading: Reading, used: Columns, measures: Columns) -> list[Reading]:
+    """The reading in which an empty end repeats the cell above, as in pivot tables and the levels of a pandas index."""
+    (end, k), (other, j) = sorted(used.items(), key=lambda item: item[1])
+    cells = [cell for cell, far in zip(cells_of(table, k), cells_of(table, j), strict=True) if far]
+    is_repeated = not k and any(a == b != "" for a, b in pairwise(cells))
+    if all(cells) or not cells[0] or is_repeated or (is_neighbour(table.title(k)) and cells.count("") == 1):
+        return []
+    doubt = table.error(None, "", f"ambiguous: an empty cell in {table.title(k)} may repeat the cell above")
+    columns = tuple("group" if role == end else role for role in _roles({end: k, other: j}, measures))
+    return [reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), columns=columns, doubt=doubt)]
 
 
 def _roles(columns: Columns, measures: Columns) -> tuple[str, ...]:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import wraps
 from operator import itemgetter
 from typing import Any, NamedTuple, TypeVar, cast
@@ -18,6 +18,9 @@ DATA = "{}"
 
 _Derive = TypeVar("_Derive", bound=Callable[..., object])
 PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
+_CHANGED = re.compile(
+    r"\d[.,]\d{1,5}E\+[1-9]\d|\d{4}-\d\d-\d\d 00:00:00"
+)  # long numbers, and names such as 1-2
 _ORDERS_OF_DATES = ((0, 1, 2), (2, 1, 0), (2, 0, 1))  # where the year, the month and the day stand
 
 
@@ -155,6 +158,13 @@ class Table:
         if failed := next(filter(FAILED.__contains__, ids), None):
             row = next((row for row in self.rows if failed in row.cells), None)
             raise self.error(row, "the id of a node; correct the cell", f"a cell shows the error {failed}")
+        changed = [cell for cell in ids if _CHANGED.fullmatch(cell) and (self.sheet or "E" in cell)]
+        if changed and (len(changed) < len(ids) or "E" in changed[0]):
+            row = next((row for row in self.rows if changed[0] in row.cells), None)
+            problem = f"a spreadsheet has turned an id into {changed[0]}"
+            raise self.error(
+                row, "the ids typed or imported again, in cells that are formatted as text", problem
+            )
         floats = {c: n for c in ids if ("." in c or "," in c) and (n := number_in(c)) is not None}
         ids = {cell: from_cell(cell) for cell in ids}
         if (cell := min(floats, default="")) and all(abs(n) < 1e15 and n % 1 == 0 for n in floats.values()):
@@ -191,6 +201,15 @@ def alone(table: Table) -> Table:
         allowed = "one table, with all rows below one header; or --columns for the table to read, with - for other columns"
         raise table.error(None, allowed, "two tables side by side")
     return table
+
+
+def filled_down(table: Table, k: int) -> Table:
+    """The table in which each empty cell of a column repeats the cell above it."""
+    rows, above = [], ""
+    for line, cells, _ in table.rows:
+        above = "".join(cells[k : k + 1]) or above
+        rows.append(Row(line, [*cells[:k], above, *cells[k + 1 :]] if cells[k:] else cells))
+    return replace(table, rows=rows)
 
 
 def roles_at(**columns: int) -> tuple[str, ...]:

@@ -10,16 +10,8 @@ from engine.documents.limits import MAX_TIME_S
 from engine.networks.formats.cells import number_in
 from engine.networks.formats.parsed_table import Table, caption_of
 from engine.networks.formats.titles import columns_of, word_and_unit
+from engine.networks.formats.unit_names import SECONDS, unit_in
 
-SECONDS = {
-    **dict.fromkeys(("s", "sec", "secs", "second", "seconds"), 1.0),
-    **dict.fromkeys(("ms", "msec", "millis", "milliseconds"), 1e-3),
-    **dict.fromkeys(("us", "µs", "microseconds"), 1e-6),
-    **dict.fromkeys(("ns", "nanoseconds"), 1e-9),
-    **dict.fromkeys(("min", "mins", "minute", "minutes"), 60.0),
-    **dict.fromkeys(("h", "hr", "hrs", "hour", "hours"), 3600.0),
-    **dict.fromkeys(("d", "day", "days"), 86_400.0),
-}
 DAY_S = 86_400
 _TIME = re.compile(
     rf"(?:time|timestamp|zeit|uhrzeit|zeitstempel|t(?=_))(?:_?(?:in_)?(?:{'|'.join(SECONDS)}))?"
@@ -165,12 +157,6 @@ def _check_midnight(
         latest[node] = t
     if goes_back:
         notes.append("the rows are not in time order; all times were read as times of the same day")
-
-
-def unit_in(title: str) -> str:
-    """`ms` for `time (ms)`, `time_ms` and `timeMs`; empty where the title names no unit."""
-    last = re.split(r"[\W_]|(?<=[a-z])(?=[A-Z])", title)[-1].lower()
-    return word_and_unit(title)[1] or (last if last in SECONDS else "")
 
 
 def _seconds_per(table: Table, title: str, unit: str) -> float:

@@ -90,7 +90,7 @@ _LOSS = re.compile(r"(mean|avg)?(per|plr|(packet|frame)?(loss(ratio|rate)?|error
 _MEANINGS = {
     "attribute": re.compile(
         r"^(w|nr?o?|km|m|key|min|max|row|col(umn)?|([xyz]|lat|lon)\d?)?$|weight|cost|dist|delay|latency|hops|lost|errors|retr|channel|floor"
-        r"|(?<!val)id$|^(src|dst)?port|index|unnamed|label|name|class|type|group|year"
+        r"|(?<!val)id$|^(src|dst)?port|index|unnamed|std(ev)?$|label|name|class|type|group|year"
         r"|^ch(an)?$|^(tx|transmit)(pow|pwr)|^[xyz](source|target|src|dst)$|^(source|target|src|dst)[xyz]$"
     ),
     "duration": re.compile(r"^dur|duration|dauer|^len(gth)?"),

@@ -1,43 +1,17 @@
 """The units of the positions in a table, according to the names of its columns, a column of units or its caption."""
 
-import math
 import re
 from typing import Any
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import METRES, number_in
+from engine.networks.formats.cells import number_in
 from engine.networks.formats.parsed_table import Table, caption_of
-from engine.networks.formats.titles import word_and_unit
+from engine.networks.formats.unit_names import LENGTHS, unit_of_axis
 
-_PREFIXES = {"": 1.0, "kilo": 1000.0, "centi": 0.01, "milli": 0.001}
-_METRE_WORDS = ("meter", "meters", "metre", "metres")
-LENGTHS = {
-    **METRES,
-    **{prefix + word: metres for prefix, metres in _PREFIXES.items() for word in _METRE_WORDS},
-    **dict.fromkeys(("in", "inch", "inches"), 0.0254),
-    **dict.fromkeys(("yd", "yds", "yard", "yards"), 0.9144),
-    **dict.fromkeys(("mi", "mile", "miles"), 1609.344),
-} | {"dm": 0.1, "foot": 0.3048, "nmi": 1852.0}
-ANGLES = {
-    **dict.fromkeys(("deg", "degree", "degrees", "°", "º", "dd", "dms", "grad", "dezimalgrad"), 1.0),
-    **dict.fromkeys(("rad", "radian", "radians"), 180 / math.pi),
-}
-_REMARKS = re.compile(
-    r"\b(?:decimal|dec|wgs ?84|gps|utm(?: ?\d\d?[a-z]?)?|local|north|east|up|asl|[nexyz])\b"
-)
-"""What titles say in brackets beside a unit, and what changes no number."""
 _STATED = re.compile(  # `coordinates are in cm`, `unit: km`, `x and y [ft]`, `# in mm`
     r"(?m)(?:\b(?:coord|koord|pos|locat|dist|dimension|measure|unit|einheit|values|angabe|werte|all\b|y\b)\w*+|^\W*+in)"
     r"[^\w\n]++(?:(?:are|is|given|in|of|the|nodes?)\W+)*+(?=(\w+))"
 )
-
-
-def unit_of_axis(title: str) -> str:
-    """`yd` for `x (yd)` and `x_yd`; empty where the title names no unit."""
-    if unit := word_and_unit(title)[1]:
-        return _REMARKS.sub("", unit.replace("_", " ")).strip(" ,;.")
-    *before, last = re.split(r"[\s_./-]+", title.lower())
-    return last if before and last in LENGTHS | ANGLES else ""
 
 
 def scales_of(table: Table, axes: dict[str, int], units: dict[str, float]) -> dict[str, float]:

@@ -5,7 +5,6 @@ So only the parts that hold values are read here, and openpyxl interprets refere
 """
 
 import posixpath
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cache
@@ -15,7 +14,7 @@ from openpyxl.utils.cell import coordinate_to_tuple, range_boundaries
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_excel, from_ISO8601
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.titles import is_percent
+from engine.networks.formats.number_formats import Formatted, NumberFormat, as_shown
 from engine.networks.formats.workbook_parts import Element, Parts
 
 WORKBOOK, RELATIONS, STYLES = "xl/workbook.xml", "xl/_rels/workbook.xml.rels", "xl/styles.xml"
@@ -23,14 +22,6 @@ MOST_COLUMNS = 18_278
 """A to ZZZ."""
 LONGEST_FORMAT = 255
 """Characters of a number format, as in Excel."""
-_LITERAL = re.compile(r'"[^"]*"|[\\_*].')
-
-
-@dataclass
-class _Percentage:
-    """A number that is shown as a percentage: 0.95 for 95%."""
-
-    share: float
 
 
 @dataclass
@@ -139,7 +130,7 @@ class Workbook:
                     found.merges.setdefault(top, []).append((left - 1, bottom))
             elif not parent and not tag.endswith("sheet"):
                 raise ValueError("the part of a sheet holds something else")
-        _settle_percentages(found)
+        as_shown(found.rows, self._strings)
         return found
 
     def _value(self, attributes: dict[str, str], inside: list[Element], no_value: object) -> object:
@@ -165,30 +156,15 @@ class Workbook:
     def _number(self, text: str, style: int) -> object:
         number = float(text) if "." in text or "e" in text.lower() else int(text)
         id = self._styles[style] if 0 <= style < len(self._styles) else 0
-        is_date, is_duration, is_percentage = self._kind_of(id)
-        if is_percentage and abs(number) < 1e15:
-            return _Percentage(number)
+        is_date, is_duration, form = self._kind_of(id)
+        if id and not is_date and abs(number) < 1e15:
+            return Formatted(number, form)
         try:
             return from_excel(number, self._epoch, timedelta=is_duration) if is_date else number
         except (OverflowError, ValueError):
             return "#VALUE!"
 
-    def _kind_of_format(self, id: int) -> tuple[bool, bool, bool]:
-        """Whether a number format shows a date or time, whether that is a duration, and whether it shows a percentage."""
+    def _kind_of_format(self, id: int) -> tuple[bool, bool, NumberFormat]:
+        """Whether a number format shows a date or time, whether that is a duration, and how it shows other numbers."""
         code = self._formats.get(id, "")
-        return is_date_format(code), is_timedelta_format(code), "%" in _LITERAL.sub("", code)
-
-
-def _settle_percentages(cells: Cells) -> None:
-    """Write `95%` in a column whose name or other values count in percent, and the plain number 0.95 elsewhere."""
-    in_percent: dict[int, bool] = {}
-    for row in cells.rows.values():
-        for k, value in row.items():
-            if isinstance(value, str):
-                in_percent[k] = in_percent.get(k) or is_percent(value)
-            elif isinstance(value, int | float):  # a number at the top may be a node of a matrix
-                in_percent[k] = k in in_percent and (in_percent[k] or value >= 2)
-    for row in cells.rows.values():
-        for k, value in row.items():
-            if isinstance(value, _Percentage):
-                row[k] = f"{value.share * 100:.15g}%" if in_percent.get(k) else value.share
+        return is_date_format(code), is_timedelta_format(code), NumberFormat.of(code)

@@ -730,7 +730,7 @@ def test_a_column_ch_is_a_channel():
 @pytest.mark.parametrize(
     ("text", "note"),
     [
-        (",,pdr,pdr\n,,mean,std\nsrc,dst,,\na,b,0.9,\na,c,0.8,\n", "--columns=source,target,pdr"),
+        ("src,dst,,\na,b,0.9,\na,c,0.8,\n", "--columns=source,target,pdr"),
         ("from,to\n2,100000\n1e+05,4\n", "different nodes, such as '100000' and '1e+05'"),
     ],
 )

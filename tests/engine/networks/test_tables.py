@@ -204,7 +204,6 @@ def test_an_unclear_table_names_its_candidates(text, candidates):
     ("text", "node"),
     [
         ("source,target\na,b\nc,NULL\n", "NULL"),
-        ("source,target\na,b;c\nb,c\n", "b;c"),
         ("source,target\na,b c\nb,c\n", "b c"),
         ("from,to\na,\"['b', 'c']\"\n", "['b', 'c']"),
         ("child,parent\n1,-1\n2,1\n3,1\n5,-1\n6,5\n", "-1"),

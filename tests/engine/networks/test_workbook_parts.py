@@ -55,7 +55,7 @@ def test_every_kind_of_value_is_read_as_by_openpyxl(epoch, iso):
     sheet.append([1, -2.5, 1e-30, 10**17, True, False, "ü <&> 節", " a\nb ", "007", "#N/A", None, "=1+1"])
     sheet.append([moment, moment.date(), moment.time(), datetime.timedelta(hours=50)])
     sheet["AB70"] = CellRichText("plain ", TextBlock(InlineFont(b=True), "bold"))
-    for column, code in enumerate(['0.0 "days"', "d.m.yy", "[h]:mm", "0%", "[Red]0"], 1):
+    for column, code in enumerate(['0.0 "hops"', "d.m.yy", "[h]:mm", "0%", "[Red]0"], 1):
         sheet.cell(4, column, 45_000.25).number_format = code
     book.create_chartsheet().add_chart(BarChart())
     book.create_sheet("second").append(["x"])

@@ -20,7 +20,7 @@ def lists_in(table: Table) -> list[Row]:
         first, *others = row.cells[start:] or row.cells
         if table.titles and len(others) == 1 and others[0] not in nodes:
             parts = listed_in(others[0])
-            others = others if nodes.isdisjoint(parts) and not others[0].startswith("[") else parts
+            others = others if nodes.isdisjoint(parts) and not others[0].startswith(("[", "{")) else parts
         cells = [c for c in (*re.split(r": ?$|: ", first, maxsplit=1), *others) if c not in ("", ":")]
         rows.append(Row(row.line, cells or [first]))
     return rows

@@ -58,7 +58,11 @@ def first_end(table: Table) -> int:
     if not 0 < len(table.rows) == len(table.column(2)):
         return 0
     are_names = (number_in(cell) is None and cell not in ("", DATA) for cell in table.column(2))
-    return int(not table.titles[0] if table.titles else all(are_names) and table.is_counted(0))
+    return int(
+        not table.titles[0] and any(table.titles[1:2])
+        if table.titles
+        else all(are_names) and table.is_counted(0)
+    )
 
 
 def places_or_links(table: Table, ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]:
@@ -129,7 +133,8 @@ def are_words(table: Table, ends: Ends) -> bool:
     are_settings = left and len(ends.left) == size and len(ends.right) > 1 and "".join(ends.right).isdigit()
     has_keyword = right and len(ends.right) == 1 and (not left or len(ends.left) == 1)  # as in `1 to 2`
     is_code = 2 * sum(_KEYWORD.fullmatch(a) is not None for a, _ in ends.pairs) >= max(size, 2)
-    if is_code or any(map(MOMENT.fullmatch, ends.nodes)):
+    is_sparse = ends.right == {"1"} and all(node.startswith("(") for node in ends.left)  # as MATLAB prints it
+    if is_code or is_sparse or any(map(MOMENT.fullmatch, ends.nodes)):
         return True
     if thirds := set(table.column(ends.at[1] + 1)):
         is_end = len(ends.left) == 1 or not thirds.isdisjoint(ends.left)

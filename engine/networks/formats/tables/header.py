@@ -2,19 +2,32 @@
 
 import re
 from collections import Counter
-from itertools import pairwise
+from itertools import pairwise, zip_longest
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
+from engine.networks.formats.cells import MISSING, NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
 from engine.networks.formats.parsed_table import PAIRS, Row, Table, counts_rows
 from engine.networks.formats.tables.rows import BLANK
-from engine.networks.formats.titles import are_paired, columns_of, is_neighbour, is_time, moves_ends, stem_of
+from engine.networks.formats.titles import (
+    are_paired,
+    columns_of,
+    is_neighbour,
+    is_time,
+    moves_ends,
+    stem_of,
+    word_and_unit,
+)
+from engine.networks.formats.unit_names import ANGLES, LENGTHS, SECONDS
 
 MOST_CAPTIONS = 20
 _MEASURES = (metres_in, degrees_in)
 _TITLE = re.compile(r"\D+(\d{1,2}\D*)?")
 _UNIT = re.compile(r"(?m)\n(?=[(\[][^\d\n]*[)\]]$)")
 _INDEX = re.compile(r"index|level_0|Unnamed: 0")  # as pandas names the labels of its rows
+_TYPE = re.compile(
+    r"(?i)(u?int(eger)?|long|float|double|real|number|str(ing)?|text|(var)?char|bool)\d*|[fiu](32|64)|id|\[-\]|-?"
+)
+_UNITS = {*LENGTHS, *ANGLES, *SECONDS, "%", "db", "dbm"} - {"min"}  # more often a minimum
 _SYNTAX = re.compile(r"[*=<>{}$]")
 
 
@@ -59,6 +72,55 @@ def header_in(header: Row, rows: list[Row], divider: str) -> list[str]:
     are_names = {"x", "latitude"} & known.keys() and "id" not in known and None in map(number_in, labels)
     are_labels = len(set(labels)) == len(rows) > 0 and (are_names or divider == BLANK)
     return ["", *titles] if are_labels and (are_names or counts_rows(labels, len(rows))) else titles
+
+
+def levels_of(header: Row, table: Table) -> list[Row]:
+    """The header with the rows next to it that also name columns, or give their units or types."""
+    levels, columns = [header], columns_of(header.cells)
+    ids = [k for role, k in columns.items() if role in ("id", "source", "target")] or [0]
+    unnamed = [k for k, cell in enumerate([*header.cells, ""]) if k > max(ids) and not cell]
+    for row in (row for row in table.above[:-5:-1] if not row.is_comment and row.line == levels[0].line - 1):
+        has_unit = not _unit_in(row.cells[0]) and any(map(_unit_in, row.cells[1:]))
+        if any(row.cells[k] for k in unnamed if k < len(row.cells)) or (has_unit and "x" in columns):
+            levels.insert(0, row)
+    for n, row in enumerate(table.rows[:3], 1):
+        words = {k: cell for k, cell in enumerate(row.cells[:200]) if not _TYPE.fullmatch(cell)}
+        words = {k: cell for k, cell in words.items() if header.cells[k : k + 1] != [cell]}
+        below = ([r.cells[k] for r in table.rows[n : n + 50] if r.cells[k:]] for k in words)
+        heads = [
+            k for k, cells in zip(words, below, strict=True) if any(number_in(c) is not None for c in cells)
+        ]
+        are_units = any(_unit_in(words[k]) for k in heads if k in (columns.get("x"), columns.get("latitude")))
+        are_names = any(words[k].lower() not in MISSING for k in heads) and words.keys().isdisjoint(ids)
+        is_index = bool(levels[1:]) and not any(row.cells[1:]) and not header.cells[0]  # its name, in pandas
+        has_value = any(re.match(r"\W?\d", cell) for cell in words.values())
+        if has_value or (words and not (are_units or are_names or is_index)):
+            break
+        levels.append(
+            row._replace(cells=[words.get(k, "") if k not in ids else "" for k in range(len(row.cells))])
+        )
+    return levels
+
+
+def joined(levels: list[Row]) -> list[str]:
+    """A name for each column, such as `pdr mean` or `x (km)`. A name spans the empty cells at its right, as if merged."""
+    titles, left = [], [""] * len(levels)
+    for cells in zip_longest(*(row.cells for row in levels), fillvalue=""):
+        first = next((k for k, cell in enumerate(cells) if cell), 0)
+        left = [*left[:first], *cells[first:]]
+        unit = next(filter(None, map(_unit_in, left)), "") if sum(map(bool, left)) > 1 else ""
+        names = dict.fromkeys(cell for cell in left if cell and not (unit and _unit_in(cell)))
+        titles.append(
+            BLANK.join([*names, f"({unit})"] if unit and names else filter(None, dict.fromkeys(left)))
+        )
+    return titles
+
+
+def _unit_in(cell: str) -> str:
+    """The unit that a cell such as `km`, `[%]` or `Position (km)` states for its column."""
+    word, unit = word_and_unit(cell)
+    unit = unit if word in ("", "position", "coordinates", "location") and unit else cell.lower()
+    return unit if unit in _UNITS else ""
 
 
 def _uncommented(row: Row, data: Row) -> Row:
@@ -156,7 +218,7 @@ def are_other_titles(cells: list[str], below: list[Row]) -> bool:
     if not rows or len(cells) < 2 or not _is_as_wide(rows[0], cells) or any(map(_SYNTAX.search, cells)):
         return False
     if not cells[0]:
-        return all(cells[1:]) and all(row[0] for row in rows)
+        return all(cells[1 + (not cells[1]) :] or [""]) and all(row[0] for row in rows)
     words = {cell for cell in cells if any(map(str.isalnum, cell))}
     own = set(filter(is_time, words)) or words  # beside a time, nodes may have the names of their columns
     if any(number_in(cell) is not None for cell in cells) or not all(map(own.isdisjoint, rows)):

@@ -56,7 +56,11 @@ def doubts(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
     """Notes on cells that are read as nodes, although they may mean something else."""
     left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
     nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)
-    odd = {cell for cell in left ^ right if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")}
+    odd = {
+        cell
+        for cell in (left ^ right) | {"NULL"} & nodes
+        if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")
+    }
     odd |= {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
     listed = ", ".join(sorted(odd))[:100]
     return [f"read as nodes, not as missing values or lists: {listed}"] if odd else []

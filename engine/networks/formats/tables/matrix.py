@@ -6,7 +6,15 @@ from itertools import chain
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import FLAGS, NO_ENTRY, NO_VALUE, TOTAL, is_name, number_in
+from engine.networks.formats.cells import (
+    FLAGS,
+    NO_ENTRY,
+    NO_VALUE,
+    is_name,
+    names_total,
+    number_in,
+    quantity_in,
+)
 from engine.networks.formats.choice import Fit
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
@@ -66,7 +74,7 @@ def _labelled(names: list[str], left: dict[str, list[str]]) -> Matrix | None:
     if 2 * len(left.keys() & above) < max(3, len(left), len(names)) or widths != {len(above) + 1}:
         return None
     names += [row[0] for key, row in left.items() if key not in above]
-    nodes = {name.casefold(): name for name in names if is_exact or not _is_total(name)}
+    nodes = {name.casefold(): name for name in names if is_exact or not names_total(name)}
     entries = [[left[a][above[b]] if a in left and b in above else "0" for b in nodes] for a in nodes]
     found = _square(list(nodes.values()), entries)
     if found and len(entries) > 2 and _ends_with_totals(found):
@@ -77,13 +85,9 @@ def _labelled(names: list[str], left: dict[str, list[str]]) -> Matrix | None:
     return found
 
 
-def _is_total(name: str) -> bool:
-    return name == "All" or TOTAL.fullmatch(name) is not None  # pandas calls its margins All
-
-
 def _ends_with_totals(matrix: Matrix) -> bool:
     """Whether the last row and column hold sums, or are named as totals and end the diagonal unlike its first entry."""
-    rows, is_named = matrix.entries, _is_total(matrix.names[-1])
+    rows, is_named = matrix.entries, names_total(matrix.names[-1])
     lines = chain(rows, zip(*rows, strict=True))
     are_sums = all(math.isclose(line[-1], sum(line[:-1]), rel_tol=0.01) for line in lines)
     are_sums &= is_named or len(rows) > 3  # the entries of three nodes may add up by chance
@@ -93,7 +97,7 @@ def _ends_with_totals(matrix: Matrix) -> bool:
 def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
     if not rows or len(names) not in (0, len(rows)) or any(len(row) != len(rows) for row in rows):
         return None
-    found = {cell: _ENTRIES.get(cell.lower(), number_in(cell.rstrip(" %"))) for cell in set(chain(*rows))}
+    found = {cell: _ENTRIES.get(cell.lower(), quantity_in(cell)) for cell in set(chain(*rows))}
     values = {cell: value for cell, value in found.items() if value is not None and math.isfinite(value)}
     is_named = all(map(is_name, names)) if names else set("xynXYN").isdisjoint(found)
     return Matrix(names, [[values[c] for c in row] for row in rows]) if is_named and values == found else None

@@ -22,7 +22,8 @@ from engine.networks.formats.format import Content
 from engine.networks.formats.geography import Place
 from engine.networks.formats.parsed_table import Row, Table
 from engine.networks.formats.tables.table import table_of
-from engine.networks.formats.units import ANGLES, LENGTHS, scales_of, stated_unit, unit_of_axis
+from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
+from engine.networks.formats.units import scales_of, stated_unit
 from engine.networks.network import Network
 
 NO_IDS = "no column of ids: the nodes count from 0"
@@ -96,15 +97,8 @@ def places_in(table: Table, columns: dict[str, int]) -> list[Place | None]:
 
 
 def with_row_of_units(table: Table) -> Table:
-    """The table with a first row such as `,km,km` as a part of its titles, or with a unit that it states elsewhere."""
-    units = [cell.strip("()[]") for cell in table.rows[0].cells] if table.rows[1:] else []
-    known = [k for k, unit in enumerate(units[:200]) if unit.lower() in LENGTHS | ANGLES]
-    pair = ("x", "y") if table.has("x", "y") else _DEGREES
-    if len(units) != len(table.titles) or any(table.columns.get(axis) not in known for axis in pair):
-        return replace(table, **stated_unit(table))
-    pairs = zip(table.titles, units, strict=True)
-    titles = [f"{title} ({unit})" if unit.strip("-") else title for title, unit in pairs]
-    return replace(table, titles=titles, rows=table.rows[1:])
+    """The table with the unit that a column or the caption states. A row such as `,km,km` is a part of its header."""
+    return replace(table, **stated_unit(table))
 
 
 def is_in_metres(title: str) -> bool:
@@ -170,6 +164,9 @@ def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
     for mark, other in (",.", ".,"):
         marked = [(row, cell) for row, cell in cells if mark in cell and other not in cell]
         is_rival = table.divider == mark or any(other in cell for _, cell in cells)
+        is_rival |= (
+            max((len(cell) for _, cell in cells if cell.isdigit()), default=0) == 3
+        )  # 950 beside 1.050
         if marked and is_rival and all(_THOUSANDS.fullmatch(cell) for _, cell in marked):
             row, cell = marked[0]
             allowed = f"{cell.replace(mark, '')} or {cell.replace(mark, '.')}0"

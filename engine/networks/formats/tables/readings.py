@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import chain, combinations, pairwise
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import are_alike
+from engine.networks.formats.cells import are_alike, listed_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import DATA, Table, has_neighbours, roles_at
@@ -102,12 +102,18 @@ def _by_header(table: Table) -> list[Reading]:
     for ends in plain[:1]:  # even `from` and `to` may be times, while the ends have names that we do not know
         is_since = table.title(ends.at[0]).lower() in ("from", "von") and ends.are_numbers
         found += _rivals(ends) if ends.are_values or (is_since and not ends.is_tight) else []
-        are_bracketed = [{cell[:1] for cell in table.column(k)} == {"["} for k in (0, 1)]
-        if table.rows[1:] and len(table.titles) == 2 and are_bracketed == [False, True]:
-            found.append(Reading("adjlist", Fit.DOUBTFUL))  # pandas writes lists so
+        if table.rows[1:] and len(table.titles) == 2 and table.is_key(0) and _has_lists(ends):
+            found.append(Reading("adjlist", Fit.DOUBTFUL))
     if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):
         found.append(_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
     return found or _by_unknown_header(table)
+
+
+def _has_lists(ends: Ends) -> bool:
+    """Whether the second column has cells such as `['b', 'c']`, `{b,c}` or `b;c`, and the first column has none."""
+    lists = [cell for cell in ends.nodes if re.search(r"^[\[{]|[;,](?! ?[JS]r\b)", cell)]
+    has_nodes = any(cell[0] in "[{" or not ends.nodes.isdisjoint(listed_in(cell)) for cell in lists)
+    return has_nodes and set(ends.table.column(0)).isdisjoint(lists)
 
 
 def _positions(table: Table, fit: Fit) -> Reading:

@@ -23,7 +23,7 @@ MAX_LINE = 10_000
 
 _COMMENT = re.compile(r"(?:#+|%+|//)(?=\s|$)|[%]|#[/!-]")
 _SEP = re.compile(r'"?sep=(.)"?[,;\t]*', re.IGNORECASE)
-_DATA = re.compile(r"[\s,;|]\{(?:['\"]|\}$)")
+_DATA = re.compile(r"[\s,;|]\{(?:['\"](?=[^:{]*:)|\}$)")
 _ENCLOSED = re.compile(r'"[^"]*"|\([^()]*\)')
 _PAIR = re.compile(r"[(\[][^()\[\],]*,[^()\[\]]*[)\]],?")
 # A bare hyphen is an arrow only in a line without blanks. In `1-2 3-4`, it belongs to the names.
@@ -180,6 +180,8 @@ def _by_divider(content: Content, lines: list[str], divider: str) -> list[Row]:
     lines = [line.replace('"', "") if _COMMENT.match(line.lstrip()) else line for line in lines]
     if divider == ",":  # NetworkX writes the node (0, 1) without quotes
         lines = [line if '"' in line else _TUPLE.sub(r'"\g<0>"', line) for line in lines]
+    if re.fullmatch(r'("[^"]*"[,;\t]?)+', lines[0]):  # R quotes all text, so that its bare NA is no name
+        lines = [re.sub(r'(?<="[,;\t])NA(?![^,;\t])|^NA(?=[,;\t]")', "N/A", line) for line in lines]
     try:
         return _csv_rows(content, lines, divider, None)
     except ScenarioError:  # some programs write \" for a quote, and people a blank after one
@@ -204,12 +206,14 @@ def _csv_rows(content: Content, lines: list[str], divider: str, escape: str | No
 
 
 def _by_blanks(content: Content, lines: list[str]) -> list[Row]:
-    rows = []
+    rows: list[Row] = []
     for number, line in enumerate(lines, 1):
         body, is_comment = line.strip(), _is_comment(line)
         is_plain = is_comment or not _SPECIAL.search(_FAILED.sub("", body))
         if cells := body.split() if is_plain else _fields(body, f"{content.name}, line {number}"):
-            rows.append(Row(number, cells, is_comment))
+            above = rows[-1].cells if rows and not rows[-1].is_comment else []
+            is_indented = len(above) - 1 == len(cells) > 1 and line.startswith(BLANK * (len(above[0]) + 2))
+            rows.append(Row(number, [""] * is_indented + cells, is_comment))  # pandas prints an index so
     return rows
 
 

@@ -5,18 +5,15 @@ from dataclasses import replace
 
 from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import COUNTED, TOTAL, number_in
+from engine.networks.formats.cells import COUNTED, TOTAL, names_total, number_in
 from engine.networks.formats.choice import SeveralTables
 from engine.networks.formats.format import Content
-from engine.networks.formats.parsed_table import Row, Table, alone
-from engine.networks.formats.tables.header import first_header, header_in, later_headers
+from engine.networks.formats.parsed_table import Row, Table, alone, filled_down
+from engine.networks.formats.tables.header import first_header, header_in, joined, later_headers, levels_of
 from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
 
 _COUNT = re.compile(rf"\(?\d+ {COUNTED}\)?", re.IGNORECASE)
-_TYPE = re.compile(
-    r"(?i)(u?int(eger)?|long|float|double|real|number|str(ing)?|text|(var)?char|bool)\d*|id|dBm|"
-)
 keep_names(__name__, "engine.networks.formats.tables.header", "MOST_CAPTIONS")
 
 
@@ -34,6 +31,9 @@ def table_of(content: Content) -> Table:
     if content.columns[0] == "-" and {len(row.cells) for row in table.rows} == {len(table.titles) + 1} != {1}:
         table = replace(table, titles=["", *table.titles])  # R gives its row names no header
     columns = {name: k for k, name in enumerate(content.columns) if name != "-"}
+    if "group" in columns:
+        k = columns["target" if "source" in columns else "source"] = columns.pop("group")
+        table = filled_down(table, k)
     return replace(table, columns=columns, settled=len(content.columns))
 
 
@@ -45,29 +45,36 @@ def _read(content: Content) -> Table:
     if table.is_ours or not said:
         return table
     header, start = first_header(rows, divider, content.header)
-    table.note("lines above the table left out", [row for row in said if row.line < start])
     table.rows = [row for row in said if row.line >= start + bool(header)]
     table.above = [row for row in rows if row.line < (start or said[0].line)]
-    if header:
-        _take_header(table, header, is_chosen=bool(content.header))
+    levels = _take_header(table, header, is_chosen=bool(content.header)) if header else []
+    table.note(
+        "lines above the table left out", [row for row in said if row.line < start and row not in levels]
+    )
     _sort_out_comments(table, [row for row in rows if row.is_comment and row.line != table.header])
     _cut_end(table)
     _cut_subtotals(table)
+    if {"count", "mean", "std"} <= {row.cells[0] for row in table.rows[:11]}:  # DataFrame.describe()
+        raise table.error(table.rows[0], "a row for each node or link", "statistics of a table, not its rows")
     return table
 
 
-def _take_header(table: Table, header: Row, is_chosen: bool) -> None:
-    """Also leaves out repeated headers, a row of types, and further tables. Raises SeveralTables."""
-    table.header, table.titles = header.line, header_in(header, table.rows, table.divider)
-    table.columns, is_worded = columns_of(table.titles), None in map(number_in, header.cells)
-    extra = {row.line: row for row in table.rows[:1] if all(map(_TYPE.fullmatch, row.cells))}
-    extra |= {row.line: row for row in table.rows if is_worded and row.cells == header.cells}
-    table.note("repeated headers, types or units left out", list(extra.values()))
-    later = later_headers([row for row in table.rows if row.line not in extra], table.is_placed)
+def _take_header(table: Table, header: Row, is_chosen: bool) -> list[Row]:
+    """The rows that form the header. Leaves out their repetitions and further tables. Raises SeveralTables."""
+    levels, is_worded = levels_of(header, table), None in map(number_in, header.cells)
+    extra = {row.line: row for row in levels if row is not header}
+    table.note("further lines of the header", list(extra.values()))
+    table.rows = [row for row in table.rows if row.line not in extra]
+    table.header, table.titles = header.line, header_in(Row(0, joined(levels)), table.rows, table.divider)
+    table.columns, repeats = columns_of(table.titles), [row.cells for row in levels] * is_worded
+    table.note("repeated headers left out", [row for row in table.rows if row.cells in repeats])
+    table.rows = [row for row in table.rows if row.cells not in repeats]
+    later = later_headers(table.rows, table.is_placed)
     if later and not is_chosen:
         raise SeveralTables(table.where(later[0]), later[0].cells, [row.line for row in (header, *later)])
     table.note("further tables left out", later)
-    table.rows = [row for row in table.rows if row.line not in extra and not (later and row >= later[0])]
+    table.rows = [row for row in table.rows if not (later and row >= later[0])]
+    return levels
 
 
 def _sort_out_comments(table: Table, comments: list[Row]) -> None:
@@ -98,7 +105,7 @@ def _cut_subtotals(table: Table) -> None:
         splits = (label.partition(BLANK), label.rpartition(BLANK)[::-1]) if BLANK in label else ()
         is_total = any(group in names and TOTAL.fullmatch(word) for word, _, group in splits)
         lacks_id = any(row.cells[k : k + 1] == [""] for k in ids)
-        if lacks_id and (is_total or TOTAL.fullmatch(label)) and others and _are_sums(others):
+        if lacks_id and (is_total or names_total(label)) and others and _are_sums(others):
             found[row.line] = label
         else:
             names.update(row.cells)

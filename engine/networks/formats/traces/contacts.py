@@ -28,15 +28,7 @@ from engine.networks.formats.ratios import (
 from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.links import doubts
 from engine.networks.formats.tables.table import table_of
-from engine.networks.formats.times import (
-    SECONDS,
-    date_column,
-    durations_in,
-    seconds_in,
-    time_column,
-    title_with_unit,
-    unit_in,
-)
+from engine.networks.formats.times import date_column, durations_in, seconds_in, time_column, title_with_unit
 from engine.networks.formats.titles import (
     are_paired,
     is_time,
@@ -46,6 +38,7 @@ from engine.networks.formats.titles import (
 )
 from engine.networks.formats.traces import k7
 from engine.networks.formats.traces.recording import Contact, Recording
+from engine.networks.formats.unit_names import SECONDS, unit_in
 
 SHORTEST_S = 1.0
 """The length of a contact whose file gives it none."""

@@ -1,0 +1,158 @@
+"""Tables as pandas, R, databases and spreadsheets write them, with the networks that they mean."""
+
+import io
+from datetime import date
+
+import openpyxl
+import pandas as pd
+import pytest
+
+from engine.core.errors import ScenarioError
+from tests.engine.networks.test_measured_tables import ratios
+from tests.engine.networks.test_table_readings import answers, ids, links, opened
+
+LOG = pd.DataFrame(
+    [("a", "b", 0.9), ("a", "b", 0.7), ("a", "c", 0.5), ("a", "c", 0.5), ("b", "c", 0), ("b", "c", 0)],
+    columns=["src", "dst", "pdr"],
+)
+GROUPS = LOG.groupby(["src", "dst"])
+MEANS = {("a", "b"): 0.8, ("b", "a"): 0.8, ("a", "c"): 0.5, ("c", "a"): 0.5}
+
+
+def exports(frame):
+    book = io.BytesIO()
+    frame.to_excel(book)
+    return frame.to_csv(), book.getvalue()
+
+
+def workbook(rows, **formats):
+    book, data = openpyxl.Workbook(), io.BytesIO()
+    for row in rows:
+        book.active.append(row)
+    for column, code in formats.items():
+        for cell in book.active[column]:
+            cell.number_format = code
+    book.save(data)
+    return data.getvalue()
+
+
+def places(data):
+    return {node.id: (node.x, node.y) for node in opened(data).network.topology.nodes}
+
+
+@pytest.mark.parametrize(
+    "frame",
+    [
+        GROUPS.mean(),
+        GROUPS.agg({"pdr": ["mean"]}),
+        GROUPS.agg({"pdr": ["std", "mean"]}),
+        GROUPS.agg({"pdr": ["mean", "std"]}).reset_index(),
+        GROUPS.agg(pdr_mean=("pdr", "mean"), pdr_std=("pdr", "std")),
+        LOG.pivot_table(index=["src", "dst"], values="pdr", margins=True),
+    ],
+)
+def test_aggregated_delivery_ratios_need_no_option(frame):
+    for file in map(opened, exports(frame)):
+        assert (ids(file), ratios(file)) == (["a", "b", "c"], MEANS)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "src,dst,pdr\n,,%\na,b,80\na,c,50\nb,c,0\n",
+        "src,dst,loss\n[-],[-],[%]\na,b,20\na,c,50\nb,c,100\n",
+        "src|dst|pdr\nstr|str|f64\na|b|0.8\na|c|0.5\nb|c|0\n",
+        "Source,,Target,,pdr\nid,floor,id,floor,\na,1,b,1,0.8\na,1,c,2,0.5\nb,1,c,2,0\n",
+        '"from","to","pdr"\n"a","b",0.8\n"a","c",0.5\n"c",NA,NA\n',
+        'src,dst,pdr\n="a",="b",0.8\n="a",="c",0.5\n',
+    ],
+)
+def test_units_types_and_missing_values_are_no_nodes(text):
+    file = opened(text, format="edgelist")
+    assert (ids(file), ratios(file)) == (["a", "b", "c"], MEANS)
+
+
+@pytest.mark.parametrize("names", [[("x", "km"), ("y", "km")], [("km", "x"), ("km", "y")]])
+def test_a_level_of_the_header_gives_the_unit(names):
+    frame = pd.DataFrame(
+        [[-1, -2], [1.5, 0]], pd.Index(["a", "b"], name="mote"), pd.MultiIndex.from_tuples(names)
+    )
+    for data in exports(frame):
+        assert places(data) == {"a": (-1000, -2000), "b": (1500, 0)}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "source,target\na,b\n,c\nb,d\n",
+        "dst,src\na,b\n,c\nb,d\n",
+        "src,dst\na,b;c\nb,d\n",
+        'src,dst\na,"{b,c}"\nb,{d}\n',
+        "src,dst\na,\"{'b', 'c'}\"\nb,{'d'}\n",
+    ],
+)
+def test_grouped_rows_are_a_question_with_the_right_answer(text):
+    assert "a~b a~c b~d" in map(links, answers(text).values())
+
+
+@pytest.mark.parametrize(
+    "data",
+    [
+        *exports(GROUPS.describe()),
+        *exports(pd.DataFrame({"x": [1.0, 5, 9], "y": [2.0, 3, 7]}).describe()),
+        ",,0\n1,1,0\n1,2,1\n1,3,0\n2,3,1\n",
+        "gw  gw    0\n    n1    1\n    n2    1\nn1  gw    1\n    n2    0\n",
+        "   (2,1)   1\n   (1,2)   1\n   (3,2)   1\n",
+        "id;x;y\na;950;0\nb;1.050;20\n",
+        "source,target\n1.23457E+14,gw\n1.23457E+14,a\n",
+        workbook([["source", "target"], ["gw", date(2024, 1, 2)], ["1-2", "a"]]),
+        workbook([["id", "x", "y"], ["a", 1, 2], ["b", 3, 4]], B='0 "px"', C='0 "px"'),
+    ],
+    ids=lambda data: data[:12] if isinstance(data, str) else "workbook",
+)
+def test_an_export_that_may_mean_something_else_is_not_read(data):
+    with pytest.raises(ScenarioError):
+        opened(data)
+
+
+@pytest.mark.parametrize(
+    ("code", "metres"),
+    [
+        ('0.0 "km"', 1000),
+        (r"0.0\ \k\m", 1000),
+        ('General" Kilometer"', 1000),
+        ('"km "0.0', 1000),
+        ("#,##0.00 [$km-407]", 1000),
+        ('_-* #,##0" km"_-;-* #,##0" km"_-;_-@_-', 1000),
+        ('0 "yd"', 0.9144),
+        ('0.0,"km"', 1),
+        ('0 "m"', 1),
+        ("#,##0", 1),
+        ("0.00E+00", 1),
+    ],
+)
+def test_the_unit_in_a_number_format_applies_without_rounding(code, metres):
+    data = workbook([["id", "x", "y"], ["a", 0, 0], ["b", 1.25, -2]], B=code, C=code)
+    assert places(data)["b"] == pytest.approx((1.25 * metres, -2 * metres))
+
+
+def test_times_and_percentages_count_as_they_are_shown():
+    rows = [["time", "id", "x", "y"], [0, "a", 0, 0], [2, "a", 5, 5]]
+    in_seconds = opened("time,id,x,y\n0,a,0,0\n120,a,5,5\n")
+    assert opened(workbook(rows, A='0 "min"')).mobility == in_seconds.mobility
+    assert ratios(opened(workbook([["src", "dst", "loss"], ["a", "b", 1]], C='0"%"')))["a", "b"] == 0.99
+
+
+@pytest.mark.parametrize(
+    ("rows", "formats", "expected"),
+    [
+        ([[1, 2], [2, 3], ["003", "004"]], ("000", "000"), "001~002 002~003 003~004"),
+        ([[1, 2], [2, 3]], ("000", "General"), "1~2 2~3"),
+        ([[1, 2], ["N2", "N3"]], ('"N"0', '"N"0'), "N1~N2 N2~N3"),
+        ([[1, 1], [1, 2]], ('"G"0', '"S"0'), "G1~S1 G1~S2"),
+        ([[1.1, 1.2], ["1.20", "1.1"]], ("0.00", "0.00"), "1.10~1.20 1.1~1.20"),
+        ([[1001, 1002], ["1,002", "gw"]], ("#,##0", "#,##0"), "1001~1002 1002~gw"),
+    ],
+)
+def test_cells_that_look_the_same_are_the_same_node(rows, formats, expected):
+    assert links(opened(workbook([["source", "target"], *rows], A=formats[0], B=formats[1]))) == expected
