@@ -61,6 +61,8 @@ def test_aggregated_delivery_ratios_need_no_option(frame):
     [
         "src,dst,pdr\n,,%\na,b,80\na,c,50\nb,c,0\n",
         "src,dst,loss\n[-],[-],[%]\na,b,20\na,c,50\nb,c,100\n",
+        ",,pdr\n\n,,mean\nsrc,dst,\na,b,0.8\na,c,0.5\nb,c,0\n",
+        "pdr,pdr,,\nstd,mean,,\n,,src,dst\n0.1,0.8,a,b\n0,0.5,a,c\n0,0,b,c\n",
         "src|dst|pdr\nstr|str|f64\na|b|0.8\na|c|0.5\nb|c|0\n",
         "Source,,Target,,pdr\nid,floor,id,floor,\na,1,b,1,0.8\na,1,c,2,0.5\nb,1,c,2,0\n",
         '"from","to","pdr"\n"a","b",0.8\n"a","c",0.5\n"c",NA,NA\n',

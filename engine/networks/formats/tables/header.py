@@ -78,10 +78,11 @@ def levels_of(header: Row, table: Table) -> list[Row]:
     """The header with the rows next to it that also name columns, or give their units or types."""
     levels, columns = [header], columns_of(header.cells)
     ids = [k for role, k in columns.items() if role in ("id", "source", "target")] or [0]
-    unnamed = [k for k, cell in enumerate([*header.cells, ""]) if k > max(ids) and not cell]
-    for row in (row for row in table.above[:-5:-1] if not row.is_comment and row.line == levels[0].line - 1):
-        has_unit = not _unit_in(row.cells[0]) and any(map(_unit_in, row.cells[1:]))
-        if any(row.cells[k] for k in unnamed if k < len(row.cells)) or (has_unit and "x" in columns):
+    for row in (row for row in table.above[:-5:-1] if not row.is_comment and any(row.cells[1:])):
+        filled = [k for k, cell in enumerate(row.cells) if cell]
+        is_naming = any(k > 0 and not any(header.cells[k : k + 1]) for k in filled)
+        is_naming &= row.line == levels[0].line - 1 or set(filled).isdisjoint(ids)
+        if is_naming or ("x" in columns and any(map(_unit_in, row.cells[columns["x"] :][:1]))):
             levels.insert(0, row)
     for n, row in enumerate(table.rows[:3], 1):
         words = {k: cell for k, cell in enumerate(row.cells[:200]) if not _TYPE.fullmatch(cell)}
@@ -107,7 +108,8 @@ def joined(levels: list[Row]) -> list[str]:
     titles, left = [], [""] * len(levels)
     for cells in zip_longest(*(row.cells for row in levels), fillvalue=""):
         first = next((k for k, cell in enumerate(cells) if cell), 0)
-        left = [*left[:first], *cells[first:]]
+        is_end = not columns_of(cells[first : first + 1]).keys().isdisjoint(PAIRS[0])  # belongs to no group
+        left = [*(cells if is_end else left)[:first], *cells[first:]]
         unit = next(filter(None, map(_unit_in, left)), "") if sum(map(bool, left)) > 1 else ""
         names = dict.fromkeys(cell for cell in left if cell and not (unit and _unit_in(cell)))
         titles.append(
