@@ -3,7 +3,7 @@
 import pytest
 
 from engine.run.code.files import Files
-from engine.run.code.search import Position, Search, Target
+from engine.run.code.search import Outcome, Position, Search, Target
 from engine.run.code.tables import tables
 from engine.run.run import Run
 from tests.engine.run.test_code import FLOODING, LINE, ROOT, next_call, played, traced
@@ -72,11 +72,11 @@ def test_both_directions_visit_exactly_the_steps_that_match(steps, target):
 
 def test_a_search_without_a_hit_says_how_far_it_looked():
     never = Target({FLOODING: [line_of("net.deliver(")]}, node="0")
-    assert search(never).forwards(Position(0.0, 0), 9.0) == (None, 9.0, False)
-    assert search(never).backwards(Position(9.0, 999), 100) == (None, 0.0, False)
+    assert search(never).forwards(Position(0.0, 0), 9.0) == Outcome(None, 9.0)
+    assert search(never).backwards(Position(9.0, 999), 100) == Outcome(None, 0.0)
     calls = iter(range(1000))
-    hit, reached, cut_short = search(never, lambda: next(calls) > 10).forwards(Position(0.0, 0), 1e6)
-    assert (hit, cut_short) == (None, True)
+    hit, reached, cut_short, fails = search(never, lambda: next(calls) > 10).forwards(Position(0.0, 0), 1e6)
+    assert (hit, cut_short, fails) == (None, True, False)
     assert 0 < reached < 9
 
 
