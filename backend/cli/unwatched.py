@@ -45,7 +45,7 @@ class CompilationNotice:
     def begin(self, title: str) -> None:
         """The protocol with this title is being compiled."""
         self._title, self._start = title, time.monotonic()
-        print(f"Compiling {title} for this machine, once; usually 5 to 20 s", file=sys.stderr, flush=True)
+        print(f"Compiling {title} for this machine, once; this takes a while", file=sys.stderr, flush=True)
         self._thread.start()
 
     def _count_seconds(self) -> None:

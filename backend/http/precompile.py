@@ -1,7 +1,7 @@
 """Compiles the protocols in the background, so that the first sweep need not wait for it.
 
-That takes 5 to 20 s for each protocol, once a machine. It runs in a process of its own with low priority, which ends with
-the server.
+The compiler runs in a process of its own with low priority, which ends with the server. docs/performance.md gives the
+time that it takes for a protocol.
 """
 
 import asyncio

@@ -69,8 +69,8 @@ export const workOf = ({ scenario, extent }: Setting, duration_s: number): numbe
   (extent.nodes + 2 * extent.links) * duration_s * ('delay_s' in radioOf(scenario) ? 1 : MEDIUM_FACTOR)
 
 /**
- * The seeds and the engine for this `work` per seed. Each protocol that is not in the cache takes up to half a minute to
- * compile, so a sweep is interpreted whenever that is quick enough.
+ * The seeds and the engine for this `work` per seed. Each protocol that is not in the cache must first be compiled (see
+ * docs/performance.md for the time), so a sweep is interpreted whenever that is quick enough.
  */
 export function effortOf(
   work: number,
