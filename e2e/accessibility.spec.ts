@@ -22,7 +22,7 @@ const VIEWS: Record<string, (page: Page) => Promise<void>> = {
   'node and its menu': async (page) => clickNode(page, await clickable(page)),
   'why a publication was late': async (page) => {
     await page.getByRole('button', { name: 'Its route' }).click()
-    await expect(page.getByTestId('origin')).toContainText(/(told|set) this/)
+    await expect(page.getByTestId('origin')).toContainText(/set this|this was set/)
   },
   'its messages': async (page) => {
     await page.getByRole('button', { name: 'Its route' }).click()
