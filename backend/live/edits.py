@@ -15,6 +15,7 @@ from backend.live.snapshots import commands_given
 from backend.live.state_machine import Trigger
 from engine.core.errors import ScenarioError
 from engine.run.in_flight import aimed
+from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.scenario.scenario import Variant
 
@@ -38,7 +39,12 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
         return index
     session.play_slice()  # up to this moment
     await asyncio.sleep(0)  # on a large network each of these takes a while
-    index = give(main.run)
+    try:
+        index = give(main.run)
+    except ScenarioError:
+        if has_stopped(main.run):  # a rule has raised an error in the rest of this instant
+            session.emit(at_once=True)
+        raise
     session.main.changed |= bool(main.branches.undone)
     main.branches.undone.clear()
     await asyncio.sleep(0)

@@ -31,7 +31,7 @@ async def find(session: Session, asked: Find) -> None:
     if session.playback.state is not State.ENDED or not asked.back:
         session.playback.check(Trigger.STEP)
     time_controls.play(session, playing=False)
-    here, past = _origin(track, asked), Past(track.present.scenario, track.snapshots)
+    here, past = _origin(session, track, asked), Past(track.present.scenario, track.snapshots)
     until, events_per_s = min(here.t + AHEAD_S, session.playback.end_s), track.run.events_per_s
 
     def search() -> Outcome:
@@ -48,6 +48,8 @@ async def find(session: Session, asked: Find) -> None:
         ANSWERING.reset(token)
     if found.fails and track is session.main:
         await _go_to_error(session, found.reached)
+    elif found.fails:
+        await _go(session, found.reached, None, back=False)  # the compared run follows, and reports its error
     elif found.hit is None:
         raise _not_found(here.t, found)
     else:
@@ -70,7 +72,7 @@ def _target(track: Track, texts: Mapping[str, str], asked: Find) -> Target:
     return target
 
 
-def _origin(track: Track, asked: Find) -> Position:
+def _origin(session: Session, track: Track, asked: Find) -> Position:
     """Where the search begins. The step that is shown is not found again."""
     run = track.run
     if asked.from_s is not None:
@@ -78,7 +80,8 @@ def _origin(track: Track, asked: Find) -> Position:
         if asked.from_events is not None:
             events = min(asked.from_events - asked.back, track.present.events)
         return Position(min(asked.from_s, track.present.now), events)
-    if not asked.back or has_stopped(run):
+    # A compared run shows whole instants, so its way back from an error leaves the instant.
+    if not asked.back or (has_stopped(run) and track is session.main):
         return Position(run.now, run.events)
     if run.before_step is not None:
         return Position(run.now, run.before_step.events)

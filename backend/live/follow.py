@@ -19,6 +19,7 @@ from backend.live.start import Start, TrackNumbers
 from backend.live.state_machine import State
 from backend.live.track import Track
 from engine.core.errors import ScenarioError
+from engine.run.plugin_mistakes import has_stopped
 from engine.scenario.scenario import Scenario, Variant
 
 
@@ -36,15 +37,17 @@ class Follower:
     def is_behind(self) -> bool:
         """Whether the main track has to wait for this one."""
         main = self.main
-        return not (main.broadcast.replaying or self.problem) and (
+        has_jumped = self._jumps != main.broadcast.jumps  # perhaps to a moment before the problem
+        return not (main.broadcast.replaying or (self.problem and not has_jumped)) and (
             self._busy
-            or self._jumps != main.broadcast.jumps
+            or has_jumped
             or self._source is not main.present.scenario
             or self.track.run.now != main.run.now
         )
 
     async def follow(self) -> None:
         """Play a slice towards the main track's moment."""
+        self.problem = ""
         try:
             self._busy = not await self._play()
         except ScenarioError as error:
@@ -68,7 +71,7 @@ class Follower:
         main, track = self.main, self.track
         if self._refused or self._jumps != main.broadcast.jumps:
             await self._jump()
-        if track.looks_back:
+        if track.looks_back or (self._seeks and has_stopped(track.present)):
             self._source = main.present.scenario  # only the runs to compare can have changed
         elif not await self._play_present():
             return False
@@ -92,6 +95,8 @@ class Follower:
             )
             track.replace(run, 0 if self._refused else common)
             self._refused, self._new_history = False, True
+        if main.looks_back and has_stopped(track.present):
+            return  # its present cannot advance, but its past can be shown
         if not main.looks_back or track.present.now < goal:
             track.look_up()
         if track.present.now < goal:
@@ -250,8 +255,9 @@ class Comparison:
         """Let each play a slice; True if there is more to do at once."""
         for follower in self.followers:
             if follower.is_behind():
+                before = follower.problem
                 await follower.follow()
-                if follower.problem:
+                if follower.problem != before:
                     self.announce()
         behind = self.is_behind()
         while self._waiting and not (behind or self.main.broadcast.replaying):

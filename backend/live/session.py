@@ -260,7 +260,7 @@ class Session(Actor):
         return False
 
     def block(self, error: ScenarioError) -> None:
-        """Pause before a command of the document that cannot take effect, as when the network grows too large."""
+        """Pause at a rule that raises an error, or before a command of the document that cannot take effect."""
         replayed = self.playback.replaying
         self.playback.fire(Trigger.BLOCK)
         self.playback.problem = error.problem or str(error)

@@ -10,6 +10,7 @@ from backend.live.why import Past, shown_files
 from engine.core.errors import ScenarioError
 from engine.run.code.files import Files
 from engine.run.code.step import Step, trace_failure, trace_step
+from engine.run.plugin_mistakes import mistake_of
 from engine.run.run import Run
 
 
@@ -43,8 +44,8 @@ _latest: WeakKeyDictionary[Run, StepQuestion] = WeakKeyDictionary()
 def step_question(track: Track) -> StepQuestion:
     """To be asked in the session's turn. While time passes there is no step, and nothing is replayed."""
     run, step = track.run, Step.latest(track.run)
-    error = vars(run).get("mistake")
-    mistake = error and (error.path, error.value, error.allowed, error.problem)
+    error = mistake_of(run)
+    mistake = (error.path, error.value, error.allowed, error.problem) if error else None
     if run not in _latest or (_latest[run].step, _latest[run].mistake) != (step, mistake):
         past = Past(track.present.scenario, track.snapshots)
         _latest[run] = StepQuestion(step, past, shown_files(track), mistake=mistake)

@@ -199,8 +199,10 @@ class Track:
 
     def finish_moment(self) -> Run:
         """The run, after what is left of this very moment: a single step stops within it, a replay does not."""
-        self.run.advance(self.run.now)
-        self.broadcast.emit(self.shared.clock(), at_once=True)
+        try:
+            self.run.advance(self.run.now)
+        finally:  # viewers also learn that a rule has stopped the run
+            self.broadcast.emit(self.shared.clock(), at_once=True)
         return self.run
 
     def share(self, *, stay: bool = False) -> Run:

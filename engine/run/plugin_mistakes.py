@@ -10,14 +10,19 @@ from engine.plugins import blame
 Method = TypeVar("Method", bound=Callable[..., Any])
 
 
+def mistake_of(run: object) -> ScenarioError | None:
+    """The error with which a rule has stopped the run."""
+    return vars(run).get("mistake")
+
+
 def has_stopped(run: object) -> bool:
     """Whether a rule has raised an error, after which the run cannot continue."""
-    return "mistake" in vars(run)
+    return mistake_of(run) is not None
 
 
 def problem_of(run: object) -> str:
-    """The error with which a rule has stopped the run; empty: there is none."""
-    mistake = vars(run).get("mistake")
+    """That error in words; empty: there is none."""
+    mistake = mistake_of(run)
     return str(mistake.problem or mistake) if mistake else ""
 
 
@@ -29,7 +34,7 @@ def blames_plugin(method: Method) -> Method:
 
     @wraps(method)
     def blaming(run: Any, *args: Any, **given: Any) -> Any:
-        if mistake := vars(run).get("mistake"):
+        if mistake := mistake_of(run):
             raise mistake
         try:
             return method(run, *args, **given)

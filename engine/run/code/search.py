@@ -76,7 +76,7 @@ class Search:
         try:
             for step, hit in self._steps(here.t, until):
                 reached = step.t
-                if hit < inf and step.events > here.events:
+                if hit < inf and step > here:
                     return Outcome(step, reached)
         except _OutOfTime:
             return Outcome(None, reached, cut_short=True)
@@ -97,7 +97,7 @@ class Search:
             try:
                 with suppress(_RuleFailed):  # the steps before the error remain
                     for step, hit in self._steps(begin, end):
-                        if (hit < inf and step.events <= here.events) or (partly and hit < here.events):
+                        if (hit < inf and step <= here) or (partly and hit < here.events):
                             hits.append(step)
             except _OutOfTime:
                 return Outcome(None, end, cut_short=True)

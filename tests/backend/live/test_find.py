@@ -177,10 +177,16 @@ def test_a_backward_search_finds_the_rules_that_commands_ran_in_this_instant(ser
         assert at(server, session["id"]) == (10, ["0", "1"])
 
 
-def test_steps_lead_into_a_failing_event_and_back_out_of_it(own_server, own_registry):
+@pytest.fixture
+def failing(own_server, own_registry):
+    """A server with a flooding protocol whose rule raises an error at node 3."""
     text = SOURCE.replace("net.broadcast(v, m)", "net.broadcast(v, m); 1 // (v - 3)")
     registry.add(load.from_source("mine.py", text, registry.BUILT_IN.values()))
-    server = own_server(show_plugins=True)
+    return own_server(show_plugins=True)
+
+
+def test_steps_lead_into_a_failing_event_and_back_out_of_it(failing):
+    server = failing
     session = server.create({"scenario": GRID, "play": False})
 
     def step(back=False):
@@ -193,3 +199,39 @@ def test_steps_lead_into_a_failing_event_and_back_out_of_it(own_server, own_regi
         assert [step(back=True), step(back=True)] == [(["1"], False), (["0"], False)]
         viewer.send(type="seek", t=None)
         viewer.until(lambda m: kind(m) == "run" and m["present"] is None and m["stopped"])
+
+
+def test_a_command_just_before_a_failing_event_shows_the_error(failing):
+    session = failing.create({"scenario": GRID, "play": False})
+    with failing.viewer(session) as viewer:
+        for _ in range(2):
+            find(viewer, lines={"mine.py": []})
+        assert not viewer.all("run")[-1]["stopped"]
+        assert kind(viewer.command(2, do="fail-node", node="3")) == "error"
+        if not viewer.all("run")[-1]["stopped"]:
+            viewer.until(lambda m: kind(m) == "run" and m["stopped"])
+
+
+def test_a_compared_run_steps_into_its_error_and_back_out_of_it(failing):
+    scenario = {**GRID, "protocol": {"name": "flooding"}, "compare": [{"protocol": {"name": "my-flood"}}]}
+    session = failing.create({"scenario": scenario, "play": False})
+
+    def step(*, back):
+        viewer.send(type="find", ref=1, lines={"mine.py": []}, run=1, back=back)
+        return viewer.until("compared")["runs"][0]["problem"]
+
+    with failing.viewer(session) as viewer:
+        find(viewer, lines={"mine.py": []}, run=1)
+        for _ in range(2):
+            assert "ZeroDivisionError" in step(back=False)
+            assert not step(back=True)
+            assert at(failing, f"{session['id']}.1") == (1.0, ["0"])
+
+
+@pytest.mark.parametrize(("back", "events", "t"), [(True, 1, 10.0), (False, 10**6, 10.002)])
+def test_the_event_count_of_other_code_skips_no_instant(server, back, events, t):
+    session = server.create({"scenario": LINE, "play": False})
+    with server.viewer(session) as viewer:
+        play_to(viewer, 10.003)
+        find(viewer, lines={FLOODING: []}, back=back, from_s=10.001, from_events=events)
+        assert at(server, session["id"])[0] == t
