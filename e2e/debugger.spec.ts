@@ -73,6 +73,20 @@ test('the line that sends the first PUB is two clicks from See PSVR, and breakpo
   await expect(said(page)).toHaveText(/^Node e got SUB from/)
 })
 
+test('a dropped message runs no rule, and Undo returns to the latest rule @slow', async ({ page }) => {
+  await openSession(page, { ...LINE, radio: { kind: 'ideal', delay_s: 0.5 } })
+  await button(page, 'Code').click()
+  await button(page, 'First PUB').click()
+  await expect(said(page)).toHaveText(/^Node 0 got the command/)
+  await button(page, 'Messages in flight').first().click()
+  await button(page, 'Deliver PUB from 0 to 1').click()
+  await expect(said(page)).toHaveText(/^Node 1 got PUB/)
+  await button(page, 'Drop PUB from 1 to 2').click()
+  await expect(said(page)).toHaveText('No rule ran for the latest action.')
+  await button(page, 'Undo the latest action').click()
+  await expect(said(page)).toHaveText(/^Node 1 got PUB/)
+})
+
 test('a counterexample runs to its failure and explains it @slow', async ({ page }) => {
   const events = [...LINE.events, { t: 4, do: 'fail-node', node: '1' }]
   const expected = { what: 'delivery', by_s: 8, node: '2', publication: 1 }

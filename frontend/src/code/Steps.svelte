@@ -29,7 +29,8 @@
       return `The run stopped at an error in line ${trial.mistake.line}.`
     if (typeof trace === 'string') return `The lines that ran cannot be shown: ${trace}.`
     if (stepping.busy) return 'Searching…'
-    if (trace) return 'No rule ran at this moment.'
+    if (trace)
+      return trace.commands.length ? 'No rule ran for the latest action.' : 'No rule ran at this moment.'
     if (!run.state?.playing) return ''
     return session.owner ? 'Step to see which lines run.' : 'Lines are marked when the presenter steps.'
   })

@@ -28,6 +28,8 @@ class Reading {
   private sources = $state.raw<Record<string, ProtocolSource | string>>({})
   private answer = $state.raw<{ moment: string; trace: StepTrace | string; call: number } | null>(null)
   private asking = $state(false)
+  /** How many commands the run had when the latest answer was requested. */
+  private commands = 0
 
   /** A lesson may point into the protocol of any track. */
   private readonly track = $derived.by(() => {
@@ -120,6 +122,10 @@ class Reading {
   private async ask(moment: string): Promise<void> {
     const shown = comparison.inspected
     const events = shown.state?.events
+    // Undo returns to the end of a moment, so its last call matches the state that is shown.
+    if (run.events.length < this.commands)
+      this.sought = { lines: Object.fromEntries(this.files.map(({ file }) => [file, []])), back: true }
+    this.commands = run.events.length
     this.asking = true
     try {
       const trace = await stepOf(shown)
