@@ -41,7 +41,7 @@
   })
 </script>
 
-<div bind:clientWidth={width} bind:clientHeight={height}>
+<div class="routes" bind:clientWidth={width} bind:clientHeight={height}>
   <svg aria-hidden="true">
     <path class="shared" d={path(shared)} data-testid="both-ways" />
     <path class="left" d={path(left)} data-testid="old-way" />
@@ -62,6 +62,10 @@
     inset: 0;
     z-index: 3;
     pointer-events: none;
+  }
+  /* The routes pass below the nodes and their names. */
+  :global(.pane:has(> .routes) :is([data-layer='nodes'], [data-layer='messages'])) {
+    z-index: 4;
   }
   svg {
     width: 100%;
