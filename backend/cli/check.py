@@ -197,7 +197,8 @@ def _print(report: CheckReport, file: Path) -> None:
     if (failure := report.failure) is not None:
         number = sum(promise.cases for promise in report.promises) + 1
         search = next((search for search in report.searches if search.family == failure.search), None)
-        where = f"the search of {search.title.lower()}" if search else f"case {number:,}"
+        case = f"case {number:,}" if number <= report.cases else "an additional case"
+        where = f"the search of {search.title.lower()}" if search else case
         print(f"{report.title} fails {where}: {failure.kind}\n{report.sentence}")
         print(f"link      {PAGE}#{failure.link}")
         file.parent.mkdir(parents=True, exist_ok=True)

@@ -50,7 +50,7 @@ class Figures(BaseModel):
     )
     duplicates: int = Field(description="deliveries beyond the first of a node")
     subscription_upkeep_per_s: float | None = Field(
-        description="the part of `upkeep_per_s` about subscriptions"
+        default=None, description="the part of `upkeep_per_s` about subscriptions"
     )
     upkeep_per_s: float | None = Field(
         description="control overhead: messages per second of all nodes, except publications"
