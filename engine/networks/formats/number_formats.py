@@ -14,7 +14,7 @@ from engine.networks.formats.unit_names import ANGLES, LENGTHS, SECONDS, unit_in
 
 _TOKEN = re.compile(
     r'"(?P<text>[^"]*)"|\\(?P<escaped>.)|\[\$(?P<symbol>[^\]-]*)[^\]]*\]|\[[^\]]*\]|[_*].'
-    r"|(?P<digits>(?i:general|e[+-])|[0#?.,@])|(?P<bare>.)"
+    r"|(?P<digits>(?i:general|e[+-])|[0#?.,@]|/\d*)|(?P<bare>.)"
 )
 _UNITS = LENGTHS | ANGLES | SECONDS
 
@@ -100,14 +100,16 @@ def _with_units(column: list[Row], k: int) -> None:
     named = (unit_in(title) if is_time else unit_of_axis(title)) if is_measure else ""
     if is_measure and not named and len(units) == 1 and (named := min(units).lower()):
         heads[0][k] = f"{title} ({named})"
-    in_percent = _counts_in_percent(column, k) or any(not cell.form.is_percentage for _, cell in numbers)
+    in_percent = _counts_in_percent(column, k) or any(
+        c.form.unit == "%" and not c.form.is_percentage for _, c in numbers
+    )
     for row, cell in numbers:
         form, unit = cell.form, cell.form.unit.lower()
         if unit == "%":
             row[k] = f"{cell.scaled}%" if in_percent else cell.value
         elif unit and (unit == named or _UNITS.get(unit, 0) == _UNITS.get(named)):
             row[k] = cell.scaled
-        elif unit and not is_node and (is_measure or _UNITS.get(unit, 1) != 1):
+        elif unit and not is_node and (is_measure or (title and _UNITS.get(unit, 1) != 1)):
             row[k] = f"{cell.scaled} {unit}"
         elif any(map(str.isalpha, form.before)) or (is_node and unit and unit not in _UNITS):
             row[k] = form.before + cell.spelling + form.after

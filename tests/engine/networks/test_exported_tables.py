@@ -158,3 +158,42 @@ def test_times_and_percentages_count_as_they_are_shown():
 )
 def test_cells_that_look_the_same_are_the_same_node(rows, formats, expected):
     assert links(opened(workbook([["source", "target"], *rows], A=formats[0], B=formats[1]))) == expected
+
+
+@pytest.mark.parametrize(
+    ("data", "place"),
+    [
+        ("id,x,y\na,0,0\nc,100,0\nb,50,86.603\n", (50, 86.603)),
+        ("id;x;y\na;0;0\nc;100;0\nb;50;86,603\n", (50, 86.603)),
+        ("Positions in m\nid x y\na 1 2\nb 3 4\n", (3, 4)),
+        ("Building,D\nid,x,y\na,1,2\nb,3,4\n", (3, 4)),
+        (workbook([["id", "x", "y"], ["a", 0, 0], ["b", 1.25, 2]], B="# ?/4", C="# ?/4"), (1.25, 2)),
+    ],
+    ids=range(5),
+)
+def test_captions_decimals_and_fractions_change_no_position(data, place):
+    assert places(data)["b"] == pytest.approx(place)
+
+
+@pytest.mark.parametrize(
+    ("data", "expected"),
+    [
+        ("source,target\ni32,i64\ni64,i65\n", "i32~i64 i64~i65"),
+        ("Site:,Lab,Date:,today\nsource,target,pdr\na,b,0.5\nb,c,1\n", "a~b b~c"),
+        ("    1     2   0.5\n    2     3\n    3     4   1\n", "1~2 2~3 3~4"),
+        (workbook([[1, 2, 1.5], [2, 3, 2], [3, 4, 2.5]], C='0.0 "ms"'), "1~2 2~3 3~4"),
+    ],
+    ids=range(4),
+)
+def test_data_that_resembles_a_header_or_a_label_is_read_as_data(data, expected):
+    assert links(opened(data, format="edgelist")) == expected
+
+
+def test_a_percentage_does_not_rescale_the_other_cells_of_its_column():
+    book = openpyxl.load_workbook(
+        io.BytesIO(workbook([["src", "dst", "pdr"], ["a", "b", 0.5], ["a", "c", 0.9]]))
+    )
+    book.active["C2"].number_format, book.active["C3"].number_format = "0%", "0.00"
+    book.save(data := io.BytesIO())
+    found = ratios(opened(data.getvalue()))
+    assert (found["a", "b"], found["a", "c"]) == (0.5, 0.9)

@@ -5,7 +5,7 @@ from collections import Counter
 
 from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import FAILED, FLAGS, MOMENT, NO_VALUE, is_name, number_in
+from engine.networks.formats.cells import FAILED, FLAGS, MOMENT, NO_VALUE, is_name, number_in, quantity_in
 from engine.networks.formats.parsed_table import DATA, Table
 from engine.networks.formats.tables.rows import BLANK
 from engine.networks.formats.titles import are_paired, may_be_measures
@@ -57,7 +57,7 @@ def first_end(table: Table) -> int:
     """The column where the two ids begin if no header says so: 1 after an index, as pandas writes it, else 0."""
     if not 0 < len(table.rows) == len(table.column(2)):
         return 0
-    are_names = (number_in(cell) is None and cell not in ("", DATA) for cell in table.column(2))
+    are_names = (quantity_in(cell) is None and cell not in ("", DATA) for cell in table.column(2))
     return int(
         not table.titles[0] and any(table.titles[1:2])
         if table.titles

@@ -77,12 +77,17 @@ def header_in(header: Row, rows: list[Row], divider: str) -> list[str]:
 def levels_of(header: Row, table: Table) -> list[Row]:
     """The header with the rows next to it that also name columns, or give their units or types."""
     levels, columns = [header], columns_of(header.cells)
-    ids = [k for role, k in columns.items() if role in ("id", "source", "target")] or [0]
-    for row in (row for row in table.above[:-5:-1] if not row.is_comment and any(row.cells[1:])):
+    ids = [k for role, k in columns.items() if role in ("id", "source", "target")]
+    if not ids and 0 not in columns.values():
+        ids = [0]
+    above = [] if table.divider == BLANK else table.above[:-5:-1]  # the words of a caption are no cells
+    for row in (row for row in above if not row.is_comment and any(row.cells[1:])):
         filled = [k for k, cell in enumerate(row.cells) if cell]
-        is_naming = any(k > 0 and not any(header.cells[k : k + 1]) for k in filled)
-        is_naming &= row.line == levels[0].line - 1 or set(filled).isdisjoint(ids)
-        if is_naming or ("x" in columns and any(map(_unit_in, row.cells[columns["x"] :][:1]))):
+        is_naming = set(filled).isdisjoint(ids) and any(
+            k and not any(header.cells[k : k + 1]) for k in filled
+        )
+        over_x = row.cells[columns["x"] :][:1] if "x" in columns else []
+        if is_naming or any(_unit_in(cell) in LENGTHS | ANGLES for cell in over_x):
             levels.insert(0, row)
     for n, row in enumerate(table.rows[:3], 1):
         words = {k: cell for k, cell in enumerate(row.cells[:200]) if not _TYPE.fullmatch(cell)}
@@ -95,7 +100,9 @@ def levels_of(header: Row, table: Table) -> list[Row]:
         are_names = any(words[k].lower() not in MISSING for k in heads) and words.keys().isdisjoint(ids)
         is_index = bool(levels[1:]) and not any(row.cells[1:]) and not header.cells[0]  # its name, in pandas
         has_value = any(re.match(r"\W?\d", cell) for cell in words.values())
-        if has_value or (words and not (are_units or are_names or is_index)):
+        later = {cell for r in table.rows[n : n + 50] if r.cells != row.cells for cell in r.cells if cell}
+        is_data = not words and any(cell in later for k in ids for cell in row.cells[k : k + 1])
+        if has_value or is_data or (words and not (are_units or are_names or is_index)):
             break
         levels.append(
             row._replace(cells=[words.get(k, "") if k not in ids else "" for k in range(len(row.cells))])

@@ -97,7 +97,7 @@ def places_in(table: Table, columns: dict[str, int]) -> list[Place | None]:
 
 
 def with_row_of_units(table: Table) -> Table:
-    """The table with the unit that a column or the caption states. A row such as `,km,km` is a part of its header."""
+    """The table with the unit that a column or the caption states."""
     return replace(table, **stated_unit(table))
 
 
@@ -164,9 +164,8 @@ def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
     for mark, other in (",.", ".,"):
         marked = [(row, cell) for row, cell in cells if mark in cell and other not in cell]
         is_rival = table.divider == mark or any(other in cell for _, cell in cells)
-        is_rival |= (
-            max((len(cell) for _, cell in cells if cell.isdigit()), default=0) == 3
-        )  # 950 beside 1.050
+        if (table.divider, mark) == (";", "."):  # 950 beside 1.050, where a decimal comma is usual
+            is_rival |= max((len(cell) for _, cell in cells if cell.isdigit()), default=0) == 3
         if marked and is_rival and all(_THOUSANDS.fullmatch(cell) for _, cell in marked):
             row, cell = marked[0]
             allowed = f"{cell.replace(mark, '')} or {cell.replace(mark, '.')}0"

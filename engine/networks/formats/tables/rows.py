@@ -213,6 +213,7 @@ def _by_blanks(content: Content, lines: list[str]) -> list[Row]:
         if cells := body.split() if is_plain else _fields(body, f"{content.name}, line {number}"):
             above = rows[-1].cells if rows and not rows[-1].is_comment else []
             is_indented = len(above) - 1 == len(cells) > 1 and line.startswith(BLANK * (len(above[0]) + 2))
+            is_indented = is_indented and (not above[0] or not lines[rows[-1].line - 1].startswith(BLANK))
             rows.append(Row(number, [""] * is_indented + cells, is_comment))  # pandas prints an index so
     return rows
 
