@@ -7,6 +7,7 @@ first after it lagged. Such a frame has the state and what is still in the air; 
 While a moment of the past is shown, the history stays that of the present, and nothing is added to it.
 """
 
+from bisect import bisect_right
 from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
@@ -94,7 +95,7 @@ class Broadcast:
         self.frames.replace_run(run, self.present)
         self._run_state_due = 0.0
         self._outlook = outlook(run).state  # at the latest command
-        self._warned_of: tuple[int, int, int] | None = None
+        self._warned_of: tuple[int, ...] | None = None
         self._warnings: list[str] = []
         self._note_progress()
         self.trace()
@@ -231,9 +232,12 @@ class Broadcast:
         """The run's warnings, which can only change with its network, its document or its scheduling commands."""
         simulation = self.run.simulation
         scheduled = len(simulation.interventions.without_effect) + simulation.has_reordered()
-        changes = simulation.changes, len(self.run.scenario.events), scheduled
+        scenario = self.run.scenario
+        until = max(scenario.duration_s, self.present.now, self.playback.goal or 0.0, self.goal or 0.0)
+        reached = bisect_right(scenario.events, until, key=lambda event: event.t)
+        changes = simulation.changes, len(scenario.events), scheduled, reached
         if changes != self._warned_of:
-            self._warned_of, self._warnings = changes, self.run.warnings()
+            self._warned_of, self._warnings = changes, self.run.warnings(until)
         return self._warnings
 
     def _history(self) -> messages.History:

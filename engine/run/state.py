@@ -169,11 +169,15 @@ class RunState:
             for link in network.links
         ]
 
-    def warnings(self) -> list[str]:
-        """What the document and its parameters do to this network as it is now that one might not expect: in words."""
+    def warnings(self, until: float = 0.0) -> list[str]:
+        """What the document and its parameters do to this network as it is now that one might not expect: in words.
+
+        `until`: a time beyond the scenario's end that the run is going to reach.
+        """
         of_network = views.warnings(self.simulation, fixed_depth=not self._setup.automatic_depth)
         removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
-        of_document = removed + document_warnings(self.scenario, self.protocol, self.now) + self._of_trace()
+        reached = max(self.now, until)
+        of_document = removed + document_warnings(self.scenario, self.protocol, reached) + self._of_trace()
         of_parameters = warnings(self.protocol, self.params) + self.sizes.warnings() + self._of_weak_links
         of_order = [broken] if (broken := self.broken_assumption()) else []
         return of_document + of_parameters + of_network + of_order + self._without_effect()

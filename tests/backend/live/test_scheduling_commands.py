@@ -39,3 +39,12 @@ def test_a_warning_appears_when_a_command_of_the_document_finds_no_message(serve
         assert play_to(viewer, 4)["warnings"] == []
         (warning,) = play_to(viewer, 6)["warnings"]
         assert "drop-message had no effect" in warning
+
+
+def test_an_event_after_the_end_is_a_warning_only_until_the_session_reaches_it(server):
+    document = flood({"t": 40, "do": "note", "text": "late"})
+    with server.viewer(server.create(**document)) as viewer:
+        assert "comes after the end" in play_to(viewer, 25)["warnings"][0]
+        assert play_to(viewer, 41)["warnings"] == []
+        viewer.send(type="seek", t=15)
+        assert shown(viewer, 15)["warnings"] == []
