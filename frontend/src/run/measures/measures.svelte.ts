@@ -9,7 +9,7 @@ import type { Scenario, ScenarioEvent } from '../scenario'
 import { DeliveryRatio, type DeliveryCounts } from './deliveryRatio'
 import { followHealing } from './healing'
 import { causeOf, marksUntil, replayStopwatch, type Names } from './history'
-import { Stopwatch } from './stopwatch'
+import { Stopwatch, withExactStop } from './stopwatch'
 import { summarise, type Summary } from './summary'
 
 const SUMMARY_MS = 100
@@ -157,7 +157,7 @@ export class Measures {
       model,
       protocol?.layers ?? [],
       this.partsSince,
-      this.shownStopwatch().read(),
+      withExactStop(this.shownStopwatch().read(), this.run.state?.recovery),
       then,
     )
     if (this.newLines.length) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Effect } from '../model'
 import { causeOf } from './history'
-import { countsFrom, Stopwatch } from './stopwatch'
+import { countsFrom, Stopwatch, withExactStop } from './stopwatch'
 
 const fault = (t: number, subject = 'a', effect: Effect = 'fault') => ({ t, subject, past: 'failed', effect })
 
@@ -185,4 +185,16 @@ describe('the stopwatch', () => {
     watch.sample(11, false)
     expect(watch.read().phase).toBe('unjudged')
   })
+})
+
+it.each([
+  [10, [3, 5.25], 15.25],
+  [12, [1, 3.25], 15.25],
+  [10, [3, null], 15.5],
+  [5, [1, 2], 15.5],
+  [12, [0, 0], 15.5],
+  [20, [1, 2], 15.5],
+])('a coarse stop takes the exact time of the same fault only (fault at %s s, %j)', (t, seconds, stop) => {
+  const reading = { phase: 'legitimate', cause: fault(10), more: 0, start: 10, stop: 15.5 } as const
+  expect(withExactStop(reading, { t, caused_by: {}, seconds, rounds: [] }).stop).toBe(stop)
 })

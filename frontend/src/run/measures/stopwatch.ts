@@ -7,6 +7,7 @@
  *
  * While nodes move, what is right changes all the time: then it measures nothing, until everybody stands still.
  */
+import type { Recovery } from '../../wire/messages.gen'
 import type { Effect } from '../model'
 
 export interface Cause {
@@ -42,6 +43,14 @@ const PROMPT_S = 1
 /** Whether a duration that counts from time `t` can be compared with the reading. */
 export const countsFrom = (reading: Reading | undefined, t = NaN): boolean =>
   reading !== undefined && Math.abs(reading.start - t) < 0.05
+
+/** The history of a long run has few samples and so stops the stopwatch late. The server knows the exact time. */
+export function withExactStop(reading: Reading, recovery: Recovery | undefined): Reading {
+  if (!recovery || reading.stop === null || recovery.seconds.includes(null)) return reading
+  const stop = recovery.t + Math.max(...recovery.seconds.map(Number))
+  const isSameFault = recovery.t >= reading.start - 0.05 && stop > recovery.t
+  return isSameFault && stop < reading.stop ? { ...reading, stop } : reading
+}
 
 export class Stopwatch {
   private reading: Reading = { phase: 'growing', cause: null, more: 0, start: 0, stop: null }
