@@ -46,8 +46,8 @@
     {/if}
   {/each}
   <p class="help">
-    {selected ? `At ${placeName(selected)}.` : 'At a random node or link, unless you select one first.'} Then share
-    the run, and let others find it.
+    {selected ? `At ${placeName(selected)}.` : 'At a random node or link, unless you select one first.'}
+    {run.real ? 'Then let the viewers find it.' : 'Then share the run, and let others find it.'}
   </p>
 </div>
 
