@@ -46,6 +46,8 @@
     <path class="shared" d={path(shared)} data-testid="both-ways" />
     <path class="left" d={path(left)} data-testid="old-way" />
     <path class="taken" d={path(taken)} data-testid="new-way" />
+  </svg>
+  <svg class="labels" aria-hidden="true">
     {#each labels as { name, at: { x, y }, anchor } (name)}
       <g class={name} data-testid="route-label">
         <path d="M{anchor.x} {anchor.y}L{x} {y}" />
@@ -57,17 +59,21 @@
 </div>
 
 <style>
-  div {
+  div,
+  svg {
     position: absolute;
     inset: 0;
-    z-index: 3;
     pointer-events: none;
   }
-  /* The routes pass below the nodes and their names. */
+  /* The routes pass below the nodes and their names, and the labels of the routes lie on top. */
   :global(.pane:has(> .routes) :is([data-layer='nodes'], [data-layer='messages'])) {
     z-index: 4;
   }
+  .labels {
+    z-index: 5;
+  }
   svg {
+    z-index: 3;
     width: 100%;
     height: 100%;
     fill: none;
