@@ -16,6 +16,8 @@ from engine.run.run import Run
 
 Line = tuple[int, str]
 """The line of a call of `print`, and its text."""
+Moment = tuple[float, int]
+"""A time, and the number of commands that were played before. Commands divide the events of one time."""
 MOST_SHOWN = 200
 MOST_LOGGED = 2_000  # for each run, so that stepping back still finds lines
 MOST_ENDED = 8  # logs of runs that no longer exist
@@ -26,7 +28,7 @@ class _Log:
         self.run, self.scenario = weakref.ref(run), run.scenario
         # This list grows with the run, whereas the scenario gets a live command only afterwards.
         self.commands = run.schedule.played
-        self.lines: deque[tuple[float, Line]] = deque(maxlen=MOST_LOGGED)
+        self.lines: deque[tuple[Moment, Line]] = deque(maxlen=MOST_LOGGED)
 
 
 class Printout:
@@ -49,7 +51,7 @@ class Printout:
             if len(ended) >= MOST_ENDED:
                 self._logs.remove(min(ended, key=lambda log: len(log.lines)))
             self._logs.append(log := _Log(run))
-        log.lines.append((run.now, line))
+        log.lines.append((_moment_of(run), line))
 
     def outside_runs(self) -> "Printout":
         """A copy without the lines of runs."""
@@ -64,18 +66,22 @@ class Printout:
         moments = self._moments(shown)
         return [*self._outside, *(line for t in sorted(moments) for line in moments[t])][-MOST_SHOWN:]
 
-    def _moments(self, shown: Run) -> dict[float, list[Line]]:
-        moments: dict[float, list[Line]] = {}
+    def _moments(self, shown: Run) -> dict[Moment, list[Line]]:
+        moments: dict[Moment, list[Line]] = {}
         for log in self._logs:
             if (run := log.run()) is not None:
                 log.scenario = run.scenario  # a live command writes the sizes of tables into its parameters
-            end = _same_until(log, shown)
+            end, common = _same_until(log, shown)
             # A single step stops within a moment, and another run may have gone further.
             has_now = log.run() is shown or shown.before_step is None
-            for t, group in groupby(log.lines, itemgetter(0)):
-                if t < end and (t < shown.now or (t == shown.now and has_now)):
-                    moments[t] = max(moments.get(t, []), [line for _, line in group], key=len)
+            for moment, group in groupby(log.lines, itemgetter(0)):
+                if moment[0] <= end and moment[1] <= common and (has_now or moment != _moment_of(shown)):
+                    moments[moment] = max(moments.get(moment, []), [line for _, line in group], key=len)
         return moments
+
+
+def _moment_of(run: Run) -> Moment:
+    return run.now, len(run.schedule.played)
 
 
 def _calling_run() -> Run | None:
@@ -86,11 +92,13 @@ def _calling_run() -> Run | None:
     return None
 
 
-def _same_until(log: _Log, shown: Run) -> float:
-    """The time from which the log's run differs from this run, as another branch or a compared run does."""
+def _same_until(log: _Log, shown: Run) -> Moment:
+    """The last moment that this run shares with the log's run, which may be another branch or a compared run."""
     for part in ("protocol", "radio", "seed", "topology"):
         if getattr(log.scenario, part) != getattr(shown.scenario, part):
-            return -inf
-    one, other = log.commands, shown.schedule.played
-    pairs = ((one.get(index), other.get(index)) for index in one.keys() | other.keys())
-    return min((c.t for pair in pairs if pair[0] != pair[1] for c in pair if c is not None), default=inf)
+            return -inf, 0
+    logged = iter(log.commands.items())
+    for common, (index, command) in enumerate(shown.schedule.played.items()):
+        if next(logged, None) != (index, command):
+            return command.t, common
+    return _moment_of(shown)

@@ -94,3 +94,18 @@ def test_the_lines_stay_when_the_first_live_command_writes_out_table_sizes(own_r
     made.forget()
     assert run.scenario.protocol != scenario.protocol
     assert printed == ["1"]
+
+
+@pytest.mark.parametrize("do", ["drop-message", "deliver-message"])
+def test_a_command_in_the_past_keeps_the_earlier_lines_of_its_moment(edited, do):
+    events = [{"t": 1, "do": "publish", "node": "0", "channel": "a"}]
+    scenario = load_scenario({**GRID, "events": events, "duration_s": 5})
+    command = {"do": do, "from": "0", "to": "1", "message": "PUB"}
+    present, past = Run(scenario), Run(scenario)
+    present.advance(5)
+    past.advance(1)
+    before = texts(edited, past)
+    branch = Run(scenario, saved=past.kept())
+    branch.command(command)
+    assert len(before) == 1
+    assert [text.split()[0] for text in texts(edited, branch)] == ["0", "1"][: 1 + (do == "deliver-message")]
