@@ -31,7 +31,7 @@ from engine.core.declare import NONE, Content
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.core.simulator import Simulator
-from engine.core.trace import DEAD_LINK, FILTERED, LOSS, SEND, Record
+from engine.core.trace import DEAD_LINK, DEAD_NODE, FILTERED, LOSS, SEND, Record
 
 FRESH_S = 0.02
 """Reports of this age still count as the present state."""
@@ -40,7 +40,12 @@ ANSWER_S = 120.0
 TRAVEL_S = 1.0
 """A publication counts as on its way for so long after it was last sent, which covers the link's retries."""
 MARKS_PER_PROCESS = 1 << 32
-DROP_COUNTERS = {"lost by chance": LOSS, "lost on failed links": DEAD_LINK, "filtered": FILTERED}
+DROP_COUNTERS = {
+    "lost by chance": LOSS,
+    "lost on failed links": DEAD_LINK,
+    "lost at failed nodes": DEAD_NODE,
+    "filtered": FILTERED,
+}
 PACKAGES = Path(__file__).parents[2]
 
 
@@ -148,10 +153,16 @@ class Mirror(Simulator):
         )
         self.processes[v] = Process(briefing, self._sockets[v])
 
-    def _go(self, v: int) -> None:
-        with suppress(BlockingIOError):  # frames that arrived while the node was off
+    def _discard_frames(self, v: int) -> None:
+        """Count and drop the frames that have arrived while the node was off."""
+        with suppress(BlockingIOError):
             while True:
                 self._sockets[v].recv(1)
+                if not self.alive[v]:  # at the start, neighbours may be a moment ahead
+                    self.counters["lost at failed nodes"] += 1
+
+    def _go(self, v: int) -> None:
+        self._discard_frames(v)
         if self._content:
             self.processes[v].tell("set_values", "content", marshal.loads(self._content))
         self._tell_losses([v])
@@ -186,11 +197,14 @@ class Mirror(Simulator):
 
     def _read_reports(self) -> None:
         self._reported_s = 0.0 if self._epoch is None else self.clock()
-        running = [v for v in range(self.n) if self.alive[v]]
-        for v in running:
-            self.processes[v].tell("report", self.traced)
-        for v in running:
-            self._take(v, self.processes[v].report())
+        self._tell_running("report", self.traced)
+        for v in range(self.n):
+            if self.alive[v]:
+                self._take(v, self.processes[v].report())
+            else:
+                self._discard_frames(v)
+        for name, reason in DROP_COUNTERS.items():
+            self.dropped[reason] = self.counters[name]
         self._held.sort(key=lambda record: record[1])
 
     def _take(self, v: int, report: Report) -> None:
@@ -211,8 +225,6 @@ class Mirror(Simulator):
         self.sent_by[v] += sum(report.sent)
         self.events += sum(report.sent)
         self.counters.update(report.counters)
-        for name, reason in DROP_COUNTERS.items():
-            self.dropped[reason] = self.counters[name]
 
     def _note_travel(self, t: float, m: Any) -> None:
         if hasattr(m, "publication"):

@@ -10,7 +10,7 @@ from contextlib import suppress
 from typing import Any, Self
 
 from backend.real import topics
-from backend.real.context import Context
+from backend.real.context import Context, log
 from backend.real.frames import LOOPBACK_KEY, read_key
 from backend.real.host import Host
 from backend.real.link import Link, shown
@@ -81,7 +81,7 @@ class Node:
         self._inbox: deque[Message] = deque()
         self._has_mail, self._has_progressed = asyncio.Event(), asyncio.Event()
         self._topics: Topics | None = None
-        self._is_open, self._published = False, 0
+        self._is_open, self._has_published, self._published = False, False, 0
 
     async def __aenter__(self) -> Self:
         if self._is_open:
@@ -113,11 +113,17 @@ class Node:
         if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
             self._topics = Topics(context, host, link, self.name, self._arrived)
             self._topics.has_room = lambda: len(self._inbox) < MOST_INBOX
-        self._is_open = True
+        self._is_open, self._started_s = True, context.time()
         return self
 
     async def __aexit__(self, *error: object) -> None:
         """Stop the node, after at most `LINGER_S` for the messages that its neighbours have not acknowledged."""
+        is_early = self.context.time() - self._started_s < LINGER_S
+        if self._has_published and (is_early or not self._link.neighbours):
+            log.warning(
+                "node %s stops without routes, so its messages may be lost; keep it running for some seconds",
+                self.name,
+            )
         try:
             with suppress(TimeoutError):
                 async with asyncio.timeout(LINGER_S):
@@ -163,6 +169,7 @@ class Node:
             ) from None
         topics.check(topic, data, qos)
         (await self.ready_to_publish(qos)).publish(topic, data, int(qos), retain)
+        self._has_published = True
 
     async def ready_to_publish(self, qos: int) -> Topics:
         """The layer that takes a message, as soon as it has room."""

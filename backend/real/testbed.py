@@ -26,6 +26,7 @@ COMMANDS = (
 """All other commands move or add nodes, or reach into the simulator's queue of events."""
 MOST_FAULTS = 20
 """Rows of a comparison."""
+UNFINISHED = "publications still travelling, not counted"
 
 
 class RealSimulation(InterpretedSimulation):
@@ -98,6 +99,7 @@ def comparison(simulated: dict[str, Any], real: dict[str, Any]) -> list[str]:
     """The lines of a table that compares two reports of one scenario."""
     rows = [("", "simulated", "real")]
     rows += [(a, x, y) for (a, x), (_, y) in zip(_results(simulated), _results(real), strict=True)]
+    rows = [row for row in rows if row != (UNFINISHED, "0", "0")]
     widths = [max(len(row[k]) for row in rows) for k in range(3)]
     return [f"{a:<{widths[0]}}  {x:>{widths[1]}}  {y:>{widths[2]}}" for a, x, y in rows]
 
@@ -110,6 +112,7 @@ def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
     ]
     if published:
         yield "delivered", f"{delivery['delivered']:,} of {delivery['expected']:,}"
+        yield UNFINISHED, f"{delivery['unfinished']:,}"
         yield "duplicates", f"{sum(p['duplicates'] for p in published):,}"
         yield "first delivery", f"{min(arrivals)[0]:.1f} s" if arrivals else "none"
         yield "median latency", f"{1000 * median(x for _, x in arrivals):.1f} ms" if arrivals else "none"

@@ -23,6 +23,8 @@ from backend.real.udp import loopback_address
 from engine.core.errors import ScenarioError
 from engine.plugins.starting_point import template
 from engine.registry import BUILT_IN
+from engine.run.report import run_report
+from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
 RINGCAST = [sys.executable, "-m", "backend.cli"]
@@ -83,6 +85,31 @@ def test_a_node_names_a_peer_that_does_not_answer(monkeypatch, caplog):
         silent.bind(("127.0.0.1", 0))
         asyncio.run(wait(port := silent.getsockname()[1]))
     assert caplog.messages[0].startswith(f"no answer from 127.0.0.1:{port} yet")
+
+
+@pytest.mark.parametrize("publishes", [False, True])
+def test_a_node_warns_if_it_publishes_and_stops_without_routes(publishes, caplog):
+    async def run():
+        async with ringcast.Node(listen=0) as node:
+            if publishes:
+                await node.publish("news", "once")
+
+    asyncio.run(run())
+    assert ("its messages may be lost" in caplog.text) == publishes
+
+
+def test_a_comparison_names_the_publications_that_its_totals_leave_out():
+    events = [{"t": 0, "do": "subscribe", "node": "3", "channel": "news"}]
+    events += [{"t": 1, "do": "publish", "node": "0", "channel": "news"}]
+    run = Run(load_scenario(scenario("flooding", events)))
+    run.advance(1)
+    travelling = run_report(run)
+    run.advance(3)
+    arrived = run_report(run)
+    assert re.search(
+        r"still travelling, not counted +0 +1\n", "\n".join(testbed.comparison(arrived, travelling))
+    )
+    assert "travelling" not in "\n".join(testbed.comparison(arrived, arrived))
 
 
 def test_the_asyncio_api_carries_a_burst_in_order():
@@ -207,6 +234,7 @@ def test_a_testbed_heals_after_real_faults_and_leaves_no_process():
         run.command({"do": "fail-node", "node": "3"})
         assert started[3].returncode == -signal.SIGKILL
         started.append(processes[3].popen)
+        until(run, lambda: testbed.real_report(run)["dropped"]["dead-node"] > 0)
         run.command({"do": "restore-node", "node": "3"})
         run.command({"do": "fail-link", "link": ["0", "1"]})
         run.command({"do": "corrupt", "node": "*", "layer": "*"})
