@@ -13,7 +13,7 @@ from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.networks.formats.choice import Question
 from engine.networks.formats.format import COLUMNS as ROLES
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
-from engine.networks.formats.ratios import with_measures
+from engine.networks.formats.ratios import with_measures, without_odd_ratios
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.traces.k7 import channels_in
@@ -111,7 +111,7 @@ def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
     chosen = [role if (role := given.strip().lower()) in ROLES else "-" for given in columns]
     try:
         table = table_of(content.chosen(chosen, None))
-        return table.columns if table.is_placed else with_measures(table, table.columns)
+        return table.columns if table.is_placed else with_measures(without_odd_ratios(table), table.columns)
     except ScenarioError:
         return {role: k for k, role in enumerate(chosen) if role != "-"}
 

@@ -27,6 +27,7 @@ from engine.networks.formats.ratios import (
     measures_in,
     roles_of_share,
     with_measures,
+    without_odd_ratios,
 )
 from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.table import table_of
@@ -48,6 +49,7 @@ def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Read
     for reading in readings:
         table = table_of(content.chosen((), reading.header))
         if reading.format == "edgelist" and table.rows and not table.is_ours:
+            table = without_odd_ratios(table)
             roles = reading.columns or ("-",) * first_end(table) + ("source", "target")
             used = {end: roles.index(end) for end in ("source", "target")}
             measures, is_likely = with_measures(table, used), reading in likeliest

@@ -260,5 +260,5 @@ def cells_of(table: Table, k: int) -> list[str]:
 
 
 def level_in(cell: str) -> float | None:
-    """The number in a cell, or the value of a word such as `up` or `no`."""
-    return STATES.get(cell, number_in(cell.rstrip(" %")))
+    """The number in a cell, or the value of a word such as `up` or `no`. `0.9 ± 0.1` is 0.9."""
+    return STATES.get(cell, number_in(cell.partition("±")[0].rstrip(" %")))

@@ -32,6 +32,22 @@ _FATES = {"pdr": "arrive", "loss": "are lost"}
 Columns = dict[str, int]
 
 
+def without_odd_ratios(table: Table) -> Table:
+    """The table with empty cells in place of a few entries such as `-1` or `timeout` among named ratios."""
+    for k, title in _free_titles(table, {}).items():
+        cells = cells_of(table, k) if is_delivery_ratio(title) or is_loss(title) else []
+        levels = {n: level_in(cell) for n, cell in enumerate(cells) if cell not in MISSING}
+        odd = {n for n, level in levels.items() if level is None or not 0 <= level <= 100}
+        if 0 < 2 * len(odd) <= len(levels):
+            table = replace(table, rows=list(table.rows), notes=list(table.notes))
+            what = f"{table.title(k)} is not a share of frames, so these links have no delivery ratio"
+            table.note(what, [table.rows[n] for n in sorted(odd)])
+            for n in odd:
+                line, row, _ = table.rows[n]
+                table.rows[n] = Row(line, [*row[:k], "", *row[k + 1 :]])
+    return table
+
+
 def with_measures(table: Table, used: Columns) -> Columns:
     """The columns, together with those that give the state or the delivery ratio according to the user or the header."""
     used = used | {role: k for role, k in table.columns.items() if role in ("state", "back", *MEASURES)}
@@ -172,8 +188,9 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
         if ratio is not None and is_measured:
             measured[tuple(pair)].append(ratio)
     means = {pair: round(fmean(values), 12) or NEVER for pair, values in measured.items()}
-    for row, pair, ratio in zip(rows, ends, ratios, strict=True):
-        if len(pair) == 2 and ratio != 0:
+    for k, (row, pair, ratio) in enumerate(zip(rows, ends, ratios, strict=True)):
+        is_second_half = k >= len(table.rows) and ratios[k - len(table.rows)]  # of a link that exists
+        if len(pair) == 2 and ratio != 0 and not is_second_half:
             there = means.get(tuple(pair))
             quality = None if there is None else (there, means.get((pair[1], pair[0]), there))
             draft.link(pair[0], pair[1], f"{table.name}, line {row.line}", quality)

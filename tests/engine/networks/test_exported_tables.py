@@ -197,3 +197,40 @@ def test_a_percentage_does_not_rescale_the_other_cells_of_its_column():
     book.save(data := io.BytesIO())
     found = ratios(opened(data.getvalue()))
     assert (found["a", "b"], found["a", "c"]) == (0.5, 0.9)
+
+
+@pytest.mark.parametrize("odd", ["-1", "999", "<0.01", "timeout", "#DIV/0!"])
+@pytest.mark.parametrize(("title", "cells"), [("pdr", ("0.9", "0")), ("loss (%)", ("10", "100"))])
+def test_an_odd_cell_does_not_discard_the_other_ratios(title, cells, odd):
+    file = opened(f"src,dst,{title}\na,b,{cells[0]}\nb,c,{cells[1]}\nc,d,{odd}\n")
+    assert (links(file), ratios(file)["a", "b"]) == ("a~b c~d", 0.9)
+    assert any("have no delivery ratio: line 4" in note for note in file.network.notes)
+
+
+def test_ratios_with_deviations_are_read_in_both_directions():
+    file = opened("src,dst,PDR A->B,PDR B->A\na,b,0.9 ± 0.1,0.5 ± 0.2\nb,c,0 ± 0,0 ± 0\n")
+    assert ratios(file) == {("a", "b"): 0.9, ("b", "a"): 0.5}
+    assert not any("repeated" in note for note in file.network.notes)
+
+
+@pytest.mark.parametrize(
+    ("labels", "nodes"),
+    [("mean std", ""), ("Average SD Min Max", ""), ("min max", ""), ("Max", "Max"), ("SD Total", "SD")],
+)
+def test_statistics_below_a_table_are_no_nodes_unless_they_may_be_names(labels, nodes):
+    footer = "".join(f"{label},{k},7\n" for k, label in enumerate(labels.split()))
+    assert [*places("id,x,y\na,0,0\nb,10,0\n" + footer)] == ["a", "b", *nodes.split()]
+
+
+@pytest.mark.parametrize(
+    ("header", "a", "b"),
+    [
+        ("lat_deg,lat_min,lat_sec,lon_deg,lon_min,lon_sec", "-0,0,36,11,59,24", "0,0,36,12,0,36"),
+        ("lat,min,,lon,min,", "0,0.6,S,11,59.4,E", "0,0.6,N,12,0.6,E"),
+        ("lat,lat_min,lon,lon_min", "-0.01,-1,11.99,11", "0.01,-1,12.01,11"),
+    ],
+)
+def test_columns_of_minutes_and_seconds_refine_whole_degrees(header, a, b):
+    expected = places("id,lat,lon\na,-0.01,11.99\nb,0.01,12.01\n")
+    found = places(f"id,{header}\na,{a}\nb,{b}\n")
+    assert [*found["a"], *found["b"]] == pytest.approx([*expected["a"], *expected["b"]], abs=0.01)

@@ -195,7 +195,8 @@ def are_known_titles(cells: list[str], below: list[Row], divider: str, is_first:
     """Whether these words name the two ends of links or the two axes, and the next rows agree."""
     columns = columns_of(cells)
     pair = next((pair for pair in PAIRS if set(pair) <= set(columns)), None)
-    if pair is None or any(_SYNTAX.search(cell) or cell.count("(") != cell.count(")") for cell in cells):
+    plain = [re.sub(r"(?<=\w) ?-> ?(?=\w)", "", cell) for cell in cells]  # as in `PDR A->B`
+    if pair is None or any(_SYNTAX.search(cell) or cell.count("(") != cell.count(")") for cell in plain):
         return False
     at = [columns[name] for name in pair]
     rows = [r.cells for r in below[:50] if r.cells != cells and not re.fullmatch(r"\W+", r.cells[0][:2])]

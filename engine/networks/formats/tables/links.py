@@ -9,7 +9,7 @@ from engine.networks.formats.cells import NO_VALUE, as_field, listed_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Table
-from engine.networks.formats.ratios import add_links, on_channel, with_measures
+from engine.networks.formats.ratios import add_links, on_channel, with_measures, without_odd_ratios
 from engine.networks.formats.tables.evidence import begins_with_counts, first_end
 from engine.networks.formats.tables.header import counts_columns, may_be_header
 from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST
@@ -23,7 +23,7 @@ _NO_NODE = re.compile(
 
 def read_links(content: Content) -> NetworkFile:
     """The nodes are the ids that appear, in order of appearance."""
-    table = on_channel(table_of(content), content.channel)
+    table = without_odd_ratios(on_channel(table_of(content), content.channel))
     draft, is_named = Draft(notes=list(table.notes)), table.has("source", "target")
     if content.columns and not is_named:
         raise ScenarioError("columns", ",".join(content.columns), "source and target", "no ends of links")

@@ -6,6 +6,7 @@ place. There are no links, so the reader offers a range.
 
 import re
 from dataclasses import replace
+from operator import add
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import (
@@ -20,7 +21,7 @@ from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.geography import Place
-from engine.networks.formats.parsed_table import Row, Table
+from engine.networks.formats.parsed_table import Row, Table, once
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
 from engine.networks.formats.units import scales_of, stated_unit
@@ -29,6 +30,10 @@ from engine.networks.network import Network
 NO_IDS = "no column of ids: the nodes count from 0"
 _AXES = ("x", "y", "z")
 _DEGREES = {"latitude": (-90, 90), "longitude": (-180, 360)}  # maps of the Pacific count to 360
+_FINER = (
+    re.compile(r"(?i)min(ute[sn]?)?\W*$|['′]\W*$"),
+    re.compile(r"(?i)se[ck](onds?|unden)?\W*$|[\"″]\W*$"),
+)
 _THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
 
 
@@ -73,7 +78,9 @@ def read_positions(content: Content) -> NetworkFile:
             if (other := ids.get(end, end.removesuffix(".0"))) in draft.nodes:
                 draft.link(node, other, table.where(row))
             draft.without_end += other not in draft.nodes
-    draft.notes += table.left_out(columns.values())
+    finer = [k for name in _DEGREES if name in columns for k in _finer_columns(table, columns[name])]
+    draft.notes += [f"added to the degrees: {', '.join(map(table.title, finer))}"] * bool(finer)
+    draft.notes += table.left_out([*columns.values(), *finer])
     found = draft.finish("csv", content.name, positions_only=not draft.links)
     return replace(found, read_as=table.read_as("positions", columns), lacks_ids="id" not in columns)
 
@@ -181,6 +188,18 @@ def _metres(table: Table, row: Row, column: int, scale: float) -> float:
     return metres
 
 
+@once
+def _finer_columns(table: Table, k: int) -> list[int]:
+    """The columns of minutes, and perhaps of seconds, that follow a column of whole degrees."""
+    found: list[int] = []
+    if not any((number_in(cell) or 0) % 1 for cell in table.column(k)):
+        for column, name in enumerate(_FINER, k + 1):
+            if not (column >= table.settled and name.search(table.title(column))):
+                break
+            found.append(column)
+    return found
+
+
 def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, float]) -> Place | None:
     """None where the row gives none. Many programs write 0, 0 for unknown."""
     angles = []
@@ -189,11 +208,16 @@ def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, fl
         if cell.lower() in MISSING:
             return None
         angle = degrees_in(cell) if scales[name] == 1 else number_in(cell)
+        finer = _finer_columns(table, columns[name])
+        if finer and angle is not None:
+            parts = [cell, *("".join(row.cells[k : k + 1]) or "0" for k in finer)]
+            angle = degrees_in(cell := "".join(map(add, parts, "°'\"")))
         if angle is None or not least <= angle * scales[name] <= most:
             where = f"{table.where(row)}, {table.title(columns[name])}"
             allowed = f"degrees from {least} to {most}, such as 48.1"
             raise ScenarioError(where, cell[:60], allowed, f"not a {name}")
-        is_opposite = row.cells[columns[name] + 1 :][:1] == ["S" if name == "latitude" else "W"]  # as in NMEA
+        after = row.cells[columns[name] + 1 + len(finer) :][:1]
+        is_opposite = after == ["S" if name == "latitude" else "W"]  # as in NMEA
         angles.append((-abs(angle) if is_opposite else angle) * scales[name])
     north, east = angles
     return (north, east - 360 if east > 180 else east) if any(angles) else None

@@ -14,6 +14,12 @@ from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
 
 _COUNT = re.compile(rf"\(?\d+ {COUNTED}\)?", re.IGNORECASE)
+_STATISTICS = (  # labels that may also be names, and count only if the other label stands near them
+    (r"sd|std\.? ?(dev\.?)?|stdev|standard deviation|var(iance)?|sem", r"mean|average|avg|median"),
+    (r"min(imum)?", r"max(imum)?"),
+    (r"max(imum)?", r"min(imum)?"),
+)
+MOST_FOOTERS = 8
 keep_names(__name__, "engine.networks.formats.tables.header", "MOST_CAPTIONS")
 
 
@@ -121,11 +127,14 @@ def _are_sums(cells: list[str]) -> bool:
 def _cut_end(table: Table) -> None:
     """Leaves out totals and remarks below the table."""
     cut: list[Row] = []
-    while len(table.rows) > 1 and len(cut) < 5:
+    labels = [row.cells[0].lower().rstrip(":") for row in table.rows[-MOST_FOOTERS:]]
+    known = [label for label, other in _STATISTICS if any(re.fullmatch(other, cell) for cell in labels)]
+    while len(table.rows) > 1 and len(cut) < MOST_FOOTERS:
         cells = table.rows[-1].cells
         first, *others = [cell for cell in cells if cell.strip()] or [""]
         is_count = _COUNT.fullmatch(BLANK.join([first, *others]))
-        word = cells[-1] if is_count else first if TOTAL.fullmatch(first) and _are_sums(others) else None
+        is_total = TOTAL.fullmatch(first) or any(re.fullmatch(f"(?i)({label}):?", first) for label in known)
+        word = cells[-1] if is_count else first if is_total and _are_sums(others) else None
         is_remark = table.titles and not others and first.count(BLANK) >= (1 if len(cells) == 1 else 3)
         if not is_remark and (word is None or any(word in row.cells for row in table.rows[:-1])):
             break
