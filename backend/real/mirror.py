@@ -25,7 +25,7 @@ from pathlib import Path
 from typing import Any
 
 from backend.real.frames import KEY_BYTES
-from backend.real.watched import Briefing, Report, columns_of, plain
+from backend.real.watched import FAILED_LINK, Briefing, Report, columns_of, plain
 from engine.core import storage
 from engine.core.declare import NONE, Content
 from engine.core.errors import ScenarioError
@@ -281,7 +281,7 @@ class Mirror(Simulator):
     def _tell_losses(self, receivers: Sequence[int]) -> None:
         for w in receivers if self.processes else ():
             incoming = zip(self.peers[w], self.reverse_slots[w], strict=True)
-            losses = {v: self.loss[v][j] if self.works[v][j] else 1.0 for v, j in incoming}
+            losses = {v: self.loss[v][j] if self.works[v][j] else FAILED_LINK for v, j in incoming}
             self.processes[w].tell("set_losses", {v: share for v, share in losses.items() if share})
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:

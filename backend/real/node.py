@@ -25,6 +25,8 @@ BUSY_INBOX, MOST_INBOX = 256, 4096
 YIELD_EVERY = 64
 """Calls of `publish` after which the event loop has its turn, even if no queue is full."""
 LINGER_S = 1.0
+ROUTES_S = 5.0
+"""The time after the start by which a small network has found its routes and repeated the first messages."""
 SILENCE_S = 5.0
 """The time after the start at which the node names the peers that have not answered."""
 
@@ -117,14 +119,17 @@ class Node:
         return self
 
     async def __aexit__(self, *error: object) -> None:
-        """Stop the node, after at most `LINGER_S` for the messages that its neighbours have not acknowledged."""
-        is_early = self.context.time() - self._started_s < LINGER_S
-        if self._has_published and (is_early or not self._link.neighbours):
-            log.warning(
-                "node %s stops without routes, so its messages may be lost; keep it running for some seconds",
-                self.name,
-            )
+        """Stop the node, after at most `LINGER_S` for the messages that its neighbours have not acknowledged.
+
+        A node that has published with QoS 1 first runs for `ROUTES_S`, unless an exception stops it.
+        """
         try:
+            if self._has_published and not any(error):
+                await asyncio.sleep(self._started_s + ROUTES_S - self.context.time())
+                if not self._link.neighbours:
+                    log.warning(
+                        "node %s stops without neighbours, so its latest messages are lost", self.name
+                    )
             with suppress(TimeoutError):
                 async with asyncio.timeout(LINGER_S):
                     while not self._link.is_idle:
@@ -169,7 +174,7 @@ class Node:
             ) from None
         topics.check(topic, data, qos)
         (await self.ready_to_publish(qos)).publish(topic, data, int(qos), retain)
-        self._has_published = True
+        self._has_published |= qos == 1
 
     async def ready_to_publish(self, qos: int) -> Topics:
         """The layer that takes a message, as soon as it has room."""

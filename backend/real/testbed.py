@@ -26,7 +26,7 @@ COMMANDS = (
 """All other commands move or add nodes, or reach into the simulator's queue of events."""
 MOST_FAULTS = 20
 """Rows of a comparison."""
-UNFINISHED = "publications still travelling, not counted"
+UNFINISHED = "publications too recent to count"
 
 
 class RealSimulation(InterpretedSimulation):

@@ -29,6 +29,8 @@ from engine.core.trace import DELIVER, DROP, FILTERED, RECV, SEND, Record
 PAYLOAD = bytes(20)
 """As long as a payload in the simulator."""
 CONTENTS = 1 << 20
+FAILED_LINK = 2.0
+"""The loss of a failed link, which is counted apart from a loss of 1."""
 NODE_BITS = 8
 """The lowest bits of a mark are its sender."""
 
@@ -134,7 +136,7 @@ class Watched(Host):
         if share is None or self.uniform(self.v) >= share:
             self._link.receive(frame, address)
         else:
-            self._context.counters["lost on failed links" if share == 1.0 else "lost by chance"] += 1
+            self._context.counters["lost on failed links" if share == FAILED_LINK else "lost by chance"] += 1
 
     def _mark(self, to: int, kind: int, values: list[Any]) -> int:
         self._sent[kind] += 1

@@ -88,14 +88,34 @@ def test_a_node_names_a_peer_that_does_not_answer(monkeypatch, caplog):
 
 
 @pytest.mark.parametrize("publishes", [False, True])
-def test_a_node_warns_if_it_publishes_and_stops_without_routes(publishes, caplog):
+def test_a_node_warns_if_it_publishes_and_stops_without_neighbours(publishes, caplog, monkeypatch):
+    monkeypatch.setattr("backend.real.node.ROUTES_S", 0.0)
+
     async def run():
         async with ringcast.Node(listen=0) as node:
             if publishes:
                 await node.publish("news", "once")
 
     asyncio.run(run())
-    assert ("its messages may be lost" in caplog.text) == publishes
+    assert ("messages are lost" in caplog.text) == publishes
+
+
+def test_a_node_that_publishes_once_stays_until_it_has_routes(monkeypatch):
+    monkeypatch.setattr("backend.real.node.ROUTES_S", 100.0)
+
+    async def publish(address):
+        async with ringcast.Node(listen=0, peers=address) as node:
+            await node.publish("news", "once")
+
+    async def receive():
+        async with ringcast.Node(listen=0) as node:
+            node.subscribe("news")
+            publisher = asyncio.create_task(publish(node.address))
+            message = await anext(node)
+            publisher.cancel()
+            return message.payload
+
+    assert asyncio.run(receive()) == b"once"
 
 
 def test_a_comparison_names_the_publications_that_its_totals_leave_out():
@@ -106,10 +126,8 @@ def test_a_comparison_names_the_publications_that_its_totals_leave_out():
     travelling = run_report(run)
     run.advance(3)
     arrived = run_report(run)
-    assert re.search(
-        r"still travelling, not counted +0 +1\n", "\n".join(testbed.comparison(arrived, travelling))
-    )
-    assert "travelling" not in "\n".join(testbed.comparison(arrived, arrived))
+    assert re.search(r"too recent to count +0 +1\n", "\n".join(testbed.comparison(arrived, travelling)))
+    assert "too recent" not in "\n".join(testbed.comparison(arrived, arrived))
 
 
 def test_the_asyncio_api_carries_a_burst_in_order():
@@ -231,6 +249,10 @@ def test_a_testbed_heals_after_real_faults_and_leaves_no_process():
         started = [process.popen for process in processes.values()]
         until(run, lambda: is_correct(run) and delivers(run))
         assert run.publications[-1].delivered[3][1] == 2  # hops
+        run.command({"do": "set-loss", "loss": 1})
+        until(run, lambda: testbed.real_report(run)["dropped"]["loss"] > 0)
+        assert testbed.real_report(run)["dropped"]["dead-link"] == 0
+        run.command({"do": "set-loss", "loss": 0})
         run.command({"do": "fail-node", "node": "3"})
         assert started[3].returncode == -signal.SIGKILL
         started.append(processes[3].popen)
