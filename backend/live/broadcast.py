@@ -7,7 +7,6 @@ first after it lagged. Such a frame has the state and what is still in the air; 
 While a moment of the past is shown, the history stays that of the present, and nothing is added to it.
 """
 
-from bisect import bisect_right
 from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
@@ -234,7 +233,7 @@ class Broadcast:
         scheduled = len(simulation.interventions.without_effect) + simulation.has_reordered()
         scenario = self.run.scenario
         until = max(scenario.duration_s, self.present.now, self.playback.goal or 0.0, self.goal or 0.0)
-        reached = bisect_right(scenario.events, until, key=lambda event: event.t)
+        reached = sum(event.t <= until for event in scenario.events) if until > scenario.duration_s else 0
         changes = simulation.changes, len(scenario.events), scheduled, reached
         if changes != self._warned_of:
             self._warned_of, self._warnings = changes, self.run.warnings(until)

@@ -42,7 +42,7 @@ def test_a_warning_appears_when_a_command_of_the_document_finds_no_message(serve
 
 
 def test_an_event_after_the_end_is_a_warning_only_until_the_session_reaches_it(server):
-    document = flood({"t": 40, "do": "note", "text": "late"})
+    document = flood(*({"t": t, "do": "note", "text": "note"} for t in (40, 1, 2)))
     with server.viewer(server.create(**document)) as viewer:
         assert "comes after the end" in play_to(viewer, 25)["warnings"][0]
         assert play_to(viewer, 41)["warnings"] == []
