@@ -6,6 +6,7 @@ import re
 import sys
 from collections.abc import Collection, Mapping, Sequence
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 from backend.cli.inputs import Input, Loaded
@@ -17,6 +18,7 @@ from engine.networks.formats.draft import Draft
 from engine.networks.formats.tables.matrix import MATRICES, mark_in
 from engine.networks.formats.tables.positions import NO_IDS
 from engine.networks.formats.titles import columns_of
+from engine.networks.formats.unit_names import SECONDS, unit_in
 
 LISTS = {
     re.compile(r"topology\.links"): ("source", "target"),
@@ -220,15 +222,16 @@ def _with_index(frame: Any, name: str) -> Any:
 
 
 def _cells(frame: Any) -> list[list[Any]]:
-    """The rows in Python's own types: None for a missing value, and seconds for a duration."""
+    """The rows in Python's own types: None for a missing value, and a duration in the unit of its column's name."""
     columns = []
     for column in (frame.iloc[:, k] for k in range(len(frame.columns))):
         # Through text, a float32 of 1.2 stays 1.2 instead of becoming 1.2000000476837158.
         values = column.astype(str).tolist() if column.dtype == "float32" else column.tolist()
-        convert = float if column.dtype == "float32" else _cell
+        unit_s = SECONDS.get(unit_in(str(column.name)), 1.0)
+        convert = float if column.dtype == "float32" else partial(_cell, unit_s=unit_s)
         columns.append([None if gap else convert(x) for x, gap in zip(values, column.isna(), strict=True)])
     return list(map(list, zip(*columns, strict=True)))
 
 
-def _cell(value: Any) -> Any:
-    return value.total_seconds() if isinstance(value, timedelta) else builtin(value)
+def _cell(value: Any, unit_s: float = 1.0) -> Any:
+    return value.total_seconds() / unit_s if isinstance(value, timedelta) else builtin(value)

@@ -88,3 +88,10 @@ def test_the_reading_of_a_table_is_logged(caplog):
     with caplog.at_level("INFO", "ringcast"):
         run(PACKETS[["src", "dst"]])
     assert "DataFrame: read as links: header in line 1, source = src, target = dst, 5 rows" in caplog.messages
+
+
+@pytest.mark.parametrize("name", ["duration", "duration_min", "duration (ms)"])
+def test_a_timedelta_keeps_its_length_whatever_unit_its_column_names(name):
+    contacts = pd.DataFrame({"source": [*"ab"], "target": [*"bc"], "start": [0, 10]})
+    found = run(contacts.assign(**{name: pd.to_timedelta([5, 10], unit="min")}), duration_s=20).scenario
+    assert found == run(contacts.assign(duration=[300, 600]), duration_s=20).scenario

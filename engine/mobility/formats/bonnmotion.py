@@ -57,7 +57,8 @@ def _are_paths(content: Content, lines: list[list[float]], size: int) -> bool:
         all(line[k] == 0 for k, line in enumerate(lines)) or {v for line in lines for v in line} <= {0, 1}
     ):
         return False
-    begin_like_ids = len({line[0] for line in lines}) == len(lines) > 1
+    starts = {line[0] for line in lines}
+    begin_like_ids = len(lines) > 1 and (len(starts) == len(lines) or min(starts) > 0)
     return not (begin_like_ids and all(v.is_integer() for line in lines for v in line))
 
 

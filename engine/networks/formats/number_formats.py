@@ -109,7 +109,7 @@ def _with_units(column: list[Row], k: int) -> None:
             row[k] = f"{cell.scaled}%" if in_percent else cell.value
         elif unit and (unit == named or _UNITS.get(unit, 0) == _UNITS.get(named)):
             row[k] = cell.scaled
-        elif unit and not is_node and (is_measure or (title and _UNITS.get(unit, 1) != 1)):
+        elif unit and not is_node and (is_measure or _UNITS.get(unit, 1) != 1):
             row[k] = f"{cell.scaled} {unit}"
         elif any(map(str.isalpha, form.before)) or (is_node and unit and unit not in _UNITS):
             row[k] = form.before + cell.spelling + form.after

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import compress
-from math import isnan, nan, prod
+from math import inf, isnan, nan, prod
 from statistics import fmean
 
 from engine.core.errors import ScenarioError
@@ -35,16 +35,21 @@ Columns = dict[str, int]
 def without_odd_ratios(table: Table) -> Table:
     """The table with empty cells in place of a few entries such as `-1` or `timeout` among named ratios."""
     for k, title in _free_titles(table, {}).items():
-        cells = cells_of(table, k) if is_delivery_ratio(title) or is_loss(title) else []
+        cells = (
+            cells_of(table, k) if is_delivery_ratio(title) or is_loss(title) or is_ratio_back(title) else []
+        )
         levels = {n: level_in(cell) for n, cell in enumerate(cells) if cell not in MISSING}
-        odd = {n for n, level in levels.items() if level is None or not 0 <= level <= 100}
+        are_shares = is_percent(title) or any(0 < (level or 0) < 1 for level in levels.values())
+        most = 100 if are_shares else inf  # other columns may hold counts or decibels
+        odd = {n for n, level in levels.items() if level is None or not 0 <= level <= most}
         if 0 < 2 * len(odd) <= len(levels):
-            table = replace(table, rows=list(table.rows), notes=list(table.notes))
-            what = f"{table.title(k)} is not a share of frames, so these links have no delivery ratio"
-            table.note(what, [table.rows[n] for n in sorted(odd)])
+            cleaned = replace(table, rows=list(table.rows), notes=list(table.notes))
+            what = f"{table.title(k)} is not a share of frames, so these rows give no delivery ratio"
+            cleaned.note(what, [table.rows[n] for n in sorted(odd)])
             for n in odd:
                 line, row, _ = table.rows[n]
-                table.rows[n] = Row(line, [*row[:k], "", *row[k + 1 :]])
+                cleaned.rows[n] = Row(line, [*row[:k], "", *row[k + 1 :]])
+            table = cleaned if _levels(cleaned, k, 1 if is_loss(title) else 100) else table
     return table
 
 
@@ -160,10 +165,19 @@ def ratios_in(table: Table, used: Columns) -> list[float | None]:
     cells = cells_of(table, used["pdr"]) if "pdr" in used else ["1"] * len(table.rows)
     ratios: list[float | None] = []
     is_timed, uncounted = _is_timed(used) and "pdr" not in table.columns, uncounted_lines(table, used)
+    losses = cells_of(table, used["loss"]) if "loss" in used and not _is_timed(used) else []
+    if any(map(level_in, losses)):  # otherwise, words or empty cells mark the links that work
+        uncounted |= {
+            row.line for row, cell in zip(table.rows, losses, strict=True) if level_in(cell) is None
+        }
     for row, cell, *shares in zip(table.rows, cells, *factors, strict=True):
         if (cell not in MISSING and level_in(cell) is None) or not all(0 <= share <= 1 for share in shares):
             raise not_a_ratio(table, row)
-        if is_timed and (number_in(cell) or 0) > 1 and not is_percent(table.title(used["pdr"])):
+        if (
+            is_timed
+            and (number_in(cell.partition("±")[0].strip()) or 0) > 1
+            and not is_percent(table.title(used["pdr"]))
+        ):
             raise not_a_ratio(table, row)
         is_unknown = (cell in MISSING and "pdr" not in table.columns) or row.line in uncounted
         ratios.append(None if is_unknown and all(shares[:-1]) else abs(prod(shares, start=1.0)))

@@ -21,6 +21,7 @@ _DATES = ("date", "day", "datum", "tag", "fecha", "utcdate", "gpsdate", "localda
 _SINCE_1970 = {"milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
 _SERIAL_DAYS = 32_874, 54_789  # the years 1990 to 2049
 _DOTTED = re.compile(r"(\d\d)\.(\d\d)\.(\d{4})(.*)")
+_COMPACT_DATE = re.compile(r"(19|20)\d\d(0[1-9]|1[0-2])(0[1-9]|[12]\d|3[01])")
 _CLOCK = re.compile(r"(?:(\d{1,5}) days?,? )?(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d{1,9})?)", re.ASCII)
 
 
@@ -64,6 +65,8 @@ def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], note
     parse = (
         number_in if number_in(cells[0]) is not None else _clock if _CLOCK.fullmatch(cells[0]) else date_in
     )
+    if all(map(_COMPACT_DATE.fullmatch, cells)) and not unit_in(table.title(columns["time"])):
+        parse = date_in
     times = []
     for row, cell in zip(table.rows, cells, strict=True):
         if (t := parse(cell)) is None:
@@ -101,6 +104,8 @@ def durations_in(table: Table, column: int, start: int) -> list[float]:
         if seconds is None or not 0 <= seconds < float("inf"):
             raise ScenarioError(table.where(row), cell[:60], "0 or more seconds", "not a duration")
         durations.append(seconds)
+    if not unit and table.sheet:
+        _check_serial_days(table, column, table.column(column), durations)
     return durations
 
 
@@ -118,13 +123,12 @@ def _days(table: Table, column: int) -> list[float]:
 
 
 def _check_serial_days(table: Table, column: int, cells: list[str], times: list[float]) -> None:
-    """Raises ScenarioError where the numbers may be dates as a spreadsheet counts them, in days since 1900."""
+    """Raises ScenarioError where the numbers may be days, in which a spreadsheet counts dates and durations."""
     is_fine = any(re.search(r"[.,]\d{4}", cell) for cell in cells) or max(times) - min(times) < 1
-    if (
-        is_fine
-        and all(_SERIAL_DAYS[0] <= t < _SERIAL_DAYS[1] for t in times)
-        and 0 < max(times) - min(times) < 400
-    ):
+    are_dates = is_fine and all(_SERIAL_DAYS[0] <= t < _SERIAL_DAYS[1] for t in times)
+    are_fractions = table.sheet and max(times) < 400 and any(abs(t - round(t, 6)) > 1e-9 for t in times)
+    are_fractions = are_fractions and all(abs(t * DAY_S - round(t * DAY_S)) < 1e-4 for t in times)
+    if are_fractions or (are_dates and 0 < max(times) - min(times) < 400):
         title = table.title(column)
         allowed = f'the column name "{title} (d)" for days, or "{title} (s)" for seconds'
         problem = "ambiguous: seconds, or the day numbers of a spreadsheet"

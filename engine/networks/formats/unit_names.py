@@ -43,6 +43,6 @@ def unit_of_axis(title: str) -> str:
 
 
 def unit_in(title: str) -> str:
-    """`ms` for `time (ms)`, `time_ms` and `timeMs`; empty where the title names no unit."""
-    last = re.split(r"[\W_]|(?<=[a-z])(?=[A-Z])", title)[-1].lower()
+    """`ms` for `time (ms)`, `time_ms`, `timeMs` and R's `time..ms.`; empty where the title names no unit."""
+    last = re.split(r"[\W_]|(?<=[a-z])(?=[A-Z])", title.rstrip("._"))[-1].lower()
     return word_and_unit(title)[1] or (last if last in SECONDS else "")

@@ -166,10 +166,11 @@ def test_cells_that_look_the_same_are_the_same_node(rows, formats, expected):
         ("id,x,y\na,0,0\nc,100,0\nb,50,86.603\n", (50, 86.603)),
         ("id;x;y\na;0;0\nc;100;0\nb;50;86,603\n", (50, 86.603)),
         ("Positions in m\nid x y\na 1 2\nb 3 4\n", (3, 4)),
+        ("- km km\nid x y\na 1 2\nb 3 4\n", (3000, 4000)),
         ("Building,D\nid,x,y\na,1,2\nb,3,4\n", (3, 4)),
         (workbook([["id", "x", "y"], ["a", 0, 0], ["b", 1.25, 2]], B="# ?/4", C="# ?/4"), (1.25, 2)),
     ],
-    ids=range(5),
+    ids=range(6),
 )
 def test_captions_decimals_and_fractions_change_no_position(data, place):
     assert places(data)["b"] == pytest.approx(place)
@@ -204,7 +205,32 @@ def test_a_percentage_does_not_rescale_the_other_cells_of_its_column():
 def test_an_odd_cell_does_not_discard_the_other_ratios(title, cells, odd):
     file = opened(f"src,dst,{title}\na,b,{cells[0]}\nb,c,{cells[1]}\nc,d,{odd}\n")
     assert (links(file), ratios(file)["a", "b"]) == ("a~b c~d", 0.9)
-    assert any("have no delivery ratio: line 4" in note for note in file.network.notes)
+    assert any("give no delivery ratio: line 4" in note for note in file.network.notes)
+
+
+@pytest.mark.parametrize(
+    ("data", "expected"),
+    [
+        ("src,dst,loss\na,b,0.8\na,b,timeout\nb,c,0.5\n", 0.2),
+        ("src,dst,pdr,pdr_reverse\nb,a,0.9,0.2\nb,c,0.5,-1\n", 0.2),
+        ("Link,,pdr\nfrom,to,\na,b,0.2\nb,c,1\n", 0.2),
+    ],
+)
+def test_the_valid_ratio_of_a_link_is_kept(data, expected):
+    assert ratios(opened(data))["a", "b"] == expected
+
+
+@pytest.mark.parametrize(("title", "cells"), [("loss", "0 1 500 1000"), ("prr", "990 80 0 1000")])
+def test_a_column_on_another_scale_has_no_odd_cells(title, cells):
+    rows = "".join(f"n{k},n{k + 1},{cell}\n" for k, cell in enumerate(cells.split()))
+    assert links(opened(f"src,dst,{title}\n{rows}")) == "n0~n1 n1~n2 n2~n3 n3~n4"
+
+
+@pytest.mark.parametrize("title", ["uptime_min", "admin", "interval (min)", "min"])
+@pytest.mark.parametrize("east", ["11", "11.5°"])
+def test_other_columns_are_no_minutes_of_degrees(title, east):
+    found = places(f"id,lat,lon,{title}\na,48,{east},30\nb,49,{east},15\n")
+    assert found["a"][0] == pytest.approx(found["b"][0])
 
 
 def test_ratios_with_deviations_are_read_in_both_directions():
@@ -234,3 +260,36 @@ def test_columns_of_minutes_and_seconds_refine_whole_degrees(header, a, b):
     expected = places("id,lat,lon\na,-0.01,11.99\nb,0.01,12.01\n")
     found = places(f"id,{header}\na,{a}\nb,{b}\n")
     assert [*found["a"], *found["b"]] == pytest.approx([*expected["a"], *expected["b"]], abs=0.01)
+
+
+def timeline(data):
+    return opened(data).network.topology.trace
+
+
+@pytest.mark.parametrize(
+    ("data", "same"),
+    [
+        ("Time..min.,src,dst\n0,a,b\n1,a,b\n3,b,c\n", "time,src,dst\n0,a,b\n60,a,b\n180,b,c\n"),
+        ("from,to,Start..h.,End..h.\na,b,0,1\nb,c,1,2\n", "from,to,start,end\na,b,0,3600\nb,c,3600,7200\n"),
+        ("time,src,dst\n20240229,a,b\n20240301,b,c\n", "time,src,dst\n0,a,b\n86400,b,c\n"),
+    ],
+)
+def test_times_in_the_spellings_of_other_programs_keep_their_length(data, same):
+    assert timeline(data) == timeline(same) is not None
+
+
+def test_the_dots_that_r_writes_for_a_percent_sign_mean_percent():
+    assert ratios(opened("from,to,Packet.loss....\na,b,0.5\nb,c,1\n"))["b", "c"] == 0.99
+
+
+def test_durations_that_pandas_writes_into_a_workbook_need_their_unit():
+    rows = [["a", "b", 0, 300 / 86_400], ["b", "c", 10, 600 / 86_400]]
+    with pytest.raises(ScenarioError, match=r"duration \(d\)"):
+        opened(workbook([["src", "dst", "start", "duration"], *rows]))
+    found = timeline(workbook([["src", "dst", "start", "duration (d)"], *rows]))
+    assert found == timeline("src,dst,start,end\na,b,0,300\nb,c,10,610\n")
+
+
+def test_the_contact_log_of_one_device_is_no_movement_file():
+    with pytest.raises(ScenarioError, match="--format contact-intervals"):
+        opened("1\t2\t616\t616\t1\t0\n1\t2\t8853\t9093\t2\t8237\n1\t3\t16950\t17190\t1\t0\n")

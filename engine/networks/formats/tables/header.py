@@ -80,12 +80,14 @@ def levels_of(header: Row, table: Table) -> list[Row]:
     ids = [k for role, k in columns.items() if role in ("id", "source", "target")]
     if not ids and 0 not in columns.values():
         ids = [0]
-    above = [] if table.divider == BLANK else table.above[:-5:-1]  # the words of a caption are no cells
+    above = table.above[:-5:-1]
+    if table.divider == BLANK:  # the words of a caption are no cells
+        above = [row for row in above if all(cell == "-" or _unit_in(cell) for cell in row.cells)]
     for row in (row for row in above if not row.is_comment and any(row.cells[1:])):
         filled = [k for k, cell in enumerate(row.cells) if cell]
-        is_naming = set(filled).isdisjoint(ids) and any(
-            k and not any(header.cells[k : k + 1]) for k in filled
-        )
+        named = [k for k in filled if k and not any(header.cells[k : k + 1])]
+        has_data = any(any(r.cells[k : k + 1]) for k in named[:200] for r in table.rows[:50])
+        is_naming = named and (set(filled).isdisjoint(ids) or (has_data and row.line == levels[0].line - 1))
         over_x = row.cells[columns["x"] :][:1] if "x" in columns else []
         if is_naming or any(_unit_in(cell) in LENGTHS | ANGLES for cell in over_x):
             levels.insert(0, row)
@@ -100,7 +102,8 @@ def levels_of(header: Row, table: Table) -> list[Row]:
         are_names = any(words[k].lower() not in MISSING for k in heads) and words.keys().isdisjoint(ids)
         is_index = bool(levels[1:]) and not any(row.cells[1:]) and not header.cells[0]  # its name, in pandas
         has_value = any(re.match(r"\W?\d", cell) for cell in words.values())
-        later = {cell for r in table.rows[n : n + 50] if r.cells != row.cells for cell in r.cells if cell}
+        others = (r.cells for r in table.rows[n : n + 50] if r.cells != row.cells)
+        later = {cell for cells in others for k in ids for cell in cells[k : k + 1] if cell}
         is_data = not words and any(cell in later for k in ids for cell in row.cells[k : k + 1])
         if has_value or is_data or (words and not (are_units or are_names or is_index)):
             break

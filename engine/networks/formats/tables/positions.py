@@ -6,6 +6,7 @@ place. There are no links, so the reader offers a range.
 
 import re
 from dataclasses import replace
+from itertools import chain
 from operator import add
 
 from engine.core.errors import ScenarioError
@@ -21,7 +22,7 @@ from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.geography import Place
-from engine.networks.formats.parsed_table import Row, Table, once
+from engine.networks.formats.parsed_table import Row, Table, cells_of, once
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
 from engine.networks.formats.units import scales_of, stated_unit
@@ -30,9 +31,9 @@ from engine.networks.network import Network
 NO_IDS = "no column of ids: the nodes count from 0"
 _AXES = ("x", "y", "z")
 _DEGREES = {"latitude": (-90, 90), "longitude": (-180, 360)}  # maps of the Pacific count to 360
-_FINER = (
-    re.compile(r"(?i)min(ute[sn]?)?\W*$|['′]\W*$"),
-    re.compile(r"(?i)se[ck](onds?|unden)?\W*$|[\"″]\W*$"),
+_FINER = (  # a unit, alone or after the name of an axis
+    re.compile(r"(?i)((lat|lo?n)[a-z]*)?[\W_]*(min(ute[sn]?)?|['′])\W*"),
+    re.compile(r"(?i)((lat|lo?n)[a-z]*)?[\W_]*(se[ck](onds?|unden)?|[\"″])\W*"),
 )
 _THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
 
@@ -78,7 +79,8 @@ def read_positions(content: Content) -> NetworkFile:
             if (other := ids.get(end, end.removesuffix(".0"))) in draft.nodes:
                 draft.link(node, other, table.where(row))
             draft.without_end += other not in draft.nodes
-    finer = [k for name in _DEGREES if name in columns for k in _finer_columns(table, columns[name])]
+    degrees = (columns[name] for name in _DEGREES if name in columns)
+    finer = [*chain(*_finer_columns(table, *degrees).values())]
     draft.notes += [f"added to the degrees: {', '.join(map(table.title, finer))}"] * bool(finer)
     draft.notes += table.left_out([*columns.values(), *finer])
     found = draft.finish("csv", content.name, positions_only=not draft.links)
@@ -171,7 +173,8 @@ def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
     for mark, other in (",.", ".,"):
         marked = [(row, cell) for row, cell in cells if mark in cell and other not in cell]
         is_rival = table.divider == mark or any(other in cell for _, cell in cells)
-        if (table.divider, mark) == (";", "."):  # 950 beside 1.050, where a decimal comma is usual
+        is_pasted = table.divider == "\t" and all(cell.lstrip("+-")[1:2] == mark for _, cell in marked)
+        if (table.divider, mark) == (";", ".") or is_pasted:  # 950 beside 1.050, as from a spreadsheet
             is_rival |= max((len(cell) for _, cell in cells if cell.isdigit()), default=0) == 3
         if marked and is_rival and all(_THOUSANDS.fullmatch(cell) for _, cell in marked):
             row, cell = marked[0]
@@ -189,15 +192,15 @@ def _metres(table: Table, row: Row, column: int, scale: float) -> float:
 
 
 @once
-def _finer_columns(table: Table, k: int) -> list[int]:
-    """The columns of minutes, and perhaps of seconds, that follow a column of whole degrees."""
-    found: list[int] = []
-    if not any((number_in(cell) or 0) % 1 for cell in table.column(k)):
-        for column, name in enumerate(_FINER, k + 1):
-            if not (column >= table.settled and name.search(table.title(column))):
-                break
-            found.append(column)
-    return found
+def _finer_columns(table: Table, *degrees: int) -> dict[int, range]:
+    """For the columns of whole degrees, the columns of minutes and perhaps of seconds that follow on both axes."""
+    are_whole = (c.lstrip("+-").isdigit() or c in MISSING for k in degrees for c in cells_of(table, k))
+    count = 0
+    for name in _FINER if all(are_whole) else ():
+        if not all(name.fullmatch(table.title(k + count + 1)) for k in degrees):
+            break
+        count += 1
+    return {k: range(k + 1, k + 1 + count) for k in degrees}
 
 
 def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, float]) -> Place | None:
@@ -208,7 +211,7 @@ def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, fl
         if cell.lower() in MISSING:
             return None
         angle = degrees_in(cell) if scales[name] == 1 else number_in(cell)
-        finer = _finer_columns(table, columns[name])
+        finer = _finer_columns(table, columns["latitude"], columns["longitude"])[columns[name]]
         if finer and angle is not None:
             parts = [cell, *("".join(row.cells[k : k + 1]) or "0" for k in finer)]
             angle = degrees_in(cell := "".join(map(add, parts, "°'\"")))
