@@ -93,5 +93,5 @@ def test_the_reading_of_a_table_is_logged(caplog):
 @pytest.mark.parametrize("name", ["duration", "duration_min", "duration (ms)"])
 def test_a_timedelta_keeps_its_length_whatever_unit_its_column_names(name):
     contacts = pd.DataFrame({"source": [*"ab"], "target": [*"bc"], "start": [0, 10]})
-    found = run(contacts.assign(**{name: pd.to_timedelta([5, 10], unit="min")}), duration_s=20).scenario
-    assert found == run(contacts.assign(duration=[300, 600]), duration_s=20).scenario
+    found = run(contacts.assign(**{name: pd.to_timedelta([5, 10], unit="min")}), duration_s=20).link
+    assert found == run(contacts.assign(duration=[300, 600]), duration_s=20).link

@@ -70,6 +70,8 @@ def measures_in(table: Table, used: Columns) -> list[Columns]:
     likely = [k for k, title in titles.items() if may_be_ratio(title) and _levels(table, k)]
     if back and not _is_timed(used):
         return [{"pdr": k, "back": back[0]} for k in likely if k not in back] or [{}]
+    counts = _counts_in(titles)
+    ways = [counts] if counts and _counted_shares(table, counts) else []
     # Above 1, a loss may be in dB, and a quality may have any scale. A quality of 0 may mean "unknown".
     if named := [
         {role: k}
@@ -77,14 +79,18 @@ def measures_in(table: Table, used: Columns) -> list[Columns]:
         for k, title in titles.items()
         if is_title(title) and (_is_timed(used) or _levels(table, k, most))
     ]:
-        return named
-    counts = _counts_in(titles)
-    ways = [counts] if counts and _counted_shares(table, counts) else []
+        return named + [way for way in ways if _differ(table, way, named[0])]
     if not any(0 < level < 1 for k in likely for level in _levels(table, k)):
         return ways or [{}]
     ways += [{"pdr": k} for k in titles if k in likely or has_shares(table, k)]
     ways += [{"pdr": likely[0], "back": likely[1]}] if len(likely) == 2 and not _is_timed(used) else []
     return [{}, *ways] if ways[1:] or 0 in _levels(table, likely[0]) else ways
+
+
+def _differ(table: Table, counts: Columns, named: Columns) -> bool:
+    """Whether counts contradict a column of shares by more than rounding explains, as if its 1 means 1 %."""
+    shares = zip(_counted_shares(table, counts), shares_in(table, *next(iter(named.items()))), strict=True)
+    return any(abs(a - b) > 0.051 for a, b in shares)
 
 
 def _free_titles(table: Table, used: Columns) -> dict[int, str]:
@@ -108,7 +114,7 @@ def roles_of_share(title: str) -> tuple[str, ...]:
 
 
 def _counted_shares(table: Table, used: Columns) -> list[float]:
-    """The share of frames that arrive in each row, from two of the COUNTS, or NaN where a count is no number.
+    """The share of frames that arrive in each row, from two of the COUNTS, or NaN where it is unknown.
 
     The list is empty if the counts contradict each other, or if `sent` or `received` is missing in a row.
     """
@@ -122,14 +128,19 @@ def _shares_of(table: Table, *counts: tuple[str, int]) -> list[float]:
         a, b = (0.0 if cell in MISSING else nan if (n := number_in(cell)) is None else n for cell in cells)
         sent, received = (a + b, a) if "sent" not in roles else (a, b if "received" in roles else a - b)
         is_missing = "received" in roles and cells[roles.index("received")] in MISSING
-        if is_missing or not sent or received < 0 or received > sent:
+        if (
+            is_missing
+            or (not sent and any(cell in MISSING for cell in cells))
+            or received < 0
+            or received > sent
+        ):
             return []
-        shares.append(received / sent)
+        shares.append(received / sent if sent else nan)
     return [] if all(map(isnan, shares)) else shares
 
 
 def uncounted_lines(table: Table, used: Columns) -> set[int]:
-    """The lines in which a count is no number, such as `timeout`."""
+    """The lines in which nothing was sent, or a count is no number, such as `timeout`."""
     shares = [] if used.keys().isdisjoint(COUNTS) else _counted_shares(table, used)
     return {row.line for row in compress(table.rows, map(isnan, shares))}
 
@@ -239,7 +250,9 @@ def unused_measures(table: Table, used: Columns) -> list[str]:
     """A note on counts that could not be used, or on the first column that may hold delivery ratios if none was read."""
     if lines := sorted(uncounted_lines(table, used)):
         more = f" and {len(lines) - 1:,} more" if lines[1:] else ""
-        return [f"rows in which a count is not a number give no delivery ratio: line {lines[0]}{more}"]
+        return [
+            f"rows in which nothing was sent, or a count is not a number, give no delivery ratio: line {lines[0]}{more}"
+        ]
     taken = {k for role, k in used.items() if role != "state"}
     for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
         is_untitled = not title and any(0 < level < 1 for level in _levels(table, k))

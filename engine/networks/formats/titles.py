@@ -106,6 +106,8 @@ _MEANINGS = {
         r"^(p|tq|lqi?|up|value|tx|rx|sent)$|ratio$|pdr|prr|qual|prob|strength|rssi|snr|count|receiv|deliver|connect|link(ed)?$|active"
     ),
 }
+_SENDERS = {"src", "source", "tx", "from", "send", "sender", "transmitter", "origin", "quelle"}
+_RECEIVERS = {"dst", "dest", "destination", "target", "rx", "to", "recv", "receiver", "listener", "empfänger"}
 _BRACKETS = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
 
 
@@ -174,6 +176,12 @@ def are_paired(titles: Sequence[str]) -> bool:
         if a.startswith(start) and b == end + (what := a.removeprefix(start)):
             return not meaning_of(what)  # ports and floors describe the ends
     return a[:-1] == b[:-1] and a[-1:] + b[-1:] in ("01", "12", "ab", "uv", "ij", "st", "vw")
+
+
+def is_receiver_first(first: str, second: str) -> bool:
+    """Whether words in the names of two ends, as in `dst_mac` or `sender`, say that the second end sends."""
+    a, b = ({*map(str.lower, re.split(r"[\W\d_]|(?<=[a-z])(?=[A-Z])", t[:100]))} for t in (first, second))
+    return bool(a & _RECEIVERS or b & _SENDERS) and not (a & _SENDERS or b & _RECEIVERS)
 
 
 def moves_ends(titles: Sequence[str], is_sentence: bool) -> bool:

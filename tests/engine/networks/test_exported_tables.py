@@ -293,3 +293,27 @@ def test_durations_that_pandas_writes_into_a_workbook_need_their_unit():
 def test_the_contact_log_of_one_device_is_no_movement_file():
     with pytest.raises(ScenarioError, match="--format contact-intervals"):
         opened("1\t2\t616\t616\t1\t0\n1\t2\t8853\t9093\t2\t8237\n1\t3\t16950\t17190\t1\t0\n")
+
+
+@pytest.mark.parametrize(
+    "names", ["dst_mac,src_mac", "rxMote,txMote", "wpan.dst16,wpan.src16", "listener,talker"]
+)
+def test_the_receiver_may_come_first(names):
+    found = ratios(opened(f"{names},pdr\nb,a,0.9\na,b,0.2\nc,b,0.8\nb,c,0.5\n"))
+    assert (found["a", "b"], found["b", "a"]) == (0.9, 0.2)
+
+
+def test_counts_that_contradict_a_loss_are_a_question():
+    with pytest.raises(ScenarioError, match="sent,received"):
+        opened("src,dst,sent,received,loss\na,b,100,99,1\nb,c,100,100,0\n")
+    assert ratios(opened("src,dst,sent,received,pdr\na,b,3,1,0.3\nb,c,3,3,1\n"))["a", "b"] == 0.3
+
+
+def test_a_row_without_frames_leaves_the_other_ratios():
+    assert ratios(opened("src,dst,sent,received\na,b,10,9\nb,c,0,0\nc,d,10,5\n"))["a", "b"] == 0.9
+
+
+def test_ratios_of_one_time_are_averaged_in_any_order():
+    rows, start = ["60,a,b,0.8\n", "60,a,b,0.2\n"], "time,src,dst,pdr\n0,a,b,1\n"
+    assert timeline(start + "".join(rows)) == timeline(start + "".join(rows[::-1]))
+    assert timeline(start + "".join(rows)) == timeline(start + "60,a,b,0.5\n")

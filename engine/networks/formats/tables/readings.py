@@ -22,7 +22,7 @@ from engine.networks.formats.tables.positions import position_readings, untitled
 from engine.networks.formats.tables.rows import BLANK
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.tables.tossim import is_tossim
-from engine.networks.formats.titles import are_paired, pairs_of
+from engine.networks.formats.titles import are_paired, is_receiver_first, pairs_of
 
 MOST_COLUMNS = 8  # in which the ends of links are looked for
 
@@ -61,7 +61,9 @@ def _links(ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Reading:
     """The edge list between two columns. A doubt lowers its fit."""
     if fit > Fit.DOUBTFUL and (doubt := doubt or evidence.odd_end(ends.table, ends)):
         fit = Fit.DOUBTFUL
-    columns = roles_at(source=ends.at[0], target=ends.at[1]) if ends.table.titles or ends.at != (0, 1) else ()
+    is_back = ends.table.titles[2:] and is_receiver_first(*map(ends.table.title, ends.at))
+    a, b = ends.at[::-1] if is_back else ends.at
+    columns = roles_at(source=a, target=b) if ends.table.titles or ends.at != (0, 1) else ()
     return Reading("edgelist", fit, columns, doubt=doubt)
 
 

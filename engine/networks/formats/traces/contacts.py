@@ -4,9 +4,11 @@ SocioPatterns publishes the first shape, and the Haggle project the second. With
 with weights, so these formats fit only if the values give evidence of times.
 """
 
+from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import replace
 from itertools import pairwise
+from statistics import fmean
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FLAGS, STATES, is_name, number_in
@@ -249,7 +251,13 @@ def _read_sightings(content: Content) -> NetworkFile:
         if {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
             k7.record(sorted(k7.Measurement(*row, None) for row in measured), rows.recording)
             return rows.finish("contacts", "the rows of a K7 trace")
-        moments = {row[:3] for row in measured}
+        moments = defaultdict(list)
+        for t, a, b, ratio in measured:
+            moments[t, a, b].append(ratio)
+        if rows.has_ratios and len(moments) < len(measured):
+            measured = [(*moment, round(fmean(ratios), 12)) for moment, ratios in moments.items()]
+            note = "the delivery ratios of several rows for the same direction and time were averaged"
+            rows.recording.draft.notes.append(note)
         if not rows.has_ratios and not any(
             (t, b, a) in moments for t, a, b in moments
         ):  # either end may be first
