@@ -74,12 +74,16 @@ async def fork(session: Session) -> int:
 
 
 async def _fork_of_run(session: Session) -> Run:
-    """What is shown, as a run of the document as it was then."""
+    """What is shown, as a run of the document as it was then, and after the rest of this moment.
+
+    A single step may show the moment before some of its commands. The fork does not have these commands.
+    """
     run = session.run
-    run.advance(run.now)  # the rest of this moment
     events = run.scenario.events[: commands_given(run, session.main.shared.first_command)]
     then, saved = run.scenario.model_copy(update={"events": events}), run.kept()
-    return await session.load.build(lambda: Run(then, trace="none", saved=saved))
+    forked = await session.load.build(lambda: Run(then, trace="none", saved=saved))
+    forked.advance(forked.now)
+    return forked
 
 
 async def undo(session: Session, done: Callable[[int], None]) -> None:

@@ -14,7 +14,7 @@ import zlib
 from bisect import insort
 from collections.abc import Iterable
 from dataclasses import dataclass
-from math import inf
+from math import inf, nextafter
 
 from backend.live.clock import cpu_time
 from engine.commands.command import Command
@@ -129,7 +129,8 @@ class Snapshots:
         """A run shortly before it has played so many events, which it has by time t. For worker threads."""
         before_s = STEPS / max(self.events_per_s, STEPS)
         while True:
-            run = self.run_towards(scenario, t, events)
+            # A snapshot between two commands of time t would divide the step that they form in a replay.
+            run = self.run_towards(scenario, nextafter(t, -inf), events)
             if run.engine == "compiled" and run.now < t - before_s:
                 run.advance(t - before_s)
                 self.add(run)

@@ -2,9 +2,11 @@
 
 import pytest
 
+from tests.backend.live.test_find import find
 from tests.backend.live.test_past import ask, moment, play_to, shown
 from tests.backend.support import kind
 from tests.engine.commands.test_scheduling import flood
+from tests.engine.run.test_code import FLOODING, LINE
 from tests.engine.support import document_of, publish
 
 
@@ -148,3 +150,35 @@ def test_find_pauses_when_any_of_several_messages_is_in_flight(server):
         assert {"name": "filter", "value": "0 (news)"} in answer["messages"][0]["message"]["fields"]
         viewer.send(type="find", ref=2, sends=["PUB", "NOPE"])
         assert viewer.until("error")["path"] == "find.sends"
+
+
+@pytest.mark.parametrize("do", ["drop-message", "deliver-message"])
+def test_a_step_back_takes_an_action_back_and_further_steps_leave_the_instant(server, do):
+    session = server.create({"scenario": LINE, "play": False})
+
+    def rows():
+        return listed(server, session["id"])["messages"]
+
+    def step_back():
+        assert kind(find(viewer, lines={FLOODING: []}, back=True)) == "done"
+
+    with server.viewer(session) as viewer:
+        find(viewer, sends="PUB", node="1")
+        before = rows()
+        act(viewer, "deliver-message", before[0])
+        delivered = rows()
+        step_back()
+        assert rows() == before
+        assert kind(act(viewer, do, before[0])) == "done"
+        ask(viewer, "undo", 2)
+        assert rows() == before
+        ask(viewer, "undo", 3)
+        assert rows() == delivered
+        act(viewer, "deliver-message", delivered[0])
+        ask(viewer, "undo", 4)
+        ask(viewer, "redo", 5)  # leaves a snapshot between the two commands
+        ask(viewer, "undo", 6)
+        act(viewer, "deliver-message", delivered[0])
+        step_back()  # to the step that a replay makes of both commands
+        step_back()
+        assert rows() == before
