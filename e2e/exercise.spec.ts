@@ -77,7 +77,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await expect(page).toHaveTitle(/Exercise: write flooding/)
 
   await page.reload()
-  await expect(panel).toContainText('Solved with 33 messages.')
+  await expect(panel).toContainText('Your best answer so far needed 33 messages.')
   await expect(page.getByTestId('editor').getByRole('button', { name: 'Reset' })).toBeEnabled()
   await panel.getByRole('button', { name: 'Exercise 1 of 4' }).click()
   await expect(panel.getByRole('button', { name: 'Write flooding' })).toContainText('33 messages')

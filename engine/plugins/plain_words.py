@@ -138,6 +138,11 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:
             return _index(_failed(at), at)
         case KeyError() if at.tb_next is None:
             return Words(f"there is no entry {text}", "Test for the key first: `if key in …`")
+        case ProtocolBug() if "is sent to slot" in text and _is_for_another_node(at):
+            remedy = (
+                "Write net.unicast(v, k, m): first the node v that runs the rule, then the receiver's slot"
+            )
+            return Words("the first argument of net.unicast is not v", remedy)
         case ProtocolBug() if "is sent to slot" in text:
             return Words(remedy=f"{TAKES_A_SLOT}; docs/your-own-protocol.md says what rules may do")
         case ZeroDivisionError():
@@ -270,6 +275,12 @@ def _value(expression: ast.expr, frame: FrameType) -> Any:
         return None
 
 
+def _is_for_another_node(at: TracebackType) -> bool:
+    """Whether a rule has passed something else than its own `v` to a method of `net`."""
+    own, called = at.tb_frame.f_locals.get("v"), at.tb_next
+    return own is not None and called is not None and called.tb_frame.f_locals.get("v", own) != own
+
+
 def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
     owner, _, name = qualified.rpartition(".")
     is_net = bool(owner) and hasattr(Port, name)
@@ -281,6 +292,8 @@ def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
     remedy = f"Write {name}({arguments})"
     if name in ("net.send", "net.forward"):
         remedy = f"{TO_A_NEIGHBOUR}. {name}({arguments}) is only for a message whose field `to` names a distant node"
+    elif name == "net.unicast":
+        remedy = "Write net.unicast(v, k, m), where v is this node and k is the slot of the receiver"
     elif name == "net.broadcast" and how != "missing":
         remedy = f"{remedy} to reach all neighbours. {TO_A_NEIGHBOUR}"
     return Words(f"{name} is given {wrong}", remedy)

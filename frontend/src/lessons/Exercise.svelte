@@ -55,7 +55,7 @@
   {#if hints < exercise.hints.length}
     <button class="link" onclick={() => hints++}>{hints ? 'Another hint' : 'Show a hint'}</button>
   {/if}
-  {#if best}<p class="done"><Icon name="tick" small />Solved with {best}.</p>{/if}
+  {#if best}<p class="done"><Icon name="tick" small />Your best answer so far needed {best}.</p>{/if}
 </div>
 <div class="foot">
   {#if !ui.source?.editing}<button class="outline" onclick={edit}>Edit</button>{/if}

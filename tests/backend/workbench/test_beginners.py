@@ -410,6 +410,8 @@ ROW = (
         ("st.flood.seen[j] = 1", f"{OWN_PART} st.flood.seen[v][j]"),
         ("st.subscriptions.wants[m.channel]", f"{OWN_PART} st.subscriptions.wants[v]"),
         ("net.send(v, j, m)", "To send to the neighbour in slot j, write net.unicast(v, j, m)."),
+        ("net.unicast(0, m)", "Write net.unicast(v, k, m), where v is this node"),
+        ("k = 1; net.unicast(k, 7, m)", "Write net.unicast(v, k, m): first the node v"),
         ("net.send(m)", "To send to the neighbour in slot j, write net.unicast(v, j, m)."),
         ("net.forward(v, j, m)", "To send to the neighbour in slot j, write net.unicast(v, j, m)."),
         (
