@@ -301,7 +301,7 @@ def table(st: Psvr2State, v: int, c: int, now: float) -> dict[str, Any]:
         p, ns, j = st.ring.pos[v][k], rs.ns[v][c][k], rs.exit[v][k]
         told = (NONE, NONE) if j == NONE else (st.hood.peer[v][j], rs.steps[v][j][c])
         rows.append((k, p, (p, ns, *told)))
-    columns = (("Position", ""), ("Next", "position"), ("Neighbour", "node"), ("Steps from there", ""))
+    columns = (("Position", ""), ("Next", "position"), ("Neighbour", "node"), ("Steps from there", "count"))
     note = "The next neighbour on the ring reports the distance to the next subscriber on its side."
     return {"title": "Next subscriber, by position", "columns": columns, "rows": rows, "note": note}
 

@@ -92,7 +92,7 @@
     }),
     layers: () => ({
       title: 'It healed layer by layer.',
-      text: 'Four rows of the timeline each show a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong. The layers heal at the same time, so a higher layer can finish first.',
+      text: 'Four rows of the timeline each show a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong. No layer waits for another, so a higher layer can finish first.',
       action: 'Next',
       next,
     }),
