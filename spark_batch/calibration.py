@@ -11,9 +11,9 @@ from spark_batch.worker_state import load_code
 
 CHUNK_S = 6.0
 """Duration of an ordinary chunk: Spark's overhead is small, and little is lost when a worker dies."""
-FIRST_CHUNK_S = 0.4
+FIRST_CHUNK_S = 0.2
 """Duration of a first chunk, so that results come soon."""
-CALIBRATION_S = 0.4
+CALIBRATION_S = 0.2
 LONG_RUN_S = 20.0
 """Loading code never takes so long."""
 MAX_CHUNK_RUNS = 50_000
@@ -43,7 +43,7 @@ def calibrate(
     on_progress: Callable[[str], None] = lambda text: None,
     cancelled: Callable[[], bool] = lambda: False,
 ) -> Calibration:
-    """Measure the first run, the last one and some between, for about half a second in all."""
+    """Measure the first run, the last one and some between, for about a quarter of a second in all."""
     load_code(sweep, lambda title: on_progress(f"compiling {title}"))
     on_progress("trying some runs")
     player, seconds = Player(sweep), list[float]()

@@ -146,6 +146,12 @@ class Session:
                         hosts.add(str(task.host()))
         return hosts
 
+    def compile_queries(self, compiled: bool) -> None:
+        """Have Spark compile the next queries, or interpret them, which is faster for few rows."""
+        if self.configurable:
+            self.spark.conf.set("spark.sql.codegen.factoryMode", "FALLBACK" if compiled else "NO_CODEGEN")
+            self.spark.conf.set("spark.sql.codegen.wholeStage", "true" if compiled else "false")
+
     def warm_up(self, document: str = "") -> None:
         """Load a sweep's code on every slot. Without a sweep, load Spark's code for statistics."""
         import pyarrow as pa
@@ -154,6 +160,7 @@ class Session:
         from spark_batch.tasks import warm_up_task
 
         count = self.slots
+        self.compile_queries(False)
         slots = self.spark.range(0, count, 1, count)
         slots.mapInArrow(warm_up_task(document), "id long").collect()
         if not document:

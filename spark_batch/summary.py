@@ -19,9 +19,9 @@ from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.folder import FORMAT
 from engine.sweeps.rows import row_columns
-from spark_batch.chunks import read_runs, to_parquet
+from spark_batch.chunks import arrow_schema, read_runs, to_parquet
 from spark_batch.session import Session
-from spark_batch.statistics import PAIR_COLUMNS, POINT_COLUMNS, by_point, differences
+from spark_batch.statistics import MIN_FOR_QUANTILES, PAIR_COLUMNS, POINT_COLUMNS, by_point, differences
 from spark_batch.upload import is_lost, upload
 
 if TYPE_CHECKING:
@@ -59,6 +59,21 @@ def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataF
     schema = ", ".join(f"`{name}` {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
     literal = (re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path)) for path in paths)  # Spark reads patterns
     return spark.read.schema(schema).parquet(*literal, recursiveFileLookup=True)
+
+
+def _by_point(sweep: Sweep, rows: DataFrame, done: int) -> DataFrame:
+    from pyspark.sql import functions as f
+
+    axes = [c.path for c in sweep.columns]
+    table = by_point(rows, list(sweep.metrics), axes, single_partition=done < SINGLE_TASK_ROWS, sweep=sweep)
+    return table.withColumn("engine", f.lit(ENGINE_VERSION))
+
+
+def rehearse(session: Session, sweep: Sweep) -> pa.Table:
+    """The sweep's statistics of placeholder rows. Java needs about half as long for a query that it has run before."""
+    values = pa.array([0, 1] * MIN_FOR_QUANTILES)
+    table = pa.table({field.name: values.cast(field.type) for field in arrow_schema(sweep)})
+    return _by_point(sweep, session.spark.createDataFrame(table).coalesce(1), len(values)).toArrow()
 
 
 class Summaries:
@@ -101,7 +116,7 @@ class Summaries:
             try:
                 if not self.metrics or (rows := self._upload(finished, points, done)) is None:
                     return None, []
-                table = self._run(self._by_point(rows, done).toArrow)
+                table = self._run(_by_point(self.sweep, rows, done).toArrow)
                 return table, self._differences(rows, done) if pairs else []
             except Exception as error:
                 if uploads == UPLOADS or not is_lost(error):
@@ -116,20 +131,8 @@ class Summaries:
         names = ("point_a", "point_b", "metric", *PAIR_COLUMNS)
         return [{name: _json_value(row[name]) for name in names} for row in self._run(table.collect)]
 
-    def _by_point(self, rows: DataFrame, done: int) -> DataFrame:
-        from pyspark.sql import functions as f
-
-        axes = [c.path for c in self.sweep.columns]
-        table = by_point(rows, self.metrics, axes, single_partition=done < SINGLE_TASK_ROWS, sweep=self.sweep)
-        return table.withColumn("engine", f.lit(ENGINE_VERSION))
-
     def _configure(self, done: int) -> None:
-        """Compile queries only for many rows."""
-        if not self.session.configurable:
-            return
-        few, conf = done < UNCOMPILED_ROWS, self.session.spark.conf
-        conf.set("spark.sql.codegen.factoryMode", "NO_CODEGEN" if few else "FALLBACK")
-        conf.set("spark.sql.codegen.wholeStage", "false" if few else "true")
+        self.session.compile_queries(done >= UNCOMPILED_ROWS)
 
     def write_partial(self, done: int, failed: int, *, pairs: bool = True) -> bool:
         """Write summary.json for the finished rows. Without paired differences it is faster. False if there are no rows."""

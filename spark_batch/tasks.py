@@ -91,10 +91,13 @@ def warm_up_task(document: str) -> Task:
         from contextlib import suppress
 
         with suppress(ImportError):
-            import spark_batch.chunks  # noqa: F401
+            import pyarrow as pa
+
+            from spark_batch.chunks import to_parquet
             from spark_batch.plugins import adopt
             from spark_batch.worker_state import load_code, parse_sweep
 
+            to_parquet(pa.table({"run": [0]}))  # pyarrow imports pandas for its first table
             if document:
                 adopt(plugins)
                 load_code(parse_sweep(document))

@@ -35,6 +35,7 @@ from spark_batch.errors import Cancelled, reason, without_tokens
 from spark_batch.job import Job
 from spark_batch.progress import Progress
 from spark_batch.session import Session, connect
+from spark_batch.summary import rehearse
 from spark_batch.worker_state import load_code, parse_sweep
 
 REPORT_INTERVAL_S = 0.5
@@ -86,7 +87,9 @@ class Worker:
             with suppress(Exception):  # the sweep will report the same error
                 self.session.warm_up(document)
                 if document:  # the driver tries some runs before it plans the chunks
-                    load_code(parse_sweep(document))
+                    sweep = load_code(parse_sweep(document))
+                    if not self._jobs:
+                        rehearse(self.session, sweep)
 
         self.session.thread(work, "warm up").start()
 

@@ -13,7 +13,7 @@ from spark_batch.chunks import to_table, write
 from spark_batch.statistics import by_point
 from spark_batch.summary import Summaries
 from tests.known_rows import NAMES, ROWS, SWEEP, expected
-from tests.spark_batch.support import folder
+from tests.spark_batch.support import folder, sweep
 
 
 def test_the_worst_and_the_unhealed_runs_of_every_metric(session, tmp_path):
@@ -63,3 +63,10 @@ def test_intervals_are_those_of_students_table(session):
     assert single.ci95_high is None
     found = {row.n: (row.ci95_high - row.mean) * math.sqrt(row.n) / row.sd for row in others}
     assert found == pytest.approx(table, abs=5e-5)
+
+
+def test_the_rehearsal_computes_every_statistic_of_the_sweep(session):
+    small = sweep()
+    rows = summaries.rehearse(session, small).to_pylist()
+    assert [(row["point"], row["metric"]) for row in rows] == [(p, m) for p in (0, 1) for m in small.metrics]
+    assert all(row["q"] == [row["point"]] * 101 for row in rows)
