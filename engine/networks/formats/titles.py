@@ -243,8 +243,8 @@ def is_neighbour(title: str) -> bool:
 
 
 def is_percent(title: str) -> bool:
-    """Whether the name says that the values are percentages. R writes `(%)` as three dots."""
-    return re.search(r"%|pct|percent|\.\.\.$", title[:100].lower()) is not None
+    """Whether the name says that the values are percentages. R writes `loss (%)` with dots."""
+    return re.search(r"%|pct|percent|loss\.{3,}$", title[:100].lower()) is not None
 
 
 def meaning_of(title: str) -> str:

@@ -252,6 +252,7 @@ def test_statistics_below_a_table_are_no_nodes_unless_they_may_be_names(labels, 
     ("header", "a", "b"),
     [
         ("lat_deg,lat_min,lat_sec,lon_deg,lon_min,lon_sec", "-0,0,36,11,59,24", "0,0,36,12,0,36"),
+        ("lat,lat_min,lon,lon_min", "-0.0,0.6,11.0,59.4", "0.0,0.6,12.0,0.6"),
         ("lat,min,,lon,min,", "0,0.6,S,11,59.4,E", "0,0.6,N,12,0.6,E"),
         ("lat,lat_min,lon,lon_min", "-0.01,-1,11.99,11", "0.01,-1,12.01,11"),
     ],
@@ -280,6 +281,8 @@ def test_times_in_the_spellings_of_other_programs_keep_their_length(data, same):
 
 def test_the_dots_that_r_writes_for_a_percent_sign_mean_percent():
     assert ratios(opened("from,to,Packet.loss....\na,b,0.5\nb,c,1\n"))["b", "c"] == 0.99
+    assert ratios(opened("from,to,PDR....\na,b,0.9\nb,c,1\n"))["a", "b"] == 0.9  # from `PDR [-]`
+    assert ratios(opened("from,to,Sent....,Received....\na,b,10,9\nb,c,10,10\n"))["a", "b"] == 0.9
 
 
 def test_durations_that_pandas_writes_into_a_workbook_need_their_unit():

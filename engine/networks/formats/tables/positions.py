@@ -35,6 +35,7 @@ _FINER = (  # a unit, alone or after the name of an axis
     re.compile(r"(?i)((lat|lo?n)[a-z]*)?[\W_]*(min(ute[sn]?)?|['′])\W*"),
     re.compile(r"(?i)((lat|lo?n)[a-z]*)?[\W_]*(se[ck](onds?|unden)?|[\"″])\W*"),
 )
+_WHOLE = re.compile(r"[+-]?\d+(\.0)?")
 _THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
 
 
@@ -194,7 +195,7 @@ def _metres(table: Table, row: Row, column: int, scale: float) -> float:
 @once
 def _finer_columns(table: Table, *degrees: int) -> dict[int, range]:
     """For the columns of whole degrees, the columns of minutes and perhaps of seconds that follow on both axes."""
-    are_whole = (c.lstrip("+-").isdigit() or c in MISSING for k in degrees for c in cells_of(table, k))
+    are_whole = (_WHOLE.fullmatch(c) or c in MISSING for k in degrees for c in cells_of(table, k))
     count = 0
     for name in _FINER if all(are_whole) else ():
         if not all(name.fullmatch(table.title(k + count + 1)) for k in degrees):

@@ -254,7 +254,7 @@ def _read_sightings(content: Content) -> NetworkFile:
         moments = defaultdict(list)
         for t, a, b, ratio in measured:
             moments[t, a, b].append(ratio)
-        if rows.has_ratios and len(moments) < len(measured):
+        if rows.has_ratios and "state" not in rows.columns and len(moments) < len(measured):
             measured = [(*moment, round(fmean(ratios), 12)) for moment, ratios in moments.items()]
             note = "the delivery ratios of several rows for the same direction and time were averaged"
             rows.recording.draft.notes.append(note)
