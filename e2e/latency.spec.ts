@@ -48,11 +48,7 @@ test('a click is visible in the picture @slow', async ({ page }) => {
 
   const inspector = page.getByLabel('Inspector')
   for (let i = 0; i < CLICKS; i++) {
-    const box = await inspector
-      .getByRole('menuitem', { name: i % 2 ? 'Switch on' : 'Switch off', exact: true })
-      .boundingBox()
-    if (!box) throw new Error('the action is not there')
-    await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2)
+    await inspector.getByRole('menuitem', { name: i % 2 ? 'Switch on' : 'Switch off', exact: true }).click()
     await page.waitForFunction(
       (n) => (window as unknown as { clickTimes: number[] }).clickTimes.length > n,
       i,
