@@ -62,7 +62,8 @@ def test_a_faulty_count_does_not_hide_the_other_counts():
     assert links(opened(text.format("10,"))) == "a~b b~d"
     found = opened(text.format("#REF!,1"))
     assert (links(found), ratios(found)["b", "d"]) == ("a~b b~d", 0.5)
-    assert any("not a number, give no delivery ratio: line 2" in note for note in found.network.notes)
+    note = "rows in which nothing was sent, or a count is not a number, give no delivery ratio: line 2"
+    assert note in found.network.notes
 
 
 @pytest.mark.parametrize("time", [[], ["time"]])
@@ -70,7 +71,8 @@ def test_a_word_among_counts_is_reported(time):
     rows = ([0] * len(time) + [row] for row in ("a,b,10,4", "b,c,10,timeout", "c,d,10,0"))
     found = opened(as_csv([*time, "src,dst,sent,received"], *rows))
     assert (links(found), ratios(found)["a", "b"]) == ("a~b" if time else "a~b b~c", 0.4)
-    assert any("not a number, give no delivery ratio: line 3" in note for note in found.network.notes)
+    note = "rows in which nothing was sent, or a count is not a number, give no delivery ratio: line 3"
+    assert note in found.network.notes
 
 
 def test_counts_that_disagree_are_reported():
