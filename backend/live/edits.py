@@ -74,9 +74,9 @@ async def fork(session: Session) -> int:
 
 
 async def _fork_of_run(session: Session) -> Run:
-    """What is shown, as a run of the document as it was then, and after the rest of this moment.
+    """A copy of the shown run, with the document as it was then, advanced to the end of the shown moment.
 
-    A single step may show the moment before some of its commands. The fork does not have these commands.
+    After a single step, some commands of this moment may still lie ahead. The copy leaves them out.
     """
     run = session.run
     events = run.scenario.events[: commands_given(run, session.main.shared.first_command)]

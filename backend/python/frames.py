@@ -233,5 +233,5 @@ def _cells(frame: Any) -> list[list[Any]]:
     return list(map(list, zip(*columns, strict=True)))
 
 
-def _cell(value: Any, unit_s: float = 1.0) -> Any:
+def _cell(value: Any, unit_s: float) -> Any:
     return value.total_seconds() / unit_s if isinstance(value, timedelta) else builtin(value)

@@ -83,7 +83,7 @@ class Node:
         self._inbox: deque[Message] = deque()
         self._has_mail, self._has_progressed = asyncio.Event(), asyncio.Event()
         self._topics: Topics | None = None
-        self._is_open, self._has_published, self._published = False, False, 0
+        self._is_open, self._needs_routes, self._published = False, False, 0
 
     async def __aenter__(self) -> Self:
         if self._is_open:
@@ -124,7 +124,7 @@ class Node:
         A node that has published with QoS 1 first runs for `ROUTES_S`, unless an exception stops it.
         """
         try:
-            if self._has_published and not any(error):
+            if self._needs_routes and not any(error):
                 await asyncio.sleep(self._started_s + ROUTES_S - self.context.time())
                 if not self._link.neighbours:
                     log.warning(
@@ -174,7 +174,7 @@ class Node:
             ) from None
         topics.check(topic, data, qos)
         (await self.ready_to_publish(qos)).publish(topic, data, int(qos), retain)
-        self._has_published |= qos == 1
+        self._needs_routes |= qos == 1
 
     async def ready_to_publish(self, qos: int) -> Topics:
         """The layer that takes a message, as soon as it has room."""

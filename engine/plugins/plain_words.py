@@ -276,7 +276,7 @@ def _value(expression: ast.expr, frame: FrameType) -> Any:
 
 
 def _is_for_another_node(at: TracebackType) -> bool:
-    """Whether a rule has passed something else than its own `v` to a method of `net`."""
+    """Whether a rule has passed a value other than its own `v` to a method of `net`."""
     own, called = at.tb_frame.f_locals.get("v"), at.tb_next
     return own is not None and called is not None and called.tb_frame.f_locals.get("v", own) != own
 

@@ -33,7 +33,7 @@ Columns = dict[str, int]
 
 
 def without_odd_ratios(table: Table) -> Table:
-    """The table with empty cells in place of a few entries such as `-1` or `timeout` among named ratios."""
+    """The table in which invalid ratios, such as `-1` or `timeout`, are empty if at least half are valid."""
     for k, title in _free_titles(table, {}).items():
         cells = (
             cells_of(table, k) if is_delivery_ratio(title) or is_loss(title) or is_ratio_back(title) else []
@@ -88,7 +88,7 @@ def measures_in(table: Table, used: Columns) -> list[Columns]:
 
 
 def _differ(table: Table, counts: Columns, named: Columns) -> bool:
-    """Whether counts contradict a column of shares by more than rounding explains, as if its 1 means 1 %."""
+    """Whether the counts and the named column differ by more than rounding to one decimal explains."""
     shares = zip(_counted_shares(table, counts), shares_in(table, *next(iter(named.items()))), strict=True)
     return any(abs(a - b) > 0.051 for a, b in shares)
 

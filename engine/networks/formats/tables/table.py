@@ -14,7 +14,7 @@ from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
 
 _COUNT = re.compile(rf"\(?\d+ {COUNTED}\)?", re.IGNORECASE)
-_STATISTICS = (  # labels that may also be names, and count only if the other label stands near them
+_STATISTICS = (  # the first label may be a name, and is a statistic only if the second label is near it
     (r"sd|std\.? ?(dev\.?)?|stdev|standard deviation|var(iance)?|sem", r"mean|average|avg|median"),
     (r"min(imum)?", r"max(imum)?"),
     (r"max(imum)?", r"min(imum)?"),
