@@ -57,8 +57,9 @@ def _are_paths(content: Content, lines: list[list[float]], size: int) -> bool:
         all(line[k] == 0 for k, line in enumerate(lines)) or {v for line in lines for v in line} <= {0, 1}
     ):
         return False
-    starts = {line[0] for line in lines}
-    begin_like_ids = len(lines) > 1 and (len(starts) == len(lines) or min(starts) > 0)
+    starts, widths = {line[0] for line in lines}, set(map(len, lines))
+    may_be_contacts = min(starts) > 0 and len(widths) == 1 and (len(starts) > 1 or widths == {2 * size})
+    begin_like_ids = len(lines) > 1 and (len(starts) == len(lines) or may_be_contacts)
     return not (begin_like_ids and all(v.is_integer() for line in lines for v in line))
 
 

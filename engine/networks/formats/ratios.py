@@ -163,6 +163,13 @@ def has_shares(table: Table, k: int) -> bool:
     return is_named and any(0 < level < 1 for level in _levels(table, k))
 
 
+def may_be_directed(table: Table) -> bool:
+    """Whether a column may give the two directions of a link different ratios or times."""
+    columns = range(len(table.titles[:MOST_COLUMNS]))
+    has_measures = any(measures_in(without_odd_ratios(table), {}))
+    return has_measures or any(has_shares(table, k) or table.has_times(k) for k in columns)
+
+
 def ratios_in(table: Table, used: Columns) -> list[float | None]:
     """The delivery ratio of each row: 1 without such columns, None if the value is missing or a count is no number.
 
@@ -256,7 +263,8 @@ def unused_measures(table: Table, used: Columns) -> list[str]:
     taken = {k for role, k in used.items() if role != "state"}
     for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
         is_untitled = not title and any(0 < level < 1 for level in _levels(table, k))
-        if k not in taken and (is_loss(title) or is_untitled or has_shares(table, k)):
+        is_named = is_loss(title) or is_delivery_ratio(title)
+        if k not in taken and (is_named or is_untitled or has_shares(table, k)):
             if not all(0 <= share <= 1 for share in shares_in(table, "loss", k)):
                 advice = "add % to its name, and keep its values between 0 and 100"
                 return [f"the links lose nothing; if {table.title(k)} is a percentage of frames, {advice}"]

@@ -20,6 +20,7 @@ _STATED = re.compile(r"\b(?:time\w*+|zeit\w*+|t|ts)[^\w\n]++(?:(?:are|is|given|i
 _DATES = ("date", "day", "datum", "tag", "fecha", "utcdate", "gpsdate", "localdate")
 _SINCE_1970 = {"milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
 _SERIAL_DAYS = 32_874, 54_789  # the years 1990 to 2049
+_TICKS_PER_S = 1_000_000  # of a clock that writes decimal seconds
 _DOTTED = re.compile(r"(\d\d)\.(\d\d)\.(\d{4})(.*)")
 _COMPACT_DATE = re.compile(r"(19|20)\d\d(0[1-9]|1[0-2])(0[1-9]|[12]\d|3[01])")
 _CLOCK = re.compile(r"(?:(\d{1,5}) days?,? )?(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d{1,9})?)", re.ASCII)
@@ -84,7 +85,7 @@ def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], note
     title = title_with_unit(table, columns["time"], notes) if parse is number_in else ""
     scale = _scale(table, title, first, notes) if parse is number_in else 1.0
     if parse is number_in and not unit_in(title):
-        _check_serial_days(table, columns["time"], cells, times)
+        _check_serial_days(table, columns["time"], times, _TICKS_PER_S)
     if parse is number_in and first * scale <= MAX_TIME_S:
         return [t * scale for t in times]
     notes.append(f"second 0 is the earliest time, {cells[times.index(first)]}")
@@ -105,7 +106,7 @@ def durations_in(table: Table, column: int, start: int) -> list[float]:
             raise ScenarioError(table.where(row), cell[:60], "0 or more seconds", "not a duration")
         durations.append(seconds)
     if not unit and table.sheet:
-        _check_serial_days(table, column, table.column(column), durations)
+        _check_serial_days(table, column, durations, 1)
     return durations
 
 
@@ -122,12 +123,20 @@ def _days(table: Table, column: int) -> list[float]:
     return days
 
 
-def _check_serial_days(table: Table, column: int, cells: list[str], times: list[float]) -> None:
-    """Raises ScenarioError where the numbers may be days, in which a spreadsheet counts dates and durations."""
+def _check_serial_days(table: Table, column: int, times: list[float], ticks_per_s: int) -> None:
+    """Raises ScenarioError where the numbers may be days, in which a spreadsheet counts dates and durations.
+
+    Small numbers are taken for seconds if they are whole ticks, or frames of a video that would be no whole hours.
+    """
+
+    def are_whole(factor: int) -> bool:
+        return all(abs(t * factor - round(t * factor)) < 1e-9 * factor for t in times)
+
+    cells = table.column(column)
     is_fine = any(re.search(r"[.,]\d{4}", cell) for cell in cells) or max(times) - min(times) < 1
     are_dates = is_fine and all(_SERIAL_DAYS[0] <= t < _SERIAL_DAYS[1] for t in times)
-    are_fractions = table.sheet and max(times) < 400 and any(abs(t - round(t, 6)) > 1e-9 for t in times)
-    are_fractions = are_fractions and all(abs(t * DAY_S - round(t * DAY_S)) < 1e-4 for t in times)
+    are_fractions = table.sheet and all(abs(t) < 400 for t in times) and are_whole(DAY_S)
+    are_fractions = are_fractions and not are_whole(ticks_per_s) and (are_whole(24) or not are_whole(60))
     if are_fractions or (are_dates and 0 < max(times) - min(times) < 400):
         title = table.title(column)
         allowed = f'the column name "{title} (d)" for days, or "{title} (s)" for seconds'

@@ -244,7 +244,8 @@ def test_ratios_with_deviations_are_read_in_both_directions():
     [("mean std", ""), ("Average SD Min Max", ""), ("min max", ""), ("Max", "Max"), ("SD Total", "SD")],
 )
 def test_statistics_below_a_table_are_no_nodes_unless_they_may_be_names(labels, nodes):
-    footer = "".join(f"{label},{k},7\n" for k, label in enumerate(labels.split()))
+    values = {"min": "0,0", "max": "10,0"}
+    footer = "".join(f"{label},{values.get(label.lower(), '5,7')}\n" for label in labels.split())
     assert [*places("id,x,y\na,0,0\nb,10,0\n" + footer)] == ["a", "b", *nodes.split()]
 
 
@@ -304,6 +305,52 @@ def test_the_contact_log_of_one_device_is_no_movement_file():
 def test_the_receiver_may_come_first(names):
     found = ratios(opened(f"{names},pdr\nb,a,0.9\na,b,0.2\nc,b,0.8\nb,c,0.5\n"))
     assert (found["a", "b"], found["b", "a"]) == (0.9, 0.2)
+
+
+def test_the_receiver_may_come_first_in_a_table_with_times():
+    found = ratios(opened("time,dst_mac,src_mac,pdr\n0,b,a,0.9\n0,a,b,0.2\n5,b,a,0.8\n"))
+    assert found == {("a", "b"): 0.9, ("b", "a"): 0.2}
+
+
+def test_nodes_keep_the_order_of_the_columns_where_directions_do_not_matter():
+    nodes = opened("dst_mac,src_mac,rssi\nb,a,-70\nc,b,-60\na,c,-65\n").network.topology.nodes
+    assert [node.id for node in nodes] == [*"bac"]
+
+
+def test_min_and_max_are_names_unless_they_have_the_extreme_values():
+    assert [*places("id,x,y\nAnn,0,0\nBo,10,0\nMin,5,5\nMax,20,3\n")] == ["Ann", "Bo", "Min", "Max"]
+
+
+def test_ratios_on_an_unknown_scale_get_advice_that_works():
+    text = "src,dst,pdr\na,b,90\nb,c,80\nc,d,255\n"
+    assert any("lose nothing; if pdr is a percentage" in note for note in opened(text).network.notes)
+    assert ratios(opened(text.replace("pdr", "pdr (%)")))["a", "b"] == 0.9
+
+
+@pytest.mark.parametrize("rate", [4, 15, 25, 30, 60])
+def test_the_frames_of_a_video_are_no_fractions_of_days(rate):
+    found = opened(workbook([["time", "id", "x", "y"], *([k / rate, "a", k * k, 0] for k in range(4))]))
+    assert found.mobility.paths["a"][-1] == pytest.approx((3 / rate, 9, 0))
+
+
+@pytest.mark.parametrize("hours", range(1, 24))
+def test_hours_that_pandas_writes_as_days_are_never_read_as_seconds(hours):
+    with pytest.raises(ScenarioError, match=r"duration \(d\)"):
+        opened(workbook([["src", "dst", "start", "duration"], ["a", "b", 0, hours / 24]]))
+
+
+@pytest.mark.parametrize("second", ["10 70 80 25 90 80", "10 70 80 25 90 80 40 90 5"])
+def test_paths_of_whole_numbers_may_begin_late(second):
+    found = opened(f"10 50 60 20 55 60 30 55 90\n{second}\n", "walk.txt")
+    assert found.mobility.paths["0"][-1] == (30, 55, 90)
+
+
+def test_coordinates_that_are_equal_by_chance_are_no_contacts():
+    assert places("1,318,253\n2,210,119\n3,304,330\n4,417,299\n5,264,417\n")["5"] == (264, 417)
+
+
+def test_a_first_link_from_0_to_1_that_stands_apart_gets_a_note():
+    assert any("--header 1" in note for note in opened("0 1\n10 11\n11 12\n12 10\n").network.notes)
 
 
 def test_counts_that_contradict_a_loss_are_a_question():

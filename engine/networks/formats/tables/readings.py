@@ -12,6 +12,7 @@ from engine.networks.formats.cells import are_alike, listed_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import DATA, Table, has_neighbours, roles_at
+from engine.networks.formats.ratios import may_be_directed
 from engine.networks.formats.tables import evidence
 from engine.networks.formats.tables.adjacency import are_lists, blocks_in, lists_in
 from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS, NAMES, Ends, first_end
@@ -61,7 +62,8 @@ def _links(ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Reading:
     """The edge list between two columns. A doubt lowers its fit."""
     if fit > Fit.DOUBTFUL and (doubt := doubt or evidence.odd_end(ends.table, ends)):
         fit = Fit.DOUBTFUL
-    is_back = ends.table.titles[2:] and is_receiver_first(*map(ends.table.title, ends.at))
+    # The order of the ends also numbers the nodes, so it changes only where a direction can matter.
+    is_back = is_receiver_first(*map(ends.table.title, ends.at)) and may_be_directed(ends.table)
     a, b = ends.at[::-1] if is_back else ends.at
     columns = roles_at(source=a, target=b) if ends.table.titles or ends.at != (0, 1) else ()
     return Reading("edgelist", fit, columns, doubt=doubt)

@@ -14,11 +14,7 @@ from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
 
 _COUNT = re.compile(rf"\(?\d+ {COUNTED}\)?", re.IGNORECASE)
-_STATISTICS = (  # the first label may be a name, and is a statistic only if the second label is near it
-    (r"sd|std\.? ?(dev\.?)?|stdev|standard deviation|var(iance)?|sem", r"mean|average|avg|median"),
-    (r"min(imum)?", r"max(imum)?"),
-    (r"max(imum)?", r"min(imum)?"),
-)
+_SPREAD = re.compile(r"sd|std\.? ?(dev\.?)?|stdev|standard deviation|var(iance)?|sem")
 MOST_FOOTERS = 8
 keep_names(__name__, "engine.networks.formats.tables.header", "MOST_CAPTIONS")
 
@@ -124,16 +120,32 @@ def _are_sums(cells: list[str]) -> bool:
     return all(number_in(cell.partition(BLANK)[0]) is not None or cell.startswith("=") for cell in cells)
 
 
+def _statistics(table: Table) -> list[list[str]]:
+    """The last rows with labels that may also be names: `SD` beside a mean, and `Min` and `Max` if their values fit."""
+    last = {re.sub(r"(imum)?:?$", "", row.cells[0].lower()): row.cells for row in table.rows[-MOST_FOOTERS:]}
+    has_mean = not last.keys().isdisjoint(("mean", "average", "avg", "median"))
+    found = [cells for label, cells in last.items() if has_mean and _SPREAD.fullmatch(label)]
+    extremes = [last["min"], last["max"]] if {"min", "max"} <= last.keys() else []
+    for k, cells in enumerate([*zip(*extremes, strict=False)][:20]):
+        others = (
+            r.cells for r in table.rows if r.cells not in found + extremes and not names_total(r.cells[0])
+        )
+        values = [n for row in others for n in map(number_in, row[k : k + 1]) if n is not None]
+        bounds = zip(map(number_in, cells), (min(values), max(values)), strict=True) if values else ()
+        if any(stated is not None and abs(stated - real) > 0.5 for stated, real in bounds):  # perhaps rounded
+            return found
+    return found + extremes
+
+
 def _cut_end(table: Table) -> None:
     """Leaves out totals and remarks below the table."""
     cut: list[Row] = []
-    labels = [row.cells[0].lower().rstrip(":") for row in table.rows[-MOST_FOOTERS:]]
-    known = [label for label, other in _STATISTICS if any(re.fullmatch(other, cell) for cell in labels)]
+    statistics = _statistics(table)
     while len(table.rows) > 1 and len(cut) < MOST_FOOTERS:
         cells = table.rows[-1].cells
         first, *others = [cell for cell in cells if cell.strip()] or [""]
         is_count = _COUNT.fullmatch(BLANK.join([first, *others]))
-        is_total = TOTAL.fullmatch(first) or any(re.fullmatch(f"(?i)({label}):?", first) for label in known)
+        is_total = TOTAL.fullmatch(first) or cells in statistics
         word = cells[-1] if is_count else first if is_total and _are_sums(others) else None
         is_remark = table.titles and not others and first.count(BLANK) >= (1 if len(cells) == 1 else 3)
         if not is_remark and (word is None or any(word in row.cells for row in table.rows[:-1])):

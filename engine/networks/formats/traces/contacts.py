@@ -33,6 +33,7 @@ from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.times import date_column, durations_in, seconds_in, time_column, title_with_unit
 from engine.networks.formats.titles import (
     are_paired,
+    is_receiver_first,
     is_time,
     meaning_of,
     pairs_of,
@@ -83,7 +84,9 @@ def _named(content: Content, table: Table, roles: Columns) -> Columns | None:
     if content.columns:
         return found if len(found) == len(roles) else None
     others = ["" if k in found.values() else title for k, title in enumerate(table.titles)]
-    paired = ((k, k + 1) for k in range(len(others)) if are_paired(others[k : k + 2]))
+    adjacent = pairwise(range(len(others)))
+    directed = ((b, a) if is_receiver_first(others[a], others[b]) else (a, b) for a, b in adjacent)
+    paired = ((a, b) for a, b in directed if are_paired((others[a], others[b])))
     found |= dict(
         zip(("source", "target"), next(iter(pairs_of(others)), None) or next(paired, ()), strict=False)
     )
@@ -130,7 +133,8 @@ def _are_sightings(table: Table) -> bool:
     is_index = table.divider == "," and times[:1] == [0] and first_end(table)  # as pandas writes it
     is_index = is_index and len({*zip(table.column(1), table.column(2), strict=True)}) == len(times)
     goes_on = len(set(times)) > 1 and sorted(times) == times and not is_index
-    return goes_on and _overlap(table, 1, 2) > 2 * _overlap(table, 0, 1)
+    by_chance = 0.15 if table.is_counted(0) else 0  # the coordinates of numbered nodes share a few values
+    return goes_on and _overlap(table, 1, 2) > max(by_chance, 2 * _overlap(table, 0, 1))
 
 
 def _are_intervals(table: Table) -> bool:
