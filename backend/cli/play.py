@@ -192,7 +192,8 @@ def read_scenario(
         print_reading(given.shown, loaded.read_as)
         print_notes(loaded.notes)
         if scenario is None:
-            scenario = proposed_scenario(loaded.topology, loaded.mobility)
+            has_ratios = loaded.format == "edgelist" and bool(getattr(loaded.topology, "quality", None))
+            scenario = proposed_scenario(loaded.topology, loaded.mobility, measured=has_ratios)
         else:
             moves = loaded.mobility or scenario.mobility
             scenario = scenario.model_copy(update={"topology": loaded.topology, "mobility": moves})

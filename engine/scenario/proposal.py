@@ -28,14 +28,16 @@ def proposed_workload(nodes: int) -> Workload:
     )
 
 
-def proposed_scenario(topology: Topology, mobility: Trace | None = None) -> Scenario:
-    """A run of five minutes with PSVR 2 on an ideal radio. If a trace gives the links losses, the radio retransmits."""
+def proposed_scenario(
+    topology: Topology, mobility: Trace | None = None, *, measured: bool = False
+) -> Scenario:
+    """A run of five minutes with PSVR 2 on an ideal radio, or on the radio `measured` on request and for a lossy trace."""
     network = topology.build(1, drawn=False)
     return Scenario(
         version=1,
         topology=topology,
         radio=Measured(kind="measured", delay_s=0.12)
-        if network.has_lossy_trace
+        if measured or network.has_lossy_trace
         else IdealRadio(delay_s=0.12),
         mobility=mobility or Static(),
         protocol=ProtocolChoice(name=PROTOCOL),

@@ -43,8 +43,8 @@ FLAGS = dict.fromkeys(("yes", "on", "y", "true", "ja", "wahr"), 1.0) | dict.from
 STATES = FLAGS | {
     word: level
     for level, words in (
-        (1.0, "up ok active connected connect enabled online alive"),
-        (0.0, "down failed broken dead inactive disconnected disconnect disabled offline"),
+        (1.0, "up ok active connected connect enabled online alive add added"),
+        (0.0, "down failed broken dead inactive disconnected disconnect disabled offline remove removed"),
     )
     for word in words.split()
 }

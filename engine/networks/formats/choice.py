@@ -11,11 +11,13 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import IntEnum
 from functools import cached_property
-from itertools import islice
+from itertools import islice, pairwise
+from math import inf
 from typing import Generic, NamedTuple, Protocol, TypeVar
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
+from engine.networks.explicit import Explicit
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, UnclearFormat
 
@@ -281,6 +283,18 @@ def _question(
     return Question(content.name, first_line, problem, candidates, "")
 
 
+def _first_link(topology: Explicit) -> str:
+    """When and how well the first link works, which tells candidates with the same links apart."""
+    if topology.trace is None:
+        return "".join(f" delivers {there * 100:.0f} %" for there, _ in (topology.quality or ())[:1] if there)
+    history = topology.trace.ratios[0]
+    for (start, *ratios), (end, _, _) in pairwise([*history, (inf, 0, 0)]):
+        if share := ratios[0] or ratios[1]:
+            period = f" from {start:g} s" + (f" to {end:g} s" if end < inf else " onwards")
+            return f" delivers {share * 100:.0f} %" * (share < 1) + period
+    return ""
+
+
 def _candidate(attempt: _Attempt[T], result: T) -> Candidate:
     content, topology = attempt.content, result.network.topology
     count = len(topology.nodes)
@@ -292,6 +306,7 @@ def _candidate(attempt: _Attempt[T], result: T) -> Candidate:
         size = f"{plural(count, 'node')} and {plural(len(topology.links), 'link')}"
         size += "" if topology.trace is None else " over time"
     items = [f"{a[:20]} – {b[:20]}" for a, b in islice(topology.links, 3)]
+    items[:1] = [first + _first_link(topology) for first in items[:1]]
     items = items or [node.id[:20] for node in islice(topology.nodes, 3)]
     sample = ", ".join(items) + (", …" if len(topology.links or topology.nodes) > len(items) else "")
     sheet = content.sheet if len(content.sheets) > 1 else ""

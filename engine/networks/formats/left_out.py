@@ -8,16 +8,17 @@ nodes are neighbours. A reading that uses the column is then a rival.
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from engine.networks.formats.cells import FLAGS, MISSING, MOMENT, STATES, listed_in, number_in
+from engine.networks.formats.cells import FLAGS, MISSING, STATES, listed_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import (
     Table,
+    are_intervals,
     cells_of,
     has_neighbours,
     level_in,
-    once,
     roles_at,
+    series_in,
     shares_in,
 )
 from engine.networks.formats.ratios import (
@@ -44,7 +45,7 @@ Pairs = Sequence[tuple[str, ...]]
 def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Reading]:
     """The readings, with the rivals of the likeliest edge lists and of the positions after each of these readings."""
     lists = sorted((r for r in readings if r.format == "edgelist"), key=lambda r: -r.fit)
-    likeliest = lists[:1] + [r for r in lists[1:2] if r.fit == Fit.BY_HEADER]
+    likeliest = lists[:1] + [r for r in lists[1:2] if r.fit and lists[0].fit == Fit.BY_HEADER]
     found: list[Reading] = []
     for reading in readings:
         table = table_of(content.chosen((), reading.header))
@@ -200,14 +201,14 @@ def _times(table: Table, pairs: Pairs, others: dict[int, str], used: Columns) ->
     if "time" in used:
         starts = series_in(table, used["time"])
         for k in (k for k, values in series.items() if others[k] or not set(values) <= {0, 1}):
-            yield from [{"end": k}] if _are_ends(starts, series[k]) else []
+            yield from [{"end": k}] if are_intervals(starts, series[k]) else []
             yield {"duration": k}
         return
     again = _repeats([tuple(sorted(pair)) for pair in pairs]) if len(series) > 1 else []
     for (j, starts), (k, values) in pairwise(series.items()):
         is_named, are_ends = (
             bool(others[j] and others[k]),
-            _are_ends(starts, values) and others[k] != "duration",
+            are_intervals(starts, values) and others[k] != "duration",
         )
         ends = values if are_ends else [a + b for a, b in zip(starts, values, strict=True)]
         is_series = all(starts[a] < starts[b] >= ends[a] for a, b in again) and len(set(starts)) > 1
@@ -223,19 +224,6 @@ def _times(table: Table, pairs: Pairs, others: dict[int, str], used: Columns) ->
         grows = bool(values) and len(again) > 3 and all(values[a] < values[b] for a, b in again)
         if is_time(table.title(k)) or (again and (table.has_times(k) or _goes_on(values) or grows)):
             yield {"time": k}
-
-
-@once
-def series_in(table: Table, k: int) -> list[float]:
-    """The numbers of a column, or the digits of its dates as numbers; nothing unless each row has such a value."""
-    cells = cells_of(table, k)
-    digits = {c: "".join(filter(str.isdigit, c))[:14] if MOMENT.fullmatch(c.upper()) else c for c in {*cells}}
-    numbers = {cell: n for cell, text in digits.items() if (n := number_in(text)) is not None and n >= 0}
-    return [numbers[cell] for cell in cells] if len(numbers) == len(digits) else []
-
-
-def _are_ends(starts: list[float], ends: list[float]) -> bool:
-    return len(starts) == len(ends) and starts != ends and all(map(float.__le__, starts, ends))
 
 
 def _goes_on(times: list[float]) -> bool:

@@ -259,6 +259,20 @@ def cells_of(table: Table, k: int) -> list[str]:
     return [row.cells[k].lower() if len(row.cells) > k else "" for row in table.rows]
 
 
+@once
+def series_in(table: Table, k: int) -> list[float]:
+    """The numbers of a column, or the digits of its dates as numbers; nothing unless each row has such a value."""
+    cells = cells_of(table, k)
+    digits = {c: "".join(filter(str.isdigit, c))[:14] if MOMENT.fullmatch(c.upper()) else c for c in {*cells}}
+    numbers = {cell: n for cell, text in digits.items() if (n := number_in(text)) is not None and n >= 0}
+    return [numbers[cell] for cell in cells] if len(numbers) == len(digits) else []
+
+
+def are_intervals(starts: list[float], ends: list[float]) -> bool:
+    """Whether two columns of numbers may be the starts and the ends of periods."""
+    return len(starts) == len(ends) and starts != ends and all(map(float.__le__, starts, ends))
+
+
 def level_in(cell: str) -> float | None:
     """The number in a cell, or the value of a word such as `up` or `no`. `0.9 ± 0.1` is 0.9."""
     return STATES.get(cell, number_in(cell.partition("±")[0].rstrip(" %")))

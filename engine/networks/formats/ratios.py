@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import compress
+from itertools import compress, cycle
 from math import inf, isnan, nan, prod
 from statistics import fmean
 
@@ -216,10 +216,11 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
     if "back" in used:
         rows, ends = rows * 2, [*ends, *(pair[::-1] for pair in ends)]
         ratios += ratios_in(table, used | {"pdr": used["back"]})
-    for pair, ratio in zip(ends, ratios, strict=True):
+    states = shares_in(table, "state", used["state"]) if "state" in used else [1.0]
+    for pair, ratio, state in zip(ends, ratios, cycle(states)):
         if ratio is not None and is_measured:
-            measured[tuple(pair)].append(ratio)
-    means = {pair: round(fmean(values), 12) or NEVER for pair, values in measured.items()}
+            measured[tuple(pair)] += [ratio] if state else []  # a row that is switched off is no measurement
+    means = {pair: round(fmean(values or [0]), 12) or NEVER for pair, values in measured.items()}
     for k, (row, pair, ratio) in enumerate(zip(rows, ends, ratios, strict=True)):
         is_second_half = k >= len(table.rows) and ratios[k - len(table.rows)]  # of a link that exists
         if len(pair) == 2 and ratio != 0 and not is_second_half:

@@ -115,6 +115,14 @@ def mistake(answer: tuple[int, str, str]) -> str:
     return err
 
 
+@pytest.mark.parametrize(("column", "radio"), [("pdr", "measured"), ("weight", "ideal")])
+def test_a_run_without_a_scenario_applies_the_ratios_of_a_table(call, tmp_path, column, radio):
+    table = tmp_path / "links.csv"
+    table.write_text(f"src,dst,{column}\na,b,0.9\nb,c,0.4\n")
+    _, out, _ = call("run", "--topology", str(table), "--until", "1")
+    assert json.loads(out)["scenario"]["radio"]["kind"] == radio
+
+
 def test_run_writes_the_report(call: Call, document: str) -> None:
     code, out, err = call("run", document)
     assert (code, err) == (0, "")

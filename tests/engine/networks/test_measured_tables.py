@@ -7,7 +7,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.networks.weak_links import NEVER
 from tests.engine.networks.random_tables import KNOWN_ENDS, link_rows
-from tests.engine.networks.test_table_readings import answers, changes, ids, links, opened, results
+from tests.engine.networks.test_table_readings import answers, changes, ids, links, opened, question, results
 
 MEASURES = {
     "pdr": lambda n: [n / 100],
@@ -234,3 +234,44 @@ def test_parents_lists_and_row_names():
     assert ids(opened("x\ty\nn0\t0.0\t0\nn1\t10.5\t1\n")) == ["n0", "n1"]
     file = opened("from\tto\tweight\n1\ta\tb\t2\n2\ta\tc\t3\n", columns=["-", "source", "target"])
     assert (links(file), "source = from, target = to" in file.network.read_as) == ("a~b a~c", True)
+
+
+@pytest.mark.parametrize("time", [str, lambda t: f"09:{t // 60:02}:{t % 60:02}"])
+@pytest.mark.parametrize("pairs", ["t1,r1 t2,r1 t1,r2", "p,q q,r r,p", "p,q r,s t,u", "1,11 2,11 1,12"])
+@pytest.mark.parametrize("periods", [[(0, 300), (120, 600), (900, 990)], [(0, 60), (60, 120), (120, 180)]])
+def test_times_below_from_and_to_are_offered_as_contacts(time, pairs, periods):
+    rows = list(zip(pairs.split(), periods, strict=True))
+    text = "tag,reader,from,to\n" + "".join(f"{pair},{time(a)},{time(b)}\n" for pair, (a, b) in rows)
+    truth = {
+        frozenset(pair.split(",")): [(0, 0, 0)] * (a > 0) + [(a, 1, 1), (b, 0, 0)] for pair, (a, b) in rows
+    }
+    assert truth in map(changes, answers(text).values())
+
+
+def test_a_missing_signal_strength_removes_only_its_own_sighting():
+    found = opened("time,src,dst,rssi\n0,a,b,-80\n20,a,c,\n", columns=["time", "source", "target", "state"])
+    assert changes(found) == {frozenset("ab"): [(0, 1, 1), (20, 0, 0)]}
+
+
+def test_a_row_that_is_switched_off_does_not_lower_the_mean_ratio():
+    text = "src,dst,pdr,valid\na,b,0.9,yes\na,b,0.8,no\nb,a,0.7,no\n"
+    found = opened(text, columns=["source", "target", "pdr", "state"])
+    assert ratios(found) == {("a", "b"): 0.9, ("b", "a"): 0}
+
+
+@pytest.mark.parametrize(
+    "text", ["time,a,b\n10:59:40,p,q\n11:00:00,p,q\n", "time,src,dst,action\n0,p,q,add\n40,p,q,remove\n"]
+)
+def test_logs_of_contacts_that_need_no_option(text):
+    assert changes(opened(text)) == {frozenset("pq"): [(0, 1, 1), (40, 0, 0)]}
+
+
+@pytest.mark.parametrize(
+    ("text", "samples"),
+    [
+        ("src,dst,pdr,prr\na,b,0.9,0.5\n", ["a – b delivers 90 %", "a – b delivers 50 %"]),
+        ("time,src,dst,event\n0,a,b,in\n30,a,b,out\n", ["a – b from 0 s to 30 s", "a – b from 30 s onwards"]),
+    ],
+)
+def test_candidates_with_the_same_links_show_how_they_differ(text, samples):
+    assert {*samples} <= {candidate.sample for candidate in question(text).readings}

@@ -5,7 +5,16 @@ from collections import Counter
 from itertools import pairwise, zip_longest
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import MISSING, NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
+from engine.networks.formats.cells import (
+    MISSING,
+    MOMENT,
+    NO_ENTRY,
+    NO_VALUE,
+    TOTAL,
+    degrees_in,
+    metres_in,
+    number_in,
+)
 from engine.networks.formats.parsed_table import PAIRS, Row, Table, counts_rows
 from engine.networks.formats.tables.rows import BLANK
 from engine.networks.formats.titles import (
@@ -226,7 +235,7 @@ def _is_as_wide(row: list[str], header: list[str]) -> bool:
 
 
 def are_other_titles(cells: list[str], below: list[Row]) -> bool:
-    """Words above a column of numbers, or anything beside the empty title of pandas' index."""
+    """Words above a column of numbers or times, or anything beside the empty title of pandas' index."""
     rows = [row.cells for row in below if not TOTAL.fullmatch(row.cells[0])]
     if not rows or len(cells) < 2 or not _is_as_wide(rows[0], cells) or any(map(_SYNTAX.search, cells)):
         return False
@@ -237,7 +246,8 @@ def are_other_titles(cells: list[str], below: list[Row]) -> bool:
     if any(number_in(cell) is not None for cell in cells) or not all(map(own.isdisjoint, rows)):
         return False
     named = [k for k, cell in enumerate(cells[:20]) if cell in words and cell.lower() not in NO_VALUE]
-    has_numbers = any(all(len(row) > k and number_in(row[k]) is not None for row in rows) for k in named)
+    columns = (("".join(row[k : k + 1]) for row in rows) for k in named if not MOMENT.fullmatch(cells[k]))
+    has_numbers = any(all(number_in(c) is not None or MOMENT.fullmatch(c) for c in cs) for cs in columns)
     return has_numbers or {"id", "name"} <= columns_of(cells).keys() or is_neighbour(cells[1])
 
 

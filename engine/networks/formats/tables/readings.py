@@ -11,7 +11,14 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import are_alike, listed_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
-from engine.networks.formats.parsed_table import DATA, Table, has_neighbours, roles_at
+from engine.networks.formats.parsed_table import (
+    DATA,
+    Table,
+    are_intervals,
+    has_neighbours,
+    roles_at,
+    series_in,
+)
 from engine.networks.formats.ratios import may_be_directed
 from engine.networks.formats.tables import evidence
 from engine.networks.formats.tables.adjacency import are_lists, blocks_in, lists_in
@@ -79,10 +86,12 @@ def _all_ends(table: Table) -> list[Ends]:
     return sorted(usable, key=lambda e: (not e.are_paired, not e.is_graph, not e.is_tight, e.at[1] - e.at[0]))
 
 
-def _rivals(ends: Ends) -> list[Reading]:
-    """The links between other columns, where the values form a graph although no name says so."""
-    others = [e for e in _all_ends(ends.table) if e.at != ends.at and e.is_tight and not e.may_be_measures]
-    return [_links(e, Fit.DOUBTFUL) for e in others if e.is_graph or (e.are_paired and e.are_ids)]
+def _rivals(ends: Ends, are_times: bool = False) -> list[Reading]:
+    """The links between other columns whose values form a graph. If the ends `are_times`, any other ids are rivals."""
+    others = [e for e in _all_ends(ends.table) if e.at != ends.at and e.are_ids and not e.may_be_measures]
+    beside = [e for e in others if are_times and {*e.at}.isdisjoint(ends.at)]
+    graphs = [e for e in others if e.is_tight and (e.overlap or e.are_paired)]
+    return [_links(e, Fit.DOUBTFUL) for e in beside or graphs]
 
 
 def _offers(ends: Ends, doubt: ScenarioError, fit: Fit = Fit.POSSIBLE) -> list[Reading]:
@@ -104,8 +113,12 @@ def _by_header(table: Table) -> list[Reading]:
         is_graph = (ends.is_dense if ids else ends.is_tight) and not (plain or ends.has_loops)
         found += [_links(ends, fit)] if is_graph or not ends.are_numbers or ends.nodes <= known else []
     for ends in plain[:1]:  # even `from` and `to` may be times, while the ends have names that we do not know
-        is_since = table.title(ends.at[0]).lower() in ("from", "von") and ends.are_numbers
-        found += _rivals(ends) if ends.are_values or (is_since and not ends.is_tight) else []
+        is_since = table.title(ends.at[0]).lower() in ("from", "von") and not ends.is_dense
+        are_times = is_since and are_intervals(*(series_in(table, k) for k in ends.at))
+        is_loose = is_since and ends.are_numbers and not ends.is_tight
+        found += (
+            _rivals(ends, are_times) if ends.are_values or is_loose or (are_times and ends.at[0] > 1) else []
+        )
         if table.rows[1:] and len(table.titles) == 2 and table.is_key(0) and _has_lists(ends):
             found.append(Reading("adjlist", Fit.DOUBTFUL))
     if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):

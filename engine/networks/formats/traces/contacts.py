@@ -7,7 +7,7 @@ with weights, so these formats fit only if the values give evidence of times.
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import replace
-from itertools import pairwise
+from itertools import compress, pairwise
 from statistics import fmean
 
 from engine.core.errors import ScenarioError
@@ -15,8 +15,8 @@ from engine.networks.formats.cells import FLAGS, STATES, is_name, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
-from engine.networks.formats.left_out import other_ratios, series_in, with_rivals
-from engine.networks.formats.parsed_table import Row, Table, cells_of
+from engine.networks.formats.left_out import other_ratios, with_rivals
+from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, series_in
 from engine.networks.formats.ratios import (
     MEASURES,
     channel_columns,
@@ -250,7 +250,9 @@ class _Rows:
 def _read_sightings(content: Content) -> NetworkFile:
     rows = _Rows(content, _SIGHTING)
     times = rows.seconds("time")
-    if rows.has_ratios or "state" in rows.columns:
+    states = cells_of(rows.table, rows.columns["state"]) if "state" in rows.columns else []
+    # A quality such as a signal strength says whether a sighting counts, and not that the link stays up.
+    if rows.has_ratios or (states and {*map(level_in, {*states})} <= {0, 1, None}):
         measured = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
         if {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
             k7.record(sorted(k7.Measurement(*row, None) for row in measured), rows.recording)
@@ -271,7 +273,7 @@ def _read_sightings(content: Content) -> NetworkFile:
             "contacts", f"{'delivery ratios' if rows.has_ratios else 'states of links'} over time"
         )
     period_s = _period_s(times, rows.ends)
-    seen = zip(times, rows.ends, strict=True)
+    seen = compress(zip(times, rows.ends, strict=True), rows.ratios())
     rows.recording.add_contacts([Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in seen])
     return rows.finish("contacts", f"contacts of {period_s:g} s each")
 
