@@ -15,7 +15,7 @@ from typing import Any, TypeVar
 from backend.cli.commands import add_command
 from backend.real.context import log, printable
 from backend.real.frames import write_key
-from backend.real.node import Node
+from backend.real.node import LINGER_S, Node
 from backend.real.topics import MOST_PAYLOAD, check
 from backend.real.udp import PORT, loopback_address
 
@@ -132,6 +132,7 @@ def _node(args: argparse.Namespace) -> int:
         params=dict(args.param),
         nodes=args.nodes,
     )
+    node.confirm_s = LINGER_S  # the command ends only when the user stops it
     # Windows' default loop cannot watch a socket. What a plug-in prints is not a message.
     runner = asyncio.Runner(loop_factory=asyncio.SelectorEventLoop)
     with runner, redirect_stdout(sys.stderr), suppress(KeyboardInterrupt):

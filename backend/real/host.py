@@ -13,7 +13,7 @@ from typing import Annotated, Any, NamedTuple
 
 from msgspec import DecodeError, Meta, Raw, msgpack
 
-from backend.real.context import Context
+from backend.real.context import Context, put_bounded
 from backend.real.frames import encode
 from backend.real.link import Link
 from engine.core import storage
@@ -25,6 +25,8 @@ IDS = 1 << 31
 LARGEST = (1 << 63) - 1
 PAYLOADS = 8192
 """The host keeps at least so many of the latest payloads, and at most twice as many."""
+SPARE_BROADCASTS = 4
+"""A node may broadcast a publication once for each neighbour, and so many times more."""
 AT_ONCE = 1000
 """Messages of the node to itself that are handled before frames and timers have their turn."""
 CHECK_TABLES_S = 5.0
@@ -111,6 +113,7 @@ class Host:
         self._rules = {message.type: spec.handler(wire.kind) for message, wire in pairs}
         self._payloads: dict[int, bytes] = {}
         self._older_payloads: dict[int, bytes] = {}
+        self._broadcasts: dict[int, int] = {}  # how often each publication was broadcast
         self._to_itself: deque[Any] = deque()
         self._epoch, self._now, self._cause = context.time(), 0.0, 0
         self.on_deliver: Callable[[int, int, bytes], None] = lambda channel, publication, payload: None
@@ -255,7 +258,20 @@ class Host:
     # --- net
 
     def broadcast(self, v: int, m: Any) -> None:
-        self._link.broadcast(self._pack(NONE, m))
+        if self._has_fixed_slots or not self._is_storm(m):  # a testbed shows storms as the simulator does
+            self._link.broadcast(self._pack(NONE, m))
+
+    def _is_storm(self, m: Any) -> bool:
+        """A scenario sizes the protocol's memory of publications, but a real burst may exceed it and echo without end."""
+        if not (self._wire_of[type(m)].has_payload and self._payload(m.publication)):
+            return False
+        count = self._broadcasts.get(m.publication, 0) + 1
+        put_bounded(self._broadcasts, m.publication, count, 2 * PAYLOADS)
+        if count <= SPARE_BROADCASTS + len(self.peers):
+            return False
+        advice = "publish more slowly, or let the protocol remember more publications"
+        self._context.warn("echoes", f"the protocol broadcasts a publication again and again; {advice}")
+        return True
 
     def unicast(self, v: int, j: int, m: Any) -> None:
         if j == NONE:

@@ -339,7 +339,8 @@ class Link:
             self.neighbours[w] = Neighbour(name, cipher, address, [counter] * 2, now)
             log.info("neighbour %s is at %s", name, shown(address))
         else:
-            self._context.warn("no room", f"node {name} is ignored: the network has more nodes than --nodes")
+            why = f"the network has more nodes than --nodes, counting nodes that left within {FORGET_S:g} s"
+            self._context.warn("no room", f"node {name} is ignored: {why}")
         return None
 
 

@@ -15,13 +15,13 @@ from backend.real.frames import LOOPBACK_KEY, read_key
 from backend.real.host import Host
 from backend.real.link import Link, shown
 from backend.real.program import configure, node_id, real_protocol
-from backend.real.streams import PERIOD_S
+from backend.real.streams import KEEP_S, PERIOD_S, Streams
 from backend.real.topics import Message, Topics
 from backend.real.udp import Datagrams, Endpoint
 from engine.core.errors import ScenarioError
 
 BUSY_INBOX, MOST_INBOX = 256, 4096
-"""Unread messages that slow the neighbours, and unread messages at which further messages are dropped."""
+"""Unread messages that slow the neighbours, and unread messages at which the node accepts no more."""
 YIELD_EVERY = 64
 """Calls of `publish` after which the event loop has its turn, even if no queue is full."""
 LINGER_S = 1.0
@@ -44,6 +44,8 @@ class Node:
     key_file: the file with the shared key, which is required beyond loopback.
     name: unique in the network; by default the machine's name with a random suffix.
     protocol, params, nodes: the same on all nodes. `nodes` is an upper bound for their number.
+
+    The attribute `confirm_s` limits how long the node waits at its end for subscribers to confirm messages with QoS 1.
 
     Raises ScenarioError for arguments that cannot work.
     """
@@ -83,7 +85,7 @@ class Node:
         self._inbox: deque[Message] = deque()
         self._has_mail, self._has_progressed = asyncio.Event(), asyncio.Event()
         self._topics: Topics | None = None
-        self._is_open, self._needs_routes, self._published = False, False, 0
+        self._is_open, self._published, self.confirm_s = False, 0, KEEP_S
 
     async def __aenter__(self) -> Self:
         if self._is_open:
@@ -113,23 +115,20 @@ class Node:
         host.start()
         context.later(SILENCE_S, link.warn_about_silence)
         if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
-            self._topics = Topics(context, host, link, self.name, self._arrived)
-            self._topics.has_room = lambda: len(self._inbox) < MOST_INBOX
+            self._topics = Topics(
+                context, host, link, self.name, self._arrived, lambda: len(self._inbox) < MOST_INBOX
+            )
         self._is_open, self._started_s = True, context.time()
         return self
 
     async def __aexit__(self, *error: object) -> None:
         """Stop the node, after at most `LINGER_S` for the messages that its neighbours have not acknowledged.
 
-        A node that has published with QoS 1 first runs for `ROUTES_S`, unless an exception stops it.
+        A node that has recently published with QoS 1 first waits for its subscribers, but only briefly after an exception.
         """
         try:
-            if self._needs_routes and not any(error):
-                await asyncio.sleep(self._started_s + ROUTES_S - self.context.time())
-                if not self._link.neighbours:
-                    log.warning(
-                        "node %s stops without neighbours, so its latest messages are lost", self.name
-                    )
+            if self._topics and self._topics.streams.close():
+                await self._confirmation(self._topics.streams, LINGER_S if any(error) else self.confirm_s)
             with suppress(TimeoutError):
                 async with asyncio.timeout(LINGER_S):
                     while not self._link.is_idle:
@@ -139,6 +138,19 @@ class Node:
             self._datagrams.close()
             self._has_mail.set()
             self._has_progressed.set()
+
+    async def _confirmation(self, streams: Streams, most_s: float) -> None:
+        """The subscribers are unknown, so the node gives all of them some time to answer before the first answer counts."""
+        with suppress(TimeoutError):
+            async with asyncio.timeout(most_s):
+                await asyncio.sleep(max(PERIOD_S, self._started_s + ROUTES_S - self.context.time()))
+                while self._link.neighbours and not streams.is_confirmed:
+                    await self._progress()
+        if not (self._link.neighbours or streams.is_confirmed):
+            log.warning("node %s stops without neighbours, so its latest messages are lost", self.name)
+        elif not streams.is_confirmed:
+            text = "node %s stops, but its latest messages are not confirmed; they may be lost, or have no subscriber"
+            log.warning(text, self.name)
 
     @property
     def neighbours(self) -> list[str]:
@@ -161,8 +173,8 @@ class Node:
     async def publish(self, topic: str, payload: bytes | str, *, qos: int = 1, retain: bool = False) -> None:
         """Send at most 64 kB to the subscribers on other nodes. It waits while the network is congested.
 
-        With `qos=1`, subscribers get the messages once and in order, also across faults of up to 30 s, provided that
-        this node keeps running. With `qos=0`, a message is sent once. Later subscribers get a message with `retain` too.
+        With `qos=1`, subscribers get the messages once and in order, if this node keeps running and the routes
+        heal within 30 s. With `qos=0`, a message is sent once. Later subscribers get a message with `retain` too.
         Raises ScenarioError.
         """
         try:
@@ -174,7 +186,6 @@ class Node:
             ) from None
         topics.check(topic, data, qos)
         (await self.ready_to_publish(qos)).publish(topic, data, int(qos), retain)
-        self._needs_routes |= qos == 1
 
     async def ready_to_publish(self, qos: int) -> Topics:
         """The layer that takes a message, as soon as it has room."""

@@ -89,7 +89,13 @@ class Topics:
     """The topics of one node. `arrived` gets the messages of other nodes that match one of its filters."""
 
     def __init__(
-        self, context: Context, host: Host, link: Link, name: str, arrived: Callable[[Message], None]
+        self,
+        context: Context,
+        host: Host,
+        link: Link,
+        name: str,
+        arrived: Callable[[Message], None],
+        has_room: Callable[[], bool],
     ) -> None:
         self._context, self._host, self._link, self._name, self._arrived = context, host, link, name, arrived
         self._origin = context.random.getrandbits(32)
@@ -104,8 +110,16 @@ class Topics:
         self._own_digests: dict[str, int] = {}  # of the last retained payload that this node published
         self._retained: dict[str, tuple[float, Whole]] = {}  # with the time at which each was last sent
         self._repeat_budget = 0.0
-        self._streams = Streams(context, self._origin, self._send, self._take_in_order, lambda: link.is_busy)
-        self.has_room: Callable[[], bool] = lambda: True
+        self.streams = Streams(
+            context,
+            self._origin,
+            name,
+            send=self._send,
+            take=self._take_in_order,
+            is_busy=lambda: link.is_busy,
+            has_room=has_room,
+        )
+        self._has_room = has_room
         host.on_deliver = self._delivered
         self._follow_filters()
         context.every(PERIOD_S, self._repeat_retained)
@@ -133,19 +147,20 @@ class Topics:
         return 1 + zlib.crc32(topic.partition("/")[0].encode()) % others if others else EVERYBODY
 
     def _follow_filters(self) -> None:
-        wanted = {EVERYBODY, *map(self._channel, self._filters)}
+        # A node that repeats a retained message has to hear when another node replaces it.
+        wanted = {EVERYBODY, *map(self._channel, (*self._filters, *self._retained))}
         if any(map(topic_filters.begins_with_wildcard, self._filters)):
             wanted = set(range(self._host.st.env.channels))
         changed, self._channels = wanted ^ self._channels, wanted
         for channel in sorted(changed):
-            self._streams.subscribe(channel, channel in wanted)
+            self.streams.subscribe(channel, channel in wanted)
             self._host.request("subscribe" if channel in wanted else "unsubscribe", channel)
 
     # --- publishing
 
     def must_wait(self, qos: int) -> bool:
         """Whether a publisher has to wait, because a queue is long or too many parts are kept."""
-        return self._link.is_busy or (qos > 0 and self._streams.kept >= MOST_KEPT)
+        return self._link.is_busy or (qos > 0 and self.streams.kept >= MOST_KEPT)
 
     def publish(
         self, topic: str, payload: bytes, qos: int, retain: bool, *, stored: bool = False, again: bool = False
@@ -172,6 +187,8 @@ class Topics:
                 text = f"a node repeats only {MOST_RETAINED:,} retained messages to later subscribers"
                 self._context.warn("retained forgotten", text)
             put_bounded(self._retained, topic, (now, whole), MOST_RETAINED)
+            if self._channel(topic) not in self._channels:
+                self._follow_filters()
         self._send_parts(whole)
 
     def _repeat_retained(self) -> None:
@@ -192,7 +209,7 @@ class Topics:
         for k in range(count):
             part = bytes((k, count)) + self._serial.to_bytes(2) + data[k * PART_BYTES : (k + 1) * PART_BYTES]
             if whole.qos:
-                self._streams.publish(channel, part)
+                self.streams.publish(channel, part)
             else:
                 self._send(channel, Plain(self._origin, part))
 
@@ -220,12 +237,13 @@ class Topics:
         except (DecodeError, RecursionError):
             self._context.counters["malformed"] += 1
             return
-        if isinstance(record, Plain | Part) and not self.has_room():
-            self._context.warn("inbox full", "messages are dropped, because the application reads too slowly")
+        if isinstance(record, Plain) and not self._has_room():
+            text = "messages with QoS 0 are dropped, because the application reads too slowly"
+            self._context.warn("inbox full", text)
         elif isinstance(record, Plain):
             self._take((record.origin, channel, 0), record.data)
         else:  # it may publish, which a rule that is still running does not expect
-            self._context.later(0.0, self._streams.receive, channel, record)
+            self._context.later(0.0, self.streams.receive, channel, record)
 
     def _take_in_order(self, origin: int, channel: int, part: bytes) -> None:
         self._take((origin, channel, 1), part)

@@ -38,7 +38,9 @@ def _resolve(text: str, option: str, family: int = socket.AF_UNSPEC, port: int =
         found = socket.getaddrinfo(*split_address(text, option, port), family, socket.SOCK_DGRAM)
     except (OSError, UnicodeError):
         allowed = "a known host" + ", with the same IP version as the listening address" * bool(family)
-        raise ScenarioError(option, text, allowed, "the host is not known") from None
+        raise ScenarioError(
+            option, text, allowed, "the host is not known" + ", or has another IP version" * bool(family)
+        ) from None
     family, _, _, _, address = min(found, key=lambda entry: entry[0] != socket.AF_INET)
     return family, address
 

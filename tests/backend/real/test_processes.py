@@ -100,22 +100,35 @@ def test_a_node_warns_if_it_publishes_and_stops_without_neighbours(publishes, ca
     assert ("messages are lost" in caplog.text) == publishes
 
 
-def test_a_node_that_publishes_once_stays_until_it_has_routes(monkeypatch):
-    monkeypatch.setattr("backend.real.node.ROUTES_S", 100.0)
+def test_a_node_that_publishes_once_stays_until_a_subscriber_confirms(monkeypatch, caplog):
+    monkeypatch.setattr("backend.real.node.ROUTES_S", 0.0)
 
     async def publish(address):
         async with ringcast.Node(listen=0, peers=address) as node:
+            while not node.neighbours:
+                await asyncio.sleep(0.01)
             await node.publish("news", "once")
 
     async def receive():
         async with ringcast.Node(listen=0) as node:
             node.subscribe("news")
-            publisher = asyncio.create_task(publish(node.address))
-            message = await anext(node)
-            publisher.cancel()
-            return message.payload
+            await publish(node.address)
+        return [message.payload async for message in node]
 
-    assert asyncio.run(receive()) == b"once"
+    assert asyncio.run(receive()) == [b"once"]
+    assert "stops" not in caplog.text
+
+
+def test_a_node_warns_if_no_subscriber_confirms(caplog):
+    async def publish():
+        async with ringcast.Node(listen=0) as relay, ringcast.Node(listen=0, peers=relay.address) as node:
+            node.confirm_s = 0.1
+            while not node.neighbours:
+                await asyncio.sleep(0.01)
+            await node.publish("news", "unwanted")
+
+    asyncio.run(publish())
+    assert "its latest messages are not confirmed" in caplog.text
 
 
 def test_a_comparison_names_the_publications_that_its_totals_leave_out():

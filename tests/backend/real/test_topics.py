@@ -109,7 +109,7 @@ def test_a_loss_after_a_long_partition_is_reported(caplog):
     publish(mesh, 0, b"after")
     assert mesh.run(15)[2].payloads == [b"before", b"after"]
     assert mesh[2].counters["parts lost"] == 1
-    assert "out of reach for too long" in caplog.text
+    assert "from host 0 are lost, because that node was out of reach for too long" in caplog.text
 
 
 @pytest.mark.parametrize("history", ["none", "received", "before the subscription"])
@@ -161,11 +161,11 @@ def test_a_publisher_waits_while_too_many_parts_are_kept(monkeypatch):
 
 def test_qos_1_waits_for_room_in_the_inbox():
     mesh = settled(line(2), 1)
-    mesh[1].topics.has_room = lambda: False
+    mesh[1].room = 0
     publish(mesh, 0, b"once", qos=0)
     publish(mesh, 0, b"surely")
     assert mesh.run(5)[1].inbox == []
-    mesh[1].topics.has_room = lambda: True
+    mesh[1].room = 10
     assert mesh.run(2)[1].payloads == [b"surely"]
 
 
@@ -228,7 +228,17 @@ _RECORDS = st.one_of(
     st.tuples(
         st.just(1), _NUMBERS, _NUMBERS, _NUMBERS, st.none() | _PARTS, st.tuples(*[st.floats(0, 9)] * 3)
     ),
-    st.tuples(st.just(2), st.just(7), _NUMBERS, _NUMBERS, st.floats(), _NUMBERS, st.binary(max_size=4)),
+    st.tuples(
+        st.just(2),
+        st.just(7),
+        _NUMBERS,
+        _NUMBERS,
+        st.floats(),
+        _NUMBERS,
+        st.binary(max_size=4),
+        st.floats(0, 9),
+        st.booleans(),
+    ),
     st.tuples(st.just(3), _NUMBERS, st.just(7), _NUMBERS),
 )
 
@@ -236,7 +246,7 @@ _RECORDS = st.one_of(
 @given(st.lists(_RECORDS.map(encode) | st.binary(max_size=20), max_size=12))
 def test_no_payload_raises_or_stops_the_topics(payloads):
     mesh = Mesh(line(2), "flooding")
-    mesh[1].topics._streams._origin = 7
+    mesh[1].topics.streams._origin = 7
     mesh[1].topics.subscribe("#")
     publish(mesh.run(3), 1, b"kept")
     for number, payload in enumerate(payloads):

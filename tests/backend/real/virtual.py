@@ -73,6 +73,7 @@ class Station:
     def __init__(self, mesh, k, protocol, params, key, name):
         self.context = Context(mesh.loop, Random(mesh.random.random()))
         self.counters, self.inbox, self.topics = self.context.counters, [], None
+        self.room = float("inf")
         spec = protocol and real_protocol(protocol)
         name = name or (str(k) if not spec or needs_small_ids(spec) else f"host {k}")
         program, settings = configure(spec, params or {}, mesh.nodes) if spec else (None, {})
@@ -88,7 +89,14 @@ class Station:
         self.host = Host(self.context, program, self.v, self.link, {"brokers": 1})
         self.host.start()
         if spec.services:
-            self.topics = Topics(self.context, self.host, self.link, name, self.inbox.append)
+            self.topics = Topics(
+                self.context,
+                self.host,
+                self.link,
+                name,
+                self.inbox.append,
+                lambda: len(self.inbox) < self.room,
+            )
 
     @property
     def payloads(self):

@@ -1,0 +1,128 @@
+"""QoS 1 on slow routes, with slow readers and at the end of a publisher, in virtual time."""
+
+import pytest
+
+from backend.real import streams, topics
+from tests.backend.real.test_topics import publish, settled
+from tests.backend.real.virtual import Mesh, line, ring
+
+
+def test_a_request_that_travels_for_seconds_loses_nothing():
+    mesh, sent = settled(line(2), 0, "bulk"), [b"%d" % k for k in range(20)]
+    mesh.delays_s[1] = 0.01
+
+    def congest():
+        for _ in range(4):
+            while not mesh[1].topics.must_wait(0):
+                publish(mesh, 1, bytes(900), "bulk", qos=0)
+            mesh.run(0.05)
+
+    congest()
+    mesh[1].topics.subscribe("news")
+    for payload in sent:
+        congest()
+        publish(mesh, 0, payload)
+    assert mesh.run(20)[1].payloads == sent
+
+
+def test_parts_that_wait_in_a_queue_are_not_sent_again():
+    mesh, sent = settled(line(4), 3), []
+    mesh.delays_s[2] = 0.01  # about 90 frames per second
+    for step in range(2000):
+        mesh.cut = {(1, 2), (2, 1)} if 100 <= step < 500 else set()
+        if not mesh[0].topics.must_wait(1):
+            sent.append(b"%900d" % step)
+            publish(mesh, 0, sent[-1])
+        mesh.run(0.02)
+    assert mesh.run(10)[3].payloads == sent
+    assert mesh.total("parts sent again") < 2 * 400  # the cut lasted for 400 messages
+
+
+def test_a_slow_reader_slows_the_publisher_and_loses_nothing(monkeypatch):
+    monkeypatch.setattr(topics, "MOST_KEPT", 700)
+    mesh, count, read = settled(line(2), 1), 0, []
+    mesh[1].room = 20
+    for _ in range(150):
+        while not mesh[0].topics.must_wait(1):
+            publish(mesh, 0, b"%d" % count)
+            count += 1
+        assert len(mesh.run(1)[1].inbox) <= 20
+        read += mesh[1].payloads[:10]
+        del mesh[1].inbox[:10]
+    assert read == [b"%d" % k for k in range(1500)]
+    assert count <= 1500 + 20 + 700
+
+
+def test_a_reader_that_has_stopped_does_not_block_the_publisher(caplog):
+    mesh = settled(line(2), 1)
+    mesh[1].room = 2
+    for _ in range(10):
+        publish(mesh, 0, b"")
+    assert mesh.run(2 * streams.KEEP_S + 10)[0].topics.streams.kept == 0
+    assert (len(mesh[1].inbox), mesh[1].counters["parts lost"]) == (2, 8)
+    assert "the application left them unread" in caplog.text
+
+
+@pytest.mark.parametrize("pause_s", [0, 0.3, 5, 40])
+def test_a_second_subscription_repeats_nothing_and_reports_no_loss(pause_s):
+    mesh = settled(line(3), 2)
+    publish(mesh, 0, b"first")
+    mesh.run(0.01)[2].topics.unsubscribe("#")
+    if pause_s:
+        publish(mesh, 0, b"meanwhile")
+    mesh.run(pause_s)[2].topics.subscribe("#")
+    publish(mesh, 0, b"second")
+    assert (mesh.run(10)[2].payloads, mesh.total("parts lost")) == ([b"first", b"second"], 0)
+
+
+@pytest.mark.parametrize("protocol", ["psvr2", "psvr", "shen", "flooding"])
+def test_a_publisher_that_stops_at_its_confirmation_loses_nothing(protocol):
+    mesh, sent = settled(line(3), 2, protocol=protocol), [b"%d" % k for k in range(6)]
+    for payload in sent:
+        own = mesh.start(0).topics.streams
+        publish(mesh, 0, payload)
+        assert own.close()
+        assert any(mesh.run(0.5) and own.is_confirmed for _ in range(60))
+    assert mesh[2].payloads == sent
+
+
+def test_a_subscriber_that_lacks_a_part_withholds_the_confirmation():
+    mesh = settled(line(3), 1)
+    mesh[2].topics.subscribe("#")
+    mesh[2].room, own = 0, mesh[0].topics.streams
+    publish(mesh.run(3), 0, b"last")
+    own.close()
+    assert (mesh.run(3)[1].payloads, own.is_confirmed) == ([b"last"], False)
+    mesh[2].room = 1
+    assert (mesh.run(3)[2].payloads, own.is_confirmed) == ([b"last"], True)
+
+
+@pytest.mark.parametrize("publishes_again", [False, True])
+def test_a_subscriber_that_stops_first_confirms_what_it_has(publishes_again):
+    mesh = settled(line(3), 2)
+    publish(mesh, 0, b"read")
+    mesh.run(1)[2].topics.streams.close()
+    mesh.run(0.1).kill(2)
+    if publishes_again:
+        publish(mesh, 0, b"unread")
+    mesh[0].topics.streams.close()
+    assert mesh.run(5)[0].topics.streams.is_confirmed != publishes_again
+
+
+def test_a_publisher_without_subscriptions_stops_repeating_a_replaced_value():
+    mesh = Mesh(line(3), "psvr2").run(12)
+    publish(mesh, 0, b"old", retain=True)
+    publish(mesh.run(3), 1, b"new", retain=True)
+    mesh.run(25)[2].topics.subscribe("news")
+    assert mesh.run(25)[2].payloads == [b"new"]
+
+
+def test_a_burst_beyond_the_memory_of_flooding_causes_no_lasting_storm():
+    mesh = settled(ring(5), 2, protocol="flooding")
+    mesh.delays_s[4] = 0.03
+    for _ in range(700):
+        publish(mesh, 0, b"x", qos=0)
+    before = mesh.run(2).total("bytes sent")
+    assert mesh.run(1).total("bytes sent") - before < 10_000
+    assert (len(mesh[2].inbox), mesh.total("queue full")) == (700, 0)
+    assert mesh.total("echoes") > 0
