@@ -91,6 +91,7 @@ class Outgoing:
     expired_s: float  # the time of the latest part that has expired
     announced_s: float = float("-inf")
     first: int = 0
+    goal: int = 0  # the number up to which subscribers have to confirm
     kept: deque[Kept] = field(default_factory=deque)
     reached: dict[int, int] = field(
         default_factory=dict
@@ -112,7 +113,6 @@ class Incoming:
     since_s: float = 0.0  # on the stream's clock, and too early by the shortest transit
     latest_s: float = 0.0  # on the stream's clock
     heard_s: float = 0.0
-    taken_s: float = float("-inf")
     asked_s: float = float("-inf")
     early: dict[int, bytes] = field(default_factory=dict)
 
@@ -136,7 +136,8 @@ class Streams:
         self._outgoing: dict[int, Outgoing] = {}
         self._incoming: dict[tuple[int, int], Incoming] = {}
         self._subscribed_at: dict[int, float] = {}
-        self._closing: list[tuple[Outgoing, int]] = []  # with the number that subscribers have to reach
+        self._closing: list[Outgoing] = []  # the streams that need a confirmation
+        self._taken_s = float("-inf")  # of any stream, because the streams compete for one inbox
         self.kept = 0
         context.every(PERIOD_S, self._keep_up)
 
@@ -147,33 +148,36 @@ class Streams:
         else:  # a later subscription must not take the same parts again
             del self._subscribed_at[channel]
             self._incoming |= {
-                key: Incoming(next=x.next) for key, x in self._incoming.items() if key[1] == channel
+                key: Incoming(next=x.next, heard_s=x.heard_s)
+                for key, x in self._incoming.items()
+                if key[1] == channel
             }
 
-    def publish(self, channel: int, data: bytes) -> None:
+    def publish(self, channel: int, data: bytes, *, is_repetition: bool) -> None:
         """Send and keep a part. The caller waits while `kept` has reached `MOST_KEPT`."""
         now = self._context.time()
         if (out := self._outgoing.get(channel)) is None:
             out = self._outgoing[channel] = Outgoing(now, now)
         out.kept.append(Kept(data, now, now + KEEP_S))
         self.kept += 1
-        if not self._closing:
+        if not is_repetition:
+            out.goal = out.end
             out.reached.clear()
         self._send_part(channel, out.end - 1)
 
     def close(self) -> bool:
-        """Confirm the parts that have arrived, and ask for the same. Returns whether the node keeps any parts."""
+        """Confirm the parts that have arrived, and ask for the same. Returns whether any parts need that."""
         for (origin, channel), stream in list(self._incoming.items()):
-            if self._context.time() - stream.taken_s < KEEP_S:
+            if self._context.time() - stream.heard_s < KEEP_S:
                 self._ask(origin, channel, stream, always=True)
-        self._closing = [(out, out.end) for out in self._outgoing.values() if out.kept]
+        self._closing = [out for out in self._outgoing.values() if out.goal > out.first]
         self._announce()
         return bool(self._closing)
 
     @property
     def is_confirmed(self) -> bool:
         """Whether subscribers of each stream have answered, and none of them lacks a part."""
-        return all(min(out.reached.values(), default=-1) >= end for out, end in self._closing)
+        return all(min(out.reached.values(), default=-1) >= out.goal for out in self._closing)
 
     def _part(self, out: Outgoing, number: int) -> Part:
         now = self._context.time()
@@ -201,7 +205,7 @@ class Streams:
     def _keep_up(self) -> None:
         self._announce()
         for (origin, channel), stream in list(self._incoming.items()):
-            is_gone = stream.heard_s < self._context.time() - KEEP_S
+            is_gone = stream.heard_s < self._context.time() - KEEP_S and stream.next not in stream.early
             self._advance(origin, channel, stream, stream.end if is_gone else 0)
             self._ask(origin, channel, stream)
 
@@ -211,7 +215,7 @@ class Streams:
             stream.asked_s = now
             numbers = range(stream.next, min(stream.end, stream.next + ASKED_AT_ONCE))
             lacks = bytes(k not in stream.early for k in numbers)
-            is_progressing = now - stream.taken_s < KEEP_S
+            is_progressing = now - self._taken_s < KEEP_S
             ask = Ask(
                 origin,
                 channel,
@@ -271,15 +275,17 @@ class Streams:
                 text = f"messages with QoS 1 from {stream.sender} are lost, because {why} for too long"
                 self._context.warn("parts lost", printable(text), missing)
         while stream.next in stream.early and self._has_room():
-            stream.next, stream.taken_s = stream.next + 1, self._context.time()
+            stream.next, self._taken_s = stream.next + 1, self._context.time()
             self._take(origin, channel, stream.early.pop(stream.next - 1))
 
     def _answer(self, ask: Ask) -> None:
         out = self._outgoing[ask.channel]
-        if self._closing or ask.first >= out.end:
-            put_bounded(out.reached, ask.asker, max(ask.first, out.reached.get(ask.asker, 0)), MOST_STREAMS)
         too_old = bisect_left(out.kept, ask.since_s, key=lambda kept: kept.published_s - out.began_s)
         start = out.first + too_old
+        if start < out.goal and (self._closing or ask.first >= out.goal):
+            put_bounded(out.reached, ask.asker, max(ask.first, out.reached.get(ask.asker, 0)), MOST_STREAMS)
+        elif start >= out.goal:  # it has subscribed too late
+            out.reached.pop(ask.asker, None)
         if too_old and ask.first < start:
             self._send(ask.channel, Skip(self._origin, ask.asker, start))
         if ask.is_progressing and start <= ask.first < out.end:

@@ -209,7 +209,7 @@ class Topics:
         for k in range(count):
             part = bytes((k, count)) + self._serial.to_bytes(2) + data[k * PART_BYTES : (k + 1) * PART_BYTES]
             if whole.qos:
-                self.streams.publish(channel, part)
+                self.streams.publish(channel, part, is_repetition=whole.is_repetition)
             else:
                 self._send(channel, Plain(self._origin, part))
 

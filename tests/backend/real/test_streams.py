@@ -53,6 +53,35 @@ def test_a_slow_reader_slows_the_publisher_and_loses_nothing(monkeypatch):
     assert count <= 1500 + 20 + 700
 
 
+@pytest.mark.parametrize("publisher_stops", [False, True])
+def test_a_slow_reader_gets_the_stream_that_waits_behind_another(publisher_stops):
+    mesh, read = settled(line(2), 1), []
+    mesh[1].room = 5
+    for topic in ["news"] * 300 + ["alarm"] * 100:
+        publish(mesh, 0, b"", topic)
+    mesh.run(1)
+    if publisher_stops:
+        mesh.kill(0)
+    for _ in range(85):
+        read += mesh.run(1)[1].inbox
+        mesh[1].inbox.clear()
+    assert (len(read), mesh.total("parts lost")) == (400, 0)
+
+
+def test_a_node_that_subscribes_too_late_confirms_nothing():
+    mesh = Mesh(line(2), "psvr2").run(12)
+    publish(mesh, 0, b"unread")
+    mesh[0].topics.streams.close()
+    mesh.run(3)[1].topics.subscribe("news")
+    assert (mesh.run(5)[1].inbox, mesh[0].topics.streams.is_confirmed) == ([], False)
+
+
+def test_the_repetitions_of_a_retained_message_need_no_confirmation():
+    mesh = Mesh(line(2), "psvr2")
+    publish(mesh, 0, b"value", retain=True)
+    assert not mesh.run(45)[0].topics.streams.close()
+
+
 def test_a_reader_that_has_stopped_does_not_block_the_publisher(caplog):
     mesh = settled(line(2), 1)
     mesh[1].room = 2
