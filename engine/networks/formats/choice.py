@@ -286,12 +286,12 @@ def _question(
 def _first_link(topology: Explicit) -> str:
     """When and how well the first link works, which tells candidates with the same links apart."""
     if topology.trace is None:
-        return "".join(f" delivers {there * 100:.0f} %" for there, _ in (topology.quality or ())[:1] if there)
+        return "".join(f" delivers {there * 100:.3g} %" for there, _ in (topology.quality or ())[:1] if there)
     history = topology.trace.ratios[0]
     for (start, *ratios), (end, _, _) in pairwise([*history, (inf, 0, 0)]):
         if share := ratios[0] or ratios[1]:
             period = f" from {start:g} s" + (f" to {end:g} s" if end < inf else " onwards")
-            return f" delivers {share * 100:.0f} %" * (share < 1) + period
+            return f" delivers {share * 100:.3g} %" * (share < 1) + period
     return ""
 
 

@@ -17,6 +17,7 @@ from engine.networks.formats.titles import (
     is_loss,
     is_percent,
     is_ratio_back,
+    is_receiver_first,
     may_be_ratio,
     meaning_of,
     word_and_unit,
@@ -262,9 +263,11 @@ def unused_measures(table: Table, used: Columns) -> list[str]:
             f"rows in which nothing was sent, or a count is not a number, give no delivery ratio: line {lines[0]}{more}"
         ]
     taken = {k for role, k in used.items() if role != "state"}
+    if is_receiver_first(table.title(used["source"]), table.title(used["target"])):
+        used = used | {"source": used["target"], "target": used["source"]}
     for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
         is_untitled = not title and any(0 < level < 1 for level in _levels(table, k))
-        is_named = is_loss(title) or is_delivery_ratio(title)
+        is_named = is_loss(title) or (is_delivery_ratio(title) and any(map(number_in, table.column(k))))
         if k not in taken and (is_named or is_untitled or has_shares(table, k)):
             if not all(0 <= share <= 1 for share in shares_in(table, "loss", k)):
                 advice = "add % to its name, and keep its values between 0 and 100"

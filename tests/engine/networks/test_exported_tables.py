@@ -319,6 +319,21 @@ def test_nodes_keep_the_order_of_the_columns_where_directions_do_not_matter():
 
 def test_min_and_max_are_names_unless_they_have_the_extreme_values():
     assert [*places("id,x,y\nAnn,0,0\nBo,10,0\nMin,5,5\nMax,20,3\n")] == ["Ann", "Bo", "Min", "Max"]
+    assert len(places("id,lat,lon\nAnn,48.10,11.50\nBo,48.11,11.52\nMin,48.12,11.51\nMax,48.11,11.53\n")) == 4
+
+
+def test_the_advice_on_a_loss_keeps_the_direction():
+    notes = opened("dst_mac,src_mac,loss\nb,a,10\na,b,80\nc,b,5\n").network.notes
+    assert any("--columns=target,source,loss" in note for note in notes)
+
+
+def test_rising_ids_before_two_attributes_are_no_times():
+    assert links(opened("from,to,type,owner\n1,11,fiber,acme\n2,22,radio,bt\n")) == "1~11 2~22"
+
+
+def test_a_link_without_its_time_is_no_header():
+    with pytest.raises(ScenarioError, match="line 1"):
+        opened("gw,s1,unknown\ns2,s3,10:00:00\ns3,s4,11:00:00\n")
 
 
 def test_ratios_on_an_unknown_scale_get_advice_that_works():

@@ -246,8 +246,8 @@ def are_other_titles(cells: list[str], below: list[Row]) -> bool:
     if any(number_in(cell) is not None for cell in cells) or not all(map(own.isdisjoint, rows)):
         return False
     named = [k for k, cell in enumerate(cells[:20]) if cell in words and cell.lower() not in NO_VALUE]
-    columns = (("".join(row[k : k + 1]) for row in rows) for k in named if not MOMENT.fullmatch(cells[k]))
-    has_numbers = any(all(number_in(c) is not None or MOMENT.fullmatch(c) for c in cs) for cs in columns)
+    has_numbers = any(all(len(row) > k and number_in(row[k]) is not None for row in rows) for k in named)
+    has_numbers |= any(is_time(a) and MOMENT.fullmatch(b) for a, b in zip(cells, rows[0], strict=False))
     return has_numbers or {"id", "name"} <= columns_of(cells).keys() or is_neighbour(cells[1])
 
 

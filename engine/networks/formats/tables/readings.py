@@ -114,11 +114,10 @@ def _by_header(table: Table) -> list[Reading]:
         found += [_links(ends, fit)] if is_graph or not ends.are_numbers or ends.nodes <= known else []
     for ends in plain[:1]:  # even `from` and `to` may be times, while the ends have names that we do not know
         is_since = table.title(ends.at[0]).lower() in ("from", "von") and not ends.is_dense
-        are_times = is_since and are_intervals(*(series_in(table, k) for k in ends.at))
+        are_times = is_since and (ends.are_values or ends.at[0] > 1)
+        are_times = are_times and are_intervals(*(series_in(table, k) for k in ends.at))
         is_loose = is_since and ends.are_numbers and not ends.is_tight
-        found += (
-            _rivals(ends, are_times) if ends.are_values or is_loose or (are_times and ends.at[0] > 1) else []
-        )
+        found += _rivals(ends, are_times) if ends.are_values or is_loose or are_times else []
         if table.rows[1:] and len(table.titles) == 2 and table.is_key(0) and _has_lists(ends):
             found.append(Reading("adjlist", Fit.DOUBTFUL))
     if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):

@@ -132,7 +132,8 @@ def _statistics(table: Table) -> list[list[str]]:
         )
         values = [n for row in others for n in map(number_in, row[k : k + 1]) if n is not None]
         bounds = zip(map(number_in, cells), (min(values), max(values)), strict=True) if values else ()
-        if any(stated is not None and abs(stated - real) > 0.5 for stated, real in bounds):  # perhaps rounded
+        rounding = 0.51 * 0.1 ** max(len(cell.replace(",", ".").partition(".")[2][:9]) for cell in cells)
+        if any(stated is not None and abs(stated - real) > rounding for stated, real in bounds):
             return found
     return found + extremes
 

@@ -250,9 +250,7 @@ class _Rows:
 def _read_sightings(content: Content) -> NetworkFile:
     rows = _Rows(content, _SIGHTING)
     times = rows.seconds("time")
-    states = cells_of(rows.table, rows.columns["state"]) if "state" in rows.columns else []
-    # A quality such as a signal strength says whether a sighting counts, and not that the link stays up.
-    if rows.has_ratios or (states and {*map(level_in, {*states})} <= {0, 1, None}):
+    if rows.has_ratios or ("state" in rows.columns and _are_switches(rows.table, rows.columns["state"])):
         measured = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
         if {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
             k7.record(sorted(k7.Measurement(*row, None) for row in measured), rows.recording)
@@ -276,6 +274,11 @@ def _read_sightings(content: Content) -> NetworkFile:
     seen = compress(zip(times, rows.ends, strict=True), rows.ratios())
     rows.recording.add_contacts([Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in seen])
     return rows.finish("contacts", f"contacts of {period_s:g} s each")
+
+
+def _are_switches(table: Table, k: int) -> bool:
+    """A quality such as a signal strength only says whether a sighting counts, and not that the link stays up."""
+    return meaning_of(table.title(k)) == "state" or {*map(level_in, {*cells_of(table, k)})} <= {0, 1, None}
 
 
 def _period_s(times: list[float], ends: list[tuple[str, str]]) -> float:
