@@ -78,6 +78,10 @@ def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tupl
             values[p.name] = min(max(p.default, TABLE_SIZE), int(p.hi))
     for warning in registry.warnings(spec, values):
         log.warning("%s", warning)
+    if not spec.stabilises:
+        log.warning(
+            "%s is not self-stabilising, so a node that restarts may never regain its routes", spec.title
+        )
     env = Env(nodes, node_id(spec, root, nodes) if root else NONE, channels)
     source = registry.digest_of(spec.name) or f"Ringcast {ENGINE_VERSION}"
     settings = {"protocol": spec.name, "source": source, "nodes": nodes, **values}

@@ -222,3 +222,11 @@ def test_a_returned_message_with_a_list_of_the_wrong_size_is_reported(caplog):
     values = [int(f.name == "size") for f in fields(message)][:-1]
     mesh[0].host.came_back(mesh[1].v, Raw(encode((kind, [*values, []], None, 0))))
     assert "the list has another size" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("protocol", "warns"), [("phoenix", True), ("simple-routing", True), ("psvr2", False)]
+)
+def test_a_protocol_that_may_not_survive_a_restart_is_named(protocol, warns, caplog):
+    Mesh(line(2), protocol)
+    assert ("is not self-stabilising" in caplog.text) == warns
