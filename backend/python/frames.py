@@ -86,6 +86,11 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
             frame = _with_index(frame, _meaning_of_index(frame))
     has_header = any(isinstance(name, str) for name in frame.columns)
     rows = [list(frame.columns)] * has_header + _cells(frame)
+    of_lists = [k for k, column in enumerate(zip(*rows, strict=True)) if any(map(_is_list, column))]
+    if len(of_lists) == 1 and (k := of_lists[0]):  # neighbours; lists in both ends are ids such as [0, 1]
+        for row in (row for row in rows if _is_list(row[k])):
+            items = sorted(row[k], key=str) if isinstance(row[k], set) else row[k]
+            row[k] = f"[{', '.join(text_of(as_whole(item)) for item in items)}]"
     text = io.StringIO()
     csv.writer(text, quoting=csv.QUOTE_NONNUMERIC, lineterminator="\n").writerows(
         [cell if type(cell) in (int, float) else "" if cell is None else text_of(cell) for cell in row]
@@ -93,6 +98,10 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
     )
     data = text.getvalue().encode(errors="replace")
     return Input("DataFrame", {"header": int(has_header), **options}, data)
+
+
+def _is_list(cell: object) -> bool:
+    return isinstance(cell, list | set)
 
 
 def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:

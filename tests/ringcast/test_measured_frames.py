@@ -95,3 +95,15 @@ def test_a_timedelta_keeps_its_length_whatever_unit_its_column_names(name):
     contacts = pd.DataFrame({"source": [*"ab"], "target": [*"bc"], "start": [0, 10]})
     found = run(contacts.assign(**{name: pd.to_timedelta([5, 10], unit="min")}), duration_s=20).link
     assert found == run(contacts.assign(duration=[300, 600]), duration_s=20).link
+
+
+@pytest.mark.parametrize("collect", [list, set, pd.unique])
+def test_lists_of_neighbours_are_no_nodes(collect):
+    lists = PACKETS[["src", "dst"]].drop_duplicates().groupby("src").dst.apply(collect).reset_index()
+    with pytest.raises(ringcast.ScenarioError, match='format="adjlist"'):
+        run(lists)
+    assert sorted(sorted(map(str, link)) for link in run(lists, format="adjlist").graph().edges) == [
+        [*"12"],
+        [*"13"],
+        [*"23"],
+    ]

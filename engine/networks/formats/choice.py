@@ -286,7 +286,10 @@ def _question(
 def _first_link(topology: Explicit) -> str:
     """When and how well the first link works, which tells candidates with the same links apart."""
     if topology.trace is None:
-        return "".join(f" delivers {there * 100:.3g} %" for there, _ in (topology.quality or ())[:1] if there)
+        shares = dict.fromkeys(
+            f"{round(q * 100, 1):g} %" for pair in (topology.quality or ())[:1] for q in pair if q
+        )
+        return f" delivers {' and back '.join(shares)}" if shares else ""
     history = topology.trace.ratios[0]
     for (start, *ratios), (end, _, _) in pairwise([*history, (inf, 0, 0)]):
         if share := ratios[0] or ratios[1]:

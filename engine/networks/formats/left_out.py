@@ -32,7 +32,14 @@ from engine.networks.formats.ratios import (
 )
 from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.table import table_of
-from engine.networks.formats.titles import is_delivery_ratio, is_loss, is_neighbour, is_time, meaning_of
+from engine.networks.formats.titles import (
+    is_count_of,
+    is_delivery_ratio,
+    is_loss,
+    is_neighbour,
+    is_time,
+    meaning_of,
+)
 
 MOST_COLUMNS = 20
 FEW_COLUMNS = 4
@@ -177,6 +184,8 @@ def _switches(table: Table, pairs: Pairs, others: dict[int, str]) -> Iterator[tu
         if None not in levels and meaning == "quality":
             is_share = has_shares(table, k) or is_delivery_ratio(table.title(k)) or is_loss(table.title(k))
             roles = [*roles_of_share(table.title(k))] if is_share else ["state"]
+            if not pairs and levels == {0, 1} and is_count_of("received", table.title(k)):
+                roles.insert(0, "pdr")  # each row may be a packet
         elif (
             (None not in levels and has_zero)
             or ("inf" in values[k] and table.title(k).lower() in ("etx", "cost", "metric"))

@@ -223,7 +223,8 @@ def is_ratio_back(title: str) -> bool:
     """Whether it is the name of the delivery ratio from the target to the source, such as `pdr_ba`."""
     word = word_and_unit(title)[0]
     return (
-        may_be_ratio(title) and re.search(r"^(back|rev)|(ba|21|back|backward|rev|reverse)$", word) is not None
+        may_be_ratio(title)
+        and re.search(r"^(back|rev)|(b(to|2)?a|2(to)?1|back|backward|rev|reverse)$", word) is not None
     )
 
 

@@ -275,3 +275,27 @@ def test_logs_of_contacts_that_need_no_option(text):
 )
 def test_candidates_with_the_same_links_show_how_they_differ(text, samples):
     assert {*samples} <= {candidate.sample for candidate in question(text).readings}
+
+
+@pytest.mark.parametrize(
+    ("text", "note"),
+    [
+        ("time,src,dst,sent,received\n0,a,b,10,10\n6,a,b,20,20\n12,a,b,30,20\n", "if they are totals"),
+        ("Run 1\nsrc,dst,pdr\na,b,0.9\n\nRun 2\nsrc,dst,pdr\na,b,0.7\n", "no links: 1, such as Run 2"),
+        ("X,Y,name\n11.5,48.1,a\n11.9,48.4,b\n12.2,48.2,c\n", "if they are degrees"),
+    ],
+)
+def test_a_note_names_what_may_have_another_meaning(text, note):
+    assert note in "\n".join(opened(text).network.notes)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "node_a,node_b,pdr_b_to_a,pdr_a_to_b\na,b,1,0.5\n",
+        "src,dst,seq,received\na,b,1,1\na,b,2,0\nb,a,1,1\nb,a,2,1\n",
+        "src,dst,seq,received\na,b,1,1\na,b,2,0\na,b,3,1\na,b,4,0\nb,a,1,1\nb,a,2,1\n",
+    ],
+)
+def test_the_ratios_of_both_directions_are_among_the_readings(text):
+    assert ((0.5, 1),) in [file.network.topology.quality for file in results(text)]

@@ -45,9 +45,10 @@ def read_links(content: Content) -> NetworkFile:
     rows = zip(map(table.where, table.rows), ends, strict=True)
     ends = [[draft.named(ids[cell], where) for cell in cells if cell] for where, cells in rows]
     draft.without_end = sum(len(nodes) < 2 and table.has("source") for nodes in ends)
-    alone = len(draft.nodes.keys() - {node for pair in ends if pair[1:] for node in pair})
+    alone = sorted(draft.nodes.keys() - {node for pair in ends if pair[1:] for node in pair})
     if draft.without_end and alone:
-        draft.notes.append(f"nodes that appear only in rows with one end, and have no links: {alone:,}")
+        listed = f"{len(alone):,}, such as {alone[0]}"
+        draft.notes.append(f"nodes that appear only in rows with one end, and have no links: {listed}")
     add_links(table, used, ends, draft)
     return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", used))
 

@@ -255,6 +255,10 @@ def _read_sightings(content: Content) -> NetworkFile:
         if {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
             k7.record(sorted(k7.Measurement(*row, None) for row in measured), rows.recording)
             return rows.finish("contacts", "the rows of a K7 trace")
+        sent = series_in(rows.table, rows.columns["sent"]) if "sent" in rows.columns else []
+        if _keeps_growing(sent, times, rows.ends):
+            note = "the growing counts were read per interval; if they are totals, use their differences"
+            rows.recording.draft.notes.append(note)
         moments = defaultdict(list)
         for t, a, b, ratio in measured:
             moments[t, a, b].append(ratio)
@@ -274,6 +278,12 @@ def _read_sightings(content: Content) -> NetworkFile:
     seen = compress(zip(times, rows.ends, strict=True), rows.ratios())
     rows.recording.add_contacts([Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in seen])
     return rows.finish("contacts", f"contacts of {period_s:g} s each")
+
+
+def _keeps_growing(counts: list[float], times: list[float], ends: list[tuple[str, str]]) -> bool:
+    rows = sorted(zip(ends, times, counts, strict=False))
+    steps = [b - a for (pair, _, a), (other, _, b) in pairwise(rows) if pair == other]
+    return sum(step > 0 for step in steps) > 1 and min(steps) >= 0
 
 
 def _are_switches(table: Table, k: int) -> bool:
