@@ -93,6 +93,7 @@ class Broadcast:
         self.meter = RadioMeter(run)
         self.frames.replace_run(run, self.present)
         self._run_state_due = 0.0
+        self._emitted: tuple[float, int] | None = None  # the run's time and events at the latest frame
         self._outlook = outlook(run).state  # at the latest command
         self._warned_of: tuple[int, ...] | None = None
         self._warnings: list[str] = []
@@ -113,10 +114,11 @@ class Broadcast:
     def join(self, viewer: Viewer, **about: Any) -> None:
         """Send a viewer everything it needs to start. `about`: the fields of `Welcome` that the run does not know."""
         run = self.run
-        self.emit(self._run_state_due)
+        if not self.viewers or self._emitted != (run.now, run.events):  # a class joins all at once
+            self.emit(self._run_state_due)
         if not self.viewers:
             self.frames.take()
-        self.viewers.append(viewer)
+        self.viewers.insert(0 if viewer.role == "owner" else len(self.viewers), viewer)  # in order of sending
         viewer.send(
             Welcome(
                 v=messages.VERSION,
@@ -298,7 +300,7 @@ class Broadcast:
 
     def emit(self, now: float, at_once: bool = False) -> None:
         """A frame to everybody, with all that happened since the last one. `at_once`: after a command or a step."""
-        batch = self._read()
+        batch, self._emitted = self._read(), (self.run.now, self.run.events)
         if not self.viewers:
             self.frames.forget()
             self.meter.forget()

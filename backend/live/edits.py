@@ -47,11 +47,17 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
         raise
     session.main.changed |= bool(main.branches.undone)
     main.branches.undone.clear()
-    await asyncio.sleep(0)
-    session.emit(at_once=True)
+    if crowd := session.plays_for_crowd:
+        # Saving after the frame would put the confirmation behind the frames of all viewers.
+        await session.record.save(command=index)
+        main.broadcast.emit(session.clock(), at_once=True)  # the other tracks emit when they take the command
+    else:
+        await asyncio.sleep(0)
+        session.emit(at_once=True)
     if main.branches.others:
         main.broadcast.send_branches()
-    await session.record.save(command=index)
+    if not crowd:
+        await session.record.save(command=index)
     return index
 
 

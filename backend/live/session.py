@@ -44,6 +44,8 @@ MOST_WAITING = 200
 """Requests that wait for the end of a replay."""
 FRAME_SHARE = 4.0
 """Frames may take a quarter of the time; on a big network they come less often."""
+CROWD = 100
+"""With more sockets, a message to all of them delays the presenter noticeably."""
 
 
 class Session(Actor):
@@ -116,6 +118,11 @@ class Session(Actor):
     def viewers(self) -> list[Viewer]:
         """One socket of each person: those of the track that has the most."""
         return max((track.broadcast.viewers for track in self.tracks), key=len)
+
+    @property
+    def plays_for_crowd(self) -> bool:
+        """Whether news for everybody should wait for the regular frames, which are coming anyway."""
+        return self.playback.state is State.PLAYING and self.playback.sockets.total() > CROWD
 
     def check(self, message: Any) -> None:
         """Raises ScenarioError for a viewer's message that this kind of session never accepts."""
@@ -319,7 +326,7 @@ class Session(Actor):
             track.join(viewer, [])
         else:
             viewer.dismiss("the comparison has ended", messages.Close.UNKNOWN_SESSION)
-        if track is self.main or len(self.viewers) != count:
+        if (track is self.main or len(self.viewers) != count) and not self.plays_for_crowd:
             self.send_state()
 
     def leave(self, viewer: Viewer, track: Track) -> None:
@@ -327,7 +334,7 @@ class Session(Actor):
         count = self.playback.viewers
         self.playback.leave(self.clock(), track.id)
         track.broadcast.leave(viewer)
-        if track is self.main or self.playback.viewers != count:
+        if (track is self.main or self.playback.viewers != count) and not self.plays_for_crowd:
             self.send_state()
 
     def notice(self) -> None:

@@ -11,6 +11,8 @@ from typing import Any
 
 SIZE = 4
 """Bytes before each batch that say how long it is."""
+MAX_BATCH = 200
+"""Messages in a batch. The other process begins with the first viewers of a frame while this process serves the rest."""
 EXIT_NO_MEMORY = 77
 """Exit code of a process that needed more memory than it may have."""
 
@@ -28,15 +30,17 @@ class Pipe:
         return cls(*await asyncio.open_connection(sock=sock))
 
     def send(self, *message: Any) -> None:
-        """Send a message with all others of this turn of the event loop. What has many receivers is sent once."""
+        """Send a message with others of this turn of the event loop. A batch has shared data only once."""
         if not self._batch:
             asyncio.get_running_loop().call_soon(self._flush)
         self._batch.append(message)
+        if len(self._batch) == MAX_BATCH:
+            self._flush()
 
     def _flush(self) -> None:
-        data = marshal.dumps(self._batch)
-        self._batch = []
-        if not self._writer.is_closing():
+        batch, self._batch = self._batch, []
+        if batch and not self._writer.is_closing():
+            data = marshal.dumps(batch)
             self._writer.write(len(data).to_bytes(SIZE, "big") + data)
 
     async def messages(self) -> AsyncIterator[tuple[Any, ...]]:
@@ -55,8 +59,7 @@ class Pipe:
 
     async def close(self) -> None:
         """Send what is waiting, and close."""
-        if self._batch:
-            self._flush()
+        self._flush()
         self._writer.close()
         with suppress(ConnectionError):
             await self._writer.wait_closed()
