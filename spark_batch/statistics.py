@@ -47,10 +47,10 @@ def column(name: str) -> Column:
 
 
 def _numbers(values: Sequence[float]) -> Column:
-    """An array of constants, as one expression: `lit` would call Java several times for each value."""
+    """An array of constants, from one string: Spark would visit a literal for each value in every step of planning."""
     from pyspark.sql import functions as f
 
-    return f.expr(f"array({', '.join(f'{float(x)!r}D' for x in values)})")
+    return f.split(f.lit(" ".join(map(repr, values))), " ").cast("array<double>")
 
 
 def to_long(rows: DataFrame, metrics: Sequence[str], *keys: str) -> DataFrame:
@@ -74,10 +74,14 @@ def by_point(
     single_partition: `rows` are few and lie in one partition, so no further exchange is necessary.
     sweep: tells which layers the protocol of each point has. Without it, each has all.
     """
+    from pyspark.sql import Window
     from pyspark.sql import functions as f
 
-    values = to_long(rows, metrics, "run", "point", "error", *axes)
-    metric, value = f.col("metric"), f.col("value")
+    run, metric, value = f.col("run"), f.col("metric"), f.col("value")
+    # A window, because joins with the medians would triple the plan.
+    median = f.percentile(value, 0.5).over(Window.partitionBy("point", metric))
+    values = to_long(rows.coalesce(1) if single_partition else rows, metrics, "run", "point", "error", *axes)
+    values, distance = values.withColumn("distance", f.abs(value - median)), f.col("distance")
     high_is_better = [k for k, name in enumerate(metrics) if name.partition(".")[0] in HIGH_IS_BETTER]
     unhealed = value.isNull() & f.col("error").isNull() & _null_is_unhealed(metrics, sweep)
     infinite = f.when(unhealed, f.lit(float("inf")))
@@ -91,19 +95,11 @@ def by_point(
         f.stddev_samp(value).alias("sd"),
         f.min(value).alias("min"),
         f.max(value).alias("max"),
-        quantiles.alias("quantiles"),
-        f.max_by("run", f.when(badness.isNotNull(), f.struct(badness, -f.col("run")))).alias("worst_run"),
+        f.when(f.count(value) >= MIN_FOR_QUANTILES, quantiles).alias("q"),
+        f.min_by(run, f.when(distance.isNotNull(), f.struct(distance, run))).alias("median_run"),
+        f.max_by(run, f.when(badness.isNotNull(), f.struct(badness, -run))).alias("worst_run"),
     )
-    medians = points.select("point", "metric", f.col("quantiles")[50].alias("median"))
-    distance = f.abs(value - f.col("median"))
-    nearest = f.min_by("run", f.when(distance.isNotNull(), f.struct(distance, f.col("run"))))
-    median_runs = (
-        values.join(_joinable(medians, single_partition), ["point", "metric"])
-        .groupBy("point", "metric")
-        .agg(nearest.alias("median_run"))
-    )
-    table = _with_interval(points.join(_joinable(median_runs, single_partition), ["point", "metric"], "left"))
-    table = table.withColumn("q", f.when(f.col("n") >= MIN_FOR_QUANTILES, f.col("quantiles")))
+    table = _with_interval(points)
     name = f.element_at(f.array(*map(f.lit, metrics)), metric + 1).alias("metric")
     return table.orderBy("point", "metric").select("point", *map(column, axes), name, *POINT_COLUMNS)
 
