@@ -54,6 +54,7 @@ def main() -> int:
 def _load_classes(session: Session) -> None:
     """Do all that sweeps do with Spark: statistics of many rows, and a small sweep from its folder to its summary."""
     session.warm_up()
+    session.spark.range(1).mapInArrow(lambda batches: batches, "id long").collect()  # as on a cluster
     row = "id as run", "id % 4 as point", "id % 3 as seed", "cast(null as string) as error", "1.0D * id as x"
     with tempfile.TemporaryDirectory() as folder:
         session.spark.range(0, 24, 1, 2).selectExpr(*row).write.parquet(f"{folder}/rows")

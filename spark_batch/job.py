@@ -39,7 +39,8 @@ T = TypeVar("T")
 class Job:
     """Plays a sweep into a folder with its sweep.json.
 
-    `on_progress` and `on_summary` are called from threads of the job.
+    `on_progress` and `on_summary` are called from threads of the job. With `on_summary`, somebody waits for the first
+    statistics, so they take precedence over the runs.
     """
 
     def __init__(
@@ -48,10 +49,11 @@ class Job:
         folder: Folder,
         name: str,
         on_progress: Callable[[Progress], None] = lambda progress: None,
-        on_summary: Callable[[], None] = lambda: None,
+        on_summary: Callable[[], None] | None = None,
     ) -> None:
         self.session, self.folder, self.tag = session, folder, f"ringcast {name}"
-        self._on_progress, self._on_summary = on_progress, on_summary
+        self._on_progress, self._on_summary = on_progress, on_summary or (lambda: None)
+        self.is_watched = on_summary is not None
         self._cancelled, self._ended = threading.Event(), threading.Event()
         self._latest = Progress(0, 0, 0)
 
@@ -144,7 +146,7 @@ class Job:
 
         self._report(counter.progress())
         first_chunks = [number for number in counter.plan.firsts() if number not in counter.chunks]
-        if first_chunks:
+        if first_chunks and self.is_watched:
             done, begin = counter.done, time.monotonic()
             waves.play(first_chunks, store, poll)
             # The first chunks also wait for the workers to start, so they may overstate the time.
@@ -190,15 +192,18 @@ class _PartialSummaries:
     """Writes partial summaries in the background while chunks are played. They take a tenth of the time at most."""
 
     MIN_INTERVAL_S = 2.0
+    UNWATCHED_S = 20.0
+    """Until the first summary if nobody waits for it. It may take two seconds."""
     INTERVAL_FACTOR = 10.0
 
     def __init__(self, job: Job, summarise: Callable[[], None], counter: ChunkCounter) -> None:
         self._summarise, self._counter = summarise, counter
+        self._first_s = self.MIN_INTERVAL_S if job.is_watched else self.UNWATCHED_S
         self._stopped = threading.Event()
         self._thread = job.session.thread(self._work, f"{job.tag} summaries")
 
     def _work(self) -> None:
-        interval, summarised = self.MIN_INTERVAL_S, self._counter.done
+        interval, summarised = self._first_s, self._counter.done
         while not self._stopped.wait(interval):
             if self._counter.done == summarised:
                 continue

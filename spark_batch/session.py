@@ -25,6 +25,8 @@ from spark_batch.masters import check_master, is_local
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession
 
+    from spark_batch.tasks import Task
+
 MASTER_VARIABLE = "RINGCAST_MASTER"
 DEFAULT_MASTER = "local[*]"
 MIN_SPARK = 4
@@ -124,6 +126,22 @@ class Session:
         context.setJobGroup(tag, tag, interruptOnCancel=True)
         return action()
 
+    def collect(self, task: Task, count: int, schema: str) -> list[Any]:
+        """Run a task for each index below `count`, and return the rows as tuples.
+
+        A local session uses an RDD, which needs no query plan: its tasks start while Java is still loading Spark SQL.
+        """
+        if not self.local:
+            return self.spark.range(0, count, 1, count).mapInArrow(task, schema).collect()
+
+        def rows(index: int) -> list[tuple[Any, ...]]:
+            import pyarrow as pa
+
+            batches = task(iter([pa.record_batch({"id": [index]})]))
+            return [tuple(row.values()) for batch in batches for row in batch.to_pylist()]
+
+        return self.spark.sparkContext.parallelize(range(count), count).flatMap(rows).collect()
+
     def cancel(self, tag: str) -> None:
         """Stop what runs under this tag. Repeat until it has ended: a cancel before the action starts has no effect."""
         if self.connect:
@@ -159,10 +177,8 @@ class Session:
         from spark_batch.statistics import by_point
         from spark_batch.tasks import warm_up_task
 
-        count = self.slots
         self.compile_queries(False)
-        slots = self.spark.range(0, count, 1, count)
-        slots.mapInArrow(warm_up_task(document), "id long").collect()
+        self.collect(warm_up_task(document), self.slots, "id long")
         if not document:
             row = pa.table({"run": [0], "point": [0], "error": [""], "metric_of_none": [1.0]})
             rows = self.spark.createDataFrame(row).coalesce(1)
@@ -193,9 +209,11 @@ class Session:
             java.wait(DEATH_S)
         return java.returncode is not None
 
-    def stop(self) -> None:
-        """Stop Spark."""
+    def stop(self, *, exiting: bool = False) -> None:
+        """Stop Spark. `exiting`: this process ends next, and with it the threads of PySpark."""
         with suppress(Exception):  # it may have ended already
+            if exiting and self.local:  # this server takes up to a second to notice a stop
+                vars(self.spark.sparkContext)["_accumulatorServer"] = None
             self.spark.stop()
 
 

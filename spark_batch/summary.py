@@ -71,6 +71,7 @@ def _by_point(sweep: Sweep, rows: DataFrame, done: int) -> DataFrame:
 
 def rehearse(session: Session, sweep: Sweep) -> pa.Table:
     """The sweep's statistics of placeholder rows. Java needs about half as long for a query that it has run before."""
+    session.compile_queries(False)
     values = pa.array([0, 1] * MIN_FOR_QUANTILES)
     table = pa.table({field.name: values.cast(field.type) for field in arrow_schema(sweep)})
     return _by_point(sweep, session.spark.createDataFrame(table).coalesce(1), len(values)).toArrow()

@@ -1,7 +1,10 @@
 """`ringcast sweep FILE --out DIR`: runs a sweep on Spark, with a progress bar on the terminal."""
 
 import sys
+import threading
 from argparse import ArgumentParser, Namespace
+from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 
 from engine import ENGINE_VERSION
@@ -18,6 +21,8 @@ from spark_batch.folders import claimed, open_folder
 from spark_batch.job import Job, check_disk, reason
 from spark_batch.progress import Progress
 from spark_batch.progress_bar import ProgressBar, duration
+from spark_batch.summary import rehearse
+from spark_batch.worker_state import load_code
 
 
 def add_options(parser: ArgumentParser) -> None:
@@ -64,16 +69,26 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     check_disk(sweep, folder)
     settings, bar = sessions.conf(args), ProgressBar(sweep.name, logs=True)
     bar.begin(sweep.runs)
+
+    def show(doing: str) -> None:
+        bar.show(Progress(0, 0, sweep.runs, doing=doing))
+
+    is_new = not folder.begun
     try:
-        session = sessions.connect(
-            args.master, settings, lambda state: bar.show(Progress(0, 0, sweep.runs, doing=state))
-        )
+        sessions.check_version()  # imports PySpark, so that the thread does not delay Java's start
+        if is_new:
+            _prepare(lambda: load_code(sweep, lambda title: show(f"compiling {title}")))
+        session = sessions.connect(args.master, settings, show)
     except BaseException:
         bar.close()
         raise
     job = Job(session, folder, "sweep", bar.show)
     try:
+        rehearses = is_new and session.local and sweep.metrics
+        rehearsal = _prepare(lambda: rehearse(session, sweep)) if rehearses else None
         job.play()
+        if rehearsal is not None:
+            rehearsal.join()  # Spark logs an error if it stops during a query
     except KeyboardInterrupt:
         bar.close()
         sys.stderr.write(f"stopped; finished runs are kept: --resume continues in {folder}\n")
@@ -86,10 +101,22 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
         sys.stderr.write(f"error: {reason(error)}\n")
         return 1
     finally:
-        session.stop()
+        session.stop(exiting=True)
     bar.close()
     _print_outcome(sweep, folder)
     return 0
+
+
+def _prepare(work: Callable[[], object]) -> threading.Thread:
+    """Load code in the background. Errors are ignored, because the job repeats the work and reports them."""
+
+    def attempt() -> None:
+        with suppress(Exception):
+            work()
+
+    thread = threading.Thread(target=attempt, name="preparation", daemon=True)
+    thread.start()
+    return thread
 
 
 def _is_complete(folder: Folder, sweep: Sweep) -> bool:

@@ -8,6 +8,7 @@ one result for each task, however many attempts it has started.
 import json
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack, suppress
+from functools import partial
 from itertools import islice
 from queue import Empty, SimpleQueue
 from typing import Self
@@ -110,7 +111,6 @@ class Waves:
 
     def _play_wave(self, wave: list[int], store: Store) -> None:
         chunks = [(number, *self._plan.chunk(number)) for number in wave]
-        indices = self._session.spark.range(0, len(chunks), 1, len(chunks))
-        results = indices.mapInArrow(self._task(chunks), tasks.ROWS_SCHEMA)
-        for number, data in self._session.run_tagged(self._tag, results.collect):
+        collect = partial(self._session.collect, self._task(chunks), len(chunks), tasks.ROWS_SCHEMA)
+        for number, data in self._session.run_tagged(self._tag, collect):
             store(number, bytes(data))

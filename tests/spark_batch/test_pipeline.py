@@ -132,3 +132,18 @@ def test_a_bug_in_one_run_does_not_lose_the_others(monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr("spark_batch.play.play_one", play_one)
     row = Player(sweep()).row(3)
     assert (row["error"], row["digest"]) == ("ZeroDivisionError: oh", None)
+
+
+@pytest.mark.parametrize("watched", [True, False])
+def test_early_statistics_are_computed_only_if_somebody_waits_for_them(
+    session, tmp_path, monkeypatch, watched
+):
+    partial = []
+    monkeypatch.setattr("spark_batch.job.SHORT_S", 0.0)
+    monkeypatch.setattr("spark_batch.job._PartialSummaries.MIN_INTERVAL_S", 0.01)
+    monkeypatch.setattr("spark_batch.job._PartialSummaries.UNWATCHED_S", 1e6)
+    monkeypatch.setattr(Summaries, "write_partial", lambda _, done, *__, **___: partial.append(done))
+    out = folder(tmp_path, sweep(axes=[], compare=None, repetitions=6))
+    Job(session, out, "early", on_summary=(lambda: None) if watched else None).play()
+    assert bool(partial) == watched
+    assert out.read_summary()["runs_done"] == 6

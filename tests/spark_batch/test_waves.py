@@ -1,13 +1,17 @@
 """What the driver holds at a time is bounded, and a slow wave holds up no other."""
 
 import json
+import sys
 import threading
+from zipimport import zipimporter
 
 import pyarrow as pa
 import pytest
 
 from engine.sweeps import Plan
 from spark_batch import tasks, upload
+from spark_batch.errors import reason
+from spark_batch.session import borrow
 from spark_batch.waves import Waves, wave_shape
 from tests.spark_batch.support import folder, plain_loop, rows, sweep
 
@@ -59,3 +63,21 @@ def test_the_deprecated_task_still_writes_its_chunks(session, tmp_path):
     counts = session.spark.range(0, 1, 1, 1).mapInArrow(task, tasks.TASK_SCHEMA).collect()
     assert [tuple(row) for row in counts] == [(0, 7, 0)]
     assert rows(out) == plain_loop(SWEEP)
+
+
+@pytest.mark.parametrize("borrowed", [False, True])
+def test_tasks_give_the_same_rows_and_errors_with_and_without_spark_sql(session, borrowed):
+    used = borrow(session.spark) if borrowed else session
+    assert used.collect(lambda batches: batches, 3, "id long") == [(0,), (1,), (2,)]
+    with pytest.raises(Exception, match="ZeroDivisionError") as failed:
+        used.collect(lambda batches: 1 / 0, 1, "id long")
+    assert reason(failed.value) == "Python worker: ZeroDivisionError: division by zero"
+
+
+def test_workers_have_no_archive_to_read_before_each_task(session):
+    def archives(batches):
+        yield pa.record_batch(
+            {"n": [sum(isinstance(x, zipimporter) for x in sys.path_importer_cache.values())]}
+        )
+
+    assert session.collect(archives, 1, "n long") == [(0,)]
