@@ -137,12 +137,12 @@ def listed_in(cell: str) -> list[str]:
 
 
 def spelling_of(name: str) -> str:
-    """The same text for names that differ only in letter case, spaces, invisible characters or the encoding of accents."""
+    """The same text for names that differ only in case, spaces, a final dot, invisible characters or encoded accents."""
     if name[1:3] == "e+" and re.fullmatch(r"[1-9]e\+[01][0-9]", name):  # R writes 100000 as 1e+05
         return f"{float(name):.0f}"
     if not name.isascii():
         name = "".join(c for c in unicodedata.normalize("NFKC", name) if unicodedata.category(c) != "Cf")
-    return " ".join(name.casefold().split()) if len(name) > 2 else name
+    return " ".join(name.casefold().split()).removesuffix(".") if len(name) > 2 else name
 
 
 def are_alike(these: Sequence[str], those: Sequence[str]) -> bool:
