@@ -109,16 +109,22 @@ def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None
 
 
 def compiled(
-    function: Callable[..., Any], place: Path | None = None, *, checked: bool = False, **options: Any
+    function: Callable[..., Any],
+    place: Path | None = None,
+    *,
+    checked: bool = False,
+    vectorise: bool = True,
+    **options: Any,
 ) -> Any:
     """Compile `function` into the cache; it releases the GIL. Compiled code cannot call it: see `inlining`.
 
     place: its folder, if it is generated. checked: whether it checks every index, also without BOUNDS.
+    vectorise: see `inlining.only`.
     """
     checked, place = checked or BOUNDS, place or folder(function, checked, options)
     dispatcher = numba.njit(nogil=True, boundscheck=checked, **options)(function)
     dispatcher._cache = files = machine_code.MachineCode(function, place)
-    compile_all = inlining.outermost(dispatcher).compile
+    compile_all = inlining.outermost(dispatcher, vectorise=vectorise).compile
 
     def compile_(signature: Any) -> Any:
         if place in used:

@@ -10,28 +10,31 @@ This replaces private methods of numba. With a numba whose internals may differ,
 import gc
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from functools import cache, partial
 from pkgutil import resolve_name
 from typing import Any
 
 import numba
 from llvmlite import binding, ir
-from numba.core import types
 
 KNOWN_VERSIONS = ("0.68.",)
 """Add a version when the tests of the compiled engine pass with it. Under the same names it may do other things."""
 _LIBRARY = "numba.core.codegen:JITCodeLibrary"
 _REPLACED = {
     "_optimize_functions": _LIBRARY,
-    "_optimize_final_module": _LIBRARY,
-    "_finalize_final_module": _LIBRARY,
+    "finalize": _LIBRARY,
     "set_env": "numba.core.codegen:JITCPUCodegen",
     "create_cfunc_wrapper": "numba.core.lowering:BaseLower",
     "_get_impl": "numba.core.typing.templates:_OverloadFunctionTemplate",
     "define_pipelines": "numba.core.compiler:Compiler",
     "run": "numba.core.postproc:PostProcessor",
-    "generic": "numba.core.typing.npydecl:NumpyRulesArrayOperator",
+    "get_call_type": "numba.core.types.functions:BaseFunction",
+    "get_function": "numba.core.base:BaseContext",
+    "get_abi_sizeof": "numba.core.base:BaseContext",
+    "termcolor": "numba.core.errors",
+    "resolve_getattr": "numba.core.typing.context:BaseContext",
 }
-"""Methods, each with its class."""
+"""Methods and functions, each with its class or module."""
 _NEEDLESS_PASSES = {
     *("WithLifting", "InlineClosureLikes", "MakeFunctionToJitFunction", "InlineInlinables"),
     *("FindLiterallyCalls", "LiteralUnroll", "LiteralPropagationSubPipelinePass", "NopythonRewrites"),
@@ -54,12 +57,12 @@ def _find_originals() -> dict[str, Any]:
 _ORIGINALS = _find_originals()
 
 
-def outermost(dispatcher: Any) -> Any:
+def outermost(dispatcher: Any, *, vectorise: bool = True) -> Any:
     """Let this function of `numba.njit` compile within `only`, and return it. Compiled code cannot call it then."""
     compile_plainly = dispatcher.compile
 
     def compile_(signature: Any) -> Any:
-        with only(dispatcher.py_func.__qualname__):
+        with only(dispatcher.py_func.__qualname__, vectorise=vectorise):
             return on_large_stack(compile_plainly, signature)
 
     dispatcher.compile = compile_
@@ -79,10 +82,11 @@ on_large_stack.__code__ = on_large_stack.__code__.replace(co_stacksize=1 << 17)
 
 
 @contextmanager
-def only(name: str) -> Iterator[None]:
+def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
     """Within this context numba makes machine code only for functions of this name; other threads wait.
 
-    It changes nothing where numba's internals may differ.
+    vectorise: whether to vectorise and unroll loops. That takes long, and the short loops of rules gain nothing from it.
+    The context changes nothing where numba's internals may differ.
     """
     if not _ORIGINALS:
         yield
@@ -96,17 +100,16 @@ def only(name: str) -> Iterator[None]:
         passes.add_simplify_cfg_pass()
         passes.run(module, library._codegen._pass_builder())
 
-    def optimise_wanted(library: Any) -> None:
+    def finalise(library: Any) -> None:
         if library.name == name:
-            passes, builder = library._codegen._module_pass_manager()
-            passes.run(library._final_module, builder)
-
-    def emit_wanted(library: Any) -> None:
-        if library.name == name:
-            _ORIGINALS["_finalize_final_module"](library)
+            _link(library)
+            _optimise(library, vectorise)
+            library._final_module.verify()
+            library._finalize_final_module()
         else:  # only prepare it for linking
             library._finalize_dynamic_globals()
             library._finalized = True
+            library._get_module_for_linking = cache(partial(_linked_for_others, library))
 
     def set_env_if_defined(codegen: Any, place: str, env: Any) -> None:
         if codegen._engine.is_symbol_defined(place):
@@ -119,16 +122,24 @@ def only(name: str) -> Iterator[None]:
             return template._build_impl(key, args, kws)
         return template._impl_cache[key]
 
+    @cache
+    def call_type(function: Any, context: Any, /, *args: Any, **kws: Any) -> Any:
+        """numba tries dozens of templates for each operator in the code, in each round of its type inference."""
+        return _ORIGINALS["get_call_type"](function, context, args, kws)
+
     replacements = {
         "_optimize_functions": optimise_defined,
-        "_optimize_final_module": optimise_wanted,
-        "_finalize_final_module": emit_wanted,
+        "finalize": finalise,
         "set_env": set_env_if_defined,
         "create_cfunc_wrapper": lambda lower: None,
         "_get_impl": find_once,
         "define_pipelines": _needed_passes,
         "run": _without_lifetimes,
-        "generic": _array_operator,
+        "get_call_type": lambda function, context, args, kws: call_type(
+            function, context, *args, **dict(kws)
+        ),
+        **{x: cache(_ORIGINALS[x]) for x in ("resolve_getattr", "get_function", "get_abi_sizeof")},
+        "termcolor": _NoColours,
     }
     with resolve_name(_LOCK):
         _set_methods(replacements)
@@ -145,6 +156,50 @@ def only(name: str) -> Iterator[None]:
                     gc.unfreeze()
                 gc.enable()
             _set_methods(_ORIGINALS)
+
+
+class _NoColours:
+    """numba sets up the terminal to colour each of the thousands of errors that it catches itself."""
+
+    code = errmsg = filename = indicate = highlight = reset = str
+
+
+def _link(library: Any) -> None:
+    """Add all functions that a library calls, directly or not. numba would copy each into every caller on the way."""
+    called = list(dict.fromkeys(library._linking_libraries))
+    for other in called:
+        called += [x for x in dict.fromkeys(other._linking_libraries) if x not in called]
+        library._reload_init.update(other._reload_init)
+    modules, names = [other._final_module.clone() for other in called], set()
+    for function in (f for module in modules for f in module.functions):
+        if not function.is_declaration and function.linkage == binding.Linkage.external:
+            function.linkage = "weak_odr"
+            names.add(function.name)
+    while len(modules) > 1:  # in pairs, because each step reads the whole module that it adds to
+        first, second, *modules = modules
+        first.link_in(second)
+        modules.append(first)
+    for module in modules:
+        for name in names:
+            module.get_function(name).linkage = "linkonce_odr"  # dropped if unused
+        library._final_module.link_in(module)
+
+
+def _linked_for_others(library: Any) -> Any:
+    """numba keeps some of its own functions, and may later need them for code that it compiles plainly."""
+    _link(library)
+    return type(library)._get_module_for_linking(library)
+
+
+def _optimise(library: Any, vectorise: bool) -> None:
+    if vectorise:
+        passes, builder = library._codegen._module_pass_manager()
+    else:
+        options = binding.create_pipeline_tuning_options(speed_level=2)
+        options.loop_vectorization = options.loop_unrolling = options.loop_interleaving = False
+        builder = binding.create_pass_builder(library._codegen._tm, options)
+        passes = builder.getModulePassManager()
+    passes.run(library._final_module, builder)
 
 
 def _counts_references() -> bool:
@@ -174,13 +229,6 @@ def _without_lifetimes(processor: Any, *args: Any, **options: Any) -> None:
     else:
         code.blocks, code.generator_info = canonicalize_cfg(code.blocks), None
         code.variable_lifetime = VariableLifetime(code.blocks)  # computes its parts only on demand
-
-
-def _array_operator(template: Any, args: Any, kws: Any) -> Any:
-    """numba looks for a NumPy function for each operator, and only then sees that no operand is an array."""
-    if all(isinstance(x, types.Number | types.Boolean) for x in args):
-        return None
-    return _ORIGINALS["generic"](template, args, kws)
 
 
 def reduced(result: Any) -> Any:

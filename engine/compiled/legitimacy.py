@@ -7,7 +7,7 @@ import numba
 import numpy as np
 
 from engine.compiled.cache import compiled, let_compile
-from engine.compiled.memory import Ragged, reference
+from engine.compiled.memory import Argument, Ragged, reference
 from engine.compiled.storage import Links, ends
 from engine.core.source import reachable
 from engine.layers.truth import Truth, work_out
@@ -37,8 +37,8 @@ def kernel() -> Any:
     Its arguments always have the same types. They are determined here, because that takes numba a millisecond.
     """
     let_compile(reachable([work_out]))
-    function = compiled(_work_out, _nrt=False)
-    types = tuple(numba.typeof(x) for x in (blank(Links.of([[1], [0]])), 0, 0))
+    function = compiled(_work_out, vectorise=False, _nrt=False)
+    types = Argument(numba.typeof(blank(Links.of([[1], [0]])))), numba.int64, numba.int64
     function.compile(types)
     return function.get_overload(types)
 

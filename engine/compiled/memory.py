@@ -107,9 +107,26 @@ for _kind in (Row, Grid, Table, Cube, SparseRow, SparseTable):
     _model(_kind)
 
 
+class _Struct:
+    """The parts of the value `whole`. numba's own proxy keeps them on the stack, which takes several times the code."""
+
+    def __init__(self, builder: Any, model: Any, value: Any) -> None:
+        vars(self).update(builder=builder, model=model, whole=value)
+
+    def __getattr__(self, name: str) -> Any:
+        return self.builder.extract_value(self.whole, self.model.get_field_position(name))
+
+    def __setattr__(self, name: str, part: Any) -> None:
+        vars(self)["whole"] = self.builder.insert_value(self.whole, part, self.model.get_field_position(name))
+
+
 def new(context: Any, builder: Any, kind: Memory, value: Any = None) -> Any:
     """A struct of this type, empty or with this value."""
-    return cgutils.create_struct_proxy(kind)(context, builder, value)
+    return _Struct(
+        builder,
+        context.data_model_manager[kind],
+        context.get_constant_undef(kind) if value is None else value,
+    )
 
 
 # --- reading and writing
@@ -207,7 +224,7 @@ def _grid_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
     result = new(context, builder, sig.return_type)
     result.data = _advance(builder, grid.data, builder.mul(args[1], grid.width), kind.stride)
     result.size = grid.width
-    return result._getvalue()
+    return result.whole
 
 
 def _offset(builder: Any, offsets: Any, v: Any) -> Any:
@@ -228,7 +245,7 @@ def _table_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
     begin, end = _bounds(builder, table.offset, args[1])
     result = new(context, builder, sig.return_type)
     result.data, result.size = _advance(builder, table.data, begin, kind.stride), builder.sub(end, begin)
-    return result._getvalue()
+    return result.whole
 
 
 @lower_builtin(operator.getitem, Cube, types.Integer)
@@ -239,7 +256,7 @@ def _cube_table(context: Any, builder: Any, sig: Any, args: Any) -> Any:
     result = new(context, builder, sig.return_type)
     result.data, result.size = cube.data, builder.sub(end, begin)
     result.offset = _advance(builder, cube.inner, begin, ENTRY)
-    return result._getvalue()
+    return result.whole
 
 
 @infer_global(len)
@@ -269,7 +286,7 @@ def view(typing: Any, row: Any, begin: Any, end: Any) -> Any:
         result = new(context, builder, kind)
         result.data = _advance(builder, source.data, args[1], kind.stride)
         result.size = builder.sub(args[2], args[1])
-        return result._getvalue()
+        return result.whole
 
     return row(row, types.intp, types.intp), build
 
@@ -437,9 +454,7 @@ def _unboxing(kind: type[Memory]) -> None:
             number = c.pyapi.long_as_longlong(c.pyapi.tuple_getitem(numbers, i))
             setattr(result, name, c.builder.inttoptr(number, BYTE) if part is types.voidptr else number)
         c.pyapi.decref(numbers)
-        return NativeValue(
-            result._getvalue(), is_error=cgutils.is_not_null(c.builder, c.pyapi.err_occurred())
-        )
+        return NativeValue(result.whole, is_error=cgutils.is_not_null(c.builder, c.pyapi.err_occurred()))
 
 
 for _kind in (Row, Table, Cube, SparseTable):
@@ -473,6 +488,53 @@ class Reference(types.Type):
         return cls
 
 
+class Argument(types.Type):
+    """A named tuple of type `given` that Python passes by address, for `reference`.
+
+    By value, it would become hundreds of arguments, which are slow to compile.
+    """
+
+    def __init__(self, given: Any) -> None:
+        self.given, self.inner = given, _inside(given)
+        super().__init__(name=f"Argument({given})")
+
+    @property
+    def key(self) -> Any:
+        """See `Reference.key`."""
+        return self.given
+
+
+@unbox(Argument)
+def _unbox_argument(kind: Argument, box: Any, c: Any) -> Any:
+    def store(member: Any, item: Any, place: Any) -> None:
+        if isinstance(member, types.NamedTuple):
+            for i, part in enumerate(member):
+                store(part, c.pyapi.tuple_getitem(item, i), cgutils.gep_inbounds(c.builder, place, 0, i))
+        else:
+            c.builder.call(_storing(c, member, place.type), [item, place])
+
+    with c.builder.goto_entry_block():
+        address = c.builder.alloca(c.context.get_value_type(kind.inner))
+    store(kind.given, box, address)
+    return NativeValue(address, is_error=c.pyapi.c_api_error())
+
+
+def _storing(c: Any, kind: Any, pointer: Any) -> Any:
+    """The function that stores a Python object of this type at an address. It does not depend on the entries."""
+    name = f"store {type(kind).__name__ if isinstance(kind, Memory) else kind}"
+    taking = ir.FunctionType(ir.VoidType(), [c.pyapi.pyobj, pointer])
+    function = cgutils.get_or_insert_function(c.builder.module, taking, name)
+    if function.is_declaration:
+        function.linkage = "internal"
+        function.attributes.add("noinline")
+        builder = ir.IRBuilder(function.append_basic_block())
+        value = c.context.get_python_api(builder).to_native_value(kind, function.args[0]).value
+        builder.store(_converted(c.context, builder, kind, value), function.args[1])
+        builder.ret_void()
+    return function
+
+
+@register_model(Argument)
 @register_model(Reference)
 class _ReferenceModel(models.PrimitiveModel):
     def __init__(self, manager: Any, kind: Any) -> None:
@@ -505,7 +567,7 @@ def _converted(context: Any, builder: Any, kind: Any, value: Any) -> Any:
     result.size = sizes[0]
     if kind.ndim == 2:
         result.width = sizes[1]
-    return result._getvalue()
+    return result.whole
 
 
 @intrinsic
@@ -514,6 +576,8 @@ def reference(typing: Any, value: Any) -> Any:
 
     Only for functions compiled with `_nrt=False`: otherwise numba would release the tuple's arrays.
     """
+    if isinstance(value, Argument):
+        return Reference(value.inner)(value), lambda context, builder, sig, args: args[0]
 
     def build(context: Any, builder: Any, sig: Any, args: Any) -> Any:
         return cgutils.alloca_once_value(builder, _converted(context, builder, sig.args[0], args[0]))

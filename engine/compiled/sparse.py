@@ -111,7 +111,7 @@ class _Parts:
     def _row(self, kind: Row, data: Any, size: Any) -> Any:
         row = new(self.context, self.builder, kind)
         row.data, row.size = data, size
-        return row._getvalue()
+        return row.whole
 
     def counter(self, which: int) -> Any:
         counters = self.builder.bitcast(self.struct.index, WORD.as_pointer())
@@ -140,7 +140,7 @@ def _table_row(context: Any, builder: Any, sig: Any, args: Any) -> Any:
     table, row = new(context, builder, sig.args[0], args[0]), new(context, builder, sig.return_type)
     check_index(context, builder, args[1], table.size)
     row.data, row.size, row.index, row.v = table.data, table.width, table.index, args[1]
-    return row._getvalue()
+    return row.whole
 
 
 @lower_builtin(operator.getitem, SparseRow, types.Integer)
@@ -219,7 +219,7 @@ def _provide(loop: type[where], equal: bool) -> None:
         search.row, search.begin = args[0], cgutils.alloca_once_value(builder, begin)
         search.end = builder.select(builder.icmp_signed("<", end, size), end, size)
         search.value = context.cast(builder, args[1], sig.args[1], sig.return_type.value)
-        return search._getvalue()
+        return search.whole
 
 
 _provide(where, True)

@@ -10,10 +10,10 @@ from engine.compiled import inlining
 
 
 def test_the_locked_numba_is_known_and_gets_its_methods_back():
-    own = JITCodeLibrary._optimize_final_module
+    own = JITCodeLibrary.finalize
     with inlining.only("any"):
-        assert JITCodeLibrary._optimize_final_module is not own, "see KNOWN_VERSIONS"
-    assert JITCodeLibrary._optimize_final_module is own
+        assert JITCodeLibrary.finalize is not own, "see KNOWN_VERSIONS"
+    assert JITCodeLibrary.finalize is own
 
 
 def test_another_version_or_a_missing_method_means_plain_compiling(monkeypatch):
@@ -34,3 +34,14 @@ def test_a_function_that_calls_another_compiles(monkeypatch, plainly):
         return double(x) + 1
 
     assert inlining.outermost(numba.njit(outer))(20) == 41
+
+
+def test_plain_code_can_call_a_function_that_was_compiled_as_an_inner_function():
+    double = numba.njit(lambda x: 2 * x, no_cpython_wrapper=True)
+    quadruple = numba.njit(lambda x: double(double(x)), no_cpython_wrapper=True)
+
+    def outer(x):
+        return quadruple(x) + double(x)
+
+    assert inlining.outermost(numba.njit(outer), vectorise=False)(1) == 6
+    assert numba.njit(lambda x: quadruple(x) + 1)(10) == 41
