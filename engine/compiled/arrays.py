@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from numpy.typing import NDArray
 
-from engine.compiled import event_loop, frames_in_flight, kernel, storage
+from engine.compiled import event_loop, frames_in_flight, kernel, storage, underlay
 from engine.core import ieee802154, transmissions
 from engine.core.declare import NONE
 from engine.core.errors import ProtocolBug
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from engine.compiled.codegen import Stack
 
 FOREVER = 1 << 62
-WORDS_KEPT = 4 * CHUNK
+WORDS_KEPT = 16 * CHUNK
 """Words of the digest that compiled code writes before Python hashes them."""
 EXTRA_ROWS = (
     2  # rows behind those of the frames in flight: of what is being served, and of what is being sent
@@ -132,9 +132,10 @@ def create(
             "hops": np.zeros((n, n), np.int16),
             "way": np.zeros((n, n), np.int8),
             "known": np.zeros(n + 1, np.int8),
-            "usable": np.zeros(len(links.near), np.int64),
+            "usable": np.zeros(len(links.near), np.int32),
             "order": np.zeros(n + 1, np.int32),
-            "best": np.zeros(n, np.int64),
+            "best": np.zeros(n, np.int32),
+            "ahead": np.zeros(underlay.BATCH, np.int64),
         }
     if medium is not None:
         fields |= {

@@ -4,6 +4,7 @@ from typing import Any
 
 import numpy as np
 
+from engine.compiled.kernel import NEED_WORDS, WORDS
 from engine.compiled.simulator import CompiledSimulator
 from engine.core.message_copy import MessageCopy
 
@@ -13,7 +14,7 @@ LEFT_OUT = {"trace", "traced", "watched", "offset", "streams", "ratio_guide"}
 
 def save(sim: CompiledSimulator) -> dict[str, Any]:
     """All that the future of a network depends on whose nodes do not move. Shares lists with the simulator."""
-    arrays = sim.net._asdict()
+    arrays = sim.net._asdict() | {"words": sim.net.words[: sim.k[WORDS]]}
     return {
         "alive": sim.alive,
         "works": sim.works,
@@ -32,6 +33,8 @@ def load(sim: CompiledSimulator, saved: dict[str, Any]) -> None:
         name: np.frombuffer(data, getattr(sim.net, name).dtype).reshape(shape).copy()
         for name, (shape, data) in saved["arrays"].items()
     }
+    room = max(len(sim.net.words) - len(arrays["words"]), arrays["k"][NEED_WORDS])
+    arrays["words"] = np.pad(arrays["words"], (0, room))
     sim.net, sim.structure_valid = sim.net._replace(**arrays), False
     copies = [MessageCopy.from_plain(sim.spec, copy) for copy in saved["delayed"]]
     sim.set_delayed(copies, saved["delayed_publications"])

@@ -32,6 +32,7 @@ from engine.compiled import (
     underlay,
 )
 from engine.compiled.memory import (
+    Argument,
     Reference,
     SparseRow,
     at,
@@ -49,7 +50,7 @@ from engine.core.errors import OutsideSubset
 from engine.core.rng import P_PROTOCOL
 from engine.core.source import reachable
 from engine.core.storage import columns
-from engine.core.underlay import ACCESS, HOPS, ROUTED
+from engine.core.underlay import ROUTED
 from engine.layers.truth import Truth
 
 INLINE = {"forceinline": True, "_nrt": False}
@@ -59,10 +60,10 @@ _NET_SCOPE: dict[str, Any] = {
     for module in (kernel, frames_in_flight, underlay)
     for name, value in vars(module).items()
     if not name.startswith("__")
-} | {"ROUTED": ROUTED, "HOPS": HOPS, "ACCESS": ACCESS, "P_PROTOCOL": P_PROTOCOL}
+} | {"ROUTED": ROUTED, "P_PROTOCOL": P_PROTOCOL}
 """All that the methods of `net` may call and read. It is part of the cache's key."""
-ROUTES = "from engine.compiled.underlay import prefetch_route"
-NO_ROUTES = "@inlined\ndef prefetch_route(net, v, frame):\n    pass\n"
+ROUTES = "from engine.compiled.underlay import prefetch_hops"
+NO_ROUTES = "@inlined\ndef prefetch_hops(net):\n    pass\n"
 NO_SHARED_MEDIUM = "@inlined\ndef end_flight(st, net, x):\n    pass\n"
 SHARED_MEDIUM = """
 from engine.compiled.frames_in_flight import (
@@ -183,7 +184,9 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
     _by_net[stack.net] = stack
     stack.state, stack.truth = module.State, module.Truth
     # A wrong index would overwrite other memory. The built-in protocols are tested for that; plug-ins are not.
-    advance = cache.compiled(module.advance, stack.place, checked=spec.origin is not None, _nrt=False)
+    advance = cache.compiled(
+        module.advance, stack.place, checked=spec.origin is not None, vectorise=False, _nrt=False
+    )
     stack.advance = _CompiledFunction(spec, advance)
     return stack
 
@@ -202,7 +205,7 @@ class _CompiledFunction:
         entry = self.ready.get(type_key)
         if entry is not None:
             return entry(*args)
-        types = tuple(numba.typeof(x) for x in args)
+        types = tuple(Argument(numba.typeof(x)) if isinstance(x, tuple) else numba.typeof(x) for x in args)
         try:
             self.function.compile(types)
         except NumbaError as error:
@@ -297,23 +300,25 @@ def _handle_frame(stack: Stack, scope: dict[str, Any]) -> str:
     cases = []
     for kind, message in enumerate(stack.spec.message_types):
         scope[f"on_{kind}"], scope[f"Message_{kind}"] = stack.spec.handler(kind), message
-        arguments = [f"row[F_FIELDS + {a}]" for a in range(len(stack.fields[kind]))]
+        arguments = [f"row[{kernel.F_FIELDS + a}]" for a in range(len(stack.fields[kind]))]
         if stack.lists[kind]:
             arguments.append("view(net.lists, row[F_LIST], row[F_LIST] + row[F_SIZE])")
-        handle = f"on_{kind}(st, net, net.receivers[i][0], net.receivers[i][1], m_{kind})"
+        handle = f"on_{kind}(st, net, v, j, m_{kind})"
         if kind < len(stack.kinds) and stack.spec.messages[kind].is_far:
             handle = _lines(
                 """
-                if m_‹kind›.to == NONE or m_‹kind›.to == net.receivers[i][0]:
+                if m_‹kind›.to == NONE or m_‹kind›.to == v:
                     ‹handle›
                 else:
-                    net.forward(net.receivers[i][0], m_‹kind›)
+                    net.forward(v, row, m_‹kind›.to, ‹size›, (‹details›))
                 """,
                 kind=kind,
                 handle=handle,
+                size=f"m_{kind}.size" if stack.lists[kind] else 0,
+                details=", ".join(_details(stack, kind, f"m_{kind}")),
             )
         body = "m_‹kind› = Message_‹kind›(‹arguments›)\nwhile i < count‹room›:\n" + _lines(
-            handle + "\ni += 1", 1
+            f"v, j = next_receiver(net, i)\n{handle}\ni += 1", 1
         )
         room = " and not nearly_full(net)" if kind in stack.sending else ""
         room += " and not pools_nearly_full(st)" if _pools_nearly_full(stack.spec) else ""
@@ -457,48 +462,53 @@ def _kind_of(net: Any, m: Any) -> tuple[Stack, int] | None:
 
 def _size(kind: int, listed: str | None) -> str:
     """Code for the number of entries in the list of a message."""
-    text = """
-        size = np.int64(m.size)
-        if size < 0 or size > len(m.‹listed›):
-            fault(net, LIST_SIZE, ‹kind›, size, len(m.‹listed›))
-        """
-    return _lines(text, kind=kind, listed=listed) if listed else "size = 0"
+    return (
+        f"size = np.int64(m.size)\ncheck_size(net, {kind}, size, len(m.{listed}))" if listed else "size = 0"
+    )
 
 
-def _sender(net: Any, m: Any, args: str, *, on_medium: bool = True) -> Callable[..., Any] | None:
-    """The function that sends this kind of message; a broadcast if it has no argument j.
+def _details(stack: Stack, kind: int, m: str) -> tuple[str, str, str]:
+    """Code for a message's number of fields, its publication or 0, and whether it carries a payload."""
+    names, carries = stack.fields[kind], stack.spec.messages[kind].shape == "publication"
+    return (
+        str(len(names)),
+        f"{m}.publication" if carries and "publication" in names else "0",
+        str(int(carries)),
+    )
 
-    on_medium: over the shared medium, if there is one; an access link is not part of it.
+
+def _sending(stack: Stack, fill: list[str], details: tuple[str, str, str], *, far: bool) -> list[str]:
+    """Code that sends a frame with `kind` and `size` from v to slot j; `fill` writes its message into `row`.
+
+    far: j may be an access slot, whose link is not part of a shared medium.
     """
+    numbers, publication, carries = details
+    start, queue = "start_frame(net, v, j, kind, size)", "pass"
+    if stack.shared:
+        start = "start_flight(net, v, j, kind, size)" + far * f" if j >= 0 else {start}"
+        queue = far * "if j >= 0: " + f"queue_frame(net, f, {numbers}, {carries})"
+    return [
+        f"f = {start}",
+        "row = net.frame[f]",
+        *fill,
+        f"record_send(net, f, {numbers}, {publication})",
+        queue,
+    ]
+
+
+def _sender(
+    net: Any, m: Any, args: str, choose_slot: str = "", *, far: bool = False
+) -> Callable[..., Any] | None:
+    """The function that sends this kind of message to slot j, which is an argument or set by the code `choose_slot`."""
     found = _kind_of(net, m)
     if found is None:
         return None
     stack, kind = found
-    listed, names = stack.lists[kind], stack.fields[kind]
-    body = [] if "j" in args.split(", ") else ["j = NONE"]
-    shared = stack.shared and on_medium
-    start = "start_flight" if shared else "start_frame"
-    body += [_size(kind, listed), f"f = {start}(net, v, j, {kind}, size)", "row = net.frame[f]"]
-    body += [f"row[F_FIELDS + {a}] = m.{name}" for a, name in enumerate(names)]
-    if listed:
-        text = """
-            at = row[F_LIST]
-            for i in range(size):
-                net.lists[at + i] = m.‹listed›[i]
-            """
-        body.append(_lines(text, listed=listed))
-    words = [f"add_word(net, m.{name})" for name in names]
-    if listed:
-        words.append(f"for i in range(size):\n    add_word(net, m.{listed}[i])")
-    if words:
-        body.append("if net.k[OBSERVE] == 1:\n" + textwrap.indent("\n".join(words), "    "))
-    body.append("if net.k[TRACING] != OFF:\n    trace_send(net, f)")
-    if stack.spec.messages[kind].shape == "publication" and "publication" in names:
-        body.append("log_send(net, f, v, j, m.publication)")
-    if shared:
-        carries = int(stack.spec.messages[kind].shape == "publication")
-        body.append(f"queue_frame(net, f, {len(names)}, {carries})")
-    return _generate("send", args, body)
+    fill = [f"row[{kernel.F_FIELDS + a}] = m.{name}" for a, name in enumerate(stack.fields[kind])]
+    if listed := stack.lists[kind]:
+        fill.append(f"copy_list(net, row, m.{listed})")
+    sending = _sending(stack, fill, _details(stack, kind, "m"), far=far)
+    return _generate("send", args, [f"kind = {kind}", choose_slot, _size(kind, listed), *sending])
 
 
 def _after(net: Any, m: Any) -> Callable[..., Any] | None:
@@ -526,45 +536,39 @@ def _unicast(net: Any, v: Any, j: Any, m: Any) -> Any:
 
 @overload_method(Reference, "broadcast", jit_options=INLINE, strict=False)
 def _broadcast(net: Any, v: Any, m: Any) -> Any:
-    return _sender(net, m, "net, v, m")
+    return _sender(net, m, "net, v, m", "j = NONE")
 
 
-@overload_method(Reference, "send_over_access", jit_options=INLINE, strict=False)
-def _send_over_access(net: Any, v: Any, j: Any, m: Any) -> Any:
-    return _sender(net, m, "net, v, j, m", on_medium=False)
+@overload_method(Reference, "send", jit_options=NOT_INLINE, strict=False)
+def _send(net: Any, v: Any, m: Any) -> Any:
+    text = """
+        net.counts[kind] += 1
+        net.travel[kind][ROUTED] += 1
+        j = start_hop(net, v, kind, np.int64(m.to))
+        if j == NONE:
+            return
+        """
+    return _sender(net, m, "net, v, m", _lines(text), far=True)
 
 
 @overload_method(Reference, "forward", jit_options=NOT_INLINE, strict=False)
-def _forward(net: Any, v: Any, m: Any) -> Any:
-    found = _kind_of(net, m)
-    if found is None:
-        return None
+def _forward(net: Any, v: Any, received: Any, to: Any, size: Any, details: Any) -> Any:
+    """Pass on the frame with the row `received`. One function serves all kinds of messages."""
     text = """
-        j = next_slot(net, v, m.to)
+        kind = received[F_KIND]
+        j = start_hop(net, v, kind, to)
         if j == NONE:
-            report_no_route(net, v, np.int64(‹kind›), np.int64(m.to))
             return
-        if j < NONE:
-            net.send_over_access(v, j, m)
-        else:
-            net.unicast(v, j, m)
-        net.counts[‹kind›] -= 1  # it is still the same message
-        net.travel[‹kind›][HOPS if j >= 0 else ACCESS] += 1
+        check_size(net, kind, size, received[F_SIZE])
         """
-    return _generate("forward", "net, v, m", [_lines(text, kind=found[1])])
-
-
-@overload_method(Reference, "send", jit_options=INLINE, strict=False)
-def _send(net: Any, v: Any, m: Any) -> Any:
-    found = _kind_of(net, m)
-    if found is None:
-        return None
-    text = """
-        net.counts[‹kind›] += 1
-        net.travel[‹kind›][ROUTED] += 1
-        net.forward(v, m)
+    fill = """
+        for a in range(F_FIELDS, F_FIELDS + details[0]):
+            row[a] = received[a]
+        copy_list(net, row, view(net.lists, received[F_LIST], received[F_LIST] + size))
         """
-    return _generate("send", "net, v, m", [_lines(text, kind=found[1])])
+    stack = _by_net[net.instance_class]
+    sending = _sending(stack, [_lines(fill)], ("details[0]", "details[1]", "details[2]"), far=True)
+    return _generate("forward", "net, v, received, to, size, details", [_lines(text), *sending])
 
 
 @overload_method(Reference, "sender", jit_options=INLINE, strict=False)

@@ -127,8 +127,8 @@ def prefetch_node(st: Any, timer: Int, v: Int) -> None:
     raise NotImplementedError
 
 
-def prefetch_route(net: Any, v: Int, frame: Any) -> None:
-    """Prefetch the route on which v will pass on a frame, if the protocol has messages to far nodes."""
+def prefetch_hops(net: Any) -> None:
+    """Prefetch the routes of the next frames, if the protocol has messages to far nodes."""
     raise NotImplementedError
 
 
@@ -167,11 +167,10 @@ def prefetch_frames(st: Any, net: Any) -> None:
             last = first + 1
         for e in range(first, last):
             if ahead == 1:
+                prefetch_node(st, NONE, net.link[e][L_NODE])
                 prefetch_slot_rows(st, row[F_KIND], net.link[e][L_BACK])
             else:
                 prefetch_slot(st, row[F_KIND], net.link[e][L_BACK])
-        if ahead == 2 and j >= 0:
-            prefetch_route(net, net.link[first][L_NODE], row)
 
 
 @inlined
@@ -265,7 +264,9 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
         if comes_back and not is_split(net, row[F_SEQ]):
             fields = view(row, F_FIELDS, len(row))
             return_message(net, v, j, kind, fields, view(net.lists, row[F_LIST], row[F_LIST] + row[F_SIZE]))
-    prefetch_frames(st, net)
+    prefetch_hops(net)
+    if not FAR or j == NONE:
+        prefetch_frames(st, net)
     k[HANDLING] = 1
     begin_handling(net, count, frame, row[F_PUBLICATION], row[F_HOPS])
 

@@ -281,6 +281,43 @@ def begin_frame(net: Any, f: int, v: int, j: int, kind: int, size: int) -> None:
 
 
 @inlined
+def add_words(net: Any, row: Any, first: Int, count: Int) -> None:
+    """Add `count` numbers of a row to the digest."""
+    words, at = net.words, net.k[WORDS]
+    for i in range(count):
+        words[at + i] = row[first + i]
+    net.k[WORDS] = at + count
+
+
+@not_inlined
+def record_send(net: Any, f: int, numbers: int, publication: int) -> None:
+    """Record the message in row f, which has so many fields, in the digest, the trace and the log of its publication."""
+    row = net.frame[f]
+    if net.k[OBSERVE] == 1:
+        add_words(net, row, F_FIELDS, numbers)
+        add_words(net, net.lists, row[F_LIST], row[F_SIZE])
+    if net.k[TRACING] != OFF:
+        trace_send(net, f)
+    if 1 <= publication <= net.k[PUBLICATIONS]:  # a corrupt message may have a number that no one published
+        log_send(net, f, row[F_NODE], row[F_SLOT], publication)
+
+
+@inlined
+def copy_list(net: Any, row: Any, entries: Any) -> None:
+    """Fill in the list of the frame with this row."""
+    lists, at = net.lists, row[F_LIST]
+    for i in range(row[F_SIZE]):
+        lists[at + i] = entries[i]
+
+
+@inlined
+def check_size(net: Any, kind: int, size: Int, entries: int) -> None:
+    """Stop the run unless the `size` of a message fits the number of entries in its list."""
+    if size < 0 or size > entries:
+        fault(net, LIST_SIZE, kind, size, entries)
+
+
+@inlined
 def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int) -> None:
     """Count the bytes of a frame that v sends to slot j, with so many entries in its list."""
     sizes = net.sizes[kind]
@@ -336,12 +373,16 @@ def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: in
                 net.received[publication][v] = depth + 1
 
 
+@inlined
+def next_receiver(net: Any, i: Int) -> tuple[Int, Int]:
+    """The i-th receiver of the frame that is being handled, and its slot for the sender."""
+    return net.receivers[i][0], net.receivers[i][1]
+
+
 @not_inlined
 def log_send(net: Any, f: int, v: int, j: int, publication: int) -> None:
     """Log that a frame with a publication is sent, and count its hop."""
     k = net.k
-    if publication < 1 or publication > k[PUBLICATIONS]:
-        return  # a number that no one published
     net.frame[f][F_PUBLICATION], net.frame[f][F_HOPS] = publication, hops_made(net, v, publication) + 1
     net.publication_counts[publication][MESSAGES] += 1
     net.publication_t[publication] = net.clock[NOW]

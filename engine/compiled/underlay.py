@@ -7,11 +7,15 @@ from numba.extending import register_jitable
 
 from engine.compiled.kernel import (
     F_FIELDS,
+    F_NODE,
+    F_SLOT,
+    HEAD,
     L_BACK,
     L_NODE,
     L_SLOT,
     L_WORKS,
     SEQ,
+    TAIL,
     WORKS,
     Int,
     inlined,
@@ -20,18 +24,20 @@ from engine.compiled.kernel import (
 )
 from engine.compiled.memory import prefetch, prefetch_row
 from engine.core.declare import NONE
+from engine.core.meter import UPKEEP
 from engine.core.trace import DEAD_LINK
-from engine.core.underlay import access_slot
+from engine.core.underlay import ACCESS, HOPS, access_slot
 
-FIELDS = ("home", "hops", "way", "known", "usable", "order", "best")
+FIELDS = ("home", "hops", "way", "known", "usable", "order", "best", "ahead")
 """Fields of `net` besides those of `kernel`.
 
 hops[goal][v] and way[goal][v], the slot that leads there, are valid for every router v if known[goal]. `usable` is valid if
-the last entry of `known` is set. `order` and `best` are scratch.
+the last entry of `known` is set. `order`, `best` and `ahead` are scratch.
 """
-LAST_WAY = 127  # stands for this slot and all later slots
-SLOT_BITS = 32
-SLOT_MASK, UNSEEN = (1 << SLOT_BITS) - 1, (1 << 62)
+SLOT_BITS = 7
+LAST_WAY = (1 << SLOT_BITS) - 1  # stands for this slot and all later slots
+UNSEEN = 1 << 30
+BATCH = 16  # frames whose hops are prefetched together
 
 register_jitable(_nrt=False)(access_slot)
 
@@ -48,8 +54,8 @@ def find_usable(net: Any) -> None:
     """Note for each link the neighbour and its slot for the link. A link that cannot be used leads to its own node."""
     for v in range(len(net.alive)):
         for e in range(net.offset[v], net.offset[v + 1]):
-            w = net.link[e][L_NODE]
-            net.usable[e] = (w if net.alive[w] and works(net, e) else v) << SLOT_BITS | net.link[e][L_SLOT]
+            w, slot = net.link[e][L_NODE], min(net.link[e][L_SLOT], LAST_WAY)
+            net.usable[e] = (w if net.alive[w] and works(net, e) else v) << SLOT_BITS | slot
     net.known[len(net.alive)] = 1
 
 
@@ -71,16 +77,16 @@ def find_routes(net: Any, goal: Int) -> None:
         v = order[i]
         i += 1
         prefetch(usable, net.offset[order[min(i + 3, found - 1)]])
-        farther = (best[v] | SLOT_MASK) + 1
+        farther = (best[v] | LAST_WAY) + 1
         for e in range(net.offset[v], net.offset[v + 1]):
             w = usable[e] >> SLOT_BITS
             before = best[w]
-            best[w], order[found] = min(before, farther | (usable[e] & SLOT_MASK)), w
+            best[w], order[found] = min(before, farther | (usable[e] & LAST_WAY)), w
             found += before == UNSEEN
     hops, way = net.hops[goal], net.way[goal]
     for v in range(n):
         hops[v] = NONE if best[v] == UNSEEN else best[v] >> SLOT_BITS
-        way[v] = NONE if best[v] == UNSEEN else min(best[v] & SLOT_MASK, LAST_WAY)
+        way[v] = NONE if best[v] == UNSEEN else best[v] & LAST_WAY
     net.known[goal] = 1
 
 
@@ -125,16 +131,40 @@ def next_slot(net: Any, v: Int, w: Int) -> Int:
 
 
 @inlined
-def prefetch_route(net: Any, v: Int, frame: Any) -> None:
-    """Prefetch what v needs to pass on a frame. As a rule `to` is its first field; if not, this is only useless."""
-    w = frame[F_FIELDS]
-    if 0 <= w < len(net.home):
-        prefetch(net.way[net.home[w]], v)
-        prefetch_row(net.link, net.offset[v])
-        prefetch_row(net.link, net.offset[v] + 4)
+def prefetch_hops(net: Any) -> None:
+    """Prefetch what the receivers of the next frames need to pass them on.
+
+    A prefetch waits for the translation of its address; in a batch these waits overlap. As a rule `to` is the first
+    field of a message; if not, this is only useless.
+    """
+    head, mask = net.k[HEAD], len(net.frame_t) - 1
+    if head % BATCH != 0 or net.k[TAIL] - head <= 2 * BATCH:
+        return
+    for i in range(BATCH):
+        row = net.frame[(head + BATCH + 1 + i) & mask]
+        prefetch_row(net.link, net.offset[row[F_NODE]] + max(row[F_SLOT], 0))
+    count = 0
+    for i in range(BATCH):
+        row = net.frame[(head + 1 + i) & mask]
+        if row[F_SLOT] >= 0 and 0 <= row[F_FIELDS] < len(net.home):
+            v = net.link[net.offset[row[F_NODE]] + row[F_SLOT]][L_NODE]
+            net.ahead[count] = net.home[row[F_FIELDS]] * len(net.home) + v
+            count += 1
+            prefetch(net.home, v)
+            prefetch(net.offset, v)
+            prefetch(net.sent_by, v)
+            prefetch(net.traffic[UPKEEP], v)
+    for i in range(count):
+        prefetch(net.way, net.ahead[i])
 
 
 @not_inlined
-def report_no_route(net: Any, v: Int, kind: Int, w: Int) -> None:
-    """Node v cannot send a message for node w on."""
-    record_drop(net, (net.k[SEQ], v, kind), w, np.int64(DEAD_LINK))
+def start_hop(net: Any, v: Int, kind: Int, w: Int) -> Int:
+    """The `next_slot` for a message to node w. It counts the hop, or records that the message is lost."""
+    j = next_slot(net, v, w)
+    if j == NONE:
+        record_drop(net, (net.k[SEQ], v, kind), w, np.int64(DEAD_LINK))
+    else:
+        net.counts[kind] -= 1  # it is still the same message
+        net.travel[kind][HOPS if j >= 0 else ACCESS] += 1
+    return j
