@@ -63,6 +63,7 @@ class Ask(Struct, tag=2, array_like=True):
     lacks: bytes
     latest_s: Seconds
     is_progressing: bool
+    taken: Number  # as in `Incoming`
 
 
 class Skip(Struct, tag=3, array_like=True):
@@ -93,9 +94,7 @@ class Outgoing:
     first: int = 0
     goal: int = 0  # the number up to which subscribers have to confirm
     kept: deque[Kept] = field(default_factory=deque)
-    reached: dict[int, int] = field(
-        default_factory=dict
-    )  # the next part of each subscriber that has answered
+    reached: dict[int, int] = field(default_factory=dict)  # `taken` of each subscriber that has answered
 
     @property
     def end(self) -> int:
@@ -109,6 +108,7 @@ class Incoming:
     owed: int = 1 << 62  # the parts from this number on are known to be younger than the subscription
     next: int = 0
     end: int = 0
+    taken: int = 0  # follows the last part that was taken and not skipped
     sender: str = "another node"
     since_s: float = 0.0  # on the stream's clock, and too early by the shortest transit
     latest_s: float = 0.0  # on the stream's clock
@@ -148,7 +148,7 @@ class Streams:
         else:  # a later subscription must not take the same parts again
             del self._subscribed_at[channel]
             self._incoming |= {
-                key: Incoming(next=x.next, heard_s=x.heard_s)
+                key: Incoming(next=x.next, taken=x.taken, heard_s=x.heard_s)
                 for key, x in self._incoming.items()
                 if key[1] == channel
             }
@@ -225,6 +225,7 @@ class Streams:
                 lacks,
                 stream.latest_s,
                 is_progressing,
+                stream.taken,
             )
             self._send(EVERYBODY, ask)
 
@@ -275,16 +276,17 @@ class Streams:
                 text = f"messages with QoS 1 from {stream.sender} are lost, because {why} for too long"
                 self._context.warn("parts lost", printable(text), missing)
         while stream.next in stream.early and self._has_room():
-            stream.next, self._taken_s = stream.next + 1, self._context.time()
+            stream.next = stream.taken = stream.next + 1
+            self._taken_s = self._context.time()
             self._take(origin, channel, stream.early.pop(stream.next - 1))
 
     def _answer(self, ask: Ask) -> None:
         out = self._outgoing[ask.channel]
         too_old = bisect_left(out.kept, ask.since_s, key=lambda kept: kept.published_s - out.began_s)
         start = out.first + too_old
-        if start < out.goal and (self._closing or ask.first >= out.goal):
-            put_bounded(out.reached, ask.asker, max(ask.first, out.reached.get(ask.asker, 0)), MOST_STREAMS)
-        elif start >= out.goal:  # it has subscribed too late
+        if ask.taken >= out.goal or (self._closing and max(start, ask.first) < out.goal):
+            put_bounded(out.reached, ask.asker, max(ask.taken, out.reached.get(ask.asker, 0)), MOST_STREAMS)
+        elif self._closing:  # it has subscribed too late
             out.reached.pop(ask.asker, None)
         if too_old and ask.first < start:
             self._send(ask.channel, Skip(self._origin, ask.asker, start))

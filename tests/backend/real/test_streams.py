@@ -74,6 +74,18 @@ def test_a_node_that_subscribes_too_late_confirms_nothing():
     mesh[0].topics.streams.close()
     mesh.run(3)[1].topics.subscribe("news")
     assert (mesh.run(5)[1].inbox, mesh[0].topics.streams.is_confirmed) == ([], False)
+    mesh[1].topics.unsubscribe("news")
+    mesh[1].topics.streams.close()
+    assert not mesh.run(1)[0].topics.streams.is_confirmed
+
+
+@pytest.mark.parametrize("stored", [False, True])
+def test_a_late_subscriber_confirms_a_retained_message(stored):
+    mesh = Mesh(line(2), "psvr2").run(12)
+    publish(mesh, 0, b"value", retain=True, stored=stored)
+    assert mesh[0].topics.streams.close()
+    mesh.run(3)[1].topics.subscribe("news")
+    assert (mesh.run(15)[1].payloads, mesh[0].topics.streams.is_confirmed) == ([b"value"], True)
 
 
 def test_the_repetitions_of_a_retained_message_need_no_confirmation():

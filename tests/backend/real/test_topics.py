@@ -238,6 +238,7 @@ _RECORDS = st.one_of(
         st.binary(max_size=4),
         st.floats(0, 9),
         st.booleans(),
+        _NUMBERS,
     ),
     st.tuples(st.just(3), _NUMBERS, st.just(7), _NUMBERS),
 )
