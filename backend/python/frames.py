@@ -7,6 +7,7 @@ import sys
 from collections.abc import Collection, Mapping, Sequence
 from datetime import timedelta
 from functools import partial
+from math import isnan
 from typing import Any
 
 from backend.cli.inputs import Input, Loaded
@@ -14,10 +15,11 @@ from backend.python.labels import Labels, builtin, text_of
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole
 from engine.networks.explicit import Explicit
+from engine.networks.formats.cells import listed_in
 from engine.networks.formats.draft import Draft
 from engine.networks.formats.tables.matrix import MATRICES, mark_in
 from engine.networks.formats.tables.positions import NO_IDS
-from engine.networks.formats.titles import columns_of
+from engine.networks.formats.titles import columns_of, is_neighbour
 from engine.networks.formats.unit_names import SECONDS, unit_in
 
 LISTS = {
@@ -86,11 +88,7 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
             frame = _with_index(frame, _meaning_of_index(frame))
     has_header = any(isinstance(name, str) for name in frame.columns)
     rows = [list(frame.columns)] * has_header + _cells(frame)
-    of_lists = [k for k, column in enumerate(zip(*rows, strict=True)) if any(map(_is_list, column))]
-    if len(of_lists) == 1 and (k := of_lists[0]):  # neighbours; lists in both ends are ids such as [0, 1]
-        for row in (row for row in rows if _is_list(row[k])):
-            items = sorted(row[k], key=str) if isinstance(row[k], set) else row[k]
-            row[k] = f"[{', '.join(text_of(as_whole(item)) for item in items)}]"
+    _write_neighbours(list(map(str, frame.columns)), rows[has_header:])
     text = io.StringIO()
     csv.writer(text, quoting=csv.QUOTE_NONNUMERIC, lineterminator="\n").writerows(
         [cell if type(cell) in (int, float) else "" if cell is None else text_of(cell) for cell in row]
@@ -100,8 +98,27 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
     return Input("DataFrame", {"header": int(has_header), **options}, data)
 
 
-def _is_list(cell: object) -> bool:
-    return isinstance(cell, list | set)
+def _write_neighbours(names: list[str], rows: list[list[Any]]) -> None:
+    """Write lists of neighbours as a CSV file has them, unless the ids themselves are sequences. Raises: ScenarioError"""
+    known = columns_of(names)
+    has_sequences = any(isinstance(row[known.get("source", 0)], list | tuple) for row in rows)
+    for k, name in enumerate(names):
+        is_end = k == known.get("target") or is_neighbour(name) or (k, len(names)) == (1, 2)
+        for row in (row for row in rows if is_end and isinstance(row[k], list | set)):
+            if has_sequences and row[k] and not any(isinstance(item, list | tuple) for item in row[k]):
+                continue
+            items = [
+                text_of(as_whole(x))
+                for x in row[k]
+                if x is not None and not (isinstance(x, float) and isnan(x))
+            ]
+            text = f"[{', '.join(sorted(items) if isinstance(row[k], set) else items)}]"
+            if sorted(listed_in(text)) != sorted(items):
+                allowed = f"a row for each link, as frame.explode({name!r}) gives"
+                raise ScenarioError(
+                    "DataFrame", text[:60], allowed, "a list of ids with spaces or punctuation"
+                )
+            row[k] = text
 
 
 def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:

@@ -107,3 +107,9 @@ def test_lists_of_neighbours_are_no_nodes(collect):
         [*"13"],
         [*"23"],
     ]
+
+
+def test_lists_that_are_ids_or_have_spaces_are_not_cut_apart():
+    assert len(run(pd.DataFrame({"source": [(0, 0), (0, 1)], "target": [[0, 1], [1, 1]]})).graph()) == 3
+    with pytest.raises(ringcast.ScenarioError, match="explode"):
+        run(pd.DataFrame({"src": ["Lab 1", "Lab 2"], "dst": [["Lab 2"], [None]]}))

@@ -319,6 +319,7 @@ def test_nodes_keep_the_order_of_the_columns_where_directions_do_not_matter():
 
 def test_min_and_max_are_names_unless_they_have_the_extreme_values():
     assert [*places("id,x,y\nAnn,0,0\nBo,10,0\nMin,5,5\nMax,20,3\n")] == ["Ann", "Bo", "Min", "Max"]
+    assert [*places("id,x,y\na,1.234,2\nb,123.456,9\nMin,1.23,2\nMax,123,9\n")] == ["a", "b"]
     assert len(places("id,lat,lon\nAnn,48.10,11.50\nBo,48.11,11.52\nMin,48.12,11.51\nMax,48.11,11.53\n")) == 4
 
 

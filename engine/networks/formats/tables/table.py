@@ -131,10 +131,10 @@ def _statistics(table: Table) -> list[list[str]]:
             r.cells for r in table.rows if r.cells not in found + extremes and not names_total(r.cells[0])
         )
         values = [n for row in others for n in map(number_in, row[k : k + 1]) if n is not None]
-        bounds = zip(map(number_in, cells), (min(values), max(values)), strict=True) if values else ()
-        rounding = 0.51 * 0.1 ** max(len(cell.replace(",", ".").partition(".")[2][:9]) for cell in cells)
-        if any(stated is not None and abs(stated - real) > rounding for stated, real in bounds):
-            return found
+        for cell, real in zip(cells, (min(values), max(values)), strict=True) if values else ():
+            rounding = 0.51 * 0.1 ** len(cell.replace(",", ".").partition(".")[2][:9])
+            if (stated := number_in(cell)) is not None and abs(stated - real) > rounding:
+                return found
     return found + extremes
 
 

@@ -283,7 +283,7 @@ def _read_sightings(content: Content) -> NetworkFile:
 def _keeps_growing(counts: list[float], times: list[float], ends: list[tuple[str, str]]) -> bool:
     rows = sorted(zip(ends, times, counts, strict=False))
     steps = [b - a for (pair, _, a), (other, _, b) in pairwise(rows) if pair == other]
-    return sum(step > 0 for step in steps) > 1 and min(steps) >= 0
+    return sum(step > 0 for step in steps) > max(1, len(steps) / 2) and min(steps) >= 0
 
 
 def _are_switches(table: Table, k: int) -> bool:
