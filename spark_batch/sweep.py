@@ -24,6 +24,8 @@ from spark_batch.progress_bar import ProgressBar, duration
 from spark_batch.summary import rehearse
 from spark_batch.worker_state import load_code
 
+REHEARSAL_S = 10.0
+
 
 def add_options(parser: ArgumentParser) -> None:
     """The command's options."""
@@ -77,18 +79,17 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     try:
         sessions.check_version()  # imports PySpark, so that the thread does not delay Java's start
         if is_new:
-            _prepare(lambda: load_code(sweep, lambda title: show(f"compiling {title}")))
+            _prepare(lambda: load_code(sweep))
         session = sessions.connect(args.master, settings, show)
     except BaseException:
         bar.close()
         raise
     job = Job(session, folder, "sweep", bar.show)
+    rehearsal = None
     try:
-        rehearses = is_new and session.local and sweep.metrics
-        rehearsal = _prepare(lambda: rehearse(session, sweep)) if rehearses else None
+        if is_new and session.local and sweep.metrics:
+            rehearsal = _prepare(lambda: rehearse(session, sweep))
         job.play()
-        if rehearsal is not None:
-            rehearsal.join()  # Spark logs an error if it stops during a query
     except KeyboardInterrupt:
         bar.close()
         sys.stderr.write(f"stopped; finished runs are kept: --resume continues in {folder}\n")
@@ -101,6 +102,8 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
         sys.stderr.write(f"error: {reason(error)}\n")
         return 1
     finally:
+        if rehearsal is not None:
+            rehearsal.join(REHEARSAL_S)  # Spark logs an error if it stops during a query
         session.stop(exiting=True)
     bar.close()
     _print_outcome(sweep, folder)
