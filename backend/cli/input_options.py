@@ -6,7 +6,6 @@ from typing import Any, NamedTuple
 
 from backend.terminal import index, metres
 from engine.core.errors import ScenarioError
-from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.format import COLUMNS
 
@@ -125,7 +124,9 @@ def by_file(options: Iterable[Given], files: Iterable[str]) -> dict[str, dict[st
 def _meant(option: Given) -> str:
     """The file that an option applies to if there are two."""
     if option.name == "format":
-        moves = option.value.lower() in {form.choice for form in MOVEMENT_FORMATS}
+        from engine.mobility.formats.registry import FORMATS  # a scenario alone needs no reader
+
+        moves = option.value.lower() in {form.choice for form in FORMATS}
     elif option.name == "columns":
         moves = "time" in option.value and "source" not in option.value
     else:

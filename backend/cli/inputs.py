@@ -13,7 +13,6 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT, MAX_TRACE
 from engine.documents.validation import load_part
 from engine.documents.wording import one_of
-from engine.mobility.formats.registry import read_movements
 from engine.mobility.trace import Trace
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import Explicit
@@ -83,6 +82,8 @@ def load_network(given: Input) -> Loaded:
 
 def load_movements(given: Input, topology: Topology, seed: int) -> Loaded:
     """The movements in a file, for the nodes of this network and on its map. Raises ScenarioError."""
+    from engine.mobility.formats.registry import read_movements
+
     network = topology.for_moving_nodes().build(seed, drawn=False)
     data, most = _content(given, MAX_DOCUMENT)
     file = read_movements(data, given.shown, network.ids, most, origin=network.origin, **given.options)

@@ -31,6 +31,7 @@ from engine.documents.locations import output_name
 from engine.documents.text import decoded
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.scenario.expectation import NAME
 from engine.scenario.proposal import proposed_scenario
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -136,6 +137,8 @@ def _run(args: argparse.Namespace) -> int:
 
 def _verdict(run: Run) -> list[str]:
     """Whether the protocol meets the scenario's expectation. As in the web UI, a second simulation tests this."""
+    if run.scenario.expect is None and not run.scenario.name.startswith(NAME):
+        return []  # without loading the checker
     from engine.check.verdict import MOST_NODES, expectation_of, verdict
 
     if (expect := expectation_of(run.scenario)) is None:

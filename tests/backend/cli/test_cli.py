@@ -486,6 +486,19 @@ def test_the_list_of_commands_loads_neither_a_command_nor_the_engine(words):
     assert not loaded & {"pydantic", "engine.registry"}
 
 
+def test_a_plain_run_loads_neither_the_readers_of_tables_nor_the_checker():
+    script = "import sys, backend.cli; backend.cli.main(['run', '-']); print(*sys.modules)"
+    scenario = {
+        "version": 1,
+        "topology": {"kind": "line", "n": 2},
+        "protocol": {"name": "psvr"},
+        "duration_s": 1,
+    }
+    out = subprocess.check_output([sys.executable, "-c", script], input=json.dumps(scenario), text=True)
+    assert '"digest"' in out
+    assert {"engine.networks.formats.tables", "engine.check.verdict"}.isdisjoint(out.split())
+
+
 @pytest.mark.parametrize("name", [name for name, command in COMMANDS.items() if command.module])
 def test_a_command_has_the_same_help_alone_as_among_all(name, capsys):
     for top in (parser([name]), parser()):
