@@ -7,7 +7,6 @@ import sys
 from collections.abc import Collection, Mapping, Sequence
 from datetime import timedelta
 from functools import partial
-from math import isnan
 from typing import Any
 
 from backend.cli.inputs import Input, Loaded
@@ -88,7 +87,7 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
             frame = _with_index(frame, _meaning_of_index(frame))
     has_header = any(isinstance(name, str) for name in frame.columns)
     rows = [list(frame.columns)] * has_header + _cells(frame)
-    _write_neighbours(list(map(str, frame.columns)), rows[has_header:])
+    _write_neighbours(list(map(str, frame.columns)), options.get("columns", ()), rows[has_header:])
     text = io.StringIO()
     csv.writer(text, quoting=csv.QUOTE_NONNUMERIC, lineterminator="\n").writerows(
         [cell if type(cell) in (int, float) else "" if cell is None else text_of(cell) for cell in row]
@@ -98,26 +97,22 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
     return Input("DataFrame", {"header": int(has_header), **options}, data)
 
 
-def _write_neighbours(names: list[str], rows: list[list[Any]]) -> None:
+def _write_neighbours(names: list[str], roles: Sequence[str], rows: list[list[Any]]) -> None:
     """Write lists of neighbours as a CSV file has them, unless the ids themselves are sequences. Raises: ScenarioError"""
-    known = columns_of(names)
+    known = {role: k for k, role in enumerate(roles[: len(names)])} or columns_of(names)
+    likely = [
+        k for k, name in enumerate(names) if not roles and (is_neighbour(name) or k == 1 == len(names) - 1)
+    ]
     has_sequences = any(isinstance(row[known.get("source", 0)], list | tuple) for row in rows)
-    for k, name in enumerate(names):
-        is_end = k == known.get("target") or is_neighbour(name) or (k, len(names)) == (1, 2)
-        for row in (row for row in rows if is_end and isinstance(row[k], list | set)):
+    for k in [known["target"]] if "target" in known else likely:
+        for row in (row for row in rows if isinstance(row[k], list | set)):
             if has_sequences and row[k] and not any(isinstance(item, list | tuple) for item in row[k]):
                 continue
-            items = [
-                text_of(as_whole(x))
-                for x in row[k]
-                if x is not None and not (isinstance(x, float) and isnan(x))
-            ]
+            items = [text_of(as_whole(x)) for x in row[k] if sys.modules["pandas"].isna(x) is not True]
             text = f"[{', '.join(sorted(items) if isinstance(row[k], set) else items)}]"
-            if sorted(listed_in(text)) != sorted(items):
-                allowed = f"a row for each link, as frame.explode({name!r}) gives"
-                raise ScenarioError(
-                    "DataFrame", text[:60], allowed, "a list of ids with spaces or punctuation"
-                )
+            if "source" in roles or sorted(listed_in(text)) != sorted(items):
+                allowed = f"a row for each link, as frame.explode({names[k]!r}) gives; or --columns without this column"
+                raise ScenarioError("DataFrame", text[:60], allowed, "a list in place of a node")
             row[k] = text
 
 

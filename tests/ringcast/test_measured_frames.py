@@ -113,3 +113,11 @@ def test_lists_that_are_ids_or_have_spaces_are_not_cut_apart():
     assert len(run(pd.DataFrame({"source": [(0, 0), (0, 1)], "target": [[0, 1], [1, 1]]})).graph()) == 3
     with pytest.raises(ringcast.ScenarioError, match="explode"):
         run(pd.DataFrame({"src": ["Lab 1", "Lab 2"], "dst": [["Lab 2"], [None]]}))
+
+
+def test_the_given_columns_say_which_lists_are_neighbours():
+    sites = pd.DataFrame({"id": ["Lab 1", "Lab 2"], "x": [0, 5], "y": [0, 0], "neighbours": [["Lab 2"], []]})
+    assert set(run(sites, columns="id,x,y,-").graph()) == {"Lab 1", "Lab 2"}
+    with pytest.raises(ringcast.ScenarioError, match="explode"):
+        run(pd.DataFrame({"who": [1], "sees": [[2, 3]], "z": [0]}), columns="source,target,-")
+    assert len(run(pd.DataFrame({"src": [1], "dst": [[2, pd.NA]]}), format="adjlist").graph()) == 2

@@ -212,7 +212,8 @@ def not_a_ratio(table: Table, row: Row) -> ScenarioError:
 
 def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft: Draft) -> None:
     """Link the two ends of each row. The mean ratio of a direction becomes its quality. Raises ScenarioError."""
-    rows, ratios, measured = list(table.rows), ratios_in(table, used), defaultdict(list)
+    rows, ratios = list(table.rows), ratios_in(table, used)
+    measured: dict[tuple[str, ...], list[float]] = defaultdict(list)
     is_measured = not MEASURES.isdisjoint(used)
     if "back" in used:
         rows, ends = rows * 2, [*ends, *(pair[::-1] for pair in ends)]

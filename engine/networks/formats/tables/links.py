@@ -72,7 +72,7 @@ def _first_row_notes(table: Table) -> list[str]:
     counts = begins_with_counts(table)
     line = table.rows[counts > 1].line
     is_apart = table.divider == BLANK and "0" not in table.column(0)[1:] + table.column(1)
-    is_apart = is_apart and table.rows[2:] and "1" not in table.column(0) + table.column(1)[1:]
+    is_apart = is_apart and len(table.rows) > 2 and "1" not in table.column(0) + table.column(1)[1:]
     is_pandas = (is_apart or table.divider not in (BLANK, "->")) and counts_columns(table)
     is_unsure = bool(is_pandas or counts or may_be_header(table))
     return [f"line {line} was read as ids; if it is a header or a count, add --header {line}"] * is_unsure
