@@ -270,6 +270,7 @@ class Streams:
                 data = stream.early.pop(k)
                 if self._has_room():
                     missing -= k >= owed
+                    stream.taken = k + 1
                     self._take(origin, channel, data)
             if missing > 0:
                 why = "that node was out of reach" if self._has_room() else "the application left them unread"
