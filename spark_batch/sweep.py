@@ -103,7 +103,8 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
         return 1
     finally:
         if rehearsal is not None:
-            rehearsal.join(REHEARSAL_S)  # Spark logs an error if it stops during a query
+            with suppress(KeyboardInterrupt):
+                rehearsal.join(REHEARSAL_S)  # Spark logs an error if it stops during a query
         session.stop(exiting=True)
     bar.close()
     _print_outcome(sweep, folder)

@@ -196,7 +196,8 @@ def test_a_copy_of_a_chunk_adds_no_rows(session, out):
     assert len(ringcast.read_sweep(out.path).rows) == 12
 
 
-def test_a_chunk_of_a_writer_without_a_lock_keeps_the_sweep_incomplete(session, tmp_path):
+@pytest.mark.parametrize("on_summary", [None, lambda: None], ids=["unwatched", "watched"])
+def test_a_chunk_of_a_writer_without_a_lock_keeps_the_sweep_incomplete(session, tmp_path, on_summary):
     out = support.folder(tmp_path, SWEEP)
     out.write_plan(PLAN)
 
@@ -205,7 +206,7 @@ def test_a_chunk_of_a_writer_without_a_lock_keeps_the_sweep_incomplete(session, 
             out.write(CHUNK, as_released(2, 7))
 
     with pytest.raises(DamagedFile, match=CHUNK):
-        Job(session, out, "disturbed", interfere).play()
+        Job(session, out, "disturbed", interfere, on_summary).play()
     assert not out.done
 
 
