@@ -45,6 +45,7 @@ class ChunkCounter:
         self._lock = threading.Lock()
         self._history: deque[tuple[float, int]] = deque()
         self._count_folder(found)
+        self._done_before = self.done
         self._note_time()
 
     def _count_folder(self, found: Mapping[int, Chunk] | None = None) -> None:
@@ -70,6 +71,8 @@ class ChunkCounter:
 
     def _note_time(self) -> None:
         now = self._clock()
+        if self._history and self._history[-1][1] == self._done_before:
+            self._history.clear()  # the first chunks also wait for the workers to start
         self._history.append((now, self.done))
         while len(self._history) > 2 and now - self._history[0][0] > RATE_WINDOW_S:
             self._history.popleft()

@@ -11,6 +11,7 @@ import pytest
 from engine.sweeps import Plan
 from spark_batch import tasks, upload
 from spark_batch.errors import reason
+from spark_batch.progress import ChunkCounter
 from spark_batch.session import borrow
 from spark_batch.waves import Waves, wave_shape
 from tests.spark_batch.support import folder, plain_loop, rows, sweep
@@ -81,3 +82,12 @@ def test_workers_have_no_archive_to_read_before_each_task(session):
         )
 
     assert session.collect(archives, 1, "n long") == [(0,)]
+
+
+def test_the_start_of_the_workers_does_not_count_towards_the_rate(tmp_path, monkeypatch):
+    monkeypatch.setattr("spark_batch.progress.count_failed", lambda data: 0)
+    counter = ChunkCounter(folder(tmp_path, SWEEP), Plan(7, 1, 1, 1), iter([0, 20, 22]).__next__, {})
+    counter.store(0, b"")
+    assert counter.update().left_s is None
+    counter.store(1, b"")
+    assert counter.update().left_s == 5 * 2

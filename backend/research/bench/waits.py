@@ -172,7 +172,13 @@ PARTS: dict[str, Callable[[], Iterator[Case]]] = {
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
-    parser.add_argument("--only", nargs="+", choices=PARTS, default=list(PARTS), help="default: all")
+    parser.add_argument(
+        "--only",
+        nargs="+",
+        choices=PARTS,
+        default=list(PARTS),
+        help="measure only start-up, the engine auto, compiling or a sweep (default: all, in about five minutes)",
+    )
     parser.add_argument(
         "--against",
         type=Path,

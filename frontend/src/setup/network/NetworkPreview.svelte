@@ -90,8 +90,10 @@
 <form onsubmit={submit(() => startNetwork?.start())}>
   <div class="picture" role="img" aria-label="The network"><NetworkPicture network={picture} /></div>
   <p data-testid="network-facts">
-    {plural(nodes, 'node')}, {plural(links.length / 2, 'link')}, mean degree {degree}{#if !again}, {network
-        .facts.diameter} hops across{/if}.
+    {plural(nodes, 'node')}, {plural(links.length / 2, 'link')}, mean degree {degree}{#if !again}, {plural(
+        network.facts.diameter,
+        'hop',
+      )} across{/if}.
     {#if parts.length > 1}It has {count(parts.length)} partitions; each builds its own tree and ring.{/if}
     {#if network.mobility}
       Its nodes move for {plural(Math.round(movesUntil(network)), 'second')}.
