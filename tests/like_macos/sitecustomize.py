@@ -8,6 +8,7 @@ import errno
 import os
 import resource
 import sys
+from importlib import import_module
 from types import ModuleType  # loaded later, it would take the class below for that of all modules
 
 OURS = ("backend", "engine", "ringcast", "spark_batch")
@@ -24,6 +25,10 @@ class _System(ModuleType):
     @property
     def platform(self):
         return "darwin" if _package(sys._getframe(1)) in (*OURS, "platformdirs") else "linux"
+
+    def __reduce__(self):
+        """New modules get the class of `sys`, and PySpark pickles only plain modules by their names."""
+        return import_module, (self.__name__,)
 
 
 def _hide_linux_folders(event, arguments):
