@@ -47,7 +47,7 @@ test('an ambiguous table offers its readings, and each shows its network', async
 
 test('a chosen reading decides the role of every column @slow', async ({ page }) => {
   const panel = await openFile(page, 'spans.csv', 'a,b,from,to\n1,2,10,20\n2,3,15,26\n3,1,30,40\n')
-  await panel.getByRole('button', { name: /^3 nodes and 3 links/ }).click()
+  await panel.getByRole('button', { name: /^3 nodes and 3 links(?! over time)/ }).click()
   await expect(panel.getByTestId('network-facts')).toContainText('3 nodes, 3 links')
   await panel.getByText('Say which column is which').click()
   for (const [k, role] of ['source', 'target', '-', '-'].entries())
