@@ -13,9 +13,9 @@ from engine.mobility.formats.draft import Draft, Stop
 from engine.mobility.formats.format import Format
 from engine.networks.formats.cells import are_alike, is_name, number_in
 from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats.coordinates import places_in, positions_in, with_degrees, with_row_of_units
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Table, roles_at
-from engine.networks.formats.tables.positions import places_in, positions_in, with_degrees, with_row_of_units
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.times import date_column, seconds_in, time_column
 from engine.networks.formats.titles import is_id, is_time, meaning_of

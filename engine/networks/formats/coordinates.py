@@ -1,0 +1,176 @@
+"""The coordinates in a table of positions or movements, in metres or degrees, whatever unit the table states."""
+
+import re
+from dataclasses import replace
+from operator import add
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import MISSING, degrees_in, metres_in, number_in
+from engine.networks.formats.geography import Place
+from engine.networks.formats.parsed_table import Row, Table, caption_of, cells_of, once
+from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
+
+AXES = ("x", "y", "z")
+DEGREES = {"latitude": (-90, 90), "longitude": (-180, 360)}  # maps of the Pacific count to 360
+_FINER = (  # a unit, alone or after the name of an axis
+    re.compile(r"(?i)((lat|lo?n)[a-z]*)?[\W_]*(min(ute[sn]?)?|['′])\W*"),
+    re.compile(r"(?i)((lat|lo?n)[a-z]*)?[\W_]*(se[ck](onds?|unden)?|[\"″])\W*"),
+)
+_WHOLE = re.compile(r"[+-]?\d+(\.0)?")
+_THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
+_STATED = re.compile(  # `coordinates are in cm`, `unit: km`, `x and y [ft]`, `# in mm`
+    r"(?m)(?:\b(?:coord|koord|pos|locat|dist|dimension|measure|unit|einheit|values|angabe|werte|all\b|y\b)\w*+|^\W*+in)"
+    r"[^\w\n]++(?:(?:are|is|given|in|of|the|nodes?)\W+)*+(?=(\w+))"
+)
+
+
+def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
+    """For each row x, y and perhaps z in metres; nothing where it has no place. Raises ScenarioError."""
+    scales = _scales(table, {axis: columns[axis] for axis in AXES if axis in columns}, LENGTHS)
+    _check_decimal_marks(table, [(row, row.cells[columns[axis]]) for row in table.rows for axis in scales])
+    positions = []
+    for row in table.rows:
+        is_placed = not all(row.cells[columns[axis]].lower() in MISSING for axis in "xy")
+        axes = [axis for axis in scales if is_placed and (axis != "z" or row.cells[columns["z"]])]
+        positions.append([_metres(table, row, columns[axis], scales[axis]) for axis in axes])
+    return positions
+
+
+def places_in(table: Table, columns: dict[str, int]) -> list[Place | None]:
+    """For each row latitude and longitude in degrees; None where it has no place. Raises ScenarioError."""
+    scales = _scales(table, {name: columns[name] for name in DEGREES}, ANGLES)
+    return [_place(table, row, columns, scales) for row in table.rows]
+
+
+def with_row_of_units(table: Table) -> Table:
+    """The table with the unit of x and y that a column or the caption states. Raises ScenarioError."""
+    if "latitude" in table.columns and "x" not in table.columns:
+        return table
+    used = table.columns.values()
+    for k, unit in enumerate(table.rows[0].cells[:40] if table.titles and table.rows else ()):
+        if unit not in LENGTHS or k in used or not set(table.column(k)).issubset(LENGTHS):
+            continue
+        if k == 0 or k - 1 in used or not table.is_numeric(k - 1):  # `height,unit` says nothing about x
+            if len(set(table.column(k))) > 1:
+                raise table.error(None, "the same unit in all rows, or values such as 5 cm", "several units")
+            notes = [*table.notes, f"positions were read in {unit}, as {table.title(k)} says"]
+            return replace(table, unit=unit, columns=table.columns | {"unit": k}, notes=notes)
+    stated = set(_STATED.findall(caption_of(table))).intersection(LENGTHS) - {"in"}
+    notes = [f"positions were read in {unit}, as the text above the table says" for unit in stated]
+    return replace(table, unit=stated.pop(), notes=table.notes + notes) if len(stated) == 1 else table
+
+
+def is_in_metres(title: str) -> bool:
+    """Whether the title of an axis names no other unit."""
+    return LENGTHS.get(unit_of_axis(title) or "m") == 1
+
+
+def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: list[str]) -> dict[str, int]:
+    """The columns, with longitude and latitude for x and y where those are degrees, as maps export them."""
+    x, y = known["x"], known["y"]
+    unit = (unit_of_axis(table.title(x)) if is_titled else "") or table.unit
+    rows = [row.cells for row in table.rows if len(row.cells) > max(x, y)]
+    xs, ys = ([v for row in rows if (v := degrees_in(row[column])) is not None] for column in (x, y))
+    if (unit and unit not in ANGLES) or not xs or not ys:
+        return known
+    far_x, far_y = max(map(abs, xs)), max(map(abs, ys))
+    if max(far_x, far_y) > 180 or min(far_x, far_y) > 90:
+        return known
+    extent = max(max(xs) - min(xs), max(ys) - min(ys))
+    is_marked = unit in ANGLES or any("°" in row[x] for row in rows)
+    # All nodes within a hand's breadth, yet metres from the origin: that is a site on a map.
+    if not is_marked and not (0 < extent < 0.5 and max(far_x, far_y) > max(1.0, 20 * extent)):
+        is_fine = any(re.search(r"[.,]\d{4}", row[x]) for row in rows)
+        if is_titled and max(far_x, far_y) > 1 and (is_fine or 0 < 20 * extent < max(far_x, far_y)):
+            notes.append("x and y were read as metres; call them longitude and latitude if they are degrees")
+        return known
+    if not is_titled and max(far_x, far_y) <= 90:
+        allowed = "a header or --columns with latitude and longitude, or with x and y for metres"
+        raise table.error(table.rows[0], allowed, "degrees without a header")
+    east, north = (y, x) if far_y > 90 else (x, y)
+    notes.append(f"degrees: {table.title(east)} was read as longitude, {table.title(north)} as latitude")
+    others = {name: column for name, column in known.items() if name not in AXES}
+    return {"longitude": east, "latitude": north} | others
+
+
+@once
+def finer_columns(table: Table, *degrees: int) -> dict[int, range]:
+    """For the columns of whole degrees, the columns of minutes and perhaps of seconds that follow on both axes."""
+    are_whole = (_WHOLE.fullmatch(c) or c in MISSING for k in degrees for c in cells_of(table, k))
+    count = 0
+    for name in _FINER if all(are_whole) else ():
+        if not all(name.fullmatch(table.title(k + count + 1)) for k in degrees):
+            break
+        count += 1
+    return {k: range(k + 1, k + 1 + count) for k in degrees}
+
+
+def _scales(table: Table, axes: dict[str, int], units: dict[str, float]) -> dict[str, float]:
+    """The metres or degrees in the unit of each axis. Raises ScenarioError if a unit is unknown, or may be missing."""
+    named = {
+        k: unit_of_axis(table.title(k)) or (table.unit if units is LENGTHS else "") for k in axes.values()
+    }
+    written = {k: unit or _unit_in_cells(table.column(k)) for k, unit in named.items()}
+    other = next((unit for unit in [*written.values()][:2] if units.get(unit, 1) != 1), "")
+    for k, unit in named.items():
+        if other and not written[k] and any(map(number_in, table.column(k))):
+            allowed = f"a unit in each column name, such as {table.title(k)} ({other})"
+            raise ScenarioError(table.name, table.title(k), allowed, "ambiguous: only some axes have a unit")
+        if unit and unit not in units:
+            known = "m, km, cm, mm, in, ft, yd or mi" if units is LENGTHS else "deg or rad"
+            raise ScenarioError(
+                table.name, table.title(k), f"a column name with {known}, or with no unit", "unknown unit"
+            )
+    return {axis: units.get(named[k], 1.0) for axis, k in axes.items()}
+
+
+def _unit_in_cells(cells: list[str]) -> str:
+    """`cm` if the first value is `5 cm`."""
+    found = re.search(r"(?<=[\d ])[a-z]+$", cells[0][:60]) if cells else None
+    return found[0] if found else ""
+
+
+def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
+    """Raises ScenarioError for `1,234` or `1.234` where the mark may divide thousands."""
+    for mark, other in (",.", ".,"):
+        marked = [(row, cell) for row, cell in cells if mark in cell and other not in cell]
+        is_rival = table.divider == mark or any(other in cell for _, cell in cells)
+        is_pasted = table.divider == "\t" and all(cell.lstrip("+-")[1:2] == mark for _, cell in marked)
+        if (table.divider, mark) == (";", ".") or is_pasted:  # 950 beside 1.050, as from a spreadsheet
+            is_rival |= max((len(cell) for _, cell in cells if cell.isdigit()), default=0) == 3
+        if marked and is_rival and all(_THOUSANDS.fullmatch(cell) for _, cell in marked):
+            row, cell = marked[0]
+            allowed = f"{cell.replace(mark, '')} or {cell.replace(mark, '.')}0"
+            problem = "ambiguous: a thousands separator or a decimal separator"
+            raise ScenarioError(table.where(row), cell, allowed, problem)
+
+
+def _metres(table: Table, row: Row, column: int, scale: float) -> float:
+    metres = metres_in(row.cells[column], scale)
+    if metres is None:
+        where = f"{table.where(row)}, {table.title(column)}"
+        raise ScenarioError(where, row.cells[column][:60], "metres, such as 12.5", "not a number")
+    return metres
+
+
+def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, float]) -> Place | None:
+    """None where the row gives none. Many programs write 0, 0 for unknown."""
+    angles = []
+    for name, (least, most) in DEGREES.items():
+        cell = row.cells[columns[name]]
+        if cell.lower() in MISSING:
+            return None
+        angle = degrees_in(cell) if scales[name] == 1 else number_in(cell)
+        finer = finer_columns(table, columns["latitude"], columns["longitude"])[columns[name]]
+        if finer and angle is not None:
+            parts = [cell, *("".join(row.cells[k : k + 1]) or "0" for k in finer)]
+            angle = degrees_in(cell := "".join(map(add, parts, "°'\"")))
+        if angle is None or not least <= angle * scales[name] <= most:
+            where = f"{table.where(row)}, {table.title(columns[name])}"
+            allowed = f"degrees from {least} to {most}, such as 48.1"
+            raise ScenarioError(where, cell[:60], allowed, f"not a {name}")
+        after = row.cells[columns[name] + 1 + len(finer) :][:1]
+        is_opposite = after == ["S" if name == "latitude" else "W"]  # as in NMEA
+        angles.append((-abs(angle) if is_opposite else angle) * scales[name])
+    north, east = angles
+    return (north, east - 360 if east > 180 else east) if any(angles) else None
