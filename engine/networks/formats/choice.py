@@ -283,18 +283,20 @@ def _question(
     return Question(content.name, first_line, problem, candidates, "")
 
 
+def _percent(share: float) -> str:
+    return f"{round(share * 100, 1):g} %"
+
+
 def _first_link(topology: Explicit) -> str:
     """When and how well the first link works, which tells candidates with the same links apart."""
     if topology.trace is None:
-        shares = dict.fromkeys(
-            f"{round(q * 100, 1):g} %" for pair in (topology.quality or ())[:1] for q in pair if q
-        )
+        shares = dict.fromkeys(_percent(q) for pair in (topology.quality or ())[:1] for q in pair if q)
         return f" delivers {' and back '.join(shares)}" if shares else ""
     history = topology.trace.ratios[0]
     for (start, *ratios), (end, _, _) in pairwise([*history, (inf, 0, 0)]):
         if share := ratios[0] or ratios[1]:
             period = f" from {start:g} s" + (f" to {end:g} s" if end < inf else " onwards")
-            return f" delivers {share * 100:.3g} %" * (share < 1) + period
+            return f" delivers {_percent(share)}" * (share < 1) + period
     return ""
 
 

@@ -163,14 +163,14 @@ def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, fl
         angle = degrees_in(cell) if scales[name] == 1 else number_in(cell)
         finer = finer_columns(table, columns["latitude"], columns["longitude"])[columns[name]]
         if finer and angle is not None:
-            parts = [cell, *("".join(row.cells[k : k + 1]) or "0" for k in finer)]
+            parts = [cell, *(row.at(k) or "0" for k in finer)]
             angle = degrees_in(cell := "".join(map(add, parts, "°'\"")))
         if angle is None or not least <= angle * scales[name] <= most:
             where = f"{table.where(row)}, {table.title(columns[name])}"
             allowed = f"degrees from {least} to {most}, such as 48.1"
             raise ScenarioError(where, cell[:60], allowed, f"not a {name}")
-        after = row.cells[columns[name] + 1 + len(finer) :][:1]
-        is_opposite = after == ["S" if name == "latitude" else "W"]  # as in NMEA
+        after = row.at(columns[name] + 1 + len(finer))
+        is_opposite = after == ("S" if name == "latitude" else "W")  # as in NMEA
         angles.append((-abs(angle) if is_opposite else angle) * scales[name])
     north, east = angles
     return (north, east - 360 if east > 180 else east) if any(angles) else None

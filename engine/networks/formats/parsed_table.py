@@ -31,6 +31,10 @@ class Row(NamedTuple):
     cells: list[str]
     is_comment: bool = False
 
+    def at(self, k: int) -> str:
+        """The cell in a column, which is empty if the row is too short."""
+        return self.cells[k] if k < len(self.cells) else ""
+
 
 def once(derive: _Derive) -> _Derive:
     """Keeps the results of a function of a table in that table, whose rows must be final by then."""
@@ -256,7 +260,7 @@ def cells_of(table: Table, k: int) -> list[str]:
     """The cell of each row in lower case, which is empty if the row is too short."""
     if len(cells := table.column(k)) == len(table.rows):
         return list(map(str.lower, cells))
-    return [row.cells[k].lower() if len(row.cells) > k else "" for row in table.rows]
+    return [row.at(k).lower() for row in table.rows]
 
 
 @once

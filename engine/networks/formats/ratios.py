@@ -17,9 +17,9 @@ from engine.networks.formats.titles import (
     is_loss,
     is_percent,
     is_ratio_back,
-    is_receiver_first,
     may_be_ratio,
     meaning_of,
+    sender_first,
     word_and_unit,
 )
 from engine.networks.weak_links import NEVER
@@ -164,6 +164,7 @@ def has_shares(table: Table, k: int) -> bool:
     return is_named and any(0 < level < 1 for level in _levels(table, k))
 
 
+@once
 def may_be_directed(table: Table) -> bool:
     """Whether a column may give the two directions of a link different ratios or times."""
     columns = range(len(table.titles[:MOST_COLUMNS]))
@@ -264,8 +265,8 @@ def unused_measures(table: Table, used: Columns) -> list[str]:
             f"rows in which nothing was sent, or a count is not a number, give no delivery ratio: line {lines[0]}{more}"
         ]
     taken = {k for role, k in used.items() if role != "state"}
-    if is_receiver_first(table.title(used["source"]), table.title(used["target"])):
-        used = used | {"source": used["target"], "target": used["source"]}
+    source, target = sender_first(table.titles, (used["source"], used["target"]))
+    used = used | {"source": source, "target": target}
     for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
         is_untitled = not title and any(0 < level < 1 for level in _levels(table, k))
         is_named = is_loss(title) or (is_delivery_ratio(title) and any(map(number_in, table.column(k))))

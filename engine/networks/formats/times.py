@@ -126,7 +126,8 @@ def _days(table: Table, column: int) -> list[float]:
 def _check_serial_days(table: Table, column: int, times: list[float], ticks_per_s: int) -> None:
     """Raises ScenarioError where the numbers may be days, in which a spreadsheet counts dates and durations.
 
-    Small numbers are taken for seconds if they are whole ticks, or frames of a video that would be no whole hours.
+    Small numbers are seconds if they are whole ticks. Multiples of 1/60, as the frames of a video have them, are
+    seconds too, unless they are all multiples of 1/24, which may be hours.
     """
 
     def are_whole(factor: int) -> bool:

@@ -178,10 +178,12 @@ def are_paired(titles: Sequence[str]) -> bool:
     return a[:-1] == b[:-1] and a[-1:] + b[-1:] in ("01", "12", "ab", "uv", "ij", "st", "vw")
 
 
-def is_receiver_first(first: str, second: str) -> bool:
-    """Whether words in the names of two ends, as in `dst_mac` or `sender`, say that the second end sends."""
-    a, b = ({*map(str.lower, re.split(r"[\W\d_]|(?<=[a-z])(?=[A-Z])", t[:100]))} for t in (first, second))
-    return bool(a & _RECEIVERS or b & _SENDERS) and not (a & _SENDERS or b & _RECEIVERS)
+def sender_first(titles: Sequence[str], ends: tuple[int, int]) -> tuple[int, int]:
+    """The columns of two ends, swapped if words in their names, as in `dst_mac`, say that the second end sends."""
+    names = (titles[k][:100] if k < len(titles) else "" for k in ends)
+    a, b = ({*map(str.lower, re.split(r"[\W\d_]|(?<=[a-z])(?=[A-Z])", name))} for name in names)
+    is_back = (a & _RECEIVERS or b & _SENDERS) and not (a & _SENDERS or b & _RECEIVERS)
+    return ends[::-1] if is_back else ends
 
 
 def moves_ends(titles: Sequence[str], is_sentence: bool) -> bool:

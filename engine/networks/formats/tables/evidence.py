@@ -57,12 +57,10 @@ def first_end(table: Table) -> int:
     """The column where the two ids begin if no header says so: 1 after an index, as pandas writes it, else 0."""
     if not 0 < len(table.rows) == len(table.column(2)):
         return 0
+    if table.titles:
+        return int(not table.titles[0] and any(table.titles[1:2]))
     are_names = (quantity_in(cell) is None and cell not in ("", DATA) for cell in table.column(2))
-    return int(
-        not table.titles[0] and any(table.titles[1:2])
-        if table.titles
-        else all(are_names) and table.is_counted(0)
-    )
+    return int(all(are_names) and table.is_counted(0))
 
 
 def places_or_links(table: Table, ends: Ends, columns: tuple[str, ...]) -> tuple[bool, bool]:

@@ -62,7 +62,7 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
         if is_named and len(header.cells) == len(said[0].cells):
             return header, header.line
     for k, row in enumerate(said[:8]):
-        if k and all(number_in(cell) is not None for other in said[k:] for cell in other.cells[1:2] or [""]):
+        if k and all(number_in(other.at(1)) is not None for other in said[k:]):
             return None, row.line
         is_named = row.cells == ["0", "1"] or (are_paired(row.cells) and not row.cells[0].isdigit())
         is_indexed = is_named and bool(row.cells[0] and said[2:]) and not header_in(row, said[1:], divider)[0]
@@ -94,31 +94,24 @@ def levels_of(header: Row, table: Table) -> list[Row]:
         above = [row for row in above if all(cell == "-" or _unit_in(cell) for cell in row.cells)]
     for row in (row for row in above if not row.is_comment and any(row.cells[1:])):
         filled = [k for k, cell in enumerate(row.cells) if cell]
-        named = [k for k in filled if k and not any(header.cells[k : k + 1])]
-        has_data = any(any(r.cells[k : k + 1]) for k in named[:200] for r in table.rows[:50])
+        named = [k for k in filled if k and not header.at(k)]
+        has_data = any(r.at(k) for k in named[:200] for r in table.rows[:50])
         is_naming = named and (set(filled).isdisjoint(ids) or (has_data and row.line == levels[0].line - 1))
-        over_x = row.cells[columns["x"] :][:1] if "x" in columns else []
-        if is_naming or any(_unit_in(cell) in LENGTHS | ANGLES for cell in over_x):
+        if is_naming or ("x" in columns and _unit_in(row.at(columns["x"])) in LENGTHS | ANGLES):
             levels.insert(0, row)
     for n, row in enumerate(table.rows[:3], 1):
-        words = {k: cell for k, cell in enumerate(row.cells[:200]) if not _TYPE.fullmatch(cell)}
-        words = {k: cell for k, cell in words.items() if header.cells[k : k + 1] != [cell]}
-        below = ([r.cells[k] for r in table.rows[n : n + 50] if r.cells[k:]] for k in words)
-        heads = [
-            k for k, cells in zip(words, below, strict=True) if any(number_in(c) is not None for c in cells)
-        ]
+        words = {k: c for k, c in enumerate(row.cells[:200]) if not _TYPE.fullmatch(c) and c != header.at(k)}
+        below = table.rows[n : n + 50]
+        heads = [k for k in words if any(number_in(r.at(k)) is not None for r in below)]
         are_units = any(_unit_in(words[k]) for k in heads if k in (columns.get("x"), columns.get("latitude")))
         are_names = any(words[k].lower() not in MISSING for k in heads) and words.keys().isdisjoint(ids)
         is_index = bool(levels[1:]) and not any(row.cells[1:]) and not header.cells[0]  # its name, in pandas
         has_value = any(re.match(r"\W?\d", cell) for cell in words.values())
-        others = (r.cells for r in table.rows[n : n + 50] if r.cells != row.cells)
-        later = {cell for cells in others for k in ids for cell in cells[k : k + 1] if cell}
-        is_data = not words and any(cell in later for k in ids for cell in row.cells[k : k + 1])
+        later = {r.at(k) for r in below if r.cells != row.cells for k in ids} - {""}
+        is_data = not words and not later.isdisjoint(map(row.at, ids))
         if has_value or is_data or (words and not (are_units or are_names or is_index)):
             break
-        levels.append(
-            row._replace(cells=[words.get(k, "") if k not in ids else "" for k in range(len(row.cells))])
-        )
+        levels.append(Row(row.line, ["" if k in ids else words.get(k, "") for k in range(len(row.cells))]))
     return levels
 
 
@@ -129,11 +122,10 @@ def joined(levels: list[Row]) -> list[str]:
         first = next((k for k, cell in enumerate(cells) if cell), 0)
         is_end = not columns_of(cells[first : first + 1]).keys().isdisjoint(PAIRS[0])  # belongs to no group
         left = [*(cells if is_end else left)[:first], *cells[first:]]
-        unit = next(filter(None, map(_unit_in, left)), "") if sum(map(bool, left)) > 1 else ""
-        names = dict.fromkeys(cell for cell in left if cell and not (unit and _unit_in(cell)))
-        titles.append(
-            BLANK.join([*names, f"({unit})"] if unit and names else filter(None, dict.fromkeys(left)))
-        )
+        unit = next(filter(None, map(_unit_in, left)), "")
+        names = [cell for cell in left if cell and not _unit_in(cell)]
+        parts = [*names, f"({unit})"] if unit and names else filter(None, left)
+        titles.append(BLANK.join(dict.fromkeys(parts)))
     return titles
 
 
@@ -189,9 +181,8 @@ def counts_columns(table: Table) -> bool:
 def _are_labels(table: Table, ids: set[str]) -> bool:
     """Whether such a row stands out from the rows below. Among ids that count from 0 or 1, it looks like any link."""
     width, is_apart = len(table.rows[0].cells), ids.isdisjoint("01")
-    if not all(
-        any(map(str.isdigit, table.column(k)[1:] or "0")) for k in range(width)[2 - 2 * is_apart :][:20]
-    ):
+    columns = range(0 if is_apart else 2, width)[:20]
+    if not all(any(map(str.isdigit, table.column(k)[1:] or "0")) for k in columns):
         return True
     has_gaps = max(number_in(node) or 0 for node in ids) > 1.5 * len(ids) + 0.5
     is_stray = width > 2 or (2 < len(ids) <= len(table.rows) and (is_apart or has_gaps))

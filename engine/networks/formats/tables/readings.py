@@ -30,7 +30,7 @@ from engine.networks.formats.tables.positions import position_readings, untitled
 from engine.networks.formats.tables.rows import BLANK
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.tables.tossim import is_tossim
-from engine.networks.formats.titles import are_paired, is_receiver_first, pairs_of
+from engine.networks.formats.titles import are_paired, pairs_of, sender_first
 
 MOST_COLUMNS = 8  # in which the ends of links are looked for
 
@@ -70,8 +70,8 @@ def _links(ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Reading:
     if fit > Fit.DOUBTFUL and (doubt := doubt or evidence.odd_end(ends.table, ends)):
         fit = Fit.DOUBTFUL
     # The order of the ends also numbers the nodes, so it changes only where a direction can matter.
-    is_back = is_receiver_first(*map(ends.table.title, ends.at)) and may_be_directed(ends.table)
-    a, b = ends.at[::-1] if is_back else ends.at
+    directed = sender_first(ends.table.titles, ends.at)
+    a, b = directed if directed != ends.at and may_be_directed(ends.table) else ends.at
     columns = roles_at(source=a, target=b) if ends.table.titles or ends.at != (0, 1) else ()
     return Reading("edgelist", fit, columns, doubt=doubt)
 

@@ -51,17 +51,15 @@ class Rows(NamedTuple):
 
 def rows_in(content: Content) -> Rows:
     """The rows of a text, without empty margins. Raises ScenarioError."""
-    rows, divider, with_data = _divided(content)
+    rows, divider = _divided(content)
     filled = {k for row in rows if not row.is_comment for k, cell in enumerate(row.cells) if cell} or {0}
     left, right = min(filled), max(filled) + 1
-    for line, cells, is_comment in rows:
+    for _, cells, is_comment in rows:
         cells[:] = [*cells[0 if is_comment else left : right], *filter(None, cells[right:])]
-        cells += [DATA] if line in with_data else []
     return Rows([row for row in rows if any(row.cells)], divider)
 
 
-def _divided(content: Content) -> tuple[list[Row], str, set[int]]:
-    """The rows, the divider, and the lines that had NetworkX's attributes."""
+def _divided(content: Content) -> tuple[list[Row], str]:
     lines = content.text.split("\n")
     if content.text.lstrip().startswith("[("):  # print(graph.edges)
         lines = re.sub(r"\), *(?=\()", ")\n", content.text.strip()[1:].removesuffix("]")).split("\n")
@@ -75,22 +73,24 @@ def _divided(content: Content) -> tuple[list[Row], str, set[int]]:
             allowed = f"lines of at most {MAX_LINE:,} characters"
             raise ScenarioError(f"{content.name}, line {number}", line[:30] + "…", allowed, "line too long")
     if content.text.startswith(OUR_EDGE_LIST):
-        return _by_blanks(content, lines), BLANK, set()
+        return _by_blanks(content, lines), BLANK
     lines = ["" if _RULE.fullmatch(line) else line for line in lines]
     said = [line.strip() for line in lines if line.strip() and not _is_comment(line)]
     if said and not declared and all(map(_PAIR.fullmatch, said)):
         lines = [line if _is_comment(line) else _unwrapped(line) for line in lines]
     elif not declared and (drawn := _by_arrows(lines)):
-        return drawn, "->", set()
+        return drawn, "->"
     said = [line.strip(BLANK) for line in lines if line.strip() and not _is_comment(line)][:SAMPLE]
     said = [line[: found.end()] if (found := _DATA.search(line)) else line for line in said]
-    with_data = _cut_data(lines)
     divider = declared[1] if declared else _divider(said)
     if divider in (",", BLANK) and not declared and _has_decimal_commas(said):
         lines, divider = [re.sub(r"(?<=\d),(?=\d)", ".", line) for line in lines], BLANK
+    for k, line in enumerate(map(str.rstrip, lines)):  # NetworkX's attributes become one cell
+        if line.endswith("}") and (found := _DATA.search(line)):
+            lines[k] = line[: found.start()].rstrip(" ,") + divider.replace('"', BLANK) + DATA
     if divider in (BLANK, '"'):
-        return _by_blanks(content, lines), BLANK, with_data
-    return _by_divider(content, lines, divider), divider, with_data
+        return _by_blanks(content, lines), BLANK
+    return _by_divider(content, lines, divider), divider
 
 
 def _is_comment(line: str) -> bool:
@@ -101,16 +101,6 @@ def _unwrapped(line: str) -> str:
     """`('a', 'b'),` as a line of CSV."""
     ends, brace, data = line.strip().removesuffix(",")[1:-1].partition("{")
     return re.sub(r"'([^'\"]*)'", r'"\1"', ends) + brace + data
-
-
-def _cut_data(lines: list[str]) -> set[int]:
-    """Takes NetworkX's attributes off the lines; the numbers of the lines that had some."""
-    cut = set()
-    for k, line in enumerate(lines):
-        if line.rstrip().endswith("}") and (found := _DATA.search(line.rstrip())):
-            lines[k] = line[: found.start()].rstrip(" ,")
-            cut.add(k + 1)
-    return cut
 
 
 def _by_arrows(lines: list[str]) -> list[Row]:

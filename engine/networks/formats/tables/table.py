@@ -85,8 +85,8 @@ def _sort_out_comments(table: Table, comments: list[Row]) -> None:
     alike = [row for row in comments if len(row.cells) == width and row.cells[0].strip("#%/")]
     alike = [row for row in alike if row.line > start or row.cells[0][1].isdigit()]
     rows = [row for row in alike if table.titles and row.line > start and re.match(r"(#|//)\S", row.cells[0])]
-    targets = (row.cells[table.columns.get("target", width) :][:1] for row in (*table.rows, *rows))
-    are_ids = table.sheet or not table.rows or (rows and any("".join(end)[:1] == "#" for end in targets))
+    targets = (row.at(table.columns.get("target", width)) for row in (*table.rows, *rows))
+    are_ids = table.sheet or not table.rows or (rows and any(end.startswith("#") for end in targets))
     mark = "." if are_ids else "//" if all(row.cells[0].isdigit() for row in table.rows) else r"//|#\d"
     nodes = {row.line: row for row in rows if re.match(mark, row.cells[0])}
     table.note("comments that look like rows left out", [row for row in alike if row.line not in nodes])
@@ -126,11 +126,9 @@ def _statistics(table: Table) -> list[list[str]]:
     has_mean = not last.keys().isdisjoint(("mean", "average", "avg", "median"))
     found = [cells for label, cells in last.items() if has_mean and _SPREAD.fullmatch(label)]
     extremes = [last["min"], last["max"]] if {"min", "max"} <= last.keys() else []
+    data = [r for r in table.rows if extremes and not (r.cells in found + extremes or names_total(r.at(0)))]
     for k, cells in enumerate([*zip(*extremes, strict=False)][:20]):
-        others = (
-            r.cells for r in table.rows if r.cells not in found + extremes and not names_total(r.cells[0])
-        )
-        values = [n for row in others for n in map(number_in, row[k : k + 1]) if n is not None]
+        values = [n for row in data if (n := number_in(row.at(k))) is not None]
         for cell, real in zip(cells, (min(values), max(values)), strict=True) if values else ():
             rounding = 0.51 * 0.1 ** len(cell.replace(",", ".").partition(".")[2][:9])
             if (stated := number_in(cell)) is not None and abs(stated - real) > rounding:

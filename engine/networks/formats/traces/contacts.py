@@ -33,10 +33,10 @@ from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.times import date_column, durations_in, seconds_in, time_column, title_with_unit
 from engine.networks.formats.titles import (
     are_paired,
-    is_receiver_first,
     is_time,
     meaning_of,
     pairs_of,
+    sender_first,
     word_and_unit,
 )
 from engine.networks.formats.traces import k7
@@ -84,8 +84,7 @@ def _named(content: Content, table: Table, roles: Columns) -> Columns | None:
     if content.columns:
         return found if len(found) == len(roles) else None
     others = ["" if k in found.values() else title for k, title in enumerate(table.titles)]
-    adjacent = pairwise(range(len(others)))
-    directed = ((b, a) if is_receiver_first(others[a], others[b]) else (a, b) for a, b in adjacent)
+    directed = (sender_first(others, ends) for ends in pairwise(range(len(others))))
     paired = ((a, b) for a, b in directed if are_paired((others[a], others[b])))
     found |= dict(
         zip(("source", "target"), next(iter(pairs_of(others)), None) or next(paired, ()), strict=False)
