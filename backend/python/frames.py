@@ -108,12 +108,17 @@ def _write_neighbours(names: list[str], roles: Sequence[str], rows: list[list[An
         for row in (row for row in rows if isinstance(row[k], list | set)):
             if has_sequences and row[k] and not any(isinstance(item, list | tuple) for item in row[k]):
                 continue
-            items = [text_of(as_whole(x)) for x in row[k] if sys.modules["pandas"].isna(x) is not True]
-            text = f"[{', '.join(sorted(items) if isinstance(row[k], set) else items)}]"
-            if "source" in roles or sorted(listed_in(text)) != sorted(items):
-                allowed = f"a row for each link, as frame.explode({names[k]!r}) gives; or --columns without this column"
-                raise ScenarioError("DataFrame", text[:60], allowed, "a list in place of a node")
-            row[k] = text
+            row[k] = _list_as_text(row[k], names[k], is_end="source" in roles)
+
+
+def _list_as_text(nodes: list[Any] | set[Any], column: str, *, is_end: bool) -> str:
+    """Raises: ScenarioError if the column holds one end of a link, or if the text would give other ids."""
+    items = [text_of(as_whole(node)) for node in nodes if sys.modules["pandas"].isna(node) is not True]
+    text = f"[{', '.join(sorted(items) if isinstance(nodes, set) else items)}]"
+    if is_end or sorted(listed_in(text)) != sorted(items):
+        allowed = f"a row for each link, as frame.explode({column!r}) gives; or --columns without this column"
+        raise ScenarioError("DataFrame", text[:60], allowed, "a list in place of a node")
+    return text
 
 
 def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:

@@ -166,7 +166,7 @@ class Streams:
         self._send_part(channel, out.end - 1)
 
     def close(self) -> bool:
-        """Confirm the parts that have arrived, and ask for the same. Returns whether any parts need that."""
+        """Confirm the received parts, and ask subscribers to confirm the sent parts. Returns whether to wait for them."""
         for (origin, channel), stream in list(self._incoming.items()):
             if self._context.time() - stream.heard_s < KEEP_S:
                 self._ask(origin, channel, stream, always=True)

@@ -200,16 +200,16 @@ class Topics:
             whole.is_repetition = True
             put_bounded(self._retained, topic, (now, whole), MOST_RETAINED)
             self._repeat_budget -= PART_BYTES + len(whole.payload)
-            self._send_parts(whole, again=True)
+            self._send_parts(whole, is_resent=True)
 
-    def _send_parts(self, whole: Whole, *, again: bool = False) -> None:
+    def _send_parts(self, whole: Whole, *, is_resent: bool = False) -> None:
         """A part begins with its index, the number of parts, and two bytes that tell consecutive messages apart."""
         data, channel = encode(whole), self._channel(whole.topic)
         count, self._serial = -(-len(data) // PART_BYTES), (self._serial + 1) % 65_536
         for k in range(count):
             part = bytes((k, count)) + self._serial.to_bytes(2) + data[k * PART_BYTES : (k + 1) * PART_BYTES]
             if whole.qos:
-                self.streams.publish(channel, part, is_repetition=again)
+                self.streams.publish(channel, part, is_repetition=is_resent)
             else:
                 self._send(channel, Plain(self._origin, part))
 
