@@ -9,7 +9,16 @@ from typing import Any, NamedTuple, TypeVar, cast
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
-from engine.networks.formats.cells import FAILED, MISSING, MOMENT, STATES, from_cell, number_in, spelling_of
+from engine.networks.formats.cells import (
+    FAILED,
+    MISSING,
+    MOMENT,
+    STATES,
+    from_cell,
+    listed_in,
+    number_in,
+    spelling_of,
+)
 from engine.networks.formats.format import UnclearFormat
 from engine.networks.formats.titles import columns_of, is_neighbour, is_percent, is_time, may_be_measures
 
@@ -21,6 +30,9 @@ PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
 _CHANGED = re.compile(
     r"\d[.,]\d{1,5}E\+[1-9]\d|\d{4}-\d\d-\d\d 00:00:00"
 )  # long numbers, and names such as 1-2
+_NO_NODE = re.compile(
+    r"(?i)-[12]|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]|[\"”〃]|ditto"
+)
 _ORDERS_OF_DATES = ((0, 1, 2), (2, 1, 0), (2, 0, 1))  # where the year, the month and the day stand
 
 
@@ -205,6 +217,20 @@ def alone(table: Table) -> Table:
         allowed = "one table, with all rows below one header; or --columns for the table to read, with - for other columns"
         raise table.error(None, allowed, "two tables side by side")
     return table
+
+
+def doubts(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
+    """Notes on cells that are read as nodes, although they may mean something else."""
+    left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
+    nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)
+    odd = {
+        cell
+        for cell in (left ^ right) | {"NULL"} & nodes
+        if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")
+    }
+    odd |= {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
+    listed = ", ".join(sorted(odd))[:100]
+    return [f"read as nodes, not as missing values or lists: {listed}"] if odd else []
 
 
 def filled_down(table: Table, k: int) -> Table:

@@ -1,24 +1,18 @@
 """Edge lists: each row has two node ids, and perhaps a delivery ratio. A single id is a node without links."""
 
-import re
-from collections.abc import Sequence
 from dataclasses import replace
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import NO_VALUE, as_field, listed_in
+from engine.networks.formats.cells import NO_VALUE, as_field
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.parsed_table import Table
+from engine.networks.formats.parsed_table import Table, doubts
 from engine.networks.formats.ratios import add_links, on_channel, with_measures, without_odd_ratios
 from engine.networks.formats.tables.evidence import begins_with_counts, first_end
 from engine.networks.formats.tables.header import counts_columns, may_be_header
 from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST
 from engine.networks.formats.tables.table import table_of
 from engine.networks.network import Network
-
-_NO_NODE = re.compile(
-    r"(?i)-[12]|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]|[\"”〃]|ditto"
-)
 
 
 def read_links(content: Content) -> NetworkFile:
@@ -51,20 +45,6 @@ def read_links(content: Content) -> NetworkFile:
         draft.notes.append(f"nodes that appear only in rows with one end, and have no links: {listed}")
     add_links(table, used, ends, draft)
     return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", used))
-
-
-def doubts(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
-    """Notes on cells that are read as nodes, although they may mean something else."""
-    left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
-    nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)
-    odd = {
-        cell
-        for cell in (left ^ right) | {"NULL"} & nodes
-        if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")
-    }
-    odd |= {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
-    listed = ", ".join(sorted(odd))[:100]
-    return [f"read as nodes, not as missing values or lists: {listed}"] if odd else []
 
 
 def _first_row_notes(table: Table) -> list[str]:

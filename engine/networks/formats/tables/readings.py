@@ -15,6 +15,7 @@ from engine.networks.formats.parsed_table import (
     DATA,
     Table,
     are_intervals,
+    doubts,
     has_neighbours,
     roles_at,
     series_in,
@@ -24,7 +25,6 @@ from engine.networks.formats.tables import evidence
 from engine.networks.formats.tables.adjacency import are_lists, blocks_in, lists_in
 from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS, NAMES, Ends, first_end
 from engine.networks.formats.tables.header import may_be_header
-from engine.networks.formats.tables.links import doubts
 from engine.networks.formats.tables.matrix import MATRICES, mark_in, matrix_in
 from engine.networks.formats.tables.positions import position_readings, untitled_columns
 from engine.networks.formats.tables.rows import BLANK

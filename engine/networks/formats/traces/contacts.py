@@ -16,7 +16,7 @@ from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.left_out import other_ratios, with_rivals
-from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, series_in
+from engine.networks.formats.parsed_table import Row, Table, cells_of, doubts, level_in, series_in
 from engine.networks.formats.ratios import (
     MEASURES,
     channel_columns,
@@ -28,7 +28,6 @@ from engine.networks.formats.ratios import (
     with_measures,
 )
 from engine.networks.formats.tables.evidence import first_end
-from engine.networks.formats.tables.links import doubts
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.times import date_column, durations_in, seconds_in, time_column, title_with_unit
 from engine.networks.formats.titles import (
