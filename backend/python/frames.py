@@ -18,7 +18,7 @@ from engine.networks.formats.cells import listed_in
 from engine.networks.formats.draft import Draft
 from engine.networks.formats.tables.matrix import MATRICES, mark_in
 from engine.networks.formats.tables.positions import NO_IDS
-from engine.networks.formats.titles import columns_of, is_neighbour
+from engine.networks.formats.titles import columns_of, is_id, is_neighbour
 from engine.networks.formats.unit_names import SECONDS, unit_in
 
 LISTS = {
@@ -132,12 +132,30 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
         nodes = tuple(node.model_copy(update={"id": ids[int(node.id)]}) for node in topology.nodes)
         notes = tuple(note for note in loaded.notes if note != NO_IDS)
         return loaded._replace(topology=topology.model_copy(update={"nodes": nodes}), notes=notes)
+    if loaded.format == "csv" and "columns" not in given.options and _may_lack_ids(frame):
+        first = str(frame.columns[0])[:40]
+        allowed = f'frame.set_index({first!r}).rename_axis("id") for the column; or frame.rename_axis("id") for the index'
+        if not _is_default(index):
+            raise ScenarioError(
+                "DataFrame", first, allowed, "ambiguous: the index or this column may hold the ids"
+            )
+        note = f'the column {first} was read as the ids; frame.rename_axis("id") takes them from the index'
+        return loaded._replace(notes=(*loaded.notes, note))
     is_guessed = not given.options["header"] and not {"columns", "format"} & given.options.keys()
     has_names = index.dtype.kind not in "iuf" and all(dtype.kind in "iuf" for dtype in frame.dtypes)
     if is_guessed and has_names and loaded.format not in MATRICES:
         allowed = "--columns x,y or --columns x,y,z for positions; or --columns source,target for links"
         raise ScenarioError("DataFrame", text_of(index[0]), allowed, "ambiguous: the index may name nodes")
     return loaded
+
+
+def _may_lack_ids(frame: Any) -> bool:
+    """Whether the ids of positions come from a first column of numbers that differ from the index and have no id's name."""
+    names, first = list(map(str, frame.columns)), frame.iloc[:, 0]
+    is_named = (
+        is_id(names[0]) or "id" in columns_of(names) or _named_levels(frame) or _meaning_of_index(frame)
+    )
+    return not is_named and first.dtype.kind in "iuf" and _texts(first) != _texts(frame.index)
 
 
 def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:

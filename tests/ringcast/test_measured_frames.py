@@ -121,3 +121,13 @@ def test_the_given_columns_say_which_lists_are_neighbours():
     with pytest.raises(ringcast.ScenarioError, match="explode"):
         run(pd.DataFrame({"who": [1], "sees": [[2, 3]], "z": [0]}), columns="source,target,-")
     assert len(run(pd.DataFrame({"src": [1], "dst": [[2, pd.NA]]}), format="adjlist").graph()) == 2
+
+
+def test_an_attribute_does_not_silently_replace_the_index_as_ids():
+    frame = pd.DataFrame({"battery": [97, 85, 60], "x": [0, 10, 20], "y": 0}, [1, 2, 3])
+    with pytest.raises(ringcast.ScenarioError, match="the index or this column"):
+        run(frame)
+    assert set(run(frame.rename_axis("id")).graph()) == {1, 2, 3}
+    assert set(run(frame.set_index("battery").rename_axis("id")).graph()) == {97, 85, 60}
+    with pytest.warns(UserWarning, match="battery was read as the ids"):
+        run(frame.reset_index(drop=True))
