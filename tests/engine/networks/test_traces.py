@@ -396,3 +396,22 @@ def test_a_row_from_a_node_to_itself_does_not_shift_the_ratios_of_the_links(more
     file = read(f"{more[0]}datetime,src,dst,pdr\n" + "".join(rows))
     assert ratios_at(file, 0) == {("a", "b"): 0.5, ("b", "a"): 0.25}
     assert "links from a node to itself left out: 1" in file.notes
+
+
+@pytest.mark.parametrize(
+    ("header", "line"), [("time,source,target,state\n", "{},1,2,{}\n"), ("", "{} CONN 1 2 {}\n")]
+)
+def test_a_log_of_outages_gets_advice_that_works(header, line):
+    outage = line.format(10, "down") + line.format(20, "up")
+    assert "off from the start: 1, such as 1 – 2" in read(header + outage).notes[0]
+    file = read(header + line.format(0, "up") + outage)
+    assert not file.notes
+    assert [pairs_at(file, t) for t in (5, 15, 25)] == [{"12"}, set(), {"12"}]
+
+
+@pytest.mark.parametrize("header", [HEADER, ""])
+def test_a_k7_file_that_lists_only_changes_gets_advice_that_works(header):
+    text = header + TITLES + row(0, 0, 1, 26, 0.9) + row(0, 0, 2, 26, 0.8) + row(600, 0, 1, 26, 0.3)
+    assert "other nodes heard the sender: 1;" in read(text).notes[0]
+    file = read(text, "x.k7", format="contacts", columns=("time", "source", "target", "-", "-", "pdr"))
+    assert ratios_at(file, 700).items() >= {("0", "1"): 0.3, ("0", "2"): 0.8}.items()

@@ -250,7 +250,7 @@ def _read_sightings(content: Content) -> NetworkFile:
     times = rows.seconds("time")
     if rows.has_ratios or ("state" in rows.columns and _are_switches(rows.table, rows.columns["state"])):
         measured = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
-        if {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
+        if not content.columns and {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
             k7.record(sorted(k7.Measurement(*row, None) for row in measured), rows.recording)
             return rows.finish("contacts", "the rows of a K7 trace")
         sent = series_in(rows.table, rows.columns["sent"]) if "sent" in rows.columns else []
@@ -269,6 +269,8 @@ def _read_sightings(content: Content) -> NetworkFile:
         ):  # either end may be first
             measured = [(t, min(a, b), max(a, b), ratio) for t, a, b, ratio in measured]
         rows.recording.add_ratios(measured)
+        if "state" in rows.columns:
+            rows.recording.note_first_failures(measured)
         return rows.finish(
             "contacts", f"{'delivery ratios' if rows.has_ratios else 'states of links'} over time"
         )

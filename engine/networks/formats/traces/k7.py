@@ -189,6 +189,11 @@ def record(measured: list[Measurement], recording: Recording) -> None:
         changes += [(first.t, first.source, target, 0.0) for target in gone]
         changes += [(m.t if m.t >= second_round_s else 0.0, m.source, m.target, m.ratio) for m in burst]
         receivers[first.source] = heard
+    if missing := len(changes) - len(measured):
+        recording.draft.notes.append(
+            f"missing rows that count as a ratio of 0, because other nodes heard the sender: {missing:,}; to keep "
+            "the previous ratios instead, use --format contacts and --columns with time, source, target and pdr"
+        )
     for change in sorted(changes, key=lambda change: change[0]):
         recording.set_ratio(*change)
 

@@ -55,6 +55,7 @@ def _read(content: Content) -> NetworkFile:
         elif key in since:
             contacts.append(since.pop(key)._replace(end_s=t))
     recording.add_contacts([*contacts, *since.values()])
+    recording.note_first_failures((t - origin, a, b, is_up) for t, a, b, _, is_up in events)
     if of_messages:
         recording.draft.notes.append(f"events about messages left out: {of_messages:,}")
     return recording.finish("one", f"read as connection events of The ONE: {len(events):,} lines")

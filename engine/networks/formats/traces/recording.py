@@ -1,7 +1,7 @@
 """A network whose links change, while its trace is being read."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from heapq import heappop, heappush
 from math import inf
@@ -68,6 +68,17 @@ class Recording:
             if (target, source) not in measured:
                 self.set_ratio(t, target, source, ratio)
 
+    def note_first_failures(self, switches: Iterable[tuple[float, str, str, float]]) -> None:
+        """Add a note on links that go down before they came up, as in a log of outages. A switch is `t, a, b, is up`."""
+        first: dict[frozenset[str], tuple[float, str, str, float]] = {}
+        for switch in sorted(switches, key=itemgetter(0)):
+            first.setdefault(frozenset(switch[1:3]), switch)
+        if down := [f"{a} – {b}" for t, a, b, is_up in first.values() if t and not is_up and a != b]:
+            self.draft.notes.append(
+                f"links whose first row switches them off are off from the start: {len(down):,}, such as "
+                f"{down[0]}; if they worked until then, add rows that switch them on at the start"
+            )
+
     def add_contacts(self, contacts: Sequence[Contact], *, directed: bool = False) -> None:
         """Link nodes while they are in contact. Where contacts overlap, the highest ratio counts.
 
@@ -108,8 +119,9 @@ class Recording:
         later = [history[1][0] for history in histories.values() if len(history) > 1]
         if later:
             changes = count - len(histories)
-            when = "once, at" if changes == 1 else f"{changes:,} times from {min(later):,.10g} s to"
-            read_as += f"; links change {when} {last_s:,.10g} s"
+            times = "once" if changes == 1 else f"{changes:,} times"
+            when = ", at" if min(later) == last_s else f" from {min(later):,.10g} s to"
+            read_as += f"; links change {times}{when} {last_s:,.10g} s"
         file = self.draft.finish(kind, self.name)
         trace = LinkTrace.model_construct(ratios=tuple(map(tuple, histories.values())))
         return replace(file, read_as=read_as, topology=file.topology.model_copy(update={"trace": trace}))
