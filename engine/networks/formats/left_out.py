@@ -39,6 +39,7 @@ from engine.networks.formats.titles import (
     is_neighbour,
     is_time,
     meaning_of,
+    word_and_unit,
 )
 
 MOST_COLUMNS = 20
@@ -67,6 +68,7 @@ def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Read
             first, *rivals = with_rivals(table, reading, used, measures) if is_likely else [reading]
             rivals[:0] = other_ratios(table, reading, used, measures) if is_likely else []
             rivals[:0] = _grouped(table, reading, used, measures) if is_likely else []
+            rivals[:0] = _next_hops(table, reading, used) if is_likely else []
             found += [first, *rivals[: None if reading.fit else 1]]
         elif reading.format == "csv" and reading.fit == Fit.BY_HEADER:
             found += [reading, *_with_neighbours(table_of(content))]
@@ -92,6 +94,15 @@ def _grouped(table: Table, reading: Reading, used: Columns, measures: Columns) -
     doubt = table.error(None, "", f"ambiguous: an empty cell in {table.title(k)} may repeat the cell above")
     columns = tuple("group" if role == end else role for role in _roles({end: k, other: j}, measures))
     return [reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), columns=columns, doubt=doubt)]
+
+
+def _next_hops(table: Table, reading: Reading, used: Columns) -> Iterator[Reading]:
+    """The reading of a routing table, whose links lead to the next hop instead of the destination."""
+    for k, title in enumerate(table.titles[:MOST_COLUMNS]):
+        if k not in used.values() and word_and_unit(title)[0].startswith("nexthop"):
+            doubt = table.error(None, "", "ambiguous: the rows may be routes instead of links")
+            columns = roles_at(source=used["source"], target=k)
+            yield reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), columns=columns, doubt=doubt)
 
 
 def _roles(columns: Columns, measures: Columns) -> tuple[str, ...]:

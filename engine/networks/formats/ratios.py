@@ -1,5 +1,6 @@
 """The delivery ratios in a table of links or contacts: which columns hold them, and what they say about each row."""
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
@@ -10,7 +11,16 @@ from statistics import fmean
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, number_in
 from engine.networks.formats.draft import Draft
-from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, once, roles_at, shares_in
+from engine.networks.formats.parsed_table import (
+    Row,
+    Table,
+    caption_of,
+    cells_of,
+    level_in,
+    once,
+    roles_at,
+    shares_in,
+)
 from engine.networks.formats.titles import (
     is_count_of,
     is_delivery_ratio,
@@ -29,6 +39,7 @@ MEASURES = frozenset(("pdr", "loss", *COUNTS))
 """The roles of the columns that give the quality of one direction of a link."""
 MOST_COLUMNS = 40
 _FATES = {"pdr": "arrive", "loss": "are lost"}
+_LOSSES = re.compile(r"(?<!path[ _-])(?<![a-z])(packet|paket)?(loss(es)?|verlust|plr|error rate)(?![a-z])")
 
 Columns = dict[str, int]
 
@@ -170,6 +181,23 @@ def may_be_directed(table: Table) -> bool:
     columns = range(len(table.titles[:MOST_COLUMNS]))
     has_measures = any(measures_in(without_odd_ratios(table), {}))
     return has_measures or any(has_shares(table, k) or table.has_times(k) for k in columns)
+
+
+def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError | None:
+    """The doubt about a matrix that is labelled as losses, if a pair of its nodes loses no frame or every frame."""
+    corner = (table.titles or table.rows[0].cells)[0][:100]
+    label = f"{corner} {table.sheet} {caption_of(table)}".lower()
+    if not (is_loss(corner) or _LOSSES.search(label)) or re.search(r"(?<![a-z])dbm?\b", label):
+        return None
+    size = len(entries)
+    values = [n for i, row in enumerate(entries) for j, n in enumerate(row) if i != j]
+    rows = enumerate(row.cells[-size:] for row in table.rows[-size:])
+    has_zero = any(level_in(cell) == 0 for i, row in rows for j, cell in enumerate(row) if i != j)
+    if not has_zero and max(values, default=0) not in (1, 100):
+        return None
+    allowed = "a table with the columns source, target and loss, if the entries are lost frames"
+    problem = "ambiguous: a matrix links the pairs whose entry is not 0, but these entries may be losses"
+    return table.error(table.rows[0], allowed, problem)
 
 
 def ratios_in(table: Table, used: Columns) -> list[float | None]:

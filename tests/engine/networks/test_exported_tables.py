@@ -383,3 +383,28 @@ def test_ratios_of_one_time_are_averaged_in_any_order():
     rows, start = ["60,a,b,0.8\n", "60,a,b,0.2\n"], "time,src,dst,pdr\n0,a,b,1\n"
     assert timeline(start + "".join(rows)) == timeline(start + "".join(rows[::-1]))
     assert timeline(start + "".join(rows)) == timeline(start + "60,a,b,0.5\n")
+
+
+@pytest.mark.parametrize("label", ["Packet loss (%)", "PER", "Loss between the motes,,,\n"])
+@pytest.mark.parametrize(("best", "worst"), [("0", "100"), ("0%", "50%"), ("5", "100")])
+def test_a_matrix_of_losses_is_not_read_as_its_inverse(label, best, worst):
+    with pytest.raises(ScenarioError, match="may be losses"):
+        opened(f"{label},a,b,c\na,,{best},{worst}\nb,{best},,10\nc,{worst},10,\n")
+
+
+@pytest.mark.parametrize(("label", "gap"), [("loss", ""), ("path loss", "0"), ("loss (dB)", "0")])
+def test_losses_that_keep_the_meaning_of_a_matrix_need_no_option(label, gap):
+    found = opened(f"{label},a,b,c\na,0,60,{gap}\nb,60,0,70\nc,{gap},70,0\n")
+    assert found.network.topology.links == (("a", "b"), ("b", "c"))
+
+
+def test_the_caption_of_a_repeated_header_is_no_node():
+    book = workbook([["Run 1"], ["From", "To"], [*"ab"], [], ["Run 2"], ["From", "To"], [*"bc"]])
+    assert sorted(ids(opened(book))) == [*"abc"]
+    assert sorted(ids(opened("From,To\na,b\nd,\nFrom,To\nb,c\n"))) == [*"abcd"]
+
+
+def test_a_routing_table_is_offered_with_the_links_to_its_next_hops():
+    with pytest.raises(ScenarioError, match="source,-,target for 3 nodes and 2 links"):
+        opened("source,destination,next_hop\na,b,b\na,c,b\nb,c,c\n")
+    assert links(opened("source,destination,next_hop\na,b,b\nb,c,c\n")) == "a~b b~c"

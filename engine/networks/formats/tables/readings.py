@@ -20,7 +20,7 @@ from engine.networks.formats.parsed_table import (
     roles_at,
     series_in,
 )
-from engine.networks.formats.ratios import may_be_directed
+from engine.networks.formats.ratios import doubt_of_losses, may_be_directed
 from engine.networks.formats.tables import evidence
 from engine.networks.formats.tables.adjacency import are_lists, blocks_in, lists_in
 from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS, NAMES, Ends, first_end
@@ -53,6 +53,8 @@ def readings_of(content: Content) -> list[Reading]:
     if matrix and as_matrix and (mark := mark_in(matrix.entries)):
         doubt = table.error(table.rows[0], "", f"ambiguous: {mark:g} may mean that there is no link")
         as_matrix = [Reading(name, matrix.fit, doubt=doubt) for name in MATRICES[::-1]]
+    if matrix and as_matrix and (losses := doubt_of_losses(table, matrix.entries)):
+        as_matrix = [Reading("matrix", min(matrix.fit, Fit.DOUBTFUL), doubt=losses)]
     if table.has("source", "target") or table.is_placed:  # the nodes of a matrix may be called x and y
         return as_matrix if matrix and matrix.fit and not table.titles[0] else _by_header(table) + as_matrix
     if not table.rows or _NO_TABLES.fullmatch(content.extension):

@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from itertools import pairwise
 
 from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
@@ -69,8 +70,11 @@ def _take_header(table: Table, header: Row, is_chosen: bool) -> list[Row]:
     table.rows = [row for row in table.rows if row.line not in extra]
     table.header, table.titles = header.line, header_in(Row(0, joined(levels)), table.rows, table.divider)
     table.columns, repeats = columns_of(table.titles), [row.cells for row in levels] * is_worded
-    table.note("repeated headers left out", [row for row in table.rows if row.cells in repeats])
-    table.rows = [row for row in table.rows if row.cells not in repeats]
+    above = (a for a, b in pairwise(table.rows) if b.cells in repeats and not any(a.cells[1:]))
+    captions = {row.line for row in above if table.above and not table.above[-1].is_comment}
+    repeated = {row.line: row for row in table.rows if row.cells in repeats or row.line in captions}
+    table.note("repeated headers left out", list(repeated.values()))
+    table.rows = [row for row in table.rows if row.line not in repeated]
     later = later_headers(table.rows, table.is_placed)
     if later and not is_chosen:
         raise SeveralTables(table.where(later[0]), later[0].cells, [row.line for row in (header, *later)])
