@@ -18,7 +18,7 @@ from engine.networks.formats.cells import listed_in
 from engine.networks.formats.draft import Draft
 from engine.networks.formats.tables.matrix import MATRICES, mark_in
 from engine.networks.formats.tables.positions import NO_IDS
-from engine.networks.formats.titles import columns_of, is_id, is_neighbour
+from engine.networks.formats.titles import columns_of, is_id, is_loss, is_neighbour
 from engine.networks.formats.unit_names import SECONDS, unit_in
 
 LISTS = {
@@ -78,9 +78,10 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
     options = dict(options)
     if "columns" not in options and (matrix := _as_matrix(frame, options.get("format"))) is not None:
         frame = matrix
-        if not mark_in(frame.select_dtypes("number").fillna(0).to_numpy().tolist()):
+        has_losses = any(is_loss(str(axis.name)) for axis in frame.axes)
+        if not has_losses and not mark_in(frame.select_dtypes("number").fillna(0).to_numpy().tolist()):
             options.setdefault("format", "matrix")
-        frame = frame.rename_axis(index=[""]).reset_index()
+        frame = frame.rename_axis(index=["loss" if has_losses else ""]).reset_index()
     else:
         frame = _with_flat_columns(frame)
         if _counts_index(frame, options.get("columns", ())):
@@ -132,8 +133,9 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
         nodes = tuple(node.model_copy(update={"id": ids[int(node.id)]}) for node in topology.nodes)
         notes = tuple(note for note in loaded.notes if note != NO_IDS)
         return loaded._replace(topology=topology.model_copy(update={"nodes": nodes}), notes=notes)
-    if loaded.format == "csv" and "columns" not in given.options and _may_lack_ids(frame):
-        first = str(frame.columns[0])[:40]
+    is_titled = given.options["header"] and "columns" not in given.options
+    if loaded.format == "csv" and is_titled and _may_lack_ids(frame):
+        first = builtin(frame.columns[0])
         allowed = f'frame.set_index({first!r}).rename_axis("id") for the column; or frame.rename_axis("id") for the index'
         if not _is_default(index):
             raise ScenarioError(

@@ -45,7 +45,7 @@ def test_the_command_line_and_python_replay_the_same_part_and_warn_of_weak_links
     assert WEAK in err
     changes = [x["event"]["t"] for x in report["written_out"] if x["event"]["do"] == "change-links"]
     assert {round(t) for t in changes} == {1, 11, 21}
-    with pytest.warns(UserWarning, match=WEAK):
+    with pytest.warns(UserWarning, match=WEAK), pytest.warns(UserWarning, match="missing rows"):
         run = ringcast.run(SCENARIO, topology=trace, channel=11, start_s=900, speed=100)
     assert run.digest == report["digest"]
 

@@ -131,3 +131,9 @@ def test_an_attribute_does_not_silently_replace_the_index_as_ids():
     assert set(run(frame.set_index("battery").rename_axis("id")).graph()) == {97, 85, 60}
     with pytest.warns(UserWarning, match="battery was read as the ids"):
         run(frame.reset_index(drop=True))
+
+
+def test_a_matrix_of_losses_is_asked_about():
+    frame = pd.DataFrame([[0, 0, 100], [0, 0, 10], [100, 10, 0]], [*"abc"], [*"abc"])
+    with pytest.raises(ringcast.ScenarioError, match="may be losses"):
+        run(frame.rename_axis("loss"))

@@ -58,6 +58,7 @@ MOMENT = re.compile(r"\d{4}-\d\d-\d\d(?:[T ].*)?|\d\d?([./])\d\d?\1\d{4}(?: .*)?
 
 METRES = {"m": 1.0, "km": 1000.0, "cm": 0.01, "mm": 0.001, "ft": 0.3048, "feet": 0.3048}
 
+_ENTRIES = dict.fromkeys(("", "0", *NO_ENTRY, *NO_VALUE, "na"), 0.0) | {"1": 1.0, "x": 1.0} | FLAGS
 _NUMBER = re.compile(r"[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,3})?", re.ASCII)
 _GROUPED = re.compile(r"[+-]?\d{1,3}([,. '’\u00a0\u202f])\d{3}(?:\1\d{3})*(?:(?!\1)[.,]\d+)?", re.ASCII)
 _WITH_UNIT = re.compile(r"(.*[\d.])\s?([a-z]+)")
@@ -94,6 +95,11 @@ def number_in(cell: str) -> float | None:
 def quantity_in(cell: str) -> float | None:
     """The number in a cell such as `95%` or `3 km`, whatever its unit."""
     return number_in(re.sub(r"(?<=\d)(?: ?%| [a-z]+)$", "", cell[:61]))
+
+
+def entry_in(cell: str) -> float | None:
+    """The entry of a matrix, which may also be empty, `x`, or a word for yes or no."""
+    return _ENTRIES.get(cell.lower(), quantity_in(cell))
 
 
 def metres_in(cell: str, scale: float = 1.0) -> float | None:

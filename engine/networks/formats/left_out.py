@@ -99,7 +99,8 @@ def _grouped(table: Table, reading: Reading, used: Columns, measures: Columns) -
 def _next_hops(table: Table, reading: Reading, used: Columns) -> Iterator[Reading]:
     """The reading of a routing table, whose links lead to the next hop instead of the destination."""
     for k, title in enumerate(table.titles[:MOST_COLUMNS]):
-        if k not in used.values() and word_and_unit(title)[0].startswith("nexthop"):
+        is_named = k not in used.values() and word_and_unit(title)[0].startswith("nexthop")
+        if is_named and not set(table.column(used["target"])).isdisjoint(table.column(k)):
             doubt = table.error(None, "", "ambiguous: the rows may be routes instead of links")
             columns = roles_at(source=used["source"], target=k)
             yield reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), columns=columns, doubt=doubt)

@@ -1,7 +1,7 @@
 """A table after parsing, which all readers of tables share: its rows, its columns, and what their cells state."""
 
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import wraps
 from operator import itemgetter
@@ -20,7 +20,15 @@ from engine.networks.formats.cells import (
     spelling_of,
 )
 from engine.networks.formats.format import UnclearFormat
-from engine.networks.formats.titles import columns_of, is_neighbour, is_percent, is_time, may_be_measures
+from engine.networks.formats.titles import (
+    columns_of,
+    is_delivery_ratio,
+    is_loss,
+    is_neighbour,
+    is_percent,
+    is_time,
+    may_be_measures,
+)
 
 DATA = "{}"
 """The cell that stands for the attributes which NetworkX writes in braces."""
@@ -32,6 +40,10 @@ _CHANGED = re.compile(
 )  # long numbers, and names such as 1-2
 _NO_NODE = re.compile(
     r"(?i)-[12]|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]|[\"”〃]|ditto"
+)
+_UNIT_AFTER_NAME = (  # `: ms`, ` rate (%)`, ` and end are given in hours`
+    r"[^\w\n%]*+(?:(?:are|is|given|measured|in|as|a|units?|rates?|ratios?|values?|times?|(?:and|of(?: the)?) \w+)\b"
+    r"[^\w\n%]*+)*+(?=(%|\w+))"
 )
 _ORDERS_OF_DATES = ((0, 1, 2), (2, 1, 0), (2, 0, 1))  # where the year, the month and the day stand
 
@@ -219,7 +231,7 @@ def alone(table: Table) -> Table:
     return table
 
 
-def doubts(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
+def notes_on_ends(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
     """Notes on cells that are read as nodes, although they may mean something else."""
     left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
     nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)
@@ -265,7 +277,7 @@ def shares_in(table: Table, role: str, k: int) -> list[float]:
     levels |= {word: float(False in known if known else word == words[0]) for word in words}
     if role == "state":
         return [float(bool(levels[cell])) for cell in cells]
-    in_percent = is_percent(table.title(k)) or any("%" in c or (n or 0) >= 2 for c, n in levels.items())
+    in_percent = has_percentages(table, k) or any("%" in c or (n or 0) >= 2 for c, n in levels.items())
     shares = {cell: (level or 0) / (100 if in_percent else 1) for cell, level in levels.items()}
     shares = {cell: round(1 - share if role == "loss" else share, 12) for cell, share in shares.items()}
     return [shares[cell] for cell in cells]
@@ -280,6 +292,30 @@ def has_neighbours(table: Table, k: int) -> bool:
 def caption_of(table: Table) -> str:
     """The beginning of the text above the table, in lower case."""
     return "\n".join(" ".join(row.cells[:50])[:200] for row in table.above[:50]).lower()
+
+
+def stated_units(table: Table, k: int, units: Collection[str], quantity: str) -> set[str]:
+    """The units that the caption states for a column by its name; or else for its `quantity`, which is a pattern.
+
+    A column `unit` with a single value counts as a statement about the quantity.
+    """
+    name = "[ _]".join(re.findall(r"[^\W_]+", table.title(k).lower())) or quantity
+    own, general = (
+        {*re.findall(rf"\b(?:{names})\b{_UNIT_AFTER_NAME}", caption_of(table))}.intersection(units)
+        for names in (f"{name}(?:e?s)?", f"{quantity}|all values")
+    )
+    columns = (set(table.column(j)) for j, title in enumerate(table.titles[:40]) if "unit" in title.lower())
+    return own or general.union(*(cells for cells in columns if len(cells) == 1)).intersection(units)
+
+
+@once
+def has_percentages(table: Table, k: int) -> bool:
+    """Whether the name of the column, the caption or a column `unit` says that the values are percentages."""
+    title = table.title(k)
+    if is_percent(title) or not (is_loss(title) or is_delivery_ratio(title) or k in table.columns.values()):
+        return is_percent(title)
+    quantity = "loss|losses|error rate" if is_loss(title) else "delivery|reception"
+    return bool(stated_units(table, k, ("%", "percent", "percentage", "percentages", "prozent"), quantity))
 
 
 def cells_of(table: Table, k: int) -> list[str]:

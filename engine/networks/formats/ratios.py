@@ -16,6 +16,7 @@ from engine.networks.formats.parsed_table import (
     Table,
     caption_of,
     cells_of,
+    has_percentages,
     level_in,
     once,
     roles_at,
@@ -40,6 +41,7 @@ MEASURES = frozenset(("pdr", "loss", *COUNTS))
 MOST_COLUMNS = 40
 _FATES = {"pdr": "arrive", "loss": "are lost"}
 _LOSSES = re.compile(r"(?<!path[ _-])(?<![a-z])(packet|paket)?(loss(es)?|verlust|plr|error rate)(?![a-z])")
+_OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery)\b")
 
 Columns = dict[str, int]
 
@@ -51,7 +53,7 @@ def without_odd_ratios(table: Table) -> Table:
             cells_of(table, k) if is_delivery_ratio(title) or is_loss(title) or is_ratio_back(title) else []
         )
         levels = {n: level_in(cell) for n, cell in enumerate(cells) if cell not in MISSING}
-        are_shares = is_percent(title) or any(0 < (level or 0) < 1 for level in levels.values())
+        are_shares = has_percentages(table, k) or any(0 < (level or 0) < 1 for level in levels.values())
         most = 100 if are_shares else inf  # other columns may hold counts or decibels
         odd = {n for n, level in levels.items() if level is None or not 0 <= level <= most}
         if 0 < 2 * len(odd) <= len(levels):
@@ -164,7 +166,7 @@ def _is_timed(used: Columns) -> bool:
 def _levels(table: Table, k: int, most: float = 1) -> list[float]:
     """The distinct numbers of a column; nothing unless they lie between 0 and `most`, or are marked as percentages."""
     cells = set(cells_of(table, k)).difference(MISSING)
-    whole = 100 if is_percent(table.title(k)) or any("%" in cell for cell in cells) else 1
+    whole = 100 if has_percentages(table, k) or any("%" in cell for cell in cells) else 1
     levels = [n / whole for n in map(level_in, cells) if n is not None and 0 <= n / whole <= most]
     return levels if len(levels) == len(cells) else []
 
@@ -185,15 +187,15 @@ def may_be_directed(table: Table) -> bool:
 
 def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError | None:
     """The doubt about a matrix that is labelled as losses, if a pair of its nodes loses no frame or every frame."""
-    corner = (table.titles or table.rows[0].cells)[0][:100]
+    top, size = table.titles or table.rows[0].cells, len(entries)
+    corner = top[0][:100] if len(top) > size < len(table.rows) + bool(table.titles) else ""
     label = f"{corner} {table.sheet} {caption_of(table)}".lower()
-    if not (is_loss(corner) or _LOSSES.search(label)) or re.search(r"(?<![a-z])dbm?\b", label):
+    if not (is_loss(corner) or _LOSSES.search(label)) or _OTHER_MEASURES.search(label):
         return None
-    size = len(entries)
-    values = [n for i, row in enumerate(entries) for j, n in enumerate(row) if i != j]
+    values = {n for i, row in enumerate(entries) for j, n in enumerate(row) if i != j}
     rows = enumerate(row.cells[-size:] for row in table.rows[-size:])
     has_zero = any(level_in(cell) == 0 for i, row in rows for j, cell in enumerate(row) if i != j)
-    if not has_zero and max(values, default=0) not in (1, 100):
+    if (values <= {0, 1} and not is_loss(corner)) or not (has_zero or max(values, default=0) in (1, 100)):
         return None
     allowed = "a table with the columns source, target and loss, if the entries are lost frames"
     problem = "ambiguous: a matrix links the pairs whose entry is not 0, but these entries may be losses"
@@ -224,7 +226,7 @@ def ratios_in(table: Table, used: Columns) -> list[float | None]:
         if (
             is_timed
             and (number_in(cell.partition("±")[0].strip()) or 0) > 1
-            and not is_percent(table.title(used["pdr"]))
+            and not has_percentages(table, used["pdr"])
         ):
             raise not_a_ratio(table, row)
         is_unknown = (cell in MISSING and "pdr" not in table.columns) or row.line in uncounted
@@ -271,7 +273,7 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
         draft.notes.append('only the radio "measured" applies the delivery ratios of the links')
     if any(values[1:] for values in measured.values()):
         draft.notes.append("the delivery ratios of several rows for the same direction were averaged")
-    draft.notes += unused_measures(table, used)
+    draft.notes += notes_on_measures(table, used)
     untitled = [""] * (max(used["source"], used["target"]) + 1) + ["weight"]
     for k, title in enumerate(table.titles[:MOST_COLUMNS] or untitled):
         is_weight = meaning_of(title) == "quality" or "weight" in title.lower()
@@ -285,7 +287,14 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
                 draft.notes.append(note)
 
 
-def unused_measures(table: Table, used: Columns) -> list[str]:
+def notes_on_measures(table: Table, used: Columns) -> list[str]:
+    """Notes on percentages that the header does not mark, and on measures that were not used."""
+    titles = (table.title(k) for role, k in used.items() if role in _FATES and has_percentages(table, k))
+    notes = [f"{title} was read in percent, as the table says" for title in titles if not is_percent(title)]
+    return notes + _unused_measures(table, used)
+
+
+def _unused_measures(table: Table, used: Columns) -> list[str]:
     """A note on counts that could not be used, or on the first column that may hold delivery ratios if none was read."""
     if lines := sorted(uncounted_lines(table, used)):
         more = f" and {len(lines) - 1:,} more" if lines[1:] else ""
@@ -305,6 +314,8 @@ def unused_measures(table: Table, used: Columns) -> list[str]:
             options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(title))
             start = f"the links lose nothing; if {table.title(k)} is the share of the frames that "
             return [start + "; if it is the share that ".join(options)]
+        if k not in taken and k >= table.settled and is_delivery_ratio(title) and not _levels(table, k, inf):
+            return [f"the links lose nothing, because {table.title(k)} has no shares such as 0.9 or 90%"]
     if MEASURES.isdisjoint(used) and (counts := _counts_in(_free_titles(table, used))):
         names = " and ".join(map(table.title, counts.values()))
         return [f"the links lose nothing, because the counts {names} are missing or disagree in some rows"]

@@ -8,7 +8,7 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.formats.cells import number_in
-from engine.networks.formats.parsed_table import Table, caption_of
+from engine.networks.formats.parsed_table import Table, stated_units
 from engine.networks.formats.titles import columns_of, word_and_unit
 from engine.networks.formats.unit_names import SECONDS, unit_in
 
@@ -16,7 +16,6 @@ DAY_S = 86_400
 _TIME = re.compile(
     rf"(?:time|timestamp|zeit|uhrzeit|zeitstempel|t(?=_))(?:_?(?:in_)?(?:{'|'.join(SECONDS)}))?"
 )
-_STATED = re.compile(r"\b(?:time\w*+|zeit\w*+|t|ts)[^\w\n]++(?:(?:are|is|given|in|units?)\W+)*+(?=(\w+))")
 _DATES = ("date", "day", "datum", "tag", "fecha", "utcdate", "gpsdate", "localdate")
 _SINCE_1970 = {"milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
 _SERIAL_DAYS = 32_874, 54_789  # the years 1990 to 2049
@@ -47,10 +46,7 @@ def is_in_seconds(title: str) -> bool:
 def title_with_unit(table: Table, column: int, notes: list[str]) -> str:
     """The name of a column of times, with the unit that the caption or a column `unit` states if the name has none."""
     title = table.title(column)
-    stated = set(_STATED.findall(caption_of(table)))
-    for k in (k for k, other in enumerate(table.titles[:40]) if "unit" in other.lower()):
-        stated |= units if len(units := set(table.column(k))) == 1 else set()
-    stated &= SECONDS.keys()
+    stated = stated_units(table, column, SECONDS, r"time\w*+|zeit\w*+|t|ts")
     if unit_in(title) or len(stated) != 1:
         return title
     notes.append(f"the times in {title} were read in {min(stated)}, as the table says")
@@ -92,9 +88,9 @@ def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], note
     return [round((t - first) * scale, 6) for t in times]
 
 
-def durations_in(table: Table, column: int, start: int) -> list[float]:
+def durations_in(table: Table, column: int, start: int, notes: list[str]) -> list[float]:
     """The seconds in a column of durations. Without a unit, they have that of the column `start`. Raises ScenarioError."""
-    title = table.title(column)
+    title = title_with_unit(table, column, notes)
     unit = unit_in(title) or unit_in(title_with_unit(table, start, []))
     is_unclear = (number_in(table.rows[0].cells[start]) or 0) >= 1e10  # counted in fractions of a second
     scale = _seconds_per(table, title, unit) if unit or is_unclear else 1.0
@@ -103,7 +99,9 @@ def durations_in(table: Table, column: int, start: int) -> list[float]:
         number = number_in(cell := row.cells[column])
         seconds = _clock(cell) if number is None else number * scale
         if seconds is None or not 0 <= seconds < float("inf"):
-            raise ScenarioError(table.where(row), cell[:60], "0 or more seconds", "not a duration")
+            raise ScenarioError(
+                table.where(row), cell[:60], "0 or more seconds, or hh:mm:ss", "not a duration"
+            )
         durations.append(seconds)
     if not unit and table.sheet:
         _check_serial_days(table, column, durations, 1)

@@ -401,10 +401,44 @@ def test_losses_that_keep_the_meaning_of_a_matrix_need_no_option(label, gap):
 def test_the_caption_of_a_repeated_header_is_no_node():
     book = workbook([["Run 1"], ["From", "To"], [*"ab"], [], ["Run 2"], ["From", "To"], [*"bc"]])
     assert sorted(ids(opened(book))) == [*"abc"]
-    assert sorted(ids(opened("From,To\na,b\nd,\nFrom,To\nb,c\n"))) == [*"abcd"]
+    assert sorted(ids(opened("My network\nFrom,To\na,b\nd,\nFrom,To\nb,c\n"))) == [*"abcd"]
 
 
 def test_a_routing_table_is_offered_with_the_links_to_its_next_hops():
     with pytest.raises(ScenarioError, match="source,-,target for 3 nodes and 2 links"):
         opened("source,destination,next_hop\na,b,b\na,c,b\nb,c,c\n")
     assert links(opened("source,destination,next_hop\na,b,b\nb,c,c\n")) == "a~b b~c"
+    assert links(opened("source,target,next_hop_rssi\na,b,-70\nb,c,-80\n")) == "a~b b~c"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "# 1 = loss below 10 %\n0 1 0\n1 0 1\n0 1 0",
+        "# PDR = 1 - loss\n,a,b,c\na,0,.9,0\nb,.9,0,.8\nc,0,.8,0",
+        "Per,Ola,Kari\n0,1,0\n1,0,1\n0,1,0",
+    ],
+)
+def test_a_matrix_that_only_mentions_losses_needs_no_option(text):
+    assert len(opened(text).network.topology.links) == 2
+
+
+@pytest.mark.parametrize(
+    ("caption", "unit", "ratio"),
+    [
+        ("# loss in %", "", 0.995),
+        ("# Losses are given in percent", "", 0.995),
+        ("Packet loss rate (%),,,", "", 0.995),
+        ("", "%", 0.995),
+        ("% loss", "", 0.5),
+        ("# loss below 60 %, battery in %", "", 0.5),
+    ],
+)
+def test_the_table_may_state_that_losses_are_percentages(caption, unit, ratio):
+    found = opened(f"{caption}\nsrc,dst,loss,unit\na,b,0.5,{unit}\nb,c,0.2,{unit}\n")
+    assert ratios(found)["a", "b"] == ratio
+    assert any("read in percent" in note for note in found.network.notes) == (ratio > 0.5)
+
+
+def test_a_column_of_unreadable_ratios_gets_a_note():
+    assert "the links lose nothing" in str(opened("src,dst,pdr\na,b,90/100\nb,c,0/100\n").network.notes)

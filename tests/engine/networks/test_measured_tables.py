@@ -281,7 +281,7 @@ def test_candidates_with_the_same_links_show_how_they_differ(text, samples):
     ("text", "note"),
     [
         ("time,src,dst,sent,received\n0,a,b,10,10\n6,a,b,20,20\n12,a,b,30,20\n", "if they are totals"),
-        ("Run 1\nsrc,dst,pdr\na,b,0.9\n\nRun 2\nsrc,dst,pdr\na,b,0.7\n", "no links: 1, such as Run 2"),
+        ("Monday\nsrc,dst,pdr\na,b,0.9\n\nRun 2\nsrc,dst,pdr\na,b,0.7\n", "no links: 1, such as Run 2"),
         ("X,Y,name\n11.5,48.1,a\n11.9,48.4,b\n12.2,48.2,c\n", "if they are degrees"),
         ("src,dst\nmill,barn.\nbarn,well\n", "ids that look alike"),
     ],

@@ -403,15 +403,31 @@ def test_a_row_from_a_node_to_itself_does_not_shift_the_ratios_of_the_links(more
 )
 def test_a_log_of_outages_gets_advice_that_works(header, line):
     outage = line.format(10, "down") + line.format(20, "up")
-    assert "off from the start: 1, such as 1 – 2" in read(header + outage).notes[0]
+    assert "switches them off: 1, such as 1 – 2" in read(header + outage).notes[0]
     file = read(header + line.format(0, "up") + outage)
     assert not file.notes
     assert [pairs_at(file, t) for t in (5, 15, 25)] == [{"12"}, set(), {"12"}]
 
 
-@pytest.mark.parametrize("header", [HEADER, ""])
+@pytest.mark.parametrize("header", [HEADER, "\n" + HEADER, ""])
 def test_a_k7_file_that_lists_only_changes_gets_advice_that_works(header):
     text = header + TITLES + row(0, 0, 1, 26, 0.9) + row(0, 0, 2, 26, 0.8) + row(600, 0, 1, 26, 0.3)
     assert "other nodes heard the sender: 1;" in read(text).notes[0]
     file = read(text, "x.k7", format="contacts", columns=("time", "source", "target", "-", "-", "pdr"))
     assert ratios_at(file, 700).items() >= {("0", "1"): 0.3, ("0", "2"): 0.8}.items()
+
+
+@pytest.mark.parametrize(
+    ("caption", "last", "start", "end"),
+    [
+        ("duration in minutes", "duration", 2, 302),
+        ("durations of the contacts [min]", "duration", 2, 302),
+        ("times in h, duration: s", "duration", 7200, 7205),
+        ("times in min", "duration", 120, 420),
+        ("start and end in minutes", "end", 120, 300),
+        ("duration 10 min", "duration", 2, 7),
+    ],
+)
+def test_a_caption_gives_a_unit_to_the_column_that_it_names(caption, last, start, end):
+    file = read(f"# {caption}\nsource,target,start,{last}\na,b,2,5\n")
+    assert file.topology.trace.ratios == (((0, 0, 0), (start, 1, 1), (end, 0, 0)),)

@@ -2,9 +2,7 @@
 
 from collections.abc import Callable
 from functools import partial
-from typing import Any
 
-from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.tables.adjacency import read_blocks, read_lists
 from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS
@@ -15,19 +13,29 @@ from engine.networks.formats.tables.readings import readings_of
 from engine.networks.formats.tables.tossim import read_gains
 
 _SHEETS = (".csv", ".tsv", ".xlsx")
+_LINKS = (*LINK_EXTENSIONS, *_SHEETS)
+_marked = partial(read_matrix, kind="marked-matrix")
 
 
-def _format(name: str, title: str, read: Callable[[Content], NetworkFile], *more: Any) -> Format:
-    return Format(name, title, lambda c: any(r.fit for r in readings_of(c) if r.format == name), read, *more)
+def _fits(name: str) -> Callable[[Content], bool]:
+    return lambda content: any(reading.format == name and reading.fit for reading in readings_of(content))
 
 
-_read_marked, _LINKS = partial(read_matrix, kind="marked-matrix"), (*LINK_EXTENSIONS, *_SHEETS)
 TABLES: tuple[Format, ...] = (
-    _format("edgelist", "edge list (two ids a line)", read_links, write_links, _LINKS, True),
-    _format("csv", "table of positions (CSV)", read_positions, write_positions, _SHEETS, True),
-    _format("matrix", "adjacency matrix", read_matrix, None, _SHEETS),
-    _format("marked-matrix", "adjacency matrix with a mark for no link", _read_marked, None, _SHEETS),
-    _format("adjlist", "adjacency list", read_lists, None, (*LIST_EXTENSIONS, *_SHEETS)),
-    _format("multiline-adjlist", "multiline adjacency list", read_blocks),
-    _format("tossim", "TOSSIM gains", read_gains),
+    Format(
+        "edgelist", "edge list (two ids a line)", _fits("edgelist"), read_links, write_links, _LINKS, True
+    ),
+    Format("csv", "table of positions (CSV)", _fits("csv"), read_positions, write_positions, _SHEETS, True),
+    Format("matrix", "adjacency matrix", _fits("matrix"), read_matrix, None, _SHEETS),
+    Format(
+        "marked-matrix",
+        "adjacency matrix with a mark for no link",
+        _fits("marked-matrix"),
+        _marked,
+        None,
+        _SHEETS,
+    ),
+    Format("adjlist", "adjacency list", _fits("adjlist"), read_lists, None, (*LIST_EXTENSIONS, *_SHEETS)),
+    Format("multiline-adjlist", "multiline adjacency list", _fits("multiline-adjlist"), read_blocks),
+    Format("tossim", "TOSSIM gains", _fits("tossim"), read_gains),
 )

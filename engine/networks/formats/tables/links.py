@@ -6,7 +6,7 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_VALUE, as_field
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.parsed_table import Table, doubts
+from engine.networks.formats.parsed_table import Table, notes_on_ends
 from engine.networks.formats.ratios import add_links, on_channel, with_measures, without_odd_ratios
 from engine.networks.formats.tables.evidence import begins_with_counts, first_end
 from engine.networks.formats.tables.header import counts_columns, may_be_header
@@ -32,7 +32,7 @@ def read_links(content: Content) -> NetworkFile:
         if marks := {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}:
             ends = [["" if cell in marks else cell for cell in cells] for cells in ends]
             draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
-        draft.notes += doubts(table, ends)
+        draft.notes += notes_on_ends(table, ends)
         if table.rows and not table.titles and content.header is None:
             draft.notes += _first_row_notes(table)
     ids = table.ids((cell for cells in ends for cell in cells), draft.notes)

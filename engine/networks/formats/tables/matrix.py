@@ -6,15 +6,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import (
-    FLAGS,
-    NO_ENTRY,
-    NO_VALUE,
-    is_name,
-    names_total,
-    number_in,
-    quantity_in,
-)
+from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, entry_in, is_name, names_total, number_in
 from engine.networks.formats.choice import Fit
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
@@ -22,7 +14,6 @@ from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.tables.table import table_of
 
 MATRICES = ("matrix", "marked-matrix")
-_ENTRIES = dict.fromkeys(("", "0", *NO_ENTRY, *NO_VALUE, "na"), 0.0) | {"1": 1.0, "x": 1.0} | FLAGS
 
 
 class _Square(NamedTuple):
@@ -97,7 +88,7 @@ def _ends_with_totals(matrix: Matrix) -> bool:
 def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
     if not rows or len(names) not in (0, len(rows)) or any(len(row) != len(rows) for row in rows):
         return None
-    found = {cell: _ENTRIES.get(cell.lower(), quantity_in(cell)) for cell in set(chain(*rows))}
+    found = {cell: entry_in(cell) for cell in set(chain(*rows))}
     values = {cell: value for cell, value in found.items() if value is not None and math.isfinite(value)}
     is_named = all(map(is_name, names)) if names else set("xynXYN").isdisjoint(found)
     return Matrix(names, [[values[c] for c in row] for row in rows]) if is_named and values == found else None

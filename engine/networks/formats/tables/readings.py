@@ -15,8 +15,8 @@ from engine.networks.formats.parsed_table import (
     DATA,
     Table,
     are_intervals,
-    doubts,
     has_neighbours,
+    notes_on_ends,
     roles_at,
     series_in,
 )
@@ -54,7 +54,7 @@ def readings_of(content: Content) -> list[Reading]:
         doubt = table.error(table.rows[0], "", f"ambiguous: {mark:g} may mean that there is no link")
         as_matrix = [Reading(name, matrix.fit, doubt=doubt) for name in MATRICES[::-1]]
     if matrix and as_matrix and (losses := doubt_of_losses(table, matrix.entries)):
-        as_matrix = [Reading("matrix", min(matrix.fit, Fit.DOUBTFUL), doubt=losses)]
+        as_matrix = [Reading(r.format, min(r.fit, Fit.DOUBTFUL), doubt=losses) for r in as_matrix]
     if table.has("source", "target") or table.is_placed:  # the nodes of a matrix may be called x and y
         return as_matrix if matrix and matrix.fit and not table.titles[0] else _by_header(table) + as_matrix
     if not table.rows or _NO_TABLES.fullmatch(content.extension):
@@ -151,7 +151,8 @@ def _by_unknown_header(table: Table) -> list[Reading]:
         start = int((later := Ends(table, 1, 2)).are_paired and later.is_graph and later.is_tight)
     ends = Ends(table, start, start + 1)
     if of_nodes := table.columns.get("id") == start == 0 and not table.has("target"):
-        lists, is_plain = [k for k in range(width) if has_neighbours(table, k)], not doubts(table, ends.pairs)
+        lists = [k for k in range(width) if has_neighbours(table, k)]
+        is_plain = not notes_on_ends(table, ends.pairs)
         if lists == [*range(1, width)] and (found or (is_plain and lists[1:])):
             return [Reading("adjlist")]
         recur = ends.overlap or not table.is_key(0) or set() < ends.right <= set(table.column(0))

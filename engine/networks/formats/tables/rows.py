@@ -66,8 +66,8 @@ def _divided(content: Content) -> tuple[list[Row], str]:
     elif _ARRAY.fullmatch(content.text):  # print(array), which wraps long rows
         lines = [BLANK.join(row.replace("[", "").split()) for row in content.text.split("]")]
     declared = _SEP.fullmatch(lines[0].rstrip(BLANK))
-    if declared or (content.is_k7 and lines[0].startswith("{")):
-        lines[0] = ""
+    if declared or (content.is_k7 and content.text.lstrip().startswith("{")):
+        lines[next(k for k, line in enumerate(lines) if line.strip())] = ""
     for number, line in enumerate(lines if len(lines) <= 3 else (), 1):
         if len(line) > MAX_LINE:  # the rows of a matrix may be long, but one endless line is no table
             allowed = f"lines of at most {MAX_LINE:,} characters"

@@ -16,15 +16,15 @@ from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.left_out import other_ratios, with_rivals
-from engine.networks.formats.parsed_table import Row, Table, cells_of, doubts, level_in, series_in
+from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, notes_on_ends, series_in
 from engine.networks.formats.ratios import (
     MEASURES,
     channel_columns,
     not_a_ratio,
+    notes_on_measures,
     on_channel,
     ratios_in,
     uncounted_lines,
-    unused_measures,
     with_measures,
 )
 from engine.networks.formats.tables.evidence import first_end
@@ -189,14 +189,14 @@ class _Rows:
             raise table.error(None, allowed, "delivery ratios of several channels")
         self.recording = Recording(table.name)
         draft = self.recording.draft
-        draft.notes += table.notes + unused_measures(table, self.columns)
+        draft.notes += table.notes + notes_on_measures(table, self.columns)
         if lines := uncounted_lines(table, self.columns):
             self.table = table = replace(table, rows=[row for row in table.rows if row.line not in lines])
         self.cells = [table.cells(row, self.columns) for row in table.rows]
         if not self.cells:
             raise ScenarioError(table.name, "0 rows", "at least one contact", "no contacts")
         pairs = [[cells["source"], cells["target"]] for cells in self.cells]
-        draft.notes += doubts(table, pairs)
+        draft.notes += notes_on_ends(table, pairs)
         ids = table.ids((cell for pair in pairs for cell in pair), draft.notes)
         self.ends = [
             (draft.named(ids[cells["source"]], where), draft.named(ids[cells["target"]], where))
@@ -211,7 +211,7 @@ class _Rows:
     def seconds(self, *roles: str) -> list[float]:
         """The times in these columns, one column after the other and with the same origin."""
         table, notes = self.table, self.recording.draft.notes
-        others = [table.title(self.columns[role]) for role in roles[1:]]
+        others = [title_with_unit(table, self.columns[role], []) for role in roles[1:]]
         title = title_with_unit(table, self.columns[roles[0]], notes)
         for other in others:
             unit = unit_in(other)
@@ -304,7 +304,8 @@ def _read_intervals(content: Content) -> NetworkFile:
     rows = _Rows(content, _INTERVAL)
     if "duration" in rows.columns:
         times = rows.seconds("start")
-        durations = durations_in(rows.table, rows.columns["duration"], rows.columns["start"])
+        notes = rows.recording.draft.notes
+        durations = durations_in(rows.table, rows.columns["duration"], rows.columns["start"], notes)
         times += [round(t + duration, 6) for t, duration in zip(times, durations, strict=True)]
     else:
         times = rows.seconds("start", "end")

@@ -191,8 +191,8 @@ def record(measured: list[Measurement], recording: Recording) -> None:
         receivers[first.source] = heard
     if missing := len(changes) - len(measured):
         recording.draft.notes.append(
-            f"missing rows that count as a ratio of 0, because other nodes heard the sender: {missing:,}; to keep "
-            "the previous ratios instead, use --format contacts and --columns with time, source, target and pdr"
+            f"missing rows that count as a ratio of 0, because other nodes heard the sender: {missing:,}; "
+            "if the file lists only changes, see K7 traces in the manual"
         )
     for change in sorted(changes, key=lambda change: change[0]):
         recording.set_ratio(*change)

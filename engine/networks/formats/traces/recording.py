@@ -75,8 +75,8 @@ class Recording:
             first.setdefault(frozenset(switch[1:3]), switch)
         if down := [f"{a} – {b}" for t, a, b, is_up in first.values() if t and not is_up and a != b]:
             self.draft.notes.append(
-                f"links whose first row switches them off are off from the start: {len(down):,}, such as "
-                f"{down[0]}; if they worked until then, add rows that switch them on at the start"
+                f"links that are off from the start, because their first row switches them off: {len(down):,}, "
+                f"such as {down[0]}; if they worked until then, add rows that switch them on at the start"
             )
 
     def add_contacts(self, contacts: Sequence[Contact], *, directed: bool = False) -> None:
