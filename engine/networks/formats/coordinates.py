@@ -7,7 +7,8 @@ from operator import add
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, degrees_in, metres_in, number_in
 from engine.networks.formats.geography import Place
-from engine.networks.formats.parsed_table import Row, Table, caption_of, cells_of, once
+from engine.networks.formats.parsed_table import Row, Table, cells_of, once
+from engine.networks.formats.scales import caption_of
 from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
 
 AXES = ("x", "y", "z")

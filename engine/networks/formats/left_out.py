@@ -19,7 +19,6 @@ from engine.networks.formats.parsed_table import (
     level_in,
     roles_at,
     series_in,
-    shares_in,
 )
 from engine.networks.formats.ratios import (
     COUNTS,
@@ -30,6 +29,7 @@ from engine.networks.formats.ratios import (
     with_measures,
     without_odd_ratios,
 )
+from engine.networks.formats.scales import shares_in
 from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.titles import (

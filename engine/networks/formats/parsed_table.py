@@ -1,7 +1,7 @@
 """A table after parsing, which all readers of tables share: its rows, its columns, and what their cells state."""
 
 import re
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import wraps
 from operator import itemgetter
@@ -11,7 +11,6 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.networks.formats.cells import (
     FAILED,
-    MISSING,
     MOMENT,
     STATES,
     from_cell,
@@ -22,10 +21,7 @@ from engine.networks.formats.cells import (
 from engine.networks.formats.format import UnclearFormat
 from engine.networks.formats.titles import (
     columns_of,
-    is_delivery_ratio,
-    is_loss,
     is_neighbour,
-    is_percent,
     is_time,
     may_be_measures,
 )
@@ -34,16 +30,13 @@ DATA = "{}"
 """The cell that stands for the attributes which NetworkX writes in braces."""
 
 _Derive = TypeVar("_Derive", bound=Callable[..., object])
+NODE_ROLES = ("id", "source", "target")
 PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
 _CHANGED = re.compile(
     r"\d[.,]\d{1,5}E\+[1-9]\d|\d{4}-\d\d-\d\d 00:00:00"
 )  # long numbers, and names such as 1-2
 _NO_NODE = re.compile(
-    r"(?i)-[12]|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]|[\"”〃]|ditto"
-)
-_UNIT_AFTER_NAME = (  # `: ms`, ` rate (%)`, ` and end are given in hours`
-    r"[^\w\n%]*+(?:(?:are|is|given|measured|in|as|a|units?|rates?|ratios?|values?|times?|(?:and|of(?: the)?) \w+)\b"
-    r"[^\w\n%]*+)*+(?=(%|\w+))"
+    r"(?i)-[12]|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(0x)?(ff:?){2,}|65535|\[.*\]|[\"”〃]|ditto"
 )
 _ORDERS_OF_DATES = ((0, 1, 2), (2, 1, 0), (2, 0, 1))  # where the year, the month and the day stand
 
@@ -265,57 +258,10 @@ def counts_rows(cells: list[str], size: int) -> bool:
     return [*map(number_in, cells)] in ([*range(size)], [*range(1, size + 1)])
 
 
-def shares_in(table: Table, role: str, k: int) -> list[float]:
-    """The share of frames that arrive in each row, according to a column with the role `state`, `loss` or `pdr`.
-
-    An unknown word means the opposite of the known values. If no value is known, the first word means yes.
-    """
-    cells = cells_of(table, k)
-    levels = {cell: level_in(cell) for cell in dict.fromkeys(cells)}
-    known = {bool(level) for level in levels.values() if level is not None}
-    words = [cell for cell, level in levels.items() if level is None and cell not in MISSING]
-    levels |= {word: float(False in known if known else word == words[0]) for word in words}
-    if role == "state":
-        return [float(bool(levels[cell])) for cell in cells]
-    in_percent = has_percentages(table, k) or any("%" in c or (n or 0) >= 2 for c, n in levels.items())
-    shares = {cell: (level or 0) / (100 if in_percent else 1) for cell, level in levels.items()}
-    shares = {cell: round(1 - share if role == "loss" else share, 12) for cell, share in shares.items()}
-    return [shares[cell] for cell in cells]
-
-
 def has_neighbours(table: Table, k: int) -> bool:
     """Whether the column is named as the parent or the neighbours of a node, and is not just their number."""
     is_count = table.title(k).lower().endswith("s") and "".join(table.column(k)).isdigit()
     return is_neighbour(table.title(k)) and not is_count
-
-
-def caption_of(table: Table) -> str:
-    """The beginning of the text above the table, in lower case."""
-    return "\n".join(" ".join(row.cells[:50])[:200] for row in table.above[:50]).lower()
-
-
-def stated_units(table: Table, k: int, units: Collection[str], quantity: str) -> set[str]:
-    """The units that the caption states for a column by its name; or else for its `quantity`, which is a pattern.
-
-    A column `unit` with a single value counts as a statement about the quantity.
-    """
-    name = "[ _]".join(re.findall(r"[^\W_]+", table.title(k).lower())) or quantity
-    own, general = (
-        {*re.findall(rf"\b(?:{names})\b{_UNIT_AFTER_NAME}", caption_of(table))}.intersection(units)
-        for names in (f"{name}(?:e?s)?", f"{quantity}|all values")
-    )
-    columns = (set(table.column(j)) for j, title in enumerate(table.titles[:40]) if "unit" in title.lower())
-    return own or general.union(*(cells for cells in columns if len(cells) == 1)).intersection(units)
-
-
-@once
-def has_percentages(table: Table, k: int) -> bool:
-    """Whether the name of the column, the caption or a column `unit` says that the values are percentages."""
-    title = table.title(k)
-    if is_percent(title) or not (is_loss(title) or is_delivery_ratio(title) or k in table.columns.values()):
-        return is_percent(title)
-    quantity = "loss|losses|error rate" if is_loss(title) else "delivery|reception"
-    return bool(stated_units(table, k, ("%", "percent", "percentage", "percentages", "prozent"), quantity))
 
 
 def cells_of(table: Table, k: int) -> list[str]:

@@ -1,7 +1,6 @@
 """The delivery ratios in a table of links or contacts: which columns hold them, and what they say about each row."""
 
-import re
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import compress, cycle
@@ -11,26 +10,15 @@ from statistics import fmean
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, number_in
 from engine.networks.formats.draft import Draft
-from engine.networks.formats.parsed_table import (
-    Row,
-    Table,
-    caption_of,
-    cells_of,
-    has_percentages,
-    level_in,
-    once,
-    roles_at,
-    shares_in,
-)
+from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, once
+from engine.networks.formats.scales import has_percentages, shares_in
 from engine.networks.formats.titles import (
     is_count_of,
     is_delivery_ratio,
     is_loss,
-    is_percent,
     is_ratio_back,
     may_be_ratio,
     meaning_of,
-    sender_first,
     word_and_unit,
 )
 from engine.networks.weak_links import NEVER
@@ -39,16 +27,13 @@ COUNTS = ("sent", "received", "lost")
 MEASURES = frozenset(("pdr", "loss", *COUNTS))
 """The roles of the columns that give the quality of one direction of a link."""
 MOST_COLUMNS = 40
-_FATES = {"pdr": "arrive", "loss": "are lost"}
-_LOSSES = re.compile(r"(?<!path[ _-])(?<![a-z])(packet|paket)?(loss(es)?|verlust|plr|error rate)(?![a-z])")
-_OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery)\b")
 
 Columns = dict[str, int]
 
 
 def without_odd_ratios(table: Table) -> Table:
     """The table in which invalid ratios, such as `-1` or `timeout`, are empty if at least half are valid."""
-    for k, title in _free_titles(table, {}).items():
+    for k, title in free_titles(table, {}).items():
         cells = (
             cells_of(table, k) if is_delivery_ratio(title) or is_loss(title) or is_ratio_back(title) else []
         )
@@ -63,7 +48,7 @@ def without_odd_ratios(table: Table) -> Table:
             for n in odd:
                 line, row, _ = table.rows[n]
                 cleaned.rows[n] = Row(line, [*row[:k], "", *row[k + 1 :]])
-            table = cleaned if _levels(cleaned, k, 1 if is_loss(title) else 100) else table
+            table = cleaned if levels_in(cleaned, k, 1 if is_loss(title) else 100) else table
     return table
 
 
@@ -79,26 +64,26 @@ def with_measures(table: Table, used: Columns) -> Columns:
 
 def measures_in(table: Table, used: Columns) -> list[Columns]:
     """Each way in which the header may give the delivery ratios. The first applies by default, and may be empty."""
-    titles = _free_titles(table, used)
-    back = [k for k, title in titles.items() if is_ratio_back(title) and _levels(table, k, 100)]
-    likely = [k for k, title in titles.items() if may_be_ratio(title) and _levels(table, k)]
+    titles = free_titles(table, used)
+    back = [k for k, title in titles.items() if is_ratio_back(title) and levels_in(table, k, 100)]
+    likely = [k for k, title in titles.items() if may_be_ratio(title) and levels_in(table, k)]
     if back and not _is_timed(used):
         return [{"pdr": k, "back": back[0]} for k in likely if k not in back] or [{}]
-    counts = _counts_in(titles)
+    counts = counts_in(titles)
     ways = [counts] if counts and _counted_shares(table, counts) else []
     # Above 1, a loss may be in dB, and a quality may have any scale. A quality of 0 may mean "unknown".
     if named := [
         {role: k}
         for role, is_title, most in (("pdr", is_delivery_ratio, 100), ("loss", is_loss, 1))
         for k, title in titles.items()
-        if is_title(title) and (_is_timed(used) or _levels(table, k, most))
+        if is_title(title) and (_is_timed(used) or levels_in(table, k, most))
     ]:
         return named + [way for way in ways if _differ(table, way, named[0])]
-    if not any(0 < level < 1 for k in likely for level in _levels(table, k)):
+    if not any(0 < level < 1 for k in likely for level in levels_in(table, k)):
         return ways or [{}]
     ways += [{"pdr": k} for k in titles if k in likely or has_shares(table, k)]
     ways += [{"pdr": likely[0], "back": likely[1]}] if len(likely) == 2 and not _is_timed(used) else []
-    return [{}, *ways] if ways[1:] or 0 in _levels(table, likely[0]) else ways
+    return [{}, *ways] if ways[1:] or 0 in levels_in(table, likely[0]) else ways
 
 
 def _differ(table: Table, counts: Columns, named: Columns) -> bool:
@@ -107,13 +92,13 @@ def _differ(table: Table, counts: Columns, named: Columns) -> bool:
     return any(abs(a - b) > 0.051 for a, b in shares)
 
 
-def _free_titles(table: Table, used: Columns) -> dict[int, str]:
+def free_titles(table: Table, used: Columns) -> dict[int, str]:
     """The names of the columns that have no role, and that the user has not switched off."""
     titles = enumerate(table.titles[:MOST_COLUMNS])
     return {k: title for k, title in titles if k >= table.settled and k not in used.values()}
 
 
-def _counts_in(titles: dict[int, str]) -> Columns:
+def counts_in(titles: dict[int, str]) -> Columns:
     """The columns of two of the COUNTS, or nothing."""
     counts = [
         *{role: k for role in COUNTS for k, title in titles.items() if is_count_of(role, title)}.items()
@@ -163,7 +148,7 @@ def _is_timed(used: Columns) -> bool:
     return "time" in used or "start" in used
 
 
-def _levels(table: Table, k: int, most: float = 1) -> list[float]:
+def levels_in(table: Table, k: int, most: float = 1) -> list[float]:
     """The distinct numbers of a column; nothing unless they lie between 0 and `most`, or are marked as percentages."""
     cells = set(cells_of(table, k)).difference(MISSING)
     whole = 100 if has_percentages(table, k) or any("%" in cell for cell in cells) else 1
@@ -174,7 +159,7 @@ def _levels(table: Table, k: int, most: float = 1) -> list[float]:
 def has_shares(table: Table, k: int) -> bool:
     """Whether neither the name nor the values of a column speak against delivery ratios."""
     is_named = k < len(table.titles) and meaning_of(table.titles[k]) in ("", "quality")
-    return is_named and any(0 < level < 1 for level in _levels(table, k))
+    return is_named and any(0 < level < 1 for level in levels_in(table, k))
 
 
 @once
@@ -183,23 +168,6 @@ def may_be_directed(table: Table) -> bool:
     columns = range(len(table.titles[:MOST_COLUMNS]))
     has_measures = any(measures_in(without_odd_ratios(table), {}))
     return has_measures or any(has_shares(table, k) or table.has_times(k) for k in columns)
-
-
-def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError | None:
-    """The doubt about a matrix that is labelled as losses, if a pair of its nodes loses no frame or every frame."""
-    top, size = table.titles or table.rows[0].cells, len(entries)
-    corner = top[0][:100] if len(top) > size < len(table.rows) + bool(table.titles) else ""
-    label = f"{corner} {table.sheet} {caption_of(table)}".lower()
-    if not (is_loss(corner) or _LOSSES.search(label)) or _OTHER_MEASURES.search(label):
-        return None
-    values = {n for i, row in enumerate(entries) for j, n in enumerate(row) if i != j}
-    rows = enumerate(row.cells[-size:] for row in table.rows[-size:])
-    has_zero = any(level_in(cell) == 0 for i, row in rows for j, cell in enumerate(row) if i != j)
-    if (values <= {0, 1} and not is_loss(corner)) or not (has_zero or max(values, default=0) in (1, 100)):
-        return None
-    allowed = "a table with the columns source, target and loss, if the entries are lost frames"
-    problem = "ambiguous: a matrix links the pairs whose entry is not 0, but these entries may be losses"
-    return table.error(table.rows[0], allowed, problem)
 
 
 def ratios_in(table: Table, used: Columns) -> list[float | None]:
@@ -273,58 +241,6 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
         draft.notes.append('only the radio "measured" applies the delivery ratios of the links')
     if any(values[1:] for values in measured.values()):
         draft.notes.append("the delivery ratios of several rows for the same direction were averaged")
-    draft.notes += notes_on_measures(table, used)
-    untitled = [""] * (max(used["source"], used["target"]) + 1) + ["weight"]
-    for k, title in enumerate(table.titles[:MOST_COLUMNS] or untitled):
-        is_weight = meaning_of(title) == "quality" or "weight" in title.lower()
-        if is_weight and k not in used.values() and not is_loss(title):
-            cells = Counter(compress(cells_of(table, k), (ratio != 0 for ratio in ratios)))
-            if zeros := sum(count for cell, count in cells.items() if level_in(cell) == 0):
-                note = f"rows in which {table.title(k)} is 0 are links nevertheless: {zeros:,}"
-                note += f"; {_option(used, 'state', k)} leaves them out"
-                if not is_measured and any(0 < level < 1 for level in _levels(table, k)):
-                    note += f", and {_option(used, 'pdr', k)} also reads the column as delivery ratios"
-                draft.notes.append(note)
-
-
-def notes_on_measures(table: Table, used: Columns) -> list[str]:
-    """Notes on percentages that the header does not mark, and on measures that were not used."""
-    titles = (table.title(k) for role, k in used.items() if role in _FATES and has_percentages(table, k))
-    notes = [f"{title} was read in percent, as the table says" for title in titles if not is_percent(title)]
-    return notes + _unused_measures(table, used)
-
-
-def _unused_measures(table: Table, used: Columns) -> list[str]:
-    """A note on counts that could not be used, or on the first column that may hold delivery ratios if none was read."""
-    if lines := sorted(uncounted_lines(table, used)):
-        more = f" and {len(lines) - 1:,} more" if lines[1:] else ""
-        return [
-            f"rows in which nothing was sent, or a count is not a number, give no delivery ratio: line {lines[0]}{more}"
-        ]
-    taken = {k for role, k in used.items() if role != "state"}
-    source, target = sender_first(table.titles, (used["source"], used["target"]))
-    used = used | {"source": source, "target": target}
-    for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
-        is_untitled = not title and any(0 < level < 1 for level in _levels(table, k))
-        is_named = is_loss(title) or (is_delivery_ratio(title) and any(map(number_in, table.column(k))))
-        if k not in taken and (is_named or is_untitled or has_shares(table, k)):
-            if not all(0 <= share <= 1 for share in shares_in(table, "loss", k)):
-                advice = "add % to its name, and keep its values between 0 and 100"
-                return [f"the links lose nothing; if {table.title(k)} is a percentage of frames, {advice}"]
-            options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(title))
-            start = f"the links lose nothing; if {table.title(k)} is the share of the frames that "
-            return [start + "; if it is the share that ".join(options)]
-        if k not in taken and k >= table.settled and is_delivery_ratio(title) and not _levels(table, k, inf):
-            return [f"the links lose nothing, because {table.title(k)} has no shares such as 0.9 or 90%"]
-    if MEASURES.isdisjoint(used) and (counts := _counts_in(_free_titles(table, used))):
-        names = " and ".join(map(table.title, counts.values()))
-        return [f"the links lose nothing, because the counts {names} are missing or disagree in some rows"]
-    return []
-
-
-def _option(used: Columns, role: str, k: int) -> str:
-    chosen = {name: column for name, column in used.items() if name != "date"} | {role: k}
-    return "--columns=" + ",".join(roles_at(**chosen))
 
 
 def channel_columns(table: Table) -> list[int]:

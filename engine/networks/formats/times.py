@@ -8,7 +8,8 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.formats.cells import number_in
-from engine.networks.formats.parsed_table import Table, stated_units
+from engine.networks.formats.parsed_table import Table
+from engine.networks.formats.scales import stated_units
 from engine.networks.formats.titles import columns_of, word_and_unit
 from engine.networks.formats.unit_names import SECONDS, unit_in
 

@@ -11,6 +11,8 @@ from engine.networks.formats.parsed_table import DATA, Row, Table
 from engine.networks.formats.tables.rows import BLANK
 from engine.networks.formats.tables.table import table_of
 
+_MARKS = ("", ":", "->")
+
 
 def lists_in(table: Table) -> list[Row]:
     """Each node with its neighbours; `a: b, c` is `a b c`. Below a header, a cell may list several neighbours."""
@@ -21,7 +23,7 @@ def lists_in(table: Table) -> list[Row]:
         if table.titles and len(others) == 1 and others[0] not in nodes:
             parts = listed_in(others[0])
             others = others if nodes.isdisjoint(parts) and not others[0].startswith(("[", "{")) else parts
-        cells = [c for c in (*re.split(r": ?$|: ", first, maxsplit=1), *others) if c not in ("", ":")]
+        cells = [c for c in (*re.split(r"(?::| ->)(?: |$)", first, maxsplit=1), *others) if c not in _MARKS]
         rows.append(Row(row.line, cells or [first]))
     return rows
 

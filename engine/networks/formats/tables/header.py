@@ -15,7 +15,7 @@ from engine.networks.formats.cells import (
     metres_in,
     number_in,
 )
-from engine.networks.formats.parsed_table import PAIRS, Row, Table, counts_rows
+from engine.networks.formats.parsed_table import NODE_ROLES, PAIRS, Row, Table, counts_rows
 from engine.networks.formats.tables.rows import BLANK
 from engine.networks.formats.titles import (
     are_paired,
@@ -86,9 +86,7 @@ def header_in(header: Row, rows: list[Row], divider: str) -> list[str]:
 def levels_of(header: Row, table: Table) -> list[Row]:
     """The header with the rows next to it that also name columns, or give their units or types."""
     levels, columns = [header], columns_of(header.cells)
-    ids = [k for role, k in columns.items() if role in ("id", "source", "target")]
-    if not ids and 0 not in columns.values():
-        ids = [0]
+    ids = [k for role, k in columns.items() if role in NODE_ROLES] or list({0} - {*columns.values()})
     above = table.above[:-5:-1]
     if table.divider == BLANK:  # the words of a caption are no cells
         above = [row for row in above if all(cell == "-" or _unit_in(cell) for cell in row.cells)]

@@ -7,6 +7,7 @@ from engine.networks.formats.cells import NO_VALUE, as_field
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Table, notes_on_ends
+from engine.networks.formats.ratio_notes import notes_on_measures, notes_on_zeros
 from engine.networks.formats.ratios import add_links, on_channel, with_measures, without_odd_ratios
 from engine.networks.formats.tables.evidence import begins_with_counts, first_end
 from engine.networks.formats.tables.header import counts_columns, may_be_header
@@ -44,6 +45,7 @@ def read_links(content: Content) -> NetworkFile:
         listed = f"{len(alone):,}, such as {alone[0]}"
         draft.notes.append(f"nodes that appear only in rows with one end, and have no links: {listed}")
     add_links(table, used, ends, draft)
+    draft.notes += [*notes_on_measures(table, used), *notes_on_zeros(table, used)]
     return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", used))
 
 

@@ -20,7 +20,8 @@ from engine.networks.formats.parsed_table import (
     roles_at,
     series_in,
 )
-from engine.networks.formats.ratios import doubt_of_losses, may_be_directed
+from engine.networks.formats.ratio_notes import doubt_of_losses
+from engine.networks.formats.ratios import may_be_directed
 from engine.networks.formats.tables import evidence
 from engine.networks.formats.tables.adjacency import are_lists, blocks_in, lists_in
 from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS, NAMES, Ends, first_end
@@ -82,9 +83,8 @@ def _all_ends(table: Table) -> list[Ends]:
     """The pairs of columns that could hold the ends of links, the likeliest first."""
     start, filled = first_end(table), filter(table.column, range(MOST_COLUMNS))
     found = (Ends(table, a, b) for a, b in combinations(filled, 2) if a in (b - 1, start))
-    usable = [
-        e for e in found if e.pairs and (e.are_paired or not (e.are_values or table.has_times(e.at[0])))
-    ]
+    linked = (e for e in found if e.pairs)
+    usable = [e for e in linked if e.are_paired or not (e.are_values or table.has_times(e.at[0]))]
     return sorted(usable, key=lambda e: (not e.are_paired, not e.is_graph, not e.is_tight, e.at[1] - e.at[0]))
 
 

@@ -9,7 +9,7 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import COUNTED, TOTAL, names_total, number_in
 from engine.networks.formats.choice import SeveralTables
 from engine.networks.formats.format import Content
-from engine.networks.formats.parsed_table import Row, Table, alone, filled_down
+from engine.networks.formats.parsed_table import NODE_ROLES, Row, Table, alone, filled_down
 from engine.networks.formats.tables.header import first_header, header_in, joined, later_headers, levels_of
 from engine.networks.formats.tables.rows import BLANK, OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
@@ -51,9 +51,7 @@ def _read(content: Content) -> Table:
     table.rows = [row for row in said if row.line >= start + bool(header)]
     table.above = [row for row in rows if row.line < (start or said[0].line)]
     levels = _take_header(table, header, is_chosen=bool(content.header)) if header else []
-    table.note(
-        "lines above the table left out", [row for row in said if row.line < start and row not in levels]
-    )
+    table.note("lines above the table left out", [r for r in said if r.line < start and r not in levels])
     _sort_out_comments(table, [row for row in rows if row.is_comment and row.line != table.header])
     _cut_end(table)
     _cut_subtotals(table)
@@ -105,7 +103,7 @@ def _sort_out_comments(table: Table, comments: list[Row]) -> None:
 
 def _cut_subtotals(table: Table) -> None:
     """Leaves out rows of numbers that lack an id, if their label is a total, perhaps of a group as in `gw Total`."""
-    ids = [k for role, k in table.columns.items() if role in ("id", "source", "target")] or [0, 1]
+    ids = [k for role, k in table.columns.items() if role in NODE_ROLES] or [0, 1]
     found, names = {}, set(table.titles)
     for row in table.rows:
         label, *others = [cell for cell in row.cells if cell] or [""]

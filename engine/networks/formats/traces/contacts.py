@@ -17,11 +17,11 @@ from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.left_out import other_ratios, with_rivals
 from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, notes_on_ends, series_in
+from engine.networks.formats.ratio_notes import notes_on_measures
 from engine.networks.formats.ratios import (
     MEASURES,
     channel_columns,
     not_a_ratio,
-    notes_on_measures,
     on_channel,
     ratios_in,
     uncounted_lines,

@@ -1,0 +1,136 @@
+"""The notes and doubts about link qualities that were left out, or that may have another meaning."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from itertools import compress
+from math import inf
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import number_in
+from engine.networks.formats.parsed_table import Table, cells_of, level_in, roles_at
+from engine.networks.formats.ratios import (
+    MEASURES,
+    MOST_COLUMNS,
+    Columns,
+    counts_in,
+    free_titles,
+    has_shares,
+    levels_in,
+    ratios_in,
+    roles_of_share,
+    uncounted_lines,
+)
+from engine.networks.formats.scales import caption_of, first_percentage, has_percentages, shares_in
+from engine.networks.formats.titles import (
+    is_delivery_ratio,
+    is_loss,
+    is_percent,
+    meaning_of,
+    pairs_of,
+    sender_first,
+)
+
+_FATES = {"pdr": "arrive", "loss": "are lost"}
+_LOSSES = re.compile(r"(?<!path[ _-])(?<![a-z])(packet|paket)?(loss(es)?|verlust|plr|error rate)(?![a-z])")
+_OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery)\b")
+_INBOUND = re.compile(r"(?i)(?<![a-z])(in|inbound|incoming|rx)(?![a-z]| ?%)")
+
+
+def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError | None:
+    """The doubt about a matrix that is labelled as losses, if a pair of its nodes loses no frame or every frame."""
+    top, size = table.titles or table.rows[0].cells, len(entries)
+    corner = top[0][:100] if len(top) > size < len(table.rows) + bool(table.titles) else ""
+    label = f"{corner} {table.sheet} {caption_of(table)}".lower()
+    if not (is_loss(corner) or _LOSSES.search(label)) or _OTHER_MEASURES.search(label):
+        return None
+    values = {n for i, row in enumerate(entries) for j, n in enumerate(row) if i != j}
+    rows = enumerate(row.cells[-size:] for row in table.rows[-size:])
+    has_zero = any(level_in(cell) == 0 for i, row in rows for j, cell in enumerate(row) if i != j)
+    if (values <= {0, 1} and not is_loss(corner)) or not (has_zero or max(values, default=0) in (1, 100)):
+        return None
+    allowed = "a table with the columns source, target and loss, if the entries are lost frames"
+    problem = "ambiguous: a matrix links the pairs whose entry is not 0, but these entries may be losses"
+    return table.error(table.rows[0], allowed, problem)
+
+
+def notes_on_zeros(table: Table, used: Columns) -> Iterator[str]:
+    """A note on each unused weight or quality that is 0 in rows which became links."""
+    untitled = [""] * (max(used["source"], used["target"]) + 1) + ["weight"]
+    for k, title in enumerate(table.titles[:MOST_COLUMNS] or untitled):
+        is_weight = meaning_of(title) == "quality" or "weight" in title.lower()
+        if is_weight and k not in used.values() and not is_loss(title):
+            cells = Counter(compress(cells_of(table, k), (ratio != 0 for ratio in ratios_in(table, used))))
+            if zeros := sum(count for cell, count in cells.items() if level_in(cell) == 0):
+                note = f"rows in which {table.title(k)} is 0 are links nevertheless: {zeros:,}"
+                note += f"; {_option(used, 'state', k)} leaves them out"
+                if MEASURES.isdisjoint(used) and any(0 < level < 1 for level in levels_in(table, k)):
+                    note += f", and {_option(used, 'pdr', k)} also reads the column as delivery ratios"
+                yield note
+
+
+def notes_on_measures(table: Table, used: Columns) -> list[str]:
+    """Notes on a scale or a direction that the header leaves open, and on measures that were not used."""
+    notes, is_unsure = [], used["source"] < used["target"] and not pairs_of(table.titles)
+    for role, k in ((role, k) for role, k in used.items() if role in ("back", *_FATES)):
+        title, source, target = map(table.title, (k, used["source"], used["target"]))
+        if not is_percent(title) and (scale := _scale_of(table, role, k)):
+            notes.append(f"{title} was read {scale}")
+        if _INBOUND.search(title) and role != "back" and is_unsure:
+            option = _option(used | {"source": used["target"], "target": used["source"]}, role, k)
+            notes.append(
+                f"{title} applies from {source} to {target}; if {source} is the receiver, use {option}"
+            )
+    return notes + _unused_measures(table, used)
+
+
+def _scale_of(table: Table, role: str, k: int) -> str:
+    """How a column without % in its name was read, unless its values leave no doubt."""
+    if has_percentages(table, k):
+        return "in percent, as the table says"
+    cells = dict.fromkeys(cells_of(table, k))
+    plain = sorted(filter(None, map(number_in, cells)))
+    if cause := first_percentage(cells):
+        if plain and (role == "loss" or plain[0] <= 1):
+            return f"in percent because of the value {cause[:20]}, so {plain[0]:g} means {plain[0]:g} % of the frames"
+    elif role == "loss" and plain and plain[-1] >= 0.5 and is_loss(table.title(k)):
+        return f"as shares, so {plain[-1]:g} means {100 * plain[-1]:g} % of the frames; for percent, add % to its name"
+    return ""
+
+
+def _unused_measures(table: Table, used: Columns) -> list[str]:
+    """A note on counts that could not be used, or on the first column that may hold delivery ratios if none was read."""
+    if lines := sorted(uncounted_lines(table, used)):
+        more = f" and {len(lines) - 1:,} more" if lines[1:] else ""
+        return [
+            f"rows in which nothing was sent, or a count is not a number, give no delivery ratio: line {lines[0]}{more}"
+        ]
+    taken = {k for role, k in used.items() if role != "state"}
+    source, target = sender_first(table.titles, (used["source"], used["target"]))
+    used = used | {"source": source, "target": target}
+    for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
+        is_untitled = not title and any(0 < level < 1 for level in levels_in(table, k))
+        is_named = is_loss(title) or (is_delivery_ratio(title) and any(map(number_in, table.column(k))))
+        if k not in taken and (is_named or is_untitled or has_shares(table, k)):
+            if not all(0 <= share <= 1 for share in shares_in(table, "loss", k)):
+                advice = "add % to its name, and keep its values between 0 and 100"
+                return [f"the links lose nothing; if {table.title(k)} is a percentage of frames, {advice}"]
+            options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(title))
+            start = f"the links lose nothing; if {table.title(k)} is the share of the frames that "
+            return [start + "; if it is the share that ".join(options)]
+        if (
+            k not in taken
+            and k >= table.settled
+            and is_delivery_ratio(title)
+            and not levels_in(table, k, inf)
+        ):
+            return [f"the links lose nothing, because {table.title(k)} has no shares such as 0.9 or 90%"]
+    if MEASURES.isdisjoint(used) and (counts := counts_in(free_titles(table, used))):
+        names = " and ".join(map(table.title, counts.values()))
+        return [f"the links lose nothing, because the counts {names} are missing or disagree in some rows"]
+    return []
+
+
+def _option(used: Columns, role: str, k: int) -> str:
+    chosen = {name: column for name, column in used.items() if name != "date"} | {role: k}
+    return "--columns=" + ",".join(roles_at(**chosen))

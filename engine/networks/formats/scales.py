@@ -1,0 +1,71 @@
+"""The scale of a column: the unit that the text around a table states, and whether shares are percentages."""
+
+import re
+from collections.abc import Collection, Iterable
+
+from engine.networks.formats.cells import (
+    MISSING,
+)
+from engine.networks.formats.parsed_table import Table, cells_of, level_in, once
+from engine.networks.formats.titles import (
+    is_delivery_ratio,
+    is_loss,
+    is_percent,
+)
+
+_UNIT_AFTER_NAME = (  # `: ms`, ` rate (%)`, ` and end are given in hours`
+    r"[^\w\n%]*+(?:(?:are|is|given|measured|in|as|a|units?|rates?|ratios?|values?|times?|(?:and|of(?: the)?) \w+)\b"
+    r"[^\w\n%]*+)*+(?=(%|\w+))"
+)
+
+
+def caption_of(table: Table) -> str:
+    """The beginning of the text above the table, in lower case."""
+    return "\n".join(" ".join(row.cells[:50])[:200] for row in table.above[:50]).lower()
+
+
+def stated_units(table: Table, k: int, units: Collection[str], quantity: str) -> set[str]:
+    """The units that the caption states for a column by its name; or else for its `quantity`, which is a pattern.
+
+    A column `unit` with a single value counts as a statement about the quantity.
+    """
+    name = "[ _]".join(re.findall(r"[^\W_]+", table.title(k).lower())) or quantity
+    own, general = (
+        {*re.findall(rf"\b(?:{names})\b{_UNIT_AFTER_NAME}", caption_of(table))}.intersection(units)
+        for names in (f"{name}(?:e?s)?", f"{quantity}|all values")
+    )
+    columns = (set(table.column(j)) for j, title in enumerate(table.titles[:40]) if "unit" in title.lower())
+    return own or general.union(*(cells for cells in columns if len(cells) == 1)).intersection(units)
+
+
+@once
+def has_percentages(table: Table, k: int) -> bool:
+    """Whether the name of the column, the caption or a column `unit` says that the values are percentages."""
+    title = table.title(k)
+    if is_percent(title) or not (is_loss(title) or is_delivery_ratio(title) or k in table.columns.values()):
+        return is_percent(title)
+    quantity = "loss|losses|error rate" if is_loss(title) else "delivery|reception"
+    return bool(stated_units(table, k, ("%", "percent", "percentage", "percentages", "prozent"), quantity))
+
+
+def first_percentage(cells: Iterable[str]) -> str:
+    """The first cell which shows that its column holds percentages, or nothing."""
+    return next((cell for cell in cells if "%" in cell or (level_in(cell) or 0) >= 2), "")
+
+
+def shares_in(table: Table, role: str, k: int) -> list[float]:
+    """The share of frames that arrive in each row, according to a column with the role `state`, `loss` or `pdr`.
+
+    An unknown word means the opposite of the known values. If no value is known, the first word means yes.
+    """
+    cells = cells_of(table, k)
+    levels = {cell: level_in(cell) for cell in dict.fromkeys(cells)}
+    known = {bool(level) for level in levels.values() if level is not None}
+    words = [cell for cell, level in levels.items() if level is None and cell not in MISSING]
+    levels |= {word: float(False in known if known else word == words[0]) for word in words}
+    if role == "state":
+        return [float(bool(levels[cell])) for cell in cells]
+    in_percent = has_percentages(table, k) or first_percentage(levels)
+    shares = {cell: (level or 0) / (100 if in_percent else 1) for cell, level in levels.items()}
+    shares = {cell: round(1 - share if role == "loss" else share, 12) for cell, share in shares.items()}
+    return [shares[cell] for cell in cells]
