@@ -145,3 +145,16 @@ test('after a reload, the code is still compared with the protocol of the exerci
   await until(page, isEdited, START_MS)
   await expect(compare).toContainText('Single tree')
 })
+
+test('a check does not cancel a run that is still starting @slow', async ({ page }) => {
+  test.setTimeout(300_000)
+  await page.goto('/#lesson.write-flooding')
+  const editor = page.getByTestId('editor')
+  await expect(editor).toContainText('Flooding on a network without cycles')
+  await live(page)
+  await editor.getByRole('button', { name: 'Run', exact: true }).click()
+  const check = page.getByRole('region', { name: 'Check' })
+  await check.getByRole('button', { name: 'Check' }).click()
+  await expect(check).toContainText('Broken promise', { timeout: START_MS })
+  await expect(page.getByRole('banner')).toContainText('your code')
+})

@@ -4,6 +4,7 @@ import { withoutExpectation } from '../../run/counterexample'
 import { run } from '../../run/run.svelte'
 import { session } from '../../run/session.svelte'
 import { sandbox } from '../../sandbox/sandbox.svelte'
+import { whenTrue } from '../../util/whenTrue.svelte'
 import { ApiError, asProblem, post } from '../../wire/api'
 import type { CheckProgress, CheckState, Problem } from '../../wire/messages.gen'
 import type { ChangedCode } from '../edit/changeLink'
@@ -33,7 +34,9 @@ class Checking {
     Object.assign(this, { code, busy: true, progress: null, result: null, problem: null })
     try {
       const exercise = await exerciseOf(code.origin)
-      if (!(await load(code)) || attempt !== this.attempts) return
+      // Loading the code now would cancel a run that is still starting.
+      if (trial.busy) await whenTrue(() => !trial.busy)
+      if (attempt !== this.attempts || !(await load(code)) || attempt !== this.attempts) return
       let state = await sandbox.request<CheckState>(CHECK, post({ exercise: exercise?.task, ...search }))
       while (attempt === this.attempts && !state.report) {
         this.progress = state.progress
