@@ -7,6 +7,7 @@ import {
   newRun,
   openCondition,
   openMesh,
+  openScenario,
   showView,
   speed,
   until,
@@ -97,4 +98,25 @@ test('traffic comes by itself, the share it reaches is shown, and falls when eve
   await page.getByRole('button', { name: 'Undo', exact: true }).click()
   await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session === id, before)
   await expect(conditions(page)).not.toContainText('traffic')
+})
+
+test('a small network lists its first events once, and all its nodes can subscribe @slow', async ({
+  page,
+}) => {
+  await page.goto('/')
+  await live(page)
+  await openScenario(page, {
+    version: 1,
+    topology: { kind: 'line', n: 2 },
+    protocol: { name: 'flooding' },
+    events: [0, 2].map((t) => ({ t, do: 'subscribe', node: '0', channel: t ? 'later' : 'first' })),
+    duration_s: 60,
+  })
+  await showView(page, 'Events')
+  const lines = page.getByTestId('log').getByRole('listitem')
+  await expect(lines.filter({ hasText: /subscribes.*later/ })).toHaveCount(1)
+  await expect(lines.filter({ hasText: /subscribes.*first/ })).toHaveCount(1)
+  await page.getByRole('button', { name: 'Act', exact: true }).click()
+  await expect(page.getByLabel('How many nodes')).toHaveValue('2')
+  await expect(page.getByRole('button', { name: 'Go', exact: true })).toBeEnabled()
 })

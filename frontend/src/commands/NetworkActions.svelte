@@ -17,12 +17,13 @@
 
   let { onclose }: { onclose: () => void } = $props()
 
-  let k = $state(8)
+  const most = $derived(Math.max(1, run.world.n))
+  let k = $derived(Math.min(8, most))
   let storming = $state(false)
   let hiding = $state(false)
   const layers = $derived(run.protocol?.layers ?? [])
   const walking = $derived(stopsOrStarts(run.scenario, run.state?.t ?? 0))
-  const valid = $derived(Number.isInteger(k) && k >= 1 && k <= Math.max(1, run.world.n))
+  const valid = $derived(Number.isInteger(k) && k >= 1 && k <= most)
 
   function showFlight(): void {
     session.pause()

@@ -417,7 +417,7 @@ export class Run {
       this.setEvents(this.events.toSpliced(index, known && same(known, event) ? 1 : 0, event))
     }
     previewEvent(this.model.state, event, this)
-    this.measures.addEvent(event)
+    this.measures.addEvent(event, by === 'scenario')
   }
 
   private receivePublication(message: Publication): void {

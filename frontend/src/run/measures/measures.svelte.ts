@@ -32,6 +32,8 @@ export class Measures {
   private publishedThen = new DeliveryRatio()
   private stopwatch = new Stopwatch()
   private newLines: LogLine[] = []
+  /** The restored log lists the scenario's events of this moment, which may still take effect afterwards. */
+  private restoredAt = -1
   private partsSince: (number | null)[] = []
   private lastSummary = 0
   private summaryStale = false
@@ -90,6 +92,7 @@ export class Measures {
     this.deliveryRatio.restart(message.publications)
     message.since.forEach((since, layer) => (curves.since[layer] = since))
     this.newLines = []
+    this.restoredAt = run.present
     this.lines = withLines([], [...message.log, ...commandLines(run.events, run.present, run)])
     this.replay()
   }
@@ -106,11 +109,12 @@ export class Measures {
     this.summaryStale = true
   }
 
-  addEvent(event: ScenarioEvent): void {
+  addEvent(event: ScenarioEvent, isScripted: boolean): void {
     this.stopwatch.cause(causeOf(event, this.run))
     this.latestEvent = event.t ?? 0
+    const isListed = isScripted && this.latestEvent === this.restoredAt
     // What was published has a line of its own, which says for how many.
-    if (event.do !== 'publish') {
+    if (event.do !== 'publish' && !isListed) {
       const node = this.run.indexOf(event.node ?? event.id ?? '')
       this.newLines.push({ kind: 'command', t: this.latestEvent, node, event })
     }
