@@ -121,7 +121,9 @@
       </p>
     {:else if result && isRefused}
       <p class="refused"><b>Not solved.</b> <Inline text={result.reason} /></p>
-    {:else if result?.state === 'open' && !shown}<p class="mute">So far: {result.text}. Not solved yet.</p>
+    {:else if result?.state === 'open' && !shown}<p class="mute">
+        So far: {result.text}. {run.state?.playing ? 'Not solved yet.' : 'The run is paused.'}
+      </p>
     {:else if shown}<p class="mute">This is one solution.</p>
     {/if}
   </div>
