@@ -143,12 +143,34 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
             )
         note = f'the column {first} was read as the ids; frame.rename_axis("id") takes them from the index'
         return loaded._replace(notes=(*loaded.notes, note))
+    if (
+        loaded.format in ("edgelist", "adjlist")
+        and "columns" not in given.options
+        and _lists_neighbours(frame, topology)
+    ):
+        allowed = (
+            "frame.reset_index() with --format adjlist for neighbours; or --columns source,target for links"
+        )
+        raise ScenarioError("DataFrame", text_of(index[0]), allowed, "ambiguous: the index may name nodes")
     is_guessed = not given.options["header"] and not {"columns", "format"} & given.options.keys()
     has_names = index.dtype.kind not in "iuf" and all(dtype.kind in "iuf" for dtype in frame.dtypes)
     if is_guessed and has_names and loaded.format not in MATRICES:
         allowed = "--columns x,y or --columns x,y,z for positions; or --columns source,target for links"
         raise ScenarioError("DataFrame", text_of(index[0]), allowed, "ambiguous: the index may name nodes")
     return loaded
+
+
+def _lists_neighbours(frame: Any, topology: Explicit) -> bool:
+    """Whether the rows may be the neighbours of the index: they have its names, or they list each other mutually."""
+    if _named_levels(frame) or columns_of(list(map(str, frame.columns))):
+        return False
+    rows = zip(_texts(frame.index), _cells(frame), strict=True)
+    pairs = {(node, text_of(as_whole(cell))) for node, row in rows for cell in row if cell is not None}
+    if any(a == b for a, b in pairs) or set(map(frozenset, pairs)) == set(map(frozenset, topology.links)):
+        return False
+    if frame.index.dtype.kind in "iuf":
+        return all((b, a) in pairs for a, b in pairs)
+    return not {a for a, _ in pairs}.isdisjoint(b for _, b in pairs)
 
 
 def _may_lack_ids(frame: Any) -> bool:

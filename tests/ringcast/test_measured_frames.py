@@ -2,6 +2,7 @@
 
 import re
 
+import networkx as nx
 import pandas as pd
 import pytest
 
@@ -137,3 +138,14 @@ def test_a_matrix_of_losses_is_asked_about():
     frame = pd.DataFrame([[0, 0, 100], [0, 0, 10], [100, 10, 0]], [*"abc"], [*"abc"])
     with pytest.raises(ringcast.ScenarioError, match="may be losses"):
         run(frame.rename_axis("loss"))
+
+
+@pytest.mark.parametrize(
+    "graph", [nx.cycle_graph("abcde"), nx.cycle_graph(range(1, 6)), nx.path_graph(4), nx.petersen_graph()]
+)
+def test_the_neighbours_of_the_index_are_not_linked_to_each_other(graph):
+    frame = pd.DataFrame.from_dict(nx.to_dict_of_lists(graph), orient="index")
+    for options in ({}, {"format": "adjlist"}):
+        with pytest.raises(ringcast.ScenarioError, match="reset_index"):
+            run(frame, **options)
+    assert nx.utils.edges_equal(run(frame.reset_index(), format="adjlist").graph().edges, graph.edges)

@@ -142,13 +142,24 @@ def listed_in(cell: str) -> list[str]:
     return [part for part in re.split(r"[\s,;|'\[\]{}]+", cell) if part]
 
 
+def lists_among(cells: Sequence[str], nodes: set[str]) -> dict[str, list[str]]:
+    """The ids in each cell that is a list: it has brackets, or the separator of a cell that lists one of the nodes."""
+    others = [cell for cell in cells if cell not in nodes]
+    found = {cell: listed_in(cell) for cell in others if cell.startswith(("[", "{"))}
+    for mark in ",;| ":
+        lists = {c: [*map(str.strip, c.split(mark))] for c in others if mark in c and c not in found}
+        if not all(map(nodes.isdisjoint, lists.values())):
+            found |= lists
+    return found
+
+
 def spelling_of(name: str) -> str:
-    """The same text for names that differ only in case, spaces, a final dot, invisible characters or encoded accents."""
+    """The same text for names that differ only in case, spaces, emphasis, a final dot, invisible marks or encoding."""
     if name[1:3] == "e+" and re.fullmatch(r"[1-9]e\+[01][0-9]", name):  # R writes 100000 as 1e+05
         return f"{float(name):.0f}"
     if not name.isascii():
         name = "".join(c for c in unicodedata.normalize("NFKC", name) if unicodedata.category(c) != "Cf")
-    return " ".join(name.casefold().split()).removesuffix(".") if len(name) > 2 else name
+    return " ".join(name.strip("*`").casefold().split()).removesuffix(".") if len(name) > 2 else name
 
 
 def are_alike(these: Sequence[str], those: Sequence[str]) -> bool:

@@ -465,3 +465,27 @@ def test_a_note_states_what_the_header_leaves_open(text, note):
 @pytest.mark.parametrize("text", ["a -> b, c\nb -> d\n", "a -> b, c\nb -> d, a\n"])
 def test_an_arrow_in_an_adjacency_list_is_no_node(text):
     assert sorted(ids(opened(text, format="adjlist"))) == [*"abcd"]
+
+
+@pytest.mark.parametrize("mark", [",", ", ", ";", " ", "|"])
+@pytest.mark.parametrize("names", ["abcde", "12345"])
+def test_a_list_of_leaves_is_divided_like_the_other_lists(mark, names):
+    a, b, c, d, e = names
+    text = f'node,neighbors\n{a},"{b}{mark}{c}"\n{b},"{d}{mark}{e}"\n'
+    assert links(opened(text, format="adjlist")) == f"{a}~{b} {a}~{c} {b}~{d} {b}~{e}"
+
+
+def test_lists_of_neighbours_keep_names_with_spaces_and_need_no_option():
+    assert links(opened('node,neighbours\na,"b,c"\nb,"a,c"\n')) == "a~b a~c b~c"
+    assert sorted(ids(opened('node,neighbors\ngw,"a, Lab 1"\na,"Lab 2, b"\nb,Lab 3\n'))) == [
+        "Lab 1",
+        "Lab 2",
+        "Lab 3",
+        "a",
+        "b",
+        "gw",
+    ]
+
+
+def test_a_bold_name_gets_a_note():
+    assert "look alike" in str(opened("| From | To |\n|--|--|\n| **gw** | a |\n| a | gw |\n").network.notes)

@@ -178,7 +178,6 @@ def test_notes_name_every_line_and_column_that_is_left_out():
         ("Sensor Gateway\nS1 G1\nS2 G1\nS3 G2\n", ("edgelist",)),
         ("送信元,宛先\nA,B\nB,C\n", ("edgelist",)),
         ("item,shop\nmilk,aldi\neggs,aldi\nbread,baker\n", ("edgelist",)),
-        ('node,neighbours\na,"b,c"\nb,"a,c"\n', ("edgelist",)),
         ("source,target\na,b\nb,c\nExported by Bob, 2024-03-01\n", ("edgelist",)),
         ("12 40\n55 71\n80 23\n", ("edgelist", "csv")),
         ("5 4\n1 2\n2 3\n3 4\n1 3\n", ("edgelist",)),

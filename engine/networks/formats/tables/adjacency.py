@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import is_name, listed_in
+from engine.networks.formats.cells import is_name, lists_among
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import DATA, Row, Table
@@ -17,12 +17,10 @@ _MARKS = ("", ":", "->")
 def lists_in(table: Table) -> list[Row]:
     """Each node with its neighbours; `a: b, c` is `a b c`. Below a header, a cell may list several neighbours."""
     start = int(table.columns.get("id") == 1 and table.titles[:1] == [""])  # after the index of pandas
-    rows, nodes = [], set(table.column(start))
+    rows, lists = [], lists_among(table.column(start + 1) if table.titles else [], set(table.column(start)))
     for row in table.rows:
         first, *others = row.cells[start:] or row.cells
-        if table.titles and len(others) == 1 and others[0] not in nodes:
-            parts = listed_in(others[0])
-            others = others if nodes.isdisjoint(parts) and not others[0].startswith(("[", "{")) else parts
+        others = lists.get(others[0], others) if len(others) == 1 else others
         cells = [c for c in (*re.split(r"(?::| ->)(?: |$)", first, maxsplit=1), *others) if c not in _MARKS]
         rows.append(Row(row.line, cells or [first]))
     return rows

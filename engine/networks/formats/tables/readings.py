@@ -153,6 +153,7 @@ def _by_unknown_header(table: Table) -> list[Reading]:
     if of_nodes := table.columns.get("id") == start == 0 and not table.has("target"):
         lists = [k for k in range(width) if has_neighbours(table, k)]
         is_plain = not notes_on_ends(table, ends.pairs)
+        found = found or [Reading("adjlist", Fit.POSSIBLE)] * (lists == [1] and _has_lists(ends))
         if lists == [*range(1, width)] and (found or (is_plain and lists[1:])):
             return [Reading("adjlist")]
         recur = ends.overlap or not table.is_key(0) or set() < ends.right <= set(table.column(0))
