@@ -17,13 +17,12 @@
 
   let { onclose }: { onclose: () => void } = $props()
 
-  const most = $derived(Math.max(1, run.world.n))
-  let k = $derived(Math.min(8, most))
+  let k = $state(Math.min(8, run.world.n || 8))
   let storming = $state(false)
   let hiding = $state(false)
   const layers = $derived(run.protocol?.layers ?? [])
   const walking = $derived(stopsOrStarts(run.scenario, run.state?.t ?? 0))
-  const valid = $derived(Number.isInteger(k) && k >= 1 && k <= most)
+  const valid = $derived(Number.isInteger(k) && k >= 1 && k <= Math.max(1, run.world.n))
 
   function showFlight(): void {
     session.pause()

@@ -35,7 +35,9 @@ class Checking {
     try {
       const exercise = await exerciseOf(code.origin)
       // Loading the code now would cancel a run that is still starting.
+      const starting = trial.code?.text
       if (trial.busy) await whenTrue(() => !trial.busy)
+      if (trial.code?.text !== starting) return // newer code has overtaken this check
       if (attempt !== this.attempts || !(await load(code)) || attempt !== this.attempts) return
       let state = await sandbox.request<CheckState>(CHECK, post({ exercise: exercise?.task, ...search }))
       while (attempt === this.attempts && !state.report) {
