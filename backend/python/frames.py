@@ -137,21 +137,12 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
     if loaded.format == "csv" and is_titled and _may_lack_ids(frame):
         first = builtin(frame.columns[0])
         allowed = f'frame.set_index({first!r}).rename_axis("id") for the column; or frame.rename_axis("id") for the index'
-        if not _is_default(index):
+        if not _is_default(index.sort_values()):
             raise ScenarioError(
                 "DataFrame", first, allowed, "ambiguous: the index or this column may hold the ids"
             )
         note = f'the column {first} was read as the ids; frame.rename_axis("id") takes them from the index'
         return loaded._replace(notes=(*loaded.notes, note))
-    if (
-        loaded.format in ("edgelist", "adjlist")
-        and "columns" not in given.options
-        and _lists_neighbours(frame, topology)
-    ):
-        allowed = (
-            "frame.reset_index() with --format adjlist for neighbours; or --columns source,target for links"
-        )
-        raise ScenarioError("DataFrame", text_of(index[0]), allowed, "ambiguous: the index may name nodes")
     is_guessed = not given.options["header"] and not {"columns", "format"} & given.options.keys()
     has_names = index.dtype.kind not in "iuf" and all(dtype.kind in "iuf" for dtype in frame.dtypes)
     if is_guessed and has_names and loaded.format not in MATRICES:
@@ -160,9 +151,13 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
     return loaded
 
 
-def _lists_neighbours(frame: Any, topology: Explicit) -> bool:
+def _lists_neighbours(frame: Any, topology: object) -> bool:
     """Whether the rows may be the neighbours of the index: they have its names, or they list each other mutually."""
-    if _named_levels(frame) or columns_of(list(map(str, frame.columns))):
+    if (
+        not isinstance(topology, Explicit)
+        or _named_levels(frame)
+        or columns_of(list(map(str, frame.columns)))
+    ):
         return False
     rows = zip(_texts(frame.index), _cells(frame), strict=True)
     pairs = {(node, text_of(as_whole(cell))) for node, row in rows for cell in row if cell is not None}
@@ -223,7 +218,17 @@ def _as_matrix(frame: Any, chosen: str | None) -> Any:
 
 
 def check_labels(frame: Any, loaded: Loaded, given: Input) -> None:
-    """Refuse a matrix that was read without the labels of its rows or columns. Raises: ScenarioError"""
+    """Refuse neighbours or a matrix that were read without the labels of the rows or columns. Raises: ScenarioError"""
+    is_chosen = "columns" in given.options or given.options.get("format") == "edgelist"
+    if (
+        loaded.format in ("edgelist", "adjlist")
+        and not is_chosen
+        and _lists_neighbours(frame, loaded.topology)
+    ):
+        allowed = "frame.reset_index() with --format adjlist for neighbours; or --format edgelist for links"
+        raise ScenarioError(
+            "DataFrame", _texts(frame.index)[0], allowed, "ambiguous: the index may name nodes"
+        )
     if loaded.format not in MATRICES or len(frame) != len(frame.columns):
         return
     if _as_matrix(frame, given.options.get("format")) is not None:

@@ -145,12 +145,18 @@ def listed_in(cell: str) -> list[str]:
 def lists_among(cells: Sequence[str], nodes: set[str]) -> dict[str, list[str]]:
     """The ids in each cell that is a list: it has brackets, or the separator of a cell that lists one of the nodes."""
     others = [cell for cell in cells if cell not in nodes]
-    found = {cell: listed_in(cell) for cell in others if cell.startswith(("[", "{"))}
-    for mark in ",;| ":
-        lists = {c: [*map(str.strip, c.split(mark))] for c in others if mark in c and c not in found}
+    found = {cell: listed_in(cell) for cell in others if cell[:1] + cell[-1:] in ("[]", "{}")}
+    for mark in (r"[,;|\t](?! ?[JS]r\b)", " "):
+        parts = {c: [part.strip(" '") for part in re.split(mark, c)] for c in others if c not in found}
+        # `Lab 2` is a name, even if 2 is a node.
+        lists = {
+            c: ids
+            for c, ids in parts.items()
+            if ids[1:] and (mark != " " or len({*map(str.isdigit, ids)}) == 1)
+        }
         if not all(map(nodes.isdisjoint, lists.values())):
             found |= lists
-    return found
+    return found | {cell: [cell[1:-1]] for cell in others if cell[:1] == "'" and cell[1:-1] in nodes}
 
 
 def spelling_of(name: str) -> str:

@@ -9,22 +9,9 @@ from typing import Any, NamedTuple, TypeVar, cast
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
-from engine.networks.formats.cells import (
-    FAILED,
-    MOMENT,
-    STATES,
-    from_cell,
-    listed_in,
-    number_in,
-    spelling_of,
-)
+from engine.networks.formats.cells import FAILED, MOMENT, STATES, from_cell, listed_in, number_in, spelling_of
 from engine.networks.formats.format import UnclearFormat
-from engine.networks.formats.titles import (
-    columns_of,
-    is_neighbour,
-    is_time,
-    may_be_measures,
-)
+from engine.networks.formats.titles import columns_of, is_neighbour, is_time, may_be_measures
 
 DATA = "{}"
 """The cell that stands for the attributes which NetworkX writes in braces."""

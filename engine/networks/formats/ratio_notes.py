@@ -26,15 +26,16 @@ from engine.networks.formats.titles import (
     is_delivery_ratio,
     is_loss,
     is_percent,
+    is_ratio_back,
     meaning_of,
     pairs_of,
     sender_first,
 )
 
 _FATES = {"pdr": "arrive", "loss": "are lost"}
-_LOSSES = re.compile(r"(?<!path[ _-])(?<![a-z])(packet|paket)?(loss(es)?|verlust|plr|error rate)(?![a-z])")
-_OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery)\b")
-_INBOUND = re.compile(r"(?i)(?<![a-z])(in|inbound|incoming|rx)(?![a-z]| ?%)")
+_LOSSES = re.compile(r"(?<![a-z])(packet|paket)?(loss(es)?|verlust|plr|error rate)(?![a-z])")
+_OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery|path|propagation|weights?|no)(?![a-z])")
+_INBOUND = re.compile(r"(?i)(?<![a-z])(in|inbound|incoming|rx)(?![a-z]|.?(%|percent|pct))")
 
 
 def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError | None:
@@ -50,7 +51,7 @@ def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError |
     if (values <= {0, 1} and not is_loss(corner)) or not (has_zero or max(values, default=0) in (1, 100)):
         return None
     allowed = "a table with the columns source, target and loss, if the entries are lost frames"
-    problem = "ambiguous: a matrix links the pairs whose entry is not 0, but these entries may be losses"
+    problem = "ambiguous: a matrix links the pairs whose entry is not 0, but its label says that the entries may be losses"
     return table.error(table.rows[0], allowed, problem)
 
 
@@ -80,6 +81,11 @@ def notes_on_measures(table: Table, used: Columns) -> list[str]:
             option = _option(used | {"source": used["target"], "target": used["source"]}, role, k)
             notes.append(
                 f"{title} applies from {source} to {target}; if {source} is the receiver, use {option}"
+            )
+    for k, title in free_titles(table, used).items() if not MEASURES.isdisjoint(used) else ():
+        if is_ratio_back(title) or not {"reverse", "backward", "downlink"}.isdisjoint(cells_of(table, k)):
+            notes.append(
+                f"{table.title(k)} was not applied; give the way back a row of its own, with the ends swapped"
             )
     return notes + _unused_measures(table, used)
 

@@ -3,19 +3,21 @@
 import re
 from collections.abc import Collection, Iterable
 
-from engine.networks.formats.cells import (
-    MISSING,
-)
+from engine.networks.formats.cells import MISSING
 from engine.networks.formats.parsed_table import Table, cells_of, level_in, once
 from engine.networks.formats.titles import (
+    columns_of,
     is_delivery_ratio,
     is_loss,
     is_percent,
+    is_ratio_back,
+    meaning_of,
+    word_and_unit,
 )
 
 _UNIT_AFTER_NAME = (  # `: ms`, ` rate (%)`, ` and end are given in hours`
-    r"[^\w\n%]*+(?:(?:are|is|given|measured|in|as|a|units?|rates?|ratios?|values?|times?|(?:and|of(?: the)?) \w+)\b"
-    r"[^\w\n%]*+)*+(?=(%|\w+))"
+    r"[^\w\n%]*+(?:(?:are|is|given|measured|in|as(?: a)?|units?|rates?|ratios?|values?|times?|(?:and|of(?: the)?) \w+)\b"
+    r"[^\w\n%]*+)*+(?=(%|\w++)(?!%| ?\d))"
 )
 
 
@@ -31,20 +33,36 @@ def stated_units(table: Table, k: int, units: Collection[str], quantity: str) ->
     """
     name = "[ _]".join(re.findall(r"[^\W_]+", table.title(k).lower())) or quantity
     own, general = (
-        {*re.findall(rf"\b(?:{names})\b{_UNIT_AFTER_NAME}", caption_of(table))}.intersection(units)
+        {
+            *re.findall(
+                rf"\b(?:{names})\b(?:[, ]++(?:start|end|duration)\b)*+{_UNIT_AFTER_NAME}", caption_of(table)
+            )
+        }.intersection(units)
         for names in (f"{name}(?:e?s)?", f"{quantity}|all values")
     )
-    columns = (set(table.column(j)) for j, title in enumerate(table.titles[:40]) if "unit" in title.lower())
+    columns = (set(table.column(j)) for j in range(len(table.titles[:40])) if _has_unit_of(table, j, k))
     return own or general.union(*(cells for cells in columns if len(cells) == 1)).intersection(units)
+
+
+def _has_unit_of(table: Table, j: int, k: int) -> bool:
+    """Whether column j holds units, unless its name or its place after another quantity excludes column k."""
+    rest, count = re.subn("units?", "", word_and_unit(table.title(j))[0])
+    owner = rest or (word_and_unit(table.title(j - 1))[0] if count and j and table.is_numeric(j - 1) else "")
+    is_general = not owner or bool(columns_of([owner])) or meaning_of(owner) in ("time", "duration")
+    return bool(count) and (is_general or owner in word_and_unit(table.title(k))[0])
 
 
 @once
 def has_percentages(table: Table, k: int) -> bool:
     """Whether the name of the column, the caption or a column `unit` says that the values are percentages."""
     title = table.title(k)
-    if is_percent(title) or not (is_loss(title) or is_delivery_ratio(title) or k in table.columns.values()):
+    is_ratio = is_delivery_ratio(title) or is_ratio_back(title)
+    if is_percent(title) or not (is_loss(title) or is_ratio or k in table.columns.values()):
         return is_percent(title)
-    quantity = "loss|losses|error rate" if is_loss(title) else "delivery|reception"
+    ratios = (j for j, other in enumerate(table.titles[:40]) if j == k or is_delivery_ratio(other))
+    if is_ratio and not any(first_percentage(table.column(j)) for j in ratios):
+        return False  # people call 0.9 a percentage too, and no network delivers less than 2 % on every link
+    quantity = "loss|losses|error rate" if is_loss(title) else "delivery|reception|pdr|prr"
     return bool(stated_units(table, k, ("%", "percent", "percentage", "percentages", "prozent"), quantity))
 
 

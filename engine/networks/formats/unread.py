@@ -30,6 +30,9 @@ _STARTS = {
     "a block of Markdown (remove the lines with ```)": r"\s*+```",
     "a PlantUML diagram": _COMMENTS + r"@start(?:uml|dot)",
     "a DIMACS file": r"(?m)(?>(?:\s*+c(?:[ \t][^\n]*+)?$)*)\s*+p[ \t]++[a-z]++[ \t]++\d++[ \t]++\d++[ \t]*+$",
+    "a table of WKT points (export x and y as columns)": (
+        r"(?i)\w++[,;\t]\w++\n(?:[^,;\t\n]*+[,;\t])?\"?POINT ?\([^)]*+\)(?![^\n]*POINT)"
+    ),
     "a LEDA graph": _COMMENTS + r"LEDA\.GRAPH",
     "a Tulip file (TLP)": r"\s*+\(tlp\b",
     "a TSPLIB file": r"(?>(?:[A-Z_]++ ?:[^\n]*+\n)+)\s*+(?:NODE_COORD|EDGE_WEIGHT)_SECTION",

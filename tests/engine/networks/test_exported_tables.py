@@ -456,6 +456,9 @@ def test_a_column_of_unreadable_ratios_gets_a_note():
             "if node is the receiver, use --columns=target,source,pdr",
         ),
         ("src,dst\n0x0001,0x0002\n0x0002,0xffff\n", "not as missing values or lists: 0xffff"),
+        ("X,Y,name\n11.576,48.137,Munich\n13.405,52.52,Berlin\n", "if they are degrees"),
+        ("time,src,dst,pdr,pdr_reverse\n0,a,b,0.9,0.1\n60,a,b,0.7,0.3\n", "pdr_reverse was not applied"),
+        ("src,dst,direction,pdr\na,b,forward,0.9\na,b,reverse,0.1\n", "direction was not applied"),
     ],
 )
 def test_a_note_states_what_the_header_leaves_open(text, note):
@@ -489,3 +492,46 @@ def test_lists_of_neighbours_keep_names_with_spaces_and_need_no_option():
 
 def test_a_bold_name_gets_a_note():
     assert "look alike" in str(opened("| From | To |\n|--|--|\n| **gw** | a |\n| a | gw |\n").network.notes)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "src,dst,pdr,battery,battery_unit\na,b,0.9,80,%\n",
+        "src,dst,loss,battery,unit\na,b,0.1,80,%\n",
+        "# pdr: percentage of packets received (0..1)\nsrc,dst,pdr\na,b,0.9\n",
+        "%% loss %%\nsrc,dst,loss\na,b,0.1\n",
+    ],
+)
+def test_a_percent_sign_with_another_meaning_leaves_the_ratios(text):
+    assert ratios(opened(text))["a", "b"] == 0.9
+
+
+def test_a_caption_gives_both_directions_their_scale():
+    assert ratios(opened("# pdr in %\nsrc,dst,pdr,pdr_ba\na,b,90,1\n"))["b", "a"] == 0.01
+
+
+@pytest.mark.parametrize(
+    ("rows", "nodes"),
+    [
+        ('gw,"a,b"\na,"Lee, Jr."', {"gw", "a", "b", "Lee, Jr."}),
+        ("a,[fe80::1]:80", {"a", "[fe80::1]:80"}),
+        ("1,Lab 2\n2,Main Hall", {"1", "2", "Lab 2", "Main Hall"}),
+        ("a,\"'b', 'c'\"\nb,\"a,c;d\"\nc,'a'", {*"abcd"}),
+    ],
+)
+def test_names_in_lists_of_neighbours_stay_whole(rows, nodes):
+    assert set(ids(opened(f"node,neighbors\n{rows}\n", format="adjlist"))) == nodes
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [
+        ('WKT,name\n"POINT (11.5 48.1)",a\n', "WKT points"),
+        ("id,geometry\r\n1,POINT (3 4)\r\n", "WKT points"),
+        ("node,parent\n1,0\n2,1\n3,1\n", "parent may list the links"),
+    ],
+)
+def test_a_refusal_names_what_the_table_seems_to_be(text, problem):
+    with pytest.raises(ScenarioError, match=problem):
+        opened(text)

@@ -426,6 +426,10 @@ def test_a_k7_file_that_lists_only_changes_gets_advice_that_works(header):
         ("times in min", "duration", 120, 420),
         ("start and end in minutes", "end", 120, 300),
         ("duration 10 min", "duration", 2, 7),
+        ("sampled 10 times a minute", "end", 2, 5),
+        ("start: day 1", "end", 2, 5),
+        ("start, end in min", "end", 120, 300),
+        ("start, duration in min", "duration", 120, 420),
     ],
 )
 def test_a_caption_gives_a_unit_to_the_column_that_it_names(caption, last, start, end):

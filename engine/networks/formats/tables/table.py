@@ -69,8 +69,8 @@ def _take_header(table: Table, header: Row, is_chosen: bool) -> list[Row]:
     table.header, table.titles = header.line, header_in(Row(0, joined(levels)), table.rows, table.divider)
     table.columns, repeats = columns_of(table.titles), [row.cells for row in levels] * is_worded
     above = (a for a, b in pairwise(table.rows) if b.cells in repeats and not any(a.cells[1:]))
-    first = {row.cells[0][:3] for row in table.above}  # `Run 2` is no node if `Run 1` is a caption
-    captions = {row.line for row in above if row.cells[0][:3] in first}
+    first = {re.sub(r"\d", "", row.cells[0]) for row in table.above}  # after `Run 1`, `Run 2` is no node
+    captions = {row.line for row in above if re.sub(r"\d", "", row.cells[0]) in first}
     repeated = {row.line: row for row in table.rows if row.cells in repeats or row.line in captions}
     table.note(f"repeated headers{' and captions' * bool(captions)} left out", [*repeated.values()])
     table.rows = [row for row in table.rows if row.line not in repeated]
