@@ -50,11 +50,17 @@ STATES = FLAGS | {
 }
 """Words that say whether a link exists, in lower case, with their values."""
 
+FAILURE = re.compile(r"fail(ed|ure)?|time[ d]*out|unreachable|lost|no (reply|response|link)")
+"""What a log says about a probe that did not arrive, in lower case."""
+
 MISSING = ("", "na", "nan", "null", "none", *NO_VALUE)
 """What stands for a missing number, in lower case."""
 
 MOMENT = re.compile(r"\d{4}-\d\d-\d\d(?:[T ].*)?|\d\d?([./])\d\d?\1\d{4}(?: .*)?|\d\d?:\d\d:\d\d(?:[.,]\d+)?")
 """A date or a time of day."""
+
+SEPARATOR = re.compile(r"[,;](?! ?[JS]r\b)")
+"""What divides the ids in a list. `Lee, Jr.` is a name."""
 
 METRES = {"m": 1.0, "km": 1000.0, "cm": 0.01, "mm": 0.001, "ft": 0.3048, "feet": 0.3048}
 
@@ -146,7 +152,7 @@ def lists_among(cells: Sequence[str], nodes: set[str]) -> dict[str, list[str]]:
     """The ids in each cell that is a list: it has brackets, or the separator of a cell that lists one of the nodes."""
     others = [cell for cell in cells if cell not in nodes]
     found = {cell: listed_in(cell) for cell in others if cell[:1] + cell[-1:] in ("[]", "{}")}
-    for mark in (r"[,;|\t](?! ?[JS]r\b)", " "):
+    for mark in (rf"{SEPARATOR.pattern}|[|\t]", " "):
         parts = {c: [part.strip(" '") for part in re.split(mark, c)] for c in others if c not in found}
         # `Lab 2` is a name, even if 2 is a node.
         lists = {

@@ -8,7 +8,7 @@ nodes are neighbours. A reading that uses the column is then a rival.
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from engine.networks.formats.cells import FLAGS, MISSING, STATES, listed_in
+from engine.networks.formats.cells import FAILURE, FLAGS, MISSING, STATES, listed_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import (
@@ -200,6 +200,7 @@ def _switches(table: Table, pairs: Pairs, others: dict[int, str]) -> Iterator[tu
                 roles.insert(0, "pdr")  # each row may be a packet
         elif (
             (None not in levels and has_zero)
+            or (meaning in ("", "state") and any(map(FAILURE.fullmatch, values[k])))
             or ("inf" in values[k] and table.title(k).lower() in ("etx", "cost", "metric"))
             or (meaning == "state" and (is_binary or is_word))
             or (is_binary and repeats and all(cells[i] != cells[j] for i, j in repeats))

@@ -9,7 +9,16 @@ from typing import Any, NamedTuple, TypeVar, cast
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
-from engine.networks.formats.cells import FAILED, MOMENT, STATES, from_cell, listed_in, number_in, spelling_of
+from engine.networks.formats.cells import (
+    FAILED,
+    MOMENT,
+    SEPARATOR,
+    STATES,
+    from_cell,
+    listed_in,
+    number_in,
+    spelling_of,
+)
 from engine.networks.formats.format import UnclearFormat
 from engine.networks.formats.titles import columns_of, is_neighbour, is_time, may_be_measures
 
@@ -221,8 +230,14 @@ def notes_on_ends(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
         if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")
     }
     odd |= {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
-    listed = ", ".join(sorted(odd))[:100]
-    return [f"read as nodes, not as missing values or lists: {listed}"] if odd else []
+    if not any(map(SEPARATOR.search, left)):
+        odd |= {cell for cell in right if SEPARATOR.search(cell) and number_in(cell) is None}
+    remarks = {node for node in nodes if re.search(r"\s(#|//)\D", node)}
+    kinds = {
+        "read as nodes, not as missing values or lists": odd,
+        "ids that include what may be a comment": remarks,
+    }
+    return [f"{kind}: {', '.join(sorted(cells))[:100]}" for kind, cells in kinds.items() if cells]
 
 
 def filled_down(table: Table, k: int) -> Table:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection, Iterable
 
-from engine.networks.formats.cells import MISSING
+from engine.networks.formats.cells import FAILURE, MISSING
 from engine.networks.formats.parsed_table import Table, cells_of, level_in, once
 from engine.networks.formats.titles import (
     columns_of,
@@ -77,7 +77,9 @@ def shares_in(table: Table, role: str, k: int) -> list[float]:
     An unknown word means the opposite of the known values. If no value is known, the first word means yes.
     """
     cells = cells_of(table, k)
-    levels = {cell: level_in(cell) for cell in dict.fromkeys(cells)}
+    levels = {
+        c: 0.0 if role == "state" and FAILURE.fullmatch(c) else level_in(c) for c in dict.fromkeys(cells)
+    }
     known = {bool(level) for level in levels.values() if level is not None}
     words = [cell for cell, level in levels.items() if level is None and cell not in MISSING]
     levels |= {word: float(False in known if known else word == words[0]) for word in words}

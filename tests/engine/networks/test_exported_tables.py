@@ -456,6 +456,8 @@ def test_a_column_of_unreadable_ratios_gets_a_note():
             "if node is the receiver, use --columns=target,source,pdr",
         ),
         ("src,dst\n0x0001,0x0002\n0x0002,0xffff\n", "not as missing values or lists: 0xffff"),
+        ('From,To\ngw,a\ngw,"b, c"\n', "or lists: b, c"),
+        ("source,target\n1,2\n2,3 # wall\n3,4\n", "may be a comment: 3 # wall"),
         ("X,Y,name\n11.576,48.137,Munich\n13.405,52.52,Berlin\n", "if they are degrees"),
         ("time,src,dst,pdr,pdr_reverse\n0,a,b,0.9,0.1\n60,a,b,0.7,0.3\n", "pdr_reverse was not applied"),
         ("src,dst,direction,pdr\na,b,forward,0.9\na,b,reverse,0.1\n", "direction was not applied"),
@@ -535,3 +537,12 @@ def test_names_in_lists_of_neighbours_stay_whole(rows, nodes):
 def test_a_refusal_names_what_the_table_seems_to_be(text, problem):
     with pytest.raises(ScenarioError, match=problem):
         opened(text)
+
+
+@pytest.mark.parametrize("good", ["OK", "success", "reply"])
+@pytest.mark.parametrize("bad", ["FAIL", "failed", "timed out", "unreachable"])
+def test_failed_probes_are_not_silently_links(good, bad):
+    text = f"src,dst,result\na,c,{bad}\na,b,{good}\nb,c,{good}\nc,d,timeout\n"
+    with pytest.raises(ScenarioError, match="source,target,state for 4 nodes and 2 links"):
+        opened(text)
+    assert links(opened(text, columns=("source", "target", "state"))) == "a~b b~c"
