@@ -24,6 +24,7 @@ from engine.networks.formats.ratios import (
 from engine.networks.formats.scales import caption_of, first_percentage, has_percentages, shares_in
 from engine.networks.formats.titles import (
     is_delivery_ratio,
+    is_inbound,
     is_loss,
     is_percent,
     is_ratio_back,
@@ -35,7 +36,6 @@ from engine.networks.formats.titles import (
 _FATES = {"pdr": "arrive", "loss": "are lost"}
 _LOSSES = re.compile(r"(?<![a-z])(packet|paket)?(loss(es)?|verlust|plr|error rate)(?![a-z])")
 _OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery|path|propagation|weights?|no)(?![a-z])")
-_INBOUND = re.compile(r"(?i)(?<![a-z])(in|inbound|incoming|rx)(?![a-z]|.?(%|percent|pct))")
 
 
 def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError | None:
@@ -77,7 +77,7 @@ def notes_on_measures(table: Table, used: Columns) -> list[str]:
         title, source, target = map(table.title, (k, used["source"], used["target"]))
         if not is_percent(title) and (scale := _scale_of(table, role, k)):
             notes.append(f"{title} was read {scale}")
-        if _INBOUND.search(title) and role != "back" and is_unsure:
+        if is_inbound(title) and role != "back" and is_unsure:
             option = _option(used | {"source": used["target"], "target": used["source"]}, role, k)
             notes.append(
                 f"{title} applies from {source} to {target}; if {source} is the receiver, use {option}"

@@ -15,6 +15,7 @@ from engine.networks.formats.scales import has_percentages, shares_in
 from engine.networks.formats.titles import (
     is_count_of,
     is_delivery_ratio,
+    is_inbound,
     is_loss,
     is_ratio_back,
     may_be_ratio,
@@ -82,6 +83,7 @@ def measures_in(table: Table, used: Columns) -> list[Columns]:
     if not any(0 < level < 1 for k in likely for level in levels_in(table, k)):
         return ways or [{}]
     ways += [{"pdr": k} for k in titles if k in likely or has_shares(table, k)]
+    likely.sort(key=lambda k: is_inbound(titles[k]))
     ways += [{"pdr": likely[0], "back": likely[1]}] if len(likely) == 2 and not _is_timed(used) else []
     return [{}, *ways] if ways[1:] or 0 in levels_in(table, likely[0]) else ways
 

@@ -108,6 +108,7 @@ _MEANINGS = {
 }
 _SENDERS = {"src", "source", "tx", "from", "send", "sender", "transmitter", "origin", "quelle"}
 _RECEIVERS = {"dst", "dest", "destination", "target", "rx", "to", "recv", "receiver", "listener", "empfänger"}
+_INBOUND = re.compile(r"(?i)(?<![a-z])(in|inbound|incoming|rx)(?![a-z]|.?(%|percent|pct))")
 _BRACKETS = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
 
 
@@ -228,6 +229,11 @@ def is_ratio_back(title: str) -> bool:
         may_be_ratio(title)
         and re.search(r"^(back|rev)|(b(to|2)?a|2(to)?1|back|backward|rev|reverse)$", word) is not None
     )
+
+
+def is_inbound(title: str) -> bool:
+    """Whether the name, such as `pdr_in`, says that a value is about the frames which a node receives."""
+    return _INBOUND.search(title[:100]) is not None
 
 
 def is_count_of(what: str, title: str) -> bool:

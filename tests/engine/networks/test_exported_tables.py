@@ -532,6 +532,7 @@ def test_names_in_lists_of_neighbours_stay_whole(rows, nodes):
         ('WKT,name\n"POINT (11.5 48.1)",a\n', "WKT points"),
         ("id,geometry\r\n1,POINT (3 4)\r\n", "WKT points"),
         ("node,parent\n1,0\n2,1\n3,1\n", "parent may list the links"),
+        ("node,neighbor,pdr_in,pdr_out\na,b,0.9,0.2\nb,c,0.8,0.3\n", "a – b delivers 20 % and back 90 %"),
     ],
 )
 def test_a_refusal_names_what_the_table_seems_to_be(text, problem):
