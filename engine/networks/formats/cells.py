@@ -50,7 +50,7 @@ STATES = FLAGS | {
 }
 """Words that say whether a link exists, in lower case, with their values."""
 
-FAILURE = re.compile(r"fail(ed|ure)?|time[ d]*out|unreachable|lost|no (reply|response|link)")
+FAILURE = re.compile(r"fail(ed|ure)?|.*(time[ d]{0,2}out|unreachable)\.?|lost|no (reply|response|link)")
 """What a log says about a probe that did not arrive, in lower case."""
 
 MISSING = ("", "na", "nan", "null", "none", *NO_VALUE)
@@ -152,14 +152,13 @@ def lists_among(cells: Sequence[str], nodes: set[str]) -> dict[str, list[str]]:
     """The ids in each cell that is a list: it has brackets, or the separator of a cell that lists one of the nodes."""
     others = [cell for cell in cells if cell not in nodes]
     found = {cell: listed_in(cell) for cell in others if cell[:1] + cell[-1:] in ("[]", "{}")}
-    for mark in (rf"{SEPARATOR.pattern}|[|\t]", " "):
+    for mark in (rf"{SEPARATOR.pattern}|[|\t]", ";", " "):
         parts = {c: [part.strip(" '") for part in re.split(mark, c)] for c in others if c not in found}
-        # `Lab 2` is a name, even if 2 is a node.
-        lists = {
-            c: ids
-            for c, ids in parts.items()
-            if ids[1:] and (mark != " " or len({*map(str.isdigit, ids)}) == 1)
-        }
+        lists = {cell: ids for cell, ids in parts.items() if ids[1:]}
+        if mark == " ":  # `Lab 2` is a name, even if 2 is a node
+            lists = {
+                c: ids for c, ids in lists.items() if ids[0] in nodes or len({*map(str.isdigit, ids)}) == 1
+            }
         if not all(map(nodes.isdisjoint, lists.values())):
             found |= lists
     return found | {cell: [cell[1:-1]] for cell in others if cell[:1] == "'" and cell[1:-1] in nodes}

@@ -81,7 +81,7 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
     is_marked = unit in ANGLES or any("°" in row[x] for row in rows)
     # All nodes within a hand's breadth, yet metres from the origin: that is a site on a map.
     if not is_marked and not (0 < extent < 0.5 and max(far_x, far_y) > max(1.0, 20 * extent)):
-        decimals = 2 if 3 * extent < max(far_x, far_y) else 4  # towns lie far from the origin
+        decimals = 3 if 0 < 3 * extent < max(far_x, far_y) else 4  # towns lie far from the origin
         is_fine = any(re.search(rf"[.,]\d{{{decimals}}}", row[x]) for row in rows)
         if is_titled and max(far_x, far_y) > 1 and (is_fine or 0 < 20 * extent < max(far_x, far_y)):
             notes.append("x and y were read as metres; call them longitude and latitude if they are degrees")

@@ -35,7 +35,7 @@ from engine.networks.formats.titles import (
 
 _FATES = {"pdr": "arrive", "loss": "are lost"}
 _LOSSES = re.compile(r"(?<![a-z])(packet|paket)?(loss(es)?|verlust|plr|error rate)(?![a-z])")
-_OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery|path|propagation|weights?|no)(?![a-z])")
+_OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery|path|propagation|weights?)(?![a-z])")
 
 
 def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError | None:
@@ -43,7 +43,9 @@ def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError |
     top, size = table.titles or table.rows[0].cells, len(entries)
     corner = top[0][:100] if len(top) > size < len(table.rows) + bool(table.titles) else ""
     label = f"{corner} {table.sheet} {caption_of(table)}".lower()
-    if not (is_loss(corner) or _LOSSES.search(label)) or _OTHER_MEASURES.search(label):
+    if not (
+        is_loss(corner) or _LOSSES.search(re.sub(r"\bno (packet )?loss", "", label))
+    ) or _OTHER_MEASURES.search(label):
         return None
     values = {n for i, row in enumerate(entries) for j, n in enumerate(row) if i != j}
     rows = enumerate(row.cells[-size:] for row in table.rows[-size:])
@@ -83,7 +85,7 @@ def notes_on_measures(table: Table, used: Columns) -> list[str]:
                 f"{title} applies from {source} to {target}; if {source} is the receiver, use {option}"
             )
     for k, title in free_titles(table, used).items() if not MEASURES.isdisjoint(used) else ():
-        if is_ratio_back(title) or not {"reverse", "backward", "downlink"}.isdisjoint(cells_of(table, k)):
+        if is_ratio_back(title) or not {"reverse", "backward"}.isdisjoint(cells_of(table, k)):
             notes.append(
                 f"{table.title(k)} was not applied; give the way back a row of its own, with the ends swapped"
             )

@@ -17,7 +17,7 @@ from engine.networks.formats.titles import (
 
 _UNIT_AFTER_NAME = (  # `: ms`, ` rate (%)`, ` and end are given in hours`
     r"[^\w\n%]*+(?:(?:are|is|given|measured|in|as(?: a)?|units?|rates?|ratios?|values?|times?|(?:and|of(?: the)?) \w+)\b"
-    r"[^\w\n%]*+)*+(?=(%|\w++)(?!%| ?\d))"
+    r"[^\w\n%]*+)*+(?=(%(?!%)|\w++(?! ?\d)))"
 )
 
 
@@ -46,7 +46,7 @@ def stated_units(table: Table, k: int, units: Collection[str], quantity: str) ->
 
 def _has_unit_of(table: Table, j: int, k: int) -> bool:
     """Whether column j holds units, unless its name or its place after another quantity excludes column k."""
-    rest, count = re.subn("units?", "", word_and_unit(table.title(j))[0])
+    rest, count = re.subn("units?(ofmeasure(ment)?)?", "", word_and_unit(table.title(j))[0])
     owner = rest or (word_and_unit(table.title(j - 1))[0] if count and j and table.is_numeric(j - 1) else "")
     is_general = not owner or bool(columns_of([owner])) or meaning_of(owner) in ("time", "duration")
     return bool(count) and (is_general or owner in word_and_unit(table.title(k))[0])
@@ -60,8 +60,8 @@ def has_percentages(table: Table, k: int) -> bool:
     if is_percent(title) or not (is_loss(title) or is_ratio or k in table.columns.values()):
         return is_percent(title)
     ratios = (j for j, other in enumerate(table.titles[:40]) if j == k or is_delivery_ratio(other))
-    if is_ratio and not any(first_percentage(table.column(j)) for j in ratios):
-        return False  # people call 0.9 a percentage too, and no network delivers less than 2 % on every link
+    if is_ratio and table.above and all((level_in(c) or 0) <= 1 for j in ratios for c in table.column(j)):
+        return False  # captions call 0.9 a percentage too, and no network delivers at most 1 % on every link
     quantity = "loss|losses|error rate" if is_loss(title) else "delivery|reception|pdr|prr"
     return bool(stated_units(table, k, ("%", "percent", "percentage", "percentages", "prozent"), quantity))
 
@@ -75,16 +75,15 @@ def shares_in(table: Table, role: str, k: int) -> list[float]:
     """The share of frames that arrive in each row, according to a column with the role `state`, `loss` or `pdr`.
 
     An unknown word means the opposite of the known values. If no value is known, the first word means yes.
+    A state such as `timeout` always means no.
     """
     cells = cells_of(table, k)
-    levels = {
-        c: 0.0 if role == "state" and FAILURE.fullmatch(c) else level_in(c) for c in dict.fromkeys(cells)
-    }
+    levels = {c: level_in(c) for c in dict.fromkeys(cells) if role != "state" or not FAILURE.fullmatch(c)}
     known = {bool(level) for level in levels.values() if level is not None}
     words = [cell for cell, level in levels.items() if level is None and cell not in MISSING]
     levels |= {word: float(False in known if known else word == words[0]) for word in words}
     if role == "state":
-        return [float(bool(levels[cell])) for cell in cells]
+        return [float(bool(levels.get(cell))) for cell in cells]
     in_percent = has_percentages(table, k) or first_percentage(levels)
     shares = {cell: (level or 0) / (100 if in_percent else 1) for cell, level in levels.items()}
     shares = {cell: round(1 - share if role == "loss" else share, 12) for cell, share in shares.items()}

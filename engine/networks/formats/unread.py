@@ -31,7 +31,7 @@ _STARTS = {
     "a PlantUML diagram": _COMMENTS + r"@start(?:uml|dot)",
     "a DIMACS file": r"(?m)(?>(?:\s*+c(?:[ \t][^\n]*+)?$)*)\s*+p[ \t]++[a-z]++[ \t]++\d++[ \t]++\d++[ \t]*+$",
     "a table of WKT points (export x and y as columns)": (
-        r"(?i)\w++[,;\t]\w++\n(?:[^,;\t\n]*+[,;\t])?\"?POINT ?\([^)]*+\)(?![^\n]*POINT)"
+        r"(?i)\w++[,;\t]\w++\n(?:[^,;\t\n]*+[,;\t])?\"?POINT ?\([-\d.]++ [-\d. ]++\)(?![^\n]*POINT)"
     ),
     "a LEDA graph": _COMMENTS + r"LEDA\.GRAPH",
     "a Tulip file (TLP)": r"\s*+\(tlp\b",

@@ -385,7 +385,9 @@ def test_ratios_of_one_time_are_averaged_in_any_order():
     assert timeline(start + "".join(rows)) == timeline(start + "60,a,b,0.5\n")
 
 
-@pytest.mark.parametrize("label", ["Packet loss (%)", "PER", "Loss between the motes,,,\n"])
+@pytest.mark.parametrize(
+    "label", ["Packet loss (%)", "PER", "# loss (0 = no loss)\n", "Loss between the motes,,,\n"]
+)
 @pytest.mark.parametrize(("best", "worst"), [("0", "100"), ("0%", "50%"), ("5", "100")])
 def test_a_matrix_of_losses_is_not_read_as_its_inverse(label, best, worst):
     with pytest.raises(ScenarioError, match="may be losses"):
@@ -427,6 +429,7 @@ def test_a_matrix_that_only_mentions_losses_needs_no_option(text):
     ("caption", "unit", "ratio"),
     [
         ("# loss in %", "", 0.995),
+        ("# loss in % 0-100", "", 0.995),
         ("# Losses are given in percent", "", 0.995),
         ("Packet loss rate (%),,,", "", 0.995),
         ("", "%", 0.995),
@@ -517,6 +520,9 @@ def test_a_caption_gives_both_directions_their_scale():
     ("rows", "nodes"),
     [
         ('gw,"a,b"\na,"Lee, Jr."', {"gw", "a", "b", "Lee, Jr."}),
+        ("gw,1 2\n1,gw 2", {"gw", "1", "2"}),
+        ("gw,Point (A)", {"gw", "Point (A)"}),
+        ('"Lee, A","Roe, B;Poe, C"\n"Roe, B","Lee, A"', {"Lee, A", "Roe, B", "Poe, C"}),
         ("a,[fe80::1]:80", {"a", "[fe80::1]:80"}),
         ("1,Lab 2\n2,Main Hall", {"1", "2", "Lab 2", "Main Hall"}),
         ("a,\"'b', 'c'\"\nb,\"a,c;d\"\nc,'a'", {*"abcd"}),
@@ -531,7 +537,7 @@ def test_names_in_lists_of_neighbours_stay_whole(rows, nodes):
     [
         ('WKT,name\n"POINT (11.5 48.1)",a\n', "WKT points"),
         ("id,geometry\r\n1,POINT (3 4)\r\n", "WKT points"),
-        ("node,parent\n1,0\n2,1\n3,1\n", "parent may list the links"),
+        ("node,parent\n1,0\n2,1\n3,1\n", "parent may name neighbours"),
         ("node,neighbor,pdr_in,pdr_out\na,b,0.9,0.2\nb,c,0.8,0.3\n", "a – b delivers 20 % and back 90 %"),
     ],
 )
@@ -541,9 +547,9 @@ def test_a_refusal_names_what_the_table_seems_to_be(text, problem):
 
 
 @pytest.mark.parametrize("good", ["OK", "success", "reply"])
-@pytest.mark.parametrize("bad", ["FAIL", "failed", "timed out", "unreachable"])
+@pytest.mark.parametrize("bad", ["FAIL", "failed", "Request timed out.", "unreachable"])
 def test_failed_probes_are_not_silently_links(good, bad):
-    text = f"src,dst,result\na,c,{bad}\na,b,{good}\nb,c,{good}\nc,d,timeout\n"
+    text = f"src,dst,result\na,c,{bad}\na,b,{good}\nb,c,{good}\nc,d,timeout\nb,d,error\n"
     with pytest.raises(ScenarioError, match="source,target,state for 4 nodes and 2 links"):
         opened(text)
     assert links(opened(text, columns=("source", "target", "state"))) == "a~b b~c"

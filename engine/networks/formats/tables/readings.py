@@ -153,7 +153,7 @@ def _by_unknown_header(table: Table) -> list[Reading]:
     if of_nodes := table.columns.get("id") == start == 0 and not table.has("target"):
         lists = [k for k in range(width) if has_neighbours(table, k)]
         is_plain = not notes_on_ends(table, ends.pairs)
-        has_lists = width == 2 and table.title(1).lower().endswith("s") and _has_lists(ends)
+        has_lists = width == 2 and table.title(1).lower().endswith(("s", "list")) and _has_lists(ends)
         if lists == [*range(1, width)] and (found or has_lists or (is_plain and lists[1:])):
             return [Reading("adjlist")]
         recur = ends.overlap or not table.is_key(0) or set() < ends.right <= set(table.column(0))
@@ -171,7 +171,7 @@ def _by_unknown_header(table: Table) -> list[Reading]:
     else:
         is_list = of_nodes and not ends.overlap and not any(map(table.is_numeric, range(1, width)))
         problem = "a table of nodes without links or positions" if is_list else "unknown column names"
-        problem = f"ambiguous: {table.title(1)} may list the links" if of_nodes and 1 in lists else problem
+        problem = f"ambiguous: {table.title(1)} may name neighbours" if of_nodes and 1 in lists else problem
         allowed = f"{NAMES} or id, latitude, longitude; or other --columns"
         found += _offers(ends, table.error(None, allowed, problem))
     numeric = list(filter(table.is_numeric, range(width)))
