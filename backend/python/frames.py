@@ -152,7 +152,7 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
 
 
 def _lists_neighbours(frame: Any, topology: object) -> bool:
-    """Whether the rows may be the neighbours of the index: they have its names, or they list each other mutually."""
+    """Whether each row may list the neighbours of its index label. Numbered nodes must list each other."""
     if (
         not isinstance(topology, Explicit)
         or _named_levels(frame)
@@ -169,7 +169,7 @@ def _lists_neighbours(frame: Any, topology: object) -> bool:
 
 
 def _may_lack_ids(frame: Any) -> bool:
-    """Whether the ids of positions come from a first column of numbers that differ from the index and have no id's name."""
+    """Whether the first column, which was read as the ids, may be an attribute such as `battery`."""
     names, first = list(map(str, frame.columns)), frame.iloc[:, 0]
     is_named = (
         is_id(names[0]) or "id" in columns_of(names) or _named_levels(frame) or _meaning_of_index(frame)

@@ -148,10 +148,15 @@ def listed_in(cell: str) -> list[str]:
     return [part for part in re.split(r"[\s,;|'\[\]{}]+", cell) if part]
 
 
+def is_bracketed(cell: str) -> bool:
+    """Whether square brackets or braces enclose the whole cell."""
+    return cell[:1] + cell[-1:] in ("[]", "{}")
+
+
 def lists_among(cells: Sequence[str], nodes: set[str]) -> dict[str, list[str]]:
-    """The ids in each cell that is a list: it has brackets, or the separator of a cell that lists one of the nodes."""
+    """The ids in each cell that is a list. A separator applies to all cells if it reveals a known node in any cell."""
     others = [cell for cell in cells if cell not in nodes]
-    found = {cell: listed_in(cell) for cell in others if cell[:1] + cell[-1:] in ("[]", "{}")}
+    found = {cell: listed_in(cell) for cell in others if is_bracketed(cell)}
     for mark in (rf"{SEPARATOR.pattern}|[|\t]", ";", " "):
         parts = {c: [part.strip(" '") for part in re.split(mark, c)] for c in others if c not in found}
         lists = {cell: ids for cell, ids in parts.items() if ids[1:]}

@@ -65,10 +65,16 @@ def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Read
             if (exact := _roles(used, measures)) != roles:  # a role would count missing ratios as 0
                 is_default = not lists[1:] and used.items() <= table.columns.items()
                 reading = reading._replace(columns=() if is_default else exact)
-            first, *rivals = with_rivals(table, reading, used, measures) if is_likely else [reading]
-            rivals[:0] = other_ratios(table, reading, used, measures) if is_likely else []
-            rivals[:0] = _grouped(table, reading, used, measures) if is_likely else []
-            rivals[:0] = _next_hops(table, reading, used) if is_likely else []
+            if not is_likely:
+                found.append(reading)
+                continue
+            first, *others = with_rivals(table, reading, used, measures)
+            rivals = [
+                *_next_hops(table, reading, used),
+                *_grouped(table, reading, used, measures),
+                *other_ratios(table, reading, used, measures),
+                *others,
+            ]
             found += [first, *rivals[: None if reading.fit else 1]]
         elif reading.format == "csv" and reading.fit == Fit.BY_HEADER:
             found += [reading, *_with_neighbours(table_of(content))]

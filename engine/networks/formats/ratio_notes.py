@@ -43,9 +43,8 @@ def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError |
     top, size = table.titles or table.rows[0].cells, len(entries)
     corner = top[0][:100] if len(top) > size < len(table.rows) + bool(table.titles) else ""
     label = f"{corner} {table.sheet} {caption_of(table)}".lower()
-    if not (
-        is_loss(corner) or _LOSSES.search(re.sub(r"\bno (packet )?loss", "", label))
-    ) or _OTHER_MEASURES.search(label):
+    names_losses = is_loss(corner) or _LOSSES.search(re.sub(r"\bno (packet )?loss", "", label))
+    if not names_losses or _OTHER_MEASURES.search(label):
         return None
     values = {n for i, row in enumerate(entries) for j, n in enumerate(row) if i != j}
     rows = enumerate(row.cells[-size:] for row in table.rows[-size:])
@@ -60,10 +59,12 @@ def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError |
 def notes_on_zeros(table: Table, used: Columns) -> Iterator[str]:
     """A note on each unused weight or quality that is 0 in rows which became links."""
     untitled = [""] * (max(used["source"], used["target"]) + 1) + ["weight"]
+    are_links: list[bool] = []
     for k, title in enumerate(table.titles[:MOST_COLUMNS] or untitled):
         is_weight = meaning_of(title) == "quality" or "weight" in title.lower()
         if is_weight and k not in used.values() and not is_loss(title):
-            cells = Counter(compress(cells_of(table, k), (ratio != 0 for ratio in ratios_in(table, used))))
+            are_links = are_links or [ratio != 0 for ratio in ratios_in(table, used)]
+            cells = Counter(compress(cells_of(table, k), are_links))
             if zeros := sum(count for cell, count in cells.items() if level_in(cell) == 0):
                 note = f"rows in which {table.title(k)} is 0 are links nevertheless: {zeros:,}"
                 note += f"; {_option(used, 'state', k)} leaves them out"
@@ -87,7 +88,7 @@ def notes_on_measures(table: Table, used: Columns) -> list[str]:
     for k, title in free_titles(table, used).items() if not MEASURES.isdisjoint(used) else ():
         if is_ratio_back(title) or not {"reverse", "backward"}.isdisjoint(cells_of(table, k)):
             notes.append(
-                f"{table.title(k)} was not applied; give the way back a row of its own, with the ends swapped"
+                f"{table.title(k)} was not applied; write the reverse direction as a row with the ends swapped"
             )
     return notes + _unused_measures(table, used)
 

@@ -16,6 +16,7 @@ from engine.networks.formats.titles import (
 )
 
 _UNIT_AFTER_NAME = (  # `: ms`, ` rate (%)`, ` and end are given in hours`
+    r"(?:[, ]++(?:start|end|duration)\b)*+"
     r"[^\w\n%]*+(?:(?:are|is|given|measured|in|as(?: a)?|units?|rates?|ratios?|values?|times?|(?:and|of(?: the)?) \w+)\b"
     r"[^\w\n%]*+)*+(?=(%(?!%)|\w++(?! ?\d)))"
 )
@@ -32,12 +33,9 @@ def stated_units(table: Table, k: int, units: Collection[str], quantity: str) ->
     A column `unit` with a single value counts as a statement about the quantity.
     """
     name = "[ _]".join(re.findall(r"[^\W_]+", table.title(k).lower())) or quantity
+    caption = caption_of(table)
     own, general = (
-        {
-            *re.findall(
-                rf"\b(?:{names})\b(?:[, ]++(?:start|end|duration)\b)*+{_UNIT_AFTER_NAME}", caption_of(table)
-            )
-        }.intersection(units)
+        set(re.findall(rf"\b(?:{names})\b{_UNIT_AFTER_NAME}", caption)).intersection(units)
         for names in (f"{name}(?:e?s)?", f"{quantity}|all values")
     )
     columns = (set(table.column(j)) for j in range(len(table.titles[:40])) if _has_unit_of(table, j, k))
@@ -45,7 +43,7 @@ def stated_units(table: Table, k: int, units: Collection[str], quantity: str) ->
 
 
 def _has_unit_of(table: Table, j: int, k: int) -> bool:
-    """Whether column j holds units, unless its name or its place after another quantity excludes column k."""
+    """Whether column j may give the unit of column k. `battery_unit`, or `unit` after `battery`, is only for `battery`."""
     rest, count = re.subn("units?(ofmeasure(ment)?)?", "", word_and_unit(table.title(j))[0])
     owner = rest or (word_and_unit(table.title(j - 1))[0] if count and j and table.is_numeric(j - 1) else "")
     is_general = not owner or bool(columns_of([owner])) or meaning_of(owner) in ("time", "duration")

@@ -447,29 +447,6 @@ def test_a_column_of_unreadable_ratios_gets_a_note():
     assert "the links lose nothing" in str(opened("src,dst,pdr\na,b,90/100\nb,c,0/100\n").network.notes)
 
 
-@pytest.mark.parametrize(
-    ("text", "note"),
-    [
-        ("src,dst,pdr\na,b,90%\nb,c,0.8\n", "because of the value 90%, so 0.8 means 0.8 %"),
-        ("src,dst,pdr\na,b,0.9\nb,c,99\n", "because of the value 99, so 0.9 means 0.9 %"),
-        ("time,src,dst,loss\n0,a,b,65.2\n10,a,b,70\n", "65.2 means 65.2 % of the frames"),
-        ("src,dst,bw,loss\na,b,10,0.1\nb,c,10,0.5\n", "0.5 means 50 % of the frames"),
-        (
-            "node,neighbor,pdr_in\nx,y,0.9\ny,x,0.2\ny,z,0.5\n",
-            "if node is the receiver, use --columns=target,source,pdr",
-        ),
-        ("src,dst\n0x0001,0x0002\n0x0002,0xffff\n", "not as missing values or lists: 0xffff"),
-        ('From,To\ngw,a\ngw,"b, c"\n', "or lists: b, c"),
-        ("source,target\n1,2\n2,3 # wall\n3,4\n", "may be a comment: 3 # wall"),
-        ("X,Y,name\n11.576,48.137,Munich\n13.405,52.52,Berlin\n", "if they are degrees"),
-        ("time,src,dst,pdr,pdr_reverse\n0,a,b,0.9,0.1\n60,a,b,0.7,0.3\n", "pdr_reverse was not applied"),
-        ("src,dst,direction,pdr\na,b,forward,0.9\na,b,reverse,0.1\n", "direction was not applied"),
-    ],
-)
-def test_a_note_states_what_the_header_leaves_open(text, note):
-    assert note in "\n".join(opened(text).network.notes)
-
-
 @pytest.mark.parametrize("text", ["a -> b, c\nb -> d\n", "a -> b, c\nb -> d, a\n"])
 def test_an_arrow_in_an_adjacency_list_is_no_node(text):
     assert sorted(ids(opened(text, format="adjlist"))) == [*"abcd"]
@@ -493,6 +470,10 @@ def test_lists_of_neighbours_keep_names_with_spaces_and_need_no_option():
         "b",
         "gw",
     ]
+
+
+def test_a_node_named_point_is_not_taken_for_wkt():
+    assert set(ids(opened("source,target\ngw,Point (A)\n"))) == {"gw", "Point (A)"}
 
 
 def test_a_bold_name_gets_a_note():

@@ -284,6 +284,20 @@ def test_candidates_with_the_same_links_show_how_they_differ(text, samples):
         ("Monday\nsrc,dst,pdr\na,b,0.9\n\nRun 2\nsrc,dst,pdr\na,b,0.7\n", "no links: 1, such as Run 2"),
         ("X,Y,name\n11.5,48.1,a\n11.9,48.4,b\n12.2,48.2,c\n", "if they are degrees"),
         ("src,dst\nmill,barn.\nbarn,well\n", "ids that look alike"),
+        ("src,dst,pdr\na,b,90%\nb,c,0.8\n", "because of the value 90%, so 0.8 means 0.8 %"),
+        ("src,dst,pdr\na,b,0.9\nb,c,99\n", "because of the value 99, so 0.9 means 0.9 %"),
+        ("time,src,dst,loss\n0,a,b,65.2\n10,a,b,70\n", "65.2 means 65.2 % of the frames"),
+        ("src,dst,bw,loss\na,b,10,0.1\nb,c,10,0.5\n", "0.5 means 50 % of the frames"),
+        (
+            "node,neighbor,pdr_in\nx,y,0.9\ny,x,0.2\ny,z,0.5\n",
+            "if node is the receiver, use --columns=target,source,pdr",
+        ),
+        ("src,dst\n0x0001,0x0002\n0x0002,0xffff\n", "not as missing values or lists: 0xffff"),
+        ('From,To\ngw,a\ngw,"b, c"\n', "or lists: b, c"),
+        ("source,target\n1,2\n2,3 # wall\n3,4\n", "may be a comment: 3 # wall"),
+        ("X,Y,name\n11.576,48.137,Munich\n13.405,52.52,Berlin\n", "if they are degrees"),
+        ("time,src,dst,pdr,pdr_reverse\n0,a,b,0.9,0.1\n60,a,b,0.7,0.3\n", "pdr_reverse was not applied"),
+        ("src,dst,direction,pdr\na,b,forward,0.9\na,b,reverse,0.1\n", "direction was not applied"),
     ],
 )
 def test_a_note_names_what_may_have_another_meaning(text, note):

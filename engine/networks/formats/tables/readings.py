@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import chain, combinations, pairwise
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import SEPARATOR, are_alike, listed_in
+from engine.networks.formats.cells import SEPARATOR, are_alike, is_bracketed, listed_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import (
@@ -129,7 +129,7 @@ def _by_header(table: Table) -> list[Reading]:
 
 def _has_lists(ends: Ends) -> bool:
     """Whether the second column has cells such as `['b', 'c']`, `{b,c}` or `b;c`, and the first column has none."""
-    lists = [cell for cell in ends.nodes if cell[0] + cell[-1] in ("[]", "{}") or SEPARATOR.search(cell)]
+    lists = [cell for cell in ends.nodes if is_bracketed(cell) or SEPARATOR.search(cell)]
     has_nodes = any(cell[0] in "[{" or not ends.nodes.isdisjoint(listed_in(cell)) for cell in lists)
     return has_nodes and set(ends.table.column(0)).isdisjoint(lists)
 
