@@ -50,7 +50,9 @@ STATES = FLAGS | {
 }
 """Words that say whether a link exists, in lower case, with their values."""
 
-FAILURE = re.compile(r"fail(ed|ure)?|.*(time[ d]{0,2}out|unreachable)\.?|lost|no (reply|response|link)")
+FAILURE = re.compile(
+    r"fail(ed|ure)?|error|(?!not? ).*(time[ d]{0,2}out|unreachable)\.?|lost|no (reply|response|link)"
+)
 """What a log says about a probe that did not arrive, in lower case."""
 
 MISSING = ("", "na", "nan", "null", "none", *NO_VALUE)
@@ -160,13 +162,17 @@ def lists_among(cells: Sequence[str], nodes: set[str]) -> dict[str, list[str]]:
     for mark in (rf"{SEPARATOR.pattern}|[|\t]", ";", " "):
         parts = {c: [part.strip(" '") for part in re.split(mark, c)] for c in others if c not in found}
         lists = {cell: ids for cell, ids in parts.items() if ids[1:]}
-        if mark == " ":  # `Lab 2` is a name, even if 2 is a node
-            lists = {
-                c: ids for c, ids in lists.items() if ids[0] in nodes or len({*map(str.isdigit, ids)}) == 1
-            }
+        if mark == " ":
+            lists = {c: ids for c, ids in lists.items() if _are_ids(ids, nodes)}
         if not all(map(nodes.isdisjoint, lists.values())):
             found |= lists
     return found | {cell: [cell[1:-1]] for cell in others if cell[:1] == "'" and cell[1:-1] in nodes}
+
+
+def _are_ids(words: list[str], nodes: set[str]) -> bool:
+    """Whether the words may be separate ids. `Lab 2` and `2 West` are names, even if 2 is a node."""
+    begins_with_node = words[0] in nodes and not words[0].isdigit()
+    return begins_with_node or nodes.issuperset(words) or len({*map(str.isdigit, words)}) == 1
 
 
 def spelling_of(name: str) -> str:

@@ -58,7 +58,8 @@ def has_percentages(table: Table, k: int) -> bool:
     if is_percent(title) or not (is_loss(title) or is_ratio or k in table.columns.values()):
         return is_percent(title)
     ratios = (j for j, other in enumerate(table.titles[:40]) if j == k or is_delivery_ratio(other))
-    if is_ratio and table.above and all((level_in(c) or 0) <= 1 for j in ratios for c in table.column(j)):
+    by_caption = re.search("%|percent|prozent", caption_of(table))
+    if is_ratio and by_caption and all((level_in(c) or 0) <= 1 for j in ratios for c in table.column(j)):
         return False  # captions call 0.9 a percentage too, and no network delivers at most 1 % on every link
     quantity = "loss|losses|error rate" if is_loss(title) else "delivery|reception|pdr|prr"
     return bool(stated_units(table, k, ("%", "percent", "percentage", "percentages", "prozent"), quantity))

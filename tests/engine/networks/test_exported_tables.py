@@ -493,6 +493,10 @@ def test_a_percent_sign_with_another_meaning_leaves_the_ratios(text):
     assert ratios(opened(text))["a", "b"] == 0.9
 
 
+def test_an_unrelated_comment_leaves_the_scale():
+    assert ratios(opened("# site A\nsrc,dst,pdr,unit\na,b,0.9,%\n"))["a", "b"] == 0.009
+
+
 def test_a_caption_gives_both_directions_their_scale():
     assert ratios(opened("# pdr in %\nsrc,dst,pdr,pdr_ba\na,b,90,1\n"))["b", "a"] == 0.01
 
@@ -502,6 +506,7 @@ def test_a_caption_gives_both_directions_their_scale():
     [
         ('gw,"a,b"\na,"Lee, Jr."', {"gw", "a", "b", "Lee, Jr."}),
         ("gw,1 2\n1,gw 2", {"gw", "1", "2"}),
+        ("1,2 West\n2,Main Hall", {"1", "2", "2 West", "Main Hall"}),
         ("gw,Point (A)", {"gw", "Point (A)"}),
         ('"Lee, A","Roe, B;Poe, C"\n"Roe, B","Lee, A"', {"Lee, A", "Roe, B", "Poe, C"}),
         ("a,[fe80::1]:80", {"a", "[fe80::1]:80"}),
@@ -527,10 +532,10 @@ def test_a_refusal_names_what_the_table_seems_to_be(text, problem):
         opened(text)
 
 
-@pytest.mark.parametrize("good", ["OK", "success", "reply"])
-@pytest.mark.parametrize("bad", ["FAIL", "failed", "Request timed out.", "unreachable"])
+@pytest.mark.parametrize("good", ["OK", "success", "reply", "no timeout"])
+@pytest.mark.parametrize("bad", ["FAIL", "failed", "error", "timed out", "Request timed out.", "unreachable"])
 def test_failed_probes_are_not_silently_links(good, bad):
-    text = f"src,dst,result\na,c,{bad}\na,b,{good}\nb,c,{good}\nc,d,timeout\nb,d,error\n"
+    text = f"src,dst,result\na,c,{bad}\na,b,{good}\nb,c,{good}\nc,d,timeout\nb,d,error\na,d,refused\n"
     with pytest.raises(ScenarioError, match="source,target,state for 4 nodes and 2 links"):
         opened(text)
     assert links(opened(text, columns=("source", "target", "state"))) == "a~b b~c"
