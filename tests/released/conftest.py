@@ -1,10 +1,10 @@
 """The command line, and servers on copies of the released data folders."""
 
+import json
 import os
 import re
 import shutil
 import subprocess
-import sys
 from contextlib import ExitStack, contextmanager
 from functools import cache
 
@@ -12,10 +12,10 @@ import pytest
 
 from backend.cli import SPARK_COMMANDS, main
 from tests.backend.support import Serving, serving, settings_for
-from tests.released.support import HERE, plugin_flags
+from tests.released.support import COMMAND, HERE, get, plugin_flags
 
-COMMAND = [sys.executable, "-m", "backend.cli"]
 FOREVER = {"keep_sessions_days": 100_000, "keep_links_days": 100_000}  # else the fixtures expire
+_PRINTED = {}
 
 
 @pytest.fixture(scope="package")
@@ -65,20 +65,49 @@ def server_of(files_of):
         yield start
 
 
+@pytest.fixture(scope="package")
+def answer_of(server_of):
+    """An answer of a version's server that never changes, and is therefore requested only once."""
+    return cache(lambda version, path: get(server_of(version), path).json())
+
+
 @pytest.fixture
 def ringcast(capfd, own_registry):
-    """What a command prints. It must succeed."""
+    """What a command prints. It must end with the exit code `expected`."""
 
-    def run(*words):
+    def run(*words, expected=0):
         if words[0] in SPARK_COMMANDS:  # they replace the process
-            subprocess.run([*COMMAND, *words], check=True)
-            return capfd.readouterr().out
-        try:
-            code = main([str(word) for word in words])
-        except SystemExit as end:
-            code = int(end.code or 0)
+            code = subprocess.run([*COMMAND, *words], check=False).returncode
+        else:
+            try:
+                code = main([str(word) for word in words])
+            except SystemExit as end:
+                code = int(end.code or 0)
         out, err = capfd.readouterr()
-        assert code == 0, err
+        assert code == expected, err
         return out
 
     return run
+
+
+@pytest.fixture
+def printed(ringcast):
+    """What a command without side effects prints. It runs only in the first test that asks."""
+
+    def run(*words):
+        if words not in _PRINTED:
+            _PRINTED[words] = ringcast(*words)
+        return _PRINTED[words]
+
+    return run
+
+
+@pytest.fixture
+def report_of(printed, files_of):
+    """The report of `ringcast run` for a released scenario."""
+
+    def report(version, name):
+        file, flags = HERE / version / "scenarios" / f"{name}.json", plugin_flags(files_of(version), name)
+        return json.loads(printed("run", file, "--engine", "interpreted", "--report", "-", *flags))
+
+    return report

@@ -7,6 +7,7 @@ Python files end in `.py.txt`, so that no tool imports or reformats them; the fi
 import csv
 import io
 import json
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,7 @@ from packaging.version import Version
 from tests.backend.support import Serving, wait_for
 
 HERE = Path(__file__).parent
+COMMAND = [sys.executable, "-m", "backend.cli"]
 CORRECTIONS = sorted(HERE.glob("corrected/*/*.txt"))
 CORRECTED = {path.stem: path.read_text("utf-8").strip() for path in CORRECTIONS}
 
@@ -31,12 +33,20 @@ def versions(file: str) -> list[str]:
     return found
 
 
-def each(file: str) -> pytest.MarkDecorator:
-    """Run a test for every entry of this file, in every version."""
+def versions_with(file: str, key: str) -> list[str]:
+    """The versions in which this file has this key."""
+    found = [version for version in versions(file) if key in frozen(version, file)]
+    assert found, key
+    return found
+
+
+def each(file: str, having: str = "") -> pytest.MarkDecorator:
+    """Run a test for every entry of this file, in every version. With `having`, only for entries with this key."""
     entries = [
         pytest.param(version, name, then, id=f"{version}-{name}")
         for version in versions(file)
         for name, then in frozen(version, file).items()
+        if not having or having in then
     ]
     return pytest.mark.parametrize(("version", "name", "then"), entries)
 
@@ -73,5 +83,11 @@ def end_of(version: str, name: str) -> float:
 
 def get(server: Serving, path: str) -> Any:
     """The answer of the API. A session's report comes when its replay has ended."""
-    wait_for(lambda: server.http.get(f"/api/{path}").status_code != 503, "the end of the replay")
-    return server.http.get(f"/api/{path}").raise_for_status()
+    answers = []
+
+    def is_answered() -> bool:
+        answers.append(server.http.get(f"/api/{path}"))
+        return answers[-1].status_code != 503
+
+    wait_for(is_answered, "the end of the replay")
+    return answers[-1].raise_for_status()

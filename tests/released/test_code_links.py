@@ -6,6 +6,7 @@ frontend/src/code/edit/origins.test.ts reads the links themselves.
 
 import hashlib
 import json
+import zlib
 
 import pytest
 
@@ -21,6 +22,7 @@ pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :Deprecati
 def test_a_server_has_the_released_text(server_of, version, name, then):
     text = get(server_of(version), f"originals/{name}/{then['checksum']}").json()
     assert hashlib.sha256(text.encode()).hexdigest() == then["sha256"]
+    assert zlib.crc32(text.encode()) == then["checksum"]
 
 
 @pytest.mark.slow
@@ -42,7 +44,7 @@ def test_the_released_text_runs_on_the_present_layers(sandbox, version, name, th
         assert report["digest"] == runs[run]["digest"]
 
 
-@each("code-links.json")
+@each("code-links.json", having="text")
 def test_the_code_of_a_link_gives_the_digest_in_the_link(ringcast, tmp_path, version, name, then):
     plugin, scenario = tmp_path / then["file"], tmp_path / "scenario.json"
     plugin.write_bytes(then["text"].encode())

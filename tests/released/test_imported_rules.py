@@ -6,6 +6,7 @@ import subprocess
 import sys
 import warnings
 from dataclasses import replace
+from functools import cache
 
 import pytest
 
@@ -52,20 +53,25 @@ def simulated(text, name, events=EVENTS, engine="interpreted", **params):
     return run
 
 
+@cache
+def released_digest(name, *earlier_subscribers):
+    return simulated(released(name), name, [*map(subscribe, earlier_subscribers), *EVENTS]).digest
+
+
 @pytest.mark.parametrize("name", sorted(TEXTS.keys() & BUILT_IN.keys() - {"token-ring"}))
 def test_imported_functions_give_the_result_of_their_released_text(name):
-    expected = simulated(released(name), name)
+    expected = released_digest(name)
     with warnings.catch_warnings(record=True, action="always") as caught:
         run = simulated(importing(name), name)
     assert {w.category for w in caught} == ({DeprecationWarning} if name in CHANGED else set())
-    assert run.digest == expected.digest
+    assert run.digest == expected
 
 
 @pytest.mark.slow
 def test_the_completed_state_compiles():
     with pytest.deprecated_call(match="engine.protocols.psvr without relayed, unpaid"):
         run = simulated(importing("psvr", "clean"), "psvr", engine="compiled")
-    assert run.digest == simulated(released("psvr"), "psvr").digest
+    assert run.digest == released_digest("psvr")
 
 
 @pytest.mark.parametrize(("name", "timer"), [("psvr", "clean"), ("shen", "exchange")])
@@ -114,7 +120,7 @@ def test_own_rules_of_flooding_work_beside_imported_rules(own):
     events = [subscribe("3"), *EVENTS]
     with pytest.deprecated_call():
         run = simulated(importing("flooding", *own), "flooding", events)
-    assert run.digest == simulated(released("flooding"), "flooding", events).digest
+    assert run.digest == released_digest("flooding", "3")
 
 
 @pytest.mark.parametrize(

@@ -11,20 +11,21 @@ import pytest
 from backend.live import messages
 from backend.settings import ROOT, Settings
 from engine.registry import BUILT_IN, protocol
-from tests.released.support import HERE, each, frozen, get, paths, versions
+from tests.backend.support import kind
+from tests.released.support import HERE, each, frozen, get, paths, versions, versions_with
 
 
 @each("flags.json")
-def test_flags_and_choices(ringcast, version, name, then):
-    listed = "\n".join(re.findall(r"^  (\S.*?)(?:  |$)", ringcast(*name.split(), "--help"), re.MULTILINE))
+def test_flags_and_choices(printed, version, name, then):
+    listed = "\n".join(re.findall(r"^  (\S.*?)(?:  |$)", printed(*name.split(), "--help"), re.MULTILINE))
     choices = [word for group in re.findall(r"\{(\S+?)\}", listed) for word in group.split(",")]
     assert set(then) <= {*re.findall(r"--[a-z][\w-]*", listed), *choices}
 
 
 @each("parameters.json")
-def test_parameters_keep_their_defaults(server_of, version, name, then):
+def test_parameters_keep_their_defaults(answer_of, version, name, then):
     """Links leave defaults out."""
-    (served,) = (p for p in get(server_of(version), "protocols").json() if p["name"] == name)
+    (served,) = (p for p in answer_of(version, "protocols") if p["name"] == name)
     assert then.items() <= {p["name"]: p["default"] for p in served["params"]}.items()
     if name in BUILT_IN:
         assert then.items() <= {p.name: p.default for p in protocol(name).all_params()}.items()
@@ -42,8 +43,8 @@ def gone(now, then):
 
 
 @pytest.mark.parametrize("version", versions("http.json"))
-def test_routes_and_their_fields(server_of, version):
-    api = server_of(version).http.get("/api/openapi.json").json()
+def test_routes_and_their_fields(answer_of, version):
+    api = answer_of("2.0.1", "openapi.json")  # the routes do not depend on the data folder
     now = {name: schema.get("properties", {}) for name, schema in api["components"]["schemas"].items()}
     for path, methods in api["paths"].items():
         for method, route in methods.items():
@@ -62,10 +63,9 @@ def test_messages_of_the_socket(version):
 
 
 @pytest.mark.parametrize("version", versions("report.json"))
-def test_keys_of_the_report(ringcast, version):
-    file = HERE / version / "scenarios" / ("ieee-psvr.json" if version == "2.1.0" else "psvr.json")
-    text = ringcast("run", file, "--engine", "interpreted", "--report", "-")
-    assert paths(frozen(version, "report.json")) <= paths(json.loads(text))
+def test_keys_of_the_report(report_of, version):
+    name = {"2.1.0": "ieee-psvr", "2.2.0": "schedule"}.get(version, "psvr")
+    assert paths(frozen(version, "report.json")) <= paths(report_of(version, name))
 
 
 @each("answers.json")
@@ -73,13 +73,68 @@ def test_keys_of_an_answer(server_of, version, name, then):
     assert set(then) <= paths(get(server_of(version), name).json())
 
 
+@each("posts.json")
+def test_keys_of_the_answer_to_a_post(server_of, version, name, then):
+    http, (route, _, file) = server_of(version).http, name.partition(", ")
+    if file:
+        options = {"office.k7.gz": {"channel": 11}, "months.xlsx": {"sheet": "June", "header": 1}}[file]
+        content = (HERE / version / "files" / file).read_bytes()
+        answer = http.post(f"/api/{route}", params={"filename": file, **options}, content=content)
+    else:
+        options = {"chosen": "radio", "fit_power": True} if route == "scenarios/propose" else {}
+        scenario = frozen(version, "scenarios/weak-links.json")
+        answer = http.post(f"/api/{route}", json={"scenario": scenario, **options})
+    assert set(then) <= paths(answer.raise_for_status().json())
+
+
+@pytest.mark.parametrize("version", versions("debug.json"))
+def test_a_client_finds_a_send_delays_its_message_and_goes_back_to_a_rule(server_of, version):
+    server, then = server_of(version), frozen(version, "debug.json")
+    scenario = frozen(version, "scenarios/schedule.json")
+    session = server.create({"scenario": {**scenario, "events": scenario["events"][:3]}, "play": False})
+
+    def state(path=""):
+        return get(server, f"sessions/{session['id']}{path}").json()
+
+    def ask(**message):
+        viewer.send(ref=1, **message)
+        assert kind(answer := viewer.until(lambda m: kind(m) in ("done", "error"))) == "done", answer
+
+    with server.viewer(session, max_queue=None) as viewer:
+        ask(type="find", sends="PUB", node="c")
+        call, flights = state("/step")["calls"][0], state("/in-flight?message=PUB&node=d&offset=0")
+        delay = {"do": "delay-message", "from": "c", "to": "d", "message": "PUB", "by_s": 3}
+        ask(type="command", event=delay, seq=flights["messages"][0]["seq"])
+        seen = {
+            "node": call["node"],
+            "held": [message["due"] for message in state("/in-flight?held=true")["messages"]],
+            "section 12": any(frame.rescheduled for frame in viewer.frames()),
+        }
+        ask(type="find", lines={call["rule"]["file"]: []}, back=True, node="a")
+        assert {**seen, "back": state()["t"]} == then["seen"]
+    assert set(then["in-flight"]) <= paths(flights)
+
+
 @pytest.mark.parametrize("version", versions("names.json"))
-def test_settings_variables_and_measures(ringcast, version):
+def test_settings_variables_and_measures(printed, version):
     then = frozen(version, "names.json")
     assert set(then["settings"]) <= set(Settings.model_fields)
     manual = "".join(file.read_text("utf-8") for file in (ROOT / "docs").glob("*.md"))
     assert set(then["variables"]) <= set(re.findall(r"RINGCAST_[A-Z_]*[A-Z]", manual))
-    assert set(then["measures"]) <= set(re.findall(r"^\s*(\S+)", ringcast("lesson"), re.MULTILINE))
+    assert set(then["measures"]) <= set(re.findall(r"^\s*(\S+)", printed("lesson"), re.MULTILINE))
+
+
+@pytest.mark.parametrize("version", versions_with("names.json", "formats"))
+def test_network_formats_and_fields_of_a_scenario(printed, version):
+    then, schema = frozen(version, "names.json"), json.loads(printed("schema", "scenario"))
+    formats = printed("topology", "--format", "list")
+    assert set(then["formats"]) <= set(re.findall(r"^\s*(\S+)", formats, re.MULTILINE))
+    now = set()
+    for model in (schema, *schema["$defs"].values()):
+        fields = model.get("properties", {})
+        tag = next((field["const"] for field in fields.values() if "const" in field), "")
+        now |= {f"{tag}.{name}" for name in fields}
+    assert set(then["scenario"]) <= now
 
 
 @pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")

@@ -1,13 +1,12 @@
 """Lessons and exercises written for released versions still work, and are graded as they were."""
 
 import json
-import subprocess
-import sys
 
 import pytest
 
 from backend.lessons.exercise_file import ExerciseFile
-from tests.released.support import HERE, each, frozen, get
+from engine.registry import BUILT_IN, PROTOCOLS
+from tests.released.support import HERE, each, frozen, get, paths
 
 
 @each("lessons.json")
@@ -16,17 +15,30 @@ def test_a_server_simulates_a_lesson(server_of, version, name, then):
     assert [lesson["title"], len(lesson["steps"])] == then
 
 
-@pytest.mark.parametrize("file", ["2.1.0/lessons/01-from-the-guide.md", "2.1.0/lessons/04-my-duplicates.md"])
+@pytest.mark.parametrize(
+    "file",
+    [
+        "2.1.0/lessons/01-from-the-guide.md",
+        "2.1.0/lessons/04-my-duplicates.md",
+        "2.2.0/lessons/02-my-relay.md",
+    ],
+)
 def test_the_command_accepts_a_lesson_and_an_exercise(ringcast, file):
     assert ringcast("lesson", HERE / file)
 
 
 @pytest.mark.parametrize(
-    ("file", "rules"), [("04-my-duplicates.md", "12811143"), ("05-my-leases.md", "f082ad1c")]
+    ("file", "rules"),
+    [
+        ("2.1.0/lessons/04-my-duplicates.md", "12811143"),
+        ("2.1.0/lessons/05-my-leases.md", "f082ad1c"),
+        ("2.2.0/lessons/02-my-relay.md", "0f543988"),
+        ("2.2.0/lessons/03-my-leases.md", "4865116e"),
+    ],
 )
 def test_a_solved_exercise_stays_solved(file, rules):
-    """The browser stores a result under `rules`. These are the values that 2.1.0 computes for the name x."""
-    assert ExerciseFile("x.md", (HERE / "2.1.0/lessons" / file).read_bytes()).exercise.rules == rules
+    """The browser stores a result under `rules`. These are the values that the release computes for the name x."""
+    assert ExerciseFile("x.md", (HERE / file).read_bytes()).exercise.rules == rules
 
 
 def test_an_exercise_whose_deadline_suits_only_small_networks_can_still_be_solved(ringcast, tmp_path):
@@ -42,16 +54,26 @@ def test_an_exercise_whose_deadline_suits_only_small_networks_can_still_be_solve
     assert "The solution passes" in ringcast("lesson", tmp_path / "quick.md")
 
 
+@pytest.mark.parametrize("file", sorted(str(x.relative_to(HERE)) for x in HERE.glob("*/answers/*.py.txt")))
+def test_an_answer_to_an_exercise_loads(ringcast, files_of, file):
+    version, _, path = file.removesuffix(".txt").partition("/")
+    listed = ringcast("protocols", "--plugin", files_of(version) / path)
+    (name,) = PROTOCOLS.keys() - BUILT_IN.keys()
+    assert f"\n{name}: " in listed
+
+
 @each("checks.json")
 def test_a_check_gives_the_same_report(ringcast, files_of, tmp_path, version, name, then):
     words = [word.replace("HERE", str(files_of(version))) for word in then["words"]]
     file = tmp_path / "report.json"
-    command = [sys.executable, "-m", "backend.cli", "check", *words, "--out", tmp_path, "--report", file]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert done.returncode == then["code"], done.stderr
+    ringcast("check", *words, "--out", tmp_path, "--report", file, expected=then["code"])
     now, was = json.loads(file.read_text("utf-8")), frozen(version, f"check-report-{name}.json")
     assert set(was) <= set(now)
     same = ("version", "outcome", "protocol", "exercise", "seed", "cases", "sha256", "messages")
+    if "searches" in was:  # since 2.2.0
+        same += ("exhaustive", "assumptions")
+        assert paths(was["searches"]) <= paths(now["searches"])
+        assert {x["family"] for x in was["searches"]} <= {x["family"] for x in now["searches"]}
     assert {key: now[key] for key in same} == {key: was[key] for key in same}
     if was["failure"]:
         assert set(was["failure"]) <= set(now["failure"])

@@ -1,5 +1,7 @@
 """AODV's `subscribers`, which 2.0.1 removed. test_stored_data.py opens a link, a session and a sweep that have it."""
 
+from functools import cache
+
 import pytest
 
 from engine.core.errors import ScenarioError
@@ -17,9 +19,14 @@ def played(name, **params):
     return run
 
 
+@cache
+def without_it(**params):
+    return played("aodv", **params)
+
+
 @pytest.mark.parametrize("subscribers", ["*", "s*", ["1", "2"], 3, {"share": 0.5}])
 def test_it_is_ignored_with_a_warning_and_other_parameters_stay(subscribers):
-    old, new = played("aodv", subscribers=subscribers, hello_s=2), played("aodv", hello_s=2)
+    old, new = played("aodv", subscribers=subscribers, hello_s=2), without_it(hello_s=2)
     assert (old.digest, old.params["hello_s"]) == (new.digest, 2)
     (warning,) = set(old.warnings()) - set(new.warnings())
     assert warning.startswith("subscribers has no effect")
@@ -46,4 +53,4 @@ def test_a_compared_run_with_it_plays(server_of, source):
     both = Two(server, {**session, "ws": f"/ws/{session['id']}"}, {"protocol": OLD["protocol"]})
     with both.owner, both.other:
         assert both.owner.all("welcome")[0]["compared"]
-        assert both.check()["digest"] == played("aodv").digest
+        assert both.check()["digest"] == without_it().digest

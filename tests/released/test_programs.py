@@ -8,6 +8,7 @@ import os
 import subprocess
 import sys
 from contextlib import nullcontext
+from functools import cache
 from importlib import import_module
 
 import pytest
@@ -22,10 +23,11 @@ from engine.registry import PROTOCOLS
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
-from spark_batch.__main__ import parser as spark_parser
+from spark_batch import __main__ as spark_main
 from tests.released.support import HERE, frozen, versions
 
 EXAMPLES = HERE / "1.0.0" / "examples"
+command_parser, spark_parser = cache(cli.parser), cache(spark_main.parser)
 
 
 @pytest.mark.parametrize("name", ["engine", "members"])
@@ -38,8 +40,13 @@ def test_a_script_prints_the_same_and_is_told_what_to_use(name):
     assert "<string>:3: DeprecationWarning: engine.api is deprecated; use engine.run.run" in done.stderr
 
 
-@pytest.mark.parametrize("spark", [False, pytest.param(True, marks=pytest.mark.slow)])
-@pytest.mark.parametrize("version", versions("program.json"))
+@pytest.mark.parametrize(
+    ("version", "spark"),
+    [
+        *((version, False) for version in versions("program.json")),
+        pytest.param("2.1.0", True, marks=pytest.mark.slow),  # the only program that uses Spark
+    ],
+)
 def test_a_program_with_every_public_name_gets_the_same_results(files_of, tmp_path, version, spark):
     command = [sys.executable, files_of(version) / "program.py", tmp_path / "results"]
     env = os.environ | {"RINGCAST_DATA": str(tmp_path / "data")}
@@ -51,7 +58,7 @@ def test_a_program_with_every_public_name_gets_the_same_results(files_of, tmp_pa
     then["engine"]["version"] = ENGINE_VERSION
     if not spark:
         for part in then.values():
-            del part["sweep"]
+            part.pop("sweep", None)
     assert (now["always"], now["engine"]) == (then["always"], then["engine"])
     for name, entries in then["names"].items():
         assert set(entries) <= set(now["names"][name]), name
@@ -61,6 +68,9 @@ def played(name, engine="interpreted"):
     run = Run(load_scenario(frozen("1.0.0", f"scenarios/{name}.json")), engine=engine)
     run.advance(run.scenario.duration_s)
     return run
+
+
+played_built_in = cache(played)  # call it before a test replaces the protocol
 
 
 @pytest.mark.slow
@@ -75,7 +85,7 @@ def played(name, engine="interpreted"):
     ],
 )
 def test_a_protocol_plays_the_same_and_is_judged(tmp_path, monkeypatch, file, name, engine):
-    built_in = played(name)
+    built_in = played_built_in(name)
     (tmp_path / "released_protocol.py").write_bytes((HERE / f"{file}.py.txt").read_bytes())
     monkeypatch.syspath_prepend(tmp_path)
     sys.modules.pop("released_protocol", None)
@@ -127,7 +137,7 @@ def test_a_command_of_the_documentation_is_understood(line):
     if command == "bench":
         assert bench.parser(rest[0] if rest else None).parse_known_args(rest[1:])[1] == []
     else:
-        parser = spark_parser() if command in cli.SPARK_COMMANDS else cli.parser()
+        parser = spark_parser() if command in cli.SPARK_COMMANDS else command_parser()
         assert parser.parse_args([command, *rest]).command == command
 
 

@@ -1,6 +1,8 @@
 """Documents, links, sessions and sweeps of released versions open whole, and keep their results."""
 
 import json
+import shutil
+import sys
 
 import pytest
 
@@ -10,6 +12,8 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from ringcast import read_sweep, register
+from spark_batch.__main__ import main as spark_main
+from spark_batch.play import Player
 from tests.backend.support import kind
 from tests.released.support import (
     CORRECTED,
@@ -19,7 +23,6 @@ from tests.released.support import (
     frozen,
     get,
     keeps_digest,
-    plugin_flags,
     table,
     versions,
 )
@@ -28,13 +31,12 @@ each_sweep = pytest.mark.parametrize("version", versions("sweep.json"))
 
 
 @each("runs.json")
-def test_a_document_keeps_its_digest_unless_it_is_listed_as_corrected(
-    ringcast, files_of, version, name, then
-):
-    file, flags = HERE / version / "scenarios" / f"{name}.json", plugin_flags(files_of(version), name)
-    report = json.loads(ringcast("run", file, "--engine", "interpreted", "--report", "-", *flags))
+def test_a_document_keeps_its_digest_unless_it_is_listed_as_corrected(report_of, version, name, then):
+    report = report_of(version, name)
     assert report["end_s"] == end_of(version, name)
     assert (report["digest"] == then["digest"]) == keeps_digest(version, name), "see corrected/README.md"
+    if keeps_digest(version, name):
+        assert then.get("delivery", {}).items() <= report["delivery"].items()
 
 
 def test_every_correction_names_a_scenario_and_a_reason():
@@ -95,6 +97,14 @@ def test_a_session_comes_back_with_its_branches(server_of, version, name, then):
             assert run["digest"] == then["branch_digest"]
 
 
+@pytest.mark.parametrize("version", versions("debug.json"))
+def test_a_stored_counterexample_keeps_its_verdict(server_of, version):
+    server, id = server_of(version), frozen(version, "sessions.json")["counterexample"]["id"]
+    get(server, f"sessions/{id}/report")  # waits for the replay
+    verdict = get(server, f"sessions/{id}/verdict").json()["verdict"]
+    assert frozen(version, "debug.json")["verdict"].items() <= verdict.items()
+
+
 @each_sweep
 def test_a_sweep_has_its_results(server_of, version):
     server, results = server_of(version), frozen(version, "sweep-results.json")
@@ -125,6 +135,25 @@ def test_the_document_of_a_row_has_its_digest(files_of, own_registry, version):
     assert (run.digest == row["digest"]) == keeps_digest(version, scenario.protocol.name)
 
 
+@pytest.mark.parametrize("version", versions("half-sweep"))
+def test_an_unfinished_sweep_is_not_resumed_and_keeps_its_rows(tmp_path, monkeypatch, capsys, version):
+    """A folder holds the results of one engine version. The command refuses before it starts Spark."""
+    folder = shutil.copytree(HERE / version / "half-sweep", tmp_path / "half")
+    before = {file: file.read_bytes() for file in folder.glob("rows/*/part.parquet")}
+    words = ["sweep", str(folder / "sweep.json"), "--out", str(folder), "--resume", "--master", "local[1]"]
+    monkeypatch.setattr(sys, "argv", ["ringcast", *words])
+    assert spark_main() == 2
+    assert version in capsys.readouterr().err
+    assert {file: file.read_bytes() for file in folder.glob("rows/*/part.parquet")} == before != {}
+
+
+@pytest.mark.parametrize("version", versions("half-sweep"))
+def test_the_document_of_an_unfinished_sweep_gives_the_rows_of_the_finished_sweep(version):
+    sweep = load_sweep(frozen(version, "half-sweep/sweep.json"))
+    digests = [row["digest"] for row in map(Player(sweep).row, range(sweep.runs))]
+    assert digests == read_sweep(HERE / version / "python-sweep").rows["digest"].tolist()
+
+
 @pytest.mark.parametrize("version", versions("exported.parquet"))
 def test_an_exported_sweep_opens(version):
     rows = table(frozen(version, "sweep-results.json")["rows.csv"])
@@ -135,9 +164,13 @@ def test_an_exported_sweep_opens(version):
 
 @each("files.json")
 def test_a_network_file_gives_the_same_network(ringcast, version, name, then):
-    topology = json.loads(ringcast("topology", HERE / version / "files" / name, "--to", "json"))
+    file, *options = name.split()
+    topology = json.loads(ringcast("topology", HERE / version / "files" / file, *options, "--to", "json"))
     topology = topology.get("topology", topology)
-    assert [
-        [node["id"] for node in topology["nodes"]],
-        sorted(map(sorted, topology.get("links", []))),
-    ] == then
+    nodes = [node["id"] for node in topology["nodes"]]
+    if version == "2.1.0":  # which recorded only nodes and links
+        assert [nodes, sorted(map(sorted, topology.get("links", [])))] == then
+        return
+    if then["unit"] or then["range_m"]:  # otherwise a layout chooses the positions
+        nodes = [[node["id"], node["x"], node["y"]] for node in topology["nodes"]]
+    assert {key: topology.get(key) for key in then} | {"nodes": nodes} == then

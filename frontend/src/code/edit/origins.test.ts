@@ -9,16 +9,21 @@ import { patchBase, restore } from './origins'
 vi.mock('../../wire/connection', () => ({ request: vi.fn(), inPage: false }))
 
 const file = (path: string): Buffer => readFileSync(new URL(`../../../../${path}`, import.meta.url))
-const released = <T>(name: string): [string, T][] =>
-  Object.entries(JSON.parse(file(`tests/released/2.1.0/${name}`).toString()) as Record<string, T>)
+const released = <T>(name: string): [string, string, T][] =>
+  ['2.1.0', '2.2.0'].flatMap((version) =>
+    Object.entries(JSON.parse(file(`tests/released/${version}/${name}`).toString()) as Record<string, T>).map(
+      ([key, then]): [string, string, T] => [key, version, then],
+    ),
+  )
+const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 const kept = (origin: string, crc: number): string =>
   gunzipSync(
     file(`backend/originals/${origin.replace(':', '.')}.${crc.toString(16).padStart(8, '0')}.gz`),
   ).toString()
 
-const LINKS = released<{ link: string; origin: string; file: string; run: string; text: string }>(
-  'code-links.json',
-)
+/** 2.1.0 recorded the code of a link, and 2.2.0 recorded its hash. */
+type Code = { text: string } | { sha256: string }
+const LINKS = released<{ link: string; origin: string; file: string; run: string } & Code>('code-links.json')
 const ORIGINALS = released<{ checksum: number; sha256: string }>('originals.json')
 const PSVR = file('tests/released/2.1.0/plugins/my-psvr.py.txt').toString()
 
@@ -39,20 +44,23 @@ const SOURCES = { same: PSVR, 'changed elsewhere': `# newer\n${PSVR}`, rewritten
 
 for (const [what, present] of Object.entries(SOURCES))
   test.each(LINKS)(
-    `the link "%s" of 2.1.0 gives its author's code if the source is ${what}`,
-    async (_, then) => {
+    `the link "%s" of %s gives its author's code if the source is ${what}`,
+    async (_, _version, then) => {
       serve(present)
       const change = await decodeChange(then.link)
       expect(change).toMatchObject({ origin: then.origin, file: then.file, run: then.run })
-      expect(await restore(change)).toMatchObject({ text: then.text, isExact: true })
+      const { text, isExact } = await restore(change)
+      expect(isExact).toBe(true)
+      if ('text' in then) expect(text).toBe(then.text)
+      else expect(sha256(text ?? '')).toBe(then.sha256)
     },
   )
 
 test.each(ORIGINALS)(
-  'a patch for %s of 2.1.0 applies after the source was rewritten',
-  async (origin, then) => {
+  'a patch for %s of %s applies after the source was rewritten',
+  async (origin, _version, then) => {
     const base = kept(origin, then.checksum)
-    expect(createHash('sha256').update(base).digest('hex')).toBe(then.sha256)
+    expect(sha256(base)).toBe(then.sha256)
     serve('pass\n')
     const first = base.slice(0, base.indexOf('\n') + 1)
     const change = { origin, file: 'a.py', run: 's1.a', base: then.checksum }
