@@ -2,12 +2,17 @@
 
 `data` is the data folder of a server of that version. The other files list what is in it, and the version's interfaces.
 Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
+
+A case is marked as slow if it needs more than about 0.2 s of CPU time, but every stored format keeps a fast case.
+A server with plug-ins takes seconds to start, so only slow cases use the server of 2.1.0.
+Most released runs are marked as slow too, because there are so many of them.
 """
 
 import csv
 import io
 import json
 import sys
+from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +25,8 @@ HERE = Path(__file__).parent
 COMMAND = [sys.executable, "-m", "backend.cli"]
 CORRECTIONS = sorted(HERE.glob("corrected/*/*.txt"))
 CORRECTED = {path.stem: path.read_text("utf-8").strip() for path in CORRECTIONS}
+RESEARCH_MODULES = "*backend.bench* *backend.figures* *backend.research*"
+"""Patterns for the modules that take seconds to import."""
 
 
 def frozen(version: str, file: str) -> Any:
@@ -33,22 +40,35 @@ def versions(file: str) -> list[str]:
     return found
 
 
-def versions_with(file: str, key: str) -> list[str]:
-    """The versions in which this file has this key."""
-    found = [version for version in versions(file) if key in frozen(version, file)]
-    assert found, key
-    return found
+def case(id: str, *values: Any, fast: str = "*", slow: str = "") -> Any:
+    """A parameter case. It is slow if its id matches a pattern in `slow`, or no pattern in `fast`.
+
+    The patterns are those of a shell, separated by spaces.
+    """
+
+    def matches(patterns: str) -> bool:
+        return any(fnmatchcase(id, pattern) for pattern in patterns.split())
+
+    marks = [pytest.mark.slow] if matches(slow) or not matches(fast) else []
+    return pytest.param(*values, id=id, marks=marks)
 
 
-def each(file: str, having: str = "") -> pytest.MarkDecorator:
+def each(file: str, having: str = "", **patterns: str) -> pytest.MarkDecorator:
     """Run a test for every entry of this file, in every version. With `having`, only for entries with this key."""
     entries = [
-        pytest.param(version, name, then, id=f"{version}-{name}")
+        case(f"{version}-{name}", version, name, then, **patterns)
         for version in versions(file)
         for name, then in frozen(version, file).items()
         if not having or having in then
     ]
     return pytest.mark.parametrize(("version", "name", "then"), entries)
+
+
+def each_version(file: str, having: str = "", **patterns: str) -> pytest.MarkDecorator:
+    """Run a test for every version that has this file. With `having`, only if the file has this key."""
+    found = [version for version in versions(file) if not having or having in frozen(version, file)]
+    assert found, having
+    return pytest.mark.parametrize("version", [case(version, version, **patterns) for version in found])
 
 
 def keeps_digest(version: str, name: str) -> bool:

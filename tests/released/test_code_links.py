@@ -18,7 +18,7 @@ from tests.released.support import each, frozen, get, keeps_digest
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 
 
-@each("originals.json")
+@each("originals.json", slow="2.1.0-*")
 def test_a_server_has_the_released_text(server_of, version, name, then):
     text = get(server_of(version), f"originals/{name}/{then['checksum']}").json()
     assert hashlib.sha256(text.encode()).hexdigest() == then["sha256"]
@@ -44,7 +44,7 @@ def test_the_released_text_runs_on_the_present_layers(sandbox, version, name, th
         assert report["digest"] == runs[run]["digest"]
 
 
-@each("code-links.json", having="text")
+@each("code-links.json", having="text", slow="*-patch")
 def test_the_code_of_a_link_gives_the_digest_in_the_link(ringcast, tmp_path, version, name, then):
     plugin, scenario = tmp_path / then["file"], tmp_path / "scenario.json"
     plugin.write_bytes(then["text"].encode())

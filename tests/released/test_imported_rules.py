@@ -19,7 +19,7 @@ from engine.registry import BUILT_IN, add, protocol
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.support import document_of, publish, reached, subscribe
-from tests.released.support import frozen
+from tests.released.support import case, frozen
 
 TEXTS = frozen("2.1.0", "originals.json")
 CHANGED = ["brokers", "flooding", "hash", "mft", "psvr", "psvr2", "rb", "shen", "single-tree", "spine"]
@@ -58,7 +58,13 @@ def released_digest(name, *earlier_subscribers):
     return simulated(released(name), name, [*map(subscribe, earlier_subscribers), *EVENTS]).digest
 
 
-@pytest.mark.parametrize("name", sorted(TEXTS.keys() & BUILT_IN.keys() - {"token-ring"}))
+@pytest.mark.parametrize(
+    "name",
+    [
+        case(x, x, fast="flooding phoenix simple-routing")
+        for x in sorted(TEXTS.keys() & BUILT_IN.keys() - {"token-ring"})
+    ],
+)
 def test_imported_functions_give_the_result_of_their_released_text(name):
     expected = released_digest(name)
     with warnings.catch_warnings(record=True, action="always") as caught:
@@ -74,6 +80,7 @@ def test_the_completed_state_compiles():
     assert run.digest == released_digest("psvr")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "timer"), [("psvr", "clean"), ("shen", "exchange")])
 def test_a_timer_that_resets_no_count_does_not_stop_the_subscriptions(name, timer):
     """Node 2 subscribes more often than a node forwards SUBs in one period."""
@@ -88,6 +95,7 @@ def test_a_timer_that_resets_no_count_does_not_stop_the_subscriptions(name, time
     assert run.digest == simulated(released(name), name, events).digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["shen", "single-tree", "brokers"])
 def test_a_timer_that_forgets_no_publication_does_not_stop_injected_pubs(name):
     inject = {"do": "inject", "from": "0", "to": "1", "message": "PUB"}
@@ -103,6 +111,7 @@ def own_timer(st, net, v):
     """Replaces PSVR's `clean`."""
 
 
+@pytest.mark.slow
 def test_a_built_in_state_that_was_completed_reaches_another_process():
     every = {
         own_timer if timer is psvr.clean else timer: period for timer, period in psvr.PUBSUB.every.items()
@@ -123,6 +132,7 @@ def test_own_rules_of_flooding_work_beside_imported_rules(own):
     assert run.digest == released_digest("flooding", "3")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "route",
     [

@@ -12,17 +12,17 @@ from backend.live import messages
 from backend.settings import ROOT, Settings
 from engine.registry import BUILT_IN, protocol
 from tests.backend.support import kind
-from tests.released.support import HERE, each, frozen, get, paths, versions, versions_with
+from tests.released.support import HERE, RESEARCH_MODULES, each, each_version, frozen, get, paths
 
 
-@each("flags.json")
+@each("flags.json", slow="*-bench* *-sweep *-cluster")
 def test_flags_and_choices(printed, version, name, then):
     listed = "\n".join(re.findall(r"^  (\S.*?)(?:  |$)", printed(*name.split(), "--help"), re.MULTILINE))
     choices = [word for group in re.findall(r"\{(\S+?)\}", listed) for word in group.split(",")]
     assert set(then) <= {*re.findall(r"--[a-z][\w-]*", listed), *choices}
 
 
-@each("parameters.json")
+@each("parameters.json", slow="2.1.0-*")
 def test_parameters_keep_their_defaults(answer_of, version, name, then):
     """Links leave defaults out."""
     (served,) = (p for p in answer_of(version, "protocols") if p["name"] == name)
@@ -42,7 +42,7 @@ def gone(now, then):
     return [name for name in then if name not in now] + fields
 
 
-@pytest.mark.parametrize("version", versions("http.json"))
+@each_version("http.json")
 def test_routes_and_their_fields(answer_of, version):
     api = answer_of("2.0.1", "openapi.json")  # the routes do not depend on the data folder
     now = {name: schema.get("properties", {}) for name, schema in api["components"]["schemas"].items()}
@@ -52,7 +52,7 @@ def test_routes_and_their_fields(answer_of, version):
     assert gone(now, frozen(version, "http.json")) == []
 
 
-@pytest.mark.parametrize("version", versions("wire.json"))
+@each_version("wire.json")
 def test_messages_of_the_socket(version):
     now = {
         f"{side} {get_args(model.model_fields['type'].annotation)[0]}": model.model_fields
@@ -62,18 +62,18 @@ def test_messages_of_the_socket(version):
     assert gone(now, frozen(version, "wire.json")) == []
 
 
-@pytest.mark.parametrize("version", versions("report.json"))
+@each_version("report.json", slow="2.1.0")
 def test_keys_of_the_report(report_of, version):
     name = {"2.1.0": "ieee-psvr", "2.2.0": "schedule"}.get(version, "psvr")
     assert paths(frozen(version, "report.json")) <= paths(report_of(version, name))
 
 
-@each("answers.json")
+@each("answers.json", slow="2.1.0-* */counterexample */verdict")
 def test_keys_of_an_answer(server_of, version, name, then):
     assert set(then) <= paths(get(server_of(version), name).json())
 
 
-@each("posts.json")
+@each("posts.json", slow="*.xlsx")
 def test_keys_of_the_answer_to_a_post(server_of, version, name, then):
     http, (route, _, file) = server_of(version).http, name.partition(", ")
     if file:
@@ -87,7 +87,7 @@ def test_keys_of_the_answer_to_a_post(server_of, version, name, then):
     assert set(then) <= paths(answer.raise_for_status().json())
 
 
-@pytest.mark.parametrize("version", versions("debug.json"))
+@each_version("debug.json")
 def test_a_client_finds_a_send_delays_its_message_and_goes_back_to_a_rule(server_of, version):
     server, then = server_of(version), frozen(version, "debug.json")
     scenario = frozen(version, "scenarios/schedule.json")
@@ -115,7 +115,7 @@ def test_a_client_finds_a_send_delays_its_message_and_goes_back_to_a_rule(server
     assert set(then["in-flight"]) <= paths(flights)
 
 
-@pytest.mark.parametrize("version", versions("names.json"))
+@each_version("names.json")
 def test_settings_variables_and_measures(printed, version):
     then = frozen(version, "names.json")
     assert set(then["settings"]) <= set(Settings.model_fields)
@@ -124,7 +124,7 @@ def test_settings_variables_and_measures(printed, version):
     assert set(then["measures"]) <= set(re.findall(r"^\s*(\S+)", printed("lesson"), re.MULTILINE))
 
 
-@pytest.mark.parametrize("version", versions_with("names.json", "formats"))
+@each_version("names.json", having="formats")
 def test_network_formats_and_fields_of_a_scenario(printed, version):
     then, schema = frozen(version, "names.json"), json.loads(printed("schema", "scenario"))
     formats = printed("topology", "--format", "list")
@@ -138,7 +138,7 @@ def test_network_formats_and_fields_of_a_scenario(printed, version):
 
 
 @pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
-@each("python.json")
+@each("python.json", slow=RESEARCH_MODULES)
 def test_python_names_take_the_same_arguments(version, name, then):
     """`then`: name, kind and whether it is required, for each parameter; None for what is not called."""
     thing = pkgutil.resolve_name(name)

@@ -9,6 +9,7 @@ from engine.registry import BUILT_IN, PROTOCOLS
 from tests.released.support import HERE, each, frozen, get, paths
 
 
+@pytest.mark.slow
 @each("lessons.json")
 def test_a_server_simulates_a_lesson(server_of, version, name, then):
     lesson = get(server_of(version), f"lessons/{name}").json()
@@ -19,8 +20,8 @@ def test_a_server_simulates_a_lesson(server_of, version, name, then):
     "file",
     [
         "2.1.0/lessons/01-from-the-guide.md",
-        "2.1.0/lessons/04-my-duplicates.md",
-        "2.2.0/lessons/02-my-relay.md",
+        pytest.param("2.1.0/lessons/04-my-duplicates.md", marks=pytest.mark.slow),
+        pytest.param("2.2.0/lessons/02-my-relay.md", marks=pytest.mark.slow),
     ],
 )
 def test_the_command_accepts_a_lesson_and_an_exercise(ringcast, file):
@@ -41,6 +42,7 @@ def test_a_solved_exercise_stays_solved(file, rules):
     assert ExerciseFile("x.md", (HERE / file).read_bytes()).exercise.rules == rules
 
 
+@pytest.mark.slow
 def test_an_exercise_whose_deadline_suits_only_small_networks_can_still_be_solved(ringcast, tmp_path):
     text = (HERE / "2.1.0/lessons/04-my-duplicates.md").read_text("utf-8")
     for old, new in (
@@ -62,7 +64,7 @@ def test_an_answer_to_an_exercise_loads(ringcast, files_of, file):
     assert f"\n{name}: " in listed
 
 
-@each("checks.json")
+@each("checks.json", fast="2.1.0-failed")
 def test_a_check_gives_the_same_report(ringcast, files_of, tmp_path, version, name, then):
     words = [word.replace("HERE", str(files_of(version))) for word in then["words"]]
     file = tmp_path / "report.json"

@@ -43,6 +43,7 @@ def test_the_form_may_send_it(server_of):
     assert answer.status_code == 200
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("source", ["link", "session"])
 def test_a_compared_run_with_it_plays(server_of, source):
     server = server_of("2.0.0")

@@ -27,6 +27,7 @@ def test_each_file_has_the_checksum_in_its_name():
     assert found == {name: int(name.split(".")[-2], 16) for name in found}
 
 
+@pytest.mark.slow
 def test_a_changed_source_adds_a_version_and_the_earlier_version_stays(server_of, tmp_path, monkeypatch):
     server = server_of("2.0.1")
     monkeypatch.setattr(originals, "FOLDER", tmp_path)

@@ -24,12 +24,13 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from spark_batch import __main__ as spark_main
-from tests.released.support import HERE, frozen, versions
+from tests.released.support import HERE, RESEARCH_MODULES, case, frozen, versions
 
 EXAMPLES = HERE / "1.0.0" / "examples"
 command_parser, spark_parser = cache(cli.parser), cache(spark_main.parser)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["engine", "members"])
 def test_a_script_prints_the_same_and_is_told_what_to_use(name):
     script = EXAMPLES / f"{name}.py.txt"
@@ -40,11 +41,12 @@ def test_a_script_prints_the_same_and_is_told_what_to_use(name):
     assert "<string>:3: DeprecationWarning: engine.api is deprecated; use engine.run.run" in done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "spark"),
     [
         *((version, False) for version in versions("program.json")),
-        pytest.param("2.1.0", True, marks=pytest.mark.slow),  # the only program that uses Spark
+        ("2.1.0", True),  # the only program that uses Spark
     ],
 )
 def test_a_program_with_every_public_name_gets_the_same_results(files_of, tmp_path, version, spark):
@@ -118,7 +120,9 @@ def test_the_view_of_a_run():
         assert run.view is run.simulation
 
 
-@pytest.mark.parametrize("name", [*compat.MODULES, *backend.MODULES])
+@pytest.mark.parametrize(
+    "name", [case(x, x, slow=RESEARCH_MODULES) for x in (*compat.MODULES, *backend.MODULES)]
+)
 def test_an_old_module_warns_and_is_documented(name):
     sys.modules.pop(name, None)
     with pytest.deprecated_call(match=f"{name} is deprecated"):
@@ -131,7 +135,9 @@ def test_a_module_that_never_existed_is_not_found():
         import_module("engine.world.scenarios")
 
 
-@pytest.mark.parametrize("line", (EXAMPLES / "commands.txt").read_text().splitlines())
+@pytest.mark.parametrize(
+    "line", [case(x, x, slow="*?bench*") for x in (EXAMPLES / "commands.txt").read_text().splitlines()]
+)
 def test_a_command_of_the_documentation_is_understood(line):
     _, command, *rest = line.split()
     if command == "bench":

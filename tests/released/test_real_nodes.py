@@ -14,7 +14,7 @@ import pytest
 from msgspec import msgpack
 
 from tests.backend.support import scenario, wait_for
-from tests.released.support import COMMAND, HERE, frozen, versions, versions_with
+from tests.released.support import COMMAND, HERE, each_version, frozen
 
 PATIENCE_S = 60
 
@@ -23,7 +23,7 @@ def key_in(file):
     return bytes.fromhex(file.read_text("utf-8"))
 
 
-@pytest.mark.parametrize("version", versions("node"))
+@each_version("node")
 def test_a_new_key_file_has_the_released_format(ringcast, tmp_path, version):
     ringcast("key", tmp_path / "new.key")
     assert len(key_in(tmp_path / "new.key")) == len(key_in(HERE / version / "node/test.key"))
@@ -50,7 +50,7 @@ def node_output(files_of, tmp_path, sock, version):
         process.kill()
 
 
-@pytest.mark.parametrize("version", versions("node"))
+@each_version("node")
 def test_a_node_shakes_hands_with_a_released_node_and_prints_its_messages(sock, node_output, version):
     """The test sends what the released node sent. Both run the same plug-in, so the settings name no version."""
     peer = SimpleNamespace(**runpy.run_path(str(HERE / version / "peer.py.txt")))
@@ -86,7 +86,7 @@ def test_a_node_shakes_hands_with_a_released_node_and_prints_its_messages(sock, 
     assert node_output.read_text("utf-8").splitlines() == then["lines"]
 
 
-@pytest.mark.parametrize("version", versions_with("names.json", "testbed"))
+@each_version("names.json", having="testbed")
 def test_keys_of_the_testbed_report(ringcast, tmp_path, monkeypatch, version):
     monkeypatch.setattr("backend.cli.testbed.stop_as_with_ctrl_c", lambda: None)  # keeps pytest's signals
     events = [

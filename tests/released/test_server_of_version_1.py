@@ -9,7 +9,7 @@ from tests.backend.support import LINE, kind, serving, settings_for, wait_for
 from tests.released.support import get
 
 
-@pytest.mark.parametrize("processes", [False, True])
+@pytest.mark.parametrize("processes", [False, pytest.param(True, marks=pytest.mark.slow)])
 def test_a_scenario_is_checked(tmp_path, processes):
     with serving(settings_for(tmp_path, processes=processes, max_nodes=5)) as server:
         answer = server.http.post("/api/scenarios/check", json=LINE)
@@ -69,6 +69,7 @@ def test_undo_nodes_limits_the_snapshots(tmp_path, nodes, kept):
         assert len(session.snapshots.all) == kept
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("seconds", "has_snapshot"), [("1e-9", False), ("1000", True)])
 def test_a_server_without_time_to_stop_writes_only_documents(tmp_path, seconds, has_snapshot):
     with serving(settings(tmp_path, STOP_S=seconds)) as server:

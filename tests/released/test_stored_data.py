@@ -19,18 +19,19 @@ from tests.released.support import (
     CORRECTED,
     HERE,
     each,
+    each_version,
     end_of,
     frozen,
     get,
     keeps_digest,
     table,
-    versions,
 )
 
-each_sweep = pytest.mark.parametrize("version", versions("sweep.json"))
 
-
-@each("runs.json")
+@each(
+    "runs.json",
+    fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace *-weak-links",
+)
 def test_a_document_keeps_its_digest_unless_it_is_listed_as_corrected(report_of, version, name, then):
     report = report_of(version, name)
     assert report["end_s"] == end_of(version, name)
@@ -44,7 +45,7 @@ def test_every_correction_names_a_scenario_and_a_reason():
     assert all(CORRECTED.values())
 
 
-@each("runs.json")
+@each("runs.json", fast="1.0.0-flooding 2.0.0-aodv 2.2.0-my-flood 2.2.0-schedule")
 def test_a_link_opens(server_of, version, name, then):
     server = server_of(version)
     assert get(server, f"links/{then['short']}").json()["fragment"] == then["link"]
@@ -62,7 +63,7 @@ def test_a_link_opens(server_of, version, name, then):
         assert version in session["note"]
 
 
-@each("runs.json")
+@each("runs.json", fast="*.?-psvr 2.0.0-* *-compared *-counterexample *-my-flood *-schedule *-trace")
 def test_a_link_gives_its_document(ringcast, files_of, version, name, then):
     for file in files_of(version).glob(f"plugins/{name}.py"):
         register(file)
@@ -70,7 +71,7 @@ def test_a_link_gives_its_document(ringcast, files_of, version, name, then):
     assert document.get("name") == frozen(version, f"scenarios/{name}.json").get("name")
 
 
-@each("sessions.json")
+@each("sessions.json", fast="1.0.0-flooding 2.0.0-* 2.0.1-branch 2.2.0-compared 2.2.0-trace")
 def test_a_session_comes_back_with_its_branches(server_of, version, name, then):
     server = server_of(version)
     get(server, f"sessions/{then['id']}/report")  # waits for the replay
@@ -97,7 +98,8 @@ def test_a_session_comes_back_with_its_branches(server_of, version, name, then):
             assert run["digest"] == then["branch_digest"]
 
 
-@pytest.mark.parametrize("version", versions("debug.json"))
+@pytest.mark.slow
+@each_version("debug.json")
 def test_a_stored_counterexample_keeps_its_verdict(server_of, version):
     server, id = server_of(version), frozen(version, "sessions.json")["counterexample"]["id"]
     get(server, f"sessions/{id}/report")  # waits for the replay
@@ -105,7 +107,7 @@ def test_a_stored_counterexample_keeps_its_verdict(server_of, version):
     assert frozen(version, "debug.json")["verdict"].items() <= verdict.items()
 
 
-@each_sweep
+@each_version("sweep.json", slow="2.1.0")
 def test_a_sweep_has_its_results(server_of, version):
     server, results = server_of(version), frozen(version, "sweep-results.json")
     sweep = f"sweeps/{results['id']}"
@@ -118,13 +120,13 @@ def test_a_sweep_has_its_results(server_of, version):
         assert get(server, f"{sweep}/{part}").json()
 
 
-@each_sweep
-def test_a_sweep_is_found_without_the_database(server_of, version):
-    (entry,) = folders.recover(server_of(version).settings.data / "sweeps", set())
+@each_version("sweep.json")
+def test_a_sweep_is_found_without_the_database(files_of, version):
+    (entry,) = folders.recover(files_of(version) / "data/sweeps", set())
     assert (entry.id, entry.state) == (frozen(version, "sweep-results.json")["id"], "done")
 
 
-@each_sweep
+@each_version("sweep.json", slow="2.1.0 2.2.0")
 def test_the_document_of_a_row_has_its_digest(files_of, own_registry, version):
     for file in files_of(version).glob("plugins/*.py"):
         register(file)
@@ -135,7 +137,7 @@ def test_the_document_of_a_row_has_its_digest(files_of, own_registry, version):
     assert (run.digest == row["digest"]) == keeps_digest(version, scenario.protocol.name)
 
 
-@pytest.mark.parametrize("version", versions("half-sweep"))
+@each_version("half-sweep")
 def test_an_unfinished_sweep_is_not_resumed_and_keeps_its_rows(tmp_path, monkeypatch, capsys, version):
     """A folder holds the results of one engine version. The command refuses before it starts Spark."""
     folder = shutil.copytree(HERE / version / "half-sweep", tmp_path / "half")
@@ -147,14 +149,14 @@ def test_an_unfinished_sweep_is_not_resumed_and_keeps_its_rows(tmp_path, monkeyp
     assert {file: file.read_bytes() for file in folder.glob("rows/*/part.parquet")} == before != {}
 
 
-@pytest.mark.parametrize("version", versions("half-sweep"))
+@each_version("half-sweep")
 def test_the_document_of_an_unfinished_sweep_gives_the_rows_of_the_finished_sweep(version):
     sweep = load_sweep(frozen(version, "half-sweep/sweep.json"))
     digests = [row["digest"] for row in map(Player(sweep).row, range(sweep.runs))]
     assert digests == read_sweep(HERE / version / "python-sweep").rows["digest"].tolist()
 
 
-@pytest.mark.parametrize("version", versions("exported.parquet"))
+@each_version("exported.parquet")
 def test_an_exported_sweep_opens(version):
     rows = table(frozen(version, "sweep-results.json")["rows.csv"])
     assert read_sweep(HERE / version / "exported.parquet").rows["digest"].tolist() == [
