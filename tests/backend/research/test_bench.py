@@ -3,6 +3,8 @@
 import re
 import shutil
 from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
 from xml.etree import ElementTree
 
 import pytest
@@ -21,6 +23,8 @@ from backend.research.bench import (
 from backend.research.bench.contender import make
 from backend.research.bench.race import Child, Result, check_same_work
 from backend.research.bench.workload import network
+from engine.run.run import Run
+from engine.scenario.scenario import Scenario
 
 GPP = shutil.which("g++") is not None
 PEERS = network(100, 8, 1)
@@ -220,8 +224,33 @@ def test_the_steps_after_every_command_are_measured(
     assert all(f" {do} " in printed for do in ("open", "publish", "add-node", "partition", "storm", "undo"))
 
 
+def test_the_cost_of_moving_appears_in_the_mobile_column(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """On a fake clock, an event costs 2 µs, or 5 µs while the positions of nodes change."""
+    clock = SimpleNamespace(now_s=0.0, process_time=lambda: clock.now_s)
+
+    class ChargedRun(Run):
+        def __init__(self, scenario: Scenario, **options: Any) -> None:
+            super().__init__(scenario, **options | {"engine": "interpreted"})  # nothing has to be compiled
+
+        def advance(self, until: float, budget: int | None = None) -> bool:
+            events, x = self.events, list(self.simulation.network.x)
+            is_done = super().advance(until, budget)
+            clock.now_s += (self.events - events) * (2e-6 if list(self.simulation.network.x) == x else 5e-6)
+            return is_done
+
+    fakes = {"time": clock, "Run": ChargedRun, "PROTOCOLS": {"flooding": {}}, "START_S": 2.0, "SLICES": 2}
+    for name, fake in fakes.items():
+        monkeypatch.setattr(moving, name, fake)
+    assert main(["moving", "--nodes", "6", "--repeat", "2"]) == 0
+    head, _, *rows = (re.split(r" *\| *", x)[1:-1] for x in capsys.readouterr().out.strip().splitlines()[2:])
+    assert head == ["protocol", "radio", "static, ns/event", "mobile, ns/event", "ratio"]
+    assert rows == [["flooding", radio, "2,000", "5,000", "2.50"] for radio in ("ideal", "log-distance")]
+
+
 @pytest.mark.slow
-def test_moving_costs_something_beside_standing(
+def test_moving_is_measured_on_the_compiled_engine_for_every_radio(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(moving, "PROTOCOLS", {"flooding": {}})
