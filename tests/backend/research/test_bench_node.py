@@ -1,18 +1,57 @@
 """`ringcast bench node`."""
 
+import os
+from contextlib import nullcontext
+from itertools import count
+from types import SimpleNamespace
+
 import pytest
 
 from backend.research.bench import main, node
 
 
-@pytest.mark.slow
-def test_every_column_is_measured(capsys, monkeypatch):
-    monkeypatch.setattr(node, "PATIENCE_S", 300.0)
+def columns(capsys):
+    """The row of a benchmark that sends 500 messages in a burst, and 500 at a steady rate."""
     assert main(["node", "--contender", "ringcast", "--burst", "500", "--faults", "1"]) == 0
     head, _, row = (
         [x.strip() for x in line.split("|")[1:-1]] for line in capsys.readouterr().out.splitlines()[:3]
     )
-    measured = dict(zip(head, row, strict=True))
+    return dict(zip(head, row, strict=True))
+
+
+class LossyLine:
+    """Stands in for all processes. It loses 7 messages of a burst and 30 of the messages at 1,000 per second."""
+
+    def __init__(self):
+        self.popen, self.cpu_s, self.waiting = SimpleNamespace(pid=os.getpid()), count(), 0
+
+    def ask(self, line):
+        match line.split():
+            case ["publish", messages, rate]:
+                self.waiting += int(messages) - {"0": 7, "1000": 30}.get(rate, 0)
+            case ["arrivals"]:  # in several batches
+                batch = min(self.waiting, 200)
+                self.waiting -= batch
+                return [[0.0, 0.004]] * batch
+        return next(self.cpu_s)
+
+
+def test_the_lost_messages_of_both_measurements_are_counted(capsys, monkeypatch):
+    monkeypatch.setattr(node, "_network", lambda contender, links: nullcontext([LossyLine()] * 5))
+    monkeypatch.setattr(node, "_pause", lambda contender: 1.0)
+    monkeypatch.setattr(node, "time", SimpleNamespace(sleep=lambda seconds: None))
+    assert columns(capsys)["lost"] == "37"
+
+
+@pytest.mark.slow
+def test_every_column_is_measured(capsys, monkeypatch):
+    """The publisher withholds 5 messages in each measurement. A busy machine may lose more."""
+    tell = node.Process.tell
+    monkeypatch.setattr(
+        node.Process, "tell", lambda self, line: tell(self, line.replace("publish 500 ", "publish 495 "))
+    )
+    monkeypatch.setattr(node, "PATIENCE_S", 300.0)
+    measured = columns(capsys)
     assert measured.pop("contender") == "Ringcast, PSVR 2"
-    assert int(measured.pop("lost").replace(",", "")) >= 0
+    assert 10 <= int(measured.pop("lost").replace(",", "")) < 1000
     assert all(float(x.replace(",", "")) > 0 for x in measured.values())
