@@ -391,11 +391,35 @@ def test_whatever_replaces_a_value_the_answer_is_a_scenario_or_a_refusal(data: s
     assert isinstance(scenario, Scenario)
 
 
+DOCUMENTS_AND_REQUIRED_FIELDS: dict[str, list[tuple[dict[str, Any], str]]] = {
+    "scenario": [(EXAMPLE, "version topology protocol duration_s")],
+    "topology": [
+        (EXAMPLE["topology"], "kind nodes"),
+        ({"kind": "line", "n": 3}, "kind n"),
+        ({"kind": "builtin", "name": "psvr-fig5"}, "kind name"),
+    ],
+    "event": [
+        ({"t": 2, "do": "publish", "node": "d", "channel": "c", "data": "sunny"}, "t do node"),
+        ({"t": 5, "do": "fail-link", "link": ["d", "c"], "oneway": True}, "t do link"),
+        ({"t": 9, "do": "inject", "to": "c", "from": "d", "message": "Sub"}, "t do to from message"),
+    ],
+}
+
+
 @pytest.mark.parametrize("name", NAMES)
-def test_every_model_has_a_schema(name: str) -> None:
-    made = schema(name)
-    json.dumps(made)
-    assert made["$defs"] or made["properties"]
+def test_every_schema_describes_its_documents(name: str) -> None:
+    made = json.loads(json.dumps(schema(name)))
+    for document, required in DOCUMENTS_AND_REQUIRED_FIELDS[name]:
+        model = made
+        if tag := {"topology": "kind", "event": "do"}.get(name):
+            assert made["discriminator"]["propertyName"] == tag
+            reference = made["discriminator"]["mapping"][document[tag]]
+            assert {"$ref": reference} in made["oneOf"]
+            model = made["$defs"][reference.removeprefix("#/$defs/")]
+            assert model["properties"][tag]["const"] == document[tag]
+        assert set(document) <= set(model["properties"])
+        assert set(model["required"]) == set(required.split())
+        assert model["additionalProperties"] is False
 
 
 def test_the_schema_states_fields_and_ranges() -> None:
