@@ -1,4 +1,5 @@
 /** Turns pointer and wheel events into camera moves and clicks. */
+import { claimSwipes } from '../util/swipes'
 import type { Point, Via } from './types'
 
 export interface GestureTarget {
@@ -129,6 +130,6 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
   host.addEventListener('pointercancel', up, { signal })
   host.addEventListener('pointerleave', () => target.point(null), { signal })
   host.addEventListener('wheel', wheel, { signal, passive: false })
-  host.style.touchAction = 'none'
+  claimSwipes(host)
   return () => stop.abort()
 }

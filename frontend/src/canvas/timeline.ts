@@ -77,7 +77,6 @@ export class TimelineView {
     Object.assign(this.surface.style, {
       position: 'absolute',
       inset: '0',
-      touchAction: 'pan-y',
       outlineOffset: '4px',
     })
     this.surface.tabIndex = 0

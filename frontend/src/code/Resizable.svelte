@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte'
   import { inBrowser, readText, saveText } from '../util/storage'
+  import { claimSwipes } from '../util/swipes'
 
   /** `focused`: it takes the focus when it opens. */
   let { below, focused, children }: { below: boolean; focused: boolean; children: Snippet } = $props()
@@ -76,6 +77,7 @@
     aria-valuemin={LEAST}
     aria-valuemax={MOST}
     aria-valuenow={share}
+    {@attach claimSwipes}
     onpointerdown={(e) => e.currentTarget.setPointerCapture(e.pointerId)}
     onpointermove={drag}
     onkeydown={press}
@@ -128,7 +130,6 @@
     z-index: 6;
     display: grid;
     place-items: center;
-    touch-action: none;
     user-select: none;
     outline-offset: -2px;
   }

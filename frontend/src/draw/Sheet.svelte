@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte'
   import type { Point } from '../canvas/types'
+  import { claimSwipes } from '../util/swipes'
   import { keyOf, move, neighboursOf, nodeNamed } from './drawing'
   import type { Item } from './drawing'
   import type { Editor, End } from './editor.svelte'
@@ -169,6 +170,7 @@
     aria-label="Drawing"
     aria-describedby="drawing-keys"
     tabindex="0"
+    {@attach claimSwipes}
     onpointerdown={down}
     onpointermove={moved}
     onpointerup={up}
@@ -242,7 +244,6 @@
     width: 100%;
     height: 100%;
     cursor: crosshair;
-    touch-action: none;
     user-select: none;
     -webkit-user-select: none;
     -webkit-tap-highlight-color: transparent;

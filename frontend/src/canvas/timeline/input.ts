@@ -1,4 +1,5 @@
 /** Pointer, wheel and keys over the timeline. */
+import { claimSwipes } from '../../util/swipes'
 import type { Point } from '../types'
 
 export interface TimelineTarget {
@@ -25,6 +26,7 @@ export function listenTimeline(surface: HTMLElement, target: TimelineTarget): vo
   let pressed: Point | null = null
   let moved = false
 
+  claimSwipes(surface, 'pan-y')
   surface.addEventListener('pointerdown', (e) => {
     if (e.button !== 0) return
     pressed = place(e)

@@ -1,5 +1,6 @@
 <!-- The chart. Pointer and keys select runs in it. -->
 <script lang="ts">
+  import { claimSwipes } from '../../util/swipes'
   import { asProblem } from '../../wire/api'
   import { theme } from '../../util/theme.svelte'
   import type { Chart } from '../charts/chart'
@@ -106,6 +107,7 @@
   aria-label="{title}. {caption} Arrow keys move from run to run, Enter opens one."
   data-testid="sweep-chart"
   data-dots={stops.length}
+  {@attach (chart) => claimSwipes(chart, 'pan-y')}
   onkeydown={key}
   onpointermove={(e) => e.pointerType === 'mouse' && (hovered = at(e))}
   onpointerleave={() => (hovered = null)}
@@ -123,7 +125,6 @@
     min-height: 0;
     position: relative;
     border-radius: var(--r1);
-    touch-action: pan-y;
   }
   .chart :global(:is(svg, canvas)) {
     position: absolute;
