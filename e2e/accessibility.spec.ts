@@ -112,7 +112,7 @@ test('nor has the preview of a file @slow', async ({ page }) => {
   await checkInBothThemes(page, 'preview')
 })
 
-test('nor has a phone', async ({ page }) => {
+test('nor has a phone @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openMesh(page)
   for (const tab of ['Run', 'Events', 'More']) {
@@ -123,7 +123,7 @@ test('nor has a phone', async ({ page }) => {
 
 test.describe('for newcomers', () => {
   test.use({ newcomer: true })
-  test('the introduction is as good', async ({ page }) => {
+  test('the introduction is as good @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await expect(page.getByRole('button', { name: 'Switch this router off.' })).toBeVisible()

@@ -32,6 +32,8 @@ export const ARGUMENTS = [
   '--disable-sync',
   '--no-first-run',
   '--no-proxy-server',
+  // Optimise only the hottest WebAssembly. Optimising all that Python runs at its start costs more time than it saves.
+  '--js-flags=--wasm-tiering-budget=1000000000',
   `--host-resolver-rules=MAP ${LAN_HOST} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost`,
 ]
 

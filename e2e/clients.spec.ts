@@ -17,7 +17,7 @@ const { scenario } = JSON.parse(
   readFileSync(new URL('../backend/examples/hash-brokers.json', import.meta.url), 'utf8'),
 ) as { scenario: Record<string, unknown> }
 
-test('a client subscribes by attributes and changes its router', async ({ page }) => {
+test('a client subscribes by attributes and changes its router @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await openScenario(page, scenario)

@@ -60,7 +60,7 @@ async function boxOf(locator: Locator): Promise<{ x: number; y: number; width: n
   return box
 }
 
-test('read the rules, step through them, and find the one that sent a hop', async ({ page }) => {
+test('read the rules, step through them, and find the one that sent a hop @slow', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await openSession(page, LINE)
   const [view, marks] = [viewOf(page), marksOf(page)]

@@ -1,9 +1,9 @@
 /** The Code view as a debugger, the play buttons beside the editor, and counterexamples. */
 import type { Locator, Page } from '@playwright/test'
+import { PYTHON_MS, openEditor, pythonReady } from './editor.ts'
 import { test } from './fixtures.ts'
 import { clickNode, expect, live, menuItem, newRun, openSession, until } from './page.ts'
 
-const PYTHON_MS = 120_000
 const SEND = 'net.unicast(v, j, Pub(p, goal, new_ep'
 const LINE = {
   version: 1,
@@ -29,7 +29,7 @@ async function clickLineNumber(page: Page, text: string): Promise<void> {
   await page.mouse.click((gutter?.x ?? 0) + 24, (row?.y ?? 0) + 8)
 }
 
-test('the line that sends the first PUB is two clicks from See PSVR, and breakpoints work both ways', async ({
+test('the line that sends the first PUB is two clicks from See PSVR, and breakpoints work both ways @slow', async ({
   page,
 }) => {
   await page.goto('/')
@@ -115,10 +115,9 @@ test('Play and Step run the code in the editor, and a reload offers it again @sl
   const sent: string[] = []
   context.on('request', (request) => sent.push(`${request.url()} ${request.postData()}`))
   await openSession(page, LINE)
-  await page.keyboard.press('v')
-  await button(page, 'Edit').click()
+  await openEditor(page)
   await expect(line(page, 'def on_pub(')).toBeInViewport()
-  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
+  await pythonReady(page)
   const append = async (text: string): Promise<void> => {
     await line(page, 'net.deliver(').click()
     await page.keyboard.press('End')

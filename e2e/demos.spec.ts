@@ -1,7 +1,9 @@
 import { test } from './fixtures.ts'
 import { expect, live, newRun, until } from './page.ts'
 
-test('PSVR is one click away, and another protocol explains itself and breaks @static', async ({ page }) => {
+test('PSVR is one click away, and another protocol explains itself and breaks @static @slow', async ({
+  page,
+}) => {
   await page.goto('/')
   await live(page)
   await newRun(page, () => page.getByRole('button', { name: /^See PSVR/ }).click())

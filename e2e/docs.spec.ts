@@ -18,7 +18,7 @@ async function findAndRun(page: Page): Promise<void> {
   expect([...hosts].filter((host) => host && host !== '127.0.0.1')).toEqual([])
 }
 
-test('the page links to the documentation, where systems run @static', async ({ page }) => {
+test('the page links to the documentation, where systems run @static @slow', async ({ page }) => {
   await page.goto('/')
   await page.getByRole('button', { name: 'Help' }).click()
   const link = page.getByRole('link', { name: 'Documentation' })

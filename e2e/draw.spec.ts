@@ -3,11 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
 import { expect, live, newRun, openMesh, openNetworks, openSession, speed, until } from './page.ts'
-
-interface Point {
-  x: number
-  y: number
-}
+import { type Point, swipe } from './touch.ts'
 
 const FIG5 = JSON.parse(
   readFileSync(new URL('../engine/networks/data/psvr-fig5.json', import.meta.url), 'utf8'),
@@ -31,7 +27,7 @@ async function middleOf(what: Locator): Promise<Point> {
 }
 
 test(
-  'Fig. 5 is drawn in at most 15 gestures, then played, shared, saved and swept',
+  'Fig. 5 is drawn in at most 15 gestures, then played, shared, saved and swept @slow',
   { tag: '@static' },
   async ({ page, context, withoutServer }) => {
     // Each click, drag and key from the first screen to the run, as the browser sees them.
@@ -181,15 +177,7 @@ test('a network is drawn by keys alone, outlasts Escape and a reload, and gets n
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a finger draws, moves, renames and deletes @slow', async ({ page, context }) => {
-    const device = await context.newCDPSession(page)
-    async function swipe(from: Point, to: Point): Promise<void> {
-      const half = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
-      await device.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] })
-      for (const point of [half, to])
-        await device.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [point] })
-      await device.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
-    }
+  test('a finger draws, moves, renames and deletes @slow', async ({ page }) => {
     await openMesh(page)
     await page.getByRole('button', { name: /mesh/i }).first().tap()
     await page.getByRole('button', { name: 'New network' }).tap()
@@ -201,9 +189,9 @@ test.describe('on a phone', () => {
       { x: 300, y: 400 },
     ] as const
     await page.touchscreen.tap(a.x, a.y)
-    await swipe(a, b)
-    await swipe(b, c)
-    await swipe(c, a)
+    await swipe(page, a, b)
+    await swipe(page, b, c)
+    await swipe(page, c, a)
     await expect(text(page)).toHaveValue('a-b b-c c-a')
 
     await page.touchscreen.tap(190, 186)
@@ -212,7 +200,7 @@ test.describe('on a phone', () => {
     await button(page, 'Rename').tap()
     await page.keyboard.type('hub')
     await button(page, 'Move').tap()
-    await swipe(c, aside)
+    await swipe(page, c, aside)
     await expect(text(page)).toHaveValue('b-hub hub-a')
     expect((await middleOf(drawn(page, 'hub'))).x).toBeCloseTo(aside.x, -1)
     await checkInBothThemes(page, 'the editor on a phone')

@@ -5,11 +5,11 @@ import { resolve } from 'node:path'
 import { promisify } from 'node:util'
 import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
+import { PYTHON_MS, codeField, openEditor, pythonReady, withoutPython, writeCode } from './editor.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, live, menuItem, newRun, openScenario, openSession, until } from './page.ts'
+import { clickNode, expect, menuItem, newRun, openScenario, openSession, until } from './page.ts'
 
 const ROOT = resolve(import.meta.dirname, '..')
-const PYTHON_MS = 90_000
 const GRID = {
   version: 1,
   name: 'Grid',
@@ -25,21 +25,7 @@ const GRID = {
 const RULE = /^def on_pub\(.*\n(?: +""".*"""\n)?/m
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
-const code = (page: Page): Locator => page.getByRole('textbox', { name: 'Your code' })
 const startFrom = (page: Page): Locator => page.getByRole('combobox', { name: 'Start from' })
-
-async function openEditor(page: Page): Promise<void> {
-  await live(page)
-  await page.keyboard.press('v')
-  await button(page, 'Edit').click()
-  await expect(code(page)).toBeVisible()
-}
-
-async function write(page: Page, text: string): Promise<void> {
-  await code(page).click()
-  await page.keyboard.press('ControlOrMeta+a')
-  await page.keyboard.insertText(text)
-}
 
 /** PSVR's copy, and a function that puts a statement at the top of its rule for publications. */
 async function psvr(
@@ -59,14 +45,14 @@ async function download(page: Page, name: string | RegExp, folder: string): Prom
 
 test.use({ expectedErrors: [/404.*\/api\/originals\//] })
 
-test('a change is run, mended, compared, downloaded and shared', async ({ page, context }, info) => {
+test('a change is run, mended, compared, downloaded and shared @slow', async ({ page, context }, info) => {
   test.setTimeout(300_000) // Python starts twice
   page.setDefaultTimeout(30_000)
   await openSession(page, GRID)
   const { adding, line } = await psvr(page)
   const changed = adding('if v == 11: return print("<b>lost</b> at", v)  # secret \u202e')
   await openEditor(page)
-  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
+  await pythonReady(page)
   const sent: string[] = []
   context.on('request', (request) => sent.push(`${request.url().split('#')[0]} ${request.postData()}`))
 
@@ -76,7 +62,7 @@ test('a change is run, mended, compared, downloaded and shared', async ({ page, 
     ['while True: pass', /loop/i],
   ] as const)
     await test.step(`"${statement}" stands at its line`, async () => {
-      await write(page, adding(statement))
+      await writeCode(page, adding(statement))
       await page.keyboard.press('Control+Enter')
       await expect(page.getByTestId('mistake')).toContainText(says, { timeout: 30_000 })
       await expect(page.locator('.cm-mistakeLine')).toHaveText(statement)
@@ -85,7 +71,7 @@ test('a change is run, mended, compared, downloaded and shared', async ({ page, 
   await checkInBothThemes(page, 'the editor')
 
   await test.step('the same scenario plays, beside the original', async () => {
-    await write(page, changed)
+    await writeCode(page, changed)
     await newRun(page, () => page.keyboard.press('Meta+Enter'))
     await expect(page.getByTestId('mistake')).toBeHidden()
     await expect(page.getByLabel('Printed by the code')).toContainText(`line ${line}<b>lost</b> at 11`)
@@ -130,7 +116,7 @@ test('a change is run, mended, compared, downloaded and shared', async ({ page, 
   })
 
   await test.step('on a phone the link shows its change, and runs only on request', async () => {
-    await write(page, '# my own draft')
+    await writeCode(page, '# my own draft')
     await page.goto('about:blank')
     await page.setViewportSize({ width: 390, height: 844 })
     await page.goto(link)
@@ -148,7 +134,7 @@ test('a change is run, mended, compared, downloaded and shared', async ({ page, 
     )
     await startFrom(page).selectOption('psvr')
     await button(page, 'Difference').click()
-    await expect(code(page)).toHaveText('# my own draft')
+    await expect(codeField(page)).toHaveText('# my own draft')
   })
   const payload = link.split('#c1.')[1]?.slice(0, 30) ?? ''
   expect(
@@ -179,8 +165,7 @@ test('a change is run, mended, compared, downloaded and shared', async ({ page, 
 })
 
 test.describe('without Python', () => {
-  // Its download never ends, which spares the test its start.
-  test.beforeEach(({ context }) => context.route('**/page/', () => undefined))
+  test.beforeEach(({ context }) => withoutPython(context))
 
   test('drafts survive a reload, a second tab, a reset and a newer original @slow', async ({
     page,
@@ -189,22 +174,22 @@ test.describe('without Python', () => {
     await openSession(page, GRID)
     await openEditor(page)
     await expect(page.getByTestId('python')).toContainText('Loading Python')
-    await write(page, '# of PSVR')
+    await writeCode(page, '# of PSVR')
     await startFrom(page).selectOption('template')
-    await expect(code(page)).toContainText('passes each publication')
+    await expect(codeField(page)).toContainText('passes each publication')
 
     await test.step('keys go into the code, and Tab can leave it', async () => {
-      await code(page).click()
+      await codeField(page).click()
       await page.keyboard.press('ControlOrMeta+Home')
       await page.keyboard.type('# v t ? w\n')
       await page.keyboard.press('Tab')
-      await expect(code(page)).toBeFocused()
+      await expect(codeField(page)).toBeFocused()
       await page.keyboard.press('Shift+Tab')
       await page.keyboard.press('Escape')
       await page.keyboard.press('Tab')
       await expect(button(page, 'Run')).toBeFocused()
       await page.keyboard.press('Shift+Tab')
-      await expect(code(page)).toBeFocused()
+      await expect(codeField(page)).toBeFocused()
       await page.keyboard.press('Shift+Tab')
       await expect(button(page, 'Close the editor')).toBeFocused()
       expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
@@ -224,18 +209,18 @@ test.describe('without Python', () => {
     await expect(page.locator('.cm-deletedLine')).toHaveCount(0)
     await expect(page.locator('.cm-changedLine')).toHaveText('# v t ? w')
     await button(page, 'Reset').click()
-    await expect(code(page)).not.toContainText('# v t ? w')
+    await expect(codeField(page)).not.toContainText('# v t ? w')
     await button(page, 'Undo the reset').click()
-    await expect(code(page)).toContainText('# v t ? w')
+    await expect(codeField(page)).toContainText('# v t ? w')
     await button(page, 'Difference').click()
 
     const other = await context.newPage()
     await openSession(other, GRID)
     await openEditor(other)
-    await expect(code(other)).toHaveText('# of PSVR')
+    await expect(codeField(other)).toHaveText('# of PSVR')
     await startFrom(page).selectOption({ label: 'PSVR (edited)' })
-    await write(other, '# from the other tab')
-    await expect(code(page)).toHaveText('# from the other tab')
+    await writeCode(other, '# from the other tab')
+    await expect(codeField(page)).toHaveText('# from the other tab')
 
     await page.evaluate(() => {
       for (let size = 1 << 22; size >= 1; size >>= 1)
@@ -245,12 +230,12 @@ test.describe('without Python', () => {
           // try half as much
         }
     })
-    await write(page, `# ${'long '.repeat(30)}`)
+    await writeCode(page, `# ${'long '.repeat(30)}`)
     await expect(page.getByRole('alert')).toContainText('This draft is not saved')
     await startFrom(page).selectOption('template')
-    await expect(code(page)).toContainText('# v t ? w')
+    await expect(codeField(page)).toContainText('# v t ? w')
     await startFrom(page).selectOption('psvr')
-    await expect(code(page)).toContainText('long long')
+    await expect(codeField(page)).toContainText('long long')
   })
 })
 
@@ -258,8 +243,8 @@ test('Back into an edited run shows its code, also from another protocol @slow',
   test.setTimeout(200_000)
   await openSession(page, { ...GRID, protocol: { name: 'flooding' } })
   await openEditor(page)
-  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
-  await code(page).click()
+  await pythonReady(page)
+  await codeField(page).click()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.insertText('# my edit\n')
   await newRun(page, () => page.keyboard.press('Control+Enter'))
@@ -268,7 +253,7 @@ test('Back into an edited run shows its code, also from another protocol @slow',
   await newRun(page, async () => void (await page.goBack()))
   await expect(startFrom(page)).toHaveValue('flooding')
   // The editor draws only the lines in view.
-  await code(page).click()
+  await codeField(page).click()
   await page.keyboard.press('ControlOrMeta+Home')
-  await expect(code(page)).toContainText('# my edit')
+  await expect(codeField(page)).toContainText('# my edit')
 })

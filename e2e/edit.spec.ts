@@ -32,7 +32,7 @@ async function middle(page: Page, a: string, b: string): Promise<{ x: number; y:
   return { x: (one.x + two.x) / 2, y: (one.y + two.y) / 2 }
 }
 
-test('links are added and removed by pointer and keys, and undone, where they follow from a range', async ({
+test('links are added and removed by pointer and keys, and undone, where they follow from a range @slow', async ({
   page,
 }) => {
   await openSession(page, MOTES)
@@ -65,7 +65,7 @@ test('links are added and removed by pointer and keys, and undone, where they fo
   await expect.poll(() => links(page)).toEqual(ROW)
 })
 
-test('a removed node is gone until that is undone', async ({ page }) => {
+test('a removed node is gone until that is undone @slow', async ({ page }) => {
   await openSession(page, MOTES)
   const b = await at(page, 'b')
   await page.mouse.click(b.x, b.y)

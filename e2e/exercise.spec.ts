@@ -1,10 +1,9 @@
 /** An exercise, solved as a student would. */
+import { PYTHON_MS, pythonReady, withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, live, until } from './page.ts'
 
-const START_MS = 120_000 // of Python
-
-test('a student fails an exercise, looks at the failing run, and solves it', async ({ page }) => {
+test('a student fails an exercise, looks at the failing run, and solves it @slow', async ({ page }) => {
   test.setTimeout(300_000)
   await page.goto('/')
   await live(page)
@@ -23,7 +22,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await check.getByRole('button', { name: 'Cancel' }).click()
   await expect(check.getByRole('progressbar')).toBeHidden()
   await start.click()
-  await expect(check).toContainText('Broken promise: delivery when', { timeout: START_MS })
+  await expect(check).toContainText('Broken promise: delivery when', { timeout: PYTHON_MS })
   await expect(check).toContainText(/In the network .–., .–.: .* does not get what . publishes on . at 8 s\./)
   await check.getByRole('button', { name: 'Open the smallest failing run' }).click()
   await expect(page).toHaveTitle(/Counterexample: missed/)
@@ -35,7 +34,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await page.getByTestId('verdict').getByRole('button', { name: 'Dismiss' }).click()
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   await page.getByRole('button', { name: 'Play', exact: true }).click()
-  await expect(stage).toContainText(/reached \d of \d/, { timeout: START_MS })
+  await expect(stage).toContainText(/reached \d of \d/, { timeout: PYTHON_MS })
   await expect(stage).not.toContainText(/not checked|judge/)
   await expect(stage).not.toContainText(/all correct/i)
   for (const [width, height] of [
@@ -43,7 +42,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
     [1440, 900],
   ] as const) {
     await page.setViewportSize({ width, height })
-    await expect(stage.getByRole('button', { name: 'Why?' })).toBeInViewport({ timeout: START_MS })
+    await expect(stage.getByRole('button', { name: 'Why?' })).toBeInViewport({ timeout: PYTHON_MS })
     await expect(page.locator('footer').getByText(/^\d\d:\d\d\.\d+$/)).toBeInViewport()
   }
 
@@ -60,7 +59,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await page.keyboard.insertText(`${passOn.join('\n')}\n`)
   await expect(check).toContainText('The code has changed since this check.')
   await start.click()
-  await expect(check.getByRole('status')).toHaveText('Solved', { timeout: START_MS })
+  await expect(check.getByRole('status')).toHaveText('Solved', { timeout: PYTHON_MS })
   // Two publications over six links, and a hello of seven nodes in each of three seconds.
   await expect(check.getByRole('listitem')).toHaveText([
     'Nothing fails',
@@ -71,7 +70,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await check.getByRole('combobox', { name: 'Largest networks' }).selectOption('up to 3 nodes')
   await check.getByRole('button', { name: 'Search exhaustively' }).click()
   await expect(check).toContainText(/\d+ of \d+ parts searched/)
-  await check.getByText(/^All networks \(2 to 3 nodes\): [\d,]+ cases/).click({ timeout: START_MS })
+  await check.getByText(/^All networks \(2 to 3 nodes\): [\d,]+ cases/).click({ timeout: PYTHON_MS })
   await expect(check.getByText(/^Covered: Every tree of up to 3 nodes/)).toBeVisible()
   await panel.getByRole('button', { name: 'Run the scenario' }).click()
   await expect(page).toHaveTitle(/Exercise: write flooding/)
@@ -85,7 +84,9 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
 
 test('the exercise on the forwarding rule shows the ring, and the tables of a node @slow', async ({
   page,
+  context,
 }) => {
+  await withoutPython(context)
   await page.goto('/')
   await live(page)
   await page.getByRole('button', { name: 'Lessons', exact: true }).click()
@@ -111,21 +112,21 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   ).toBeVisible()
 })
 
-test('a check keeps the lines that the run has printed @slow', async ({ page }) => {
+test('a check keeps the lines that the run has printed', async ({ page }) => {
   test.setTimeout(300_000)
   await page.goto('/#lesson.write-flooding')
   const editor = page.getByTestId('editor')
   await expect(editor).toContainText('Flooding on a network without cycles')
-  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: START_MS })
+  await pythonReady(page)
   await editor.locator('.cm-line', { hasText: 'net.deliver(' }).click()
   await page.keyboard.press('End')
   await page.keyboard.insertText('; print(v, "delivers")')
   await editor.getByRole('button', { name: 'Run', exact: true }).click()
   const printed = page.getByLabel('Printed by the code')
-  await expect(printed).toContainText('b delivers', { timeout: START_MS })
+  await expect(printed).toContainText('b delivers', { timeout: PYTHON_MS })
   const check = page.getByRole('region', { name: 'Check' })
   await check.getByRole('button', { name: 'Check' }).click()
-  await expect(check).toContainText('Broken promise', { timeout: START_MS })
+  await expect(check).toContainText('Broken promise', { timeout: PYTHON_MS })
   await expect(printed).toContainText('b delivers')
 })
 
@@ -136,13 +137,13 @@ test('after a reload, the code is still compared with the protocol of the exerci
   await page.goto('/#lesson.add-leases')
   const editor = page.getByTestId('editor')
   const compare = editor.getByRole('button', { name: /^Compare with/ })
-  await expect(compare).toContainText('Single tree', { timeout: START_MS })
+  await expect(compare).toContainText('Single tree', { timeout: PYTHON_MS })
   const isEdited = (): boolean => window.ringcast.live && window.ringcast.protocol === 'my-leases'
   await editor.getByRole('button', { name: 'Run', exact: true }).click()
-  await until(page, isEdited, START_MS)
+  await until(page, isEdited, PYTHON_MS)
   await page.reload()
   await page.getByRole('button', { name: 'Run my code again' }).click()
-  await until(page, isEdited, START_MS)
+  await until(page, isEdited, PYTHON_MS)
   await expect(compare).toContainText('Single tree')
 })
 
@@ -155,6 +156,6 @@ test('a check does not cancel a run that is still starting @slow', async ({ page
   await editor.getByRole('button', { name: 'Run', exact: true }).click()
   const check = page.getByRole('region', { name: 'Check' })
   await check.getByRole('button', { name: 'Check' }).click()
-  await expect(check).toContainText('Broken promise', { timeout: START_MS })
+  await expect(check).toContainText('Broken promise', { timeout: PYTHON_MS })
   await expect(page.getByRole('banner')).toContainText('your code')
 })

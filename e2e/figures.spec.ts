@@ -1,7 +1,7 @@
 import { test } from './fixtures.ts'
 import { expect, openMesh, until } from './page.ts'
 
-test('a comparison has figures, and a sweep that tells whether it is always so', async ({ page }) => {
+test('a comparison has figures, and a sweep that tells whether it is always so @slow', async ({ page }) => {
   await openMesh(page)
   await page.getByRole('button', { name: 'Compare', exact: true }).click()
   await page.getByRole('button', { name: /^Flooding/ }).click()

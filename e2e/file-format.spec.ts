@@ -15,7 +15,9 @@ async function openFile(page: Page, name: string, text: string): Promise<Locator
   return page.getByRole('dialog', { name: 'Choose a network' })
 }
 
-test('an unclear file shows its first lines, and a choice of the format settles it', async ({ page }) => {
+test('an unclear file shows its first lines, and a choice of the format settles it @slow', async ({
+  page,
+}) => {
   const panel = await openFile(page, 'walk.movements', BOTH_SIZES)
   await expect(panel).toContainText('walk.movements cannot be opened')
   await expect(panel.getByRole('region', { name: 'First lines of the file' })).toHaveText(BOTH_SIZES)
@@ -32,7 +34,7 @@ test('an unclear file shows its first lines, and a choice of the format settles 
   await expect(panel.getByRole('button', { name: 'Start' })).toHaveCount(0)
 })
 
-test('an ambiguous table offers its readings, and each shows its network', async ({ page }) => {
+test('an ambiguous table offers its readings, and each shows its network @slow', async ({ page }) => {
   const panel = await openFile(page, 'rooms.csv', 'V1,V2\nkitchen,hall\nhall,attic\nhall,porch\n')
   await expect(panel).toContainText('rooms.csv: how should it be read?')
   const readings = panel.getByRole('group', { name: 'Ways to read this file' }).getByRole('button')

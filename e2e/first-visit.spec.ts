@@ -52,7 +52,7 @@ async function aroundTheFault(page: Page) {
   return { router: fault.node, before: await sends(earlier), after: await sends(again) }
 }
 
-test('a first visit shows a living network at once', async ({ page }) => {
+test('a first visit shows a living network at once @slow', async ({ page }) => {
   await page.goto('/')
   const opened = await page.evaluate(() => performance.now())
   await live(page)
@@ -71,7 +71,7 @@ for (const visitor of ['newcomer', 'returning'] as const)
   test.describe(`the first screen (${visitor})`, () => {
     test.use({ newcomer: visitor === 'newcomer' })
 
-    test('loads no more script than its limit', async ({ page }) => {
+    test('loads no more script than its limit @slow', async ({ page }) => {
       const sizes = new Map<string, Promise<number>>()
       page.on('request', (request) => {
         if (request.resourceType() !== 'script') return

@@ -12,7 +12,7 @@ import { startStaticHost } from './staticHost.ts'
 import type { StaticHost } from './staticHost.ts'
 
 /** Between two pictures: without a graphics card, painting sixty a second would take most of the machine. */
-const PAINT_MS = 50
+const PAINT_MS = 100
 
 const WITHOUT_SPARK = { RINGCAST_MASTER: 'none' }
 
@@ -62,7 +62,9 @@ export const test = base.extend<PerTest, PerWorker>({
   server: [
     async ({}, use) => {
       // Opening the sweep form would start Spark. Tests that run sweeps have their own server.
-      const server = await Server.start(WITHOUT_SPARK)
+      const server = await Server.create(WITHOUT_SPARK)
+      await server.addReleasedSweep()
+      await server.up()
       await use(server)
       await server.dispose()
     },

@@ -5,7 +5,7 @@ import { clickNode, expect, grown, live, newRun, node, openMesh, until, watcherO
 
 const poll = (page: Page): Locator => page.getByRole('complementary', { name: 'Question for the audience' })
 
-test('the hall chooses a link, and the presenter cuts it', async ({ page }) => {
+test('the hall chooses a link, and the presenter cuts it @slow', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
   await student.setViewportSize({ width: 390, height: 844 })

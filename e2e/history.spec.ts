@@ -1,13 +1,11 @@
 /** Back and Forward. frontend/src/state/places.test.ts checks the rules for entries over all short sequences. */
-import { cp, writeFile } from 'node:fs/promises'
-import { join, resolve } from 'node:path'
+import { writeFile } from 'node:fs/promises'
 import { pathToFileURL } from 'node:url'
 import type { Locator, Page } from '@playwright/test'
+import { withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, live, menuItem, newRun, openMesh, openNetworks } from './page.ts'
+import { expect, live, newRun, openMesh, openNetworks, switchOff } from './page.ts'
 import { openScenario, until, watcherOf } from './page.ts'
-
-const SWEEPS = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
 
 const line = (name: string) => ({
   version: 1,
@@ -41,9 +39,7 @@ const go = (page: Page, by: number): Promise<unknown> =>
 
 /** Switches a node off and pauses. Returns a check that the same run is shown at the same moment. */
 async function leaveWithFault(page: Page, id: string): Promise<() => Promise<unknown>> {
-  await clickNode(page, id)
-  await menuItem(page, 'Switch off')
-  await page.waitForFunction((node) => window.ringcast.node(node)?.alive === false, id)
+  await switchOff(page, id)
   await button(page, 'Pause').click()
   await until(page, () => !window.ringcast.playing)
   const t = await page.evaluate(() => window.ringcast.t)
@@ -59,7 +55,7 @@ async function leaveWithFault(page: Page, id: string): Promise<() => Promise<unk
     )
 }
 
-test('Back returns to a run as it was left, and takes the viewers along', async ({ page }) => {
+test('Back returns to a run as it was left, and takes the viewers along @slow', async ({ page }) => {
   await openMesh(page)
   const isAsLeft = await leaveWithFault(page, 'K')
   const first = await sessionOf(page)
@@ -161,10 +157,9 @@ test.describe('a newcomer', () => {
     ownServer,
   }) => {
     test.setTimeout(300_000)
-    await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
+    await ownServer.addReleasedSweep()
     await ownServer.up()
-    // The editor would start Python, which this test does not need.
-    await page.route('**/page/', () => undefined)
+    await withoutPython(page.context())
     const lessons = page.getByRole('complementary', { name: 'Lessons' })
     const code = page.getByTestId('editor').locator('.cm-content')
     const marks = {

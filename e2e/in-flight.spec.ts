@@ -1,5 +1,6 @@
 /** The list of messages in flight, and the lesson in which a student reorders two of them. */
 import type { Locator, Page } from '@playwright/test'
+import { pythonReady } from './editor.ts'
 import { test } from './fixtures.ts'
 import { clickNode, expect, live, newRun, node, openSession, rested, until, watcherOf } from './page.ts'
 import { expectUncovered } from './uncovered.ts'
@@ -32,7 +33,7 @@ async function pauseAtBoth(page: Page, scenario: object = LINE): Promise<void> {
   }
 }
 
-test('a student holds, drops and delivers single copies, and undoes that', async ({ page }) => {
+test('a student holds, drops and delivers single copies, and undoes that @slow', async ({ page }) => {
   await pauseAtBoth(page)
   await rested(page)
   const first = rows(page).filter({ has: button(page, 'Hold PUB from 1 to 2') })
@@ -144,7 +145,7 @@ test('Deliver runs the code in the editor, and Step stops at its rule in both di
   await button(page, 'First PUB').click()
   await expect(said).toHaveText(/^Node 1 got the command/)
   await button(page, 'Edit').click()
-  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: 120_000 })
+  await pythonReady(page)
   await page.locator('.cm-line', { hasText: 'net.deliver(' }).click()
   await page.keyboard.press('End')
   await page.keyboard.insertText('; print("my code")')

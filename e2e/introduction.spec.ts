@@ -87,11 +87,11 @@ const nodesUnder = (page: Page, selector: string): Promise<number> =>
       ).length
   }, selector)
 
-for (const [width, height, tag] of [
-  [1280, 720, ''],
-  [390, 844, ' @slow'],
+for (const [width, height] of [
+  [1280, 720],
+  [390, 844],
 ] as const)
-  test(`Enter alone leads through the introduction, and each term is explained first, at ${width} px${tag}`, async ({
+  test(`Enter alone leads through the introduction, and each term is explained first, at ${width} px @slow`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height })

@@ -1,7 +1,7 @@
 import { test } from './fixtures.ts'
 import { expect, grown, newRun, openMesh, rested, until } from './page.ts'
 
-test('everything a pointer can do, the keyboard can', async ({ page }) => {
+test('everything a pointer can do, the keyboard can @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
 
@@ -107,7 +107,7 @@ test('Space pauses, also after a click on a button @slow', async ({ page }) => {
   await until(page, () => window.ringcast.playing)
 })
 
-test('the focus moves on when the focused element is removed or hidden', async ({ page }) => {
+test('the focus moves on when the focused element is removed or hidden @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openMesh(page)
   const [map, ring] = ['network', 'overlay'].map((name) =>

@@ -1,14 +1,12 @@
 /** In every view and at every size, no control, caption or drawn node is covered or cut off. */
-import { cp } from 'node:fs/promises'
-import { join, resolve } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
+import { withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import {
   clickNode,
   clickable,
   expect,
   live,
-  menuItem,
   newRun,
   node,
   openCondition,
@@ -16,9 +14,11 @@ import {
   rested,
   showView,
   speed,
+  switchOff,
   until,
   watcherOf,
 } from './page.ts'
+import { RELEASED_SWEEP } from './server.ts'
 import { SIZES, coveredOrCut, expectUncovered } from './uncovered.ts'
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
@@ -96,7 +96,7 @@ test.beforeEach(async ({ page }) => {
   })
 })
 
-test('the check finds planted faults, and allows scrolling and opened menus', async ({ page }) => {
+test('the check finds planted faults, and allows scrolling and opened menus @slow', async ({ page }) => {
   await openFigure(page)
   await rested(page)
   await expect.poll(() => coveredOrCut(page)).toEqual([])
@@ -213,6 +213,7 @@ test('captions, selections, Present and the code are uncovered @slow', async ({ 
 })
 
 test('long names and a warning are uncovered, and do not follow into a lesson @slow', async ({ page }) => {
+  await withoutPython(page.context())
   await openSession(page, {
     version: 1,
     topology: { kind: 'geometric', n: 20, range_m: 300, side_m: 600 },
@@ -322,7 +323,7 @@ test('the ring of one of four runs is legible beside the code @slow', async ({ p
   }
 })
 
-test('the headline stays beside the code at every size @slow', async ({ page }) => {
+test('the headline stays beside the code, and the ring has the room of the stage @slow', async ({ page }) => {
   await openFigure(page)
   await page.keyboard.press('v')
   await expect(button(page, 'Edit')).toBeVisible()
@@ -330,12 +331,9 @@ test('the headline stays beside the code at every size @slow', async ({ page }) 
     await page.setViewportSize({ width, height })
     await expect(page.getByTestId('stopwatch').locator('b')).toBeVisible()
   }
-})
 
-test('the ring has the room of the stage beside the code @slow', async ({ page }) => {
-  await openFigure(page)
+  await page.setViewportSize({ width: 1440, height: 900 })
   await page.getByTestId('swap').click()
-  await page.keyboard.press('v')
   await expect(page.locator('.cm-editor')).toBeVisible()
   const ring = page.getByRole('application', { name: 'Virtual ring' })
   for (const [width, height] of SIZES) {
@@ -371,11 +369,8 @@ test('an exercise is uncovered @slow', async ({ page }) => {
   await expectBothUncovered(page, 'an exercise')
 })
 
-test('the form and the result of a sweep are uncovered @slow', async ({ page, ownServer }) => {
-  const sweeps = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
-  await cp(sweeps, join(ownServer.data, 'sweeps'), { recursive: true })
-  await ownServer.up()
-  await page.goto(ownServer.url)
+test('the form and the result of a sweep are uncovered @slow', async ({ page }) => {
+  await page.goto('/')
   await live(page)
   await button(page, 'Sweep').click()
   await expect(page.getByRole('list', { name: 'Ready questions' })).toBeVisible()
@@ -383,10 +378,9 @@ test('the form and the result of a sweep are uncovered @slow', async ({ page, ow
   await page.getByRole('button', { name: 'Set up your own' }).click()
   await expect(button(page, 'Start the sweep')).toBeVisible()
   await expectUncovered(page, 'the form of a sweep')
-  await page.goto(`${ownServer.url}/sweep/5220bb464c5ff1a1#run=0`)
+  await page.goto(`/sweep/${RELEASED_SWEEP}#run=0`)
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
   await expectUncovered(page, 'the result of a sweep')
-  await page.close() // before its server goes
 })
 
 test('no node moves when a caption or a selection comes or goes, and the actions appear once @slow', async ({
@@ -402,9 +396,7 @@ test('no node moves when a caption or a selection comes or goes, and the actions
   await button(page, 'Dismiss').click()
   await rested(page)
   expect(await nodesOn(page)).toEqual(before)
-  await clickNode(page, 'e')
-  await menuItem(page, 'Switch off')
-  await until(page, () => window.ringcast.node('e')?.alive === false)
+  await switchOff(page, 'e')
 })
 
 test('a viewer swaps the pictures, and finds the digest with the messages @slow', async ({ page }) => {

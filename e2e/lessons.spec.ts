@@ -21,13 +21,14 @@ async function run(panel: Locator): Promise<void> {
   await expect(next).toBeVisible({ timeout: 60_000 })
 }
 
-const TAGS: Record<string, string[]> = { 'publish-subscribe': [], shortcuts: ['@static'] }
+/** The other lessons repeat the same steps with other data. tests/long/test_lessons_in_browser.py sets the variable that adds them. */
+const CHOSEN = process.env.E2E_ALL_LESSONS ? NAMES : ['publish-subscribe', 'shortcuts']
 
 test.describe('lessons', () => {
   test.setTimeout(300_000)
 
-  for (const name of NAMES)
-    test(name, { tag: TAGS[name] ?? '@slow' }, async ({ page }) => {
+  for (const name of CHOSEN)
+    test(`${name} @slow`, { tag: name === 'shortcuts' ? '@static' : [] }, async ({ page }) => {
       const { steps, challenge } = (await (await page.request.get(`/api/lessons/${name}`)).json()) as Lesson
       await page.goto(`/#lesson.${name}`)
       const panel = page.getByRole('complementary', { name: 'Lessons' })

@@ -6,7 +6,7 @@ import { expect, live, openMesh } from './page.ts'
 
 test.use({ expectedErrors: [/status of (403|429|503)/] })
 
-test('the page waits for a busy server and tries again, until it is told to stop', async ({ page }) => {
+test('the page waits for a busy server and tries again, until it is told to stop @slow', async ({ page }) => {
   let refusal: { status: number; after: string } | null = { status: 429, after: '1' }
   await page.route('/api/sessions', (route) => {
     if (!refusal) return route.continue()
@@ -33,7 +33,9 @@ test('the page waits for a busy server and tries again, until it is told to stop
   await expect(waiting).toBeHidden()
 })
 
-test('the page says why the server refuses its socket, and connects when there is room', async ({ page }) => {
+test('the page says why the server refuses its socket, and connects when there is room @slow', async ({
+  page,
+}) => {
   let isFull = true
   await page.routeWebSocket(/\/ws\//, async (socket) => {
     if (!isFull) return void socket.connectToServer()

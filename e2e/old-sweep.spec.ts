@@ -1,18 +1,12 @@
 /** A sweep that version 2.0.1 played, on a server of this version. */
-import { cp } from 'node:fs/promises'
-import { join, resolve } from 'node:path'
 import { test } from './fixtures.ts'
 import { expect, live } from './page.ts'
-
-const SWEEPS = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
-const ID = '5220bb464c5ff1a1'
+import { RELEASED_SWEEP as ID } from './server.ts'
 
 test.describe('a newcomer', () => {
   test.use({ newcomer: true })
 
-  test('who opens a run of a sweep gets that run, and no introduction @slow', async ({ page, ownServer }) => {
-    await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
-    await ownServer.up()
+  test('who opens a run of a sweep gets that run, and no introduction @slow', async ({ page }) => {
     // The first example, which the page asks for at its start, comes after the sweep's run.
     let release: (() => void) | undefined
     const opened = new Promise<void>((done) => (release = done))
@@ -20,7 +14,7 @@ test.describe('a newcomer', () => {
       if (route.request().postData()?.includes('first-visit')) await opened
       await route.continue()
     })
-    await page.goto(`${ownServer.url}/sweep/${ID}#run=0`)
+    await page.goto(`/sweep/${ID}#run=0`)
     await page.getByRole('button', { name: 'Open this run' }).click()
     await live(page)
     const session = await page.evaluate(() => window.ringcast.session)
@@ -29,7 +23,6 @@ test.describe('a newcomer', () => {
     await (await example).finished()
     await expect(page.getByRole('button', { name: 'Skip introduction' })).toBeHidden()
     expect(await page.evaluate(() => window.ringcast.session)).toBe(session)
-    await page.close() // before its server goes
   })
 })
 
@@ -37,7 +30,7 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   page,
   ownServer,
 }) => {
-  await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
+  await ownServer.addReleasedSweep()
   await ownServer.up()
   await page.goto(`${ownServer.url}/sweep/${ID}`)
   const note = page.getByTestId('other-engine')

@@ -11,7 +11,7 @@ const EXAMPLES = [
   ['flood', null],
 ] as const
 
-test('beside the network stands what the protocol builds', async ({ page }) => {
+test('beside the network stands what the protocol builds @slow', async ({ page }) => {
   for (const [name, title] of EXAMPLES) {
     const file = new URL(`../backend/examples/${name}.json`, import.meta.url)
     const { scenario } = JSON.parse(readFileSync(file, 'utf8')) as { scenario: Record<string, unknown> }

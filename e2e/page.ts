@@ -134,12 +134,22 @@ export async function serveClass(page: Page, lan_url: string): Promise<void> {
   await page.route('/api/health', (route) => route.fulfill({ json: { ...health, lan_url } }))
 }
 
-/** Opens a scenario by a link. */
-export async function openSession(page: Page, scenario: object, url = ''): Promise<void> {
+/** The paths of links by their scenarios. Making a link costs a session, and many tests open the same scenario. */
+const paths = new Map<string, string>()
+
+async function linkTo(page: Page, scenario: object, url: string): Promise<string> {
   const made = await page.request.post(`${url}/api/sessions`, { data: { scenario } })
   const { id } = (await made.json()) as { id: string }
   const kept = await page.request.get(`${url}/api/sessions/${id}/link`)
   const { url_path: path } = (await kept.json()) as { url_path: string }
+  return path
+}
+
+/** Opens a scenario by a link. */
+export async function openSession(page: Page, scenario: object, url = ''): Promise<void> {
+  const key = url + JSON.stringify(scenario)
+  const path = paths.get(key) ?? (await linkTo(page, scenario, url))
+  paths.set(key, path)
   await page.goto(`${url}${path}`)
   await live(page)
 }
@@ -180,16 +190,16 @@ export async function speed(page: Page, value: number): Promise<void> {
   await page.getByRole('combobox', { name: 'Speed' }).selectOption(String(value))
 }
 
-/** Waits until the camera rests: every node stays where it is for ten pictures. */
+/** Waits until the camera rests: every node stays where it is for five pictures. */
 export async function rested(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const look = (): string =>
       JSON.stringify(window.ringcast.nodes().map((id) => window.ringcast.node(id)?.screen))
-    for (let before = '', still = 0, pictures = 0; pictures < 600; pictures++) {
+    for (let before = '', still = 0, pictures = 0; pictures < 300; pictures++) {
       await new Promise(requestAnimationFrame)
       const now = look()
       still = now === before ? still + 1 : 0
-      if (still === 10) return
+      if (still === 5) return
       before = now
     }
     throw new Error('the camera does not come to rest')
@@ -252,6 +262,13 @@ export async function showView(page: Page, name: 'Events' | 'Messages'): Promise
 
 export async function menuItem(page: Page, name: string | RegExp): Promise<void> {
   await page.getByTestId('node-menu').getByRole('menuitem', { name }).click()
+}
+
+/** Fails a node as a visitor would, and waits until the run shows that. */
+export async function switchOff(page: Page, id: string): Promise<void> {
+  await clickNode(page, id)
+  await menuItem(page, 'Switch off')
+  await page.waitForFunction((failed) => window.ringcast.node(failed)?.alive === false, id)
 }
 
 export { expect }

@@ -1,7 +1,18 @@
 /** Looking at the past, going on from there, and coming back. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, grown, menuItem, openMesh, speed, until, watcherOf } from './page.ts'
+import {
+  clickNode,
+  clickable,
+  expect,
+  grown,
+  menuItem,
+  openMesh,
+  speed,
+  switchOff,
+  until,
+  watcherOf,
+} from './page.ts'
 
 interface Moment {
   t: number
@@ -38,9 +49,7 @@ test('drag back, continue from there, and return', { tag: '@firefox' }, async ({
   await grown(page)
   const victim = await clickable(page)
   const before = await page.evaluate(() => window.ringcast.t)
-  await clickNode(page, victim)
-  await menuItem(page, 'Switch off')
-  await alive(page, victim, false)
+  await switchOff(page, victim)
   await speed(page, 5)
   await page.waitForFunction((t) => window.ringcast.t > t + 10, before)
   const now = await hold(page)

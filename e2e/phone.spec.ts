@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { test } from './fixtures.ts'
 import { clickable, expect, grown, live, node, openSession, rested, until } from './page.ts'
+import { swipe } from './touch.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-test('on a phone a tap opens a sheet with the actions', async ({ page }) => {
+test('on a phone a tap opens a sheet with the actions @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await grown(page)
@@ -29,7 +30,7 @@ test('on a phone a tap opens a sheet with the actions', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Choose a network' })).toBeVisible()
 })
 
-test('nothing on the phone page sticks out to the side', async ({ page }) => {
+test('nothing on the phone page sticks out to the side @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   const wide = await page.evaluate(() =>
@@ -53,23 +54,7 @@ test('a finger drags a client to another router, and nothing covers the corner o
 
   const [client, router] = [(await node(page, 'c0')).screen, (await node(page, 'r3-1')).screen]
   if (!client || !router) throw new Error('nodes are not on the screen')
-  const touch = await page.context().newCDPSession(page)
-  const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', share: number): Promise<unknown> =>
-    touch.send('Input.dispatchTouchEvent', {
-      type,
-      touchPoints:
-        type === 'touchEnd'
-          ? []
-          : [
-              {
-                x: client.x + (router.x - client.x) * share,
-                y: client.y + (router.y - client.y) * share,
-              },
-            ],
-    })
-  await send('touchStart', 0)
-  for (const share of [0.2, 0.6, 1]) await send('touchMove', share)
-  await send('touchEnd', 1)
+  await swipe(page, client, router)
   await until(page, () => window.ringcast.commands.filter((name) => name === 'attach').length === 2)
   await until(page, () => {
     const [a, b] = [window.ringcast.node('c0')?.screen, window.ringcast.node('r3-1')?.screen]

@@ -29,7 +29,7 @@ async function serve(server: Server, delivery = '$&'): Promise<void> {
 
 test.use({ expectedErrors: [/422/] })
 
-test('a plug-in delivers, is compared, and its link names it', async ({ page, ownServer, server }) => {
+test('a plug-in delivers, is compared, and its link names it @slow', async ({ page, ownServer, server }) => {
   await serve(ownServer)
   await openSession(page, GRID, ownServer.url)
   await page.getByRole('button', { name: 'Play', exact: true }).click()

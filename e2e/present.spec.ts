@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect, node, openMesh, rested, watcherOf } from './page.ts'
 
-test('one key presents: large type, and a light that watchers see, too', async ({ page }) => {
+test('one key presents: large type, and a light that watchers see, too @slow', async ({ page }) => {
   await openMesh(page)
   const watcher = await watcherOf(page)
 

@@ -38,7 +38,9 @@ test('a radio that needs metres says so where it was chosen, and the run is unto
   expect(await page.evaluate(() => window.ringcast.session)).toBe(before)
 })
 
-test('IEEE 802.15.4 has a way out on Leipzig, and keeps a generated network connected', async ({ page }) => {
+test('IEEE 802.15.4 has a way out on Leipzig, and keeps a generated network connected @slow', async ({
+  page,
+}) => {
   const leipzig = { ...MOTES, topology: { kind: 'builtin', name: 'leipzig' } }
   await openSession(page, leipzig)
   const panel = await openCondition(page, 'Radio')
@@ -78,7 +80,7 @@ test('IEEE 802.15.4 has a way out on Leipzig, and keeps a generated network conn
   ])
 })
 
-test('a real radio brings its parameters along, loses messages for a reason, and can be undone', async ({
+test('a real radio brings its parameters along, loses messages for a reason, and can be undone @slow', async ({
   page,
 }) => {
   await openMesh(page)

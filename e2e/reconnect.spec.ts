@@ -1,5 +1,5 @@
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, grown, live, menuItem, openMesh, until } from './page.ts'
+import { clickNode, clickable, expect, grown, live, openMesh, switchOff, until } from './page.ts'
 
 test.use({ expectedErrors: [/WebSocket|ERR_CONNECTION|Failed to load resource/] })
 
@@ -8,9 +8,7 @@ test('the run goes on after the server restarts @slow', async ({ page, ownServer
   await openMesh(page, ownServer.url)
   await grown(page)
   const victim = await clickable(page)
-  await clickNode(page, victim)
-  await menuItem(page, 'Switch off')
-  await page.waitForFunction((id) => window.ringcast.node(id)?.alive === false, victim)
+  await switchOff(page, victim)
   const [session, t] = await page.evaluate(() => [window.ringcast.session, window.ringcast.t] as const)
 
   await ownServer.down()
@@ -35,9 +33,7 @@ test('a killed server sets the run back by a second, and says so @slow', async (
   await openMesh(page, ownServer.url)
   await until(page, () => window.ringcast.t > 3)
   const victim = await clickable(page)
-  await clickNode(page, victim)
-  await menuItem(page, 'Switch off')
-  await page.waitForFunction((id) => window.ringcast.node(id)?.alive === false, victim)
+  await switchOff(page, victim)
   const t = await page.evaluate(() => window.ringcast.t)
   await ownServer.kill()
   await ownServer.up()
@@ -48,7 +44,7 @@ test('a killed server sets the run back by a second, and says so @slow', async (
   expect(await page.evaluate((id) => window.ringcast.node(id)?.alive, victim)).toBe(false)
 })
 
-test('a reload resumes the run', async ({ page }) => {
+test('a reload resumes the run @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await until(page, () => window.ringcast.t > 1)

@@ -1,10 +1,10 @@
 /** A link with a patch that version 2.1.0 wrote. */
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
+import { PYTHON_MS } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, until } from './page.ts'
 
-const PYTHON_MS = 120_000
 const LINKS = new URL('../tests/released/2.1.0/code-links.json', import.meta.url)
 const { patch } = JSON.parse(readFileSync(LINKS, 'utf8')) as { patch: { link: string; line: string } }
 

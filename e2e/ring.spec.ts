@@ -185,7 +185,7 @@ test('nodes and links are failed and restored on the ring @slow', async ({ page 
   })
 })
 
-test('a structure can be saved at the moment at which the network changes', async ({ page }) => {
+test('a structure can be saved at the moment at which the network changes @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openExample(page, 'out-of-reach')
   await page.getByTestId('swap').click()
@@ -231,7 +231,7 @@ test('every structure takes the stage and can be saved, and flooding keeps its m
   await arrived(page, 'network')
 })
 
-test('the links follow their nodes to the end of a glide, however late its last frame comes', async ({
+test('the links follow their nodes to the end of a glide, however late its last frame comes @slow', async ({
   page,
 }) => {
   await openExample(page, 'out-of-reach')

@@ -1,18 +1,14 @@
 /** Servers below root paths of one host. Its proxy notes every request that belongs to none of them. */
 import { once } from 'node:events'
-import { cp } from 'node:fs/promises'
 import { type IncomingMessage, createServer, request } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'
-import { join, resolve } from 'node:path'
 import type { Page } from '@playwright/test'
 import { LAN_HOST } from './browser.ts'
 import { test as base } from './fixtures.ts'
 import { expect, live, openMesh, until } from './page.ts'
-import type { Server } from './server.ts'
+import { RELEASED_SWEEP as SWEEP, type Server } from './server.ts'
 
 const PATH = '/teaching/ringcast'
-const SWEEPS = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
-const SWEEP = '5220bb464c5ff1a1'
 
 interface Host {
   /** As another computer would see it. */
@@ -24,7 +20,7 @@ interface Host {
 const test = base.extend<{ host: Host }>({
   host: async ({ context, ownServer }, use) => {
     ownServer.flags = ['--root-path', PATH]
-    await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
+    await ownServer.addReleasedSweep()
     await ownServer.up()
     const mounts: Parameters<Host['mount']>[] = []
     const strays: string[] = []

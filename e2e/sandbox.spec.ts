@@ -2,10 +2,10 @@
 import { once } from 'node:events'
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net'
 import type { Locator, Page } from '@playwright/test'
+import { PYTHON_MS, openEditor, pythonReady, writeCode } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, live, openScenario, openSession, until } from './page.ts'
 
-const PYTHON_MS = 120_000
 const MARKUP = '<img src=x id=planted>'
 const GRID = {
   version: 1,
@@ -79,17 +79,9 @@ const python = (page: Page): Locator => page.getByTestId('python')
 const sessionOf = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
 const stored = (page: Page): Promise<string> => page.evaluate(() => JSON.stringify({ ...sessionStorage }))
 
-async function openEditor(page: Page): Promise<void> {
-  await live(page)
-  await page.keyboard.press('v')
-  await page.getByRole('button', { name: 'Edit', exact: true }).click()
-}
-
 async function submit(page: Page, text: string): Promise<void> {
-  await expect(python(page)).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
-  await page.getByRole('textbox', { name: 'Your code' }).click()
-  await page.keyboard.press('ControlOrMeta+a')
-  await page.keyboard.insertText(text)
+  await pythonReady(page)
+  await writeCode(page, text)
   await page.keyboard.press('Control+Enter')
 }
 
@@ -146,7 +138,10 @@ function notePorts(): void {
 test.use({ expectedErrors: [/from-edited-code|404.*\/page\//] })
 test.describe.configure({ timeout: 300_000 })
 
-test('edited code reaches neither tokens, storage nor the server @firefox', async ({ page, server }) => {
+test('edited code reaches neither tokens, storage nor the server @firefox @slow', async ({
+  page,
+  server,
+}) => {
   const tapped = await tap(server.port)
   try {
     await page.addInitScript(notePorts)
@@ -234,7 +229,7 @@ test('a server without Python for the browser says so; below a root path it work
   await openEditor(page)
   await expect(python(page)).toContainText('run make page')
   await page.getByRole('button', { name: 'Run', exact: true }).click()
-  await expect(python(page)).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
+  await pythonReady(page)
   await until(page, () => window.ringcast.protocol === 'my-flooding' && window.ringcast.live, PYTHON_MS)
 
   await page.reload()

@@ -1,7 +1,7 @@
 /** Starts, restarts and stops the real server, each on a port and in a data folder of its own. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { cp, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -12,6 +12,9 @@ const ROOT = resolve(import.meta.dirname, '..')
 const PYTHON = join(ROOT, '.venv/bin/python')
 const START_MS = 30_000
 const STOP_MS = 10_000
+
+/** The id of a sweep that version 2.0.1 finished. It can be viewed without Spark. */
+export const RELEASED_SWEEP = '5220bb464c5ff1a1'
 
 export class Server {
   /** All that it has printed, over restarts too. */
@@ -51,6 +54,11 @@ export class Server {
   /** Its address as another computer would see it: no secure context, and not this machine by its name. */
   get lanUrl(): string {
     return `http://${LAN_HOST}:${this.port}`
+  }
+
+  /** Puts `RELEASED_SWEEP` into its data folder, before it starts. */
+  addReleasedSweep(): Promise<void> {
+    return cp(join(ROOT, 'tests/released/2.0.1/data/sweeps'), join(this.data, 'sweeps'), { recursive: true })
   }
 
   /** Start it and wait until it answers. */

@@ -15,7 +15,9 @@ test.use({ expectedErrors: [/422/] })
 
 test.beforeEach(({ page }) => openMesh(page))
 
-test('a protocol is set up from what it declares, and numbers out of range are named', async ({ page }) => {
+test('a protocol is set up from what it declares, and numbers out of range are named @slow', async ({
+  page,
+}) => {
   const before = await page.evaluate(() => window.ringcast.session)
   await page.getByRole('button', { name: /^PSVR/ }).click()
   const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
@@ -35,7 +37,7 @@ test('a protocol is set up from what it declares, and numbers out of range are n
   await expect(panel.getByLabel(/^Lease(?! per)/)).toHaveValue('3')
 })
 
-test('another protocol keeps the chosen root', async ({ page }) => {
+test('another protocol keeps the chosen root @slow', async ({ page }) => {
   await newRun(page, () => page.getByRole('button', { name: 'See PSVR' }).click())
   await page.getByRole('button', { name: /^PSVR corrected/ }).click()
   const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
@@ -59,7 +61,7 @@ test('what only the server can know is refused where it was asked for @slow', as
   expect(await page.evaluate(() => window.ringcast.session)).toBe(before)
 })
 
-test('networks are generated, or taken from the catalogue with a range', async ({ page }) => {
+test('networks are generated, or taken from the catalogue with a range @slow', async ({ page }) => {
   const picker = page.getByRole('button', { name: /nodes$/ }).first()
   const panel = page.getByRole('dialog', { name: 'Choose a network' })
   let before = await page.evaluate(() => window.ringcast.session)

@@ -13,6 +13,7 @@ import {
   openNetworks,
   openSession,
   serveClass,
+  switchOff,
   until,
 } from './page.ts'
 
@@ -24,9 +25,7 @@ test('a shared moment opens shortly before it, with a question, and is the ident
   await openMesh(page)
   await grown(page)
   const victim = await clickable(page)
-  await clickNode(page, victim)
-  await menuItem(page, 'Switch off')
-  await page.waitForFunction((id) => window.ringcast.node(id)?.alive === false, victim)
+  await switchOff(page, victim)
   await page.getByRole('button', { name: 'Pause' }).click()
   await until(page, () => !window.ringcast.playing)
 
@@ -234,7 +233,7 @@ test('a long link can be shortened, and opens the same run @slow', async ({ page
   expect(friend.url()).toBe(url)
 })
 
-test('a run becomes a picture, a drawing, a clip and a citation', async ({ page }) => {
+test('a run becomes a picture, a drawing, a clip and a citation @slow', async ({ page }) => {
   await openMesh(page)
   await page.getByRole('button', { name: 'Share' }).click()
   await page.getByLabel('Question about this moment').fill('Where is the <root>?')

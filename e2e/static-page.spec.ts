@@ -2,7 +2,18 @@
 import type { Page } from '@playwright/test'
 import { expectHealed } from './headline.ts'
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, legitimate, live, menuItem, openMesh, speed, until } from './page.ts'
+import {
+  clickNode,
+  clickable,
+  expect,
+  legitimate,
+  live,
+  menuItem,
+  openMesh,
+  speed,
+  switchOff,
+  until,
+} from './page.ts'
 
 /** Pauses the run, and returns its link from the # on. */
 async function share(page: Page): Promise<string> {
@@ -32,9 +43,7 @@ test('one file opens by a double click, keeps its run, and shares links with a s
   await live(page)
   await expect(page.getByRole('button', { name: 'Sweep' })).toBeHidden()
   const victim = await clickable(page)
-  await clickNode(page, victim)
-  await menuItem(page, 'Switch off')
-  await page.waitForFunction((id) => window.ringcast.node(id)?.alive === false, victim)
+  await switchOff(page, victim)
   const fragment = await share(page)
   await expect(page.getByRole('button', { name: 'Watch live' })).toBeHidden()
   const digest = await page.evaluate(() => window.ringcast.digest)
@@ -51,7 +60,7 @@ test('one file opens by a double click, keeps its run, and shares links with a s
   await page.waitForFunction((same) => window.ringcast.digest === same, digest)
 })
 
-test('a link of a server opens in the file, where a fault heals @firefox', async ({
+test('a link of a server opens in the file, where a fault heals @firefox @slow', async ({
   page,
   server,
   staticHost,

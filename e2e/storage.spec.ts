@@ -1,6 +1,6 @@
 /** A browser that denies every kind of storage, as in a frame of another site or with cookies blocked. */
 import { test } from './fixtures.ts'
-import { clickNode, expect, live, menuItem, openMesh, speed, until, watcherOf } from './page.ts'
+import { clickNode, expect, live, menuItem, openMesh, speed, switchOff, watcherOf } from './page.ts'
 
 function denyStorage(): void {
   const denied = {
@@ -19,9 +19,7 @@ test.beforeEach(({ context }) => context.addInitScript(denyStorage))
 test('a run is played, broken and shared, and a challenge is solved @static @slow', async ({ page }) => {
   await openMesh(page)
   await expect(page.evaluate(() => localStorage.length)).rejects.toThrow('denied')
-  await clickNode(page, 'K')
-  await menuItem(page, 'Switch off')
-  await until(page, () => window.ringcast.node('K')?.alive === false)
+  await switchOff(page, 'K')
   await page.getByRole('button', { name: 'Share' }).click()
   await expect(page.getByTestId('share-url')).toHaveValue(/^http/)
   await page.goto('/') // a first visit

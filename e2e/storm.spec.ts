@@ -13,7 +13,7 @@ import {
   until,
 } from './page.ts'
 
-test('a storm with a seed breaks things, is told line by line, heals, and is undone as one', async ({
+test('a storm with a seed breaks things, is told line by line, heals, and is undone as one @slow', async ({
   page,
 }) => {
   await page.goto('/')

@@ -51,7 +51,7 @@ async function inked(page: Page): Promise<number> {
 test.describe('a sweep', () => {
   test.describe.configure({ timeout: 300_000 }) // Spark starts cold
 
-  test('is started, draws itself, and opens the run behind a dot, digest and all', async ({ page }) => {
+  test('is started, draws itself, and opens the run behind a dot, digest and all @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await openScenario(page, SCENARIO)

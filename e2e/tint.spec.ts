@@ -30,7 +30,7 @@ const reachesTop = (page: Page): Promise<boolean[]> =>
     }),
   )
 
-test('compared maps are tinted on one scale, with the numbers of the report', async ({ page }) => {
+test('compared maps are tinted on one scale, with the numbers of the report @slow', async ({ page }) => {
   await openSession(page, STAR)
   await showView(page, 'Messages')
   await page.getByRole('button', { name: 'Bytes', exact: true }).click()

@@ -11,7 +11,9 @@ const K7 =
   ['10:00:00', '12:00:00'].map((time) => row(time, 0, 1, 11, 0.9) + row(time, 1, 2, 11, 1)).join('') +
   row('10:00:00', 0, 2, 11, 0.8)
 
-test('a K7 trace is opened on a chosen channel, and a link disappears from the map', async ({ page }) => {
+test('a K7 trace is opened on a chosen channel, and a link disappears from the map @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   await openNetworks(page)
   await page.getByRole('button', { name: 'Open a file' }).click()

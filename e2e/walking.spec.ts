@@ -20,7 +20,7 @@ async function openExample(page: Parameters<typeof live>[0], title: string): Pro
   await speed(page, 10)
 }
 
-test('a subscriber walks out of reach and gets what it missed', async ({ page }) => {
+test('a subscriber walks out of reach and gets what it missed @slow', async ({ page }) => {
   await openExample(page, 'A walk out of reach')
   await expect(page.getByRole('region', { name: 'Brokers over time' })).toBeVisible()
   await until(page, () => window.ringcast.node('s')?.broker === 'b2')
