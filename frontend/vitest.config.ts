@@ -7,6 +7,9 @@ export default defineConfig({
   test: {
     environment: 'node',
     include: ['src/**/*.test.ts'],
+    // Starting a process for each file would take longer than the tests. Each file still gets its own modules.
+    isolate: false,
+    setupFiles: ['src/util/freshModulesFixture.ts'],
     // Tests must not lean on each other's globals or leave mocks behind.
     restoreMocks: true,
     unstubGlobals: true,

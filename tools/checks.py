@@ -42,9 +42,11 @@ class Check:
 class Suite:
     """A name for the command line, and the checks that belong to it."""
 
-    about: str
+    name: str
     checks: Sequence[Check]
+    about: str = ""
     needs_page: bool = False
+    needs_docs: bool = False
     needs_spark: bool = False
     alone: bool = False
     background: bool = False  # none of its tests waits for anything with a short timeout

@@ -38,9 +38,14 @@ class Stop(Exception):
         self.code = code
 
 
+def elapsed_s() -> float:
+    """The seconds since the command started."""
+    return time.monotonic() - _STARTED
+
+
 def say(text: str) -> None:
     """Print a line with the seconds since the start."""
-    show(f"[{time.monotonic() - _STARTED:5.1f}s] {text}")
+    show(f"[{elapsed_s():5.1f}s] {text}")
 
 
 def show(text: str) -> None:

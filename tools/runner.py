@@ -8,50 +8,21 @@ those gaps: they run from the start, at a low priority.
 from __future__ import annotations
 
 import os
-import threading
 import time
 from collections.abc import Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import replace
-from pathlib import Path
 
 from tools import docs, results, static_page
 from tools.checks import Check, Suite, run_check
-from tools.console import ROOT, Stop, cpu_s, say, show, stopping
+from tools.console import ROOT, Stop, say, show, stopping
 from tools.install import build, prepare_spark
 from tools.reports import Counts
 from tools.steps import LOGS
-
-SLOWEST, SLOW_S = 10, 1.0
-"""So many checks and tests are named at the end, if they took at least so long."""
+from tools.summary import Summary
 
 # The linters take a second, and their findings should not wait for the other checks.
-_ORDER = ["ruff", "oxlint", "compiled", "pytest", "research", "check", "server", "spark", "released", "quick"]
-
-
-class _Summary:
-    """Prints each result as it arrives, and the totals at the end."""
-
-    def __init__(self) -> None:
-        self.total = Counts()
-        self.failed: list[str] = []
-        self.times: list[tuple[float, str]] = []
-        self._lock = threading.Lock()
-
-    def add(self, name: str, counts: Counts, seconds: float | None, log: Path | None = None) -> None:
-        """`seconds` is None for a remembered result."""
-        with self._lock:
-            self.total.add(counts)
-            if counts.failed:
-                self.failed.append(name)
-                if log:
-                    show(_excerpt(log))
-            if seconds is not None:
-                self.times.append(
-                    (seconds, name + (f"  ({cpu_s[name]:.0f} s of CPU)" if name in cpu_s else ""))
-                )
-            duration = "unchanged" if seconds is None else f"{seconds:.1f} s"
-            say(f"{'FAIL' if counts.failed else 'ok':4} {name:15} {duration:>9}   {counts}")
+_ORDER = ["ruff", "oxlint", "compiled", "python", "research", "check", "server", "spark", "released", "quick"]
 
 
 def run(
@@ -70,7 +41,8 @@ def run(
     if extra and not aloud:
         raise Stop("arguments after -- need exactly one suite, which runs a single command")
 
-    summary = _Summary()
+    summary = Summary()
+    suite_of = {check.name: suite.name for suite in suites for check in suite.checks}
     checks = [check for suite in suites for check in suite.checks]
     # A run of selected tests says nothing about the whole check.
     inputs = {check.name: "" if extra or only_failed else results.inputs(check) for check in checks}
@@ -78,7 +50,7 @@ def run(
     for check in checks:
         last = results.last(check)
         if not again and last.inputs and last.inputs == inputs[check.name]:
-            summary.add(check.name, Counts(last.passed, 0, last.skipped), None)
+            summary.add(suite_of[check.name], check.name, Counts(last.passed, 0, last.skipped), None)
         else:
             due.append(check)
     if len(due) < len(checks):
@@ -90,7 +62,7 @@ def run(
         started = time.monotonic()
         counts = run_check(check, arguments, log, background=background and not aloud)
         if not stopping.is_set():
-            summary.add(check.name, counts, time.monotonic() - started, log)
+            summary.add(suite_of[check.name], check.name, counts, time.monotonic() - started, log)
             if not extra:
                 results.store(check, counts, inputs[check.name])
 
@@ -108,7 +80,7 @@ def run(
     ):
         try:
             computing = start(background=True)
-            if any(suite.needs_page for suite in suites) and not _page_builds(summary):
+            if any(suite.needs_page for suite in suites) and not _page_builds(suites, summary):
                 for suite in (suite for suite in suites if suite.needs_page):
                     for check in suite.checks:
                         inputs[check.name] = ""  # a pass would be a pass of an earlier build
@@ -126,9 +98,7 @@ def run(
                 pool.shutdown(wait=False, cancel_futures=True)
             raise
 
-    if not aloud:
-        _show_slowest("checks", summary.times)
-    _show_slowest("tests", summary.total.times)
+    summary.show_times()
     if summary.failed:
         logs = "" if aloud else f"; see above, or {LOGS.relative_to(ROOT)}"
         say(f"Failed: {', '.join(summary.failed)}{logs}")
@@ -144,13 +114,6 @@ def _keep(suites: Sequence[Suite], checks: Sequence[Check]) -> list[Suite]:
     return [suite for suite in reduced if suite.checks]
 
 
-def _show_slowest(what: str, times: Sequence[tuple[float, str]]) -> None:
-    if slowest := sorted((entry for entry in times if entry[0] >= SLOW_S), reverse=True)[:SLOWEST]:
-        show(
-            "\n".join([f"Slowest {what}:", *(f"{seconds:8.1f} s  {name[:110]}" for seconds, name in slowest)])
-        )
-
-
 def _rank(check: Check) -> int:
     tool = check.name.split(" ")[0]
     return [*_ORDER, tool].index(tool)
@@ -161,24 +124,16 @@ def _wait(running: Sequence[Future[None]]) -> None:
         future.result()
 
 
-def _excerpt(log: Path) -> str:
-    """A log, without its middle if it is long."""
-    lines = log.read_text(errors="replace").rstrip().splitlines()
-    if len(lines) > 240:
-        left_out = f"  … {len(lines) - 240} lines more in {log.relative_to(ROOT)} …"
-        lines = [*lines[:80], left_out, *lines[-160:]]
-    return "\n".join(lines)
-
-
-def _page_builds(summary: _Summary) -> bool:
+def _page_builds(suites: Sequence[Suite], summary: Summary) -> bool:
     """Build both pages and the documentation as a check: a broken build must not keep the other suites from running."""
     started, counts = time.monotonic(), Counts(passed=1)
     try:
         build()
         static_page.build()
-        docs.build()
+        if any(suite.needs_docs for suite in suites):
+            docs.build()
     except Stop as stop:
         show(str(stop))
         counts = Counts(failed=1)
-    summary.add("build", counts, time.monotonic() - started)
+    summary.add("build", "build", counts, time.monotonic() - started)
     return not counts.failed

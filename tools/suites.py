@@ -1,4 +1,4 @@
-"""The test suites: their commands, and which of their tests belong to `./test` and to `./test all`."""
+"""The test suites: their commands, and which of their tests belong to `./test`, `./test all` and `./test long`."""
 
 from __future__ import annotations
 
@@ -23,7 +23,6 @@ _SVELTE_CHECK = ("--tsconfig", "frontend/tsconfig.json", "--fail-on-warnings")
 # What has not changed since it was found good is not looked at again; by contents, for a clone's files are all new.
 _PRETTIER_CACHE = ("--cache", "--cache-strategy", "content", "--cache-location", CACHE / "prettier")
 _TWO_REPORTS = ("--reporter=default", "--reporter=json")
-_VITEST = REPORTS / "unit.json"
 _SERVER, _SPARK, _CHECK, _LONG = "tests/backend", "tests/spark_batch", "tests/engine/check", "tests/long"
 _RELEASED = "tests/released"
 _COMPILED = [
@@ -81,6 +80,13 @@ def _pytest(name: str, *arguments: str, without: Sequence[str] = (), ignores: Se
     return Check(name, [VENV / "bin" / "pytest", *command], report, read_junit, ignores=ignores)
 
 
+def _vitest(name: str, *arguments: str) -> Check:
+    report = REPORTS / f"{name.replace(' ', '-')}.json"
+    options = ["--root", "frontend", *_TWO_REPORTS, f"--outputFile.json={report}"]
+    command = _node("vitest", "run", *options, *arguments).command
+    return Check(name, command, report, read_vitest, ignores=(*_PROSE, "e2e/*"))
+
+
 def _playwright(name: str, *arguments: str) -> Check:
     file_name = name.replace(" ", "-")
     report = REPORTS / f"{file_name}.json"
@@ -95,96 +101,107 @@ def _playwright(name: str, *arguments: str) -> Check:
 
 
 def _pytest_suite(
-    about: str, name: str, *tests: str, without: Sequence[str] = (), ignores: Sequence[str], **flags: bool
+    name: str, about: str, *tests: str, without: Sequence[str] = (), ignores: Sequence[str], **flags: bool
 ) -> Suite:
-    """A suite whose tests with the mark `slow` belong to `./test all`."""
+    """A suite whose tests with the mark `slow` belong to `./test all`. The mark `long` takes a test out of it."""
 
-    def check(suffix: str, *selection: str) -> list[Check]:
-        return [_pytest(name + suffix, *tests, *selection, without=without, ignores=ignores)]
+    def check(suffix: str, marks: str) -> list[Check]:
+        return [_pytest(name + suffix, *tests, "-m", marks, without=without, ignores=ignores)]
 
-    split = check(" fast", "-m", "not slow"), check(" slow", "-m", "slow")
-    return Suite(f"pytest: {about}", check(""), split=split, **flags)
+    split = check(" fast", "not long and not slow"), check(" slow", "not long and slow")
+    return Suite(name, check("", "not long"), f"pytest: {about}", split=split, **flags)
 
 
+_RUFF_FORMAT = _python("ruff format", "ruff", "format", "--check", "--output-format=concise", ".", ignores=())
+_PRETTIER = _node("prettier", "--check", "--log-level", "warn", *_PRETTIER_CACHE, ".")
 _MYPY, _OTHER_PLATFORMS = _python("mypy", "mypy"), [_mypy_for("win32"), _mypy_for("darwin")]
 _TYPESCRIPT = [
     _node("svelte-check", *_SVELTE_CHECK, ignores=(*_PROSE, *_PYTHON)),
     _node("tsc", "--noEmit", "-p", "e2e/tsconfig.json", ignores=(*_PROSE, *_PYTHON)),
 ]
-_UNIT = _node("vitest", "run", "--root", "frontend", *_TWO_REPORTS, f"--outputFile.json={_VITEST}")
 
-SUITES = {
-    "format": Suite(
+_SUITES = [
+    Suite(
+        "format",
+        [_RUFF_FORMAT, _PRETTIER],
         "ruff format and prettier, without changing files",
-        [
-            _python("ruff format", "ruff", "format", "--check", "--output-format=concise", ".", ignores=()),
-            _node("prettier", "--check", "--log-level", "warn", *_PRETTIER_CACHE, "."),
-        ],
         background=True,
+        split=([_RUFF_FORMAT], [_PRETTIER]),
     ),
-    "lint": Suite(
-        "ruff and oxlint",
+    Suite(
+        "lint",
         [
             _python("ruff", "ruff", "check", "--output-format=concise", ".", ignores=()),
             _node("oxlint", "--deny-warnings", "--format=unix", "frontend", "e2e"),
         ],
+        "ruff and oxlint",
     ),
-    "types": Suite(
-        "mypy (also for Windows and macOS), svelte-check and tsc, in strict mode",
+    Suite(
+        "types",
         [_MYPY, *_OTHER_PLATFORMS, *_TYPESCRIPT],
+        "mypy (also for Windows and macOS), svelte-check and tsc, in strict mode",
         background=True,
         split=([_MYPY, *_TYPESCRIPT], _OTHER_PLATFORMS),
     ),
-    "layers": Suite(
-        "import-linter: which packages may import which",
+    Suite(
+        "layers",
         [_python("import-linter", "lint-imports", "--no-logo")],
+        "import-linter: which packages may import which",
     ),
-    "unit": Suite(
+    Suite(
+        "unit",
+        [_vitest("vitest")],
         "vitest: the web UI without a browser",
-        [replace(_UNIT, report=_VITEST, reader=read_vitest, ignores=(*_PROSE, "e2e/*"))],
+        split=(
+            [_vitest("vitest fast", "--exclude=**/*.slow.test.ts")],
+            [_vitest("vitest slow", ".slow.test.ts")],
+        ),
     ),
-    "python": _pytest_suite(
+    _pytest_suite(
+        "python",
         "the engine, the networks and the tools",
-        "pytest",
         without=[_SERVER, _SPARK, _CHECK, _LONG, _RELEASED, *_COMPILED],
         ignores=(),
         background=True,
     ),
-    "server": _pytest_suite(
-        "the server and the command line",
+    _pytest_suite(
         "server",
+        "the server and the command line",
         _SERVER,
         without=[*_COMPILED, *_RESEARCH],
         ignores=("e2e/*",),
         needs_page=True,
+        needs_docs=True,
     ),
-    "released": _pytest_suite(
-        "names, flags, routes and data of earlier releases",
+    _pytest_suite(
         "released",
+        "names, flags, routes and data of earlier releases",
         _RELEASED,
         ignores=("e2e/*",),
         needs_page=True,
     ),
-    "check": _pytest_suite(
-        "the checker, and a sample of its cases for every protocol",
+    _pytest_suite(
         "check",
+        "the checker, and a sample of its cases for every protocol",
         _CHECK,
         ignores=(*_PROSE, *_BROWSER),
         background=True,
     ),
-    "compiled": _pytest_suite(
-        "the compiled engine", "compiled", *_COMPILED, ignores=(*_PROSE, *_BROWSER), background=True
+    _pytest_suite(
+        "compiled", "the compiled engine", *_COMPILED, ignores=(*_PROSE, *_BROWSER), background=True
     ),
-    "research": _pytest_suite(
-        "figures, studies and benchmarks", "research", *_RESEARCH, ignores=("e2e/*",), background=True
+    _pytest_suite(
+        "research", "figures, studies and benchmarks", *_RESEARCH, ignores=("e2e/*",), background=True
     ),
-    "spark": _pytest_suite(
-        "sweeps on Spark, also on a small cluster", "spark", _SPARK, ignores=_BROWSER, needs_spark=True
+    _pytest_suite(
+        "spark", "sweeps on Spark, also on a small cluster", _SPARK, ignores=_BROWSER, needs_spark=True
     ),
-    "e2e": Suite(
-        "Playwright: a real browser with the real server",
+    Suite(
+        "e2e",
         [_playwright("playwright")],
+        "Playwright: a real browser with the real server",
         needs_page=True,
+        needs_docs=True,
         needs_spark=True,
         alone=True,
         split=(
@@ -192,24 +209,34 @@ SUITES = {
             [_playwright("playwright slow", "--grep=@slow")],
         ),
     ),
-}
+]
+SUITES = {suite.name: suite for suite in _SUITES}
 
-# The fast tests start Spark too seldom to recover the time that preparing it takes.
-_FAST = [replace(s, checks=s.split[0], needs_spark=False) if s.split else s for s in SUITES.values()]
+
+def _fast(suite: Suite) -> Suite:
+    """The fast tests do not open the manual, and start Spark too seldom to recover the time that preparing it takes."""
+    checks = suite.split[0] if suite.split else suite.checks
+    return replace(suite, checks=checks, needs_docs=False, needs_spark=False)
+
+
+_FAST = [_fast(suite) for suite in SUITES.values()]
 _SLOW = [replace(suite, checks=suite.split[1]) for suite in SUITES.values() if suite.split]
 
 SUITES["quick"] = Suite(
-    "format, lint, types, layers, unit and some of pytest",
+    "quick",
     [
         *(check for name in ("format", "lint", "types", "layers", "unit") for check in SUITES[name].checks),
         _pytest("quick", *_QUICK, ignores=()),
     ],
+    "format, lint, types, layers, unit and some of pytest",
 )
 # These tests depend on package registries and on chance, so their result is never reused.
 SUITES["long"] = Suite(
-    "pytest: tests that take hours or need system packages",
-    [replace(_pytest("long", _LONG, ignores=None), limit_s=6 * LIMIT_S)],
+    "long",
+    [replace(_pytest("long", "-m", "long", ignores=None), limit_s=6 * LIMIT_S)],
+    "pytest: tests that take hours, need system packages, or repeat other tests with more data",
     needs_page=True,
+    needs_docs=True,
 )
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tools import console, results, runner, suites
+from tools import console, results, runner, suites, summary
 from tools.checks import Check, Suite
 from tools.reports import Counts, read_junit, read_playwright, read_vitest
 
@@ -28,7 +28,8 @@ def run(monkeypatch: pytest.MonkeyPatch, tmp_path: Path, capsys: pytest.CaptureF
 
     def run(**made: Suite) -> tuple[int, list[str]]:
         monkeypatch.setattr(runner, "LOGS", tmp_path)
-        monkeypatch.setattr(runner, "ROOT", tmp_path)
+        for module in (runner, summary):
+            monkeypatch.setattr(module, "ROOT", tmp_path)
         monkeypatch.setattr(results, "RESULTS", tmp_path)
         code = runner.run(list(made.values()))
         return code, capsys.readouterr().out.splitlines()
@@ -89,6 +90,7 @@ def test_a_report_is_counted_by_its_tests(run: Run, tmp_path: Path) -> None:
     assert (code, lines[-1]) == (1, "5 passed, 3 failed, 3 skipped")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "code", "closing"),
     [
@@ -110,12 +112,36 @@ def test_the_slowest_tests_come_before_the_counts(run: Run, tmp_path: Path) -> N
     text = f'<testsuites><testsuite tests="12">{cases}</testsuite></testsuites>'
     _, lines = run(a=reported(tmp_path / "r.xml", text), b=suite("pass"))
     slowest = [f"{i:6}.5 s  tests.a: t{i}" for i in range(11, 1, -1)]
-    assert lines[-12:] == ["Slowest tests:", *slowest, "13 passed, 0 failed"]
+    assert lines[lines.index("Slowest tests:") + 1 :][:10] == slowest
+    assert lines[-1] == "13 passed, 0 failed"
 
 
-def test_a_slow_check_is_named_with_its_cpu_time(run: Run) -> None:
-    _, lines = run(a=suite("import time\nwhile time.process_time() < 1: pass", "pass"))
-    assert re.search(r"Slowest checks:\n.* s  import time\nwhile ti  \(1 s of CPU\)", "\n".join(lines), re.S)
+@pytest.mark.slow
+def test_a_slow_suite_is_named_with_its_cpu_time(run: Run) -> None:
+    _, lines = run(a=replace(suite("import time\nwhile time.process_time() < 1: pass", "pass"), name="busy"))
+    assert re.fullmatch(r" +[\d.]+ s  busy  \(at least 1 s of CPU\)", lines[-3])
+    assert lines[-2].startswith("Duration: ")
+
+
+def test_the_checks_of_a_suite_are_added_up_and_the_duration_comes_last(monkeypatch, capsys) -> None:
+    monkeypatch.setattr(summary, "elapsed_s", iter([42.0, 42.0 + 239.6]).__next__)
+    monkeypatch.setattr(summary, "cpu_s", {"mypy": 20.0, "tsc": 5.0, "playwright": 90.0, "ruff": 0.1})
+    made = summary.Summary()
+    for name, check, seconds in [
+        ("types", "mypy", 70.0),
+        ("e2e", "playwright", 75.0),
+        ("types", "tsc", 10.0),
+        ("lint", "ruff", 0.2),
+        ("unit", "vitest", None),
+    ]:
+        made.add(name, check, Counts(passed=1), seconds)
+    made.show_times()
+    assert capsys.readouterr().out.splitlines()[-4:] == [
+        "Slowest suites, which ran side by side:",
+        "    80.0 s  types  (at least 25 s of CPU)",
+        "    75.0 s  e2e  (at least 90 s of CPU)",
+        "Duration: 4 min 0 s, after 42 s of installation",
+    ]
 
 
 def test_the_times_of_vitest_and_playwright_are_in_seconds(tmp_path: Path) -> None:
@@ -185,7 +211,8 @@ def test_all_adds_the_slow_half_of_each_suite_to_the_default() -> None:
                 (fast,) = (c for c in default if c.name == f"{whole.name} fast")
                 (slow,) = (c for c in everything if c.name == f"{whole.name} slow" and c not in default)
                 assert (selection(fast, whole), selection(slow, whole)) in [
-                    (["-m", "not slow"], ["-m", "slow"]),
+                    (["not long", "not long and not slow"], ["not long", "not long and slow"]),
+                    (["--exclude=**/*.slow.test.ts"], [".slow.test.ts"]),
                     (["--grep-invert=@slow"], ["--grep=@slow"]),
                 ]
 

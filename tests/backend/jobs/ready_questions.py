@@ -1,4 +1,4 @@
-"""The engine's side of frontend/src/sweep/questions/questions.test.ts.
+"""The engine's side of frontend/src/sweep/questions/questions.slow.test.ts.
 
 `starts` prints the runs from which a user can ask questions. `check` and `simulate` read sweep documents from stdin, and
 treat them as the server does, but in a plain loop instead of on Spark.

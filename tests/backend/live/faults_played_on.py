@@ -1,6 +1,6 @@
 """Every protocol after every kind of fault: what the page gets at some moments, and whether the run heals in the end.
 
-`python -m tests.backend.live.faults_played_on [SEED]` prints them as JSON for frontend/src/guide/healing.test.ts.
+`python -m tests.backend.live.faults_played_on [SEED]` prints them as JSON for frontend/src/guide/healing.slow.test.ts.
 """
 
 import json

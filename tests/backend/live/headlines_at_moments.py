@@ -1,6 +1,6 @@
 """What the page gets at moments of real runs, and what is true then according to the document and the final report.
 
-`python -m tests.backend.live.headlines_at_moments` prints them as JSON for frontend/src/guide/trueHeadline.test.ts.
+`python -m tests.backend.live.headlines_at_moments` prints them as JSON for frontend/src/guide/trueHeadline.slow.test.ts.
 """
 
 import json
