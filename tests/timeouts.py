@@ -33,7 +33,7 @@ def pytest_timeout_set_timer(item, settings):
     if SETTINGS not in item.stash:
         os.environ[OWNER] = uuid.uuid4().hex
     item.stash[SETTINGS] = settings
-    owner, earlier = os.environ[OWNER], set(psutil.Process().children(recursive=True))
+    owner, earlier = os.environ[OWNER], set(psutil.pids())
 
     def kill_and_fail(signum, frame):
         __tracebackhide__ = True
@@ -63,7 +63,7 @@ def pytest_runtest_teardown(item):
 def _started_since(earlier, owner):
     """The processes of the running test. Servers of earlier tests are shared, so they and their children stay."""
     found = set()
-    for child in set(psutil.Process().children()) - earlier:
+    for child in (child for child in psutil.Process().children() if child.pid not in earlier):
         with suppress(psutil.Error):
             found |= {child, *child.children(recursive=True)}
     for process in psutil.process_iter():
