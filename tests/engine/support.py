@@ -204,6 +204,11 @@ def slow_unless(fast, value):
     return pytest.param(value, marks=() if fast else pytest.mark.slow)
 
 
+def long_unless(usual, value):
+    """A test's parameter, which belongs to `./test long` unless `usual` is true."""
+    return pytest.param(value, marks=() if usual else pytest.mark.long)
+
+
 def schedule(name: str, **changes: Any) -> dict[str, Any]:
     """A scenario document from protocols/schedules, in which `changes` replace whole fields."""
     file = pathlib.Path(__file__).parent / "protocols" / "schedules" / f"{name}.json"

@@ -13,7 +13,7 @@ import pytest
 from spark_batch.java import java_home, java_options, spark_home
 from tests.spark_batch.support import command, folder, plain_loop, rows, sweep
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 SERVER = "org.apache.spark.sql.connect.service.SparkConnectServer"
 

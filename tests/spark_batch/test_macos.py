@@ -4,7 +4,7 @@ import pytest
 
 from tests import served
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 
 def test_the_sweep_button(tmp_path):

@@ -84,7 +84,7 @@ def installation(tmp_path_factory):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("locale", ["C.UTF-8", "xx_XX.UTF-8"])
+@pytest.mark.parametrize("locale", [pytest.param("C.UTF-8", marks=pytest.mark.long), "xx_XX.UTF-8"])
 def test_a_sweep_from_such_an_installation(installation, locale):
     root, run = installation
     done = run(

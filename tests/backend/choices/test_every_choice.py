@@ -14,11 +14,22 @@ from engine.registry import BUILT_IN
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.choices.pickers import EXAMPLES, NETWORKS, PLAIN, RADIOS, SETTINGS, pickers, start
+from tests.engine.support import long_unless
 
 STANDARD = RADIOS["IEEE 802.15.4"]
 SMALL = {"kind": "geometric", "n": 12, "mean_degree": 5}
 WAYPOINT = {"kind": "waypoint", "speed_m_per_s": 2, "width_m": 100, "height_m": 100}
 TRAFFIC = {"publishers": 1, "subscribers": {"share": 0.2}, "rate_per_s": 0.2, "start_s": 15, "end_s": 60}
+
+SAMPLE = (
+    "mesh-17",
+    "Random geometric",
+    "drawn",
+    "file with positions",
+    "file with qualities",
+    "file without positions",
+)
+"""A built-in network, a generated network, and every kind of network that a user brings."""
 
 
 @pytest.fixture(scope="module")
@@ -51,6 +62,7 @@ def assert_marked(obstacle, proposal):
     assert shown == (proposal.problem and (proposal.reason, proposal.way_out.label))
 
 
+@pytest.mark.slow
 def test_the_standard_radio_on_leipzig_is_refused_with_a_way_out_that_delivers(user):
     proposal, document = user.choose(EXAMPLES["first-visit"], "radio", STANDARD)
     assert proposal.reason == "The radio needs distances, and this network has no positions in metres."
@@ -94,6 +106,7 @@ def test_a_generator_that_finds_no_connected_network_has_a_way_out(user):
     assert nx.is_connected(graph(load_scenario(document).network(drawn=False)))
 
 
+@pytest.mark.slow
 def test_the_routes_answer_for_good_and_bad_scenarios(server):
     def post(route, **body):
         return server.http.post(f"/api/scenarios/{route}", json=body)
@@ -202,7 +215,9 @@ def test_every_protocol_delivers_on_every_radio_or_warns(user, radio):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("network", [name for name in NETWORKS if name != "munich"])
+@pytest.mark.parametrize(
+    "network", [long_unless(name in SAMPLE, name) for name in NETWORKS if name != "munich"]
+)
 def test_a_publication_is_delivered_on_every_network_and_radio(user, network):
     """With flooding, which needs nothing but accepted links. Munich is left out because it is not connected."""
     before, seen = {**PLAIN, "protocol": {"name": "flooding"}, "topology": NETWORKS[network]}, []
@@ -214,6 +229,7 @@ def test_a_publication_is_delivered_on_every_network_and_radio(user, network):
             assert share > (0.0 if proposal.warnings else 0.5), title
 
 
+@pytest.mark.slow
 def test_the_warning_about_measured_links_gives_the_cause():
     document = {
         "version": 1,

@@ -16,12 +16,13 @@ def run_questions(level):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-@pytest.mark.slow
+@pytest.mark.long  # `./test all` asks the same questions about three runs
 @pytest.mark.timeout(600)
 def test_the_questions_about_every_example_and_protocol_get_an_answer():
     run_questions("reduced")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "refusal", "needs_key"),
     [

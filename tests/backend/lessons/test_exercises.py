@@ -2,10 +2,14 @@
 
 import ast
 from dataclasses import replace
+from functools import cache
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 
 from backend import lessons
+from backend.cli.checking_process import chosen
 from engine import registry
 from engine.check.long_routes import long_routes
 from engine.check.report import check, finished
@@ -14,6 +18,7 @@ from engine.check.stated_limits import Limits
 from engine.core.promises import Promise
 from engine.plugins import load
 from ringcast import declare
+from tests.engine.support import long_unless
 
 FLOOD, ONCE, RULE, LEASES = NAMES = ["write-flooding", "stop-duplicates", "mend-the-rule", "add-leases"]
 NOTE = "st.flood.notes[v][m.publication % 256]"
@@ -62,10 +67,19 @@ def judged(name, text, **changes):
     return finished(check(registered(text), replace(lessons.exercise(name).task, **changes)))
 
 
+@cache
+def graded(name, text):
+    """The report that `ringcast check --exercise` gives for an answer. Several tests examine the same reports."""
+    with TemporaryDirectory() as folder:
+        (file := Path(folder, "answer.py")).write_text(text, "utf-8")
+        return finished(check(chosen(None, [file]), lessons.exercise(name).task))
+
+
 def test_the_list():
     assert [exercise.name for exercise in lessons.exercise_titles()] == NAMES
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "kind", "promise"),
     [
@@ -76,12 +90,13 @@ def test_the_list():
     ],
 )
 def test_the_start_fails_on_a_small_network(name, kind, promise):
-    report = judged(name, code(name, "start"))
+    report = graded(name, code(name, "start"))
     assert (report.outcome, report.failure.kind) == ("failed", kind)
     assert [one.promise for one in report.promises if one.state == "failed"] == [promise]
     assert len(report.failure.scenario["topology"]["nodes"]) <= 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_the_scenario_shows_the_problem(name):
     task = lessons.exercise(name).task
@@ -89,19 +104,22 @@ def test_the_scenario_shows_the_problem(name):
     assert checker.examine(task.example)[0] is not None
 
 
+@pytest.mark.slow
 def test_the_start_of_the_leases_fails_only_by_corruption():
     assert judged(LEASES, code(LEASES, "start"), promises=(Promise.QUIET,), example=None).outcome == "passed"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_the_solution_passes(name):
-    report, task = judged(name, code(name, "solution")), lessons.exercise(name).task
+    report, task = graded(name, code(name, "solution")), lessons.exercise(name).task
     assert report.outcome == "passed", report.sentence
     assert {one.promise for one in report.promises if one.state == "ok" and one.deliveries} == {
         *task.promises
     }
 
 
+@pytest.mark.slow
 def test_every_message_of_every_layer_counts():
     """Three publications by six nodes, and a hello of each node in each of three seconds."""
     assert judged(ONCE, code(ONCE, "solution"), cases=1).messages.sent == 3 * 6 + 6 * 3
@@ -178,12 +196,17 @@ OTHER_SOLUTIONS = {
         "st.routes.behind[v][m.channel][j] > 0", "0 <= net.now() - st.routes.behind[v][m.channel][j] < 6",
     ),
 }  # fmt: skip
+SAMPLE_OF_SOLUTIONS = ("a draft before the answer", "broadcasts that name where they came from", "no hellos")
+"""A right answer goes through every case of the check, so `./test all` grades only these, besides the model solutions."""
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("answer", OTHER_SOLUTIONS.values(), ids=OTHER_SOLUTIONS)
-def test_another_solution_passes(answer):
-    report = judged(answer[0], code(*answer))
+@pytest.mark.parametrize(
+    "title", [long_unless(title in SAMPLE_OF_SOLUTIONS, title) for title in OTHER_SOLUTIONS]
+)
+def test_another_solution_passes(title):
+    answer = OTHER_SOLUTIONS[title]
+    report = graded(answer[0], code(*answer))
     assert report.outcome == "passed", report.sentence
 
 
@@ -192,6 +215,7 @@ def test_a_lease_passes_with_another_name_for_the_number():
     assert judged(LEASES, code(LEASES, "solution", *RENAMED), cases=2).outcome == "passed"
 
 
+@pytest.mark.slow
 def test_a_storm_right_after_corruption_does_not_fail_a_right_answer():
     """In this case the given rule for publications floods a corrupt tree. Outside an exercise, that is a failure."""
     task, name = lessons.exercise(LEASES).task, registered(code(LEASES, "solution"))
@@ -206,6 +230,7 @@ def test_the_start_of_the_rule_lets_a_right_answer_cross_a_deep_network():
     assert Checker(registered(text), task.promises, task.params, task.times).search([91], 5) is None
 
 
+@pytest.mark.slow
 def test_the_start_of_the_rule_makes_no_storm_in_its_scenario():
     task = lessons.exercise(RULE).task
     checker = Checker(registered(code(RULE, "start")), task.promises, task.params, task.times)
@@ -383,7 +408,7 @@ WRONG = {
 @pytest.mark.parametrize("answer", WRONG.values(), ids=WRONG)
 def test_a_wrong_answer_is_told_why(answer):
     words, name, *rest = answer
-    report = judged(name, code(name, *rest))
+    report = graded(name, code(name, *rest))
     assert report.outcome != "passed"
     assert words in report.sentence
 
@@ -396,6 +421,7 @@ def test_an_exercise_imports_only_from_one_module(name, part):
     assert {alias.name for x in imports for alias in x.names} <= set(declare.__all__)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "answer",
     [
@@ -413,28 +439,33 @@ def test_an_answer_that_fails_only_on_long_routes_is_caught(answer):
     assert next(filter(None, (checker.examine(case)[0] for case in cases))).kind == "missed"
 
 
+@pytest.mark.slow
 def test_dropping_duplicates_is_over_the_budget_even_without_long_routes():
     _, *answer = WRONG["drops duplicates when they arrive"]
     assert OVER in judged(RULE, code(*answer), cases=1, limits=Limits()).sentence
 
 
+@pytest.mark.slow
 def test_the_grader_shrinks_a_failure_on_a_long_route():
     report = judged(FLOOD, code(FLOOD, "solution", "k != j", "k != j and v < 12"), cases=3)
     assert (report.outcome, report.failure.kind) == ("failed", "missed")
     assert len(report.failure.scenario["events"]) == 2
 
 
+@pytest.mark.slow
 def test_routes_that_never_end_are_no_leases():
     report = judged(LEASES, code(LEASES, "solution", COUNT_DOWN, "", *BITS), cases=1)
     assert (report.outcome, report.sentence[:26]) == ("failed", "The routes are not leases.")
 
 
+@pytest.mark.slow
 def test_a_judge_changes_no_verdict():
     judge = "FLOOD = Layer('flood', judge=Judge(at_node=lambda st, truth, v: 1), "
     text = code(FLOOD, "solution", 'FLOOD = Layer("flood", ', f"from ringcast.declare import Judge\n{judge}")
     assert judged(FLOOD, text, cases=3).outcome == "passed"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [RULE, LEASES])
 def test_flooding_is_over_the_budget_even_without_hellos(name):
     text = code(ONCE, "solution", "(NEIGHBOURHOOD, SUB", "(SUB")

@@ -6,18 +6,16 @@ import pytest
 
 from backend import lessons
 from backend.cli import main
-from backend.cli.checking_process import chosen
-from backend.lessons.exercise_file import ExerciseFile
-from engine.check.report import check, finished
-from tests.backend.lessons.test_exercises import NAMES, OTHER_SOLUTIONS, WRONG, code
-from tests.engine.support import slow_unless
+from tests.backend.lessons.test_exercises import NAMES, OTHER_SOLUTIONS, WRONG, code, graded
+from tests.engine.support import long_unless
 
 ANSWERS = {
     **{f"{part} of {name}": (name, part) for name in NAMES for part in ("start", "solution")},
     **OTHER_SOLUTIONS,
     **{title: answer[1:] for title, answer in WRONG.items()},
 }
-QUICK = ("a draft before the answer", "puts a wrong protocol last", "never ends a loop")
+USUAL = (*(f"start of {name}" for name in NAMES), "a draft before the answer", *WRONG)
+"""The other answers are right, and take much longer to grade."""
 
 
 def in_editor(sandbox, exercise, text):
@@ -25,17 +23,11 @@ def in_editor(sandbox, exercise, text):
     return sandbox.check(exercise=exercise.exercise.task.model_dump(mode="json"))[-1]["report"]
 
 
-@pytest.mark.parametrize("title", [slow_unless(title in QUICK, title) for title in ANSWERS])
-def test_the_reports_are_equal(sandbox, tmp_path, title):
-    """With four random cases for each answer. The tests of the exercises run all cases."""
+@pytest.mark.slow
+@pytest.mark.parametrize("title", [long_unless(title in USUAL, title) for title in ANSWERS])
+def test_the_reports_are_equal(sandbox, title):
     name, text = ANSWERS[title][0], code(*ANSWERS[title])
-    (file,) = lessons.FOLDER.glob(f"exercises/*{name}.md")
-    exercise = ExerciseFile(file.name, file.read_text("utf-8").replace("Budget:", "Cases: 4\nBudget:"))
-    assert exercise.task.cases == 4
-    shown = in_editor(sandbox, exercise, text)
-    (tmp_path / "answer.py").write_text(text, "utf-8")
-    graded = finished(check(chosen(None, [tmp_path / "answer.py"]), exercise.task))
-    assert shown == graded.model_dump(mode="json")
+    assert in_editor(sandbox, lessons.exercise(name), text) == graded(name, text).model_dump(mode="json")
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""What the sample of `./test` and the full check of `./test long` share."""
+"""What the sample of `./test all` and the full check of `./test long` share."""
 
 from dataclasses import dataclass, field, replace
 from random import Random

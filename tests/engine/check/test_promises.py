@@ -1,4 +1,4 @@
-"""Every protocol keeps its promises: a sample of 60 cases, of all sizes. `./test long` plays more."""
+"""Every protocol keeps its promises: a sample of 30 cases, of all sizes. `./test long` checks more."""
 
 from random import Random
 
@@ -6,19 +6,18 @@ import pytest
 
 from engine.registry import PROTOCOLS
 from tests.engine.check.promises import check_choices, check_defaults
-from tests.engine.support import slow_unless
 
 
-@pytest.mark.parametrize(
-    "name", [slow_unless(name in ("psvr", "hash", "phoenix"), name) for name in PROTOCOLS]
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("name", PROTOCOLS)
 def test_with_its_defaults(name):
-    check_defaults(name, [*range(24), *Random(name).sample(range(24, 1000), 21)])
+    check_defaults(name, [*range(14), *Random(name).sample(range(24, 1000), 7)])
 
 
-@pytest.mark.parametrize("name", [slow_unless(name == "psvr", name) for name in PROTOCOLS])
+@pytest.mark.slow
+@pytest.mark.parametrize("name", PROTOCOLS)
 def test_with_other_choices(name):
-    check_choices(name, range(15))
+    check_choices(name, range(9))
 
 
 def test_every_protocol_with_publications_declares_its_promises():
