@@ -59,6 +59,7 @@ def two(server: Serving, variant: dict[str, Any] = FLOODING, **changes: Any) -> 
         yield made
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", [FLOODING, SLOW])
 def test_it_takes_time_and_commands_from_the_session(server: Serving, variant: dict[str, Any]) -> None:
     with two(server, variant) as runs:
@@ -73,6 +74,7 @@ def test_it_takes_time_and_commands_from_the_session(server: Serving, variant: d
         assert publication["node"] == "0"
 
 
+@pytest.mark.slow
 def test_it_shows_the_same_moment_of_the_past_and_the_same_branch(server: Serving) -> None:
     with two(server) as runs:
         play_to(runs.owner, 10.0)
@@ -114,6 +116,7 @@ def test_what_a_protocol_cannot_do_is_said_in_a_note(server: Serving) -> None:
         assert faults[0] == faults[1], "the same nodes fail"
 
 
+@pytest.mark.slow
 def test_a_session_brings_its_compared_runs_back(own_server: Any) -> None:
     server = own_server(park_s=0.2, pause_s=0.1)
     with two(server, SLOW) as runs:

@@ -72,6 +72,7 @@ def rescued(folder, links):
         return sessions | {name for name, fragment in links.items() if store.open_link(name) == fragment}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("damage", ["cut", "zeros", "garbage"])
 def test_at_least_what_sqlite_reads_is_rescued_whichever_page_is_damaged(tmp_path, whole, damage):
     data, links = whole
@@ -123,6 +124,7 @@ def test_a_damaged_index_hides_no_session(tmp_path, whole):
     assert "s3" in rescued(tmp_path, links)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [0, 50, PAGE])
 def test_the_rows_in_the_log_of_a_killed_server_are_rescued(tmp_path, size):
     with closing(Store(tmp_path / "live")) as store:

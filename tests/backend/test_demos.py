@@ -66,6 +66,7 @@ def test_show_me_delivers_once_to_every_subscriber(name):
     assert [(set(p["delivered"]), p["duplicates"]) for p in published] == [(subscribers, 0)] * len(published)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "number", "expected"),
     [
@@ -83,18 +84,21 @@ def test_show_me_takes_the_way_that_its_line_tells(name, number, expected):
     assert way(publications(demos.of(BUILT_IN[name]).show)[number]).startswith(expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["phoenix", "mft"])
 def test_show_me_has_publications_that_wait(name):
     published = publications(demos.of(BUILT_IN[name]).show)
     assert sum(p["out_of_reach"] == ["s"] for p in published) >= 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PUB_SUB)
 def test_break_it_goes_wrong_soon_after_it_opens(name):
     demo = demos.of(BUILT_IN[name]).break_it
     assert next(filter(went_wrong, publications(demo)))["t"] <= demo.from_s + SOON_S
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "promise"), WEAKNESSES)
 def test_each_weakness_has_a_run_that_goes_wrong(name, promise):
     (demo,) = (case.counterexample for case in demos.of(BUILT_IN[name]).promises if case.promise == promise)
@@ -102,6 +106,7 @@ def test_each_weakness_has_a_run_that_goes_wrong(name, promise):
     assert BUILT_IN[name].promised.weaknesses[promise] in demo.look_for
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, spec in BUILT_IN.items() if spec.promised.assumptions])
 def test_each_fifo_assumption_has_a_run_in_which_a_message_is_overtaken(name):
     (case,) = demos.of(BUILT_IN[name]).assumptions
@@ -112,6 +117,7 @@ def test_each_fifo_assumption_has_a_run_in_which_a_message_is_overtaken(name):
         assert any(map(went_wrong, run_report(run)["publications"]))
 
 
+@pytest.mark.slow
 def test_the_token_ring_shows_one_token_and_breaks_into_several():
     def tokens(demo):
         run, counts = opened(demo), []

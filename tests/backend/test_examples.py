@@ -44,6 +44,7 @@ def test_sessions_begin_before_the_end() -> None:
         assert 0 <= examples.from_s(name) < examples.scenario(name)["duration_s"]
 
 
+@pytest.mark.slow
 def test_the_printed_rule_reaches_three_subscribers_forty_times() -> None:
     found = played("end-point").publications[1]
     assert (len(found.delivered), len(found.delivered) + found.duplicates) == (3, 40)
@@ -51,6 +52,7 @@ def test_the_printed_rule_reaches_three_subscribers_forty_times() -> None:
     assert (len(right.delivered), right.duplicates) == (3, 0)
 
 
+@pytest.mark.slow
 def test_with_alg_1_as_printed_publications_end_where_nobody_subscribes() -> None:
     run = played("own-channels")
     assert missing(run) == [["a", "b"], ["b"]]
@@ -68,6 +70,7 @@ def test_with_alg_3_as_printed_an_old_candidate_comes_back(update: str, heals_s:
     assert round(run.since[-1] or 0.0) == heals_s
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "healed_s", "missed"), [("psvr", 45, 31), ("psvr2", 6, 0)])
 def test_the_same_fault_costs_psvr_more_time_and_reports(protocol: str, healed_s: int, missed: int) -> None:
     run = played(f"same-fault-{protocol}")
@@ -77,6 +80,7 @@ def test_the_same_fault_costs_psvr_more_time_and_reports(protocol: str, healed_s
     assert len({json.dumps({**x, "name": "", "protocol": {}}) for x in both}) == 1
 
 
+@pytest.mark.slow
 def test_ringps_takes_thirteen_messages_where_psvr_takes_seven() -> None:
     walk = played("ringps-walk").publications[0]
     assert (walk.messages, walk.missing(), walk.duplicates) == (13, set(), 0)
@@ -90,6 +94,7 @@ def test_shen_repairs_what_one_loses_but_not_what_two_lose_at_once() -> None:
     assert [wrong[t] for t in (25.5, 26.0, 31.0, 45.0, 79.5, 120.0)] == [0, 2, 0, 3, 3, 0]
 
 
+@pytest.mark.slow
 def test_a_flood_takes_a_message_from_each_router_and_news_the_reverse_paths() -> None:
     run = played("flood")
     assert run_report(run)["messages"]["SUB"] == 3 * 64
@@ -99,6 +104,7 @@ def test_a_flood_takes_a_message_from_each_router_and_news_the_reverse_paths() -
     ]
 
 
+@pytest.mark.slow
 def test_leases_mend_tables_within_ten_seconds() -> None:
     run = played("leases")
     assert missing(run) == [[], ["r0-4", "r4-0"], []]
@@ -106,6 +112,7 @@ def test_leases_mend_tables_within_ten_seconds() -> None:
     assert [wrong[t] for t in (39.5, 40.0, 50.0, 80.0)] == [0, 72, 0, 0]
 
 
+@pytest.mark.slow
 def test_a_hash_broker_serves_clients_that_move_and_is_replaced_when_it_fails() -> None:
     run = played("hash-brokers")
     assert missing(run) == [[], [], [], []]
@@ -116,6 +123,7 @@ def test_a_hash_broker_serves_clients_that_move_and_is_replaced_when_it_fails() 
     assert views.node_columns(run.simulation)["home"][c7] == run.network.index("r4-4")
 
 
+@pytest.mark.slow
 def test_spine_publishes_along_a_column_and_back_along_rows() -> None:
     run = played("rows-meet-columns", 60.0)
     found = run.publications
@@ -132,6 +140,7 @@ def test_spine_publishes_along_a_column_and_back_along_rows() -> None:
     assert views.lists(run.simulation)[corner] == [-1, right, -1, below]
 
 
+@pytest.mark.slow
 def test_news_for_a_neighbour_goes_by_way_of_the_rendezvous_until_that_is_the_publisher() -> None:
     run = played("hash-ring")
     assert [(p.messages, p.missing()) for p in run.publications] == [
@@ -147,6 +156,7 @@ def test_news_for_a_neighbour_goes_by_way_of_the_rendezvous_until_that_is_the_pu
     assert [views.lists(run.simulation)[v][0] for v in circle] == [*circle[1:], circle[0]]
 
 
+@pytest.mark.slow
 def test_what_is_published_out_of_reach_waits_and_follows() -> None:
     run = played("out-of-reach", 50.0)
     b2, s = map(run.network.index, ("b2", "s"))
@@ -157,6 +167,7 @@ def test_what_is_published_out_of_reach_waits_and_follows() -> None:
     assert {round(p.delivered[s][0]) for p in late} == {53}
 
 
+@pytest.mark.slow
 def test_a_passenger_gets_everything_with_phoenix_and_little_with_simple_routing() -> None:
     found = [played("passenger"), played("passenger", protocol="simple-routing", brokers="b*")]
     assert [[len(p.delivered) for p in run.publications] for run in found] == [[2] * 21, [2] * 5 + [1] * 16]
@@ -175,6 +186,7 @@ def test_psvr_delivers_little_while_nodes_walk_and_all_soon_after_they_stop() ->
     assert ratio(140, 180) < 0.2
 
 
+@pytest.mark.slow
 def test_every_protocol_with_publications_plays_the_common_scenario() -> None:
     sweep = load_sweep(examples.document("protocols"))
     assert {spec.name for spec in sweep.protocols} == {

@@ -41,6 +41,7 @@ def foreign(tmp_path):
     assert [file.read_text() for file in files] == [MINE] * len(files)
 
 
+@pytest.mark.slow
 def test_the_cache(tmp_path, foreign, monkeypatch):
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
     foreign(*(f"{k:016x}/thesis.tex" for k in range(45)), "cluster/cluster.json", "a file")

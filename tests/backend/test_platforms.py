@@ -31,6 +31,7 @@ def test_the_imitation_of_macos_takes_linux_away(tmp_path):
     assert "FileNotFoundError" in said
 
 
+@pytest.mark.slow
 def test_macos_has_its_own_data_folder_unless_there_is_that_of_an_earlier_version(tmp_path):
     code = "from backend.settings import default_data; print(default_data(), end='')"
     env = served.like_macos(tmp_path)
@@ -83,6 +84,7 @@ def test_on_windows_the_sweep_button_says_what_spark_needs(own_server, monkeypat
     assert not server.server.state.jobs.scheduler.worker.exists
 
 
+@pytest.mark.slow
 def test_only_https_needs_cryptography():
     code = WITHOUT.format(names=["cryptography"]) + (
         "import backend.cli.serve\n"
@@ -94,6 +96,7 @@ def test_only_https_needs_cryptography():
     assert "pip install cryptography" in said
 
 
+@pytest.mark.slow
 def test_the_page_without_a_server_needs_no_package_for_other_systems(tmp_path):
     code = WITHOUT.format(names=["psutil", "filelock", "platformdirs", "fcntl", "resource"]) + (
         "import pathlib; from backend.http import in_page; from backend.settings import Settings\n"

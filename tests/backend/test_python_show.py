@@ -55,6 +55,7 @@ def started(code, tmp_path):
             process.kill()
 
 
+@pytest.mark.slow
 def test_the_page_replays_a_registered_protocol_and_leaves_nothing_behind(tmp_path):
     with started(AS_NOTEBOOK, tmp_path) as process:
         url, again, html, digest, opened = json.loads(process.stdout.readline())
@@ -75,6 +76,7 @@ def test_the_page_replays_a_registered_protocol_and_leaves_nothing_behind(tmp_pa
         ringcast.run(url)
 
 
+@pytest.mark.slow
 def test_a_script_opens_the_browser_and_waits_for_ctrl_c(tmp_path):
     with started(AS_SCRIPT, tmp_path) as process:
         url = process.stderr.readline().split()[-1]

@@ -95,6 +95,7 @@ def test_a_server_offers_the_file_with_a_run_in_it(own_server: Callable[..., Ser
     assert server.http.get("/ringcast.html").status_code == 404
 
 
+@pytest.mark.slow
 def test_a_server_also_serves_it_for_runs_in_the_visitors_browser(
     own_server: Callable[..., Serving], page: Path
 ) -> None:

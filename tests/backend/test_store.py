@@ -68,6 +68,7 @@ def test_a_broken_file_is_moved_aside(tmp_path: Path, caplog: pytest.LogCaptureF
     store.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("damage", ["pages", "end"])
 def test_a_damaged_database_gives_back_its_readable_rows(tmp_path: Path, damage: str) -> None:
     names = [f"s{k}" for k in range(400)]

@@ -50,6 +50,7 @@ def test_the_command_line_and_python_replay_the_same_part_and_warn_of_weak_links
     assert run.digest == report["digest"]
 
 
+@pytest.mark.slow
 def test_a_sweep_varies_the_start_in_a_trace(trace):
     topology = networks.read(trace.read_bytes(), trace.name, 10, 10_000).topology
     axes = [{"path": "topology.trace.start_s", "values": [0, 500, 990, 1500]}]
@@ -80,6 +81,7 @@ def test_viewers_see_losses_only_on_links_that_the_map_shows():
     assert [run.network.ids[r[3]] for r in TraceReader(run).read().traffic if r[0] == DROP] == ["c"]
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::UserWarning")
 def test_a_k7_trace_that_went_through_pandas_is_the_same_trace(trace, tmp_path):
     frame = pd.read_csv(trace, skiprows=1, parse_dates=["datetime"])
@@ -89,6 +91,7 @@ def test_a_k7_trace_that_went_through_pandas_is_the_same_trace(trace, tmp_path):
     assert others == [first] * 3
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::UserWarning")
 def test_a_sweep_document_takes_the_output_of_the_topology_command(trace, tmp_path, capsys):
     assert main(["topology", str(trace), "--to", "json", "--speed", "100"]) == 0

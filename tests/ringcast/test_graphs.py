@@ -19,6 +19,7 @@ def edges(graph):
     return set(map(frozenset, graph.edges()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "graph",
     [

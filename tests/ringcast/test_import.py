@@ -22,6 +22,7 @@ def loaded(code, folder):
     return {name.partition(".")[0] for name in done.stdout.split()}
 
 
+@pytest.mark.slow
 def test_the_import_loads_nothing_heavy_and_no_server(tmp_path):
     assert loaded("pass", tmp_path) & {*HEAVY, "backend", "spark_batch", "numpy"} == set()
     assert (
@@ -30,6 +31,7 @@ def test_the_import_loads_nothing_heavy_and_no_server(tmp_path):
     )
 
 
+@pytest.mark.slow
 def test_a_small_run_needs_neither_the_compiler_nor_tables(tmp_path):
     assert loaded("ringcast.run('psvr-fig5').report", tmp_path) & HEAVY <= {"tqdm"}
 
@@ -39,6 +41,7 @@ def test_all_names_exist_and_no_others():
     assert not hasattr(ringcast, "play")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "code", "named"),
     [
@@ -65,6 +68,7 @@ def test_a_module_of_the_users_that_is_already_imported_is_named(tmp_path):
     )
 
 
+@pytest.mark.slow
 def test_plain_folders_of_these_names_disturb_nothing(tmp_path):
     for name in ("engine", "backend", "spark_batch"):
         (tmp_path / name).mkdir()

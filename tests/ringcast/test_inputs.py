@@ -65,6 +65,7 @@ def hops(run):
     return dict(zip(run.deliveries["subscriber"], run.deliveries["hops"], strict=True))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "words", "fields", "expected"),
     [
@@ -143,6 +144,7 @@ def points(base, *axes):
     return [(sweep.shown(k), ringcast.run(sweep.document(k))) for k in range(sweep.points)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("own", [None, nx.path_graph("ab"), "walk.csv"])
 def test_each_network_on_an_axis_keeps_its_own_movements(own):
     values = ["walk.csv", Path("stay.csv"), "pair.csv", nx.path_graph("acb"), pd.read_csv("walk.csv")]
@@ -154,6 +156,7 @@ def test_each_network_on_an_axis_keeps_its_own_movements(own):
     assert [run.digest for _, run in found] == [ringcast.run(topology=x, **PAIR).digest for x in values]
 
 
+@pytest.mark.slow
 def test_a_movement_file_is_read_for_each_network_of_a_sweep():
     networks = {"path": "topology", "values": ["sites.csv", "more-sites.csv"]}
     tracks = {"path": "mobility", "values": ["track.csv", pd.read_csv("track.csv")]}
@@ -164,6 +167,7 @@ def test_a_movement_file_is_read_for_each_network_of_a_sweep():
         points(VAN, networks, tracks)
 
 
+@pytest.mark.slow
 def test_an_axis_lists_movement_files_and_the_options_of_the_base_apply_to_its_files():
     axis = {"path": "mobility", "values": ["walk.csv", {"kind": "static"}, "stay.csv"]}
     found = points({"topology": "pair.csv", **PAIR}, axis)
@@ -181,6 +185,7 @@ LINKS = pd.DataFrame({"source": [0, 1], "target": [1, 2]})
 PLACES = pd.DataFrame({"id": [0, 1, 2], "x": [0.0, 1.2, 2.4], "y": 0.0})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "topology",
     [
@@ -213,6 +218,7 @@ def test_the_labels_in_a_data_frame_may_be_any_text_or_tuples(nodes):
     assert hops(run) == {nodes[0]: 2}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [nx.Graph, nx.DiGraph])
 @pytest.mark.parametrize("nodes", [[0, 1, 2, 3], [30, 10, 40, 20], list("0123"), list("cadb")])
 def test_the_rows_and_columns_of_a_matrix_are_matched_by_their_labels(nodes, kind):
@@ -258,6 +264,7 @@ def test_data_frames_give_the_nodes_links_and_paths_of_a_document():
     assert scenario["mobility"]["paths"] == {"2": [[3, 2.4, 0]]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("start", [0, pd.Timedelta(0), pd.Timestamp("2024-03-01 23:59:58")])
 def test_a_data_frame_holds_movements(start):
     walk = pd.read_csv("walk.csv")
@@ -292,8 +299,9 @@ def placed(graph, *xs):
 WALK = {"kind": "trace", "paths": {2: [[0, 40, 0], [5, 5000, 0]]}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["ideal", "unit-disk", "log-distance"])
-@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
 def test_the_positions_of_a_graph_work_with_every_radio_also_if_nodes_move(kind, engine):
     graph, fields = placed(nx.path_graph(3), 0, 20, 40), {"radio": {"kind": kind}, "engine": engine}
     for mobility, reached in ((None, {1, 2}), (WALK, {1})):
@@ -330,6 +338,7 @@ def test_warnings_and_notes_point_at_the_line_of_the_caller():
         ringcast.run(topology=PLACES, range_m=2, **traffic(2, 0))
 
 
+@pytest.mark.slow
 def test_whole_numbers_may_be_floats():
     for n in np.linspace(4, 8, 3):
         run = ringcast.run(topology={"kind": "line", "n": n}, seed=n, protocol="flooding", duration_s=1)
@@ -337,6 +346,7 @@ def test_whole_numbers_may_be_floats():
     assert sum(ringcast.check("flooding", cases=2.0, seed=np.float64(1)).passed.values()) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fields", "says"),
     [

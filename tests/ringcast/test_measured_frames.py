@@ -64,6 +64,7 @@ PACKETS = pd.DataFrame({"src": [1, 1, 2, 2, 1], "dst": [2, 2, 3, 3, 3], "pdr": [
 BY_LINK = PACKETS.groupby(["src", "dst"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, {"columns": "source,target"}, {"columns": "source,target,pdr"}])
 @pytest.mark.parametrize(
     "table",
@@ -91,6 +92,7 @@ def test_the_reading_of_a_table_is_logged(caplog):
     assert "DataFrame: read as links: header in line 1, source = src, target = dst, 5 rows" in caplog.messages
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["duration", "duration_min", "duration (ms)"])
 def test_a_timedelta_keeps_its_length_whatever_unit_its_column_names(name):
     contacts = pd.DataFrame({"source": [*"ab"], "target": [*"bc"], "start": [0, 10]})

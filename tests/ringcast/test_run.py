@@ -44,6 +44,7 @@ def karate():
     return ringcast.run(topology=nx.karate_club_graph(), protocol="psvr", duration_s=90, events=EVENTS)
 
 
+@pytest.mark.slow
 def test_report_digest_and_link_are_those_of_the_command_line(karate):
     graph = nx.karate_club_graph()
     document = {
@@ -75,6 +76,7 @@ def test_a_link_ends_where_it_was_shared_unless_a_duration_is_given():
     assert ringcast.run(link, duration_s=12).digest == ringcast.run(LINE).digest != decode(link).digest
 
 
+@pytest.mark.slow
 def test_a_dict_a_path_and_an_example_are_the_same_run(tmp_path):
     document = json.loads((Path(__file__).parents[2] / "backend/examples/psvr-fig5.json").read_text())[
         "scenario"
@@ -132,6 +134,7 @@ def test_deliveries_have_a_row_for_each_delivery():
     assert empty.dtypes.to_dict() == table.dtypes.to_dict()
 
 
+@pytest.mark.slow
 def test_both_engines_give_the_same_results(karate):
     compiled = ringcast.run(karate.report["scenario"], engine="compiled")
     plain = ringcast.run(karate.report["scenario"], engine="interpreted")
@@ -142,6 +145,7 @@ def test_both_engines_give_the_same_results(karate):
         assert nx.utils.graphs_equal(compiled.graph(kind), plain.graph(kind))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["psvr-walk", "passenger", "hash-ring", "out-of-reach"])
 def test_moving_nodes_and_clients_have_graphs_and_a_picture(name):
     run = ringcast.run(name, engine="interpreted")
@@ -163,6 +167,7 @@ def test_the_picture_shows_users_text_as_text():
     assert all(part in text for part in (nasty, "<i>&", "</svg><script>"))
 
 
+@pytest.mark.slow
 def test_a_large_network_is_shown_as_text():
     run = ringcast.run(topology={"kind": "line", "n": 3001}, protocol="flooding", duration_s=0.01)
     assert run._repr_svg_() is None
@@ -195,6 +200,7 @@ def test_mistakes_are_named(source, fields, says):
         ringcast.run(source, **fields)
 
 
+@pytest.mark.slow
 def test_the_checker_passes_a_protocol_and_finds_a_broken_promise(tmp_path):
     passed = ringcast.check("flooding", cases=np.int64(5))
     assert passed
@@ -212,6 +218,7 @@ def test_the_checker_passes_a_protocol_and_finds_a_broken_promise(tmp_path):
             ringcast.check("flooding", **wrong)
 
 
+@pytest.mark.slow
 def test_the_exhaustive_check_gives_its_bounds_and_refuses_wrong_options():
     result = ringcast.check("flooding", exhaustive=True, nodes=np.int64(2), promises="quiet")
     (networks,) = (search for search in result.searches if search["family"] == "networks")

@@ -21,6 +21,8 @@ from spark_batch.cluster import Cluster
 from tests.spark_batch.gate import Gate
 from tests.spark_batch.support import check_summary, command, folder, plain_loop, rows, sweep
 
+pytestmark = pytest.mark.slow
+
 SPECULATION = {
     "spark.speculation": "true",
     "spark.speculation.quantile": "0.5",
@@ -67,7 +69,6 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
         made.stop()
 
 
-@pytest.mark.slow
 def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: Path, closed_address) -> None:
     with pytest.raises(ScenarioError, match="a cluster is already running"):
         cluster.start(workers=1)
@@ -156,7 +157,6 @@ def _twins(driver: Path) -> list[dict]:
     return [e for e in ended if e["Task Info"]["Speculative"] and e["Task End Reason"]["Reason"] == "Success"]
 
 
-@pytest.mark.slow
 def test_a_worker_compiles_nothing_that_was_sent(tmp_path: Path) -> None:
     program = shipping.program_for(json.dumps(sweep().plain))
     assert program.compiled

@@ -13,6 +13,7 @@ from spark_batch import java
 from tests.spark_batch.support import folder, ringcast, sweep
 
 
+@pytest.mark.slow
 def test_a_dry_run_tells_and_writes_nothing(tmp_path: Path) -> None:
     result = ringcast(
         "sweep", "-", "--out", str(tmp_path / "out"), "--dry-run", text=json.dumps(sweep().plain)

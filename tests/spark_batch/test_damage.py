@@ -74,6 +74,7 @@ def as_released(first, end):
     return sink.getvalue().to_pybytes()
 
 
+@pytest.mark.slow
 def test_no_changed_byte_of_a_chunk_gives_other_rows(tmp_path):
     table = play_runs(SWEEP, 0, 2)
     data, unnoticed = to_parquet(table), 0
@@ -88,6 +89,7 @@ def test_no_changed_byte_of_a_chunk_gives_other_rows(tmp_path):
     assert unnoticed <= 49, "only a change inside the checksum's own text may go unnoticed"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "kind"), list(product([CHUNK, TABLE, "summary.json", "plan.json"], [*DAMAGE, "lost"]))
 )
@@ -255,6 +257,7 @@ def test_a_chunk_of_another_sweep_is_named_and_replaced(session, intact, out, tm
     assert contents(out) == contents(intact)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("copied", [0, 1, 2])
 @pytest.mark.parametrize("edit", [OTHER.plain, {"repetitions": 13}, {"metrics": ["delivery_ratio"]}])
 def test_an_edited_document_is_named_and_nothing_is_deleted(session, out, tmp_path, edit, copied):

@@ -44,6 +44,7 @@ def test_a_figure_is_the_same_to_the_byte(tmp_path: Path, monkeypatch: pytest.Mo
     assert "out of range" in there["error"][1]
 
 
+@pytest.mark.slow
 def test_a_master_that_does_not_answer_is_the_users_mistake(
     closed_address: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -96,6 +96,7 @@ def test_without_a_session_a_local_one_starts(tmp_path):
     assert play(tmp_path, WITHOUT_SESSION) == {"rows": plain_loop(SWEEP), "same environment": True}
 
 
+@pytest.mark.slow
 def test_graphs_and_labels_on_axes_give_the_runs_of_a_plain_loop(session, tmp_path):
     graphs, nodes = [nx.grid_2d_graph(2, 3), nx.grid_2d_graph(3, 3)], [(0, 1), (1, 2)]
 

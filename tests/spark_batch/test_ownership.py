@@ -104,6 +104,7 @@ def test_exactly_one_of_many_simultaneous_writers_is_admitted(open_folder):
             assert sum(pool.map(contend, range(6))) == 1
 
 
+@pytest.mark.slow
 def test_writers_that_come_and_go_never_overlap(tmp_path):
     def contend(_):
         try:
@@ -118,6 +119,7 @@ def test_writers_that_come_and_go_never_overlap(tmp_path):
         assert any(list(pool.map(contend, range(2_000))))
 
 
+@pytest.mark.slow
 def test_the_command_and_python_are_refused_until_the_owner_is_killed(tmp_path):
     out = support.folder(tmp_path, SWEEP)
     with owner_process(tmp_path, "lock") as owner:
@@ -133,6 +135,7 @@ def test_the_command_and_python_are_refused_until_the_owner_is_killed(tmp_path):
     assert not list(tmp_path.glob(".*"))
 
 
+@pytest.mark.slow
 def test_the_lease_of_a_killed_process_on_this_machine_needs_no_timeout(tmp_path, monkeypatch):
     monkeypatch.setattr(lease, "EXPIRY_S", float("inf"))
     with owner_process(tmp_path, "lease") as owner:
@@ -170,6 +173,7 @@ def test_an_owner_whose_lock_file_was_deleted_stops(tmp_path):
             second.check()
 
 
+@pytest.mark.slow
 def test_a_complete_sweep_needs_no_permission_to_write(session, tmp_path, monkeypatch):
     def read_only(path):
         raise OSError(errno.EROFS, os.strerror(errno.EROFS))
@@ -184,6 +188,7 @@ def test_a_complete_sweep_needs_no_permission_to_write(session, tmp_path, monkey
     assert out.done
 
 
+@pytest.mark.slow
 def test_a_running_job_owns_its_folder(session, tmp_path):
     refused = []
 

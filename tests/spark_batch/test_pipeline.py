@@ -43,6 +43,7 @@ def test_spark_equals_the_plain_loop_row_by_row(
     check_summary(out, loop)
 
 
+@pytest.mark.slow
 def test_what_is_there_is_kept_and_what_is_torn_is_done_again(session: Session, tmp_path: Path) -> None:
     of = sweep(repetitions=4)
     out = folder(tmp_path, of)
@@ -134,6 +135,7 @@ def test_a_bug_in_one_run_does_not_lose_the_others(monkeypatch: pytest.MonkeyPat
     assert (row["error"], row["digest"]) == ("ZeroDivisionError: oh", None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("watched", [True, False])
 def test_early_statistics_are_computed_only_if_somebody_waits_for_them(
     session, tmp_path, monkeypatch, watched

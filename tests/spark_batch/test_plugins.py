@@ -52,5 +52,6 @@ def test_a_protocol_of_a_notebook_travels_by_value(session, tmp_path):
     assert {(row["method"], row["delivery_ratio"]) for row in found} == {("compiled", 0.0)}
 
 
+@pytest.mark.slow
 def test_the_program_for_a_cluster_has_the_package_that_plug_ins_import():
     assert (shipping.unpack(shipping.pack_sources()) / "ringcast" / "declare.py").is_file()

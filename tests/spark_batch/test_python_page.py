@@ -3,11 +3,14 @@
 import re
 from pathlib import Path
 
+import pytest
+
 import ringcast
 
 PAGE = (Path(__file__).parents[2] / "docs/python.md").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_the_examples_print_what_follows_them(session, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     examples = re.findall(r"```python\n(.*?)```\n\n```text\n(.*?)```", PAGE, re.DOTALL)

@@ -108,6 +108,7 @@ def test_other_content_and_other_versions_are_refused(remote):
         remote.begin()
 
 
+@pytest.mark.slow
 def test_a_store_that_stops_answering_ends_the_sweep_which_can_be_resumed(session, remote, monkeypatch):
     sweep, working = support.sweep(repetitions=2), Store.open_output_stream
 
@@ -162,6 +163,7 @@ def test_options_win_over_variables():
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "problem"),
     [

@@ -30,6 +30,7 @@ def test_the_worst_and_the_unhealed_runs_of_every_metric(session, tmp_path):
         assert row["engine"] == summary["engine"] == ENGINE_VERSION
 
 
+@pytest.mark.slow
 def test_points_in_several_parts_and_rows_that_are_lost_once(session, tmp_path, monkeypatch):
     out, plan = folder(tmp_path, SWEEP), Plan.of(20, 8, 8, 1)
     for number in range(plan.chunks):  # the second one has runs of both parts

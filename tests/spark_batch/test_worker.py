@@ -153,6 +153,7 @@ def test_it_ends_with_its_java_so_that_the_server_starts_another(
     assert all(line["is"] != "ended" for line in one.lines)
 
 
+@pytest.mark.slow
 def test_a_master_that_nobody_answers_at_is_trouble(
     closed_address: str, worker: Callable[..., Worker]
 ) -> None:

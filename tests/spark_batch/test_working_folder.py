@@ -12,6 +12,8 @@ from engine.sweeps import Folder
 from tests import served
 from tests.spark_batch.support import plain_loop, ringcast, rows, sweep
 
+pytestmark = pytest.mark.slow
+
 ENV = {name: value for name, value in os.environ.items() if name != "PYTHONSAFEPATH"}
 
 
@@ -28,7 +30,6 @@ def folder(tmp_path):
     assert not mark.exists()
 
 
-@pytest.mark.slow
 def test_a_server_with_its_sessions_and_its_sweeps(folder):
     env = ENV | {"RINGCAST_DATA": str(folder / "data")}
     with served.visiting(served.start("serve", "--port", "0", cwd=folder, env=env)) as http:
@@ -36,7 +37,6 @@ def test_a_server_with_its_sessions_and_its_sweeps(folder):
         assert served.sweep_to_its_end(http)["state"] == "done"
 
 
-@pytest.mark.slow
 def test_a_document_becomes_a_folder_and_is_not_begun_twice(folder):
     of, out = sweep(repetitions=2), str(folder / "out")
     (folder / "sweep.json").write_text(json.dumps(of.plain))

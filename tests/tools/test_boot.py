@@ -29,6 +29,7 @@ def boot(tmp_path, system, minor, installed):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("system", "minor", "installed", "chosen"),
     [

@@ -14,6 +14,8 @@ from tests.environment import succeed
 from tools import build_backend, parts
 from tools.console import ROOT
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_step_that_fails_ends_the_build_and_is_named(tmp_path, monkeypatch):
     monkeypatch.setenv("RINGCAST_NODE", "/bin/false")
@@ -22,7 +24,6 @@ def test_a_step_that_fails_ends_the_build_and_is_named(tmp_path, monkeypatch):
     assert list(tmp_path.iterdir()) == []
 
 
-@pytest.mark.slow
 def test_the_sdist_has_every_source_and_nothing_that_is_built(tmp_path):
     code = "import sys, tools.build_backend as backend; backend.build_sdist(sys.argv[1])"
     succeed(sys.executable, "-c", code, tmp_path, cwd=ROOT)

@@ -23,6 +23,7 @@ def call(*command: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd=ROOT, env=env, capture_output=True, text=True, check=False, timeout=60)
 
 
+@pytest.mark.slow
 def test_a_taken_port_is_named_with_a_way_out() -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
@@ -33,6 +34,7 @@ def test_a_taken_port_is_named_with_a_way_out() -> None:
     assert "--port" in done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("port", ["65536", "-1", "", "٨٠"])
 def test_what_is_no_port_is_refused(port: str) -> None:
     done = call("./run", f"--port={port}")
@@ -46,6 +48,7 @@ def test_an_address_of_another_machine_is_refused(monkeypatch: pytest.MonkeyPatc
         _check_port("192.0.2.1", 0)
 
 
+@pytest.mark.slow
 def test_an_unknown_suite_is_answered_with_the_known_ones() -> None:
     done = call("./test", "pyhton")
     assert done.returncode == 2

@@ -27,6 +27,7 @@ def site() -> Path:
     return docs.SITE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_a_system_has_a_page_with_its_declaration_and_its_run(site: Path, name: str) -> None:
     spec, page = PROTOCOLS[name], (site / "systems" / f"{name}.html").read_text("utf-8")
@@ -41,6 +42,7 @@ def test_a_system_has_a_page_with_its_declaration_and_its_run(site: Path, name: 
         assert (reached == subscribers) == (name != "simple-routing")  # which loses subscribers that walk
 
 
+@pytest.mark.slow
 def test_each_promise_that_is_not_made_links_to_a_run_that_breaks_it(site):
     table = re.search(r'<div class="promises">.*?</table>', (site / "checker.html").read_text("utf-8"), re.S)
     rows = re.findall(r'<tr>\s*<td><a href="systems/([\w-]+)\.html">(.*?)</tr>', table[0], re.S)
@@ -63,6 +65,7 @@ def test_the_table_of_deadlines_shows_which_protocols_allow_a_single_leaver():
     assert (cells["psvr"], cells["psvr2"], cells["ringps"]) == ("yes", "yes", "–")
 
 
+@pytest.mark.slow
 def test_every_lesson_and_figure_is_listed(site: Path) -> None:
     linked = re.findall(r'#lesson\.([\w-]+)"', (site / "lessons.html").read_text("utf-8"))
     assert linked == [title.name for title in (*lessons.titles(), *lessons.exercise_titles())]
@@ -121,6 +124,7 @@ def test_a_claim_of_a_paper_cites_it():
                 assert re.match(r"(PSVR|Hash|SPINE|MFT) §|slides, ", verdict["source"]), name
 
 
+@pytest.mark.slow
 def test_every_page_of_release_2_1_0_still_opens(site):
     """A merged page is a redirect, whose target the build has checked."""
     released = (Path(__file__).parent / "pages-2.1.0.txt").read_text("utf-8").split()
@@ -146,6 +150,7 @@ def test_a_redirect_to_a_missing_page_or_anchor_is_a_broken_link(tmp_path):
     ]
 
 
+@pytest.mark.slow
 def test_the_search_knows_every_command(site: Path) -> None:
     index = json.loads((site / "search" / "search_index.json").read_text("utf-8"))["docs"]
     indexed = {entry["title"].split()[1] for entry in index if "command-line.html#" in entry["location"]}

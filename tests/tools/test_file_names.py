@@ -3,15 +3,19 @@
 import re
 from collections import Counter
 
+import pytest
+
 from tools import build_backend, install
 from tools.console import ROOT
 
 
+@pytest.mark.slow
 def test_no_two_sources_differ_only_in_case():
     names = Counter(str(path).casefold() for path in install.sources(*build_backend.SOURCES))
     assert [name for name, count in names.items() if count > 1] == []
 
 
+@pytest.mark.slow
 def test_no_import_of_the_page_finds_another_file():
     """`./lesson.svelte` means lesson.svelte.ts, but would find Lesson.svelte. Write `./lesson.svelte.js` then."""
     sources = [path for path in install.sources("frontend") if path.suffix in (".ts", ".svelte")]

@@ -128,6 +128,7 @@ def reported(value, path=""):
             yield from reported(inner, f"{path}.{key}".lstrip(".") if has_table else f"{path}.*")
 
 
+@pytest.mark.slow
 def test_the_report_has_exactly_the_listed_fields():
     found = set()
     for name in ("psvr", "flooding", "hash", "mft", "aodv"):
@@ -159,6 +160,7 @@ def test_no_two_sections_have_the_same_anchor():
     assert len(set(anchors)) == len(anchors)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "example", re.findall(r"```json\n(.+?)```", WRITTEN, re.DOTALL), ids=["first", "events"]
 )

@@ -46,6 +46,7 @@ def test_a_passed_check_is_counted_but_not_repeated(runs, capsys):
     assert runs(again=True) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "repeated"),
     [
@@ -88,6 +89,7 @@ def test_a_pass_does_not_count_if_an_input_changed_meanwhile(runs, clone):
     assert runs(program) == 2
 
 
+@pytest.mark.slow
 def test_failed_repeats_only_the_failed_tests_until_they_pass(clone, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr(suites, "REPORTS", tmp_path)
     monkeypatch.setattr(suites, "CACHE", tmp_path)

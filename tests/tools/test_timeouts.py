@@ -73,6 +73,7 @@ def outcome(tmp_path_factory):
     return folder, done.stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "line",
     [
@@ -86,6 +87,7 @@ def test_each_test_gets_its_verdict(outcome, line):
     assert line in outcome[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["child", "grandchild", "orphan"])
 def test_the_processes_of_the_test_have_ended(outcome, name):
     with suppress(psutil.NoSuchProcess):

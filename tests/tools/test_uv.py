@@ -12,6 +12,8 @@ import pytest
 from tools import steps, uv
 from tools.console import Stop
 
+pytestmark = pytest.mark.slow
+
 LOGIN = "anna:s3cret"
 
 

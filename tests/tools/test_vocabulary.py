@@ -35,6 +35,7 @@ def house_words(markdown):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", PAGES)
 def test_a_page_uses_the_standard_terms(page):
     text = (ROOT / page).read_text("utf-8")

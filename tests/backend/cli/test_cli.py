@@ -51,6 +51,7 @@ def document(tmp_path: Path) -> str:
     return str(path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("subscriber", "outcome"), [("B", "met"), ("A", "not met")])
 def test_run_gives_a_verdict_on_the_expectation(call, subscriber, outcome):
     document = {
@@ -284,6 +285,7 @@ def pair(tmp_path: Path) -> str:
     return str(tmp_path / "pair.json")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "options", "note"),
     [
@@ -307,6 +309,7 @@ def test_a_node_leaves_when_its_file_says(
     assert "range" not in err
 
 
+@pytest.mark.slow
 def test_each_file_of_a_run_gets_its_columns(call: Call, pair: str, tmp_path: Path) -> None:
     (tmp_path / "places.csv").write_text("0,0,a\n25,0,b\n")
     (tmp_path / "walk.csv").write_text("b,25,0,30\nb,400,0,40\n")
@@ -452,6 +455,7 @@ def test_a_stopped_run_leaves_no_half_file(
     assert [p.name for p in tmp_path.iterdir()] == ["scenario.json"]
 
 
+@pytest.mark.slow
 def test_a_closed_pipe_ends_the_command_quietly(tmp_path: Path) -> None:
     read, write = os.pipe()
     os.close(read)
@@ -477,6 +481,7 @@ def test_run_prints_the_warnings_of_its_report_and_the_encoding(tmp_path, capsys
     assert (f"warning: {warning}" in errors, "Windows-1252" in errors) == (True, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("words", [["--help"], ["--version"], ["no-such-command"]])
 def test_the_list_of_commands_loads_neither_a_command_nor_the_engine(words):
     script = "import atexit, sys; atexit.register(lambda: print(*sys.modules)); import backend.cli; backend.cli.main()"
@@ -486,6 +491,7 @@ def test_the_list_of_commands_loads_neither_a_command_nor_the_engine(words):
     assert not loaded & {"pydantic", "engine.registry"}
 
 
+@pytest.mark.slow
 def test_a_plain_run_loads_neither_the_readers_of_tables_nor_the_checker():
     script = "import sys, backend.cli; backend.cli.main(['run', '-']); print(*sys.modules)"
     scenario = {
@@ -499,6 +505,7 @@ def test_a_plain_run_loads_neither_the_readers_of_tables_nor_the_checker():
     assert {"engine.networks.formats.tables", "engine.check.verdict"}.isdisjoint(out.split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, command in COMMANDS.items() if command.module])
 def test_a_command_has_the_same_help_alone_as_among_all(name, capsys):
     for top in (parser([name]), parser()):

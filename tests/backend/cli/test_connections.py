@@ -83,6 +83,7 @@ def test_one_address_has_so_many_connections_at_most(direct: Serving, crowd: lis
         assert b" 200 " in raw.recv(100_000)
 
 
+@pytest.mark.slow
 def test_a_full_hall_behind_one_router_watches_four_tracks(own_server, monkeypatch):
     monkeypatch.setattr(PatientProtocol, "spare", 1)
     server = own_server(max_viewers=3, proxies="none")

@@ -91,11 +91,13 @@ def test_a_series_of_runs_counts_as_a_whole(cache):
     assert [chosen(2_000_000) for _ in range(3)] == ["interpreted", "interpreted", "compiled"]
 
 
+@pytest.mark.slow
 def test_the_runs_of_a_batch_share_the_time_to_load():
     assert run_batch(DOCUMENT, [{}])["method"] == ["interpreted"]
     assert set(run_batch(DOCUMENT, [{"seed": seed} for seed in range(20)])["method"]) == {"compiled"}
 
 
+@pytest.mark.slow
 def test_the_choice_for_a_cold_cache_does_not_import_numba(monkeypatch, tmp_path):
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
     script = (
@@ -109,11 +111,13 @@ def test_the_choice_for_a_cold_cache_does_not_import_numba(monkeypatch, tmp_path
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("slice_s", "engine"), [(0.01, "interpreted"), (0.2, "compiled")])
 def test_a_run_that_turns_out_long_changes_to_cached_code(monkeypatch, slice_s, engine):
     assert played(monkeypatch, slice_s) == engine
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("slice_s", "engine"), [(0.3, "interpreted"), (2.0, "compiled")])
 @pytest.mark.parametrize(("cores", "wall_s"), [(1, 0.0), (2, 60.0)])
 def test_without_a_free_core_a_run_compiles_only_if_that_ends_sooner(
@@ -126,6 +130,7 @@ def test_without_a_free_core_a_run_compiles_only_if_that_ends_sooner(
     assert not switching._compilers
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("exit_code", "engine", "compiles"),
     [(None, "interpreted", False), (0, "compiled", False), (1, "compiled", True)],
@@ -150,6 +155,7 @@ def test_a_run_goes_on_while_a_second_process_compiles(
     assert ("Compiling PSVR" in capsys.readouterr().err) == compiles
 
 
+@pytest.mark.slow
 def test_the_second_process_leaves_the_note_that_the_run_waits_for():
     CODE.note_missing()
     assert CODE.place() == "missing"

@@ -37,6 +37,7 @@ def scope(browser, address=HALL):
     return {"client": (address, 1), BROWSER: browser}
 
 
+@pytest.mark.slow
 def test_a_hall_works_beside_a_browser_and_a_script_that_hammer():
     limits = Limits()
     assert limits.passed(5_000, "hammer") == limits.passed(5_000) == 40
@@ -47,6 +48,7 @@ def test_a_hall_works_beside_a_browser_and_a_script_that_hammer():
         assert all(limits.passed(1, f"student {k}") for k in range(second % 20, 300, 20))
 
 
+@pytest.mark.slow
 def test_all_ids_of_an_address_reach_its_ceiling_and_the_others_go_on():
     limits = Limits()
     dropped = sum(limits.passed(50, f"dropped {k}") for k in range(599))
@@ -67,6 +69,7 @@ def test_retry_after_is_the_time_until_a_request_passes():
     assert limits.retry_s("a") == 0
 
 
+@pytest.mark.slow
 def test_ipv6_counts_by_network_and_site():
     limits = Limits()
     assert sum(limits.passed(1, address=f"2001:db8:0:1::{k:x}") for k in range(100)) == 40
@@ -76,6 +79,7 @@ def test_ipv6_counts_by_network_and_site():
     assert limits.passed(50, address=f"::ffff:{ELSEWHERE}") == 40
 
 
+@pytest.mark.slow
 def test_memory_is_bounded():
     limits = Limits()
     for k in range(MAX_BUCKETS + 10):
@@ -117,6 +121,7 @@ def statuses(server, cookie, times):
     return [server.http.post("/api/sessions", headers=headers).status_code for _ in range(times)]
 
 
+@pytest.mark.slow
 @pytest.mark.hosts("local", "processes")
 def test_only_a_signed_cookie_has_a_limit_of_its_own(own_server):
     server = own_server(create_burst=2, create_rate=0.001, address_browsers=3)
@@ -134,6 +139,7 @@ def test_only_a_signed_cookie_has_a_limit_of_its_own(own_server):
     assert made.status_code == 201
 
 
+@pytest.mark.slow
 def test_a_cookie_outlasts_a_restart(tmp_path):
     settings = settings_for(tmp_path)
     with serving(settings) as server:

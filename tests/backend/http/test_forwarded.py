@@ -26,6 +26,7 @@ def post(server, origin, headers, path="/api/unlink"):
     return server.http.post(path, json={}, headers=headers).status_code
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("origin", "headers", "status"),
     [
@@ -72,6 +73,7 @@ def test_previews_name_the_public_address(proxied):
     assert f'"https://class.example:8443{path}/preview.png"' in page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("proxies", "status"), [("none", 403), ("192.0.2.0/24", 403), ("127.0.0.0/8", 422)])
 def test_only_named_proxies_are_believed(own_server, proxies, status):
     server = own_server(hosts="class.example", proxies=proxies)
@@ -115,6 +117,7 @@ def spellings(scheme, name, port):
     yield {"Forwarded": "host=other.example;proto=http", PROTO: scheme, HOST: f"{name}:{port}"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "sent"), [("class.example", "class.example"), ("[2001:db8::1]", "[2001:db8:0:0::1]")]
 )

@@ -48,6 +48,7 @@ def said(viewer: Viewer, code: int) -> str:
     return str(bye["message"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("data", "code"),
     [
@@ -98,6 +99,7 @@ def test_a_message_far_beyond_the_limit(stranger: Callable[..., Viewer]) -> None
     assert code == Close.TOO_BIG
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "path"),
     [
@@ -159,6 +161,7 @@ def test_endless_garbage_ends_the_connection(server: Serving) -> None:
         said(viewer, Close.GARBAGE)
 
 
+@pytest.mark.slow
 def test_too_many_commands_are_refused_not_queued(own_server: Callable[..., Serving]) -> None:
     server = own_server(command_rate=0.01, command_burst=3)
     with server.viewer(server.create()) as viewer:
@@ -190,6 +193,7 @@ def test_another_host_name_gets_no_socket(server: Serving) -> None:
         assert b" 403 " in raw.recv(4_096).split(b"\r\n")[0]
 
 
+@pytest.mark.slow
 def test_no_more_viewers_than_allowed(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_viewers=2)
     session = server.create()

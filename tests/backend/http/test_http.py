@@ -50,6 +50,7 @@ def test_health(server: Serving) -> None:
     assert re.fullmatch(r"\d+\.\d+\.\d+", health["version"])
 
 
+@pytest.mark.slow
 def test_every_example_can_be_played(server: Serving) -> None:
     examples = server.http.get("/api/examples").json()
     assert examples[0]["name"] == "first-visit"
@@ -207,6 +208,7 @@ def test_too_many_requests_from_one_address(own_server: Callable[..., Serving]) 
     assert int(response.headers["Retry-After"]) >= 1
 
 
+@pytest.mark.slow
 def test_a_network_too_big_for_this_server(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_nodes=100)
     assert (
@@ -216,6 +218,7 @@ def test_a_network_too_big_for_this_server(own_server: Callable[..., Serving]) -
     assert "100 nodes" in refused(server.http.post("/api/networks", content=edges), 422)["allowed"]
 
 
+@pytest.mark.slow
 def test_a_report_is_what_its_schema_says(server: Serving) -> None:
     session = server.create({"example": "psvr-fig5"})
     with server.viewer(session) as viewer:
@@ -360,6 +363,7 @@ def test_the_description_is_complete_and_true(server: Serving) -> None:
                 assert route["requestBody"]["required"], where
 
 
+@pytest.mark.slow
 def test_answers_have_the_fields_the_description_promises(server: Serving) -> None:
     session = server.create({"example": "psvr-fig5", "play": False})
     with server.viewer(session) as viewer:

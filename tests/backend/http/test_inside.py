@@ -85,6 +85,7 @@ def test_a_run_is_made_watched_and_shared(tmp_path: Path) -> None:
     asyncio.run(journey())
 
 
+@pytest.mark.slow
 def test_a_long_replay_needs_no_compiled_engine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A browser has none."""
     monkeypatch.setattr(snapshots, "HAS_NUMBA", False)

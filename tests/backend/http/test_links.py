@@ -73,6 +73,7 @@ def test_viewers_see_the_moment_that_a_link_leads_to(server: Serving) -> None:
         assert viewer.all("run")[-1]["digest"] == link["digest"]
 
 
+@pytest.mark.slow
 def test_a_shared_moment_is_played_from_shortly_before_it(server: Serving) -> None:
     whole = fragment(20.0)
     shared = server.http.post("/api/moments", json={"fragment": whole, "question": "Why so late? "}).json()
@@ -111,6 +112,7 @@ def link_to(end_s: float) -> str:
     return share_link.encode(share_link.Shared(load_scenario(big), ENGINE_VERSION, "0" * 16, end_s))
 
 
+@pytest.mark.slow
 def test_what_is_asked_for_during_a_replay_waits_for_its_end(server: Serving) -> None:
     session = server.create({"link": link_to(20.0)})
     with server.viewer(session) as viewer:
@@ -131,6 +133,7 @@ def test_what_is_asked_for_during_a_replay_waits_for_its_end(server: Serving) ->
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.hosts("local")  # it looks into the session
 def test_no_more_than_so_much_waits_for_a_replay(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("backend.live.session.MOST_WAITING", 1)
@@ -145,6 +148,7 @@ def test_no_more_than_so_much_waits_for_a_replay(server: Serving, monkeypatch: p
         assert server.http.get("/api/health").status_code == 200
 
 
+@pytest.mark.slow
 @pytest.mark.hosts("local")  # it looks into the session
 def test_a_replay_waits_while_nobody_is_there(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch

@@ -10,6 +10,7 @@ from tests.backend.support import scenario, wait_for
 IDS = ["10.0.0.1/24", "a?b=c", "#1", "100%", "%2F", "a/../b", "/x/", "x/origin", "Küche 1+2", "..", "."]
 
 
+@pytest.mark.slow
 @pytest.mark.hosts("local", "processes")
 def test_every_id_can_be_asked_about(own_server):
     server = own_server(create_rate=1e6, create_burst=10**6)

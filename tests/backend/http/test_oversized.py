@@ -44,6 +44,7 @@ def built(monkeypatch: pytest.MonkeyPatch) -> list[dict[str, Any]]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("topology", LARGE, ids=lambda topology: topology["kind"])
 def test_no_request_builds_a_large_network(
     server: Serving, built: list[dict[str, Any]], topology: dict[str, Any]

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from backend.live.history import Curves, history
 from engine.core.trace import COLLISION, FADING
 from engine.run.run import Run
@@ -50,6 +52,7 @@ def test_a_node_that_moves_has_links_of_another_quality() -> None:
     assert all(before[link] == after[link] for link in same if 0 not in link)
 
 
+@pytest.mark.slow
 def test_every_loss_is_streamed_with_its_reason_on_demand(server: Serving) -> None:
     with server.viewer(server.create({"scenario": AIRY, "play": False})) as viewer:
         viewer.send(type="show", messages=[], losses=True)
@@ -84,6 +87,7 @@ def test_who_was_reached_comes_with_the_curves(server: Serving) -> None:
     }
 
 
+@pytest.mark.slow
 def test_only_the_latest_publications_are_told() -> None:
     work = {"publishers": 1, "subscribers": 2, "rate_per_s": 50, "publications": "periodic", "start_s": 1}
     run = Run(load_scenario(scenario(workload=work, events=[])), trace="none")

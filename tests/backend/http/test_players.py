@@ -38,6 +38,7 @@ def _hang(server, session, now):
     server.sessions.live[session["id"]].clock = count(now[0], 10.0).__next__
 
 
+@pytest.mark.slow
 def test_a_session_elsewhere_answers_as_one_here(server: Serving) -> None:
     session, other = server.create(), server.create()
     assert len({_pid(server, session), _pid(server, other), os.getpid()}) == 3

@@ -38,6 +38,7 @@ def short(server: Serving, question: str = "", **changes: Any) -> str:
     return str(answer.json()["path"])
 
 
+@pytest.mark.slow
 def test_the_page_of_a_short_link_says_what_it_leads_to(with_page: Serving) -> None:
     path = short(with_page, 'Why "late"? <b>')
     answer = with_page.http.get(path)
@@ -65,6 +66,7 @@ def test_opening_short_links_again_and_again_costs_little(
     assert "og:title" not in answer.text
 
 
+@pytest.mark.slow
 def test_a_subscriber_is_filled_and_a_failed_node_is_marked() -> None:
     events = [
         {"t": 1, "do": "subscribe", "node": "4", "channel": "c"},
@@ -92,6 +94,7 @@ def test_without_a_small_network_or_a_known_link_there_is_no_picture(with_page: 
     assert "og:title" not in with_page.http.get("/s/unknown").text
 
 
+@pytest.mark.slow
 def test_few_pictures_are_kept(with_page: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(preview, "MOST_KEPT", 2)
     paths = [short(with_page, seed=seed) for seed in (41, 42, 43)]

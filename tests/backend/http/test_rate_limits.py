@@ -30,6 +30,7 @@ def test_the_api_has_no_other_routes(server):
     assert {(path, method) for path, methods in paths.items() for method in methods} == declared
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("method", "path", "status"),
     [
@@ -44,6 +45,7 @@ def test_a_request_counts_once(own_server, method, path, status):
     assert [server.http.request(method, path).status_code for _ in range(6)] == [status] * 2 + [429] * 4
 
 
+@pytest.mark.slow
 def test_exactly_the_routes_that_declare_a_limit_have_one(own_server):
     server = own_server(create_burst=1, create_rate=1e-6)
     session = server.create()  # uses up the burst
@@ -81,6 +83,7 @@ def test_a_built_in_network_counts_only_when_it_must_be_built(own_server):
     assert responses[0].json() == responses[4].json() != responses[2].json()
 
 
+@pytest.mark.slow
 def test_the_description_lists_the_statuses_that_come_before_any_route(server):
     for path, operations in server.http.get("/api/openapi.json").json()["paths"].items():
         for method, operation in operations.items():

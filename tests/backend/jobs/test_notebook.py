@@ -32,6 +32,7 @@ SIZES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("axes", "more", "x", "lines"),
     [

@@ -13,6 +13,7 @@ HEADER = "ringcast-sweep-key"
 RIGHT, WRONG = {HEADER: KEY}, {HEADER: KEY[:-1]}
 
 
+@pytest.mark.slow
 def test_work_on_the_cluster_needs_the_key(own_server, monkeypatch, caplog):
     server, prepared = own_server(sweep_key=KEY), []
     http, document = server.http, sweep("wait")
@@ -45,6 +46,7 @@ def test_work_on_the_cluster_needs_the_key(own_server, monkeypatch, caplog):
     assert KEY not in caplog.text + repr(server.settings)
 
 
+@pytest.mark.slow
 def test_guessing_is_limited_and_locks_out_no_other_browser(own_server):
     server = own_server(sweep_key=KEY)
 

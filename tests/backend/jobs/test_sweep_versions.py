@@ -61,6 +61,7 @@ def resume(folder):
     return ringcast("sweep", str(folder.path / "sweep.json"), "--out", str(folder.path), "--resume")
 
 
+@pytest.mark.slow
 def test_the_same_document_becomes_a_new_sweep_beside_the_old_one(old, tmp_path):
     before, document = files(old), old.sweep().plain
     with serving(settings_for(tmp_path)) as server:
@@ -79,6 +80,7 @@ def test_the_same_document_becomes_a_new_sweep_beside_the_old_one(old, tmp_path)
     assert not list(old.path.parent.glob(f"*{ID}*"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", ["running", "queued", "cancelled"])
 def test_an_upgraded_server_does_not_continue_a_sweep(old, own_server, tmp_path, state):
     interrupt(old)
@@ -107,6 +109,7 @@ def test_resume_refuses_the_runs_of_another_engine(old, engine):
     assert files(old) == before
 
 
+@pytest.mark.slow
 def test_resume_of_a_complete_sweep_names_its_engine(old):
     before, done = files(old), resume(old)
     assert (done.returncode, done.stdout) == (0, f"6 runs of 2 points: {old.path}\n")
@@ -114,6 +117,7 @@ def test_resume_of_a_complete_sweep_names_its_engine(old):
     assert files(old) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["2.1.0", ENGINE_VERSION])
 @pytest.mark.parametrize("with_versions", [True, False])
 def test_results_of_format_2_are_readable_and_not_continued(tmp_path, engine, with_versions):
@@ -133,6 +137,7 @@ def test_results_of_format_2_are_readable_and_not_continued(tmp_path, engine, wi
     assert files(folder) == before
 
 
+@pytest.mark.slow
 def test_a_sweep_of_a_pre_release_keeps_its_id(old, tmp_path):
     early = Folder(shutil.copytree(old.path, old.path.with_name(folders.id_with_engine(ID))))
     early.write("versions.json", json.dumps({"format": 2, "engine": ENGINE_VERSION}).encode())

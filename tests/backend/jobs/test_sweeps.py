@@ -107,6 +107,7 @@ def test_a_sweep_is_queued_run_and_done(own_server: Callable[..., Serving]) -> N
     assert [p["values"] for p in summary["points"]] == [{"radio.loss": x} for x in (0.0, 0.1, 0.2)]
 
 
+@pytest.mark.slow
 def test_the_same_document_is_the_same_sweep(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     first = post(server)
@@ -144,6 +145,7 @@ def test_an_estimate_warms_the_process_and_ends_when_idle(own_server: Callable[.
     until(server, post(server)["id"], "done")
 
 
+@pytest.mark.slow
 def test_a_cancel_keeps_what_is_done_and_a_resume_goes_on_from_there(
     own_server: Callable[..., Serving],
 ) -> None:
@@ -164,6 +166,7 @@ def test_a_cancel_keeps_what_is_done_and_a_resume_goes_on_from_there(
     assert server.http.post(f"/api/sweeps/{id}/resume").json()["state"] == "done"
 
 
+@pytest.mark.slow
 def test_what_somebody_started_others_can_look_at_and_no_more(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     id = post(server, "wait")["id"]
@@ -185,6 +188,7 @@ def test_what_somebody_started_others_can_look_at_and_no_more(own_server: Callab
     assert server.http.delete(f"/api/sweeps/{id}").json() == {"id": id}
 
 
+@pytest.mark.slow
 def test_the_operator_stops_any_sweep(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     id = post(server, "wait")["id"]
@@ -222,6 +226,7 @@ def test_a_process_that_does_not_cancel_is_killed_and_others_go_on(
     assert server.server.state.jobs.all[other].entry.tries == 0, "it was not to blame"
 
 
+@pytest.mark.slow
 def test_some_sweeps_run_side_by_side_and_the_rest_wait_their_turn(
     own_server: Callable[..., Serving],
 ) -> None:
@@ -261,6 +266,7 @@ def test_a_sweep_that_kills_the_process_fails_in_the_end_and_takes_no_other_alon
     assert len(played(server, bad)) == scheduler.MAX_TRIES
 
 
+@pytest.mark.slow
 def test_trouble_fails_what_waits_with_its_reason(
     own_server: Callable[..., Serving], scripted: Callable[..., None]
 ) -> None:
@@ -305,6 +311,7 @@ def test_a_process_that_cannot_start_is_not_started_for_ever(
     assert reason == f"the batch process cannot be started; its last output: {words}"
 
 
+@pytest.mark.slow
 def test_a_sweep_that_fails_says_why_and_can_be_resumed(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     id = post(server, "full")["id"]
@@ -313,6 +320,7 @@ def test_a_sweep_that_fails_says_why_and_can_be_resumed(own_server: Callable[...
     assert server.http.post(f"/api/sweeps/{id}/resume").json()["reason"] != failed["reason"]
 
 
+@pytest.mark.slow
 def test_a_disk_that_fills_up_ends_what_runs_with_words(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -332,6 +340,7 @@ def test_a_disk_that_fills_up_ends_what_runs_with_words(
     assert until(server, id, "done")["done"] == 6
 
 
+@pytest.mark.slow
 def test_a_restart_of_the_server_goes_on_where_it_stopped(tmp_path: Path) -> None:
     with serving(settings_for(tmp_path, sweeps_at_once=1)) as server:
         running, waiting = post(server, "wait")["id"], post(server, "second")["id"]
@@ -369,6 +378,7 @@ def test_a_server_that_is_killed_takes_its_process_along(tmp_path: Path) -> None
         assert sorted(played(server, id)) == [0, 1, 2, 3]
 
 
+@pytest.mark.slow
 def test_a_lost_database_is_made_again_from_the_folders(tmp_path: Path) -> None:
     with serving(settings_for(tmp_path)) as server:
         done, stopped = post(server)["id"], post(server, "wait")["id"]
@@ -385,6 +395,7 @@ def test_a_lost_database_is_made_again_from_the_folders(tmp_path: Path) -> None:
         }
 
 
+@pytest.mark.slow
 def test_a_sweep_is_deleted_with_its_results_running_or_not(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     for name, state in (("", "done"), ("wait", "running")):
@@ -410,6 +421,7 @@ def messages(server: Serving, id: str) -> tuple[list[dict[str, Any]], int]:
         return received, socket.close_code
 
 
+@pytest.mark.slow
 def test_the_live_socket_tells_every_change_to_the_end(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     id = post(server)["id"]
@@ -422,6 +434,7 @@ def test_the_live_socket_tells_every_change_to_the_end(own_server: Callable[...,
     assert messages(server, "nothing") == ([], 4004)
 
 
+@pytest.mark.slow
 def test_the_live_socket_tells_of_a_deletion(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     id = post(server, "wait")["id"]
@@ -436,6 +449,7 @@ def test_the_live_socket_tells_of_a_deletion(own_server: Callable[..., Serving])
         assert socket.close_code in (1000, 4004)
 
 
+@pytest.mark.slow
 def test_a_server_may_stop_while_the_process_is_being_started(tmp_path: Path) -> None:
     with serving(settings_for(tmp_path)) as server:
         id = post(server)["id"]
@@ -451,6 +465,7 @@ def test_a_server_may_stop_while_the_process_is_being_started(tmp_path: Path) ->
     assert not batch.exists
 
 
+@pytest.mark.slow
 def test_of_two_servers_in_one_folder_one_waits_for_the_other(own_server: Callable[..., Serving]) -> None:
     first = own_server()
     until(first, post(first, "wait")["id"], "running")

@@ -137,6 +137,7 @@ def test_a_run_has_a_picture_of_its_network(finished: tuple[Serving, str]) -> No
     assert get(finished, "/runs/3/network").json()["facts"]["nodes"] == 4, "the network of a run that failed"
 
 
+@pytest.mark.slow
 def test_the_pictured_tree_is_the_one_that_the_run_comes_to() -> None:
     document = scenario(topology={"kind": "geometric", "n": 30, "mean_degree": 5}, duration_s=60, seed=3)
     picture = networks.network_of(document).picture
@@ -199,6 +200,7 @@ def test_exports_hold_every_run(finished: tuple[Serving, str]) -> None:
     assert (lines[0]["topology"], lines[0]["metric"]) == ("five", "messages")
 
 
+@pytest.mark.slow
 def test_the_notebook_opens_the_export(
     finished: tuple[Serving, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -250,6 +252,7 @@ def test_the_document_comes_back_as_the_same_sweep(finished: tuple[Serving, str]
     assert (again.status_code, again.json()["id"]) == (200, id)
 
 
+@pytest.mark.slow
 def test_before_any_run_there_is_an_empty_summary_and_no_run(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -270,6 +273,7 @@ def test_before_any_run_there_is_an_empty_summary_and_no_run(
 # --- the description
 
 
+@pytest.mark.slow
 def test_answers_about_sweeps_have_the_fields_the_description_promises(finished: tuple[Serving, str]) -> None:
     server, id = finished
     spec = server.http.get("/api/openapi.json").json()
@@ -334,6 +338,7 @@ def test_a_wrong_sweep_is_refused_by_its_place(server: Serving) -> None:
     assert server.http.get("/api/sweeps").json() == []
 
 
+@pytest.mark.slow
 def test_limits_of_the_server_are_told(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_sweep_runs=10)
     problem = refused(server.http.post("/api/sweeps", json=SWEEP), 422)
@@ -361,6 +366,7 @@ def test_a_server_without_spark_says_how_to_install_it(
     assert not server.server.state.jobs.scheduler.worker.exists
 
 
+@pytest.mark.slow
 def test_the_disk_is_looked_at_first(own_server: Callable[..., Serving]) -> None:
     server = own_server(sweeps_mb=0.01)
     problem = refused(server.http.post("/api/sweeps", json=SWEEP), 503)
@@ -427,6 +433,7 @@ def test_how_many_runs_at_a_time(master: str, workers: int | None) -> None:
     assert estimate.workers_of(master) == (workers or estimate.workers_of(""))
 
 
+@pytest.mark.slow
 def test_a_folder_of_another_sweep_is_not_taken(own_server: Callable[..., Serving], tmp_path: Path) -> None:
     server = own_server()
     ours, other = load_sweep(SWEEP), load_sweep(changed(repetitions=9))

@@ -16,6 +16,7 @@ def row_of(document: dict[str, Any]) -> dict[str, Any]:
     return row
 
 
+@pytest.mark.slow
 def test_a_session_plays_to_a_moment_first_and_ends_with_the_digest_of_the_row(server: Serving) -> None:
     document = scenario(radio={"kind": "ideal", "delay_s": 0.05, "loss": 0.1})
     row = row_of(document)
@@ -46,6 +47,7 @@ def test_another_digest_than_the_promised_one_is_told(server: Serving) -> None:
         assert viewer.until(lambda m: kind(m) == "run" and m["verified"] is not None)["verified"] is False
 
 
+@pytest.mark.slow
 def test_a_command_makes_it_another_run_and_undo_the_promised_one_again(server: Serving) -> None:
     row = row_of(scenario())
     session = server.create({"scenario": scenario(), "from_s": 50, "digest": row["digest"], "play": False})

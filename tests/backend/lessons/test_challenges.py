@@ -65,6 +65,7 @@ def test_every_challenge_refuses_its_failing_attempts(name):
         assert "{" not in result.reason
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "solves"),
     [
@@ -80,6 +81,7 @@ def test_the_verdict_for_each_publisher_is_that_of_the_finished_run(name, solves
         assert result.state == ("solved" if solves(run.publications[-1]) else "refused"), node
 
 
+@pytest.mark.slow
 def test_duplicates_are_refused_with_their_final_number():
     player = lessons.played("the-printed-rule")
     run, result = published_at(player, "n10", 3.0)
@@ -87,6 +89,7 @@ def test_duplicates_are_refused_with_their_final_number():
     assert published_at(player, "n10")[1].reason == "37 duplicates, but the goal is exactly 0."
 
 
+@pytest.mark.slow
 def test_the_way_without_a_detour_is_as_long_as_the_challenge_says():
     player = lessons.played("shortcuts")
     sends = published_at(player, "A")[0].publications[-1].messages

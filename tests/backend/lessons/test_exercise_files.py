@@ -79,6 +79,7 @@ def test_the_page_carries_each_exercise_without_its_solution(path):
     assert (packed.exercise, list(packed.code)) == (ExerciseFile(path.name, text).exercise, ["start"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "status", "words"),
     [
@@ -96,6 +97,7 @@ def test_the_command_runs_start_and_solution(tmp_path, old, new, status, words):
     assert words in done.stdout + done.stderr
 
 
+@pytest.mark.slow
 def test_a_server_offers_it_without_running_it_or_telling_the_solution(own_server, tmp_path):
     folder, mark = tmp_path / "course", tmp_path / "ran"
     folder.mkdir()
@@ -143,6 +145,7 @@ def test_the_report_of_a_solution_that_prints(tmp_path):
     assert [one["state"] for one in report["promises"]] == ["ok"] * 3 + ["not tested"] * 9
 
 
+@pytest.mark.slow
 def test_grading_shows_nothing_that_the_answer_prints(tmp_path):
     printing = START.replace("# Try: print(v,", 'print("MINE", v,') + "print('MINE')\n"
     (tmp_path / "answer.py").write_text(printing, "utf-8")
@@ -150,6 +153,7 @@ def test_grading_shows_nothing_that_the_answer_prints(tmp_path):
     assert (printing.count("MINE"), done.returncode, "MINE" in done.stdout + done.stderr) == (2, 1, False)
 
 
+@pytest.mark.slow
 def test_the_report_of_a_failure_has_its_run(tmp_path):
     status, report = graded(tmp_path, START)
     assert (status, report["outcome"], report["promises"][0]["state"]) == (1, "failed", "failed")
@@ -173,12 +177,14 @@ def test_there_is_a_report_whatever_the_file_does(tmp_path, text, timeout, statu
     assert {one["state"] for one in report["promises"]} == {"not tested"}
 
 
+@pytest.mark.slow
 def test_a_report_without_an_exercise_has_the_protocols_own_promises(tmp_path):
     assert ringcast(tmp_path, "check", "shen", "--cases", "1", "--report", "r.json").returncode == 0
     states = {x["promise"]: x["state"] for x in json.loads((tmp_path / "r.json").read_text())["promises"]}
     assert [states[p] for p in ("quiet", "reboot", "corruption")] == ["ok", "not tested", "not promised"]
 
 
+@pytest.mark.slow
 def test_an_exercise_from_a_file_takes_no_other_promise(tmp_path):
     (tmp_path / "mine.md").write_text(TEXT.replace("Budget: 40", "Budget: 20"), "utf-8")
     words = ["check", "flooding", "--exercise", "mine.md", "--cases", "3"]
@@ -186,6 +192,7 @@ def test_an_exercise_from_a_file_takes_no_other_promise(tmp_path):
     assert "the exercise sets this option itself" in ringcast(tmp_path, *words, "--promise", "quiet").stderr
 
 
+@pytest.mark.slow
 def test_the_command_stops_an_endless_loop_at_its_line(tmp_path):
     text = TEXT.replace("if k != j:", "while k != j:").replace(
         "            net.unicast(v, k, m)", "            pass"
@@ -196,6 +203,7 @@ def test_the_command_stops_an_endless_loop_at_its_line(tmp_path):
     assert f"mine.md:{line_of('if k != j')}: this loop exceeded 200,000 iterations" in done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("setting", "words"),
     [
@@ -215,6 +223,7 @@ def test_a_radio_that_the_check_cannot_use_is_named(tmp_path, capsys, setting, w
         assert words in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_slow_links_do_not_make_the_solution_late(tmp_path):
     """The farthest subscriber is four hops away, which now takes 8 s instead of the allowed 1 s."""
     text = TEXT.replace('"delay_s": 0.2', '"delay_s": 2').replace("Cases: 48", "Cases: 3")

@@ -63,6 +63,7 @@ RIGHT = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 def test_a_lease_that_publications_extend_has_a_counterexample():
     report = judged(LEASES, code(LEASES, "solution", *SENDING_RENEWS), cases=1)
     assert (report.outcome, report.failure.kind) == ("failed", "stale route")

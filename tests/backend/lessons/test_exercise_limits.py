@@ -19,7 +19,6 @@ from tests.backend.lessons.test_exercises import (
 )
 
 pytestmark = pytest.mark.usefixtures("own_registry")
-SLOW = pytest.mark.slow
 POSITIVE = "if st.routes.behind[v][c][j] > 0:"
 
 
@@ -78,22 +77,23 @@ CLEARS_WHEN_FULL = (
 PASSES = "passes 1 of 1 cases"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answer", "words"),
     [
-        pytest.param(hop_limit(22), "does not get", marks=SLOW),
-        pytest.param(hop_limit(23), PASSES, marks=SLOW),
-        pytest.param(forgets_after(3.9), "where a hop takes 2 s", marks=SLOW),
-        pytest.param(forgets_after(4.1), PASSES, marks=SLOW),
-        pytest.param((ONCE, "256", "47"), "48 publications start", marks=SLOW),
-        pytest.param((ONCE, "256", "48"), PASSES, marks=SLOW),
+        (hop_limit(22), "does not get"),
+        (hop_limit(23), PASSES),
+        (forgets_after(3.9), "where a hop takes 2 s"),
+        (forgets_after(4.1), PASSES),
+        ((ONCE, "256", "47"), "48 publications start"),
+        ((ONCE, "256", "48"), PASSES),
         ((ONCE, "256", "4097"), "4,097 entries, but this exercise allows at most 4,096"),
         (GROWS_IN_HELPER, "is declared with 256 entries, but has grown to"),
         (stuck_at(4, 4), "A fault wrote 4 into every entry of st.routes.behind"),
-        pytest.param(stuck_at(7, 15), "A fault wrote 7 into every entry", marks=SLOW),
-        pytest.param((LEASES, '", 0, 3)', '", 0, 15)'), PASSES, marks=SLOW),
-        pytest.param((LEASES, POSITIVE, POSITIVE[:-1] + " and c != 2:"), "unsubscribes from z", marks=SLOW),
-        pytest.param((LEASES, COUNT_DOWN, ""), "A stale route does not end", marks=SLOW),
+        (stuck_at(7, 15), "A fault wrote 7 into every entry"),
+        ((LEASES, '", 0, 3)', '", 0, 15)'), PASSES),
+        ((LEASES, POSITIVE, POSITIVE[:-1] + " and c != 2:"), "unsubscribes from z"),
+        ((LEASES, COUNT_DOWN, ""), "A stale route does not end"),
     ],
 )
 def test_the_verdict_changes_at_the_limit(answer, words):
@@ -120,7 +120,7 @@ BEYOND_REACH = {
 }  # fmt: skip
 
 
-@SLOW
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", BEYOND_REACH.values(), ids=BEYOND_REACH)
 def test_a_case_reaches_each_limit(answer):
     name, *edits = answer
@@ -132,12 +132,13 @@ def test_a_case_reaches_each_limit(answer):
     assert failure.kind in ("missed", "twice", "storm of messages")
 
 
+@pytest.mark.slow
 def test_flooding_that_serves_eight_slots_fails_at_the_ninth():
     report = judged(FLOOD, code(FLOOD, "solution", "k != j", "k != j and k < 8"), cases=1)
     assert (report.failure.kind, len(report.failure.scenario["topology"]["nodes"])) == ("missed", 10)
 
 
-@SLOW
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "answer", [gives_up_after(46), in_generations(47)], ids=["routes of 46 s", "generations of 47"]
 )

@@ -76,6 +76,7 @@ def test_an_attempt_ends_although_until_was_true_for_a_moment_only():
     assert play(HEAD.replace("node=0", "node=2") + rules).challenge.best.text == "1.0 s"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("commands", "missed", "lacks"),
     [
@@ -100,6 +101,7 @@ def news(do, node):
     return {"do": do, "node": node, "channel": "news"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "commands", "reason"),
     [

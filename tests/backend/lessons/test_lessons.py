@@ -13,6 +13,7 @@ from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Serving
+from tests.engine.support import slow_unless
 
 NAMES = [lesson.name for lesson in lessons.titles()]
 
@@ -35,7 +36,7 @@ def play(steps: str) -> Player:
     return Player(LessonFile("01-line.md", HEAD + steps))
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", [slow_unless(name == NAMES[0], name) for name in NAMES])
 def test_every_lesson_plays_to_its_end(name: str) -> None:
     lesson = lessons.played(name).lesson
     assert len(lesson.steps) > 2
@@ -44,6 +45,7 @@ def test_every_lesson_plays_to_its_end(name: str) -> None:
     assert lesson.challenge.best.state == "solved"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_a_session_of_its_document_shows_the_same_numbers(name: str) -> None:
     player = lessons.played(name)
@@ -110,6 +112,7 @@ def test_a_step_tells_where_its_code_stands() -> None:
     assert source.ran == list(range(source.first + 1, source.last + 1))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("steps", "line", "remedy"),
     [
@@ -142,6 +145,7 @@ def test_of_options_with_about_the_nearest_is_right() -> None:
     assert right_option(4, ["3", "5"]) is None
 
 
+@pytest.mark.slow
 def test_the_command_line_checks_a_lesson(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["lesson", str(next(lessons.FOLDER.glob("*.md")))]) == 0
     assert "To beat: " in capsys.readouterr().out
@@ -149,6 +153,7 @@ def test_the_command_line_checks_a_lesson(capsys: pytest.CaptureFixture[str]) ->
     assert "messages of the latest publication" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_the_engine_judges_a_challenge(server: Serving) -> None:
     player = lessons.played("shortcuts")
     challenge, start = player.lesson.challenge, player.steps[-1].start
@@ -173,6 +178,7 @@ def test_the_engine_judges_a_challenge(server: Serving) -> None:
     assert server.http.get(f"/api/sessions/{other['id']}/lessons/shortcuts").json()["state"] == "other run"
 
 
+@pytest.mark.slow
 def test_a_goal_counts_however_seldom_the_page_asks() -> None:
     player = lessons.played("healing")  # its goal no longer holds when the network has healed
     assert player.challenge is not None

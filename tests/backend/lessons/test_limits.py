@@ -69,11 +69,13 @@ def refusal(folder, capsys, text):
     return line
 
 
+@pytest.mark.slow
 def test_the_lesson_is_right_without_the_changes(tmp_path):
     (tmp_path / "mine.md").write_text(LESSON.replace("publish node=0", "publish t=290 node=0"), "utf-8")
     assert main(["lesson", str(tmp_path / "mine.md")]) == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new", "line"), IN_LESSON, ids=lambda value: str(value)[:24])
 def test_a_lesson_beyond_a_limit(tmp_path, capsys, old, new, line):
     assert refusal(tmp_path, capsys, LESSON.replace(old, new)).startswith(f"ringcast: mine.md:{line}: ")
@@ -107,6 +109,7 @@ def test_an_unreadable_file_in_a_lecturers_folder_is_named(tmp_path):
         lessons.files(tmp_path)
 
 
+@pytest.mark.slow
 def test_check_finds_the_exercises_of_ringcast_lessons(tmp_path, capsys, monkeypatch):
     (tmp_path / "my-own.md").write_text(EXERCISE, "utf-8")
     words = ["check", "flooding", "--exercise", "my-own", "--cases", "4", "--out", str(tmp_path)]

@@ -39,6 +39,7 @@ def attempt(event):
     return run.scenario, player.judge(run.scenario, run.now + 80)
 
 
+@pytest.mark.slow
 def test_the_checker_finds_the_schedule_of_the_solution():
     solution, found = lessons.played(NAME).challenge.solution, lessons.counterexample(NAME).scenario
     steps = [("B", "sends", "UNSUB"), ("B", "sends", "SUB"), ("A", "gets", "SUB"), ("A", "gets", "UNSUB")]
@@ -54,6 +55,7 @@ def test_the_checker_finds_the_schedule_of_the_solution():
     assert found == counterexamples.stored(BUILT_IN["sf"], Assumption.FIFO).document()
 
 
+@pytest.mark.slow
 def test_exactly_the_actions_that_give_the_checkers_schedule_solve_the_challenge():
     player, found = lessons.played(NAME), schedule(lessons.counterexample(NAME).scenario)
     run = Run(load_scenario(player.lesson.scenarios[-1]))
@@ -72,6 +74,7 @@ def test_exactly_the_actions_that_give_the_checkers_schedule_solve_the_challenge
     assert solved == [("UNSUB", "delay-message", 1), ("SUB", "deliver-message")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "status"), [(NAME, 200), ("publish-subscribe", 404), ("nothing", 404)])
 def test_only_a_challenge_that_reorders_has_a_counterexample(server, name, status):
     assert server.http.get(f"/api/lessons/{name}/counterexample").status_code == status

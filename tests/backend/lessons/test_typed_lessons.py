@@ -73,6 +73,7 @@ def test_a_misspelt_word_is_refused(line, meant):
         LessonFile("x.md", LESSON + line)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ['"heavy rain"', "'heavy rain'", "“heavy rain”"])
 def test_a_value_may_stand_in_quotes(name, tmp_path, capsys):
     text = LESSON.replace('"rain"', '"heavy rain"').replace("channel=rain", f"channel={name}")

@@ -70,6 +70,7 @@ def start(tmp_path: Path) -> Iterator[Callable[..., Process]]:
         each.end(signal.SIGKILL)
 
 
+@pytest.mark.slow
 def test_a_killed_server_loses_no_confirmed_command_and_a_second_at_most(
     start: Callable[..., Process],
 ) -> None:

@@ -2,6 +2,7 @@
 
 import random
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -20,6 +21,7 @@ def test_the_header_is_as_documented() -> None:
     assert data.hex() == "5243010109000000000000000000024005000000040000000300000000001100"
 
 
+@pytest.mark.slow
 @given(st.lists(I32, min_size=1, max_size=60), st.data())
 def test_changes_turn_the_old_column_into_the_new(old: list[int], data: st.DataObject) -> None:
     new = [data.draw(I32) if data.draw(st.booleans()) else value for value in old]
@@ -32,6 +34,7 @@ def test_changes_turn_the_old_column_into_the_new(old: list[int], data: st.DataO
     assert mirror.columns[0] == new
 
 
+@pytest.mark.slow
 @given(st.binary(min_size=1, max_size=60), st.randoms(use_true_random=False))
 def test_link_changes(old: bytes, chance: random.Random) -> None:
     new = bytes(chance.randrange(16) if chance.random() < 0.3 else byte for byte in old)
@@ -42,6 +45,7 @@ def test_link_changes(old: bytes, chance: random.Random) -> None:
     assert bytes(mirror.links) == new
 
 
+@pytest.mark.slow
 @given(
     st.lists(st.lists(st.integers(0, 99), max_size=4), min_size=1, max_size=20),
     st.randoms(use_true_random=False),

@@ -103,6 +103,7 @@ def test_holding_a_message_removes_no_other_from_the_map_after_a_jump(server):
         assert sorted(send[0] + send[1] for send in viewer.frames()[-1].sends) == [20.625, 25.5]
 
 
+@pytest.mark.slow
 def test_pages_cover_thousands_of_messages_exactly_once(server):
     events = [publish("0", 10)] * 40
     session = server.create(**document_of("flooding", {"kind": "star", "n": 60}, events, 20))
@@ -117,6 +118,7 @@ def test_pages_cover_thousands_of_messages_exactly_once(server):
         assert listed(server, session["id"], message="SUB")["matching"] == 0
 
 
+@pytest.mark.slow
 def test_a_moment_with_too_many_messages_is_refused_and_the_next_is_listed(server):
     events = [publish("0", 10)] * 201 + [publish("0", 10.005)]
     scenario = document_of("flooding", {"kind": "star", "n": 101}, events, 20)
@@ -152,6 +154,7 @@ def test_find_pauses_when_any_of_several_messages_is_in_flight(server):
         assert viewer.until("error")["path"] == "find.sends"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("do", ["drop-message", "deliver-message"])
 def test_a_step_back_takes_an_action_back_and_further_steps_leave_the_instant(server, do):
     session = server.create({"scenario": LINE, "play": False})

@@ -11,6 +11,8 @@ from engine.scenario.scenario import load_scenario
 from tests.backend.live.test_past import after, ask, moment, play_to, shown
 from tests.backend.support import Serving, kind, scenario, serving, settings_for
 
+pytestmark = pytest.mark.slow
+
 GRID = {"kind": "grid", "rows": 3, "cols": 4}
 
 

@@ -67,6 +67,7 @@ def test_a_viewer_sees_where_moving_nodes_are(server: Serving) -> None:
         assert len(set(worlds)) == len(worlds), "only a new channel makes the network a new one"
 
 
+@pytest.mark.slow
 def test_a_newcomer_learns_who_has_been_with_which_broker(server: Serving) -> None:
     session = server.create({"example": "out-of-reach"})
     with server.viewer(session) as viewer:
@@ -266,6 +267,7 @@ def test_stepping_plays_one_event_and_one_round(server: Serving) -> None:
         assert not later["playing"]
 
 
+@pytest.mark.slow
 def test_undo_goes_back_to_the_moment_before_the_command(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         viewer.send(type="speed", value=50)
@@ -340,6 +342,7 @@ def test_a_wrong_command_says_what_is_allowed_and_changes_nothing(server: Servin
         assert len(server.http.get(f"/api/sessions/{session['id']}/scenario").json()["events"]) == 1
 
 
+@pytest.mark.slow
 def test_the_first_visit_is_alive_at_once(server: Serving) -> None:
     session = server.create({"example": "first-visit"})
     info = server.http.get(f"/api/sessions/{session['id']}").json()

@@ -10,6 +10,8 @@ from tests.backend.live.test_past import ask, play_to
 from tests.backend.support import kind, serving, settings_for
 from tests.engine.plugins.support import DELIVER, written
 
+pytestmark = pytest.mark.slow
+
 MINE, SHEN, FLOODING, SB = ({"protocol": {"name": name}} for name in ("my-flood", "shen", "flooding", "sb"))
 
 

@@ -49,6 +49,7 @@ def moment(run: dict[str, Any]) -> tuple[float, str]:
     return run["t"], run["digest"]
 
 
+@pytest.mark.slow
 def test_every_moment_is_the_one_that_it_was(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
@@ -81,6 +82,7 @@ def test_every_moment_is_the_one_that_it_was(server: Serving) -> None:
         assert owner.mirror.state() == picture
 
 
+@pytest.mark.slow
 def test_nodes_that_walk_are_where_they_were(server: Serving) -> None:
     walk = {"kind": "waypoint", "speed_m_per_s": 8, "width_m": 110, "height_m": 90}
     field = {"kind": "geometric", "n": 5, "side_m": 80, "range_m": 50}
@@ -105,6 +107,7 @@ def test_the_past_can_be_played_up_to_the_present(server: Serving) -> None:
         assert not history, "the curves stay as they are"
 
 
+@pytest.mark.slow
 def test_steps_lead_back_to_the_same_states(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         count = play_to(viewer, 12.0)["events"]
@@ -120,6 +123,7 @@ def test_steps_lead_back_to_the_same_states(server: Serving) -> None:
         assert shown(viewer, t - 1)["present"] is not None
 
 
+@pytest.mark.slow
 def test_going_on_from_the_past_keeps_what_was_there(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
@@ -250,6 +254,7 @@ def test_many_seeks_at_once_cost_no_more_than_few(server: Serving, monkeypatch: 
     assert sought[-1] == 10.0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("message", "path"),
     [
@@ -290,6 +295,7 @@ def test_contents_keep_their_numbers(server: Serving) -> None:
         assert viewer.all("publication")[-1]["done"] is True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("what", "name", "commands", "after"),
     [
@@ -335,6 +341,7 @@ def test_nobody_waits_for_what_is_not_there(server: Serving, what: str) -> None:
         assert viewer.until("error")["path"] == "until.name"
 
 
+@pytest.mark.slow
 @pytest.mark.hosts("local")  # it looks into the session
 def test_a_long_way_is_played_by_the_compiled_engine(
     server: Serving, monkeypatch: pytest.MonkeyPatch

@@ -74,6 +74,7 @@ def test_a_newcomer_takes_the_least_watched_place_of_one_who_holds_more(hall, ad
     assert lecturer.connect(spare).until("welcome")["run"]["undoable"] == 1
 
 
+@pytest.mark.slow
 def test_nobody_loses_an_only_session(hall):
     _, first, second, near, far = hall(2, HALL, HALL, HALL, ELSEWHERE)
     first.open()
@@ -81,6 +82,7 @@ def test_nobody_loses_an_only_session(hall):
     assert near.post().status_code == far.post().status_code == 503
 
 
+@pytest.mark.slow
 def test_a_socket_wakes_a_session_for_its_own_browser(hall, monkeypatch):
     monkeypatch.setattr("backend.live.host.RETURN_S", 0.0)
     host, first, second = hall(2, HALL, HALL)

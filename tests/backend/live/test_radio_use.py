@@ -31,6 +31,7 @@ def check(viewer, t, tint, report):
     assert found["most_energy_j"] == pytest.approx(report["busiest"]["energy_j"], abs=1e-9)
 
 
+@pytest.mark.slow
 def test_watchers_of_each_track_get_the_report_of_the_moment_shown(server):
     session = server.create(events=EVENTS, compare=[FLOODING])
     with (

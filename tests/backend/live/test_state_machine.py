@@ -185,6 +185,7 @@ DOINGS = st.one_of(
 )
 
 
+@pytest.mark.slow
 @given(st.lists(DOINGS, max_size=60), st.none() | st.floats(0.0, 100.0), st.booleans())
 def test_no_sequence_leaves_the_table(doings: list[Any], goal: float | None, play: bool) -> None:
     machine = playback(goal, play)
@@ -243,6 +244,7 @@ class Nowhere:
     async def close(self, code: int = 1000, reason: str | None = None) -> None: ...
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(st.lists(MESSAGES, max_size=25), st.sampled_from([None, 3.0]), st.booleans())
 def test_whatever_viewers_send_the_session_goes_on(asked: list[Any], goal: float | None, play: bool) -> None:
@@ -267,6 +269,7 @@ def test_whatever_viewers_send_the_session_goes_on(asked: list[Any], goal: float
     asyncio.run(story())
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(st.lists(st.lists(MESSAGES, max_size=4), max_size=10), st.sampled_from([None, 3.0]))
 def test_whatever_viewers_send_a_compared_track_is_the_run_of_its_document(bursts, goal):

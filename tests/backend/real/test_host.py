@@ -36,6 +36,7 @@ def test_exactly_the_protocols_with_global_knowledge_are_refused():
         real_protocol("aodv")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", SERVING)
 def test_each_protocol_delivers_over_several_hops_and_only_to_subscribers(protocol):
     mesh = Mesh([*ring(6), (3, 6)], protocol).run(25)
@@ -45,6 +46,7 @@ def test_each_protocol_delivers_over_several_hops_and_only_to_subscribers(protoc
     assert mesh.total("rule failed") == mesh.total("malformed") == mesh.total("table full") == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr2", "psvr", "single-tree", "flooding"])
 def test_the_network_heals_after_the_root_dies_and_after_its_slots_are_freed(protocol):
     mesh = Mesh(ring(6), protocol)
@@ -60,6 +62,7 @@ def test_the_network_heals_after_the_root_dies_and_after_its_slots_are_freed(pro
     assert mesh.total("rule failed") == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", REAL)
 def test_removing_a_slot_undoes_inserting_it(protocol):
     host = Mesh([(2, 1), (2, 4), (2, 6)], protocol, nodes=8)[2].host
@@ -74,6 +77,7 @@ def test_removing_a_slot_undoes_inserting_it(protocol):
         assert repr(storage.plain(host.st)) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", REAL)
 def test_the_wire_accepts_all_that_the_simulator_sends_even_after_corruption(protocol):
     spec = BUILT_IN[protocol]
@@ -101,6 +105,7 @@ def test_the_wire_accepts_all_that_the_simulator_sends_even_after_corruption(pro
             assert all(low <= x <= high for x in (value if isinstance(value, tuple) else [value])), m
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", REAL)
 def test_random_messages_of_a_neighbour_are_refused_or_handled(protocol, caplog):
     mesh, random, spec = Mesh(ring(3), protocol, nodes=8).run(8), Random(1), BUILT_IN[protocol]

@@ -123,6 +123,7 @@ def test_every_altered_or_shortened_frame_is_refused():
     assert mesh[1].upper.got == [encode("secret")]
 
 
+@pytest.mark.slow
 @given(st.lists(st.binary(max_size=200), max_size=20))
 def test_garbage_is_counted_and_gets_no_answer(frames):
     mesh = pair()
@@ -143,6 +144,7 @@ _VALUES = st.recursive(
 _BODIES = st.tuples(st.integers(0, 6), st.just(1), _VALUES, st.lists(_VALUES, max_size=2)) | _VALUES
 
 
+@pytest.mark.slow
 @given(st.lists(_BODIES.map(encode) | st.binary(max_size=30), max_size=10), st.booleans())
 def test_no_authentic_body_raises_or_stops_the_link(bodies, as_neighbour):
     mesh = Mesh([(0, 1), (1, 2)]).run(1)

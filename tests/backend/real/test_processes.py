@@ -42,6 +42,7 @@ def scenario(protocol="psvr2", events=(), **more):
     return document | {"events": list(events), "duration_s": 3} | more
 
 
+@pytest.mark.slow
 def test_three_terminals_are_a_network(tmp_path):
     key = str(tmp_path / "mesh.key")
     assert main(["key", key]) == 0
@@ -143,6 +144,7 @@ def test_a_comparison_names_the_publications_that_its_totals_leave_out():
     assert "too recent" not in "\n".join(testbed.comparison(arrived, arrived))
 
 
+@pytest.mark.slow
 def test_the_asyncio_api_carries_a_burst_in_order():
     sent = [b"%d" % k * 100 for k in range(3000)]
 
@@ -176,6 +178,7 @@ def test_the_asyncio_api_carries_a_burst_in_order():
     asyncio.run(exchange())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "problem"),
     [
@@ -255,6 +258,7 @@ def delivers(run):
     return bool(run.publications[-1].delivered)
 
 
+@pytest.mark.slow
 def test_a_testbed_heals_after_real_faults_and_leaves_no_process():
     subscribe = {"t": 0, "do": "subscribe", "node": "3", "channel": "news"}
     with testbed.real_run(load_scenario(scenario(events=[subscribe]))) as run:

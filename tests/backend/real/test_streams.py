@@ -7,6 +7,7 @@ from tests.backend.real.test_topics import publish, settled
 from tests.backend.real.virtual import Mesh, line, ring
 
 
+@pytest.mark.slow
 def test_a_request_that_travels_for_seconds_loses_nothing():
     mesh, sent = settled(line(2), 0, "bulk"), [b"%d" % k for k in range(20)]
     mesh.delays_s[1] = 0.01
@@ -25,6 +26,7 @@ def test_a_request_that_travels_for_seconds_loses_nothing():
     assert mesh.run(20)[1].payloads == sent
 
 
+@pytest.mark.slow
 def test_parts_that_wait_in_a_queue_are_not_sent_again():
     mesh, sent = settled(line(4), 3), []
     mesh.delays_s[2] = 0.01  # about 90 frames per second
@@ -38,6 +40,7 @@ def test_parts_that_wait_in_a_queue_are_not_sent_again():
     assert mesh.total("parts sent again") < 2 * 400  # the cut lasted for 400 messages
 
 
+@pytest.mark.slow
 def test_a_slow_reader_slows_the_publisher_and_loses_nothing(monkeypatch):
     monkeypatch.setattr(topics, "MOST_KEPT", 700)
     mesh, count, read = settled(line(2), 1), 0, []
@@ -53,6 +56,7 @@ def test_a_slow_reader_slows_the_publisher_and_loses_nothing(monkeypatch):
     assert count <= 1500 + 20 + 700
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("publisher_stops", [False, True])
 def test_a_slow_reader_gets_the_stream_that_waits_behind_another(publisher_stops):
     mesh, read = settled(line(2), 1), []
@@ -104,6 +108,7 @@ def test_a_reader_that_has_stopped_does_not_block_the_publisher(caplog):
     assert "the application left them unread" in caplog.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pause_s", [0, 0.3, 5, 40])
 def test_a_second_subscription_repeats_nothing_and_reports_no_loss(pause_s):
     mesh = settled(line(3), 2)
@@ -116,6 +121,7 @@ def test_a_second_subscription_repeats_nothing_and_reports_no_loss(pause_s):
     assert (mesh.run(10)[2].payloads, mesh.total("parts lost")) == ([b"first", b"second"], 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr2", "psvr", "shen", "flooding"])
 def test_a_publisher_that_stops_at_its_confirmation_loses_nothing(protocol):
     mesh, sent = settled(line(3), 2, protocol=protocol), [b"%d" % k for k in range(6)]
@@ -158,6 +164,7 @@ def test_a_publisher_without_subscriptions_stops_repeating_a_replaced_value():
     assert mesh.run(25)[2].payloads == [b"new"]
 
 
+@pytest.mark.slow
 def test_a_burst_beyond_the_memory_of_flooding_causes_no_lasting_storm():
     mesh = settled(ring(5), 2, protocol="flooding")
     mesh.delays_s[4] = 0.03

@@ -43,6 +43,7 @@ def test_filters_match_as_in_mqtt(wanted, expected):
     assert len(mesh.run(1)[2].inbox) == len(expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("qos", [0, 1])
 def test_payloads_of_every_size_around_a_part_and_of_64_kb_arrive_whole(qos):
     mesh = settled(line(3), 2)
@@ -54,6 +55,7 @@ def test_payloads_of_every_size_around_a_part_and_of_64_kb_arrive_whole(qos):
     assert max(len(frame) for _, frame, _ in mesh.frames) <= 1280 - 48
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "seed"), [("psvr2", 1), ("psvr2", 2), ("psvr2", 3), ("flooding", 1)])
 def test_qos_1_loses_nothing_through_loss_cuts_kills_and_a_partition(protocol, seed):
     mesh, sent = settled(ring(8), 4, protocol=protocol, seed=seed), []
@@ -112,6 +114,7 @@ def test_a_loss_after_a_long_partition_is_reported(caplog):
     assert "from host 0 are lost, because that node was out of reach for too long" in caplog.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("history", ["none", "received", "before the subscription"])
 @pytest.mark.parametrize("after", [[], [b"after"]])
 @pytest.mark.parametrize("cut_s", [35, 100])
@@ -130,6 +133,7 @@ def test_the_loss_of_the_first_or_last_message_of_a_stream_is_reported(history, 
     assert mesh[2].counters["parts lost"] == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("age_s", [3, 29, 31, 60])
 def test_a_message_from_before_the_subscription_is_not_reported_as_lost(age_s):
     mesh = settled(line(3), 1)
@@ -138,6 +142,7 @@ def test_a_message_from_before_the_subscription_is_not_reported_as_lost(age_s):
     assert (mesh.run(45)[2].inbox, mesh.total("parts lost")) == ([], 0)
 
 
+@pytest.mark.slow
 def test_a_slow_link_far_away_slows_the_publisher_and_nothing_is_dropped():
     mesh, count = settled(line(4), 3), 0
     mesh.delays_s[2] = 0.01
@@ -169,6 +174,7 @@ def test_qos_1_waits_for_room_in_the_inbox():
     assert mesh.run(2)[1].payloads == [b"surely"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("qos", [0, 1])
 def test_a_later_subscriber_gets_the_latest_retained_message_once(qos):
     mesh = settled(line(4), 0)
@@ -184,6 +190,7 @@ def test_a_later_subscriber_gets_the_latest_retained_message_once(qos):
     assert mesh[0].payloads == [b"new"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("restart_as", "wait_s"), [(None, 1), ("host 0", 15), ("another name", 36)])
 @pytest.mark.parametrize("was_stored", [False, True])
 @pytest.mark.parametrize("value", [b"old", b"new"])
@@ -201,6 +208,7 @@ def test_a_retained_message_that_changed_while_the_bridge_was_away_arrives(
     assert mesh.run(40)[2].payloads == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("again", "winner"), [(False, b"live"), (True, b"stored")])
 def test_a_stored_message_beats_a_running_publisher_only_if_it_is_known_to_be_later(again, winner):
     mesh = settled(line(3), 2)
@@ -210,6 +218,7 @@ def test_a_stored_message_beats_a_running_publisher_only_if_it_is_known_to_be_la
     assert mesh.run(60)[2].payloads == list(dict.fromkeys([b"live", winner]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("version", "malformed"), [(2**62 - 1, 0), (2**62, 1), (2**64 - 1, 1), (-1, 1)])
 def test_no_version_stops_a_publisher(version, malformed):
     mesh = settled(line(2), 1)
@@ -244,6 +253,7 @@ _RECORDS = st.one_of(
 )
 
 
+@pytest.mark.slow
 @given(st.lists(_RECORDS.map(encode) | st.binary(max_size=20), max_size=12))
 def test_no_payload_raises_or_stops_the_topics(payloads):
     mesh = Mesh(line(2), "flooding")

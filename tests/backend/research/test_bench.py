@@ -178,6 +178,7 @@ def test_numbers_that_make_no_sense_are_refused(
     assert expected in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_kernels_beside_networkx(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     assert main(["kernels", "--quick", "--write", str(tmp_path)]) == 0
     out = capsys.readouterr().out
@@ -204,6 +205,7 @@ def test_networkx_and_kernel_must_agree() -> None:
         kernels.check_counts(8, {"tree_of_root": [7, 8]}, [found, found])
 
 
+@pytest.mark.slow
 def test_kernels_are_proved_on_as_many_networks_as_asked(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -213,6 +215,7 @@ def test_kernels_are_proved_on_as_many_networks_as_asked(
     assert capsys.readouterr().out.startswith(expected)
 
 
+@pytest.mark.slow
 def test_the_steps_after_every_command_are_measured(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -224,6 +227,7 @@ def test_the_steps_after_every_command_are_measured(
     assert all(f" {do} " in printed for do in ("open", "publish", "add-node", "partition", "storm", "undo"))
 
 
+@pytest.mark.slow
 def test_the_cost_of_moving_appears_in_the_mobile_column(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -265,6 +269,7 @@ def test_moving_is_measured_on_the_compiled_engine_for_every_radio(
         assert costs[1] / costs[0] == pytest.approx(float(ratio), rel=0.02)
 
 
+@pytest.mark.slow
 def test_scale_plays_until_the_network_is_legitimate(tmp_path: Path) -> None:
     assert main(["scale", "--nodes", "100", "--write", str(tmp_path)]) == 0
     assert re.search(

@@ -5,6 +5,7 @@ import pytest
 from backend.research.bench import main
 
 
+@pytest.mark.slow
 def test_the_table_has_the_growth_of_each_chosen_protocol(tmp_path):
     assert main(["growth", "--nodes", "10", "--protocols", "flooding", "--write", str(tmp_path)]) == 0
     (row,) = [

@@ -6,6 +6,7 @@ from backend.research.bench import main, waits
 from engine.core.errors import ScenarioError
 
 
+@pytest.mark.slow
 def test_two_versions_take_turns_and_the_table_has_their_ratio(tmp_path, monkeypatch):
     package = tmp_path / "other" / "backend" / "cli"
     package.mkdir(parents=True)

@@ -12,7 +12,6 @@ from backend.cli import main
 from backend.research.figures import FIGURES, psvr_7, psvr_9, psvr_10, ringps_flooding, routes, systems
 from backend.research.figures.result import Cell, Verdict, cell, quantile
 from engine import ENGINE_VERSION
-from tests.engine.support import slow_unless
 
 BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "tuning", "hash-", "spine-", "mft-")  # other files test these
 PUBLISHED = Path(__file__).parents[3] / "docs" / "figures"
@@ -50,9 +49,8 @@ def made(small: None, shared: Path) -> Callable[[str], Path]:
     return make
 
 
-@pytest.mark.parametrize(
-    "figure", [slow_unless(name == "psvr-7", name) for name in FIGURES if not name.startswith(BY_THEMSELVES)]
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("figure", [name for name in FIGURES if not name.startswith(BY_THEMSELVES)])
 def test_a_figure_is_three_files_and_the_same_again(
     figure: str, made: Callable[[str], Path], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -79,6 +77,7 @@ def test_a_figure_is_three_files_and_the_same_again(
         assert (first / name).read_bytes() == (tmp_path / name).read_bytes()
 
 
+@pytest.mark.slow
 def test_the_numbers_are_those_a_right_implementation_gives(made: Callable[[str], Path]) -> None:
     with (made("psvr-7") / "psvr-7.csv").open(encoding="utf-8") as file:
         rows = list(csv.DictReader(file))
@@ -113,6 +112,7 @@ def test_the_numbers_are_those_a_right_implementation_gives(made: Callable[[str]
     assert mean("over T_S, non-tree", 1) < -10
 
 
+@pytest.mark.slow
 def test_routes_are_those_a_right_implementation_gives() -> None:
     found = routes.hops_by_degree(16, range(60))
     means = {name: sum(sum(row[name]) / 99 for row in found) / 60 for name in routes.WAYS}

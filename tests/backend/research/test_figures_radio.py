@@ -85,6 +85,7 @@ def test_a_figure_comes_out_the_same_again(name: str, tmp_path: Path) -> None:
         } < found
 
 
+@pytest.mark.slow
 def test_denser_squares_have_more_neighbours_and_both_protocols_the_same_network() -> None:
     base = psvr_8.document(psvr_8.PLANS["full"])
     networks = [
@@ -99,6 +100,7 @@ def test_denser_squares_have_more_neighbours_and_both_protocols_the_same_network
         assert "tree" in run.layers
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("side", [200.0, 100.0])
 def test_both_radios_have_the_same_density(side):
     square = varied(psvr_8.document(psvr_8.PLANS["full"]), {"topology.side_m": side})
@@ -109,6 +111,7 @@ def test_both_radios_have_the_same_density(side):
     assert standard == pytest.approx(simple, rel=0.03)
 
 
+@pytest.mark.slow
 def test_seeds_are_the_first_whose_nodes_are_connected() -> None:
     base = psvr_11.document(10, 700.0)
     any_link, good = (list(connected_networks(base, 3, least)) for least in psvr_11.DRAWS.values())
@@ -118,6 +121,7 @@ def test_seeds_are_the_first_whose_nodes_are_connected() -> None:
     assert good[-1] > any_link[-1]
 
 
+@pytest.mark.slow
 def test_the_long_run_loses_more_during_episodes_and_recovers() -> None:
     plan = SMALL_11
     spells = psvr_11.episodes(plan)
@@ -134,6 +138,7 @@ def test_the_long_run_loses_more_during_episodes_and_recovers() -> None:
     assert sum(after) / len(after) > sum(during) / len(during) + 0.2
 
 
+@pytest.mark.slow
 def test_shares_are_by_publication_and_time() -> None:
     run = Run(load_scenario(psvr_11.document(5, 900.0, 0.0)), drawn=False)
     run.advance(900.0)
@@ -152,6 +157,7 @@ def test_a_run_that_cannot_be_played_stops_the_figure() -> None:
         delivery_columns(psvr_11.document(5, 700.0), [{"seed": 1, "topology.n": 100_000}])
 
 
+@pytest.mark.slow
 def test_a_run_too_short_to_tell_stops_the_figure() -> None:
     with pytest.raises(AssertionError, match="too short"):
         delivery_columns(psvr_11.document(5, 661.0), [{"seed": 1}])
@@ -249,6 +255,7 @@ def test_cells_of_a_small_sample_are_written_with_their_interval(tmp_path: Path)
     assert float(row["ci95_low"]) == pytest.approx(1.5 - 6.353, abs=1e-3)
 
 
+@pytest.mark.slow
 def test_the_radio_benchmark_has_a_row_for_every_engine_and_power(
     capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
@@ -266,6 +273,7 @@ def test_the_radio_benchmark_has_a_row_for_every_engine_and_power(
     assert (tmp_path / "performance.md").read_text("utf-8").count(f"<!-- measured: {radio.MARK} -->") == 1
 
 
+@pytest.mark.slow
 def test_the_radio_benchmark_notices_other_digests(monkeypatch: pytest.MonkeyPatch) -> None:
     begin = radio.start
     monkeypatch.setattr(radio, "SEED", 1)

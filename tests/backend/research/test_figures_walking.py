@@ -36,6 +36,7 @@ def as_published(system: str, size: str, speed: float, count: int) -> list[Mappi
     return [with_ratios(found)] * count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_the_authors_data_agrees_with_their_paper_but_for_the_lead_over_aodv(
     name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -48,6 +48,7 @@ def test_a_channel_without_two_rounds_is_refused(rounds, channel):
         measured_links.read_trace(content(rounds), channel)
 
 
+@pytest.mark.slow
 def test_the_table_has_the_trace_and_the_models():
     table, spread = measured_links.link_table(content())
     cells = [cell.strip() for cell in table.splitlines()[2].split("|")[1:-1]]

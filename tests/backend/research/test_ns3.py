@@ -48,6 +48,7 @@ def test_agreement_ends_two_points_and_a_tenth_outside_the_seeds(delivered, dela
     assert len(Comparison(CASES[0], theirs, own).disagreements()) == wrong
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "settings",
     [

@@ -39,6 +39,7 @@ def test_from_any_state_to_legitimacy(protocol: str) -> None:
     assert 1.0 < float(re.findall(r"median ([0-9.]+)", seconds)[0]) < 150.0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "sf"])
 def test_legitimate_networks_deliver_exactly_once(protocol: str) -> None:
     outcome = study("exactly-once", 15, protocol)
@@ -54,6 +55,7 @@ def as_printed(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(registry.PROTOCOLS, "psvr", replace(spec, params=params))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("as_printed")
 def test_a_claim_that_does_not_hold_is_found_out(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     arguments = ["--cases", "10", "--protocol", "psvr", "--threads", "1", "--out", str(tmp_path)]
@@ -63,6 +65,7 @@ def test_a_claim_that_does_not_hold_is_found_out(tmp_path: Path, capsys: pytest.
     assert (case["version"], case["protocol"]["name"]) == (1, "psvr")
 
 
+@pytest.mark.slow
 def test_deliveries_after_a_join(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("backend.research.studies.joining.SIZES", (6, 12))
     outcome = study("joining", 4, "psvr")
@@ -71,6 +74,7 @@ def test_deliveries_after_a_join(monkeypatch: pytest.MonkeyPatch) -> None:
     assert outcome.lines[-1] == "  none took more than 3·n rounds"
 
 
+@pytest.mark.slow
 def test_random_networks_are_of_every_kind_and_can_be_built() -> None:
     drawn = [random_topology(Stream(1, "test", k)) for k in range(60)]
     assert {topology["kind"] for topology in drawn} == {"line", "ring", "star", "grid", "gnp", "geometric"}
@@ -99,6 +103,7 @@ def scenario_file(folder: Path) -> Path:
     return path
 
 
+@pytest.mark.slow
 def test_worst_writes_a_scenario_that_run_replays(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     found, report = tmp_path / "worst.json", tmp_path / "report.json"
     assert (

@@ -55,6 +55,7 @@ def test_the_shipped_sweeps_have_the_tuned_parameters_and_other_seeds(file):
     assert seeds.isdisjoint(TUNING_SEEDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("system", [s for s in SYSTEMS if "tree" in PROTOCOLS[s].overlays] + ["hash", "rb"])
 def test_the_root_that_fails_is_the_one_that_the_system_has(system):
     document = sweep(ROOT).document(points(ROOT)[Point(ROOT, system, "default")] * sweep(ROOT).repetitions)
@@ -114,6 +115,7 @@ def test_the_picture_marks_what_the_profiles_declare():
     assert "only on a lattice" in systems_plot.given("hash")
 
 
+@pytest.mark.slow
 def test_the_systems_that_lose_nothing_on_a_clients_link_are_marked():
     marked = {(file, system) for file in SETTINGS for system in SYSTEMS if has_access_links(file, system)}
     assert marked == {(LATTICE, "hash"), (LATTICE, "spine"), (LATTICE, "rb")}
@@ -133,6 +135,7 @@ def test_the_systems_that_lose_nothing_on_a_clients_link_are_marked():
     assert [name for name, row in rows.items() if row["received"] == 20] == ["hash", "spine"]
 
 
+@pytest.mark.slow
 def test_a_published_number_is_that_of_the_shipped_sweep():
     grid = sweep(FIRST)
     first = points(FIRST)[Point(FIRST, "flooding", "default")] * grid.repetitions

@@ -92,6 +92,7 @@ def test_the_comparison_names_the_systems_whose_choice_is_on_an_edge_of_the_grid
     assert not having("top ×4", "below ×0.5", "all ×0.5")
 
 
+@pytest.mark.slow
 def test_the_shipped_sweeps_are_valid_and_up_to_date():
     for name, document in gen_tuning.documents().items():
         shipped = (gen_tuning.FOLDER / name).read_bytes()
@@ -99,6 +100,7 @@ def test_the_shipped_sweeps_are_valid_and_up_to_date():
         assert [spec.name for spec in load_sweep(shipped).protocols] == tuning.SYSTEMS
 
 
+@pytest.mark.slow
 def test_the_figure_shows_runs_that_do_not_heal(monkeypatch, tmp_path):
     play_one, candidates = figure.play_one, tuning.candidates
     monkeypatch.setattr(

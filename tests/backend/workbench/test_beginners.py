@@ -37,6 +37,7 @@ def output(sandbox, text, scenario=LINE):
     return sandbox.ask("GET", "workbench/output")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("code", "printed"),
     [
@@ -87,6 +88,7 @@ def test_an_error_names_the_node(sandbox):
     assert mistake["message"] == "this divides by 0 (at node b)"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "message"),
     [
@@ -141,6 +143,7 @@ CONTAINERS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("container", "top", "rule", "state"), CONTAINERS)
 def test_a_container_as_state_gets_an_example_that_works(sandbox, container, top, rule, state):
     remedy = output(sandbox, BARE.format(top=top, rule=rule, state=state))["mistake"]["remedy"]
@@ -179,6 +182,7 @@ def test_a_function_that_needs_a_missing_layer_names_that_layer(sandbox):
 ROWS = f'from ringcast.declare import *\n{IN_CLASS}seen: Annotated[Table[int], "4"]\n    sent: Column[int]\n'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("helper", "rule", "problem"),
     [
@@ -216,6 +220,7 @@ def run_in_editor(sandbox, text, **changes):
     return Run(load_scenario({**GRID, "protocol": {"name": name}, **changes}), trace="none", drawn=False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("side", "order"), [(3, "fifo"), (30, "fifo"), (3, "random")])
 @pytest.mark.parametrize(("storm", "most"), [*zip(STORMS, (3_000, 80_000, 80_000), strict=True)])
 def test_a_storm_is_stopped_while_it_is_small(sandbox, storm, most, side, order):
@@ -235,6 +240,7 @@ def test_the_verdict_on_a_storm_names_the_moment_at_which_the_editor_stops_it(sa
     assert (found.fails, found.should) == (True, "The messages should die down.")
 
 
+@pytest.mark.slow
 def test_a_stopped_storm_counts_all_that_has_happened_however_it_was_sliced(sandbox):
     text = NO_STOP.replace(DELIVER, f"{DELIVER}; print(v)")
     shown = set()
@@ -255,6 +261,7 @@ def test_a_stopped_storm_counts_all_that_has_happened_however_it_was_sliced(sand
         before.advance(before.now, 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [
@@ -275,6 +282,7 @@ def test_the_step_of_a_stopped_run_is_the_call_that_has_failed(sandbox, text):
     assert sandbox.ask("GET", "workbench/output")["mistake"] == mistake
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [
@@ -296,6 +304,7 @@ def test_the_route_of_a_publication_is_shown_up_to_the_error(sandbox, text):
         assert row["state"] != "arrived"
 
 
+@pytest.mark.slow
 def test_heavy_traffic_of_right_code_is_no_storm(sandbox):
     events = [{"t": 1, "do": "publish", "node": "0", "channel": "a"}] * 200
     run = run_in_editor(sandbox, SOURCE, topology={"kind": "grid", "rows": 12, "cols": 12}, events=events)
@@ -321,6 +330,7 @@ def test_no_built_in_protocol_is_taken_for_a_storm(sandbox, name):
     assert run.advance(30)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("right", "wrong"),
     [
@@ -349,6 +359,7 @@ def test_copies_that_differ_only_in_their_list_are_no_storm(sandbox):
     assert run.simulation.sim.sent_by[0] == 150
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("helpers", "call", "first"),
     [
@@ -383,6 +394,7 @@ ROW = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "advice"),
     [
@@ -425,6 +437,7 @@ def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
     assert (mistake["line"], mistake["remedy"][: len(advice)]) == (8, advice)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "rule",
     [
@@ -448,6 +461,7 @@ def test_a_similar_right_use_gets_no_advice(sandbox, rule):
     assert sandbox.load(BARE.format(top=ROW, rule=rule, state=STATE))["mistake"] is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "detail"),
     [

@@ -11,6 +11,7 @@ def one_case_a_request(monkeypatch):
     monkeypatch.setattr(checking, "SLICE_S", 0.0)
 
 
+@pytest.mark.slow
 def test_it_tells_its_progress_and_ticks_each_promise(sandbox):
     sandbox.load(SOURCE)
     states = sandbox.check(cases=4, promises=["quiet", "reboot"])
@@ -20,6 +21,7 @@ def test_it_tells_its_progress_and_ticks_each_promise(sandbox):
     assert (last["report"]["outcome"], last["open"], last["mistake"]) == ("passed", None, None)
 
 
+@pytest.mark.slow
 def test_a_mistake_in_psvr_opens_just_before_it_goes_wrong(sandbox):
     text = sandbox.ask("GET", "protocols/psvr/editable")["text"]
     sandbox.load(text.replace("in_open(ns, cur if printed else p,", "in_open(ns, cur,"))
@@ -34,6 +36,7 @@ def test_a_mistake_in_psvr_opens_just_before_it_goes_wrong(sandbox):
     assert (session["t"], session["playing"]) == (pytest.approx(published_s - 3), False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "words"),
     [("st.flood.seen[v][999]", "has no entry 999"), ("while v >= 0: pass", "does not end")],
@@ -44,6 +47,7 @@ def test_a_rule_that_fails_in_a_case_is_named(sandbox, wrong, words):
     assert (mistake["line"], words in mistake["message"]) == (30, True)
 
 
+@pytest.mark.slow
 def test_it_ends_when_it_is_cancelled_or_the_code_changes(sandbox):
     sandbox.ask("POST", "workbench/check", {}, 409)
     sandbox.load(SOURCE)
@@ -66,6 +70,7 @@ def test_unknown_promises_and_parameters_are_refused(sandbox):
     assert sandbox.ask("POST", "workbench/check/next", status=422)["error"]["path"] == "protocol.params.rule"
 
 
+@pytest.mark.slow
 def test_an_exhaustive_check_advances_in_steps_and_states_its_bounds(sandbox, monkeypatch):
     monkeypatch.setattr(checking, "SLICE_S", 0.02)
     sandbox.load(SOURCE)

@@ -72,6 +72,7 @@ MISTAKES = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("right", "wrong", "line", "message", "remedy"), MISTAKES, ids=[m[1] for m in MISTAKES]
 )
@@ -88,6 +89,7 @@ def test_it_names_the_line_and_a_remedy(sandbox, right, wrong, line, message, re
     ), mistake
 
 
+@pytest.mark.slow
 def test_rounds_are_counted_for_each_call_by_itself(sandbox):
     sandbox.load(SOURCE.replace(SEND, f"for _ in range(190_000): pass\n        {SEND}"))
     id = sandbox.play(GRID)

@@ -15,6 +15,7 @@ from tests.engine.plugins.support import DELIVER, GRID, SOURCE, ringcast
 SILENT = SOURCE.replace(DELIVER, "pass")
 
 
+@pytest.mark.slow
 def test_the_digest_is_that_of_the_downloaded_file(sandbox, tmp_path):
     code = sandbox.ask("GET", "protocols/psvr/editable")
     text = code["text"].replace("if printed or", "if print(k) or printed or") + "\nNAME = '→'\n"
@@ -31,6 +32,7 @@ def test_the_digest_is_that_of_the_downloaded_file(sandbox, tmp_path):
     assert sandbox.ask("POST", "sessions", {"link": link}, 201)["note"] is None  # the same hash of the source
 
 
+@pytest.mark.slow
 def test_other_code_replaces_the_earlier_code_and_ends_its_sessions(sandbox):
     def first_row(id):
         return sandbox.ask("GET", f"sessions/{id}/publications/1/why")["rows"][0]
@@ -47,6 +49,7 @@ def test_other_code_replaces_the_earlier_code_and_ends_its_sessions(sandbox):
     assert protocols().keys() - BUILT_IN.keys() == {"renamed"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("broken", ["\n\n" + SILENT + "(", SOURCE.replace("my-flood", "psvr")])
 def test_after_a_mistake_the_earlier_code_plays_on(sandbox, broken):
     sandbox.load(SOURCE)
@@ -80,6 +83,7 @@ def test_earlier_code_leaves_the_memory(sandbox):
     )
 
 
+@pytest.mark.slow
 def test_what_it_prints_is_kept_within_bounds(sandbox, capsys):
     text = (
         SOURCE.replace(DELIVER, "print('at', v, '\\ud800', sep='-')")

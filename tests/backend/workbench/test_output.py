@@ -16,6 +16,7 @@ FIRST = "    k = m.pub"
 PRINTS = SOURCE.replace(FIRST, f"    print(v, m.publication)\n{FIRST}")
 
 
+@pytest.mark.slow
 def test_the_cases_of_a_check_leave_no_error_and_no_line(sandbox):
     sandbox.load(SOURCE.replace(DELIVER, "print(v); 1 / 0"))
     assert sandbox.check()[-1]["mistake"]["line"] == 30

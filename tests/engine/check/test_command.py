@@ -27,6 +27,7 @@ def test_a_protocol_that_passes_leaves_no_file(tmp_path):
     assert "reboot        not tested" in done.stdout
 
 
+@pytest.mark.slow
 def test_the_file_of_an_earlier_check_stays_and_is_named(tmp_path):
     (tmp_path / "counterexample.json").write_text("{}")
     done = check("flooding", "--cases", 1, "--out", tmp_path)
@@ -34,6 +35,7 @@ def test_the_file_of_an_earlier_check_stays_and_is_named(tmp_path):
     assert (tmp_path / "counterexample.json").read_text() == "{}"
 
 
+@pytest.mark.slow
 def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
     done = check("psvr", "--param", "update=own-channels", "--out", tmp_path / "new")
     assert done.returncode == 1, done.stderr
@@ -50,6 +52,7 @@ def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
         assert [len(p.missing()) for p in run.publications] == [missing]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "problem"),
     [
@@ -86,6 +89,7 @@ def test_a_miss_that_is_excused_for_lack_of_promises_is_named(tmp_path):
     assert check(*words).returncode == 1
 
 
+@pytest.mark.slow
 def test_an_exhaustive_check_states_its_bounds_and_assumptions(tmp_path):
     words = ["--exhaustive", "--nodes", 3, "--promise", "quiet", "--report", tmp_path / "report.json"]
     done = check("simple-routing", *words)

@@ -121,11 +121,13 @@ def explored(name, script):
 # --- graphs
 
 
+@pytest.mark.slow
 def test_the_numbers_of_connected_graphs_are_those_of_the_oeis():
     assert [len(graphs.connected(n)) for n in range(1, 8)] == [1, 1, 2, 6, 21, 112, 853]  # A001349
     assert [len(graphs.numbered(n)) for n in range(1, 6)] == [1, 1, 4, 38, 728]  # A001187
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [4, 5])
 def test_each_connected_graph_of_the_atlas_is_there_once(n):
     ours = [nx.Graph(list(graph)) for graph in graphs.connected(n)]
@@ -137,6 +139,7 @@ def test_each_connected_graph_of_the_atlas_is_there_once(n):
 # --- coverage
 
 
+@pytest.mark.slow
 def test_all_networks_counts_every_numbering_root_set_and_publisher():
     _, coverage = search("psvr", "networks", nodes=3)
     entry = coverage["networks"]
@@ -159,6 +162,7 @@ def test_the_interleavings_of_three_messages_are_all_there(is_fifo):
     assert len(space.states) == sum(orders)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "links", "homes", "actor"),
     [
@@ -222,6 +226,7 @@ def test_a_failure_that_its_replay_does_not_show_is_neither_reported_nor_passed(
 # --- faults of built-in protocols
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["mft", "sf", "phoenix", "simple-routing", "token-ring"])
 def test_the_short_search_finds_that_a_protocol_needs_fifo_links(name):
     forget_assumptions(name)
@@ -231,6 +236,7 @@ def test_the_short_search_finds_that_a_protocol_needs_fifo_links(name):
     assert Checker(name).examine(last.found.case)[0] == last.found.failure
 
 
+@pytest.mark.slow
 def test_the_counterexample_of_mft_reads_as_a_sentence():
     forget_assumptions("mft")
     assert on_two_nodes("mft").found.sentence() == (
@@ -239,6 +245,7 @@ def test_the_counterexample_of_mft_reads_as_a_sentence():
     )
 
 
+@pytest.mark.slow
 def test_without_its_judges_sf_is_caught_by_a_subscription_that_overtakes_an_unsubscription():
     times = replace(PROTOCOLS["sf"].promised, assumptions={})
     found = search("sf", "orders", task=Task(times=times), short=True)[0].found
@@ -246,9 +253,8 @@ def test_without_its_judges_sf_is_caught_by_a_subscription_that_overtakes_an_uns
     assert {"unsubscribe", "deliver-message"} <= set(actions(found))
 
 
-@pytest.mark.parametrize(
-    ("name", "leavers"), [("psvr", 2), pytest.param("ringps", 1, marks=pytest.mark.slow)]
-)
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "leavers"), [("psvr", 2), ("ringps", 1)])
 def test_timer_phases_show_that_leavers_make_a_protocol_skip_a_subscriber(name, leavers):
     found = search(name, "phases", task=Task(promises=(Promise.CHURN,)))[0].found
     assert found.failure.kind is Kind.MISSED
@@ -273,11 +279,13 @@ def test_a_counterexample_opens_from_its_link_and_has_the_same_digest_in_both_en
 # --- faults of plug-ins
 
 
+@pytest.mark.slow
 def test_a_correct_plugin_passes_every_search():
     _, coverage = search(telling(), nodes=3)
     assert {entry.state for entry in coverage.values()} == {"complete"}
 
 
+@pytest.mark.slow
 def test_a_plugin_that_forwards_after_a_random_delay_passes():
     later = (FORWARD, "net.after(v, 0.1 * net.uniform(v), Later(m.channel, m.publication))")
     rule = (
@@ -290,6 +298,7 @@ def test_a_plugin_that_forwards_after_a_random_delay_passes():
     assert {entry.state for entry in coverage.values()} == {"complete"}
 
 
+@pytest.mark.slow
 def test_a_plugin_that_takes_old_news_fails_unless_it_assumes_fifo_links():
     result = on_two_nodes(telling(ANY_NEW, ONE_HOP))
     assert (result.found.failure.kind, result.needs_reordering) == (Kind.MISSED, True)
@@ -305,6 +314,7 @@ def test_an_exception_that_needs_one_order_is_found_with_its_line():
     assert "the third WANTS from B to A arrives first" in found.sentence()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("copies", [1, 2])
 def test_a_storm_that_needs_one_order_is_found(copies):
     """Two nodes keep answering each other once a version has been skipped."""
@@ -324,6 +334,7 @@ def test_a_rule_that_reads_another_node_is_found():
     assert found.found.failure.kind is Kind.NOT_LOCAL
 
 
+@pytest.mark.slow
 def test_a_hop_limit_shows_only_on_the_line_that_is_long_enough():
     name = telling((FORWARD, f"if m.hops < 3:\n            {FORWARD}"))
     assert search(name, "networks", nodes=4)[1]["networks"].state == "complete"
@@ -345,6 +356,7 @@ def test_all_networks_wait_for_a_timer_that_repeats_a_delivery():
     assert search(name, "networks", nodes=2)[0].found.failure.kind is Kind.TWICE
 
 
+@pytest.mark.slow
 def test_a_fault_is_tried_while_a_subscription_is_in_flight():
     """The plug-in never repeats a subscription, so it is lost if the link fails at just that moment."""
     last, _ = search(telling(), "faults", task=Task(promises=(Promise.MERGE,)))
@@ -352,6 +364,7 @@ def test_a_fault_is_tried_while_a_subscription_is_in_flight():
     assert sorted(actions(last.found)) == ["fail-link", "publish", "restore-link", "subscribe"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("repeated_from", "fails"), [(2, [False, True]), (1, [False, False])])
 def test_a_fault_is_tried_at_the_first_subscription_of_a_node(repeated_from, fails):
     """The plug-in repeats what it knows of a node only from a certain version on. The first subscription is version 1."""
@@ -374,6 +387,7 @@ def test_a_fault_is_tried_at_the_first_subscription_of_a_node(repeated_from, fai
         assert sorted(actions(x)) == ["fail-link", "publish", "restore-link", "subscribe"]
 
 
+@pytest.mark.slow
 def test_merged_timer_phases_keep_the_deadline_of_the_earlier_subscription():
     """B announces a subscription only when its timer fires, so the moment of subscribing leaves no trace in the state."""
     name = telling(
@@ -430,6 +444,7 @@ def from_a_timer(*changes):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("short", [False, True])
 def test_two_announcements_of_one_timer_can_overtake_each_other(short):
     last, _ = search(from_a_timer(ANY_NEW, ONE_HOP, ("wants[v][v] >> m", "asked[v][0] >> m")), short=short)
@@ -443,6 +458,7 @@ def test_timer_phases_confirm_a_delivery_right_after_an_unsubscription():
     assert actions(found) == ["subscribe", "unsubscribe", "publish"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("family", ["late", "phases"])
 def test_a_replay_lasts_until_the_failure_that_the_search_saw(family):
     """The timer raises an exception long after the last event of the schedule."""
@@ -464,6 +480,7 @@ def test_an_exception_that_needs_time_to_stand_still_is_no_failure():
     assert search(name, "networks", nodes=2)[1]["networks"].state == "complete"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(1, 5))
 @pytest.mark.parametrize(("period_s", "short"), [(0.3, True), (1.0, True), (10.0, True), (20.0, False)])
 def test_a_late_message_is_overtaken_whatever_the_phases_and_the_jitter_are(period_s, short, seed):
@@ -502,6 +519,7 @@ def after_a_detour(condition, *, is_fifo):
     return telling(field, (FORWARD, again), *[FIFO] * is_fifo)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("is_fifo", "delivered"), [(False, ["PUB"]), (True, ["WANTS", "PUB"])])
 def test_shrinking_keeps_the_deliveries_that_fifo_links_require(is_fifo, delivered):
     """The failure needs the subscription of A, whose message is ahead of the publication on each link."""
@@ -518,6 +536,7 @@ def test_shrinking_keeps_the_deliveries_that_fifo_links_require(is_fifo, deliver
     assert referee.result.needs_reordering != is_fifo
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_fifo", [False, True])
 def test_a_counterexample_has_only_the_events_that_it_needs_in_the_order_of_time(is_fifo):
     name = after_a_detour("True", is_fifo=is_fifo)
@@ -529,6 +548,7 @@ def test_a_counterexample_has_only_the_events_that_it_needs_in_the_order_of_time
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("delivery", "ending"),
     [

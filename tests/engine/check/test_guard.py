@@ -37,6 +37,7 @@ def failure_of(statement, definitions="", guarded=False):
     return first
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guarded", [False, True])
 @pytest.mark.parametrize("name", sorted(METHODS.keys() - FREE))
 def test_every_method_of_net_is_refused_for_another_node(name, guarded):
@@ -72,6 +73,7 @@ def test_catching_the_error_does_not_hide_it(action, guarded):
     assert failure_of("attempt(st, net, m)", helper, guarded).kind is Kind.NOT_LOCAL
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guarded", [False, True])
 @pytest.mark.parametrize(
     ("statement", "definitions", "name"),
@@ -97,6 +99,7 @@ def test_memory_that_all_nodes_share_is_named(statement, definitions, name, guar
     assert failure.text.endswith(f" changes {name}, which all nodes share")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guarded", [False, True])
 @pytest.mark.parametrize("statement", ["net.seen = k", "st.seen = k", "st.flood.last = k"])
 def test_an_undeclared_variable_fails_as_in_an_ordinary_run(statement, guarded):

@@ -45,6 +45,7 @@ def test_a_mistake_in_psvr_shows_within_seven_cases_and_on_four_nodes(mistake, m
     assert Checker("psvr").examine(found.case)[0] is None
 
 
+@pytest.mark.slow
 def test_a_mistake_that_only_corruption_shows(mutate):
     mutate("psvr", "if heard[k] > now:", "if False:")
     assert Checker("psvr", [Promise.QUIET]).search(range(5)) is None
@@ -71,6 +72,7 @@ def test_each_kind_of_failure_is_named(wrong, kind, words, mutate):
     assert words in found.sentence()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "words"),
     [
@@ -88,6 +90,7 @@ def test_a_storm_is_stopped(line, words, mutate):
     assert words in failure.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("wrong", "kind"), [(0, Kind.MISJUDGED), (1, Kind.UNSETTLED)])
 def test_a_judge_that_lies_is_found(wrong, kind, monkeypatch):
     psvr = PROTOCOLS["psvr"]
@@ -96,6 +99,7 @@ def test_a_judge_that_lies_is_found(wrong, kind, monkeypatch):
     assert Checker("psvr").search(range(20)).failure.kind is kind
 
 
+@pytest.mark.slow
 def test_a_tree_that_may_not_get_deeper_is_found():
     found = Checker("single-tree", [Promise.NODE_FAILS], {"max_depth": 10}).search(range(90, 100))
     assert found.failure.kind is Kind.MISSED

@@ -61,6 +61,7 @@ def test_filters():
     assert [matches({"c": "x/#"}, {"c": topic}) for topic in ("x", "x/y/z", "xy")] == [True, True, False]
 
 
+@pytest.mark.slow
 def test_cases_are_varied_and_their_parts_are_those_of_networkx():
     seen = Counter()
     for number in range(200):

@@ -100,6 +100,7 @@ def fails(document):
     return verdict(load_scenario(document)).fails
 
 
+@pytest.mark.slow
 def test_a_delivery_on_the_wrong_channel_fails_every_check_and_no_right_code_is_blamed():
     name = telling((DELIVER, "net.deliver(v, m.channel ^ 1, m.publication)"))
     founds = [search(name, family, nodes=2)[0].found for family in ("orders", "networks")]
@@ -116,6 +117,7 @@ def test_a_delivery_on_the_wrong_channel_fails_every_check_and_no_right_code_is_
     assert not any(map(fails, documents))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("copies", [0, 1, 2])
 def test_a_publisher_may_get_its_own_publication_once(copies):
     start = "def on_publish(st, net, v, j, m):\n"
@@ -159,6 +161,7 @@ def test_only_a_corruption_that_can_have_changed_the_channel_excuses_it(t, kinds
     assert [failure.kind for failure in found.failures if failure.kind is not Kind.MISSED] == kinds
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("delay_s", "field"), [(1, "number"), (3, "publication"), (15, "publication"), (59, "publication")]
 )
@@ -181,6 +184,7 @@ def test_shrinking_keeps_no_event_that_only_lengthens_the_run():
     assert fails(found.document())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("delay_s", [0.001, 0.01, 0.1, "0.05 * net.uniform(v)"])
 def test_a_back_off_does_not_hide_that_the_last_announcement_wins(delay_s):
     result = finish(exhaustive.jobs(backing_off(delay_s, ANY_NEW), Task(), nodes=2)[0])
@@ -188,6 +192,7 @@ def test_a_back_off_does_not_hide_that_the_last_announcement_wins(delay_s):
     assert fails(result.found.document())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("changes", [(), (ANY_NEW, FIFO)])
 def test_a_back_off_passes_with_version_numbers_or_fifo_links(changes):
     result = finish(exhaustive.jobs(backing_off(0.001, *changes), Task(), nodes=2)[0])

@@ -49,6 +49,7 @@ def wait_for(condition):
     return value
 
 
+@pytest.mark.slow
 def test_the_first_failure_in_the_order_wins(here):
     task = Task(cases=24, params={"rule": "as-printed"})
     parallel = finished(check("psvr", task, Pool(2)))

@@ -17,7 +17,6 @@ from engine.layers import dead_ends, duplicates, records, undelivered
 from engine.registry import PROTOCOLS, protocol
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import slow_unless
 
 
 def smallest(name, numbers, promises=(), params=None):
@@ -37,6 +36,7 @@ def test_a_publication_storm_on_a_corrupt_ring_is_found(mutate, monkeypatch):
     assert Checker("psvr").examine(found.case)[0] is None
 
 
+@pytest.mark.slow
 def test_a_number_that_flooding_never_forgets_is_found(mutate):
     mutate("flooding", " and now - st.flood.seen_at[v][k] <= st.par.remember_s", "")
     found = smallest("flooding", range(100))
@@ -47,7 +47,8 @@ def test_a_number_that_flooding_never_forgets_is_found(mutate):
     assert [len(p.missing()) for p in run.publications] == [1]
 
 
-@pytest.mark.parametrize("name", [slow_unless(name == "hash", name) for name in ("hash", "spine", "rb")])
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["hash", "spine", "rb"])
 def test_a_number_that_a_broker_never_forgets_is_found(name, monkeypatch):
     def is_new(st, net, table, v, publication):
         return is_first(table, v, publication)  # noqa: F821
@@ -59,6 +60,7 @@ def test_a_number_that_a_broker_never_forgets_is_found(name, monkeypatch):
     assert any(event.get("field") == "served" for event in found.case.events)
 
 
+@pytest.mark.slow
 def test_a_table_that_is_never_cleared_is_found(mutate):
     mutate(
         "flooding", "if seen[k] == publication and now - ", "if seen[k] % 256 == publication % 256 and 0 * "
@@ -68,6 +70,7 @@ def test_a_table_that_is_never_cleared_is_found(mutate):
     assert sum(event["do"] == "publish" for event in found.case.events) > 256
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("channels", [4, 8])
 def test_a_fault_in_the_last_channel_is_found(mutate, channels):
     promises, params = [Promise.QUIET], {"channels": channels}
@@ -96,6 +99,7 @@ def test_the_other_channels_are_owed_right_after_an_unsubscription():
     ]
 
 
+@pytest.mark.slow
 def test_an_unsubscription_that_toggles_is_found(mutate):
     assert Checker("flooding", [Promise.QUIET]).search([8]) is None
     mutate("flooding", "&= ~(1 << m.channel)", "^= 1 << m.channel")
@@ -116,6 +120,7 @@ def test_the_judges_do_not_change_the_kind_of_a_missed_deadline(unrelated):
     assert [failure.kind for failure in found.failures] == [Kind.MISSED]
 
 
+@pytest.mark.slow
 def test_a_subscription_that_waits_for_its_renewal_is_found(mutate):
     mutate("psvr", "|= 1 << m.channel\n    renew(st, net, v)", "|= 1 << m.channel")
     assert "the 1 s for a new subscription have passed" in smallest("psvr", range(5)).sentence()
@@ -132,6 +137,7 @@ def test_a_subscriber_that_is_skipped_after_a_single_leaver_is_found(mutate):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["mft", "phoenix"])
 def test_a_store_that_is_switched_off_is_found(name, monkeypatch):
     for module in (undelivered, dead_ends):
@@ -139,6 +145,7 @@ def test_a_store_that_is_switched_off_is_found(name, monkeypatch):
     assert "must be stored" in Checker(name).search(range(10)).failure.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["mft", "phoenix"])
 def test_a_store_that_is_too_small_is_found(name):
     assert "must be stored" in Checker(name, params={"store": 4}).search(range(20)).failure.text

@@ -26,6 +26,7 @@ EVENTS = (
 CASE = Case(1, ("A", "B", "C"), (("A", "B"), ("B", "C")), events=EVENTS, guarded=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "kind", "node", "words"),
     [
@@ -78,6 +79,7 @@ def test_a_failure_outside_the_fifo_assumption_says_so(limit, is_outside):
     assert (found.fails, "assumes FIFO links" in found.happened) == (True, is_outside)
 
 
+@pytest.mark.slow
 def test_a_storm_is_blamed(mutate):
     mutate("flooding", "if is_known(", "if net.broadcast(v, m) or is_known(")
     triangle = Case(1, CASE.routers, (*CASE.links, ("A", "C")), events=EVENTS)

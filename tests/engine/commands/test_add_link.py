@@ -52,6 +52,7 @@ def test_a_cable_holds_when_its_ends_move() -> None:
     assert working(run) == {"12", "23", "34", "04"}
 
 
+@pytest.mark.slow
 def test_both_engines_agree_on_new_links() -> None:
     events = [
         {"t": 4, "do": "subscribe", "node": "4", "channel": "c"},

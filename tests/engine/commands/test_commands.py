@@ -23,6 +23,7 @@ def calm(topology: dict[str, Any] = LINE, **more: Any) -> Run:
     return run
 
 
+@pytest.mark.slow
 def test_a_failed_node_neither_sends_nor_hears_and_starts_afresh() -> None:
     run = calm()
     run.command({"do": "fail-node", "node": "4"})
@@ -201,6 +202,7 @@ def test_corrupting_one_variable_with_a_value() -> None:
     assert not views.node_columns(run.simulation)["flags"][3] & 8
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("event", "path", "words"),
     [

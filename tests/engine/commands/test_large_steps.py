@@ -31,6 +31,7 @@ def drawn(row: Any, kind: Kind, stream: Stream, env: Any, width: int) -> Any:
     return NOW if isinstance(kind, Stopwatch) else kind.draw(stream, env, width)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", protocols())
 def test_corrupt_values_are_those_drawn_one_by_one(protocol: str, monkeypatch: pytest.MonkeyPatch) -> None:
     sim = run_of(protocol).simulation.sim
@@ -94,6 +95,7 @@ def test_a_node_with_many_links_looks_at_each_node_once(monkeypatch: pytest.Monk
     assert sorted(heard) == [*range(0, 60, 2), 60]
 
 
+@pytest.mark.slow
 def test_long_rows_hold_what_lists_would(monkeypatch: pytest.MonkeyPatch) -> None:
     outcomes = []
     for long in (1000, 3):
@@ -114,6 +116,7 @@ def test_long_rows_hold_what_lists_would(monkeypatch: pytest.MonkeyPatch) -> Non
     assert outcomes[0] == outcomes[1]
 
 
+@pytest.mark.slow
 def test_positions_of_neighbours_in_a_dense_network_are_drawn_when_they_are_read(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -130,6 +133,7 @@ def test_positions_of_neighbours_in_a_dense_network_are_drawn_when_they_are_read
     assert 80 * 70 < sum(drawn) < 80 * 80 * 4
 
 
+@pytest.mark.slow
 def test_only_the_signals_of_a_changed_node_are_worked_out(monkeypatch: pytest.MonkeyPatch) -> None:
     topology = {"kind": "builtin", "name": "iotlab-grenoble", "range_m": 3}
     document = {"version": 1, "topology": topology, "radio": {"kind": "log-distance"}, "events": []}

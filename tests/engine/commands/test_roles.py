@@ -27,6 +27,7 @@ def off(run):
     return [node for node, alive in zip(run.network.ids, run.simulation.sim.alive, strict=True) if not alive]
 
 
+@pytest.mark.slow
 def test_the_seed_draws_every_router_and_no_client():
     drawn = Counter(node for seed in range(40) for node in off(started(ANY_ROUTER, seed=seed)))
     assert drawn.keys() == {"r0-0", "r0-1", "r1-0", "r1-1"}

@@ -127,6 +127,7 @@ def test_the_trace_shows_what_the_commands_did():
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", ["fifo", "stale"])
 def test_snapshots_steps_live_commands_and_links_give_the_same_run(order):
     commands = [act("delay", by_s=2), act("delay", to="D", by_s=1), act("deliver", 11, "D")]
@@ -163,6 +164,7 @@ def test_corruption_reaches_delayed_messages():
     assert arrivals(run).keys() == {"D", "E"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hop", [("c0", "0"), ("0", "1"), ("1", "2"), ("2", "c1")], ids="-".join)
 def test_each_hop_of_a_routed_message(hop):
     def delivery(*events):

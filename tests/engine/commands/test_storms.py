@@ -44,6 +44,7 @@ def stormy(duration: float = 50.0) -> dict[str, Any]:
     return scenario(GNP, events, duration, seed=4, workload=WORKLOAD)
 
 
+@pytest.mark.slow
 def test_both_engines_play_storms_and_workloads_alike() -> None:
     document = stormy()
     compiled, interpreted = (
@@ -56,6 +57,7 @@ def test_both_engines_play_storms_and_workloads_alike() -> None:
     assert run_report(compiled)["digest"] == interpreted.digest
 
 
+@pytest.mark.slow
 def test_a_run_is_resumed_in_the_middle_of_a_storm() -> None:
     whole = play(stormy())
     for t in (10.0, 15.0, 19.99):
@@ -92,6 +94,7 @@ def joined(run: Run) -> list[str]:
     return [x["event"]["id"] for x in run_report(run)["written_out"] if x["event"]["do"] == "add-node"]
 
 
+@pytest.mark.slow
 def test_what_was_clicked_in_a_storm_replays_exactly_also_from_a_link() -> None:
     run = live()
     assert len(joined(run)) > 1
@@ -104,6 +107,7 @@ def test_what_was_clicked_in_a_storm_replays_exactly_also_from_a_link() -> None:
     assert len(run.scenario.events) == 5, "a storm is one line of the document"
 
 
+@pytest.mark.slow
 def test_without_its_line_a_storm_never_happened() -> None:
     run = play(scenario(GNP, [subscribe("3")], 60.0), 10.0)
     kept = run.snapshot()
@@ -116,6 +120,7 @@ def test_without_its_line_a_storm_never_happened() -> None:
     assert run_report(back)["written_out"] == []
 
 
+@pytest.mark.slow
 def test_a_node_of_the_storm_has_its_id_even_before_it_joins() -> None:
     run = play(scenario(GNP, [], 60.0), 10.0)
     run.command({**WILD, "joins_per_s": 1.0})
@@ -160,6 +165,7 @@ def test_a_burst_at_a_node_reaches_links_that_come_later() -> None:
     assert losses(run) == {0.0}
 
 
+@pytest.mark.slow
 def test_after_a_storm_that_repairs_all_the_stack_is_legitimate() -> None:
     storm = {"t": 20.0, **WILD, "leaves_per_s": 0.0}
     run = play(scenario(GNP, [subscribe("3"), subscribe("9"), storm], 90.0))

@@ -96,6 +96,7 @@ OUTSIDE = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("rule", "why"), OUTSIDE, ids=lambda x: getattr(x, "__name__", ""))
 def test_what_is_outside_the_subset_is_told_by_file_and_line(
     rule: Any, why: str, monkeypatch: pytest.MonkeyPatch
@@ -135,6 +136,7 @@ WITHOUT_END = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
 @pytest.mark.parametrize(("fault", "words"), BUGS)
 def test_a_broken_bound_is_a_bug_of_the_protocol_on_both_engines(engine: str, fault: int, words: str) -> None:
@@ -143,6 +145,7 @@ def test_a_broken_bound_is_a_bug_of_the_protocol_on_both_engines(engine: str, fa
         run.advance(10.0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("fault", "words"), WITHOUT_END)
 def test_a_rule_that_sends_without_end_is_stopped(fault: int, words: str) -> None:
     run = Run(load_scenario(document("straying", fault=fault)), engine="compiled")
@@ -150,6 +153,7 @@ def test_a_rule_that_sends_without_end_is_stopped(fault: int, words: str) -> Non
         run.advance(10.0)
 
 
+@pytest.mark.slow
 def test_a_number_beyond_its_domain_says_what_to_do() -> None:
     run = Run(load_scenario(document("straying", fault=odd.TOO_LARGE)), engine="compiled")
     words = r"straying: a number .* beyond the domain .*, in `stray` of node 1 at .*; declare a wider domain, or run"
@@ -157,6 +161,7 @@ def test_a_number_beyond_its_domain_says_what_to_do() -> None:
         run.advance(10.0)
 
 
+@pytest.mark.slow
 def test_what_keeps_to_the_bounds_plays_alike() -> None:
     slow, fast = (
         Run(load_scenario(document("straying")), engine=name) for name in ("interpreted", "compiled")
@@ -227,6 +232,7 @@ def test_uneven_times_turn_the_queue_into_a_heap_and_play_alike() -> None:
 # --- the digest
 
 
+@pytest.mark.slow
 def test_words_are_hashed_while_a_long_run_goes_on() -> None:
     runs = [
         Run(load_scenario(document("psvr", n=30, duration=200.0)), engine=engine)
@@ -238,6 +244,7 @@ def test_words_are_hashed_while_a_long_run_goes_on() -> None:
     assert runs[0].digest == runs[1].digest
 
 
+@pytest.mark.slow
 def test_room_for_words_is_made_even_where_no_chunk_is_full() -> None:
     sim = Run(load_scenario(document("psvr")), engine="compiled").simulation.sim
     need = int(sim.k[kernel.NEED_WORDS])
@@ -248,6 +255,7 @@ def test_room_for_words_is_made_even_where_no_chunk_is_full() -> None:
     assert sim.net.words[:9].tolist() == list(range(9))
 
 
+@pytest.mark.slow
 def test_a_report_needs_no_interpreted_copy(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("engine.compiled.convert.to_interpreted", lambda _: pytest.fail("copied"))
     run = Run(load_scenario(document("psvr")), engine="compiled")

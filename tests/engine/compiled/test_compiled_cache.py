@@ -145,6 +145,7 @@ def test_a_temporary_folder_that_others_can_write_to_is_not_used(
     assert cache.home() not in (usual, blocked / "cache")
 
 
+@pytest.mark.slow
 def test_pruning_keeps_what_was_used_last(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
     old = [cache.folder([], f"old {age}") for age in range(cache.MAX_FOLDERS)]
@@ -154,6 +155,7 @@ def test_pruning_keeps_what_was_used_last(tmp_path: Path, monkeypatch: pytest.Mo
     assert set(tmp_path.iterdir()) == {place, *old[:-1]}
 
 
+@pytest.mark.slow
 def test_two_threads_may_compile_at_once(tmp_path: Path) -> None:
     def run(pair: int) -> list[int]:
         functions = [_made(f"f{pair}_{k}", k, tmp_path) for k in range(2)]

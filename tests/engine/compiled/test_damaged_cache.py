@@ -49,6 +49,7 @@ def had_to_compile(x=7):
     return bool(function.stats.cache_misses)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("damage", [*DAMAGE, "missing"])
 def test_every_damaged_file_is_made_again(damage):
     assert had_to_compile()
@@ -88,6 +89,7 @@ def test_the_cache_may_be_deleted_while_a_process_runs(home):
     assert not had_to_compile()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", [errno.ENOSPC, errno.EROFS, errno.EDQUOT, errno.EACCES])
 def test_a_disk_that_refuses_everything_gives_a_warning(monkeypatch, home, code):
     def refuse(*args, **options):

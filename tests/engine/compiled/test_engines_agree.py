@@ -21,11 +21,14 @@ def kind_of(radio):
     return "unfair" if "order" in radio else radio["kind"]
 
 
-@pytest.mark.parametrize("number", [slow_unless(name_of(k) in ("psvr", "flooding"), k) for k in USUAL])
+@pytest.mark.parametrize(
+    "number", [slow_unless(name_of(k) == "psvr" and not has_medium(k), k) for k in USUAL]
+)
 def test_random_cases_are_played_alike(number: int) -> None:
     assert not cases.compare(number)
 
 
+@pytest.mark.slow
 def test_the_usual_cases_have_every_kind_of_event_and_all_outcomes() -> None:
     documents = [random_scenarios.case(number)[0] for number in USUAL]
     kinds = {event["do"] for document in documents for event in document["events"]}
@@ -39,6 +42,7 @@ def test_the_usual_cases_have_every_kind_of_event_and_all_outcomes() -> None:
     assert any(document["clients"] for document in documents)
 
 
+@pytest.mark.slow
 def test_a_round_of_cases_has_every_protocol_on_every_kind_of_radio() -> None:
     documents = [random_scenarios.case(number)[0] for number in range(ROUND)]
     pairs = {(document["protocol"]["name"], kind_of(document["radio"])) for document in documents}

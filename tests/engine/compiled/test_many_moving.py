@@ -61,6 +61,7 @@ def test_the_farthest_neighbour_out_of_reach_loses_its_slot() -> None:
     assert meet((0, 1), (0, 3), (0, 4))[0] == [1, 3, 0], "both are in reach: there is no room for a third"
 
 
+@pytest.mark.slow
 def test_a_node_hears_the_same_with_few_slots(few_are_many: None, monkeypatch: pytest.MonkeyPatch) -> None:
     few = play(document(events=[]))
     monkeypatch.setattr(movement, "SLOTS_FOR_ALL", 200)

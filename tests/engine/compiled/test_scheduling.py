@@ -14,7 +14,6 @@ from engine.plugins.starting_point import template
 from engine.run.run import Run
 from tests.engine.cases import MOST_EVENTS, attempt, differences, made, seen
 from tests.engine.random_scenarios import NAMES, RADIOS, ROUND, case
-from tests.engine.support import slow_unless
 
 
 def any_command(r, run):
@@ -63,19 +62,10 @@ def intervene(number, counts):
     counts["reordered"] += slow.simulation.interventions.reordered_s is not None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "choice",
-    [
-        slow_unless(choice == "psvr ideal", choice)
-        for choice in (
-            "psvr ideal",
-            "psvr unfair",
-            "psvr2 measured",
-            "hash ideal",
-            "hash unfair",
-            "mft ideal",
-        )
-    ],
+    ["psvr ideal", "psvr unfair", "psvr2 measured", "hash ideal", "hash unfair", "mft ideal"],
 )
 def test_both_engines_agree(choice):
     name, radio = choice.split()

@@ -88,6 +88,7 @@ def registered(monkeypatch):
     monkeypatch.setitem(PROTOCOLS, NOTES.name, NOTES)
 
 
+@pytest.mark.slow
 @given(some.lists(some.integers(0, 2)), some.integers(0, 2), some.integers(-2, 9), some.integers(-2, 9))
 def test_a_search_is_a_loop_with_a_condition(row, value, begin, end):
     places = [i for i in range(len(row)) if begin <= i < end]
@@ -98,6 +99,7 @@ def test_a_search_is_a_loop_with_a_condition(row, value, begin, end):
 WRITES = some.lists(some.tuples(some.integers(0, 2), some.integers(0, 39), some.integers(-1, 5)), max_size=60)
 
 
+@pytest.mark.slow
 @given(some.lists(some.tuples(some.booleans(), WRITES), max_size=6))
 def test_python_writes_a_sparse_table_singly_and_in_bulk(batches):
     declared = [("notes", field) for field in fields(Notes) if field.name == "way"]
@@ -113,6 +115,7 @@ def test_python_writes_a_sparse_table_singly_and_in_bulk(batches):
         assert table.lists() == expected == [list(table[v]) for v in range(3)]
 
 
+@pytest.mark.slow
 def test_both_engines_agree_through_faults_joins_and_checkpoints(monkeypatch):
     events = [
         {"t": 3, "do": "corrupt", "node": "4", "layer": "*"},
@@ -133,6 +136,7 @@ def test_both_engines_agree_through_faults_joins_and_checkpoints(monkeypatch):
         assert fast.engine == "compiled"
 
 
+@pytest.mark.slow
 def test_memory_follows_the_entries_and_a_view_follows_the_table():
     run = run_of("compiled", n=500)
     sim = run.simulation.sim
@@ -164,6 +168,7 @@ def on_marks(st, net, v, j, m):
     note(st, v, m.marks[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", [broadcast_marks, postpone_marks])
 def test_a_message_with_a_sparse_row_is_refused_by_the_compiled_engine_only(monkeypatch, rule):
     period = Period("every_s", 0.5)

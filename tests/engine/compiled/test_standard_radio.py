@@ -31,6 +31,7 @@ def command(r: Random, step: int) -> dict:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "mobility"),
     [

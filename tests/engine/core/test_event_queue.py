@@ -3,6 +3,7 @@
 from heapq import heappop, heappush
 from typing import Any
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -15,6 +16,7 @@ def event(t: float, seq: int) -> Event:
     return (t, seq, 0, 0, 0, None)
 
 
+@pytest.mark.slow
 @given(
     st.sampled_from([0.0, 1.0, 1e3, 1e7]),
     st.lists(times | st.none()),
@@ -33,6 +35,7 @@ def test_it_gives_events_in_the_order_of_a_heap(rate: float, steps: list[Any]) -
         assert len(event_queue) == len(heap)
 
 
+@pytest.mark.slow
 @given(st.lists(times, max_size=20), st.lists(times, max_size=20))
 def test_what_replaces_events_is_all_there_is(before: list[float], after: list[float]) -> None:
     event_queue = EventQueue(10.0)

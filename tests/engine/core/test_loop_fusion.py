@@ -170,6 +170,7 @@ def written(rule: str, shown: str = "") -> Handler:
     return handler
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("body", UNFIT.values(), ids=UNFIT.keys())
 def test_what_is_not_plainly_the_same_is_not_fused(body: str) -> None:
     assert fuse(written(f"def rule(st, net, v, j, m):\n    {STORES}\n"))

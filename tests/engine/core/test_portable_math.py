@@ -24,10 +24,12 @@ def ulps(found: float, right: float) -> float:
     return abs(found - right) / math.ulp(right)
 
 
+@pytest.mark.slow
 def test_log_is_within_one_ulp() -> None:
     assert max(ulps(log(x), math.log(x)) for x in spread(20_000)) <= 1
 
 
+@pytest.mark.slow
 def test_exp_is_within_one_ulp() -> None:
     draw = Stream(2, "test")
     small = [(draw.uniform() - 0.5) * 10.0 ** -draw.below(18) for _ in range(20_000)]
@@ -72,6 +74,7 @@ def test_values_are_fixed_for_all_time() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_compiled_they_are_the_same() -> None:
     numba = pytest.importorskip("numba")
     fast_log, fast_exp = numba.njit(log), numba.njit(exp)

@@ -41,6 +41,7 @@ def test_slices_change_nothing(whole: Run) -> None:
     assert (run.digest, run.events, run.samples) == (whole.digest, whole.events, whole.samples)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
 def test_a_run_stops_only_between_moments(engine: str) -> None:
     """Share links and undo know where a run was by its time alone."""
@@ -79,6 +80,7 @@ def test_a_step_is_one_event() -> None:
         assert run.events == before + done
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("at", [0.0, 8.01, 11.3, 15.5])
 def test_a_snapshot_goes_on_exactly(whole: Run, at: float) -> None:
     run = Run(load_scenario(DOCUMENT))
@@ -89,6 +91,7 @@ def test_a_snapshot_goes_on_exactly(whole: Run, at: float) -> None:
     assert run_report(again) == run_report(whole)
 
 
+@pytest.mark.slow
 def test_a_resumed_run_shows_the_wrong_nodes_of_the_latest_sample() -> None:
     run, seen = Run(load_scenario(DOCUMENT)), set()
     for tick in range(10, 30):
@@ -111,6 +114,7 @@ def test_a_snapshot_amid_a_broadcast_goes_on_exactly(whole: Run) -> None:
     assert again.digest == whole.digest
 
 
+@pytest.mark.slow
 def test_another_process_gives_the_same_digest(whole: Run) -> None:
     code = (
         "import sys; from engine.run.run import Run; from engine.scenario.scenario import load_scenario;"
@@ -148,6 +152,7 @@ def test_live_commands_replay_exactly() -> None:
     assert again.samples == live.samples
 
 
+@pytest.mark.slow
 def test_loss_takes_its_share() -> None:
     radio = {"kind": "ideal", "loss": 0.3}
     run = play(scenario({"kind": "gnp", "n": 30, "mean_degree": 6}, [], 20.0, radio=radio), trace="all")

@@ -77,6 +77,7 @@ def document(events: list[dict[str, Any]], protocol: str = "hash") -> dict[str, 
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["hash", "psvr"])
 def test_a_client_is_reached_at_its_new_router(protocol: str) -> None:
     events = [

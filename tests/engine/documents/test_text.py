@@ -13,6 +13,7 @@ from engine.documents.text import decoded
 WIDE = ["utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", ["a b\n", "Grüße;Küche\n1;2\n", "東京,大阪\n一,😀\n"])
 @pytest.mark.parametrize("encoding", ["utf-8", *WIDE])
 @pytest.mark.parametrize("mark", ["", "\ufeff"])

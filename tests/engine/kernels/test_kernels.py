@@ -13,6 +13,8 @@ from engine.kernels.studies import COLUMNS, WAYS, gains, messages, workload
 from engine.networks.network import Network, central_node
 from engine.networks.random_networks import Gnp
 
+pytestmark = pytest.mark.slow
+
 CASES = [
     (n, degree, subscribers, publications, seed)
     for seed, (n, degree, subscribers, publications) in enumerate(
@@ -35,7 +37,6 @@ def network_of(n: int, degree: float, seed: int) -> Network:
     return Gnp(kind="gnp", n=n, mean_degree=min(degree, n - 1)).build(seed, drawn=False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("way", PLAYED)
 def test_routes_equal_the_event_engine(way: str) -> None:
     assert compare(way, range(40)) == 40 * PUBLICATIONS

@@ -87,6 +87,7 @@ DEEPER = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ON_TREE)
 @pytest.mark.parametrize("case", ["deep-after-failure", "deep-after-joins"])
 def test_every_protocol_on_the_tree_heals(case, name):
@@ -98,6 +99,7 @@ def test_every_protocol_on_the_tree_heals(case, name):
     assert deliveries(run) == ([1, 1] if serves else [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cause", DEEPER)
 def test_publications_arrive_whatever_made_the_tree_deeper(cause):
     run = play(DEEPER[cause], 0.0, judged=False)
@@ -107,6 +109,7 @@ def test_publications_arrive_whatever_made_the_tree_deeper(cause):
     assert deliveries(run) == [1, 1]
 
 
+@pytest.mark.slow
 def test_nodes_that_walk_into_a_winding_line_get_one_tree():
     """Six rows of eleven nodes, joined at their ends in turns: far more hops than straight across the area."""
     places = [(x, y) for y in range(11) for x in range(11) if y % 2 == 0 or x == (10 if y % 4 == 1 else 0)]
@@ -121,6 +124,7 @@ def test_nodes_that_walk_into_a_winding_line_get_one_tree():
     assert max(run.simulation.overlay("tree", "depth")) == len(places) - 1
 
 
+@pytest.mark.slow
 def test_a_limit_that_the_user_sets_stays():
     run = play(document([HUB_FAILS], params={"max_depth": 10}))
     assert deliveries(run) == [0, 0]
@@ -131,6 +135,7 @@ def test_no_warning_names_a_limit_that_is_about_to_rise():
     assert play(DEEPER["root fails"], 5.5).warnings() == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "then",
     [
@@ -145,6 +150,7 @@ def test_the_limit_stays_while_it_cuts_nobody_off(then):
     assert deliveries(run) == [1, 1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
 def test_live_commands_replay_from_the_document_and_from_snapshots(engine):
     live, saved = play(document([]), 5.0, engine=engine), []
@@ -165,6 +171,7 @@ def test_live_commands_replay_from_the_document_and_from_snapshots(engine):
         assert resumed.digest == live.digest
 
 
+@pytest.mark.slow
 def test_single_events_raise_the_limit_at_the_same_time():
     stepped = Run(load_scenario(DEEPER["root fails"]), judged=False)
     while stepped.now < 40:

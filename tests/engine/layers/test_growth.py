@@ -38,6 +38,7 @@ def lines_to_judge(protocol, topology, seconds):
     return lines_run(run.simulation.judged)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["spine", "rb"])
 def test_a_peer_is_not_compared_with_all_others(protocol):
     small, large = (
@@ -80,6 +81,7 @@ def many_topics(count):
     return load_scenario(document_of("brokers", {"kind": "line", "n": 5}, events, 11))
 
 
+@pytest.mark.slow
 def test_four_times_the_subscriptions_take_at_most_five_times_the_work():
     def lines(count):
         scenario = many_topics(count)
@@ -98,6 +100,7 @@ def test_the_judges_look_after_each_of_many_commands_at_one_time():
     assert samples(100) - samples(1) == 99
 
 
+@pytest.mark.slow
 def test_judging_a_burst_of_subscriptions_takes_work_in_proportion_to_its_size():
     def lines(count):
         scenario = many_topics(count)

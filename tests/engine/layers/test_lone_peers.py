@@ -5,6 +5,7 @@ import pytest
 from tests.engine.support import document_of, play, publish, subscribe
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("protocol", ["spine", "rb"])
 def test_two_peers_among_a_hundred_nodes_find_each_other(protocol, seed):
@@ -17,6 +18,7 @@ def test_two_peers_among_a_hundred_nodes_find_each_other(protocol, seed):
     assert len(play(document, judged=False).publications[0].delivered) == 1
 
 
+@pytest.mark.slow
 def test_a_peer_whose_closest_contact_is_a_dead_end_finds_its_other_neighbours():
     """After the partition, node 3 borders on 4 and 6. It knows only 2 and 5, and the closer of them knows nobody else."""
     cut = {"t": 34, "do": "partition", "nodes": ["0", "1", "7"]}

@@ -41,6 +41,7 @@ def changes(seen: list[bool]) -> int:
     return sum(a != b for a, b in pairwise(seen))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_a_bad_link_is_left_out_stays_out_and_comes_back(seed: int) -> None:
     run = run_of(6, 0.85, seed, **CAREFUL)
@@ -62,6 +63,7 @@ def test_a_link_bad_in_one_direction_is_not_used() -> None:
     assert not any(watch(run, 150.0))
 
 
+@pytest.mark.slow
 def test_hysteresis_damps_flapping() -> None:
     """At quality 0.7, 0.7 as the only threshold flaps; between 0.9 and 0.4 next to nothing happens."""
     flaps = {}
@@ -87,6 +89,7 @@ def test_a_link_not_trusted_takes_no_place_from_others() -> None:
     assert (used(run, 0, 1), used(run, 0, 2)) == (False, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2])
 def test_from_any_state_good_links_are_used(seed: int) -> None:
     topology = {"kind": "gnp", "n": 20, "mean_degree": 5.0}

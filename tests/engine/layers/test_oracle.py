@@ -23,6 +23,7 @@ def truth_of(graph: Any, root: int, most: int = 99) -> Truth:
     return structure(peers, works, [True] * len(peers), root=root, most=most)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=40)
 @given(some.integers(2, 30), some.integers(0, 10_000))
 def test_tree_and_ring_are_what_the_definitions_say(n: int, seed: int) -> None:
@@ -99,6 +100,7 @@ def test_any_shortest_path_tree_is_right_if_parents_are_sticky(choice: str, pare
     assert run.network.ids[run.simulation.parent(3)] == "1", "no present parent: the first again"
 
 
+@pytest.mark.slow
 def test_both_engines_judge_by_the_parents_that_nodes_have() -> None:
     faults = [{"t": 8, "do": "corrupt", "node": "*", "layer": "tree"}]
     for t in range(12, 36, 4):

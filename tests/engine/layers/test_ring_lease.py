@@ -24,6 +24,7 @@ def assert_renews_every(run, lease_s):
     assert [b - a for a, b in pairwise(times[:4])] == pytest.approx([lease_s] * 3, rel=0.1)  # timers jitter
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("n", "per_position_s", "lease_s"), [(7, 0.0, 1), (7, 0.01, 1), (3, 0.5, 2), (7, 0.5, 6), (7, 0.3, 4)]
 )

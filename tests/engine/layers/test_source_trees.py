@@ -47,6 +47,7 @@ def wrong_entries(up: list[list[int]], st: Any) -> list[int]:
     return wrong
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_wrong_entries_are_counted_and_subscriptions_leave_the_trees_alone(
     seed: int,

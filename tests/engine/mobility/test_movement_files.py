@@ -110,6 +110,7 @@ def test_bonnmotion_that_fits_with_and_without_heights_is_ambiguous():
     assert read_movements(b"#3D\n" + data).mobility.paths["0"][1] == (5, 30, 40)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [3, 4])
 def test_random_bonnmotion_files_come_back_equal_or_are_called_ambiguous(size):
     draw, ambiguous = random.Random(size), 0

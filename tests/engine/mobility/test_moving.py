@@ -43,6 +43,7 @@ def delivered(run: Run) -> list[bool]:
     return [2 in p.delivered for p in run.publications]
 
 
+@pytest.mark.slow
 def test_nodes_that_are_always_in_reach_play_like_a_complete_network_that_stands() -> None:
     near = {"kind": "geometric", "n": 12, "side_m": 50, "range_m": 200}
     work = {"publishers": 2, "subscribers": 4, "rate_per_s": 1, "start_s": 2}
@@ -80,6 +81,7 @@ def test_a_unicast_to_a_node_out_of_reach_is_lost() -> None:
     assert run.simulation.sim.dropped[DEAD_LINK] > 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "radio", [{"kind": "ideal"}, {"kind": "unit-disk"}, {"kind": "log-distance", "tx_dbm": -6}]
 )
@@ -106,6 +108,7 @@ def test_single_events_lead_to_the_same_state() -> None:
     assert (stepped.digest, stepped.network.x) == (straight.digest, straight.network.x)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "log-distance", "tx_dbm": -6}])
 def test_both_engines_play_alike(radio: dict[str, Any]) -> None:
     runs = [play(document(WALK, radio=radio), engine=engine) for engine in ("interpreted", "compiled")]
@@ -130,6 +133,7 @@ def test_a_failed_link_stays_failed_when_its_nodes_meet_again() -> None:
     assert delivered(run) == [True, False, True]
 
 
+@pytest.mark.slow
 def test_a_partition_outlives_meetings() -> None:
     run = play(line([{"t": 15, "do": "partition", "nodes": ["c"]}, publish("a", 25)]))
     assert delivered(run) == [False]
@@ -145,6 +149,7 @@ def test_a_loss_burst_also_meets_those_who_come() -> None:
     assert delivered(play(line([burst, publish("a", 25), publish("a", 33)]), 34.0)) == [False, True]
 
 
+@pytest.mark.slow
 def test_everybody_stops_and_walks_on() -> None:
     stops = [{"t": 7.05, "do": "halt"}, {"t": 19.05, "do": "go"}]
     walking = play(document(WALK), 18.0)
@@ -156,6 +161,7 @@ def test_everybody_stops_and_walks_on() -> None:
     assert standing.network.positions() == walking.network.positions(), "12 s later than without the stop"
 
 
+@pytest.mark.slow
 def test_a_stop_is_part_of_a_snapshot_and_of_both_engines() -> None:
     stops = [{"t": 7.05, "do": "halt"}, {"t": 19.05, "do": "go"}]
     straight = play(document(WALK, events=stops), engine="compiled")
@@ -170,6 +176,7 @@ def test_where_nobody_moves_nobody_can_be_stopped() -> None:
         play(document({"kind": "static"}, events=[{"t": 1, "do": "halt"}]))
 
 
+@pytest.mark.slow
 def test_a_node_that_joins_stands_and_can_be_moved() -> None:
     bridge = {"t": 12, "do": "add-node", "id": "d", "x": 50, "y": 0}
     run = play(line([bridge, publish("a", 15)], topology=LINE | {"range_m": 41}))
@@ -234,6 +241,7 @@ def test_moving_nodes_have_the_links_that_standing_ones_have_there(radio: Radio)
     assert found == pytest.approx(loud, rel=1e-4)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("radio", [UnitDisk(kind="unit-disk"), LogDistance(kind="log-distance")])
 def test_both_engines_hear_the_same(radio: Radio) -> None:
     pairs = Pairs.of(90)

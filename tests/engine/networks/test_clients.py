@@ -70,6 +70,7 @@ def test_their_links_do_not_follow_from_power() -> None:
     assert (left.links, left.quality) == (routers.links, routers.quality)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["single-tree", "hash", "spine"])
 def test_they_get_publications_also_when_they_and_their_routers_have_moved(protocol: str) -> None:
     events = [

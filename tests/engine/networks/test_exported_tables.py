@@ -349,6 +349,7 @@ def test_the_frames_of_a_video_are_no_fractions_of_days(rate):
     assert found.mobility.paths["a"][-1] == pytest.approx((3 / rate, 9, 0))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hours", range(1, 24))
 def test_hours_that_pandas_writes_as_days_are_never_read_as_seconds(hours):
     with pytest.raises(ScenarioError, match=r"duration \(d\)"):

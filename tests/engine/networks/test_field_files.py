@@ -247,6 +247,7 @@ def test_a_format_that_is_not_read_is_named(text: str, name: str) -> None:
     assert name in caught.value.problem
 
 
+@pytest.mark.slow
 def test_gzip_is_unpacked_as_far_as_the_limit_goes() -> None:
     pack: Callable[[bytes], bytes] = gzip.compress
     assert read_network_file(pack(b"a b\n"), "net.txt.gz").topology.links == (("a", "b"),)

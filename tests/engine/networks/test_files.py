@@ -45,6 +45,7 @@ def networks(draw: st.DrawFn) -> Network:
     )
 
 
+@pytest.mark.slow
 @settings(max_examples=120, deadline=None)
 @given(networks(), st.sampled_from(WITH_LINKS))
 def test_a_network_survives_every_format(network: Network, form: str) -> None:
@@ -60,6 +61,7 @@ def test_a_network_survives_every_format(network: Network, form: str) -> None:
     assert back.quality == network.quality
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", WRITTEN)
 def test_a_testbed_survives_every_format_and_its_range_where_the_format_can(form: str) -> None:
     network = Builtin(kind="builtin", name="iotlab-lille", range_m=2).build()
@@ -234,6 +236,7 @@ def test_positions_come_with_the_offer_of_a_range_that_joins_them() -> None:
     assert "a fifth more" in found.notes[0]
 
 
+@pytest.mark.slow
 def test_where_no_sensible_range_joins_all_the_offer_says_so() -> None:
     heap = [(k % 5, k // 500 * 10**6) for k in range(1000)]
     for spots in (heap, [(k // 100 * 0.001, k // 500 * 10**6) for k in range(1000)]):
@@ -322,6 +325,7 @@ HOSTILE: list[tuple[bytes, str, str]] = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("data", "place", "remedy"), HOSTILE, ids=[f"{h[0][:24]!r}" for h in HOSTILE])
 def test_a_hostile_or_broken_file_is_answered_with_place_and_remedy(
     data: bytes, place: str, remedy: str
@@ -341,6 +345,7 @@ def told(answer: dict[str, Any]) -> None:
     assert answer["allowed"]
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(st.data())
 def test_a_damaged_file_gives_a_network_or_a_refusal(data: st.DataObject) -> None:

@@ -98,6 +98,7 @@ def assert_equal(found, graph, called=lambda node: node.id):
     assert set(links) == {frozenset((str(a), str(b))) for a, b in graph.edges()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("writer", WRITERS)
 def test_nodes_links_and_positions_come_back(writer):
     for seed in SEEDS:
@@ -137,6 +138,7 @@ def test_dictionaries_of_neighbours_come_back(convert):
         assert_equal(read(json.dumps(convert(graph))), graph)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("write", "name"), [(nx.to_graph6_bytes, "x.g6"), (nx.to_sparse6_bytes, "x.s6")])
 def test_graph6_and_sparse6_come_back(write, name):
     for count in (*range(1, 34), *range(58, 66)):

@@ -33,6 +33,7 @@ def ratios(file):
     return dict(zip(ways, (round(ratio, 4) for pair in both for ratio in pair), strict=True))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("time", [[], ["time"]])
 @pytest.mark.parametrize("measure", MEASURES)
 def test_random_delivery_ratios_apply_in_each_direction(measure, time):
@@ -172,6 +173,7 @@ def as_csv(*rows):
     return "".join(",".join(map(str, row)) + "\n" for row in rows)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("measure", MEASURES)
 def test_only_the_user_can_switch_a_measure_off(measure):
     cells, ignored = MEASURES[measure](40), ["-"] * len(measure.split(","))
@@ -184,6 +186,7 @@ def test_only_the_user_can_switch_a_measure_off(measure):
     assert {("a", "b"): 0.4, ("b", "a"): 0.4} in map(ratios, answers(text).values())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("time", [[], ["time"]])
 @pytest.mark.parametrize(
     "header", ["pdr_ch11,pdr_ch26", "pdr_std,mean", "pdr,prr", "LQ,NLQ", "pdr_1,pdr_2,pdr_3"]
@@ -199,6 +202,7 @@ def test_each_of_several_random_delivery_columns_is_a_candidate(header, time):
             assert {way: shares[k] for (a, b), shares in values.items() for way in ((a, b), (b, a))} in found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("title", ["drop_rate", "FER", "Verlust", "delivery_failures", "drop_ratio"])
 def test_a_share_with_an_unknown_name_is_also_offered_as_a_loss(title):
     notes = " ".join(opened(f"src,dst,{title}\na,b,0.02\n").network.notes)
@@ -236,6 +240,7 @@ def test_parents_lists_and_row_names():
     assert (links(file), "source = from, target = to" in file.network.read_as) == ("a~b a~c", True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("time", [str, lambda t: f"09:{t // 60:02}:{t % 60:02}"])
 @pytest.mark.parametrize("pairs", ["t1,r1 t2,r1 t1,r2", "p,q q,r r,p", "p,q r,s t,u", "1,11 2,11 1,12"])
 @pytest.mark.parametrize("periods", [[(0, 300), (120, 600), (900, 990)], [(0, 60), (60, 120), (120, 180)]])

@@ -73,6 +73,7 @@ def refused_with_reason(error: ScenarioError, loose: Network) -> None:
     assert len(loose.components()) > 1
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(
     st.sampled_from(["gnp", "geometric"]), st.integers(1, 70), st.floats(0.2, 1.0), st.integers(0, 2**63 - 1)
@@ -93,6 +94,7 @@ def test_random_networks_repeat_with_their_seed_and_are_connected_or_refused(
         assert network.links != built({**topology, "allow_disconnected": True}, seed + 1).links
 
 
+@pytest.mark.slow
 def test_the_mean_degree_is_what_was_asked_for() -> None:
     for kind in ("gnp", "geometric"):
         made = [
@@ -134,6 +136,7 @@ def test_buckets_find_the_same_pairs_as_looking_at_all(spots: list[tuple[float, 
     assert list(linked_within(x, y, reach, z)) == slow
 
 
+@pytest.mark.slow
 def test_too_long_a_range_is_refused_before_memory_is_full() -> None:
     with pytest.raises(ScenarioError, match="too many links"):
         built({"kind": "geometric", "n": 3000, "range_m": 2000})
@@ -230,6 +233,7 @@ def test_an_unknown_node_is_answered_with_the_nearest() -> None:
         network.index("R0-1", "root")
 
 
+@pytest.mark.slow
 @settings(max_examples=25, deadline=None)
 @given(st.integers(2, 40), st.integers(0, 10**6))
 def test_the_central_node_is_close_to_a_real_centre(n: int, seed: int) -> None:
@@ -247,6 +251,7 @@ def test_the_centre_of_a_line_and_of_a_star() -> None:
     assert central_node(built({"kind": "star", "n": 9})) == 0
 
 
+@pytest.mark.slow
 def test_a_drawing_is_the_same_every_time_and_shows_distance() -> None:
     draw = Stream(5, "test")
     tree = sorted_links((draw.below(k), k) for k in range(1, 90))
@@ -271,6 +276,7 @@ def test_parts_of_a_drawing_do_not_overlap() -> None:
         assert a[1] < b[0] or b[1] < a[0] or a[3] < b[2] or b[3] < a[2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [300, 2100])
 def test_bigger_drawings_keep_nodes_apart(n: int) -> None:
     network = built({"kind": "gnp", "n": n, "mean_degree": 12})

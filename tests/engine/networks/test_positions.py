@@ -49,6 +49,7 @@ def hops(run):
     return [hops for publication in run.publications for _, hops in publication.delivered.values()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("axis", "xyz")
 @pytest.mark.parametrize("start", ["0", "-7.3", "691234.7", "5334567.1"])
 @pytest.mark.parametrize("spacing", ["0.001", "0.1", "0.3", "1.2", "33.3", "1234.567"])
@@ -58,6 +59,7 @@ def test_nodes_exactly_in_range_are_linked_and_nodes_beyond_it_are_not(spacing, 
     assert load_topology(topology | {"range_m": float(spacing) - 1e-5}).build().links == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "range_m", "count"), [("lille", "1.2", 393), ("grenoble", "3", 2148)])
 def test_the_testbeds_have_the_links_of_exact_arithmetic(name, range_m, count):
     data = json.loads((DATA / f"iotlab-{name}.json").read_text(), parse_float=Fraction)
@@ -71,7 +73,8 @@ def test_the_testbeds_have_the_links_of_exact_arithmetic(name, range_m, count):
     assert len(exact) == count
 
 
-@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
 @pytest.mark.parametrize("start", ["0", "5334567.1"])
 def test_commands_and_movements_use_the_same_tolerance(start, engine):
     topology = line(start=start)
@@ -110,6 +113,7 @@ def sites_file(places, form):
     return "\n".join(nx.generate_gml(graph) if form.endswith("gml") else nx.generate_graphml(graph))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["csv", "graphml", "gml", "json", "linked graphml", "linked json"])
 @pytest.mark.parametrize(("north", "east"), [(48.1, 11.5), (-33.9, -70.6), (-16.8, 179.999), (78.2, 15.6)])
 def test_sites_and_a_track_in_degrees_lie_on_one_map(north, east, form):

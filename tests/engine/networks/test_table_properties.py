@@ -16,6 +16,8 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.format import UnclearFormat
 from engine.scenario.read_file import open_file
 
+pytestmark = pytest.mark.slow
+
 SEEDS = range(30)
 NAMES = (lambda k: k, lambda k: k + 1, lambda k: f"n{k}", lambda k: f"10.0.0.{k}", lambda k: f"Sensor {k}")
 

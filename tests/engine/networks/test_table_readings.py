@@ -74,6 +74,7 @@ def is_read(data, name, truth):
     return True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_random_table_is_read_correctly_or_asked_about(kind):
     read = 0
@@ -85,6 +86,7 @@ def test_a_random_table_is_read_correctly_or_asked_about(kind):
         assert read >= 90
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", WITH_RIVALS)
 def test_a_random_table_with_a_decisive_column_is_read_correctly_or_has_the_right_candidate(kind):
     for seed in range(40):
@@ -179,6 +181,7 @@ def test_nodes_that_resemble_totals_are_kept(text, nodes):
     assert ids(opened(text)) == nodes
 
 
+@pytest.mark.slow
 def test_a_random_movement_log_is_never_read_as_static_nodes():
     for seed in range(100):
         r = Random(seed)
@@ -206,6 +209,7 @@ def changes(file):
     return {frozenset(link): [(t, there, back) for t, there, back in history] for link, history in histories}
 
 
+@pytest.mark.slow
 def test_random_contacts_are_read_correctly_or_have_the_right_candidate():
     shapes = {
         "source,target,start,duration": lambda a, b, s, e: [(a, b, s, e - s)],
@@ -327,11 +331,13 @@ def test_an_example_sheet_does_not_win_over_the_data(rows):
     assert {("Example", 2), ("Data", 4)} <= {(file.network.sheet, len(ids(file))) for file in found.values()}
 
 
+@pytest.mark.slow
 def test_a_random_workbook_is_read_correctly_or_asked_about():
     books = [random_tables.random_workbook(Random(seed)) for seed in range(40)]
     assert sum(is_read(data, "x.xlsx", truth) for data, truth in books) >= 25
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", ["source,target", "id,x,y", "two bare columns"])
 def test_the_common_shapes_need_no_option(shape):
     for seed in range(150):
@@ -351,6 +357,7 @@ ROADS = "Init node,Term node,Capacity,Length,;\n1,2,2500.5,6,;\n2,3,1800.25,4,;\
 ROOMS = "kitchen,hall\nhall,attic\nhall,porch\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "options", "expected"),
     [
@@ -481,6 +488,7 @@ def test_a_header_without_rows_is_not_blamed_on_an_option():
         opened("source,target\n")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("header", "extra", "row"),
     [
@@ -738,6 +746,7 @@ def test_a_note_names_untitled_ratios_and_ids_with_exponents(text, note):
     assert note in "".join(opened(text).network.notes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("title", ["PDR", "PDR (%)", "pdr_pct", "Loss", "Loss (%)"])
 @pytest.mark.parametrize(
     "cells",

@@ -68,6 +68,7 @@ def measured_testbed(seed):
     return HEADER + TITLES + "".join(rows), truth
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_a_k7_trace_has_the_ratios_of_each_round_on_the_chosen_channel(seed):
     text, truth = measured_testbed(seed)
@@ -189,6 +190,7 @@ def assert_has_contacts(file, contacts):
         }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
 def test_events_of_the_one_link_hosts_from_up_to_down(seed):
     contacts = random_contacts(seed)
@@ -224,6 +226,7 @@ def sightings(contacts):
     return sorted((t, a, b) for start, end, a, b in contacts for t in range(start, end, 10))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize(
     ("header", "line", "options"),
@@ -244,6 +247,7 @@ def test_a_sighting_links_two_nodes_for_one_sampling_period(seed, header, line, 
     assert_has_contacts(file, contacts)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize(
     ("header", "line", "options"),
@@ -339,6 +343,7 @@ def test_the_start_and_the_end_of_intervals_need_the_same_unit():
         read("source,target,start (s),end (min)\na,b,1,2\n")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
 def test_each_direction_has_the_highest_ratio_of_its_intervals(seed):
     draw = random.Random(seed)

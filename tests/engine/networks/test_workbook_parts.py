@@ -82,6 +82,7 @@ def test_shared_strings_are_read_with_any_prefix():
     assert sheets_in(data, "x.xlsx", 10_000)["Sheet"].split() == ["cd"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("end", "element"),
     [
@@ -105,6 +106,7 @@ def test_the_elements_of_every_part_count(monkeypatch, end, element):
         links(data)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["xl/styles.xml", "xl/sharedStrings.xml"])
 def test_millions_of_elements_are_refused_unparsed(path):
     with pytest.raises(ScenarioError, match="3,000,000 XML elements"):
@@ -116,6 +118,7 @@ def test_parts_without_values_are_not_parsed(path):
     assert links(with_part(PLAIN, path, "not even XML")) == ["a~b"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("content", "problem"),
     [
@@ -156,6 +159,7 @@ def test_empty_rows_and_blank_strings_count_as_text(row):
         links(changed(data, "</sheetData>", f"{row}</sheetData>"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2])
 def test_no_more_is_unpacked_than_a_part_declares(method):
     size = 20_000_003
@@ -170,6 +174,7 @@ def test_no_more_is_unpacked_than_a_part_declares(method):
         tracemalloc.stop()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("error", ["#REF!", "#NAME?", "#VALUE!", "#DIV/0!", "#NUM!", "#NULL!"])
 def test_an_error_value_is_refused_only_in_a_column_that_is_read(error):
     with pytest.raises(ScenarioError, match=r"row 3: the cell shows the error .*column 2"):

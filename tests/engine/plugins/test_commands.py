@@ -9,6 +9,8 @@ import pytest
 from engine.scenario.share_link import decode
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE, ringcast, written
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def folder(tmp_path):
@@ -62,7 +64,6 @@ def test_a_mistake_is_one_line_and_not_ours(folder):
     assert (done.returncode, done.stderr) == (2, f"ringcast: {expected}\n")
 
 
-@pytest.mark.slow
 def test_the_guide_of_an_earlier_version_is_checked_by_its_stabilises(folder):
     source = (Path(__file__).parents[2] / "released/2.0.1/guide_protocol.py.txt").read_text("utf-8")
     (folder / "mine.py").write_text(source.replace('"token-ring"', '"my-token"'), "utf-8")
@@ -70,7 +71,6 @@ def test_the_guide_of_an_earlier_version_is_checked_by_its_stabilises(folder):
     assert (done.returncode, "corruption    ok" in done.stdout) == (0, True), done.stderr
 
 
-@pytest.mark.slow
 def test_an_installed_package_offers_its_protocols_and_a_broken_one_hinders_nothing(folder):
     site = folder / "site"
     (site / "floods-1.dist-info").mkdir(parents=True)

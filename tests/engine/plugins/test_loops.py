@@ -12,6 +12,8 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE, written
 
+pytestmark = pytest.mark.slow
+
 FAKE = "class FakeNet:\n    def unicast(*arguments): pass\n"
 
 

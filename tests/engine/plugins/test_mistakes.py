@@ -81,6 +81,7 @@ def failure(file, engine="interpreted"):
     return caught.value
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("right", "wrong", "line", "words"), MISTAKES, ids=[m[1] or m[0] for m in MISTAKES])
 def test_it_names_file_line_and_remedy(tmp_path, right, wrong, line, words):
     file = written(tmp_path, right, wrong)
@@ -93,6 +94,7 @@ def test_it_names_file_line_and_remedy(tmp_path, right, wrong, line, words):
     assert str(tmp_path) not in str(error)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "statement", "remedy"),
     [
@@ -206,6 +208,7 @@ def with_promises(tmp_path, arguments):
     return file
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "problem", "remedy"),
     [

@@ -33,6 +33,7 @@ def test_a_first_protocol_has_35_lines_and_one_import():
     assert SOURCE.count("import ") == 1
 
 
+@pytest.mark.slow
 def test_it_floods_alike_in_both_engines_although_its_file_is_gone(tmp_path):
     file = written(tmp_path)
     register(file)
@@ -46,6 +47,7 @@ def test_it_floods_alike_in_both_engines_although_its_file_is_gone(tmp_path):
         assert ({v: h for v, (_, h) in p.delivered.items()}, p.messages, p.duplicates) == ({8: hops}, 9, 0)
 
 
+@pytest.mark.slow
 def test_it_keeps_the_promises_that_follow_from_stabilises(tmp_path):
     register(written(tmp_path))
     checker = Checker("my-flood")
@@ -62,6 +64,7 @@ def test_a_file_gives_each_protocol_that_it_defines_and_none_that_it_imports(tmp
     assert [spec.name for spec in register(file)] == ["my-flood", "two"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BUILT_IN)
 def test_a_built_in_protocol_plays_alike_as_a_plug_in(name):
     register(replace(BUILT_IN[name], name="copy"))
@@ -77,6 +80,7 @@ def test_line_ends_and_a_byte_order_mark_do_not_change_the_hash(tmp_path, data):
     assert register(tmp_path / "windows.py")[0].origin.digest == plain.origin.digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("as_file", [True, False])
 @pytest.mark.parametrize("change", [("% 256", "% 128"), ('[int], "256"', '[int], "512"')])
 def test_another_source_is_another_sweep_and_other_compiled_code(tmp_path, as_file, change):

@@ -43,6 +43,7 @@ def test_an_advertisement_ends_with_its_lease():
     assert (records(run), legitimate(run)) == (set(), True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("field", "value"), [("advertised", 0), ("advertised_behind", 1), ("who", -1)])
 def test_a_wrong_entry_is_noticed_and_renewed(field, value):
     run = on_a_line([publish("1", 65)], 40)

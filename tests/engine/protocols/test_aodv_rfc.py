@@ -121,23 +121,27 @@ def test_nothing_is_lost_where_routes_of_several_publishers_meet():
     assert deliveries(played(links, events)) == [1, 2, 2, 1]
 
 
+@pytest.mark.slow
 def test_nothing_is_lost_while_a_route_expires():
     for k in range(25):
         events = [subscribe("e"), publish("a", 1), publish("a", 7.55 + k / 100)]
         assert deliveries(played("ab bc cd de", events, 12)) == [1, 1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("params", "count"), [({}, 1), ({"diameter": 35}, 0)])
 def test_the_diameter_follows_the_network_unless_it_is_set(params, count):
     run = played({"kind": "line", "n": 80}, [subscribe("79"), publish("0", 1)], 25, params)
     assert deliveries(run) == [count]
 
 
+@pytest.mark.slow
 def test_the_store_has_room_for_a_burst():
     events = [*(subscribe(str(v)) for v in range(1, 12)), *100 * [publish("0", 1)]]
     assert deliveries(played({"kind": "line", "n": 12}, events)) == 100 * [11]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("link", ["ab", "ba", "bc", "cb"])
 @pytest.mark.parametrize("t", [0, 5.2])
 def test_routes_avoid_a_one_way_link(link, t):

@@ -36,6 +36,7 @@ def outage(what, begin, end, **which):
     return [{"t": begin, "do": f"fail-{what}", **which}, {"t": end, "do": f"restore-{what}", **which}]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "protocol", "expected"), [(name, p, who) for name, protocols, who in CASES for p in protocols]
 )
@@ -55,6 +56,7 @@ def test_the_rules_of_the_paper_suffice_for_one_migration_among_subscribing_brok
     assert reached(run) == [["b", "c"], ["a", "c"], ["a", "b"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "faults",
     [
@@ -98,6 +100,7 @@ def test_mft_heals_when_the_hub_fails_and_the_tree_gets_deep():
     assert reached(run) == [["z"], ["b"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ALL)
 @pytest.mark.parametrize("after_s", [0, 0.5, 1])
 def test_a_broker_subscribes_before_it_has_joined_the_tree(protocol, after_s):
@@ -105,6 +108,7 @@ def test_a_broker_subscribes_before_it_has_joined_the_tree(protocol, after_s):
     assert reached(play(scenario(protocol, "ab", events))) == [["d"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ALL)
 def test_brokers_that_join_in_a_row_learn_earlier_subscriptions(protocol):
     row = "bcdefghijklmnop"
@@ -126,6 +130,7 @@ def test_judges_object_where_only_a_client_connects_two_nodes(protocol, brokers,
     assert not legitimate(run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("choice", "brokers"),
     [
@@ -147,6 +152,7 @@ def test_brokers_among_routers_clients_and_those_that_join(choice, brokers):
     assert [node for v, node in enumerate(run.network.ids) if is_broker[v]] == brokers.split()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", MOBILE)
 def test_a_client_with_many_filters_changes_some_while_it_is_away(protocol):
     def request(t, do, node, temp):
@@ -171,6 +177,7 @@ def test_a_limit_on_channels_that_the_scenario_sets_stays(protocol):
         play(scenario(protocol, "ab", [subscribe("a", name) for name in "xyz"], channels=2))
 
 
+@pytest.mark.slow
 def test_a_broker_has_room_for_a_burst_while_its_clients_are_away():
     clients = "stuvwxyz"
     events = [subscribe(v, t=5) for v in clients] + [publish("a", 12)] * 140

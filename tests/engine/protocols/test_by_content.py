@@ -32,6 +32,7 @@ def test_more_subscriptions_than_there_is_room_for_are_an_error(protocol: str) -
     assert refused.value.path == "protocol.params.records"
 
 
+@pytest.mark.slow
 @by_name
 def test_a_run_replays_alike_with_subscriptions_that_were_made_live(
     protocol: str,
@@ -52,6 +53,7 @@ def test_spine_serves_only_the_clients_of_a_network_that_has_some() -> None:
         begin("spine", {"kind": "zones", "Z": 2, "clients": 1}, events).advance(1.0)
 
 
+@pytest.mark.slow
 def test_room_for_subscriptions_counts_those_that_nodes_still_remember() -> None:
     events = [
         {"t": 10 + 0.1 * k, "do": what, "node": str(k % 6), "channel": f"c{k}"}

@@ -32,6 +32,7 @@ def after_corruption(name, memory, settle_s, stamp):
     return document_of(name, LINE, [subscribe("2"), *faults, publish("0", t)], t + 2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "stamp", [lambda t: 20, lambda t: t - 1, lambda t: 999], ids=["now", "then", "later"]
 )
@@ -41,6 +42,7 @@ def test_a_corrupted_number_suppresses_no_publication_after_settling(name, stamp
     assert deliveries(play(document)) == [(1, 0)]
 
 
+@pytest.mark.slow
 def test_hash_delivers_long_after_only_its_numbers_were_corrupted():
     events = [subscribe("1"), corrupt(20, "brokers", "served", 1) | {"node": "1"}, publish("0", 500)]
     assert deliveries(play(document_of("hash", {"kind": "line", "n": 2}, events, 505))) == [(1, 0)]
@@ -62,6 +64,7 @@ def test_a_fault_cannot_set_a_stopwatch_to_the_future(value, written, engine):
     assert set(run.simulation.sim.st.flood.seen_at[1]) == {written}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "radio",
     [

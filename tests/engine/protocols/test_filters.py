@@ -52,6 +52,7 @@ def way(run: Run, v: int, who: int) -> Iterator[int]:
     yield who
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("name", ["sf", "brokers"])
 def test_a_publication_takes_the_links_of_the_smallest_subtree(name: str, seed: int) -> None:
@@ -67,6 +68,7 @@ def test_a_publication_takes_the_links_of_the_smallest_subtree(name: str, seed: 
     assert legitimate(run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_covering_sends_a_filter_over_each_link_once_for_each_side_that_wants_it(seed: int) -> None:
     r = Random(seed)
@@ -87,6 +89,7 @@ def test_covering_sends_a_filter_over_each_link_once_for_each_side_that_wants_it
     assert not any(run.simulation.sim.st.filters.held)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_a_covered_filter_is_sent_when_the_wider_one_ends(seed: int) -> None:
     r = Random(seed)
@@ -122,6 +125,7 @@ def test_a_flood_on_a_lattice(flood: str, sent: int) -> None:
     assert legitimate(run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_a_notification_takes_the_union_of_the_reverse_paths(seed: int) -> None:
     r = Random(seed)
@@ -133,6 +137,7 @@ def test_a_notification_takes_the_union_of_the_reverse_paths(seed: int) -> None:
     assert run.publications[0].delivered.keys() == set(subscribers) - {publisher}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("covering", [0, 1])
 @pytest.mark.parametrize("topology", [{"kind": "line", "n": 3}, {"kind": "line", "n": 40}, GEOMETRIC])
 def test_subscriptions_wait_for_the_first_tree_and_are_sent_once(topology, covering):

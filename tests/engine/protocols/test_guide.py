@@ -31,6 +31,7 @@ def test_the_file_is_short() -> None:
     assert len(SOURCE.splitlines()) < 80
 
 
+@pytest.mark.slow
 def test_its_scenario_heals() -> None:
     run = Run(load_scenario(block("json")))
     run.advance(20.0)

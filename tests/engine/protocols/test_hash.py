@@ -51,6 +51,7 @@ def played(events: list[dict[str, Any]], clients: int = 0, **params: Any) -> Run
     return play(document_of("hash", zones, events, 20, seed=4, params={"renewal": "never", **params}))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("copies", [0, 1])
 def test_subscribing_takes_the_mean_distance_and_the_copies_the_mean_degree(copies: int) -> None:
     """Every router subscribes to a topic of every zone, so means are exact: D = 2(Z² - 1)/3Z, δ = 4 - 4/Z."""
@@ -121,6 +122,7 @@ def subscribers_kept(run):
     return Counter(run.network.ids[w] for row in run.simulation.sim.st.broker.who for w in row if w >= 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("node", [at(15), "c0"])
 @pytest.mark.parametrize("leaves", [{"do": "unsubscribe", "channel": TOPICS[5]}, {"do": "fail-node"}])
 def test_a_failed_notification_ends_a_subscription_and_its_copies(node, leaves):

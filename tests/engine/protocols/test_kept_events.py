@@ -45,9 +45,8 @@ def test_an_event_waits_although_two_brokers_route_to_each_other():
     assert 60 < run.publications[0].delivered[run.network.index("A")][0] < 63
 
 
-@pytest.mark.parametrize(
-    "shape", ["line of 3", *(pytest.param(x, marks=pytest.mark.slow) for x in ("line of 4", "star of 4"))]
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("shape", ["line of 3", "line of 4", "star of 4"])
 def test_every_cut_link_publisher_and_time(shape):
     """The order of the names decides which broker leads each partition, so every order is tried."""
     pairs = SHAPES[shape]
@@ -76,6 +75,7 @@ def test_an_event_that_comes_back_after_its_route_has_turned_is_kept(seed):
     assert failures(run, "ABC") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_a_client_publishes_while_its_broker_waits_for_the_leader(seed):
     events = [subscribe("A"), *outage("AB", 10, 20), *(publish("c0", 10 + k / 10) for k in range(60))]

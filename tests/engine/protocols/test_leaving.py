@@ -5,6 +5,8 @@ The claims are that no subscriber is skipped, and that the tables are consistent
 
 from itertools import product
 
+import pytest
+
 from engine.core.promises import Promise
 from engine.registry import protocol
 from tests.engine.support import converge, document_of, legitimate, play, reached, schedule, subscribe
@@ -17,6 +19,7 @@ def test_psvr_skips_a_subscriber_and_says_so():
     assert "§4.3" in protocol("psvr").promised.weaknesses[Promise.CHURN]
 
 
+@pytest.mark.slow
 def test_psvr2_does_not_skip_that_subscriber():
     assert reached(play(schedule("psvr-skips-a-subscriber", protocol={"name": "psvr2"}))) == [["D"]]
     assert Promise.CHURN in protocol("psvr2").promised.made
@@ -35,6 +38,7 @@ def test_psvr_takes_longer_than_t_wb_to_become_consistent():
     assert time_to_consistency("psvr") > T_WB + 5
 
 
+@pytest.mark.slow
 def test_psvr2_is_consistent_within_a_second_in_that_run():
     assert time_to_consistency("psvr2") <= 1
 
@@ -75,6 +79,7 @@ def check_leavers(links, leavers):
         leave(run, nodes, leavers, gap_s, [(node, in_s.get(node, 0.12)) for node in nodes])
 
 
+@pytest.mark.slow
 def test_psvr2_skips_nobody_and_is_consistent_within_two_seconds():
     """tests/long/test_leaving_pairs.py has more networks, and every pair of leavers."""
     check_leavers(["AB", "BC", "CD"], "BC")

@@ -18,6 +18,7 @@ from tests.engine.support import document_of, publish, subscribe
 LAYERS = {id(layer): layer for spec in protocols().values() for layer in spec.layers}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layer", LAYERS.values(), ids=lambda layer: layer.name)
 def test_rules_stay_at_their_node_and_in_their_layer(layer: Layer) -> None:
     names = {thing.__module__ for thing in (layer.state, *layer.every, *layer.on.values())}
@@ -25,6 +26,7 @@ def test_rules_stay_at_their_node_and_in_their_layer(layer: Layer) -> None:
         assert violations(inspect.getsource(sys.modules[name]), layer.key, name) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", protocols())
 def test_no_rule_touches_another_node(protocol: str) -> None:
     requests = [subscribe("c1", t=9.0), publish("c0", 12.0)] if protocols()[protocol].services else []

@@ -17,12 +17,14 @@ def test_in_sf_a_late_unsub_ends_the_new_subscription(in_order, receivers):
     assert Assumption.FIFO in protocol("sf").promised.assumptions
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["psvr", "psvr2", "ringps", "shen", "single-tree", "source-trees", "sb"])
 def test_protocols_that_repeat_their_state_recover_from_that_order(name):
     assert reached(play(schedule("sf-reordered-unsub", protocol={"name": name}))) == [["B"]]
     assert not protocol(name).promised.assumptions
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("in_order", [True, False])
 def test_a_late_value_creates_a_second_token(in_order):
     run, counts = play(schedule("token-ring-two-tokens", **RADIO[in_order]), 100), set()

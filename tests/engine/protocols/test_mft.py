@@ -26,6 +26,7 @@ def fig_1a() -> Document:
     return walkers(places, paths, events=[subscribe("s", t=10), publish("p", 15), publish("p", 40)])
 
 
+@pytest.mark.slow
 def test_the_migration_of_fig_1a_takes_two_messages() -> None:
     run = play(fig_1a(), 19.0)
     before = dict(run.counts)
@@ -36,6 +37,7 @@ def test_the_migration_of_fig_1a_takes_two_messages() -> None:
     assert legitimate(run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", ["paper", "access"])
 def test_a_migration_that_comes_back_takes_no_subscriber_away(mode: str) -> None:
     run = play(fig_1a() | {"protocol": {"name": "mft", "params": {"brokers": "b*", "mode": mode}}}, 19.0)
@@ -47,6 +49,7 @@ def test_a_migration_that_comes_back_takes_no_subscriber_away(mode: str) -> None
     assert st.routes.next[b3][s] == there
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("until", [23.0, 50.0])
 def test_who_comes_back_gets_everything_once(until: float) -> None:
     run = play(subscriber_away(until))
@@ -56,6 +59,7 @@ def test_who_comes_back_gets_everything_once(until: float) -> None:
     assert until - 23.0 < latest < until - 21.0 + 8.0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("choice", "kept"), [("again", 1), ("once", 0)])
 def test_what_is_lost_on_the_way_is_kept_again(choice: str, kept: int) -> None:
     run = play(
@@ -69,6 +73,7 @@ def test_what_is_lost_on_the_way_is_kept_again(choice: str, kept: int) -> None:
     assert len(run.publications[-1].delivered) == 1, "news of the subscriber bring it what was kept"
 
 
+@pytest.mark.slow
 def test_readers_see_what_a_broker_keeps_for_whom() -> None:
     run = play(subscriber_away(50.0), 30.5)
     b1, s = run.network.index("b1"), run.network.index("s")
@@ -81,6 +86,7 @@ def test_readers_see_what_a_broker_keeps_for_whom() -> None:
     assert views.inspect(run.simulation, s)["table"]["rows"] == []
 
 
+@pytest.mark.slow
 def test_readers_see_who_is_with_which_broker() -> None:
     run, seen = play(subscriber_away(50.0), 20.0), []
     for t in (20.0, 40.0, 70.0):
@@ -91,7 +97,8 @@ def test_readers_see_who_is_with_which_broker() -> None:
     assert seen == [0, NONE, 2]
 
 
-@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
 def test_deliveries_are_counted_three_ways(engine: str) -> None:
     """Of those in reach, of all subscribers, and of those that a broker on the way knew."""
     places = {"b1": [0.0, 0.0], "b2": [50.0, 0.0], "s": [5.0, 0.0], "p": [50.0, 5.0]}
@@ -109,12 +116,14 @@ def test_deliveries_are_counted_three_ways(engine: str) -> None:
     assert row["delivery_of_routed"] == 1.0
 
 
+@pytest.mark.slow
 def test_protocols_that_know_no_subscribers_do_not_count_them() -> None:
     run = play({**fig_1a(), "protocol": {"name": "flooding"}})
     assert "routed" not in run_report(run)["publications"][0]
     assert "routed" not in results(run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["mft", "phoenix"])
 def test_subscriptions_are_corrected_where_brokers_missed_them(protocol: str) -> None:
     run = play(subscriber_away(50.0, protocol), 30.0)
@@ -141,6 +150,7 @@ def crowd(seed: int, mode: str) -> Document:
     return walkers(places, paths, events=events, params={"mode": mode}, seed=seed)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", ["paper", "access"])
 @pytest.mark.parametrize("seed", range(4))
 def test_after_a_standstill_all_that_was_kept_is_delivered(seed: int, mode: str) -> None:
@@ -152,6 +162,7 @@ def test_after_a_standstill_all_that_was_kept_is_delivered(seed: int, mode: str)
     assert sum(p.duplicates for p in run.publications) == 0
 
 
+@pytest.mark.slow
 def test_each_part_has_one_leader() -> None:
     places = {"b1": [0.0, 0.0], "b2": [10.0, 0.0], "b3": [20.0, 0.0], "b4": [30.0, 0.0]}
     run = play(walkers(places, {"b4": [[90, 30, 0]]}, duration_s=40), 10.0)

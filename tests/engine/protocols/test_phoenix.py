@@ -8,6 +8,8 @@ from engine.core.declare import NONE
 from engine.run import views
 from tests.engine.support import Path, legitimate, play, publish, subscribe, subscriber_away, walkers
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("until", [23.0, 50.0])
 def test_who_comes_back_gets_everything_once(until: float) -> None:

@@ -85,6 +85,7 @@ def healing_s(run: Run, command: dict[str, Any]) -> float:
     return max(float(since or 0.0) for since in run.since) - begin
 
 
+@pytest.mark.slow
 def test_a_subscription_is_known_everywhere_within_two_seconds() -> None:
     run = play(scenario({"kind": "grid", "rows": 5, "cols": 5}, [subscribe("3"), subscribe("20", "d")]))
     assert healing_s(run, {"do": "subscribe", "node": "24", "channel": "c"}) <= 2.0
@@ -103,6 +104,7 @@ def test_steps_are_sent_again_only_if_they_come_back_or_after_a_long_time(net: F
     assert [j for _, j, _ in net.sent[3:]] == [1]
 
 
+@pytest.mark.slow
 def test_a_calm_network_sends_only_broadcasts_and_they_reveal_faults() -> None:
     events = [subscribe(str(c % 9), f"c{c}") for c in range(32)]
     run = play(scenario(GRID, events, params={"channels": 32}))
@@ -116,6 +118,7 @@ def test_a_calm_network_sends_only_broadcasts_and_they_reveal_faults() -> None:
     assert (steps[31], st.ring.first[8]) == right
 
 
+@pytest.mark.slow
 def test_a_flood_passes_a_failed_node_and_delivers_once() -> None:
     events = [subscribe(v) for v in "0268"]
     events += [
@@ -152,6 +155,7 @@ def test_a_node_is_restless_only_while_its_links_keep_changing() -> None:
     assert None not in run.since
 
 
+@pytest.mark.slow
 def test_walking_nodes_get_their_publications_for_less_upkeep_than_shens() -> None:
     document = scenario(
         {"kind": "geometric", "n": 16, "mean_degree": 6, "side_m": 100},

@@ -55,6 +55,7 @@ def test_no_two_nodes_have_the_same_id() -> None:
     assert 0 <= min(ids) < max(ids) < SIZE
 
 
+@pytest.mark.slow
 def test_a_message_takes_half_of_log_n_and_one_hops() -> None:
     """½·log₂ N + 1 is an upper approximation; the reference has 1,700 messages for 450 subscriptions of 64 peers."""
     run = begin({"kind": "zones", "Z": 8}, [], lease_s=100.0, forget_s=300.0, records=500)
@@ -82,6 +83,7 @@ def test_each_attribute_costs_a_message_more_but_one_rendezvous_notifies() -> No
     assert run.publications[-1].delivered.keys() == run.publications[-1].expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("delivery", ["direct", "tree"])
 def test_a_rendezvous_notifies_each_subscriber_or_shares_the_ways(delivery: str) -> None:
     events = [subscribe(f"r{x}-{y}", t=12.0) for x in range(4) for y in range(4)]

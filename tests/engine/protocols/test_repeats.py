@@ -15,6 +15,7 @@ STAR = {
 MOVE = {"t": 20, "do": "attach", "node": "c0", "to": "C"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "moves"), [("simple-routing", []), ("phoenix", []), ("phoenix", [MOVE])])
 def test_repeats_are_bounded_on_a_lossy_radio(name, moves):
     """The hub loses 2.5 of 10 copies on average, so each round of repeats could be 2.5 times as large as the last."""

@@ -67,6 +67,7 @@ def test_fig_5_walks_as_the_paper_says(shortcuts: str) -> None:
     assert report["sends"][0]["fields"] == {"from_pos": 6, "goal": 7, "start": 6}
 
 
+@pytest.mark.slow
 def test_fig_4_takes_twelve_messages_from_the_publishers_later_positions() -> None:
     """PSVR counts twelve. With its non-tree shortcuts that is so from positions 3 and 7 of the publisher, 1, 3, 7; from the
     first of them, where publications begin, the walk has 13 hops, and 10 when links of the tree are shortcuts too.

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from itertools import pairwise
 from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as some
 
@@ -195,6 +196,7 @@ def union(wants: list[int], nodes: set[int]) -> int:
     return found
 
 
+@pytest.mark.slow
 @FEW
 @given(networks(), some.integers(0, 10_000), some.lists(some.integers(0, 15), min_size=24, max_size=24))
 def test_the_judge_knows_what_is_wanted_on_either_side(
@@ -237,6 +239,7 @@ def subtree(truth: Truth, ends: set[int]) -> int:
     return len(set[frozenset[int]]().union(*paths) - paths[0].intersection(*paths[1:]))
 
 
+@pytest.mark.slow
 @FEW
 @given(networks(), some.integers(0, 10_000))
 def test_publications_take_the_links_of_the_pruned_tree_and_arrive_exactly_once(
@@ -264,6 +267,7 @@ def test_the_loss_of_any_one_table_is_repaired() -> None:
         converge(run, 10.0)
 
 
+@pytest.mark.slow
 def test_what_a_subscriber_and_its_tree_neighbours_lose_at_once_is_gone() -> None:
     line = {"kind": "line", "n": 5}
     losses = [event for node in ("3", "4") for event in lose(node, 20.0)]
@@ -278,6 +282,7 @@ def test_what_a_subscriber_and_its_tree_neighbours_lose_at_once_is_gone() -> Non
     converge(run, 10.0)
 
 
+@pytest.mark.slow
 @FEW
 @given(networks(), some.data())
 def test_tables_follow_the_tree(network: tuple[dict[str, Any], list[str]], data: Any) -> None:

@@ -1,7 +1,11 @@
 """Simple Routing: subscriptions go to every broker once, events to each next hop, and nobody hears of who walks away."""
 
+import pytest
+
 from engine.run import views
 from tests.engine.support import Path, legitimate, play, publish, reached, subscribe, walkers
+
+pytestmark = pytest.mark.slow
 
 PLACES = {
     "b1": [0.0, 0.0],

@@ -88,6 +88,7 @@ def chain(zones: list[Area], start: int, directions: tuple[int, int]) -> set[int
     return found
 
 
+@pytest.mark.slow
 @both_rules
 @given(points=places)
 def test_zones_tile_the_area(zones_of: Rule, points: list[tuple[int, int]]) -> None:
@@ -103,6 +104,7 @@ def test_zones_tile_the_area(zones_of: Rule, points: list[tuple[int, int]]) -> N
         ] == [(x, y)]
 
 
+@pytest.mark.slow
 @both_rules
 @given(points=places, data=some.data())
 def test_a_row_and_a_column_share_exactly_one_zone(
@@ -117,6 +119,7 @@ def test_a_row_and_a_column_share_exactly_one_zone(
 # --- costs
 
 
+@pytest.mark.slow
 def test_each_operation_costs_what_the_closed_forms_say() -> None:
     run = begin(LATTICE, [], lease_s=100.0, forget_s=300.0)
     converge(run, 30.0)
@@ -132,6 +135,7 @@ def test_each_operation_costs_what_the_closed_forms_say() -> None:
     assert run.travel["SUB"] == {"overlay": 3 * (Z - 1), "underlay": 3 * (Z - 1), "access": 0}
 
 
+@pytest.mark.slow
 def test_a_contact_that_a_fault_has_written_twice_is_told_once() -> None:
     run = begin(LATTICE, [], lease_s=100.0, forget_s=300.0)
     converge(run, 30.0)
@@ -142,6 +146,7 @@ def test_a_contact_that_a_fault_has_written_twice_is_told_once() -> None:
     assert run.counts["SUB"] == Z - 1
 
 
+@pytest.mark.slow
 def test_a_shared_way_back_is_used_once() -> None:
     run = begin(
         LATTICE, [subscribe(node, t=10.0) for node in ("r0-2", "r1-2", "r2-2")], lease_s=100.0, forget_s=300.0
@@ -190,6 +195,7 @@ def test_zones_as_joined_are_shared_at_one_router_and_alike_in_both_engines() ->
     assert runs[0].digest == runs[1].digest
 
 
+@pytest.mark.slow
 def test_a_neighbour_merges_the_zone_of_a_failed_peer():
     others = "01235678"
     events = [subscribe(v, "x", t=15) for v in others] + [{"t": 20, "do": "fail-node", "node": "4"}]
@@ -243,6 +249,7 @@ def test_zones_as_joined_tile_the_area_again_in_both_engines(fault):
 # --- hand-over
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("params", "places"), [({}, [0, 2, 2, 4]), ({"handover": 0}, [1, 2, 3, 4])])
 def test_a_client_takes_a_new_place_after_a_tenth_of_the_side(params, places):
     """Sixteen routers in a row: one step is a fifteenth of the side."""

@@ -23,7 +23,6 @@ from tests.engine.support import (
     publish,
     reached,
     schedule,
-    slow_unless,
     stack,
     subscribe,
 )
@@ -81,7 +80,8 @@ def agree_on_positions(st, n, same_length):
             st.ring.near[v][j][: st.hood.degree[w]] = st.ring.pos[w]
 
 
-@pytest.mark.parametrize("states", [slow_unless(True, 150), slow_unless(False, 3000)])
+@pytest.mark.slow
+@pytest.mark.parametrize("states", [150, 3000])
 @pytest.mark.parametrize("name", ["psvr", "psvr2", "ringps"])
 def test_on_any_ring_a_free_copy_leads_to_at_most_2n_messages(name, states):
     spec, longest = protocol(name), 0
@@ -106,6 +106,7 @@ def test_on_any_ring_a_free_copy_leads_to_at_most_2n_messages(name, states):
     assert longest >= 4, "the states should let publications travel"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["shen", "single-tree", "source-trees"])
 def test_on_any_tree_a_publication_crosses_a_link_at_most_once_each_way(name):
     spec, longest = protocol(name), 0
@@ -142,6 +143,7 @@ def sent_after_the_fault(document, message):
     return run.counts[message] - before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "fault", "params", "message"),
     [
@@ -166,6 +168,7 @@ def test_a_publication_and_injected_pubs_do_not_erase_each_others_records(number
     assert forwarded == {0: 7, number: 1}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("injected", "forwarded"), [(2, 2), (7, 7), (12, 7)])
 @pytest.mark.parametrize("name", ["shen", "single-tree", "sf", "brokers"])
 def test_an_injected_pub_is_not_taken_for_a_copy_of_another(name, injected, forwarded):
@@ -175,6 +178,7 @@ def test_an_injected_pub_is_not_taken_for_a_copy_of_another(name, injected, forw
     assert run.counts["PUB"] == 1 + 2 * forwarded
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["psvr", "shen"])
 def test_subs_do_not_multiply_in_a_tree_full_of_cycles(name):
     n = 5
@@ -183,6 +187,7 @@ def test_subs_do_not_multiply_in_a_tree_full_of_cycles(name):
     assert reached(play(document)) == [["0"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["psvr", "shen"])
 def test_no_sub_is_dropped_if_all_nodes_subscribe_to_all_channels_at_once(name):
     n, channels = 6, 32

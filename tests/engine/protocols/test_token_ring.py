@@ -49,6 +49,7 @@ def networks(draw: Callable[..., Any]) -> dict[str, Any]:
     return {"kind": "gnp", "n": n, "mean_degree": degree, "allow_disconnected": draw(some.booleans())}
 
 
+@pytest.mark.slow
 @settings(max_examples=12, deadline=None, suppress_health_check=list(HealthCheck))
 @given(networks(), some.integers(0, 10_000), some.sampled_from([0.0, 0.05]))
 def test_from_any_state_every_ring_ends_with_exactly_one_token(

@@ -38,6 +38,7 @@ def receivers(run):
     return [set(p.delivered) for p in run.simulation.deliveries.all]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "params"), BY_CONTENT)
 def test_protocols_by_content_deliver_the_same_under_channel_and_content(name, params):
     digests = set()
@@ -52,6 +53,7 @@ def test_protocols_by_content_deliver_the_same_under_channel_and_content(name, p
     assert len(digests) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("workload", [None, {"content": {"room": 2}, "start_s": 10}])
 @pytest.mark.parametrize(("name", "params"), [("hash", {}), ("rb", {}), ("brokers", {"advertisements": 1})])
 def test_a_live_wildcard_its_replay_and_a_snapshot_agree(name, params, workload):

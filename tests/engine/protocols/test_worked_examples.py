@@ -114,6 +114,7 @@ def test_a_publisher_splits_the_ring_at_its_own_positions(net: FakeNet) -> None:
     assert net.sent == [(0, 0, Pub(6, 7, 8, 0, 1, 1)), (0, 1, Pub(8, 2, 6, 0, 1, 1))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, 5])
 def test_the_printed_rule_duplicates_where_the_corrected_one_delivers_exactly_once(seed: int) -> None:
     events = [subscribe(str(v)) for v in (3, 7, 11, 15, 19, 23, 27)] + [publish("1", 20)]

@@ -46,6 +46,7 @@ def test_every_direction_loses_what_was_measured() -> None:
     assert losses(run) == own
 
 
+@pytest.mark.slow
 def test_a_message_to_one_neighbour_is_repeated() -> None:
     """Of the broadcasts half are lost; of messages to one neighbour, with three more tries, one of sixteen."""
     line = {**NETWORK, "nodes": [{"id": "a"}, {"id": "b"}], "links": [["a", "b"]], "quality": [[0.5, 0.5]]}
@@ -62,6 +63,7 @@ def test_a_message_to_one_neighbour_is_repeated() -> None:
     assert shares[3] == pytest.approx(15 / 16, abs=0.04)
 
 
+@pytest.mark.slow
 def test_both_engines_lose_the_same() -> None:
     events = [
         {"t": 5, "do": "subscribe", "node": "d", "channel": "c"},

@@ -247,6 +247,7 @@ RADIOS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS, ids=lambda r: str(r["kind"]))
 def test_the_stack_stabilises_and_delivers(radio: dict[str, Any]) -> None:
     """From corruption of everything, under a real radio too; a link or two may flicker, so most, not all, must arrive."""
@@ -261,6 +262,7 @@ def test_the_stack_stabilises_and_delivers(radio: dict[str, Any]) -> None:
     assert sum(len(p.delivered) for p in run.publications) >= 0.85 * expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS, ids=lambda r: str(r["kind"]))
 def test_a_snapshot_goes_on_exactly(radio: dict[str, Any]) -> None:
     events = [
@@ -277,6 +279,7 @@ def test_a_snapshot_goes_on_exactly(radio: dict[str, Any]) -> None:
     assert run_report(again) == run_report(straight)
 
 
+@pytest.mark.slow
 def test_frames_lost_say_why() -> None:
     crowd = {"kind": "geometric", "n": 40, "side_m": 90.0, "range_m": 30.0, "allow_disconnected": True}
     run = play(scenario(crowd, [], 20.0, radio={"kind": "log-distance", "carrier_sense": False}))

@@ -272,6 +272,7 @@ def test_a_receiver_that_restarts_has_lost_its_frame_and_fragments(
     assert (len(heard(sim)), lost(sim)) == ((2, []) if arrives else (1, [(1, 0, DEAD_NODE)]))
 
 
+@pytest.mark.slow
 def test_a_fragment_arrives_with_the_same_chance_as_any_frame() -> None:
     sim = line(NEAR[:2], 300, chance=None, queue=1000)
     sim.set_loss(0.2)
@@ -293,6 +294,7 @@ def test_a_sender_that_fails_begins_its_next_message_with_the_first_fragment() -
     assert heard(sim) == [(1, 0)]
 
 
+@pytest.mark.slow
 def test_a_checkpoint_after_any_event_has_the_same_future() -> None:
     def started() -> Simulator:
         sim = line([0, 30, 60, 90, 120], 300, chance=None)

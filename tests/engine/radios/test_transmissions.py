@@ -4,6 +4,8 @@ from itertools import accumulate
 from random import Random
 from types import SimpleNamespace
 
+import pytest
+
 from engine.core import transmissions
 from engine.core.declare import NONE
 
@@ -53,6 +55,7 @@ def test_the_lists_agree_with_a_search_of_everything_ever_sent() -> None:
         assert found == expected
 
 
+@pytest.mark.slow
 def test_the_work_for_a_transmission_does_not_grow_with_the_network() -> None:
     def reads(n: int) -> float:
         r, net = Random(2), ring(n)

@@ -13,6 +13,7 @@ from engine.radios.log_distance import LogDistance
 DRAWN = np.array(Stream(1, "wide").uniforms(3000))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("many", "one", "values"),
     [

@@ -32,6 +32,7 @@ REORDERED = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "radio",
     [
@@ -61,6 +62,7 @@ def test_a_radio_declares_whether_its_trace_has_reordered_messages(radio):
     assert run.warnings() == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("document", REORDERED, ids=lambda document: document["protocol"]["name"])
 def test_nothing_is_promised_on_a_radio_that_reorders(document):
     run = play(document, 0)
@@ -74,6 +76,7 @@ def test_nothing_is_promised_on_a_radio_that_reorders(document):
         assert run_report(run)["warnings"] == [reason]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", ["fifo", "slow-links"])
 @pytest.mark.parametrize("document", REORDERED, ids=lambda document: document["protocol"]["name"])
 def test_the_promises_hold_on_a_radio_that_keeps_the_order(document, order):
@@ -94,6 +97,7 @@ def to_a(do, message, t=40, **more):
     return {"t": t, "do": f"{do}-message", "from": "B", "to": "A", "message": message, **more}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("commands", "reorders"),
     [
@@ -126,6 +130,7 @@ def test_a_dropped_message_is_a_lost_message():
     assert (outlook(run), damage(run)) == (("unpromised", LOST), ["messages"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [

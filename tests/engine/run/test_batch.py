@@ -26,6 +26,7 @@ BASE: dict[str, Any] = {
 RUNS = [{"seed": seed, "radio.loss": loss} for seed in (1, 2, 3) for loss in (0.0, 0.1)]
 
 
+@pytest.mark.slow
 def test_both_engines_give_the_same_rows() -> None:
     compiled = run_batch(BASE, RUNS, engine="compiled")
     interpreted = run_batch(BASE, RUNS, engine="interpreted")
@@ -41,6 +42,7 @@ def test_both_engines_give_the_same_rows() -> None:
     )
 
 
+@pytest.mark.slow
 def test_threads_change_nothing_but_the_time() -> None:
     progress: list[int] = []
     assert run_batch(BASE, RUNS, threads=2, engine="compiled", on_progress=progress.append) == run_batch(
@@ -49,6 +51,7 @@ def test_threads_change_nothing_but_the_time() -> None:
     assert max(progress) == len(RUNS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["compiled", "interpreted"])
 def test_a_run_that_is_not_judged_is_the_same_without_what_is_about_layers(engine: str) -> None:
     judged = play_one(BASE, RUNS[0], engine)
@@ -59,6 +62,7 @@ def test_a_run_that_is_not_judged_is_the_same_without_what_is_about_layers(engin
     assert differing == {"healed_s", "worst_s", "worst_why"}
 
 
+@pytest.mark.slow
 def test_any_row_can_be_played_again() -> None:
     columns = run_batch(BASE, RUNS[3:4], engine="compiled")
     run = Run(load_scenario(varied(BASE, RUNS[3])))
@@ -83,6 +87,7 @@ def test_varied_leaves_the_base_alone() -> None:
         varied(BASE, {"seed.more": 1})
 
 
+@pytest.mark.slow
 def test_the_worst_moment_is_a_missed_publication_or_the_longest_repair() -> None:
     lossy = play_one(BASE, {"radio.loss": 0.6, "seed": 3})
     run = Run(load_scenario(varied(BASE, {"radio.loss": 0.6, "seed": 3})))
@@ -97,6 +102,7 @@ def test_the_worst_moment_is_a_missed_publication_or_the_longest_repair() -> Non
         assert (quiet["worst_s"], quiet["worst_why"]) == (0.0, "power-on")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["compiled", "interpreted"])
 def test_a_run_that_pauses_comes_to_the_same(engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
     usual = play_one(BASE, RUNS[1], engine)
@@ -116,6 +122,7 @@ def test_a_path_may_lead_into_a_list() -> None:
         varied(BASE, {"events.one.t": 1.0})
 
 
+@pytest.mark.slow
 def test_nodes_that_know_their_places_have_them_in_runs_that_nobody_looks_at() -> None:
     document = BASE | {"protocol": {"name": "spine"}, "duration_s": 5.0}
     digests = []

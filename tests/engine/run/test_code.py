@@ -215,6 +215,7 @@ def test_answers_and_replays_are_bounded(monkeypatch):
         traced(run)
 
 
+@pytest.mark.slow
 def test_a_plug_in_is_traced_in_the_text_that_was_loaded(own_registry, tmp_path):
     file = written(tmp_path)
     (spec,) = register(file)
@@ -378,6 +379,7 @@ def indices(variable):
     return map(int, re.findall(r"\[(\d+)\]", variable))
 
 
+@pytest.mark.slow
 def test_a_name_that_equals_the_number_is_not_repeated():
     run = played({**LINE, "protocol": {"name": "single-tree"}}, 5.0)
     fields = [f for _ in range(30) for out in next_call(run)["outputs"] for f in out["message"]["fields"]]

@@ -46,6 +46,7 @@ def matches(call, target):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "target",
     [

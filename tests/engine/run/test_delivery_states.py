@@ -58,6 +58,7 @@ def test_no_state_contradicts_the_report(protocol):
             assert final in (False, (end["messages"], end["duplicates"])), (seed, end["id"], t)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PUBLISHING)
 def test_states_become_final(protocol):
     """After a minute, only what a broker keeps is open."""
@@ -71,6 +72,7 @@ def test_states_become_final(protocol):
                 assert final, (seed, end["id"])
 
 
+@pytest.mark.slow
 def test_the_sample_has_every_state():
     said = (entry[2][states] for name in PUBLISHING for seed in SEEDS for entry in played(name, seed))
     seen = Counter(state for found in said for state in found.values())

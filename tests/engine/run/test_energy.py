@@ -83,6 +83,7 @@ def test_a_node_never_receives_longer_than_it_is_on():
     assert use.listening_s[0] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "shen", "hash", "aodv", "sb"])
 def test_the_counters_are_those_of_the_trace(protocol):
     events = [
@@ -117,6 +118,7 @@ def covered_s(spans):
     return total
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "flooding", "aodv"])
 @pytest.mark.parametrize("radio", [{"kind": "unit-disk"}, STANDARD], ids=["simple", "standard"])
 def test_on_a_shared_medium_the_times_are_those_of_the_trace(protocol, radio):
@@ -164,6 +166,7 @@ def test_nobody_overhears_an_access_link():
     assert use.receiving_s == pytest.approx([got[v] * BYTE_S for v in range(5)])
 
 
+@pytest.mark.slow
 def test_a_node_out_of_reach_receives_nothing():
     run = play(subscriber_away(40), 22)
     s, before = run.network.index("s"), radio_use(run.simulation)

@@ -38,6 +38,7 @@ def played(protocol: str, trace: str = "all") -> Run:
     return run
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "flooding"])
 def test_the_figures_are_those_of_the_trace(protocol: str) -> None:
     run = played(protocol)
@@ -66,6 +67,7 @@ def test_the_figures_are_those_of_the_trace(protocol: str) -> None:
     assert (found["expected"], found["delivered"]) == (3 + 3 + 3 + 2, len(got))
 
 
+@pytest.mark.slow
 def test_healing_lasts_until_all_layers_are_correct() -> None:
     run = played("psvr")
     start, fault = figures(run)["healings"]
@@ -91,6 +93,7 @@ def test_a_fault_that_comes_too_soon_ends_the_healing() -> None:
     assert found[1:] == [(False, 1), (False, 1)]
 
 
+@pytest.mark.slow
 def test_a_healing_is_final_after_a_round_of_correct_layers() -> None:
     fault = figures(played("psvr"))["healings"][1]
     run, found = Run(load_scenario(document("psvr")), trace="none"), []
@@ -109,6 +112,7 @@ def test_simple_routing_does_not_promise_to_heal() -> None:
     assert (fault["healed"], fault["promised"]) == (False, False)
 
 
+@pytest.mark.slow
 def test_a_live_run_has_the_same_figures() -> None:
     assert figures(played("psvr", trace="none")) == figures(played("psvr"))
 

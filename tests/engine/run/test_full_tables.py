@@ -58,6 +58,7 @@ def test_the_engine_does_not_matter():
         assert found == {stop(start(case, ideal), at_once)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "stop_s"),
     [({}, 1.0), ({"events": [], "duration_s": 0.95}, 0.95), ({"events": [{"t": 0.9, **CORRUPT}]}, 0.9)],

@@ -36,6 +36,7 @@ def picture(run: Run) -> tuple[list[int], list[int]]:
     return flags, [byte & 3 for byte in links]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("fault", "where", "command"), FAULTS)
 def test_a_fault_is_hidden_until_it_is_found(fault: str, where: list[str], command: dict[str, Any]) -> None:
     hidden, shown = after({"do": "plant", "fault": fault, "where": where}), after(command)

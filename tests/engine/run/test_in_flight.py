@@ -43,6 +43,7 @@ def assert_exact(run):
     return selectable
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", ORDERS)
 def test_every_copy_of_several_broadcasts_is_selected_by_its_row(order):
     radio = {"delay_s": 0.25, "order": order, "worst_delay_s": 2}

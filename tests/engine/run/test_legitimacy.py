@@ -7,6 +7,7 @@ from engine.run.legitimacy import Legitimacy
 from tests.engine.support import play, subscribe
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.judged])
 def test_no_count_is_ever_outdated(name: str) -> None:
     spec = PROTOCOLS[name]

@@ -49,6 +49,7 @@ def traffic(**more):
     return {"workload": {"subscribers": 3, "publishers": 2, "rate_per_s": 1, "start_s": 5}, **more}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("radio", "start_s", "speed"), [("ideal", 0, 1), ("measured", 12, 0.5), ("ideal", 22, 0)]
 )
@@ -74,6 +75,7 @@ def test_each_direction_delivers_what_the_trace_says_at_that_time(radio, start_s
         assert abs(arrived[share] / count - share) <= 4 * sqrt(share * (1 - share) / count)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
 def test_a_flood_reaches_and_is_expected_at_the_nodes_that_contacts_connect(seed):
     ratios = {
@@ -93,6 +95,7 @@ def test_a_flood_reaches_and_is_expected_at_the_nodes_that_contacts_connect(seed
         assert publication.expected == set(publication.delivered)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "radio"),
     [
@@ -121,6 +124,7 @@ def test_both_engines_have_the_same_digest_and_show_the_same_links(protocol, rad
     assert first.digest == resumed.digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("radio", ["measured", "unit-disk"])
 def test_snapshots_share_links_and_batches_continue_the_same_run(radio):
     run = Run(scenario(random_ratios(3), "psvr2", **traffic(radio={"kind": radio})))
@@ -166,6 +170,7 @@ def test_a_link_works_only_while_neither_the_trace_nor_a_command_keeps_it_down()
     assert works == [True, False, False, False, False, True, False, False, True]
 
 
+@pytest.mark.slow
 def test_the_layers_recover_from_a_change_and_only_lossy_traces_void_the_promises():
     ring = {"ab": [[30, 0, 0]], "bc": [], "cd": [], "ad": [[0, 0, 0], [30, 1, 1]]}
     run = Run(scenario(ring, "psvr2"))

@@ -30,6 +30,7 @@ def held(rows: Any) -> int:
     return sum(map(held, rows)) if isinstance(rows, list) else 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", protocols())
 @pytest.mark.parametrize("kind", ["star", "ring"])
 def test_the_estimate_is_what_the_state_holds(protocol: str, kind: str) -> None:
@@ -39,6 +40,7 @@ def test_the_estimate_is_what_the_state_holds(protocol: str, kind: str) -> None:
     assert estimate == sum(map(held, storage.plain(sim.st).values()))
 
 
+@pytest.mark.slow
 def test_a_star_of_20000_nodes_is_refused_before_anything_is_allocated(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -123,6 +125,7 @@ def test_nodes_join_a_network_beyond_the_constant(monkeypatch: pytest.MonkeyPatc
     assert len(beyond.network.ids) > 7
 
 
+@pytest.mark.slow
 def test_sparse_tables_count_in_full_only_where_a_fault_may_fill_them(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

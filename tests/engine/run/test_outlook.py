@@ -14,6 +14,7 @@ from ringcast import declare
 LATE = {"kind": "ideal", "delay_s": 0.1, "order": "stale", "worst_delay_s": 5}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("depth", "radio", "heals"),
     [(3, {"kind": "ideal"}, False), (4, {"kind": "ideal"}, True), (0, LATE, False)],

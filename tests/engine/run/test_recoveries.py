@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from engine.run.recoveries import KEPT, Recoveries, rounds
 from engine.run.report import run_report
 from tests.engine.support import play, publish, scenario, subscribe
@@ -90,6 +92,7 @@ def test_what_is_not_repaired_before_the_next_fault_has_no_time() -> None:
     assert last["layers"]["all"]["rounds"] > 0
 
 
+@pytest.mark.slow
 def test_a_live_command_and_its_replay_are_measured_alike() -> None:
     run = play(scenario(LINE, [subscribe("5")]), 10.0)
     run.command({"do": "fail-node", "node": "3"})

@@ -33,6 +33,7 @@ def test_seventeen_floods_at_once_take_one_broadcast_a_node_each():
     assert run.warnings() == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("radio", [{"delay_s": 0.12}, {"order": "slow-links", "worst_delay_s": 0.3}])
 def test_the_memory_holds_a_workload_on_a_slow_radio(radio):
     workload = {"publishers": 16, "subscribers": 3, "rate_per_s": 8, "start_s": 8, "end_s": 9}
@@ -84,6 +85,7 @@ def test_the_fallback_floods_a_whole_burst():
     assert not is_exact(play(document("psvr2", square, events, 22, {"root": "1", "memory": 32})))
 
 
+@pytest.mark.slow
 def test_a_burst_that_two_filters_match_is_delivered_once():
     content = {"a": "1", "b": "2", "c": "3"}
     events = [{"t": 25, "do": "subscribe", "node": "5", "content": {k: x}} for k, x in content.items()]
@@ -92,6 +94,7 @@ def test_a_burst_that_two_filters_match_is_delivered_once():
     assert not is_exact(play(document("rb", GRID, events, 32, {"remembered": 30})))
 
 
+@pytest.mark.slow
 def test_sixty_clients_at_four_routers_have_room_for_their_contacts():
     crowd = {"kind": "zones", "Z": 2, "clients": 60}
     run = play(document("spine", crowd, [subscribe("c1", t=6), publish("c0", 13)], 14, seed=4), judged=False)

@@ -39,6 +39,7 @@ def test_weak_links_bring_a_warning_whose_values_remove_it(radio, traced):
     assert run_on(ratios, params=named_values(warning), radio=radio, traced=traced).warnings() == []
 
 
+@pytest.mark.slow
 def test_the_named_values_deliver_more():
     ratios = [[1, 1], [1, 1], [1, 1], [0.3, 0.3]]
     workload = {"subscribers": 4, "publishers": 4, "rate_per_s": 0.2, "start_s": 60}

@@ -45,6 +45,7 @@ def played(number: int) -> Run | None:
     return run
 
 
+@pytest.mark.slow
 def test_every_sentence_is_true() -> None:
     kinds: Counter[str] = Counter()
     for run in filter(None, map(played, CASES)):
@@ -97,6 +98,7 @@ def at(t: float, do: str, *nodes: str) -> list[dict[str, Any]]:
 CLIENTS = {"clients": {"at": ["0", "3", "5", "7"]}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr2", "aodv", "mft", "hash"])
 @pytest.mark.parametrize(
     ("do", "did"),
@@ -119,6 +121,7 @@ def test_a_message_to_a_broker_dies_at_a_failed_node() -> None:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("later", [[], at(40.7, "unsubscribe", "c2")])
 def test_a_message_from_a_broker_dies_at_a_failed_node(later: list[dict[str, Any]]) -> None:
     events = at(15, "subscribe", "c1", "c2", "c3") + at(40, "publish", "c0") + at(40.2, "fail-node", "1")
@@ -127,6 +130,7 @@ def test_a_message_from_a_broker_dies_at_a_failed_node(later: list[dict[str, Any
     assert found["c2"].endswith("Node 2 sent it to node 1. Node 1 was off.")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("until", [47.15, 47.3, 60])
 def test_a_node_fails_while_a_copy_waits_for_a_route(until: float) -> None:
     """The copies for 3 and 7 pass through 5."""
@@ -169,6 +173,7 @@ def test_a_relay_finds_no_route() -> None:
     }
 
 
+@pytest.mark.slow
 def test_a_hop_names_the_entry_that_decided_it_and_who_had_told_it() -> None:
     line = {"kind": "line", "n": 4}
     run = play(scenario(line, [subscribe("3"), publish("0", 30.0)], 31.0, params={"root": "0"}))
@@ -221,6 +226,7 @@ def test_old_numbers_and_a_tree_in_a_circle() -> None:
         facts.check(v, reason)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("t", "nodes", "links"),
     [(5, [], []), (15, ["2"], []), (25, ["2"], [["0", "1"]]), (35, [], [["0", "1"]]), (45, [], [])],

@@ -27,6 +27,7 @@ def static():
     return walkers(PLACES, {}) | {"mobility": {"kind": "static"}, "protocol": {"name": "flooding"}}
 
 
+@pytest.mark.slow
 def test_mobile_nodes_are_where_they_were():
     path = [[10, 20, 0], [20, -10, 0], [30, -10, 0], [40, 90, 0]]
     found = answers(static() | {"mobility": {"kind": "trace", "paths": {"c": path}}})
@@ -34,6 +35,7 @@ def test_mobile_nodes_are_where_they_were():
     assert list(map(links, found)) == ["ab bc", "ab ac", "ab"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("events", "x", "expected"),
     [

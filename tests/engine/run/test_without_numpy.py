@@ -36,6 +36,7 @@ def play() -> str:
     return run.digest
 
 
+@pytest.mark.slow
 def test_a_run_is_the_same_without_numpy(monkeypatch: pytest.MonkeyPatch) -> None:
     expected = play()
     for module in (rng, storage):
@@ -43,6 +44,7 @@ def test_a_run_is_the_same_without_numpy(monkeypatch: pytest.MonkeyPatch) -> Non
     assert play() == expected
 
 
+@pytest.mark.slow
 def test_the_interpreted_engine_needs_neither_numpy_nor_numba() -> None:
     done = subprocess.run([sys.executable, "-c", BLOCKED], capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr

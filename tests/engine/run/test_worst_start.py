@@ -21,6 +21,7 @@ def rounds_of(document: dict[str, Any], layer: str = "all") -> int | None:
     return found
 
 
+@pytest.mark.slow
 def test_it_finds_a_start_at_least_as_bad_as_chance_does_and_worse_than_power_on() -> None:
     found = worst(BASE, tries=36, layer="ring")
     assert found.tries == 36
@@ -34,18 +35,21 @@ def test_it_finds_a_start_at_least_as_bad_as_chance_does_and_worse_than_power_on
     )
 
 
+@pytest.mark.slow
 def test_the_scenario_found_replays_to_the_same_figure_interpreted() -> None:
     found = worst(BASE, tries=6, seed=3)
     assert rounds_of(found.document) == found.rounds
     assert load_scenario(found.document).events[0] == load_scenario(BASE).events[0]
 
 
+@pytest.mark.slow
 def test_equal_searches_find_equal_starts_whatever_the_threads() -> None:
     one, two = worst(BASE, tries=20, seed=5), worst(BASE, tries=20, seed=5, threads=2)
     assert one == two
     assert worst(BASE, tries=20, seed=6).document != one.document
 
 
+@pytest.mark.slow
 def test_it_stops_at_a_start_that_does_not_end_in_time() -> None:
     progress: list[tuple[int, int | None]] = []
     found = worst(

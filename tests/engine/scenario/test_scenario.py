@@ -270,6 +270,7 @@ def test_what_is_not_json_data_is_refused() -> None:
     assert (error.path, error.problem) == ("protocol.params.a[0]", "number too long")
 
 
+@pytest.mark.slow
 def test_too_many_events_are_refused() -> None:
     event = {"t": 0, "do": "restore-all"}
     error = refusal(changed(lambda d: d.update(events=[event] * (MAX_EVENTS + 1))))
@@ -344,6 +345,7 @@ def test_canonical_bytes_leave_defaults_out_and_write_whole_numbers_whole() -> N
     assert " " not in text.replace("PSVR Fig. 5", "")
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(
     st.fixed_dictionaries(
@@ -366,6 +368,7 @@ def test_equal_scenarios_have_equal_bytes_in_any_spelling(
     assert canonical(scenario.model_copy(update={"seed": scenario.seed ^ 1})) != canonical(scenario)
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(st.data())
 def test_whatever_replaces_a_value_the_answer_is_a_scenario_or_a_refusal(data: st.DataObject) -> None:

@@ -87,6 +87,7 @@ def test_a_link_made_long_ago_still_opens() -> None:
     assert share_link.decode(old) == share_link.Shared(scenario(), "1.0.0", DIGEST, 84.5)
 
 
+@pytest.mark.slow
 def test_every_altered_character_is_noticed() -> None:
     for at, right in enumerate(FRAGMENT):
         for wrong in string.ascii_letters + string.digits + "-_.#= é":
@@ -138,6 +139,7 @@ def test_what_is_no_link_of_ours_is_refused_in_words(fragment: str, path: str, s
     assert caught.value.allowed
 
 
+@pytest.mark.slow
 def test_a_bomb_is_not_unpacked() -> None:
     bomb = packed(b'{"s":"' + b" " * 60_000_000 + b'"}')
     assert len(bomb) < 100_000
@@ -145,6 +147,7 @@ def test_a_bomb_is_not_unpacked() -> None:
         share_link.decode(bomb)
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(
     st.text(max_size=100),

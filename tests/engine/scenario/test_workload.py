@@ -126,6 +126,7 @@ def test_content_gives_events_all_attributes_and_filters_some() -> None:
     assert all(load_event(event.model_dump(exclude_none=True)) == event for event in events[:80])
 
 
+@pytest.mark.slow
 def test_protocols_by_content_deliver_such_a_workload() -> None:
     asked = {"content": {"room": 3, "temp": [0, 9]}, "subscribers": 8, "subscribe_s": 15, "rate_per_s": 0.2}
     scenario = load_scenario(document(asked, protocol={"name": "sf", "params": {"covering": 1}}))

@@ -233,6 +233,7 @@ def test_a_row_has_every_column_and_replays() -> None:
     assert row["messages"] == sum(run.counts.values())
 
 
+@pytest.mark.slow
 @given(
     st.integers(1, 1_000), st.integers(1, 400), st.integers(1, 60), st.integers(1, 40), st.integers(0, 10_000)
 )
