@@ -40,4 +40,13 @@ test('a tap right after a swipe counts, on every element that can be dragged @sl
   await page.goto(`/sweep/${RELEASED_SWEEP}`)
   await live(page)
   await expectTapAfterSwipe(page, page.getByTestId('sweep-chart'))
+
+  await test.step('a vertical swipe over the chart still scrolls', async () => {
+    await page.setViewportSize({ width: 390, height: 500 })
+    const chart = page.getByTestId('sweep-chart')
+    await chart.scrollIntoViewIfNeeded()
+    const { y, height } = (await chart.boundingBox())!
+    await swipe(page, { x: 200, y: y + height / 2 }, { x: 203, y: y + height / 2 - 120 })
+    await expect.poll(async () => (await chart.boundingBox())!.y).toBeLessThan(y - 50)
+  })
 })

@@ -130,6 +130,6 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
   host.addEventListener('pointercancel', up, { signal })
   host.addEventListener('pointerleave', () => target.point(null), { signal })
   host.addEventListener('wheel', wheel, { signal, passive: false })
-  claimSwipes(host)
+  claimSwipes(host, 'none', { signal })
   return () => stop.abort()
 }
