@@ -63,7 +63,7 @@ export const test = base.extend<PerTest, PerWorker>({
     async ({}, use) => {
       // Opening the sweep form would start Spark. Tests that run sweeps have their own server.
       const server = await Server.create(WITHOUT_SPARK)
-      await server.addReleasedSweep()
+      await server.addReleasedSweep() // for the tests of the result page
       await server.up()
       await use(server)
       await server.dispose()

@@ -22,7 +22,9 @@ async function run(panel: Locator): Promise<void> {
 }
 
 /** The other lessons repeat the same steps with other data. tests/long/test_lessons_in_browser.py sets the variable that adds them. */
-const CHOSEN = process.env.E2E_ALL_LESSONS ? NAMES : ['publish-subscribe', 'shortcuts']
+const CHOSEN = process.env.E2E_ALL_LESSONS
+  ? NAMES
+  : ['publish-subscribe', 'shortcuts', 'side-by-side', 'walking-away']
 
 test.describe('lessons', () => {
   test.setTimeout(300_000)

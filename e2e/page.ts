@@ -190,7 +190,7 @@ export async function speed(page: Page, value: number): Promise<void> {
   await page.getByRole('combobox', { name: 'Speed' }).selectOption(String(value))
 }
 
-/** Waits until the camera rests: every node stays where it is for five pictures. */
+/** Waits until the camera rests: every node stays where it is for five frames. */
 export async function rested(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const look = (): string =>

@@ -56,7 +56,7 @@ export class Server {
     return `http://${LAN_HOST}:${this.port}`
   }
 
-  /** Puts `RELEASED_SWEEP` into its data folder, before it starts. */
+  /** Puts `RELEASED_SWEEP` into the server's data folder. Call it before the server starts. */
   addReleasedSweep(): Promise<void> {
     return cp(join(ROOT, 'tests/released/2.0.1/data/sweeps'), join(this.data, 'sweeps'), { recursive: true })
   }

@@ -20,11 +20,6 @@ os.environ.setdefault("RINGCAST_CHECK_PROCESSES", "1")  # the suites already run
 gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command: frequent collections only cost time
 
 
-def pytest_collection_finish():
-    """The imported modules stay until the end, so the garbage collector need not examine them again."""
-    gc.freeze()
-
-
 @pytest.fixture(autouse=True)
 def own_registry():
     """Forget the plug-ins that a test registers."""

@@ -125,7 +125,7 @@ def _wait(running: Sequence[Future[None]]) -> None:
 
 
 def _page_builds(suites: Sequence[Suite], summary: Summary) -> bool:
-    """Build both pages and the documentation as a check: a broken build must not keep the other suites from running."""
+    """Build both pages, and the manual if a suite needs it. A broken build must not keep other suites from running."""
     started, counts = time.monotonic(), Counts(passed=1)
     try:
         build()

@@ -1,4 +1,4 @@
-"""Every lesson in the browser. `./test all` goes through two lessons."""
+"""Every lesson in the browser. `./test all` goes through four lessons."""
 
 import os
 

@@ -4,7 +4,7 @@
 Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
 
 A case is marked as slow if it needs more than about 0.2 s of CPU time, but every stored format keeps a fast case.
-A server with plug-ins takes seconds to start, so only slow cases use the server of 2.1.0.
+A server with plug-ins takes seconds to start, so the fast cases use that of 2.2.0 but not that of 2.1.0.
 Most released runs are marked as slow too, because there are so many of them.
 """
 

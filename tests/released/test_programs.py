@@ -81,7 +81,7 @@ played_built_in = cache(played)  # call it before a test replaces the protocol
     [
         ("2.0.1/guide_protocol", "token-ring", "interpreted"),
         ("1.0.0/guide_protocol", "token-ring", "interpreted"),
-        pytest.param("1.0.0/guide_protocol", "token-ring", "compiled", marks=pytest.mark.slow),
+        ("1.0.0/guide_protocol", "token-ring", "compiled"),
         ("1.0.0/examples/psvr", "psvr", "interpreted"),
         ("1.0.0/examples/single_tree", "single-tree", "interpreted"),
     ],

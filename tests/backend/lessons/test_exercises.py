@@ -197,7 +197,7 @@ OTHER_SOLUTIONS = {
     ),
 }  # fmt: skip
 SAMPLE_OF_SOLUTIONS = ("a draft before the answer", "broadcasts that name where they came from", "no hellos")
-"""A right answer goes through every case of the check, so `./test all` grades only these, besides the model solutions."""
+"""A right answer goes through every case of the check, so `./test all` grades only these in full."""
 
 
 @pytest.mark.slow
@@ -207,6 +207,17 @@ SAMPLE_OF_SOLUTIONS = ("a draft before the answer", "broadcasts that name where 
 def test_another_solution_passes(title):
     answer = OTHER_SOLUTIONS[title]
     report = graded(answer[0], code(*answer))
+    assert report.outcome == "passed", report.sentence
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "title",
+    ["a wait before passing on", "distances along the ring", "leases on a stopwatch", "leases as times"],
+)
+def test_a_solution_with_other_timers_or_state_passes_the_first_cases(title):
+    answer = OTHER_SOLUTIONS[title]
+    report = judged(answer[0], code(*answer), cases=5)
     assert report.outcome == "passed", report.sentence
 
 

@@ -14,8 +14,8 @@ ANSWERS = {
     **OTHER_SOLUTIONS,
     **{title: answer[1:] for title, answer in WRONG.items()},
 }
-USUAL = (*(f"start of {name}" for name in NAMES), "a draft before the answer", *WRONG)
-"""The other answers are right, and take much longer to grade."""
+USUAL = ANSWERS.keys() - OTHER_SOLUTIONS.keys() | {"a draft before the answer"}
+"""Right answers take the longest to grade, so most of the other solutions belong to `./test long`."""
 
 
 def in_editor(sandbox, exercise, text):

@@ -1,4 +1,4 @@
-"""Every protocol keeps its promises: a sample of 30 cases, of all sizes. `./test long` checks more."""
+"""Every protocol keeps its promises: a sample of 30 cases. `./test long` checks more."""
 
 from random import Random
 

@@ -100,8 +100,8 @@ def test_a_flood_reaches_and_is_expected_at_the_nodes_that_contacts_connect(seed
     ("protocol", "radio"),
     [
         ("psvr", "measured"),
-        pytest.param("psvr", "unit-disk", marks=pytest.mark.slow),
-        pytest.param("mft", "measured", marks=pytest.mark.slow),
+        ("psvr", "unit-disk"),
+        ("mft", "measured"),
     ],
 )
 def test_both_engines_have_the_same_digest_and_show_the_same_links(protocol, radio):

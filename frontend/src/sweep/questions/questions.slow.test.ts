@@ -2,7 +2,7 @@
  * The ready questions about every built-in starting point, with the real engine in a plain loop instead of Spark.
  *
  * Every question is always validated. RINGCAST_QUESTIONS says which questions are also simulated: by default those about
- * three small runs; `reduced`: those about all examples and protocols, with two seeds and two points; `complete`: all.
+ * five small runs; `reduced`: those about all examples and protocols, with two seeds and two points; `complete`: all.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Scenario, Topology } from '../../run/scenario'
@@ -271,7 +271,7 @@ const LEVEL = process.env['RINGCAST_QUESTIONS'] ?? ''
 const simulated = starts.filter(({ group, title }) =>
   LEVEL
     ? LEVEL === 'complete' || group === 'example' || group === 'protocol'
-    : ['psvr-fig5', 'a comparison', 'token-ring'].includes(title),
+    : ['psvr-fig5', 'a comparison', 'token-ring', 'psvr-walk', 'phoenix'].includes(title),
 )
 
 /** Two seeds, and two points: the ends of the axis, or the two smallest networks. All compared protocols remain. */
