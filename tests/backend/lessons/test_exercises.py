@@ -10,6 +10,7 @@ import pytest
 
 from backend import lessons
 from backend.cli.checking_process import chosen
+from backend.lessons.exercise_file import ExerciseFile
 from engine import registry
 from engine.check.long_routes import long_routes
 from engine.check.report import check, finished
@@ -68,11 +69,25 @@ def judged(name, text, **changes):
 
 
 @cache
+def usual_form(name):
+    """The exercise as most tests grade it. The random cases of the leases take long, so four of them have to do."""
+    (file,) = lessons.FOLDER.glob(f"exercises/*{name}.md")
+    cases = "Cases: 4\n" if name == LEASES else ""
+    exercise = ExerciseFile(file.name, file.read_text("utf-8").replace("Budget:", f"{cases}Budget:"))
+    assert exercise.task.cases == (4 if cases else lessons.exercise(name).task.cases)
+    return exercise
+
+
+@cache
 def graded(name, text):
     """The report that `ringcast check --exercise` gives for an answer. Several tests examine the same reports."""
     with TemporaryDirectory() as folder:
         (file := Path(folder, "answer.py")).write_text(text, "utf-8")
-        return finished(check(chosen(None, [file]), lessons.exercise(name).task))
+        return finished(check(chosen(None, [file]), usual_form(name).task))
+
+
+def graded_in_full(name, text):
+    return judged(name, text) if name == LEASES else graded(name, text)
 
 
 def test_the_list():
@@ -90,7 +105,7 @@ def test_the_list():
     ],
 )
 def test_the_start_fails_on_a_small_network(name, kind, promise):
-    report = graded(name, code(name, "start"))
+    report = graded_in_full(name, code(name, "start"))
     assert (report.outcome, report.failure.kind) == ("failed", kind)
     assert [one.promise for one in report.promises if one.state == "failed"] == [promise]
     assert len(report.failure.scenario["topology"]["nodes"]) <= 3
@@ -112,7 +127,7 @@ def test_the_start_of_the_leases_fails_only_by_corruption():
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_the_solution_passes(name):
-    report, task = graded(name, code(name, "solution")), lessons.exercise(name).task
+    report, task = graded_in_full(name, code(name, "solution")), lessons.exercise(name).task
     assert report.outcome == "passed", report.sentence
     assert {one.promise for one in report.promises if one.state == "ok" and one.deliveries} == {
         *task.promises
@@ -206,7 +221,7 @@ SAMPLE_OF_SOLUTIONS = ("a draft before the answer", "broadcasts that name where 
 )
 def test_another_solution_passes(title):
     answer = OTHER_SOLUTIONS[title]
-    report = graded(answer[0], code(*answer))
+    report = graded_in_full(answer[0], code(*answer))
     assert report.outcome == "passed", report.sentence
 
 
@@ -415,11 +430,24 @@ WRONG = {
 }  # fmt: skip
 
 
+LONG_TO_SHRINK = "drops duplicates when they arrive"
+"""Its message storm takes minutes to shrink. Other wrong answers cause storms on smaller networks."""
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("answer", WRONG.values(), ids=WRONG)
-def test_a_wrong_answer_is_told_why(answer):
-    words, name, *rest = answer
+@pytest.mark.parametrize("title", [long_unless(title != LONG_TO_SHRINK, title) for title in WRONG])
+def test_a_wrong_answer_is_told_why(title):
+    words, name, *rest = WRONG[title]
     report = graded(name, code(name, *rest))
+    assert report.outcome != "passed"
+    assert words in report.sentence
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("title", [title for title, answer in WRONG.items() if answer[1] == LEASES])
+def test_a_wrong_lease_is_told_why_after_all_random_cases(title):
+    words, name, *rest = WRONG[title]
+    report = graded_in_full(name, code(name, *rest))
     assert report.outcome != "passed"
     assert words in report.sentence
 

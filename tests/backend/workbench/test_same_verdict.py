@@ -6,7 +6,15 @@ import pytest
 
 from backend import lessons
 from backend.cli import main
-from tests.backend.lessons.test_exercises import NAMES, OTHER_SOLUTIONS, WRONG, code, graded
+from tests.backend.lessons.test_exercises import (
+    LONG_TO_SHRINK,
+    NAMES,
+    OTHER_SOLUTIONS,
+    WRONG,
+    code,
+    graded,
+    usual_form,
+)
 from tests.engine.support import long_unless
 
 ANSWERS = {
@@ -14,7 +22,7 @@ ANSWERS = {
     **OTHER_SOLUTIONS,
     **{title: answer[1:] for title, answer in WRONG.items()},
 }
-USUAL = ANSWERS.keys() - OTHER_SOLUTIONS.keys() | {"a draft before the answer"}
+USUAL = ANSWERS.keys() - {*OTHER_SOLUTIONS, LONG_TO_SHRINK} | {"a draft before the answer"}
 """Right answers take the longest to grade, so most of the other solutions belong to `./test long`."""
 
 
@@ -27,7 +35,7 @@ def in_editor(sandbox, exercise, text):
 @pytest.mark.parametrize("title", [long_unless(title in USUAL, title) for title in ANSWERS])
 def test_the_reports_are_equal(sandbox, title):
     name, text = ANSWERS[title][0], code(*ANSWERS[title])
-    assert in_editor(sandbox, lessons.exercise(name), text) == graded(name, text).model_dump(mode="json")
+    assert in_editor(sandbox, usual_form(name), text) == graded(name, text).model_dump(mode="json")
 
 
 @pytest.mark.slow
