@@ -1,5 +1,16 @@
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, grown, legitimate, menuItem, openMesh, speed } from './page.ts'
+import {
+  clickNode,
+  clickable,
+  expect,
+  grown,
+  legitimate,
+  menuItem,
+  openMesh,
+  showView,
+  speed,
+  until,
+} from './page.ts'
 
 test('subscribe, publish, delivered', { tag: ['@static', '@firefox'] }, async ({ page }) => {
   await openMesh(page)
@@ -29,4 +40,17 @@ test('subscribe, publish, delivered', { tag: ['@static', '@firefox'] }, async ({
   expect(latest?.duplicates).toBe(0)
   await page.keyboard.press('Escape')
   await expect(page.getByLabel('Inspector')).toContainText(`${latest?.expected} of ${latest?.expected}`)
+
+  await test.step('the list of messages has the five latest publications, the newest first', async () => {
+    await clickNode(page, speaker)
+    for (let k = 0; k < 6; k++) await page.keyboard.press('p')
+    await until(page, () => window.ringcast.publications.length > 6)
+    await page.keyboard.press('Escape')
+    await showView(page, 'Messages')
+    const listed = page.getByTitle('Show its route').locator('b')
+    await expect(async () => {
+      const all = await page.evaluate(() => window.ringcast.publications.map(({ id }) => id))
+      expect(await listed.allInnerTexts()).toEqual(all.slice(-5).toReversed())
+    }).toPass({ timeout: 30_000 })
+  })
 })

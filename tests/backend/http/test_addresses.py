@@ -68,7 +68,6 @@ def test_a_class_reaches_the_server_and_nobody_else_does_by_default() -> None:
     assert hosts == ["127.0.0.1", "0.0.0.0"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("host", ["0.0.0.0", "::"])
 def test_pages_at_the_address_for_others_may_use_the_server(
     host: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -85,7 +84,6 @@ def test_pages_at_the_address_for_others_may_use_the_server(
             assert server.http.get("/api/health", headers={"Host": name}).status_code == 200
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("host", ["0.0.0.0", "127.0.0.1"])
 def test_another_name_is_refused_wherever_the_server_listens(
     host: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -69,7 +69,6 @@ def test_retry_after_is_the_time_until_a_request_passes():
     assert limits.retry_s("a") == 0
 
 
-@pytest.mark.slow
 def test_ipv6_counts_by_network_and_site():
     limits = Limits()
     assert sum(limits.passed(1, address=f"2001:db8:0:1::{k:x}") for k in range(100)) == 40
@@ -79,7 +78,6 @@ def test_ipv6_counts_by_network_and_site():
     assert limits.passed(50, address=f"::ffff:{ELSEWHERE}") == 40
 
 
-@pytest.mark.slow
 def test_memory_is_bounded():
     limits = Limits()
     for k in range(MAX_BUCKETS + 10):
@@ -139,7 +137,6 @@ def test_only_a_signed_cookie_has_a_limit_of_its_own(own_server):
     assert made.status_code == 201
 
 
-@pytest.mark.slow
 def test_a_cookie_outlasts_a_restart(tmp_path):
     settings = settings_for(tmp_path)
     with serving(settings) as server:

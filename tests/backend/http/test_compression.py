@@ -70,7 +70,6 @@ def test_every_part_of_the_web_ui_is_compressed(site, root_path):
     assert (b'content="/lab"' in fetch(server, "/page/", "identity")[1]) == bool(root_path)
 
 
-@pytest.mark.slow
 def test_each_representation_has_its_own_etag(site):
     server = site()
     for path in FILES:
@@ -93,7 +92,6 @@ def test_a_range_counts_the_bytes_of_the_uncompressed_file(site):
     assert (restarted.status_code, sent) == (200, TEXT)
 
 
-@pytest.mark.slow
 def test_only_what_the_client_accepts_and_what_can_shrink_is_compressed(site):
     server = site()
     for header in ("GZIP", "br, gzip;q=0.5", "*", "x-gzip", "gzip;q=0.001"):
@@ -103,7 +101,6 @@ def test_only_what_the_client_accepts_and_what_can_shrink_is_compressed(site):
     assert fetch(server, "/a.png")[1] == TEXT
 
 
-@pytest.mark.slow
 def test_each_version_of_a_file_is_compressed_once(site, monkeypatch):
     compress = Mock(side_effect=static_files.compress)
     monkeypatch.setattr(static_files, "compress", compress)

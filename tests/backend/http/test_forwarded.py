@@ -26,7 +26,6 @@ def post(server, origin, headers, path="/api/unlink"):
     return server.http.post(path, json={}, headers=headers).status_code
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("origin", "headers", "status"),
     [
@@ -73,7 +72,6 @@ def test_previews_name_the_public_address(proxied):
     assert f'"https://class.example:8443{path}/preview.png"' in page
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("proxies", "status"), [("none", 403), ("192.0.2.0/24", 403), ("127.0.0.0/8", 422)])
 def test_only_named_proxies_are_believed(own_server, proxies, status):
     server = own_server(hosts="class.example", proxies=proxies)

@@ -161,7 +161,6 @@ def test_endless_garbage_ends_the_connection(server: Serving) -> None:
         said(viewer, Close.GARBAGE)
 
 
-@pytest.mark.slow
 def test_too_many_commands_are_refused_not_queued(own_server: Callable[..., Serving]) -> None:
     server = own_server(command_rate=0.01, command_burst=3)
     with server.viewer(server.create()) as viewer:
@@ -193,7 +192,6 @@ def test_another_host_name_gets_no_socket(server: Serving) -> None:
         assert b" 403 " in raw.recv(4_096).split(b"\r\n")[0]
 
 
-@pytest.mark.slow
 def test_no_more_viewers_than_allowed(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_viewers=2)
     session = server.create()

@@ -208,7 +208,6 @@ def test_too_many_requests_from_one_address(own_server: Callable[..., Serving]) 
     assert int(response.headers["Retry-After"]) >= 1
 
 
-@pytest.mark.slow
 def test_a_network_too_big_for_this_server(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_nodes=100)
     assert (
@@ -218,7 +217,6 @@ def test_a_network_too_big_for_this_server(own_server: Callable[..., Serving]) -
     assert "100 nodes" in refused(server.http.post("/api/networks", content=edges), 422)["allowed"]
 
 
-@pytest.mark.slow
 def test_a_report_is_what_its_schema_says(server: Serving) -> None:
     session = server.create({"example": "psvr-fig5"})
     with server.viewer(session) as viewer:

@@ -73,7 +73,6 @@ def test_viewers_see_the_moment_that_a_link_leads_to(server: Serving) -> None:
         assert viewer.all("run")[-1]["digest"] == link["digest"]
 
 
-@pytest.mark.slow
 def test_a_shared_moment_is_played_from_shortly_before_it(server: Serving) -> None:
     whole = fragment(20.0)
     shared = server.http.post("/api/moments", json={"fragment": whole, "question": "Why so late? "}).json()

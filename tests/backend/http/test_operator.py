@@ -50,7 +50,6 @@ def test_the_operator_ends_a_session_over_https(tmp_path: Path, monkeypatch: pyt
     assert "no server answers" in ringcast("list").stderr
 
 
-@pytest.mark.slow
 def test_nobody_else_can(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     session, other = server.create(), server.create()

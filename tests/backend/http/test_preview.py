@@ -38,7 +38,6 @@ def short(server: Serving, question: str = "", **changes: Any) -> str:
     return str(answer.json()["path"])
 
 
-@pytest.mark.slow
 def test_the_page_of_a_short_link_says_what_it_leads_to(with_page: Serving) -> None:
     path = short(with_page, 'Why "late"? <b>')
     answer = with_page.http.get(path)
@@ -66,7 +65,6 @@ def test_opening_short_links_again_and_again_costs_little(
     assert "og:title" not in answer.text
 
 
-@pytest.mark.slow
 def test_a_subscriber_is_filled_and_a_failed_node_is_marked() -> None:
     events = [
         {"t": 1, "do": "subscribe", "node": "4", "channel": "c"},

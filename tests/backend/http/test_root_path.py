@@ -28,7 +28,6 @@ def dist(tmp_path: Path) -> Path:
     return tmp_path / "dist"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("root_path", ["", PATH])
 def test_one_build_finds_its_parts_from_every_depth(own_server, dist, root_path):
     server = own_server(dist=dist, root_path=root_path)
@@ -59,7 +58,6 @@ def test_the_notice_of_a_missing_page_links_below_the_root_path(own_server, tmp_
     assert re.findall(r'href="(.*?)"', notice) == [f"{PATH}/api/health", f"{PATH}/docs/"]
 
 
-@pytest.mark.slow
 @pytest.mark.hosts("local", "processes")
 def test_sessions_play_in_every_spelling(own_server):
     server = own_server(root_path=PATH)
@@ -72,7 +70,6 @@ def test_sessions_play_in_every_spelling(own_server):
         assert server.http.get(f"{start}/api/sessions/{session['id']}").status_code == 404
 
 
-@pytest.mark.slow
 def test_guards_hold_in_every_spelling(own_server, dist):
     http = own_server(dist=dist, root_path=PATH, max_body=1_000, sweep_key="k" * 32).http
     for start in SPELLINGS:

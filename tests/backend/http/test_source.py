@@ -35,7 +35,6 @@ def test_the_source_is_that_of_the_protocol_and_its_layers(server):
         assert server.http.get(f"/api/protocols/{name}/source").status_code == 404
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("shown", [False, True])
 def test_the_operator_decides_about_a_plug_in(own_server, own_registry, tmp_path, shown):
     register(written(tmp_path))
@@ -50,7 +49,6 @@ def test_the_operator_decides_about_a_plug_in(own_server, own_registry, tmp_path
     assert ("RINGCAST_SHOW_PLUGINS" in source["note"]) is not shown
 
 
-@pytest.mark.slow
 @pytest.mark.hosts("local", "processes")
 def test_steps_forward_and_back_on_each_track(server):
     other = {"protocol": {"name": "flooding", "params": {"memory": 4}}}
@@ -118,7 +116,6 @@ def test_a_link_can_leave_the_run_within_its_moment(server):
         assert latest(server, session["id"])["events"] == before["events"] + 1
 
 
-@pytest.mark.slow
 def test_edited_code_is_marked_like_the_original_and_prints_once(own_server, own_registry):
     file, text = copy_of(BUILT_IN["flooding"])
     edited = Edited(Code(file=file, text=text.replace("m.hops < st.env.n", "print(v) or m.hops < st.env.n")))

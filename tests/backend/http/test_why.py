@@ -29,7 +29,6 @@ def ask(server: Serving, session: dict[str, Any], number: int) -> Any:
     return found[0]
 
 
-@pytest.mark.slow
 def test_the_way_of_a_publication_and_why_another_was_lost(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     first, second = (ask(server, session, number).json() for number in (1, 2))

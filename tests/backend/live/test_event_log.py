@@ -19,7 +19,6 @@ NODE_FIELDS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", NODE_FIELDS)
 def test_fields_that_hold_nodes_show_their_names(protocol: str) -> None:
     brokers = "leader" in NODE_FIELDS[protocol]

@@ -27,7 +27,6 @@ def at(server, id):
     return round(trace["t"], 6), [call["node"] for call in trace["calls"]]
 
 
-@pytest.mark.slow
 def test_a_new_session_continues_from_a_step_within_an_instant(server):
     """After an edit, the debugger repeats the run up to the end of the instant that was shown."""
     first, *others = (server.create({"scenario": LINE, "play": False}) for _ in range(3))
@@ -45,7 +44,6 @@ def test_a_new_session_continues_from_a_step_within_an_instant(server):
             assert at(server, session["id"]) == expected
 
 
-@pytest.mark.slow
 @pytest.mark.hosts("local", "processes")
 def test_find_moves_through_the_past_and_the_present_without_changing_the_run(server):
     session, plain = (server.create({"scenario": LINE, "play": False}) for _ in range(2))
@@ -187,7 +185,6 @@ def failing(own_server, own_registry):
     return own_server(show_plugins=True)
 
 
-@pytest.mark.slow
 def test_steps_lead_into_a_failing_event_and_back_out_of_it(failing):
     server = failing
     session = server.create({"scenario": GRID, "play": False})
@@ -215,7 +212,6 @@ def test_a_command_just_before_a_failing_event_shows_the_error(failing):
             viewer.until(lambda m: kind(m) == "run" and m["stopped"])
 
 
-@pytest.mark.slow
 def test_a_compared_run_steps_into_its_error_and_back_out_of_it(failing):
     scenario = {**GRID, "protocol": {"name": "flooding"}, "compare": [{"protocol": {"name": "my-flood"}}]}
     session = failing.create({"scenario": scenario, "play": False})
@@ -232,7 +228,6 @@ def test_a_compared_run_steps_into_its_error_and_back_out_of_it(failing):
             assert at(failing, f"{session['id']}.1") == (1.0, ["0"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("back", "events", "t"), [(True, 1, 10.0), (False, 10**6, 10.002)])
 def test_the_event_count_of_other_code_skips_no_instant(server, back, events, t):
     session = server.create({"scenario": LINE, "play": False})

@@ -34,7 +34,6 @@ def test_changes_turn_the_old_column_into_the_new(old: list[int], data: st.DataO
     assert mirror.columns[0] == new
 
 
-@pytest.mark.slow
 @given(st.binary(min_size=1, max_size=60), st.randoms(use_true_random=False))
 def test_link_changes(old: bytes, chance: random.Random) -> None:
     new = bytes(chance.randrange(16) if chance.random() < 0.3 else byte for byte in old)
@@ -45,7 +44,6 @@ def test_link_changes(old: bytes, chance: random.Random) -> None:
     assert bytes(mirror.links) == new
 
 
-@pytest.mark.slow
 @given(
     st.lists(st.lists(st.integers(0, 99), max_size=4), min_size=1, max_size=20),
     st.randoms(use_true_random=False),

@@ -65,7 +65,6 @@ def test_only_answers_to_the_question_count(
         assert {vote(watcher, poll, "a", *answer) for answer in wrong} == {"vote.answer"}
 
 
-@pytest.mark.slow
 def test_watchers_are_led_on_until_the_presenter_is_back(own_server: Callable[..., Serving]) -> None:
     server = own_server(park_s=0.5)
     session = server.create()

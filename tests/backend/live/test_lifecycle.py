@@ -57,7 +57,6 @@ def test_a_session_alone_pauses_and_then_parks(own_server: Callable[..., Serving
     assert session["id"] not in live, "looking at it must not wake it"
 
 
-@pytest.mark.slow
 def test_a_parked_session_comes_back_the_same(own_server: Callable[..., Serving]) -> None:
     server = own_server(park_s=0.01)
     session = server.create()
@@ -141,7 +140,6 @@ def test_without_a_good_snapshot_the_document_is_replayed(
         assert ("0.1.0" in (welcome["note"] or "")) == ("0.1.0" in damage)
 
 
-@pytest.mark.slow
 def test_a_session_parked_while_replaying_goes_on_replaying(tmp_path: Path, processes: bool) -> None:
     with serving(settings_for(tmp_path, processes=processes)) as server:
         session = server.create()
@@ -153,7 +151,6 @@ def test_a_session_parked_while_replaying_goes_on_replaying(tmp_path: Path, proc
         assert (run["verified"], run["digest"]) == (True, before["digest"])
 
 
-@pytest.mark.slow
 def test_a_server_that_starts_deletes_old_sessions(tmp_path, processes):
     with serving(settings_for(tmp_path)) as server:
         old, recent = server.create()["id"], server.create()["id"]
@@ -171,7 +168,6 @@ def test_the_first_example_is_prepared_before_anybody_asks(own_server, monkeypat
     wait_for(prepared._file("example", "first-visit").exists, "the prepared run", 120)
 
 
-@pytest.mark.slow
 def test_when_all_places_are_taken_the_longest_alone_makes_room(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_sessions=2)
     first, second = server.create(), server.create()
@@ -206,7 +202,6 @@ def refusing_disk(server):
         db.execute("DROP TRIGGER full")
 
 
-@pytest.mark.slow
 def test_a_disk_that_refuses_costs_no_session(own_server, monkeypatch):
     server = own_server(park_s=0.01)
     park, parked = server.sessions.park, []
@@ -227,7 +222,6 @@ def test_a_disk_that_refuses_costs_no_session(own_server, monkeypatch):
         assert viewer.all("welcome")[0]["run"]["undoable"] == 1
 
 
-@pytest.mark.slow
 def test_a_session_that_cannot_be_parked_keeps_its_place(own_server):
     server = own_server(max_sessions=1)
     session = server.create()

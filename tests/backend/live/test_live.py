@@ -267,7 +267,6 @@ def test_stepping_plays_one_event_and_one_round(server: Serving) -> None:
         assert not later["playing"]
 
 
-@pytest.mark.slow
 def test_undo_goes_back_to_the_moment_before_the_command(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         viewer.send(type="speed", value=50)

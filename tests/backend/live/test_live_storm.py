@@ -36,7 +36,6 @@ def at(viewer: Viewer, t: float) -> dict[str, Any]:
     return held
 
 
-@pytest.mark.slow
 def test_a_storm_is_told_command_by_command_and_undone_as_one(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
@@ -129,7 +128,6 @@ def test_a_session_pauses_before_a_node_that_needs_too_much_memory(
         assert viewer.until(lambda m: kind(m) == "run" and m["t"] == 0.0)["stopped"] == ""
 
 
-@pytest.mark.slow
 def test_a_protocol_for_every_pair_of_nodes_is_refused_on_large_networks(tmp_path: Path) -> None:
     document = scenario(protocol={"name": "source-trees"}, events=[])
     with serving(settings_for(tmp_path, max_nodes_pairwise=4)) as server:

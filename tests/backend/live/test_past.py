@@ -49,7 +49,6 @@ def moment(run: dict[str, Any]) -> tuple[float, str]:
     return run["t"], run["digest"]
 
 
-@pytest.mark.slow
 def test_every_moment_is_the_one_that_it_was(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
@@ -107,7 +106,6 @@ def test_the_past_can_be_played_up_to_the_present(server: Serving) -> None:
         assert not history, "the curves stay as they are"
 
 
-@pytest.mark.slow
 def test_steps_lead_back_to_the_same_states(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         count = play_to(viewer, 12.0)["events"]
@@ -123,7 +121,6 @@ def test_steps_lead_back_to_the_same_states(server: Serving) -> None:
         assert shown(viewer, t - 1)["present"] is not None
 
 
-@pytest.mark.slow
 def test_going_on_from_the_past_keeps_what_was_there(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
@@ -254,7 +251,6 @@ def test_many_seeks_at_once_cost_no_more_than_few(server: Serving, monkeypatch: 
     assert sought[-1] == 10.0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("message", "path"),
     [
@@ -295,7 +291,6 @@ def test_contents_keep_their_numbers(server: Serving) -> None:
         assert viewer.all("publication")[-1]["done"] is True
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("what", "name", "commands", "after"),
     [

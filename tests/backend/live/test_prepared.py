@@ -27,7 +27,6 @@ def link(end_s: float = 20.0, **changes: Any) -> str:
     return share_link.encode(share_link.Shared(run.scenario, ENGINE_VERSION, run.digest, end_s))
 
 
-@pytest.mark.slow
 def test_a_link_that_many_open_at_once_is_replayed_once(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -123,7 +122,6 @@ def test_shared_runs_have_bounded_room_and_leave_examples_alone(tmp_path: Path) 
     assert prepared.example("first", 1.0, again)[0].now == 1.0
 
 
-@pytest.mark.slow
 def test_a_compared_run_is_replayed_once(own_server, monkeypatch):
     server, replayed, advance = own_server(), set(), Track.advance
 

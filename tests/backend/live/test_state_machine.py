@@ -185,7 +185,6 @@ DOINGS = st.one_of(
 )
 
 
-@pytest.mark.slow
 @given(st.lists(DOINGS, max_size=60), st.none() | st.floats(0.0, 100.0), st.booleans())
 def test_no_sequence_leaves_the_table(doings: list[Any], goal: float | None, play: bool) -> None:
     machine = playback(goal, play)

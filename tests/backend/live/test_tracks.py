@@ -111,7 +111,6 @@ def test_a_request_about_a_track_waits_until_it_is_there_and_wakes_its_session(o
         assert server.http.get(f"/api/sessions/{unknown}/scenario").status_code == 404
 
 
-@pytest.mark.slow
 def test_a_person_who_watches_four_tracks_takes_one_place(own_server):
     server = own_server(max_viewers=2)
     id = server.create(compare=OTHERS)["id"]
@@ -150,7 +149,6 @@ def test_further_tracks_give_no_further_votes(server):
         assert result(presenter) == [{"answer": ["1"], "votes": 1}]
 
 
-@pytest.mark.slow
 def test_the_id_of_a_track_never_names_another_run(own_server):
     server = own_server(max_sessions=1, pause_s=0.1)
     session = server.create({"scenario": scenario(compare=OTHERS), "play": False})

@@ -21,7 +21,6 @@ def test_the_typescript_is_up_to_date() -> None:
         assert path.read_text("utf-8") == text, "run python -m tools.gen_wire"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", [*messages.CLIENT, *SERVER], ids=lambda m: m.__name__)
 def test_the_document_tells_of_every_message_and_field(model: type[BaseModel]) -> None:
     name = get_args(model.model_fields["type"].annotation)[0]
