@@ -112,7 +112,7 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   ).toBeVisible()
 })
 
-test('a check keeps the lines that the run has printed', async ({ page }) => {
+test('a check keeps the lines that the run has printed @slow', async ({ page }) => {
   test.setTimeout(300_000)
   await page.goto('/#lesson.write-flooding')
   const editor = page.getByTestId('editor')

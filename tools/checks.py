@@ -12,7 +12,7 @@ from tools.console import run_logged
 from tools.reports import Counts
 from tools.steps import COMPILED, environment
 
-LIMIT_S = 3000.0
+LIMIT_S = 4500.0
 """No check should come near this limit. It turns a hang outside of any test into a failure with a log."""
 
 _SETTINGS = {
@@ -46,7 +46,7 @@ class Suite:
     checks: Sequence[Check]
     about: str = ""
     needs_page: bool = False
-    needs_docs: bool = False
+    needs_all_parts: bool = False  # besides the web UI, the standalone HTML file and the manual
     needs_spark: bool = False
     alone: bool = False
     background: bool = False  # none of its tests waits for anything with a short timeout

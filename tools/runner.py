@@ -125,12 +125,12 @@ def _wait(running: Sequence[Future[None]]) -> None:
 
 
 def _page_builds(suites: Sequence[Suite], summary: Summary) -> bool:
-    """Build both pages, and the manual if a suite needs it. A broken build must not keep other suites from running."""
+    """Build the parts that the suites need, as a check: a broken build must not keep other suites from running."""
     started, counts = time.monotonic(), Counts(passed=1)
     try:
         build()
-        static_page.build()
-        if any(suite.needs_docs for suite in suites):
+        if any(suite.needs_all_parts for suite in suites):
+            static_page.build()
             docs.build()
     except Stop as stop:
         show(str(stop))

@@ -171,7 +171,7 @@ _SUITES = [
         without=[*_COMPILED, *_RESEARCH],
         ignores=("e2e/*",),
         needs_page=True,
-        needs_docs=True,
+        needs_all_parts=True,
     ),
     _pytest_suite(
         "released",
@@ -179,6 +179,7 @@ _SUITES = [
         _RELEASED,
         ignores=("e2e/*",),
         needs_page=True,
+        needs_all_parts=True,
     ),
     _pytest_suite(
         "check",
@@ -201,7 +202,7 @@ _SUITES = [
         [_playwright("playwright")],
         "Playwright: a real browser with the real server",
         needs_page=True,
-        needs_docs=True,
+        needs_all_parts=True,
         needs_spark=True,
         alone=True,
         split=(
@@ -214,9 +215,9 @@ SUITES = {suite.name: suite for suite in _SUITES}
 
 
 def _fast(suite: Suite) -> Suite:
-    """The fast tests do not open the manual, and start Spark too seldom to recover the time that preparing it takes."""
+    """The fast tests need only the web UI, and start Spark too seldom to recover the time that preparing it takes."""
     checks = suite.split[0] if suite.split else suite.checks
-    return replace(suite, checks=checks, needs_docs=False, needs_spark=False)
+    return replace(suite, checks=checks, needs_all_parts=False, needs_spark=False)
 
 
 _FAST = [_fast(suite) for suite in SUITES.values()]
@@ -233,10 +234,10 @@ SUITES["quick"] = Suite(
 # These tests depend on package registries and on chance, so their result is never reused.
 SUITES["long"] = Suite(
     "long",
-    [replace(_pytest("long", "-m", "long", ignores=None), limit_s=6 * LIMIT_S)],
+    [replace(_pytest("long", "-m", "long", ignores=None), limit_s=4 * LIMIT_S)],
     "pytest: tests that take hours, need system packages, or repeat other tests with more data",
     needs_page=True,
-    needs_docs=True,
+    needs_all_parts=True,
 )
 
 

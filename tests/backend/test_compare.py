@@ -172,6 +172,7 @@ def test_a_run_that_cannot_be_played_is_refused_and_changes_nothing(server: Serv
         runs.check()
 
 
+@pytest.mark.slow
 @pytest.mark.hosts("local")  # it looks into the session
 def test_a_long_way_is_played_by_the_compiled_engine(
     server: Serving, monkeypatch: pytest.MonkeyPatch

@@ -79,6 +79,7 @@ def test_the_sample_has_every_state():
     assert all(seen[state] >= 20 for state in DeliveryState), seen
 
 
+@pytest.mark.slow
 def test_a_rule_of_five_seconds_is_caught():
     caught = {name for name in PUBLISHING for seed in SEEDS if any(contradictions(name, seed, five_seconds))}
     assert {"aodv", "mft"} < caught
