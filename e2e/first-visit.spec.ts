@@ -1,7 +1,9 @@
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { ifLong } from './long.ts'
 import { MEASURING } from './measuring.ts'
 import { expect, legitimate, live, newRun, painted, rested, speed, until } from './page.ts'
+import type { Size } from './uncovered.ts'
 
 /** A new control on the first screen must replace another. */
 const MOST_CONTROLS = { newcomer: 4, returning: 27 }
@@ -200,8 +202,7 @@ test.describe('the first minute', () => {
 
 for (const [width, height] of [
   [1440, 900],
-  [1280, 720],
-  [1024, 768],
+  ...ifLong<Size>([1280, 720], [1024, 768]),
   [844, 390],
   [390, 844],
 ] as const)

@@ -48,6 +48,7 @@ test('a fault is undone, corruption is survived, and partitions are judged separ
     await switchOff(page, victim)
     await page.getByRole('button', { name: 'Undo' }).click()
     await page.waitForFunction((id) => window.ringcast.node(id)?.alive === true, victim)
+    await page.keyboard.press('Escape') // the inspector lists partitions only while nothing is selected
   })
 
   await test.step('corrupting everything is survived', async () => {

@@ -315,7 +315,7 @@ test('the ring of one of four runs is legible beside the code @slow', async ({ p
   await expect(page.locator('.cm-editor')).toBeVisible()
   await expectUncovered(page, 'four runs with the code')
   const ring = page.getByRole('application', { name: /^Virtual ring of PSVR/ })
-  for (const [width, height] of SIZES.slice(0, 3)) {
+  for (const [width, height] of SIZES.filter(([wide]) => wide > 640)) {
     await page.setViewportSize({ width, height })
     await expect
       .poll(() => ring.evaluate((one) => Math.min(one.clientWidth, one.clientHeight)))

@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Locator } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { LONG } from './long.ts'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
 import { clickNode, expect, live, menuItem, node, rested, speed } from './page.ts'
 
@@ -21,10 +22,8 @@ async function run(panel: Locator): Promise<void> {
   await expect(next).toBeVisible({ timeout: 60_000 })
 }
 
-/** The other lessons repeat the same steps with other data. tests/long/test_lessons_in_browser.py sets the variable that adds them. */
-const CHOSEN = process.env.E2E_ALL_LESSONS
-  ? NAMES
-  : ['publish-subscribe', 'shortcuts', 'side-by-side', 'walking-away']
+/** The other lessons repeat the same steps with other data. */
+const CHOSEN = LONG ? NAMES : ['publish-subscribe', 'shortcuts', 'side-by-side', 'walking-away']
 
 test.describe('lessons', () => {
   test.setTimeout(300_000)

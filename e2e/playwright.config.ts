@@ -1,6 +1,7 @@
 import { defineConfig } from '@playwright/test'
 import { ARGUMENTS, findBrowser } from './browser.ts'
 import type { PerWorker } from './fixtures.ts'
+import { LONG } from './long.ts'
 import { MEASURING } from './measuring.ts'
 
 const browser = await findBrowser()
@@ -19,7 +20,13 @@ export default defineConfig<object, PerWorker>({
   projects: [
     { name: 'server', testIgnore: 'static-page.spec.ts' },
     // Playwright matches tags in a project's name too. Each of these tests starts Python in the browser.
-    { name: 'static host @slow', grep: /@static/, use: { withoutServer: true }, timeout: 300_000 },
+    {
+      name: 'static host @slow',
+      grep: /@static/,
+      testIgnore: LONG ? [] : ['demos.spec.ts', 'draw.spec.ts', 'heal.spec.ts'],
+      use: { withoutServer: true },
+      timeout: 300_000,
+    },
     { name: 'static page', testMatch: 'static-page.spec.ts', timeout: 300_000 },
   ],
   use: {

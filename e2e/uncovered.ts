@@ -10,14 +10,10 @@
  */
 import type { Page } from '@playwright/test'
 import { expect } from './fixtures.ts'
+import { ifLong } from './long.ts'
 
 export type Size = readonly [width: number, height: number]
-export const SIZES: readonly Size[] = [
-  [1440, 900],
-  [1280, 720],
-  [1024, 768],
-  [390, 844],
-]
+export const SIZES: readonly Size[] = [[1440, 900], ...ifLong<Size>([1280, 720]), [1024, 768], [390, 844]]
 
 /* oxlint-disable unicorn/consistent-function-scoping -- the function is sent to the page, with its helpers inside it */
 function findProblems(): string[] {

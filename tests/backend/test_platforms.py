@@ -50,7 +50,7 @@ def test_macos_gets_as_many_files_as_it_allows(tmp_path):
     assert 256 < said == real <= 10_240
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_run_check_and_the_benchmarks_measures_work_on_macos(tmp_path):
     env, file = served.like_macos(tmp_path), tmp_path / "line.json"
     file.write_text(json.dumps(scenario()))
@@ -63,7 +63,7 @@ def test_run_check_and_the_benchmarks_measures_work_on_macos(tmp_path):
     assert python(code, env)[1].startswith("True ")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_sessions_play_on_macos_and_one_that_grows_is_ended(tmp_path):
     env = served.like_macos(tmp_path) | {"RINGCAST_SESSION_MB": "200"}
     with served.visiting(served.start("serve", "--port", "0", env=env)) as http:

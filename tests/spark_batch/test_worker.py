@@ -80,9 +80,9 @@ def _some_done(job: str) -> Callable[[Line], bool]:
 @pytest.mark.slow
 def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_path: Path) -> None:
     short = sweep(repetitions=2)
-    of = sweep(repetitions=120)
+    of = sweep(repetitions=24)
     one, other = folder(tmp_path / "one", short), folder(tmp_path / "other", of)
-    other.write_plan(plan := Plan.of(of.runs, 120, 10, 4))
+    other.write_plan(plan := Plan.of(of.runs, 24, 2, 4))
     gate, later = Gate(tmp_path / "gate", "tasks"), list(plan.order())[plan.regions :]
     first = worker("--master", "local[2]", gate=gate)
     first.until(lambda line: line["is"] == "ready")

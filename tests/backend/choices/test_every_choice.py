@@ -123,7 +123,7 @@ def test_the_routes_answer_for_good_and_bad_scenarios(server):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("network", NETWORKS)
+@pytest.mark.parametrize("network", [long_unless(name != "iotlab-grenoble", name) for name in NETWORKS])
 def test_every_network_radio_and_protocol(user, network):
     """Each triple passes the checks of a session. The next test shows that these agree with a real start."""
     _, on_network = user.choose(PLAIN, "network", NETWORKS[network])

@@ -5,6 +5,7 @@ import pytest
 from engine.check.verdict import verdict
 from engine.scenario.scenario import load_scenario
 from tests.backend.lessons.test_exercises import BITS, LEASES, code, judged, registered
+from tests.engine.support import long_unless
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 POSITIVE = "if st.routes.behind[v][c][j] > 0:"
@@ -49,6 +50,13 @@ WRONG = {
     "publications extend what a table cancels": ("The check blocked your renewals", *SENDING_RENEWS, *BITS[:6],
         "    st.routes.behind[v][m.channel][j] = 3\n", BITS[7] + "\n"),
 }  # fmt: skip
+SIMILAR = (
+    "a publication extends the route back",
+    "a renewal extends all slots",
+    "a sent renewal extends the route",
+    "channels share a lease",
+)
+"""Each of these wrong answers extends a route for the same reason as another answer."""
 RIGHT = {
     "a lease of six periods": ('", 0, 3)', '", 0, 6)', "[j] = 3", "[j] = 6"),
     "only routes in the tree count down": counts_down_if("is_tree(st, v, j)"),
@@ -76,9 +84,9 @@ def test_a_lease_that_publications_extend_has_a_counterexample():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("answer", WRONG.values(), ids=WRONG)
-def test_a_route_that_outlives_its_renewals_is_found(answer):
-    words, *edits = answer
+@pytest.mark.parametrize("title", [long_unless(title not in SIMILAR, title) for title in WRONG])
+def test_a_route_that_outlives_its_renewals_is_found(title):
+    words, *edits = WRONG[title]
     report = judged(LEASES, code(LEASES, "solution", *edits), cases=1)
     assert (report.outcome, words in report.sentence) == ("failed", True), report.sentence
 

@@ -15,6 +15,7 @@ from engine.plugins.starting_point import copy_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE
+from tests.engine.support import long_unless
 
 LINE = {
     **GRID,
@@ -314,7 +315,12 @@ def test_heavy_traffic_of_right_code_is_no_storm(sandbox):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", [name for name, spec in registry.BUILT_IN.items() if "publish" in spec.services]
+    "name",
+    [
+        long_unless(name in ("flooding", "psvr2", "source-trees", "mft", "aodv"), name)
+        for name, spec in registry.BUILT_IN.items()
+        if "publish" in spec.services
+    ],
 )
 def test_no_built_in_protocol_is_taken_for_a_storm(sandbox, name):
     workload = {

@@ -10,6 +10,7 @@ from tests.backend.lessons.test_exercises import (
     LONG_TO_SHRINK,
     NAMES,
     OTHER_SOLUTIONS,
+    STALE,
     WRONG,
     code,
     graded,
@@ -22,8 +23,12 @@ ANSWERS = {
     **OTHER_SOLUTIONS,
     **{title: answer[1:] for title, answer in WRONG.items()},
 }
-USUAL = ANSWERS.keys() - {*OTHER_SOLUTIONS, LONG_TO_SHRINK} | {"a draft before the answer"}
-"""Right answers take the longest to grade, so most of the other solutions belong to `./test long`."""
+LONG = {
+    *(OTHER_SOLUTIONS.keys() - {"a draft before the answer"}),
+    *(title for title, answer in WRONG.items() if answer[0] in (STALE, "not leases")),
+    *(LONG_TO_SHRINK, "never clears a flag", "remembers channels", "corrects only the beginning of a part"),
+} - {"renews, but never forgets", "repeats its whole table"}
+"""These answers take long to grade, and another answer gets the same kind of report."""
 
 
 def in_editor(sandbox, exercise, text):
@@ -32,7 +37,7 @@ def in_editor(sandbox, exercise, text):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("title", [long_unless(title in USUAL, title) for title in ANSWERS])
+@pytest.mark.parametrize("title", [long_unless(title not in LONG, title) for title in ANSWERS])
 def test_the_reports_are_equal(sandbox, title):
     name, text = ANSWERS[title][0], code(*ANSWERS[title])
     assert in_editor(sandbox, usual_form(name), text) == graded(name, text).model_dump(mode="json")
@@ -40,7 +45,12 @@ def test_the_reports_are_equal(sandbox, title):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "title", ["sends for the other nodes", "forgets a publication too soon", "never clears a flag"]
+    "title",
+    [
+        "sends for the other nodes",
+        "forgets a publication too soon",
+        pytest.param("never clears a flag", marks=pytest.mark.long),
+    ],
 )
 def test_the_command_and_the_editor_reject_a_plausible_answer(sandbox, tmp_path, title):
     name, text = ANSWERS[title][0], code(*ANSWERS[title])

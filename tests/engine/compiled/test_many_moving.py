@@ -84,7 +84,7 @@ def test_both_engines_play_alike(few_are_many: None, protocol: str, radio: dict[
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", [105, 124])
+@pytest.mark.parametrize("number", [pytest.param(105, marks=pytest.mark.long), 124])
 def test_random_cases_with_few_slots_are_played_alike(
     few_are_many: None, monkeypatch: pytest.MonkeyPatch, number: int
 ) -> None:

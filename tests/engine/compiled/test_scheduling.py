@@ -65,7 +65,14 @@ def intervene(number, counts):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "choice",
-    ["psvr ideal", "psvr unfair", "psvr2 measured", "hash ideal", "hash unfair", "mft ideal"],
+    [
+        "psvr ideal",
+        "psvr unfair",
+        "psvr2 measured",
+        "hash ideal",
+        pytest.param("hash unfair", marks=pytest.mark.long),
+        "mft ideal",
+    ],
 )
 def test_both_engines_agree(choice):
     name, radio = choice.split()

@@ -7,7 +7,7 @@ import pytest
 
 from engine.core.declare import NONE
 from engine.layers.event_store import keep, oldest_for
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 SHAPES = {
     "line of 3": [(0, 1), (1, 2)],
@@ -46,7 +46,7 @@ def test_an_event_waits_although_two_brokers_route_to_each_other():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("shape", ["line of 3", "line of 4", "star of 4"])
+@pytest.mark.parametrize("shape", [long_unless(shape == "line of 3", shape) for shape in SHAPES])
 def test_every_cut_link_publisher_and_time(shape):
     """The order of the names decides which broker leads each partition, so every order is tried."""
     pairs = SHAPES[shape]

@@ -14,7 +14,17 @@ from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.sweeps.metrics import with_ratios
-from tests.engine.support import FakeNet, Path, legitimate, play, publish, subscribe, subscriber_away, walkers
+from tests.engine.support import (
+    FakeNet,
+    Path,
+    legitimate,
+    long_unless,
+    play,
+    publish,
+    subscribe,
+    subscriber_away,
+    walkers,
+)
 
 Document = dict[str, Any]
 
@@ -152,7 +162,7 @@ def crowd(seed: int, mode: str) -> Document:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mode", ["paper", "access"])
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", [long_unless(seed < 2, seed) for seed in range(4)])
 def test_after_a_standstill_all_that_was_kept_is_delivered(seed: int, mode: str) -> None:
     run = play(crowd(seed, mode), 60.0)
     assert any(s != NONE for row in run.simulation.sim.st.routes.owed for s in row)

@@ -172,7 +172,7 @@ def test_walking_nodes_get_their_publications_for_less_upkeep_than_shens() -> No
     assert new["messages"] - new["transmissions"] < shen["messages"] - shen["transmissions"]
 
 
-@pytest.mark.slow
+@pytest.mark.long  # `./test all` compares the engines for PSVR 2 on the ideal radio, and for PSVR on this radio
 def test_both_engines_play_alike_under_a_real_radio() -> None:
     radio = {"kind": "log-distance", "fading_db": 3.0}
     topology = {"kind": "geometric", "n": 25, "side_m": 100, "range_m": 40}

@@ -81,7 +81,7 @@ def agree_on_positions(st, n, same_length):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("states", [150, 3000])
+@pytest.mark.parametrize("states", [150, pytest.param(3000, marks=pytest.mark.long)])
 @pytest.mark.parametrize("name", ["psvr", "psvr2", "ringps"])
 def test_on_any_ring_a_free_copy_leads_to_at_most_2n_messages(name, states):
     spec, longest = protocol(name), 0
