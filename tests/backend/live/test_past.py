@@ -195,6 +195,9 @@ def test_undo_and_redo_lead_to_and_fro_and_lose_nothing(server: Serving) -> None
         assert viewer.all("branches")[-1]["others"] == [], "all of it is the past of this branch"
         ask(viewer, "undo", 31)
         viewer.command(32, do="fail-node", node="4")
+        viewer.send(type="redo", ref=34)
+        answer = viewer.until(lambda m: kind(m) in ("done", "error") and m["ref"] == 34)
+        assert answer.get("message") == "there is nothing to redo", "a new command ends what could be redone"
         (replaced,) = viewer.all("branches")[-1]["others"]
         assert replaced["only_there"]["events"][0]["node"] == "3"
         assert moment(ask(viewer, "switch", 33, branch=replaced["id"])) == moment(stands[3])
