@@ -15,10 +15,10 @@ from spark_batch.progress_bar import ProgressBar
 def test_a_long_run_shows_a_bar_in_a_notebook_but_not_in_a_log(monkeypatch, capsys):
     monkeypatch.setattr(terminal, "SILENT_S", 0.0)
     monkeypatch.setattr(played, "EVENTS_PER_SLICE", {"interpreted": 100})
-    digest = ringcast.run("psvr-fig5").digest
+    digest = ringcast.run("psvr-fig5", engine="interpreted").digest
     assert capsys.readouterr().err == ""
     monkeypatch.setitem(sys.modules, "ipykernel", None)
-    assert ringcast.run("psvr-fig5").digest == digest
+    assert ringcast.run("psvr-fig5", engine="interpreted").digest == digest
     assert "PSVR:   0%|" in capsys.readouterr().err
 
 
