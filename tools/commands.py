@@ -22,7 +22,8 @@ Install what is missing, run the test suites, and print how many tests passed.
 suites:
 {suites}
 
-Without a name, the fast tests of every suite run, except quick and long. `all` adds the slow tests.
+Without a name, the fast tests run, which should take at most 5 minutes. `./test all` adds the slow tests.
+The suite long runs only if you name it.
 A failure does not stop the other checks. A check that has passed is not repeated until its inputs change.
 A named suite runs with its slow tests, and arguments after `--` are passed to its tool: ./test python -- -k tree"""
 LOCK = (
