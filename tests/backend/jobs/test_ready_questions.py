@@ -16,7 +16,7 @@ def run_questions(level):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-@pytest.mark.long  # `./test all` simulates every kind of question, but about fewer runs
+@pytest.mark.long  # `./test all` simulates the same kinds of question, but about fewer runs
 @pytest.mark.timeout(600)
 def test_the_questions_about_every_example_and_protocol_get_an_answer():
     run_questions("reduced")

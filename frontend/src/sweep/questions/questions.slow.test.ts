@@ -271,7 +271,7 @@ const LEVEL = process.env['RINGCAST_QUESTIONS'] ?? ''
 const simulated = starts.filter(({ group, title }) =>
   LEVEL
     ? LEVEL === 'complete' || group === 'example' || group === 'protocol'
-    : ['psvr-fig5', 'a comparison', 'token-ring', 'psvr-walk', 'phoenix'].includes(title),
+    : ['psvr-fig5', 'a comparison', 'token-ring', 'psvr-walk', 'passenger'].includes(title),
 )
 
 /** Two seeds, and two points: the ends of the axis, or the two smallest networks. All compared protocols remain. */
