@@ -6,6 +6,7 @@ import re
 import sys
 from collections.abc import Callable
 from dataclasses import replace
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -112,7 +113,8 @@ def test_the_slowest_tests_come_before_the_counts(run: Run, tmp_path: Path) -> N
     text = f'<testsuites><testsuite tests="12">{cases}</testsuite></testsuites>'
     _, lines = run(a=reported(tmp_path / "r.xml", text), b=suite("pass"))
     slowest = [f"{i:6}.5 s  tests.a: t{i}" for i in range(11, 1, -1)]
-    assert lines[lines.index("Slowest tests:") + 1 :][:10] == slowest
+    listed = takewhile(lambda line: line.startswith(" "), lines[lines.index("Slowest tests:") + 1 :])
+    assert list(listed) == slowest
     assert lines[-1] == "13 passed, 0 failed"
 
 
