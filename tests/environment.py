@@ -71,6 +71,12 @@ def succeed(*command: str | Path, **options) -> str:
     return done.stdout
 
 
+def playwright(*arguments: str, **variables: str) -> None:
+    """Run browser tests, which must pass. `variables` are added to their environment."""
+    program = ROOT / "node_modules" / "@playwright" / "test" / "cli.js"
+    succeed(BIN / "node", program, "test", *arguments, cwd=ROOT, env=os.environ | variables)
+
+
 def uv_pip(*arguments: str | Path) -> str:
     command, env = uv.prepare(*arguments)
     return succeed(*command, env=env, cwd=ROOT)

@@ -63,9 +63,10 @@ def pytest_runtest_teardown(item):
 def _started_since(earlier, owner):
     """The processes of the running test. Servers of earlier tests are shared, so they and their children stay."""
     found = set()
-    for child in (child for child in psutil.Process().children() if child.pid not in earlier):
-        with suppress(psutil.Error):
-            found |= {child, *child.children(recursive=True)}
+    for child in psutil.Process().children():
+        if child.pid not in earlier:
+            with suppress(psutil.Error):
+                found |= {child, *child.children(recursive=True)}
     for process in psutil.process_iter():
         with suppress(psutil.Error):
             if process.pid != os.getpid() and process.environ().get(OWNER) == owner:

@@ -2,16 +2,14 @@
 
 import shutil
 
-from tests.environment import succeed
+from tests.environment import playwright
 from tests.long import apt
 from tools.console import ROOT
 from tools.parts import PAGE_FILE
-from tools.steps import BIN
 
 
 def test_the_tagged_journeys_pass_in_firefox():
     if not (shutil.which("firefox-esr") or shutil.which("firefox")):
         apt.install("Firefox", "firefox-esr")
     assert (ROOT / PAGE_FILE).exists(), "the one file is missing: make page"
-    playwright = ROOT / "node_modules" / "@playwright" / "test" / "cli.js"
-    succeed(BIN / "node", playwright, "test", "--config", "e2e/firefox.config.ts", cwd=ROOT)
+    playwright("--config", "e2e/firefox.config.ts")

@@ -70,7 +70,7 @@ def judged(name, text, **changes):
 
 @cache
 def usual_form(name):
-    """The exercise as most tests grade it. The random cases of the leases take long, so four of them have to do."""
+    """The exercise as most tests grade it. The leases get only four random cases, because each case takes long."""
     (file,) = lessons.FOLDER.glob(f"exercises/*{name}.md")
     cases = "Cases: 4\n" if name == LEASES else ""
     exercise = ExerciseFile(file.name, file.read_text("utf-8").replace("Budget:", f"{cases}Budget:"))
