@@ -7,7 +7,8 @@ export async function expectHealed(page: Page): Promise<void> {
   await expect(async () => {
     const word = await page.evaluate(() => {
       const view = window.ringcast
-      if (view.delivery && view.delivery.reached < view.delivery.expected) return 'missed'
+      const { expected = 0, reached: arrived = 0, onItsWay = 0, kept = 0 } = view.delivery ?? {}
+      if (arrived + onItsWay + kept < expected) return 'missed'
       const [alive, { links }] = [new Set(view.nodes().filter((id) => view.node(id)?.alive)), view]
       const reached = new Set([...alive].slice(0, 1))
       for (const id of reached)

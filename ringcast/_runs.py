@@ -35,7 +35,7 @@ def run(
     Issues a UserWarning for each warning of the run, and for each note on a file. Raises: ScenarioError
     """
     played = Played(lambda: read_scenario(scenario, fields), engine)
-    for warning in played.run.warnings():
+    for warning in played.run.warnings() + played.books.warnings():
         warn(warning)
     return Run(played)
 
@@ -68,12 +68,11 @@ class Run:
 
     @cached_property
     def deliveries(self) -> pd.DataFrame:
-        """A row for each publication and each subscriber that got it."""
+        """A row for each publication and each subscriber that got it by the end. Unknown hops are NaN."""
         import pandas as pd
 
-        return pd.DataFrame(self._played.deliveries(), columns=list(DELIVERY_COLUMNS)).astype(
-            DELIVERY_COLUMNS
-        )
+        frame = pd.DataFrame(self._played.deliveries(), columns=list(DELIVERY_COLUMNS))
+        return frame.astype(DELIVERY_COLUMNS | ({"hops": "float64"} if frame["hops"].hasnans else {}))
 
     @cached_property
     def radio_use(self) -> pd.DataFrame:

@@ -127,9 +127,9 @@ def _run(args: argparse.Namespace) -> int:
 
         run = _play(run, end_s, args.engine == "auto" and not args.trace, write_trace)
         report = files.enter_context(open_output(args.report))
-        json.dump(run_report(run), report, indent=2, ensure_ascii=False)
+        json.dump(document := run_report(run), report, indent=2, ensure_ascii=False)
         report.write("\n")
-        print_notes([f"warning: {warning}" for warning in run.warnings()])
+        print_notes([f"warning: {warning}" for warning in document["warnings"]])
         files.close()  # the results are complete, even if the second simulation is interrupted
         print_notes(_verdict(run))
     return 0

@@ -21,7 +21,7 @@ class HealingFigures(BaseModel):
         description="seconds until all layers were correct, until the next fault, or until now"
     )
     final: bool = Field(description="the next fault has come, or all layers have been correct for a round")
-    pending: int = Field(description="publications in this period that are not counted yet")
+    pending: int = Field(description="publications in this period that are still in flight or stored")
     expected: int = Field(description="expected receivers of the publications in this period")
     delivered: int = Field(description="how many of these receivers got the publication, also later")
 
@@ -34,13 +34,17 @@ class Figures(BaseModel):
     radio: dict[str, Any] = Field(description="the radio of the run, as in its document")
     publications: int
     pending: int = Field(
-        description="publications that are still in flight or stored in some run; no metric counts them"
+        description="publications that are still in flight or stored in some run; "
+        "`messages_per_publication`, `last_delivery_s` and `duplicates` leave them out"
     )
     kept: int = Field(
         description="pending publications that this run stores for a subscriber that was reachable"
     )
-    expected: int = Field(description="expected receivers of the other publications")
+    expected: int = Field(description="expected receivers of all publications")
     delivered: int = Field(description="how many of these receivers got their publication")
+    awaited: int = Field(
+        default=0, description="for how many of these receivers a copy is on its way or kept"
+    )
     messages_per_publication: float | None
     messages_per_subscription: float | None = Field(
         description="messages per subscription and minute: an equal share of all subscription messages"

@@ -20,7 +20,9 @@ class ReportedDelivery(Part):
     """The first time a subscriber got a publication."""
 
     t: float = Field(description="when it arrived, in virtual seconds")
-    hops: int = Field(description="the hops that this copy made from the publisher")
+    hops: int | None = Field(
+        description="the hops that this copy made from the publisher; null: its route is unknown"
+    )
 
 
 class ReportedSend(Part):
@@ -55,25 +57,40 @@ class ReportedPublication(Part):
     )
     delivered: dict[str, ReportedDelivery] = Field(description="by node id, in order of delivery")
     duplicates: int = Field(description="deliveries beyond the first of a node")
-    messages: int = Field(description="how often it was sent, at every hop; a broadcast counts once")
+    messages: int | None = Field(
+        description="how often it was sent, at every hop; a broadcast counts once; null: unknown"
+    )
     sends: list[ReportedSend] = Field(description="the first 10,000 of these sends")
     on_its_way: list[str] = Field(description="subscribers that a copy in transit may still reach")
     kept: list[str] = Field(description="subscribers for which a node stores a copy")
 
 
-class ReportedCounts(Part):
+class ReportedStates(Part):
+    """Pairs of a publication and a subscriber by their state. Each pair has exactly one state."""
+
+    delivered: int = Field(description="the subscriber received the publication")
+    kept: int = Field(description="a node still stores the publication for the subscriber")
+    on_its_way: int = Field(description="a copy is still in transit, although the simulation was continued")
+    missed: int = Field(description="no copy is left that could reach the subscriber")
+
+
+class ReportedOutOfReach(ReportedStates):
+    """The pairs whose subscriber had failed or was in another partition at the time of the publication."""
+
+    pairs: int = Field(description="the sum of the four states")
+
+
+class ReportedCounts(ReportedStates):
     """The counts for the delivery ratio, which is `delivered` ÷ `expected`."""
 
-    publications: int = Field(description="all publications, including unfinished publications")
+    publications: int = Field(description="all publications")
     unfinished: int = Field(
-        description="publications that are still on their way to an expected subscriber at the end of the run"
+        description="publications that were on their way at `end_s`; the simulation was continued to find their outcome"
     )
-    expected: int = Field(
-        description="expected deliveries of the finished publications, without the kept deliveries"
-    )
-    delivered: int = Field(description="how many of these deliveries took place")
-    kept: int = Field(
-        description="expected deliveries of the finished publications that a node still stores at the end of the run"
+    expected: int = Field(description="the pairs whose subscriber was reachable: the sum of the four states")
+    after_end: int = Field(description="the part of `delivered` that arrived after `end_s`")
+    out_of_reach: ReportedOutOfReach = Field(
+        description="the other pairs, which the delivery ratio does not cover"
     )
 
 
@@ -157,8 +174,10 @@ class ReportedTotal(Part):
     """What the radios have done since the run began."""
 
     bytes: int = Field(description="sent, with headers, retries and ACKs")
-    publication_bytes: int = Field(description="the bytes sent for publications")
-    upkeep_bytes: int = Field(description="control overhead: the bytes sent for all other messages")
+    publication_bytes: int | None = Field(description="the bytes sent for publications; null: unknown")
+    upkeep_bytes: int | None = Field(
+        description="control overhead: the bytes sent for all other messages; null: unknown"
+    )
     air_time_s: float = Field(description="the time spent sending")
     receiving_s: float = Field(description="the time spent receiving, also frames for others")
     listening_s: float = Field(description="the time spent switched on, neither sending nor receiving")
@@ -177,8 +196,8 @@ class ReportedRadios(Part):
 
     node: list[str] = Field(description="the ids")
     bytes: list[int] = Field(description="as in `total`")
-    publication_bytes: list[int] = Field(description="as in `total`")
-    upkeep_bytes: list[int] = Field(description="as in `total`")
+    publication_bytes: list[int | None] = Field(description="as in `total`")
+    upkeep_bytes: list[int | None] = Field(description="as in `total`")
     air_time_s: list[float] = Field(description="as in `total`")
     receiving_s: list[float] = Field(description="as in `total`")
     listening_s: list[float] = Field(description="as in `total`")

@@ -103,7 +103,7 @@ def of_completion(p: Publication, final: bool = False) -> Line:
         publication=p.id,
         expected=len(p.expected),
         seconds=last - p.t,
-        messages=p.messages,
+        messages=None if any(hops is None for _, hops in p.delivered.values()) else p.messages,
         duplicates=p.duplicates,
         final=final,
     )

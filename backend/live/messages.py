@@ -519,7 +519,7 @@ class Delivered(Outgoing):
     """One delivery."""
 
     t: float
-    hops: int
+    hops: int | None = Field(description="null: the route is unknown")
 
 
 class Publication(Outgoing):
@@ -615,7 +615,7 @@ class CompletionLine(LineOfNode):
     publication: str
     expected: int
     seconds: float = Field(description="from the publication to the last delivery")
-    messages: int
+    messages: int | None = Field(description="null: the route of a delivery is unknown")
     duplicates: int
     final: bool = Field(default=False, description="there will be no more messages and duplicates")
 

@@ -13,7 +13,8 @@ from backend.python.documents import Request
 from backend.terminal import progress_bar
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
-from engine.run.report import delivery, radios, run_report
+from engine.run._books import books_of
+from engine.run.report import radios, run_report
 
 ENGINES = ("auto", "compiled", "interpreted")
 DELIVERY_COLUMNS = {
@@ -51,6 +52,9 @@ class Played:
                     lambda run: bar.update(run.now - bar.n),
                     may_switch=engine == "auto",
                 )
+            self.books = books_of(
+                self.run
+            )  # now, because a later run may register another protocol of this name
 
     @cached_property
     def nodes(self) -> list[Hashable]:
@@ -93,7 +97,7 @@ class Played:
 
     def radio_use(self) -> dict[str, list[Any]]:
         """The report's columns of bytes, air time and energy, without the ids."""
-        columns: dict[str, list[Any]] = radios(self.run.simulation)["nodes"]
+        columns: dict[str, list[Any]] = radios(self.run.simulation, split=not self.books.untraced)["nodes"]
         del columns["node"]
         return columns
 
@@ -104,11 +108,17 @@ class Played:
 
     def outcome(self) -> str:
         """How many publications arrived."""
-        published = self.run.publications
-        if not published:
+        counts = self.books.counts()
+        if not counts["publications"]:
             return "Nothing was published."
-        counts = delivery(self.run, published)
-        unfinished = f" ({counts['unfinished']:,} unfinished)" if counts["unfinished"] else ""
-        kept = f", and {counts['kept']:,} kept" if counts["kept"] else ""
-        deliveries = f"{counts['delivered']:,} of {counts['expected']:,}{kept}"
-        return f"Publications: {len(published):,}{unfinished}. Deliveries: {deliveries}."
+        notes = {
+            "arrived after the end": counts["after_end"],
+            "kept": counts["kept"],
+            "still on the way": counts["on_its_way"],
+        }
+        noted = ", ".join(f"{count:,} {words}" for words, count in notes.items() if count)
+        text = f"Publications: {counts['publications']:,}. Deliveries: {counts['delivered']:,} of {counts['expected']:,}"
+        text += f" ({noted})" if noted else ""
+        if (left_out := counts["out_of_reach"])["pairs"]:
+            text += f", and {left_out['delivered']:,} of {left_out['pairs']:,} to subscribers out of reach"
+        return f"{text}."

@@ -26,12 +26,13 @@ COMMANDS = (
 """All other commands move or add nodes, or reach into the simulator's queue of events."""
 MOST_FAULTS = 20
 """Rows of a comparison."""
-UNFINISHED = "publications too recent to count"
+UNFINISHED = "deliveries still on their way"
 
 
 class RealSimulation(InterpretedSimulation):
     """What judges and readers see of the processes."""
 
+    is_real = True
     sim: Mirror
 
     def __init__(self, model: Model) -> None:
@@ -112,7 +113,7 @@ def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
     ]
     if published:
         yield "delivered", f"{delivery['delivered']:,} of {delivery['expected']:,}"
-        yield UNFINISHED, f"{delivery['unfinished']:,}"
+        yield UNFINISHED, f"{delivery['on_its_way']:,}"
         yield "duplicates", f"{sum(p['duplicates'] for p in published):,}"
         yield "first delivery", f"{min(arrivals)[0]:.1f} s" if arrivals else "none"
         yield "median latency", f"{1000 * median(x for _, x in arrivals):.1f} ms" if arrivals else "none"

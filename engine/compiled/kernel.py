@@ -22,7 +22,7 @@ from numba.extending import register_jitable
 from engine.compiled.memory import view
 from engine.core.meter import count_access
 from engine.core.rng import GOLD, UNIT
-from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND
+from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
 
 FIELDS = (
     *("k", "clock", "periods", "streams", "drawn"),  # numbers and clock
@@ -333,7 +333,7 @@ def hops_made(net: Any, v: int, publication: int) -> Int:
     """The hops that a publication has made to node v: with the frame that v is handling, or when v first received it."""
     if net.k[PUBLICATION] == publication:
         return net.k[HOPS]
-    return max(0, net.received[publication][v] - 1)
+    return net.received[publication][v] - 1 if net.received[publication][v] > 0 else UNTRACED
 
 
 @not_inlined

@@ -27,6 +27,9 @@ SEND, RECV, DROP, DELIVER, COMMAND, AIRBORNE, ROUTE, RESCHEDULE = range(8)
 LOSS, DEAD_LINK, DEAD_NODE, FILTERED, FADING, COLLISION, BUSY, BY_COMMAND = range(8)
 REASONS = ("loss", "dead-link", "dead-node", "filtered", "fading", "collision", "busy", "command")
 
+UNTRACED = 1 << 30
+"""Hop counts start here at a node that has a publication although no message with its number has reached the node."""
+
 CHUNK = 8192
 
 

@@ -38,6 +38,8 @@ Measuring
     deliveries             who should have received each publication, and who did
     copies                 where the copies of a publication are at the moment
     delivery_states        whether a delivery is on its way, kept, arrived or missed
+    _books                 the delivery ratio, and the final state of every pair of a publication and a subscriber
+    _untraced              when the hops and transmissions of publications are unknown
     energy                 the bytes, air time and energy of each node
     metrics                the metrics that sweeps and batches offer
     figures                the few metrics by which runs are compared side by side

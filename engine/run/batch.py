@@ -15,6 +15,7 @@ from threading import Lock
 from typing import Any
 
 from engine.core.errors import ProtocolBug, ScenarioError
+from engine.run._books import books_of
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import missed
 from engine.run.metrics import METRICS, Results
@@ -51,9 +52,10 @@ def run_batch(
     - `records.mean`, `records.most`: subscriptions that a node keeps for others;
     - `sent.NAME`, `dropped.REASON`: messages, and receivers that one did not reach;
     - `publications`, `expected` and `delivered` (receivers), `duplicates`, `transmissions`, `hops` (to first deliveries);
-    - `unfinished` (publications) and `kept` (receivers): what `expected` leaves out, see `delivery_states.delivery_counts`;
-    - `subscribed` and `received`: the same for all subscribers, in reach or not; `routed`: the subscribers that a broker on
-      the way knew, if the protocol counts them;
+    - `kept`, `on_its_way` and `missed`: the rest of `expected`; `unfinished`: publications on their way at the end;
+    - `warnings`: None, or what a reader must know about these results;
+    - `subscribed` and `received`: the same for all subscribers, with those `out_of_reach`;
+      `routed`: the subscribers that a broker on the way knew, if the protocol counts them;
     - `upkeep.PURPOSE`: transmissions of a node a second for subscriptions and for structure;
     - `bytes`, `bytes_for.PART`, `air_time_s`, `energy_j`, `listening_j`: of all radios (`engine.run.energy`);
       `most_bytes`, `most_air_time_s`, `most_energy_j`: the most of one node;
@@ -167,6 +169,7 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
         **{name: value for metric in wanted for name, value in metric.columns(measured)},
         "worst_s": worst_s,
         "worst_why": worst_why,
+        "warnings": " ".join(books_of(run).warnings()) or None,
     }
 
 

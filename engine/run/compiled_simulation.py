@@ -174,7 +174,7 @@ class CompiledSimulation(Simulation):
                 if self.spec.counts_routed:
                     p.routed = sim.routed(p.number)
         for number, v, t, hops in sim.first_deliveries(self._logged_deliveries):
-            published[number - 1].delivered[v] = (t, hops)
+            self.deliveries.note_first(published[number - 1], v, t, hops)
         self._logged_deliveries = int(sim.k[kernel.DELIVERIES])
         return self.deliveries
 

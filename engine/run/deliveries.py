@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from engine.core.trace import DELIVER, RECV, ROUTE, SEND, Record
+from engine.core.trace import DELIVER, RECV, ROUTE, SEND, UNTRACED, Record
 
 KEPT_SENDS = 10_000  # a publication that goes in circles is still counted, but not listed without end
 
@@ -21,7 +21,8 @@ class Publication:
     expected: set[int]  # subscribers alive and reachable when published, without the publisher
     out_of_reach: set[int]  # the other subscribers
     routed: set[int] = field(default_factory=set)  # see `Layer.counts_routed`
-    delivered: dict[int, tuple[float, int]] = field(default_factory=dict)  # node: first (time, hops)
+    # node: first (time, hops). The hops are None if the route is unknown.
+    delivered: dict[int, tuple[float, int | None]] = field(default_factory=dict)
     duplicates: int = 0
     messages: int = 0
     sends: list[tuple[float, int, int, Any]] = field(default_factory=list)  # (time, from, to, message)
@@ -37,9 +38,13 @@ class Publication:
         """Expected, but not delivered (yet)."""
         return self.expected - self.delivered.keys()
 
+    def arrivals(self) -> list[tuple[float, int | None]]:
+        """The entries of `delivered` for the nodes that were subscribers when it was published, without the publisher."""
+        return [first for v, first in self.delivered.items() if v in self.expected or v in self.out_of_reach]
+
 
 def tally(publications: Sequence[Publication]) -> dict[str, int]:
-    """Sums over these publications. `engine.run.delivery_states.delivery_counts` gives the sums for a delivery ratio."""
+    """Sums over these publications so far. `hops` leaves out unknown routes."""
     expected = sum(len(p.expected) for p in publications)
     delivered = sum(len(p.expected & p.delivered.keys()) for p in publications)
     return {
@@ -51,14 +56,18 @@ def tally(publications: Sequence[Publication]) -> dict[str, int]:
         "routed": sum(len(p.routed) for p in publications),
         "duplicates": sum(p.duplicates for p in publications),
         "transmissions": sum(p.messages for p in publications),
-        "hops": sum(hops for p in publications for _, hops in p.delivered.values()),
+        "hops": sum(hops or 0 for p in publications for _, hops in p.arrivals()),
     }
 
 
 class DeliveryLog:
-    """All publications of a run. Feed it every record of a publication kind."""
+    """All publications of a run. Feed it every record of a publication kind.
 
-    def __init__(self, kinds: set[int]) -> None:
+    `all_carry`: whether each of these kinds is known to carry the payload. Otherwise no route is known.
+    """
+
+    def __init__(self, kinds: set[int], *, all_carry: bool = True) -> None:
+        self._all_carry = all_carry
         self.kinds = kinds  # message kinds that carry publications
         self.all: list[Publication] = []
         self.frames: dict[int, tuple[int, int]] = {}  # by sequence number: publication, hops
@@ -92,7 +101,11 @@ class DeliveryLog:
         They are those of the frame that v is handling; v may also have stored the publication when it first received it.
         """
         number, hops = self.frames.get(cause, (0, 0))
-        return hops if number == entry.number else entry.hops.get(v, 0)
+        return hops if number == entry.number else entry.hops.get(v, UNTRACED)
+
+    def note_first(self, entry: Publication, v: int, t: float, hops: int) -> None:
+        """Note the first delivery of a publication to node v."""
+        entry.delivered[v] = (t, hops if self._all_carry and hops < UNTRACED else None)
 
     def feed(self, record: Record) -> None:
         """Take one SEND, RECV, DELIVER or ROUTE record into account; others are ignored."""
@@ -120,7 +133,7 @@ class DeliveryLog:
                 if v in entry.delivered:
                     entry.duplicates += 1
                 else:
-                    entry.delivered[v] = (t, self._hops(entry, v, cause))
+                    self.note_first(entry, v, t, self._hops(entry, v, cause))
 
 
 def _without_list(m: Any) -> Any:

@@ -9,11 +9,15 @@ publication counts as on its way until it has been quiet for longer than the pro
 
 from collections.abc import Sequence
 from enum import StrEnum
+from typing import TYPE_CHECKING, Any
 
 from engine.registry import BUILT_IN
 from engine.run.copies import ANYBODY, Copies
-from engine.run.deliveries import Publication, tally
+from engine.run.deliveries import Publication
 from engine.run.state import RunState
+
+if TYPE_CHECKING:
+    from engine.run.run import Run
 
 _NOWHERE = Copies()
 
@@ -61,22 +65,11 @@ def finished(run: RunState, publications: Sequence[Publication]) -> list[Publica
     return [p for p in publications if DeliveryState.ON_ITS_WAY not in awaited(run, p)]
 
 
-def delivery_counts(run: RunState, publications: Sequence[Publication]) -> dict[str, int]:
-    """The sums for a delivery ratio, which is `delivered` ÷ `expected`, as on the web UI's timeline.
+def delivery_counts(run: "Run", publications: Sequence[Publication]) -> dict[str, Any]:
+    """The sums for a delivery ratio, which is `delivered` ÷ `expected`. `engine.run._books` defines them."""
+    from engine.run._books import books_of  # which imports this module
 
-    An `unfinished` publication is left out whole, because counting only its early arrivals would raise the ratio. It
-    still counts in `publications` and `duplicates`. A `kept` delivery is neither delivered nor missed, so it is not
-    part of `expected`.
-    """
-    counted = finished(run, publications)
-    sums, kept = tally(counted), sum(len(awaited(run, p)) for p in counted)
-    return sums | {
-        "publications": len(publications),
-        "duplicates": sum(p.duplicates for p in publications),
-        "expected": sums["expected"] - kept,
-        "unfinished": len(publications) - len(counted),
-        "kept": kept,
-    }
+    return books_of(run).sums(publications)
 
 
 def is_travelling(run: RunState, publication: Publication) -> bool:

@@ -10,8 +10,9 @@ from typing import Any
 from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.documents.field_types import Part
+from engine.run._untraced import why_untraced
 from engine.run.deliveries import Publication
-from engine.run.delivery_states import DeliveryState, is_final, states
+from engine.run.delivery_states import DeliveryState, awaited, is_final, states
 from engine.run.metrics import Results
 from engine.run.outlook import outlook
 from engine.run.run import Run
@@ -26,7 +27,11 @@ def figures(run: Run) -> dict[str, Any]:
 
 
 def compared_figures(runs: Sequence[Run]) -> list[dict[str, Any]]:
-    """The figures of each run, over the publications that are final in all runs of its moment."""
+    """The figures of each run.
+
+    The counts of deliveries cover all publications. The costs, delays and duplicates of publications cover those that are
+    final in all runs of its moment.
+    """
     pending = defaultdict[float, set[tuple[float, int]]](set)
     for run in runs:
         pending[run.now].update((p.t, p.node) for p in run.publications if not is_final(run, p))
@@ -34,12 +39,13 @@ def compared_figures(runs: Sequence[Run]) -> list[dict[str, Any]]:
 
 
 def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
-    """`pending`: time and publisher of the publications to leave out. Their numbers may differ between runs."""
+    """`pending`: time and publisher of the publications that are not final. Their numbers may differ between runs."""
     results = Results(run)
     published, sent = results.deliveries.all, results.transmissions
     final = [p for p in published if (p.t, p.node) not in pending]
     waiting = [p for p in published if (p.t, p.node) in pending]
-    took = [max(t for t, _ in p.delivered.values()) - p.t for p in final if p.delivered]
+    took = [max(t for t, _ in found) - p.t for p in final if (found := p.arrivals())]
+    is_traced = not why_untraced(run.protocol, published)
     subscribed_s, upkeep = subscription_seconds(run), sent["subscription"] + sent["structure"]
     return {
         "t": run.now,
@@ -48,18 +54,19 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
         "publications": len(published),
         "pending": len(waiting),
         "kept": sum(_is_kept(run, p) for p in waiting),
-        **_receivers(final),
-        "messages_per_publication": fmean(p.messages for p in final) if final else None,
+        **_receivers(published),
+        "awaited": sum(len(awaited(run, p)) for p in waiting),
+        "messages_per_publication": fmean(p.messages for p in final) if final and is_traced else None,
         "messages_per_subscription": 60 * sent["subscription"] / subscribed_s if subscribed_s else None,
         "last_delivery_s": fmean(took) if took else None,
         "duplicates": sum(p.duplicates for p in final),
-        "upkeep_per_s": upkeep / run.now if run.now else None,
+        "upkeep_per_s": upkeep / run.now if run.now and is_traced else None,
         "subscription_upkeep_per_s": sent["subscription"] / run.now if run.now else None,
         "bytes": sum(results.radio_use.bytes),
         "most_bytes": max(results.radio_use.bytes),
         "air_time_s": fsum(results.radio_use.air_time_s),
         "energy_j": fsum(results.radio_use.energy_j),
-        "healings": list(_healings(run, final, waiting)),
+        "healings": list(_healings(run, published, waiting)),
     }
 
 
@@ -98,7 +105,7 @@ def _receivers(publications: list[Publication]) -> dict[str, int]:
     }
 
 
-def _healings(run: Run, final: list[Publication], waiting: list[Publication]) -> Iterator[dict[str, Any]]:
+def _healings(run: Run, published: list[Publication], waiting: list[Publication]) -> Iterator[dict[str, Any]]:
     """What followed power-on and each fault, until all layers were correct or until the next fault."""
     causes: dict[float, list[Command]] = {0.0: []}
     for event in run.disturbances():
@@ -120,5 +127,5 @@ def _healings(run: Run, final: list[Publication], waiting: list[Publication]) ->
             # A fault may take a round to show, so a shorter time of correct layers does not count yet.
             "final": following < run.now or (end is not None and run.now - end >= run.round_s),
             "pending": sum(t <= p.t < until for p in waiting),
-            **_receivers([p for p in final if t <= p.t < until]),
+            **_receivers([p for p in published if t <= p.t < until]),
         }

@@ -10,8 +10,9 @@ from engine.core.declare import NONE, ProtocolSpec, Role, fields
 from engine.core.trace import REASONS
 from engine.layers.records import end_of_records
 from engine.run import views
+from engine.run._books import Books, books_of
 from engine.run.deliveries import DeliveryLog, Publication
-from engine.run.delivery_states import delivery_counts, finished
+from engine.run.delivery_states import finished
 from engine.run.energy import RadioUse, radio_use
 from engine.run.memory import values_in_use
 from engine.run.recoveries import rounds
@@ -35,19 +36,23 @@ class Results:
         return self.run.simulation.delivery_log()
 
     @cached_property
-    def tallies(self) -> dict[str, int]:
-        """Sums over the publications, with unfinished publications and kept deliveries counted separately."""
-        return delivery_counts(self.run, self.deliveries.all)
+    def _books(self) -> Books:
+        return books_of(self.run)
+
+    @cached_property
+    def tallies(self) -> dict[str, Any]:
+        """Sums over all publications; None where a sum is unknown."""
+        return self._books.sums()
 
     @cached_property
     def finished(self) -> list[Publication]:
-        """The publications that the metrics of delivery cover."""
+        """The publications that are not on their way to an expected subscriber at the end of the run."""
         return finished(self.run, self.deliveries.all)
 
     @cached_property
     def delays_s(self) -> list[float]:
-        """Of every first delivery: the time since publication."""
-        return [t - p.t for p in self.finished for t, _ in p.delivered.values()]
+        """Of every first delivery to a subscriber: the time since publication."""
+        return [t - p.t for p in self._books.publications for t, _ in p.arrivals()]
 
     @cached_property
     def stabilised_s(self) -> dict[str, float | None]:
@@ -57,7 +62,7 @@ class Results:
     @cached_property
     def last_delivery_s(self) -> float | None:
         """From publication to its last subscriber, on average; None: nothing was delivered."""
-        took = [max(t for t, _ in p.delivered.values()) - p.t for p in self.finished if p.delivered]
+        took = [max(t for t, _ in found) - p.t for p in self._books.publications if (found := p.arrivals())]
         return fmean(took) if took else None
 
     @cached_property
@@ -142,7 +147,7 @@ class Metric(NamedTuple):
         return {name: getattr(self, name) for name in shown}
 
 
-def _tally(name: str) -> Callable[[Results], int]:
+def _tally(name: str) -> Callable[[Results], int | None]:
     return lambda results: results.tallies[name]
 
 
@@ -171,8 +176,10 @@ def _records(results: Results) -> Mapping[str, float]:
     return {"mean": fmean(kept), "most": int(max(kept))} if kept else {}
 
 
-def _upkeep(results: Results) -> Mapping[str, float]:
+def _upkeep(results: Results) -> Mapping[str, float | None]:
     run, sent = results.run, results.transmissions
+    if results._books.untraced:
+        return dict.fromkeys(PURPOSES)
     node_seconds = len(run.network.ids) * run.now
     return {
         "subscriptions": sent["subscription"] / node_seconds,
@@ -194,7 +201,9 @@ def _mean_delay(results: Results) -> float | None:
 
 
 def _most_hops(results: Results) -> int | None:
-    return max((hops for p in results.finished for _, hops in p.delivered.values()), default=None)
+    books = results._books
+    found = (hops or 0 for p in books.publications for _, hops in p.arrivals())
+    return None if books.untraced else max(found, default=None)
 
 
 def _late(results: Results) -> float | None:
@@ -214,8 +223,10 @@ def _sent_by(results: Results) -> Mapping[str, float]:
     return found
 
 
-def _bytes_for(results: Results) -> Mapping[str, int]:
+def _bytes_for(results: Results) -> Mapping[str, int | None]:
     use = results.radio_use
+    if results._books.untraced:
+        return dict.fromkeys(("publications", "upkeep"))
     return {"publications": sum(use.publication_bytes), "upkeep": sum(use.upkeep_bytes)}
 
 
@@ -223,7 +234,7 @@ METRICS = (
     Metric(
         "delivery_ratio", "delivery ratio", "Outcome", "more", ratio=("delivered", "expected"), unit="%",
         counted=False,
-        help="The share of expected deliveries that took place. Unfinished publications and kept deliveries are left out.",
+        help="The share of expected deliveries that took place. A delivery is expected if the subscriber was reachable.",
     ),
     Metric(
         "delivery_of_published", "delivery to all subscribers", "Outcome", "more",
@@ -249,7 +260,7 @@ METRICS = (
         of_delivered=True,
     ),
     Metric(
-        "hops_per_delivery", "hops per delivery", "Outcome", "less", ratio=("hops", "delivered"),
+        "hops_per_delivery", "hops per delivery", "Outcome", "less", ratio=("hops", "received"),
         of_delivered=True,
     ),
     Metric(
@@ -262,7 +273,7 @@ METRICS = (
     ),
     Metric(
         "transmissions_per_delivery", "transmissions per delivery", "Cost", "less",
-        ratio=("transmissions", "delivered"), help="Only transmissions of publications count.",
+        ratio=("transmissions", "received"), help="Only transmissions of publications count.",
     ),
     Metric(
         "messages", "messages", "Cost", "less", lambda r: sum(r.run.counts.values()),
@@ -315,11 +326,23 @@ METRICS = (
     Metric("publications", "publications", "Outcome", "", _tally("publications")),
     Metric(
         "unfinished", "unfinished publications", "Outcome", "less", _tally("unfinished"),
-        help="Still on their way to a subscriber when the run ends. The delivery ratio leaves them out.",
+        help="Still on their way to a subscriber when the run ends. The simulation continues to find their outcome.",
     ),
     Metric(
         "kept", "kept deliveries", "Outcome", "less", _tally("kept"),
-        help="Still stored for a subscriber when the run ends. The delivery ratio leaves them out.",
+        help="Expected deliveries that a node still stores. The delivery ratio counts them as not delivered.",
+    ),
+    Metric(
+        "missed", "missed deliveries", "Outcome", "less", _tally("missed"),
+        help="Expected deliveries for which no copy of the publication is left.",
+    ),
+    Metric(
+        "on_its_way", "deliveries still on their way", "Outcome", "less", _tally("on_its_way"),
+        help="Expected deliveries without an outcome, even after the simulation was continued.",
+    ),
+    Metric(
+        "out_of_reach", "subscribers out of reach", "Outcome", "", _tally("out_of_reach"),
+        help="The sum over all publications of the subscribers that had failed or were in another partition.",
     ),
     Metric("expected", "deliveries expected", "Outcome", "", _tally("expected")),
     Metric("delivered", "deliveries", "Outcome", "more", _tally("delivered")),

@@ -1,14 +1,16 @@
 """The run report: what was sent, who got what, how legitimate each layer is, and how long it took after every fault."""
 
+from __future__ import annotations
+
 from bisect import bisect_left
 from collections.abc import Callable
-from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
+from engine.run._books import books_of
 from engine.run.deliveries import Publication, tally
-from engine.run.delivery_states import DeliveryState, delivery_counts, pending
+from engine.run.delivery_states import DeliveryState, pending
 from engine.run.energy import radio_use
 from engine.run.recoveries import Recoveries, rounds
 from engine.run.simulation import Simulation, Trees
@@ -16,10 +18,14 @@ from engine.run.state import RunState
 from engine.run.views import dropped, positions, wrong_bits
 from engine.scenario.scenario import as_document
 
+if TYPE_CHECKING:
+    from engine.run.run import Run
 
-def run_report(run: RunState) -> dict[str, Any]:
+
+def run_report(run: Run) -> dict[str, Any]:
     """The run report of the contract: what was sent, who got what, how legitimate each layer is."""
-    simulation = run.simulation
+    simulation, books = run.simulation, books_of(run)
+    unknown = {"messages": None} if books.untraced else {}
     published, trees = run.publications, simulation.trees()
     simulation.list_sends(published)
     latest = run.samples[-1][1] if run.samples else (0,) * len(run.layers)
@@ -32,37 +38,44 @@ def run_report(run: RunState) -> dict[str, Any]:
         "messages": run.counts,
         **({"travel": run.travel} if run.protocol.by_content else {}),
         "dropped": dropped(simulation),
-        "radio_use": radios(simulation),
-        "delivery": delivery(run, published),
-        "publications": [publication(simulation, p) | _pending(run, p) for p in published],
+        "radio_use": radios(simulation, split=not books.untraced),
+        "delivery": books.counts(),
+        "publications": [publication(simulation, p) | _pending(run, p) | unknown for p in published],
         "legitimacy": {
             name: {"wrong": wrong, "since_s": None if since is None else round(since, 9)}
             for name, wrong, since in zip(run.layers, latest, run.since, strict=True)
         },
         "stabilisation": {
             "round_s": run.round_s,
-            "faults": faults(simulation, published, run.recoveries, run.round_s, partial(delivery, run)),
+            "faults": faults(simulation, published, run.recoveries, run.round_s, books.counts),
         },
         "written_out": [
             {"of": x.of, "event": x.event.model_dump(mode="json", by_alias=True, exclude_none=True)}
             for x in run.schedule.written
         ],
         "parts": parts(simulation, trees, judged=bool(run.layers)),
-        "warnings": run.warnings(),
+        "warnings": run.warnings() + books.warnings(),
         "ring": ring(simulation, trees),
     }
 
 
-def radios(simulation: Simulation) -> dict[str, Any]:
-    """Bytes, air time and energy: of all nodes, of the busiest one, and of each in columns, which take less memory."""
+def radios(simulation: Simulation, *, split: bool = True) -> dict[str, Any]:
+    """Bytes, air time and energy: of all nodes, of the busiest one, and of each in columns, which take less memory.
+
+    `split`: whether it is known which bytes were sent for publications.
+    """
     use, ids = radio_use(simulation), simulation.network.ids
     busiest = use.busiest()
+
+    def shown(name: str, x: float) -> float | None:
+        return round(x, 9) if split or name not in ("publication_bytes", "upkeep_bytes") else None
+
     return {
-        "total": {name: round(x, 9) for name, x in use.total().items()},
-        "busiest": {"node": ids[busiest], **{name: round(x, 9) for name, x in use.of(busiest).items()}},
+        "total": {name: shown(name, x) for name, x in use.total().items()},
+        "busiest": {"node": ids[busiest], **{name: shown(name, x) for name, x in use.of(busiest).items()}},
         "nodes": {
             "node": list(ids),
-            **{name: [round(x, 9) for x in column] for name, column in use._asdict().items()},
+            **{name: [shown(name, x) for x in column] for name, column in use._asdict().items()},
         },
     }
 
@@ -103,10 +116,9 @@ def _pending(run: RunState, p: Publication) -> dict[str, list[str]]:
     }
 
 
-def delivery(run: RunState, published: list[Publication]) -> dict[str, int]:
+def delivery(run: Run, published: list[Publication]) -> dict[str, Any]:
     """The counts for the delivery ratio of these publications."""
-    counts = delivery_counts(run, published)
-    return {name: counts[name] for name in ("publications", "unfinished", "expected", "delivered", "kept")}
+    return books_of(run).counts(published)
 
 
 def _totals(published: list[Publication]) -> dict[str, int]:

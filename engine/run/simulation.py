@@ -17,6 +17,7 @@ from engine.core.simulator import Simulator
 from engine.core.storage import columns
 from engine.core.trace import SEND, Record
 from engine.layers.truth import structure
+from engine.run._untraced import unclear_messages
 from engine.run.deliveries import DeliveryLog, Publication
 from engine.run.deprecated_simulation import DeprecatedSimulation
 from engine.run.environment import Model
@@ -35,6 +36,8 @@ class Simulation(DeprecatedSimulation):
     """An environment under observation. Its two subclasses read what the engines keep in different forms."""
 
     compiled = False
+    is_real = False
+    """Whether the nodes are real processes, which cannot be copied."""
 
     def __init__(self, model: Model, sim: Engine) -> None:
         super().__init__(model, sim)
@@ -48,7 +51,7 @@ class Simulation(DeprecatedSimulation):
             for k, m in enumerate(spec.messages)
             if m.shape == "publication" and "publication" in m.type.__annotations__
         }
-        self.deliveries = DeliveryLog(carriers)
+        self.deliveries = DeliveryLog(carriers, all_carry=not unclear_messages(spec))
         self.last_send: dict[int, int] = {}  # node: publication
         self._kinds = {f"{key}.{f.name}": f.kind.name for key, f in columns(spec)}
         # Which links are good enough, by a real radio or by their quality, is the neighbourhood's to say: the layers above

@@ -44,14 +44,8 @@ def _a_node_a_second(name: str) -> Callable[[Row], float]:
     return lambda row: row[name] / row["nodes"] / row["end_s"]
 
 
-def _delivered(row: Row) -> float | None:
-    """Kept deliveries count against a protocol here, because the runs leave ample time to deliver them."""
-    due = row["expected"] + row["kept"]
-    return 100 * (row["delivery_ratio"] or 0.0) * (row["expected"] / due) if due else None
-
-
 COLUMNS = {
-    "delivered": Column("delivered, %", 1, _delivered, more_is_better=True),
+    "delivered": Column("delivered, %", 1, _scaled("delivery_ratio", 100), more_is_better=True),
     "upkeep": Column("overhead, B/s/node", 0, _a_node_a_second("bytes_for.upkeep")),
     "publication": Column(
         "bytes per publication", 0, lambda row: row["bytes_for.publications"] / row["publications"]

@@ -35,7 +35,7 @@ METRICS: dict[str, Callable[[Row], float]] = {
     "upkeep": lambda row: row["upkeep.structure"] + row["upkeep.subscriptions"],
     "healing_s": lambda row: WATCH_S if row.get("healed_s") is None else row["healed_s"],
     "healed": lambda row: 100.0 * (row.get("healed_s") is not None),
-    "delivered": lambda row: 100 * row["delivered"] / (row["expected"] + row["kept"]),
+    "delivered": lambda row: 100 * row["delivered"] / row["expected"],
     "upkeep_bytes": lambda row: row["bytes_for.upkeep"] / SCENARIO["topology"]["n"] / row["end_s"],
 }
 """The fields of a Score, and bytes. Upkeep is per node and second."""

@@ -88,9 +88,8 @@ def _play(spec: ProtocolSpec, streams: list[Stream], threads: int, outcome: Outc
                 late.append(streams[k])
                 continue
             # What has not arrived by the end is an error here. An unfinished publication lacks at least one receiver.
-            waiting = columns["kept"][k] + columns["unfinished"][k]
-            missed = columns["expected"][k] - columns["delivered"][k] + waiting
-            received += columns["expected"][k] + waiting
+            missed = max(columns["expected"][k] - columns["delivered"][k], columns["unfinished"][k])
+            received += columns["expected"][k]
             if missed or columns["duplicates"][k]:
                 wrong += missed + columns["duplicates"][k]
                 outcome.failed.append(varied(base, run))

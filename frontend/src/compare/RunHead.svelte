@@ -4,7 +4,7 @@
   import { capitalise, count } from '../util/format'
   import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import { soFar } from '../run/measures/outcome'
+  import { isTraced, soFar } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
@@ -20,7 +20,9 @@
   const sent = $derived(Object.values(of.state?.counts ?? {}).reduce((sum, messages) => sum + messages, 0))
   const behind = $derived(comparison.behind.includes(of))
   /** All runs show the same figure. One that lacks the publication has none. */
-  const figure = $derived(number === undefined ? sent : publication?.messages)
+  const figure = $derived(
+    number === undefined ? sent : publication && isTraced(publication) ? publication.messages : undefined,
+  )
   /** Why the server refuses this run's socket. The first run's reason is in the banner. */
   const refusal = $derived(of !== run && of.link.state === 'waiting' ? capitalise(of.link.reason) : '')
   /** Why the run has stopped, or what it could not do. */

@@ -52,7 +52,7 @@ const seconds = (x: number): string => (x < 10 ? `${x.toFixed(2)} s` : durationT
 const reached = ({ delivered, expected }: Pick<Figures, 'delivered' | 'expected'>): number | null =>
   expected ? delivered / expected : null
 
-/** What a run keeps for its subscribers is not counted, and may still change its figures of publications. */
+/** What a run keeps for its subscribers may still change the costs and delays of its publications. */
 const ofPublications = ({ kept, pending, publications }: Figures): FigureState =>
   kept || (pending && pending === publications) ? 'pending' : 'final'
 
@@ -62,8 +62,8 @@ const MEASURED: readonly Measured[] = [
     label: 'Reachable subscribers served',
     help: 'The share of the subscribers that were reachable at the time of publication.',
     better: 'more',
-    value: reached,
-    state: ofPublications,
+    value: (f) => (f.awaited === f.expected ? null : reached(f)),
+    state: (f) => (f.awaited ? 'pending' : 'final'),
     text: (_, { delivered, expected }) => percentOf(delivered, expected),
   },
   {
@@ -162,7 +162,8 @@ function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
   const cells = runs.map(({ figures }): Cell => {
     const value = measured.value(figures)
     const own = hasStopped(figures, runs) ? 'not comparable' : (measured.state?.(figures) ?? 'final')
-    const biased = value !== null && ofReached === true && (reached(figures) ?? 1) < ENOUGH
+    const atBest = reached({ ...figures, delivered: figures.delivered + figures.awaited }) ?? 1
+    const biased = value !== null && ofReached === true && atBest < ENOUGH
     const state = own === 'final' && (biased || value === null) ? 'not comparable' : own
     const text = value !== null ? measured.text(value, figures) : state === 'pending' ? '…' : '–'
     return { value, text, state, biased, best: false }
@@ -329,7 +330,9 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
     ...stopped.map(
       ({ title, figures }) => `${title} has stopped at ${momentText(figures.t)}, and is not compared.`,
     ),
-    ...(pending ? [`Not counted yet: ${plural(pending, 'publication')}, still on the way or kept.`] : []),
+    ...(pending
+      ? [`Still on the way or kept: ${plural(pending, 'publication')}. The share served may still rise.`]
+      : []),
     ...others
       .filter(({ figures }) => figures.kept)
       .map(

@@ -41,7 +41,7 @@ function deliveredAgain(p: Publication): Sentence {
   const times = (got + p.duplicates) / got
   const often = `${Number.isInteger(times) ? '' : 'about '}${count(Math.round(times))} times`
   const text = `${soFar(`On average, the receivers got this message ${often}`, p.final)}.`
-  const cost = soFar(`${plural(p.duplicates, 'duplicate')} among ${plural(p.messages, 'send')}`, p.final)
+  const cost = `${plural(p.duplicates, 'duplicate')} among ${sendsText(p)}`
   return {
     glyph: 'duplicates',
     text: times >= 2 ? text : 'Some subscribers got the message more than once.',

@@ -22,9 +22,9 @@
   )
   const latest = $derived(shown.publications.slice(-5).toReversed())
 
-  function hops(delivered: Record<string, { hops: number }>): string {
+  function hops(delivered: Record<string, { hops: number | null }>): string {
     const all = Object.values(delivered).map((d) => d.hops)
-    if (!all.length) return ''
+    if (!all.length || !all.every((h) => h !== null)) return ''
     const mean = all.reduce((sum, h) => sum + h, 0) / all.length
     return `, ${mean.toFixed(1)} hops to each`
   }

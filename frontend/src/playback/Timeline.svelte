@@ -10,7 +10,7 @@
   import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import { WINDOW_S } from '../run/measures/deliveryRatio'
+  import { WINDOW_S, type DeliveryCounts } from '../run/measures/deliveryRatio'
   import { countsFrom } from '../run/measures/stopwatch'
   import type { Mark } from '../run/model'
   import { run } from '../run/run.svelte'
@@ -71,6 +71,8 @@
   const someOutOfReach = $derived(
     run.publications.some((p) => p.out_of_reach.length && p.t > (run.summary?.t ?? 0) - WINDOW_S),
   )
+  const qualifier = ({ onItsWay, kept }: DeliveryCounts): string =>
+    onItsWay ? ' so far' : kept ? `, ${count(kept)} kept` : someOutOfReach ? ' in reach' : ''
   // While a network starts, commands are no faults to recover from.
   const recovery = $derived(run.summary?.stopwatch.start && !session.lanes ? run.state?.recovery : null)
 
@@ -276,7 +278,7 @@
           class="lab"
           style:top="{geometry.delivery.top}px"
           style:height="{geometry.delivery.height}px"
-          title="Share of the subscribers in reach that got the publications of the last minute. Publications in transit or kept for later do not count yet"
+          title="Share of the subscribers in reach that got the publications of the last minute. It can still rise while deliveries are on the way or kept for later"
           data-testid="delivery"
         >
           <GlyphIcon name="delivered" size={15} />
@@ -285,11 +287,7 @@
             <span class="share">
               {percentOf(run.delivery.reached, run.delivery.expected)}
             </span>{#if !media.narrow}<span class="since">
-                of {count(run.delivery.expected)}{run.delivery.kept
-                  ? `, ${count(run.delivery.kept)} kept`
-                  : someOutOfReach
-                    ? ' in reach'
-                    : ''}
+                of {count(run.delivery.expected)}{qualifier(run.delivery)}
               </span>{/if}
           {:else}<span class="since">{run.delivery}</span>{/if}
         </div>

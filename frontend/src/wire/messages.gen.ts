@@ -263,7 +263,8 @@ export interface CompletionLine {
   expected: number;
   /** from the publication to the last delivery */
   seconds: number;
-  messages: number;
+  /** null: the route of a delivery is unknown */
+  messages: number | null;
   duplicates: number;
   /** there will be no more messages and duplicates */
   final: boolean;
@@ -321,7 +322,8 @@ export interface Delete {
 /** One delivery. */
 export interface Delivered {
   t: number;
-  hops: number;
+  /** null: the route is unknown */
+  hops: number | null;
 }
 
 /** The node's application got a publication. */
@@ -518,14 +520,16 @@ export interface Figures {
   /** the radio of the run, as in its document */
   radio: Record<string, unknown>;
   publications: number;
-  /** publications that are still in flight or stored in some run; no metric counts them */
+  /** publications that are still in flight or stored in some run; `messages_per_publication`, `last_delivery_s` and `duplicates` leave them out */
   pending: number;
   /** pending publications that this run stores for a subscriber that was reachable */
   kept: number;
-  /** expected receivers of the other publications */
+  /** expected receivers of all publications */
   expected: number;
   /** how many of these receivers got their publication */
   delivered: number;
+  /** for how many of these receivers a copy is on its way or kept */
+  awaited: number;
   messages_per_publication: number | null;
   /** messages per subscription and minute: an equal share of all subscription messages */
   messages_per_subscription: number | null;
@@ -661,7 +665,7 @@ export interface HealingFigures {
   seconds: number;
   /** the next fault has come, or all layers have been correct for a round */
   final: boolean;
-  /** publications in this period that are not counted yet */
+  /** publications in this period that are still in flight or stored */
   pending: number;
   /** expected receivers of the publications in this period */
   expected: number;

@@ -8,7 +8,7 @@ export const METRICS = {
     "better": "more",
     "unit": "%",
     "counted": false,
-    "help": "The share of expected deliveries that took place. Unfinished publications and kept deliveries are left out.",
+    "help": "The share of expected deliveries that took place. A delivery is expected if the subscriber was reachable.",
     "family": "",
     "of_delivered": false
   },
@@ -238,7 +238,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "Still on their way to a subscriber when the run ends. The delivery ratio leaves them out.",
+    "help": "Still on their way to a subscriber when the run ends. The simulation continues to find their outcome.",
     "family": "",
     "of_delivered": false
   },
@@ -248,7 +248,37 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "Still stored for a subscriber when the run ends. The delivery ratio leaves them out.",
+    "help": "Expected deliveries that a node still stores. The delivery ratio counts them as not delivered.",
+    "family": "",
+    "of_delivered": false
+  },
+  "missed": {
+    "title": "missed deliveries",
+    "group": "Outcome",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "Expected deliveries for which no copy of the publication is left.",
+    "family": "",
+    "of_delivered": false
+  },
+  "on_its_way": {
+    "title": "deliveries still on their way",
+    "group": "Outcome",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "Expected deliveries without an outcome, even after the simulation was continued.",
+    "family": "",
+    "of_delivered": false
+  },
+  "out_of_reach": {
+    "title": "subscribers out of reach",
+    "group": "Outcome",
+    "better": "",
+    "unit": "",
+    "counted": true,
+    "help": "The sum over all publications of the subscribers that had failed or were in another partition.",
     "family": "",
     "of_delivered": false
   },

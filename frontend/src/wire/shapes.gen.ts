@@ -52,7 +52,7 @@ export const SHAPES = {
 
   ComparisonFigures: {"runs": {"map": "Figures"}},
 
-  CompletionLine: {"t": "number", "node": "number", "kind": {"is": ["completion"]}, "publication": "string", "expected": "number", "seconds": "number", "messages": "number", "duplicates": "number", "final": "boolean"},
+  CompletionLine: {"t": "number", "node": "number", "kind": {"is": ["completion"]}, "publication": "string", "expected": "number", "seconds": "number", "messages": {"any": ["number", "null"]}, "duplicates": "number", "final": "boolean"},
 
   Created: {"id": "string", "token": "string", "ws": "string", "note": {"any": ["string", "null"]}},
 
@@ -64,7 +64,7 @@ export const SHAPES = {
 
   Delete: {"type": {"is": ["delete"]}, "branch": "number"},
 
-  Delivered: {"t": "number", "hops": "number"},
+  Delivered: {"t": "number", "hops": {"any": ["number", "null"]}},
 
   DeliveryLine: {"t": "number", "node": "number", "kind": {"is": ["delivery"]}, "publication": "string"},
 
@@ -100,7 +100,7 @@ export const SHAPES = {
 
   FieldValue: {"name": "string", "value": "string"},
 
-  Figures: {"t": "number", "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "healings": {"list": "HealingFigures"}},
+  Figures: {"t": "number", "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "healings": {"list": "HealingFigures"}},
 
   FileCandidate: {"format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "size": "string", "read_as": "string", "sample": "string"},
 

@@ -132,16 +132,17 @@ def test_a_node_warns_if_no_subscriber_confirms(caplog):
     assert "its latest messages are not confirmed" in caplog.text
 
 
-def test_a_comparison_names_the_publications_that_its_totals_leave_out():
+def test_a_comparison_names_the_deliveries_that_are_still_on_their_way():
     events = [{"t": 0, "do": "subscribe", "node": "3", "channel": "news"}]
     events += [{"t": 1, "do": "publish", "node": "0", "channel": "news"}]
     run = Run(load_scenario(scenario("flooding", events)))
+    run.simulation.is_real = True
     run.advance(1)
     travelling = run_report(run)
     run.advance(3)
     arrived = run_report(run)
-    assert re.search(r"too recent to count +0 +1\n", "\n".join(testbed.comparison(arrived, travelling)))
-    assert "too recent" not in "\n".join(testbed.comparison(arrived, arrived))
+    assert re.search(r"still on their way +0 +1\n", "\n".join(testbed.comparison(arrived, travelling)))
+    assert "on their way" not in "\n".join(testbed.comparison(arrived, arrived))
 
 
 @pytest.mark.slow

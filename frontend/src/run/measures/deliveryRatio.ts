@@ -1,9 +1,10 @@
 /**
  * The delivery ratio of the last minute, at any time of the run.
  *
- * A publication counts at the time it was published. It counts once it is on its way to nobody.
- * Deliveries that a node keeps are neither reached nor lost, and are counted apart.
+ * Every publication counts at the time it was published, whatever becomes of it. The ratio can therefore still rise while
+ * deliveries are on their way or kept, and whatever shows the ratio also says so.
  */
+import { count } from '../../util/format'
 import type { Publication, Reached } from '../../wire/messages.gen'
 import { outcomeOf, type Deliveries, type Outcome } from './outcome'
 
@@ -14,9 +15,9 @@ const EMPTY: Outcome = { expected: 0, arrived: 0, onItsWay: 0, kept: 0, missed: 
 
 export interface DeliveryCounts {
   publications: number
-  /** Deliveries that have arrived or are missed. */
   expected: number
   reached: number
+  onItsWay: number
   kept: number
 }
 
@@ -24,6 +25,10 @@ export interface DeliveryCounts {
 export function deliveredShare(counts: DeliveryCounts): { value: string; unit: string } {
   return { value: String(Math.round((100 * counts.reached) / counts.expected)), unit: '%' }
 }
+
+/** What may still raise the ratio, as in ", 3 on the way, 1 kept". */
+export const awaitedText = ({ onItsWay, kept }: DeliveryCounts): string =>
+  (onItsWay ? `, ${count(onItsWay)} on the way` : '') + (kept ? `, ${count(kept)} kept` : '')
 
 export class DeliveryRatio {
   /** Number of the first publication kept; they are numbered without gaps. */
@@ -107,20 +112,21 @@ export class DeliveryRatio {
   /** The share at each of the ascending `times`, as known now; null: no delivery of the minute before is final. */
   over(times: ArrayLike<number>): (DeliveryCounts | null)[] {
     const { t, outcomes } = this
-    const sum: DeliveryCounts = { publications: 0, expected: 0, reached: 0, kept: 0 }
-    const count = (i: number, sign: number): void => {
+    const sum: DeliveryCounts = { publications: 0, expected: 0, reached: 0, onItsWay: 0, kept: 0 }
+    const add = (i: number, sign: number): void => {
       const { expected, arrived, onItsWay, kept } = outcomes[i] ?? EMPTY
-      if (!expected || onItsWay) return
+      if (!expected) return
       sum.publications += sign
-      sum.expected += sign * (expected - kept)
+      sum.expected += sign * expected
       sum.reached += sign * arrived
+      sum.onItsWay += sign * onItsWay
       sum.kept += sign * kept
     }
     let [from, to] = [0, 0]
     return Array.from(times, (time) => {
-      while (to < t.length && (t[to] ?? 0) <= time) count(to++, 1)
-      while (from < to && (t[from] ?? 0) <= time - WINDOW_S) count(from++, -1)
-      return sum.expected > 0 ? { ...sum } : null
+      while (to < t.length && (t[to] ?? 0) <= time) add(to++, 1)
+      while (from < to && (t[from] ?? 0) <= time - WINDOW_S) add(from++, -1)
+      return sum.expected > sum.onItsWay + sum.kept ? { ...sum } : null
     })
   }
 

@@ -83,7 +83,8 @@ export function textOf(line: LogLine, names: Names): string {
       return `${node(line.node)} publishes ${line.publication} on ${line.channel} for ${plural(line.expected, 'node')}`
     case 'completion': {
       const twice = line.duplicates ? `, ${plural(line.duplicates, 'duplicate')}` : ''
-      const cost = soFar(`${plural(line.messages, 'message')}${twice}`, line.final)
+      const sent = line.messages === null ? 'an unknown number of messages' : plural(line.messages, 'message')
+      const cost = soFar(`${sent}${twice}`, line.final)
       return `${line.publication} has reached all ${line.expected} after ${line.seconds.toFixed(2)} s, ${cost}`
     }
   }

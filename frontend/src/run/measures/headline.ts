@@ -8,7 +8,7 @@ import { failureText } from '../counterexample'
 import { stopsOrStarts } from '../mobility'
 import type { Scenario } from '../scenario'
 import type { Glyph } from '../symbols'
-import { deliveredShare, type DeliveryCounts, type DeliveryRatio } from './deliveryRatio'
+import { awaitedText, deliveredShare, type DeliveryCounts, type DeliveryRatio } from './deliveryRatio'
 import { outcomeOf } from './outcome'
 import type { Summary } from './summary'
 
@@ -220,7 +220,7 @@ const shareOfDeliveries = (word: string, { delivery, exercising }: Facts): State
     ? plain(word, whyNoRatio(delivery, exercising), 'unchecked')
     : {
         word,
-        detail: 'of recent deliveries to subscribers in reach arrived',
+        detail: `of recent deliveries to subscribers in reach arrived${awaitedText(delivery)}`,
         glyph: 'unchecked',
         figure: deliveredShare(delivery),
       }

@@ -1,0 +1,47 @@
+"""When the hops and transmissions of publications are unknown.
+
+Ringcast follows a publication through the messages that have the shape `publication` and its number in the field
+`publication`. It cannot follow a batch, and it cannot tell an undescribed announcement from a copy.
+"""
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from engine.core.declare import ProtocolSpec
+
+if TYPE_CHECKING:
+    from engine.run.deliveries import Publication
+
+_UNKNOWN = "Hops, transmissions of publications and bytes for publications are not reported"
+
+
+def unclear_messages(spec: ProtocolSpec) -> list[str]:
+    """The undescribed message types of a protocol in which several types name a publication."""
+    described = {m.type for layer in spec.layers for m in layer.messages}
+    naming = [
+        m.type for m in spec.messages if m.shape == "publication" and "publication" in m.type.__annotations__
+    ]
+    return [kind.__name__ for kind in naming if kind not in described] if len(naming) > 1 else []
+
+
+def why_untraced(spec: ProtocolSpec, publications: "Sequence[Publication]") -> str:
+    """Why the hops and transmissions of these publications are unknown; empty if they are known."""
+    if not publications:
+        return ""
+    if unclear := unclear_messages(spec):
+        return (
+            f"{_UNKNOWN}, because several message types have the field `publication`, and Ringcast cannot tell which of "
+            f"them carry the payload. The total bytes include a payload in each of them. Describe {', '.join(unclear)} in "
+            "the layer's `messages` with Message(type, name, shape, description). The shape is "
+            '"publication" for a message that carries the payload, and "structure" for an announcement or a request.'
+        )
+    unnumbered = [
+        m for m in spec.messages if m.shape == "publication" and "publication" not in m.type.__annotations__
+    ]
+    if unnumbered or any(hops is None for p in publications for _, hops in p.delivered.values()):
+        return (
+            f"{_UNKNOWN}, because publications travel in messages without the field `publication`, such as batches, or in "
+            'messages of another shape than "publication". The total bytes include one payload for each message of that '
+            "shape, and no other payloads."
+        )
+    return ""

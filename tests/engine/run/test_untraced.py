@@ -1,0 +1,146 @@
+"""Where Ringcast cannot follow a publication, it reports no hops and no transmissions, and says why."""
+
+from dataclasses import replace
+
+import pytest
+
+import ringcast
+from backend.http.run_report import Report
+from engine.run.batch import results
+from engine.run.figures import figures
+from engine.sweeps.metrics import with_ratios
+from ringcast.declare import (
+    NONE,
+    SUBSCRIPTIONS,
+    Column,
+    Layer,
+    Message,
+    NamedTuple,
+    ProtocolSpec,
+    Publish,
+    is_subscribed,
+)
+
+
+class Newest(NamedTuple):
+    newest: Column[int]
+
+
+class IHave(NamedTuple):
+    publication: int
+
+
+class IWant(NamedTuple):
+    publication: int
+
+
+class Data(NamedTuple):
+    publication: int
+
+
+class Batch(NamedTuple):
+    first: int
+
+
+def is_new(st, net, v, j, number):
+    if number <= st.spread.newest[v]:
+        return False
+    st.spread.newest[v] = number
+    if j != NONE and is_subscribed(st, v, 0):
+        net.deliver(v, 0, number)
+    return True
+
+
+def announce(st, net, v, j, m):
+    if is_new(st, net, v, j, m.publication):
+        net.broadcast(v, IHave(m.publication))
+
+
+def on_ihave(st, net, v, j, m):
+    if m.publication > st.spread.newest[v]:
+        net.unicast(v, j, IWant(m.publication))
+
+
+def on_iwant(st, net, v, j, m):
+    net.unicast(v, j, Data(m.publication))
+
+
+def send_batch(st, net, v, j, m):
+    is_new(st, net, v, j, m.publication)
+    net.broadcast(v, Batch(m.publication))
+
+
+def on_batch(st, net, v, j, m):
+    if is_new(st, net, v, j, m.first):
+        net.broadcast(v, m)
+
+
+def unpack_batch(st, net, v, j, m):
+    if is_new(st, net, v, j, m.first):
+        net.broadcast(v, Data(m.first))
+
+
+def on_data(st, net, v, j, m):
+    is_new(st, net, v, j, m.publication)
+
+
+PULL = Layer("spread", state=Newest, on={Publish: announce, Data: announce, IHave: on_ihave, IWant: on_iwant})
+BATCHES = Layer("spread", state=Newest, on={Publish: send_batch, Batch: on_batch})
+# The second hop is an ordinary copy, which must not be taken for the first hop.
+MIXED = Layer("spread", state=Newest, on={Publish: send_batch, Batch: unpack_batch, Data: on_data})
+
+
+def described(layer, **shapes):
+    kinds = {kind.__name__: kind for kind in layer.on}
+    return replace(
+        layer, messages=tuple(Message(kinds[x], x.upper(), shapes[x], "A message.") for x in shapes)
+    )
+
+
+def simulate(layer, engine="interpreted"):
+    events = [{"t": 0, "do": "subscribe", "node": "2", "channel": "a"}]
+    events += [{"t": 1, "do": "publish", "node": "0", "channel": "a"}]
+    protocol = ProtocolSpec("spread", layers=(SUBSCRIPTIONS, layer))
+    return ringcast.run(
+        topology={"kind": "line", "n": 3}, protocol=protocol, events=events, duration_s=10, engine=engine
+    )
+
+
+@pytest.mark.parametrize(
+    ("layer", "reason", "engine"),
+    [
+        (PULL, "Describe Data, IHave, IWant in", "interpreted"),
+        (described(PULL, Data="publication", IHave="structure"), "Describe IWant in", "interpreted"),
+        (BATCHES, "such as batches", "interpreted"),
+        (described(BATCHES, Batch="publication"), "such as batches", "interpreted"),
+        (MIXED, "such as batches", "interpreted"),
+        pytest.param(MIXED, "such as batches", "compiled", marks=pytest.mark.slow),
+    ],
+)
+def test_an_unknown_route_has_no_numbers(layer, reason, engine):
+    with pytest.warns(UserWarning, match=reason):
+        run = simulate(layer, engine)
+    report = Report.model_validate(run.report)
+    assert (report.delivery.delivered, report.delivery.expected) == (1, 1)
+    assert (report.publications[0].delivered["2"].hops, report.publications[0].messages) == (None, None)
+    assert report.radio_use.total.publication_bytes is None
+    assert run.deliveries["hops"].isna().all()
+    assert run.radio_use["upkeep_bytes"].isna().all()
+    row = with_ratios(results(run._played.run))
+    unknown = (
+        "hops_per_delivery",
+        "most_hops",
+        "transmissions",
+        "bytes_for.publications",
+        "upkeep.structure",
+    )
+    assert [row[name] for name in unknown] == [None] * 5
+    assert (row["delivery_ratio"], reason in row["warnings"]) == (1, True)
+    assert figures(run._played.run)["messages_per_publication"] is None
+
+
+@pytest.mark.parametrize("more", [{}, {"Data": "publication"}])
+def test_described_announcements_are_not_copies(more):
+    """The payload crosses two links in two frames."""
+    run = simulate(described(PULL, IHave="structure", IWant="structure", **more))
+    assert (run.deliveries["hops"].tolist(), run.report["publications"][0]["messages"]) == ([2], 2)
