@@ -32,7 +32,13 @@ interface Ringcast {
   readonly commands: string[]
   readonly dropped: Record<string, number>
   readonly bursts: number
-  readonly delivery: { publications: number; expected: number; reached: number } | null
+  readonly delivery: {
+    publications: number
+    expected: number
+    reached: number
+    onItsWay: number
+    kept: number
+  } | null
   readonly recovery: { t: number; seconds: (number | null)[]; rounds: (number | null)[] } | null
   readonly selected: string | null
   readonly phase: 'growing' | 'healing' | 'legitimate' | 'unjudged' | null

@@ -87,7 +87,7 @@ def compare(way: str, seeds: Sequence[int], on_progress: Callable[[str], None] =
             way: [p.messages for p in run.publications],
             "missed": [len(p.missing()) for p in run.publications],
             "duplicates": [p.duplicates for p in run.publications],
-            hops: [sum(h for _, h in p.delivered.values()) for p in run.publications],
+            hops: [sum(h or 0 for _, h in p.delivered.values()) for p in run.publications],
         }
         counted = {name: columns[name] for name in played if name in columns}
         if counted != {name: played[name] for name in counted}:

@@ -14,6 +14,7 @@ const FIGURES = {
   kept: 0,
   expected: 140,
   delivered: 140,
+  awaited: 0,
   messages_per_publication: 38,
   messages_per_subscription: 213,
   subscription_upkeep_per_s: 50,
@@ -162,7 +163,10 @@ describe('in words', () => {
       expect(worthFrom(changed(change))).toBeNull()
       expect(row(changed(change), 'publication').join()).not.toContain('best')
     }
-    expect([findingOf(changed({ pending: 1, kept: 1 })), findingOf(changed({ t: 50 }))]).toEqual(['', ''])
+    expect([findingOf(changed({ delivered: 139, awaited: 1 })), findingOf(changed({ t: 50 }))]).toEqual([
+      '',
+      '',
+    ])
     expect(notesOf(changed({ t: 50 }))).toEqual(['PSVR has stopped at 0:50, and is not compared.'])
   })
 
@@ -178,6 +182,7 @@ describe('in words', () => {
           t: pick(110, 110, 110, 110, 110, 50),
           pending: kept,
           kept,
+          awaited: kept,
           delivered: pick(140, 140, 133, 70),
           messages_per_publication: pick(5, 38, 209),
           upkeep_per_s: pick(10, 200),

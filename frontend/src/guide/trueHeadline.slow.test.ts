@@ -68,7 +68,8 @@ function pageAt({ scenario, protocol, layers, samples }: Case, moment: Moment) {
     ),
     ...publications.slice(-1).map((p) => publicationSentence(p)),
   ]
-  const showsMiss = sentences.some(({ glyph }) => glyph === 'missed') || lane?.reached !== lane?.expected
+  const missedInLane = lane ? lane.expected - lane.reached - lane.onItsWay - lane.kept : 0
+  const showsMiss = sentences.some(({ glyph }) => glyph === 'missed') || missedInLane > 0
   return { t, ...headline, showsMiss, ticked: sentences.some(({ glyph }) => glyph === 'ok') }
 }
 

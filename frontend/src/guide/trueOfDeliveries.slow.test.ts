@@ -115,11 +115,12 @@ it('counts no delivery as lost that the report has', () => {
       expect(followed.at(t), title).toEqual(joined.at(t))
       const facts = report.filter((p) => p.t <= t).map((p) => factsOf(p, t))
       const lost = facts.reduce((sum, f) => sum + (f.t > t - WINDOW_S ? f.lost : 0), 0)
-      const { expected = 0, reached: got = 0 } = joined.at(t) ?? {}
-      expect(expected - got, title).toBeLessThanOrEqual(lost)
+      const { expected = 0, reached: got = 0, onItsWay = 0, kept = 0 } = joined.at(t) ?? {}
+      const missed = expected - got - onItsWay - kept
+      expect(missed, title).toBeLessThanOrEqual(lost)
       joined.misses().missed.forEach((k, i) => expect(k, title).toBeLessThanOrEqual(facts[i]?.lost ?? 0))
       joined.settled(t).reached.forEach((k, i) => expect(k, title).toBe(facts[i]?.got))
-      counted += expected - got
+      counted += missed
     }
   }
   expect(counted).toBeGreaterThan(100)

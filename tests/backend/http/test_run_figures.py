@@ -35,7 +35,9 @@ def test_compared_tracks_count_the_same_publications_at_the_same_moment(server: 
     asked = {"scenario": scenario(events=events, compare=[slow]), "from_s": 30, "play": False}
     id = server.create(asked)["id"]
     runs = server.http.get(f"/api/sessions/{id}/comparison").json()["runs"]
-    found = {track: (run["t"], run["pending"], run["delivered"]) for track, run in runs.items()}
-    assert found == {id: (30, 1, 1), f"{id}.1": (30, 1, 1)}  # four hops take the second track 2 s
+    found = {
+        track: (run["t"], run["pending"], run["delivered"], run["awaited"]) for track, run in runs.items()
+    }
+    assert found == {id: (30, 1, 2, 0), f"{id}.1": (30, 1, 1, 1)}  # four hops take the second track 2 s
     assert server.http.get(f"/api/sessions/{id}/figures").json()["delivered"] == 2
     assert server.http.get("/api/sessions/nowhere/comparison").status_code == 404

@@ -26,10 +26,12 @@ def last_news(entry):
 
 
 def figures_of(entries):
-    took = [max(x["t"] for x in e["delivered"].values()) - e["t"] for e in entries if e["delivered"]]
+    arrivals = [
+        (e["t"], [x["t"] for v, x in e["delivered"].items() if v in e["expected"] + e["out_of_reach"]])
+        for e in entries
+    ]
+    took = [max(times) - t for t, times in arrivals if times]
     return {
-        "expected": sum(len(e["expected"]) for e in entries),
-        "delivered": sum(v in e["delivered"] for e in entries for v in e["expected"]),
         "duplicates": sum(e["duplicates"] for e in entries),
         "messages_per_publication": fmean(e["messages"] for e in entries) if entries else None,
         "last_delivery_s": fmean(took) if took else None,
@@ -65,6 +67,14 @@ def test_figures_are_the_final_ones_of_the_same_publications(seed, pair):
         ]
         (counted,) = {own["publications"] - own["pending"] for own in found}
         assert any(agree(found, chosen) for chosen in subsets(over) if len(chosen) == counted), (t, found)
+        for own, report in zip(found, reports, strict=True):
+            arrivals = [e["delivered"].get(v) for e in report[: own["publications"]] for v in e["expected"]]
+            arrived = [x["t"] for x in arrivals if x is not None]
+            assert own["expected"] == len(arrivals)
+            assert (
+                sum(x < t - 1e-6 for x in arrived) <= own["delivered"] <= sum(x < t + 1e-6 for x in arrived)
+            )
+            assert len(arrived) <= own["delivered"] + own["awaited"] <= own["expected"]
     assert any(found[0]["pending"] for _, found in said)
     assert any(found[0]["expected"] or found[0]["kept"] or found[1]["kept"] for _, found in said)
     for run, report in zip(runs, reports, strict=True):  # a publication's messages are those of every hop

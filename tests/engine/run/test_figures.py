@@ -121,7 +121,7 @@ def test_what_is_on_its_way_is_not_yet_missing() -> None:
     run = Run(load_scenario(document("psvr")), trace="none")
     run.advance(PUBLISHED[0])
     found = figures(run)
-    assert (found["publications"], found["expected"]) == (1, 0)
+    assert (found["publications"], found["expected"], found["delivered"], found["awaited"]) == (1, 3, 0, 3)
     assert found["last_delivery_s"] is None
 
 

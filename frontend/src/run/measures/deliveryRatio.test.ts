@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { DeliveryRatio } from './deliveryRatio'
+import { DeliveryRatio, awaitedText } from './deliveryRatio'
 
 const publication = (
   number: number,
@@ -23,29 +23,30 @@ describe('the share reached', () => {
     r.note(publication(1, 10, ['a', 'b'], ['a', 'b']))
     r.note(publication(2, 40, ['a', 'b'], []))
     expect(r.at(9)).toBeNull()
-    expect(r.at(10)).toEqual({ publications: 1, expected: 2, reached: 2, kept: 0 })
-    expect(r.at(41)).toEqual({ publications: 2, expected: 4, reached: 2, kept: 0 })
-    expect(r.at(70)).toEqual({ publications: 1, expected: 2, reached: 0, kept: 0 })
+    expect(r.at(10)).toEqual({ publications: 1, expected: 2, reached: 2, onItsWay: 0, kept: 0 })
+    expect(r.at(41)).toEqual({ publications: 2, expected: 4, reached: 2, onItsWay: 0, kept: 0 })
+    expect(r.at(70)).toEqual({ publications: 1, expected: 2, reached: 0, onItsWay: 0, kept: 0 })
     expect(r.at(100)).toBeNull()
     expect(r.over([9, 41, 100]).map((s) => s?.reached ?? null)).toEqual([null, 2, null])
   })
 
-  it('leaves out what is under way, however long that takes', () => {
+  it('counts what is on its way as not reached yet, and says how much that is', () => {
     const r = new DeliveryRatio()
     r.note(publication(1, 10, ['a', 'b'], ['a'], ['b']))
-    expect(r.at(60)).toBeNull()
+    expect(r.at(60)).toMatchObject({ expected: 2, reached: 1, onItsWay: 1 })
+    expect(awaitedText(r.at(60)!)).toBe(', 1 on the way')
     r.note(publication(1, 10, ['a', 'b'], ['a']))
     expect(r.at(15)).toMatchObject({ expected: 2, reached: 1 })
     r.note(publication(1, 10, ['a', 'b'], ['a', 'b', 'c']))
     expect(r.at(12)).toMatchObject({ expected: 2, reached: 2 })
   })
 
-  it('counts what is kept apart, and not as a miss', () => {
+  it('expects what is kept, but does not call it a miss', () => {
     const r = new DeliveryRatio()
     r.note(publication(1, 10, ['a', 'b'], ['a']))
     r.note(publication(2, 11, ['a', 'b'], ['a'], [], ['b']))
     r.note(publication(3, 12, ['a', 'b'], []))
-    expect(r.at(20)).toEqual({ publications: 3, expected: 5, reached: 2, kept: 1 })
+    expect(r.at(20)).toEqual({ publications: 3, expected: 6, reached: 2, onItsWay: 0, kept: 1 })
     expect(r.misses().missed).toEqual([1, 0, 2])
     expect(r.settled(20).reached).toEqual([1])
   })
@@ -82,14 +83,14 @@ describe('the share reached', () => {
     r.note(publication(8, 2, ['a'], ['a']))
     r.note(publication(11, 30, ['a'], ['a']))
     expect(r.size).toBe(5)
-    expect(r.at(40)).toEqual({ publications: 3, expected: 3, reached: 3, kept: 0 })
+    expect(r.at(40)).toEqual({ publications: 3, expected: 3, reached: 3, onItsWay: 0, kept: 0 })
   })
 
   it('keeps the latest in bounded room', () => {
     const r = new DeliveryRatio()
     for (let i = 1; i <= 9000; i++) r.note(publication(i, i, ['a'], ['a']))
     expect(r.size).toBeLessThanOrEqual(4000)
-    expect(r.at(9000)).toEqual({ publications: 60, expected: 60, reached: 60, kept: 0 })
+    expect(r.at(9000)).toEqual({ publications: 60, expected: 60, reached: 60, onItsWay: 0, kept: 0 })
   })
 })
 
@@ -120,6 +121,6 @@ describe('a moment of the past', () => {
 
   it('takes publications that are older than the latest from the present', () => {
     const then = liveAt(90).asOf(22, liveAt(22, 2))
-    expect(shown(then, 22)).toEqual([{ publications: 2, expected: 3, reached: 3, kept: 1 }, 0])
+    expect(shown(then, 22)).toEqual([{ publications: 3, expected: 6, reached: 3, onItsWay: 2, kept: 1 }, 0])
   })
 })
