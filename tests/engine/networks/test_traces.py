@@ -114,6 +114,39 @@ def test_rows_of_an_unknown_channel_count_for_all_and_rows_without_ends_for_none
     assert "links without two ends left out: 1" in file.notes
 
 
+@pytest.mark.parametrize("separator", [",", ";"])
+@pytest.mark.parametrize("filled_in", ["", 26])
+def test_rows_that_were_filled_in_affect_only_their_own_direction(filled_in, separator):
+    """They are stamped with the time of the round on channel 11, long before the bursts on channel 26."""
+    rows, line = [], [(0, 1), (1, 0), (1, 2), (2, 1)]
+    for k, ratio in enumerate((0.9, 0.8, 0.7)):
+        rows += [row(k * ROUND_S, a, b, filled_in, 0.0) for a, b in ((0, 2), (2, 0))]
+        rows += [row(k * ROUND_S + 10 * a, a, b, 11, 0.1) for a, b in line]
+        rows += [row(k * ROUND_S + 500 + 10 * a, a, b, 26, ratio) for a, b in line]
+    file = read((TITLES + "".join(rows)).replace(",", separator), "x.csv", channel=26)
+    for t, ratio in ((0, 0.9), (1_400, 0.9), (1_600, 0.8), (2_400, 0.8), (2_600, 0.7)):
+        assert ratios_at(file, t) == {(str(a), str(b)): ratio for a, b in line}
+    assert not any("missing rows" in note for note in file.notes)
+
+
+@pytest.mark.parametrize("separator", [",", ";"])
+def test_a_row_without_a_channel_applies_from_its_time_until_a_later_burst(separator):
+    rows = [row(0, 0, 1, 26, 0.9), row(0, 0, 2, "", 0.5), row(100, 1, 0, 26, 0.8), row(200, 0, 3, "", 0.4)]
+    rows += [row(300, 1, 0, "", 0.0), row(ROUND_S, 0, 1, 26, 0.7)]
+    file = read((TITLES + "".join(rows)).replace(",", separator), "x.csv")
+    assert ratios_at(file, 0) == ratios_at(file, 199) == {("0", "1"): 0.9, ("0", "2"): 0.5, ("1", "0"): 0.8}
+    assert ratios_at(file, 300) == {("0", "1"): 0.9, ("0", "2"): 0.5, ("0", "3"): 0.4}
+    assert ratios_at(file, ROUND_S) == {("0", "1"): 0.7}
+
+
+@pytest.mark.parametrize("channel", ["", 26])
+def test_a_sender_that_nobody_hears_in_the_first_round_has_no_links_at_the_start(channel):
+    rows = [(0, 0, 1, 0.0), (5, 1, 0, 0.5), (ROUND_S, 0, 1, 0.9), (ROUND_S + 5, 1, 0, 0.0)]
+    file = read(TITLES + "".join(row(t, a, b, channel, ratio) for t, a, b, ratio in rows))
+    assert ratios_at(file, 0) == {("1", "0"): 0.5}
+    assert ratios_at(file, ROUND_S + 5) == {("0", "1"): 0.9}
+
+
 def test_a_node_that_stops_reporting_is_named():
     rows = [row(k * ROUND_S, 0, 1, 26, 1) + row(k * ROUND_S, 2, 1, 26, 1) for k in range(6)]
     rows += [row(k * ROUND_S, 1, 0, 26, 1) for k in range(6)] + [row(0, 1, 2, 26, 1)]

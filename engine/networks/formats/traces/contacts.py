@@ -251,7 +251,10 @@ def _read_sightings(content: Content) -> NetworkFile:
     if rows.has_ratios or ("state" in rows.columns and _are_switches(rows.table, rows.columns["state"])):
         measured = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
         if not content.columns and {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
-            k7.record(sorted(k7.Measurement(*row, None) for row in measured), rows.recording)
+            columns = channel_columns(rows.table)
+            channels = rows.table.column(columns[0]) if columns else [""] * len(measured)
+            found = (k7.Measurement(*row, None, bool(x)) for row, x in zip(measured, channels, strict=True))
+            k7.record(sorted(found), rows.recording)
             return rows.finish("contacts", "the rows of a K7 trace")
         sent = series_in(rows.table, rows.columns["sent"]) if "sent" in rows.columns else []
         if _keeps_growing(sent, times, rows.ends):

@@ -5,6 +5,10 @@ A line of JSON describes the experiment. CSV rows follow, each with the delivery
 The nodes of a testbed take turns: one node sends a burst of frames, and every node that received any of them reports a
 row. A receiver without a row for a burst therefore received nothing, while a sender without any row keeps its links.
 The first round of bursts is the network at second 0, because the links existed before their turn came.
+
+Some files also have rows that were filled in afterwards, at the time of a burst on another channel: rows without a
+channel, and rows with a ratio of 0. They do not show that the sender sent anything on the chosen channel. A row without a
+channel, or in a burst that nobody heard, therefore affects only its own direction.
 """
 
 import csv
@@ -43,6 +47,7 @@ class Measurement(NamedTuple):
     target: str
     ratio: float
     rssi: float | None
+    has_channel: bool = True
 
 
 class _Row(NamedTuple):
@@ -137,7 +142,8 @@ def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
         if not is_number(ratio) or not 0 <= float(ratio) <= 1:
             raise ScenarioError(where, ratio[:60], "a pdr from 0 to 1", "not a delivery ratio")
         ends = (_node(row.source), _node(row.target))
-        found.append(Measurement(t, *ends, abs(float(ratio)), float(rssi) if is_number(rssi) else None))
+        dbm = float(rssi) if is_number(rssi) else None
+        found.append(Measurement(t, *ends, abs(float(ratio)), dbm, bool(row.channels)))
     found.sort(key=attrgetter("t"))
     return [m._replace(t=round(m.t - found[0].t, 6)) for m in found]
 
@@ -166,29 +172,59 @@ def _bursts(measured: list[Measurement]) -> list[list[Measurement]]:
     return sorted(bursts, key=lambda burst: burst[0].t)
 
 
+def _is_heard(burst: list[Measurement]) -> bool:
+    return any(m.ratio for m in burst)
+
+
 def _second_round_s(bursts: list[list[Measurement]]) -> float:
-    """When a node sends its second burst for the first time."""
-    senders = set()
-    for first, *_ in bursts:
-        if first.source in senders:
-            return first.t
-        senders.add(first.source)
+    """When a sender is first heard in a second burst, or a direction first has a second row."""
+    senders, directions = set[str](), set[tuple[str, str]]()
+    for burst in bursts:
+        sender = {burst[0].source} if _is_heard(burst) else set()
+        measured = {(m.source, m.target) for m in burst}
+        if sender & senders or measured & directions:
+            return burst[0].t
+        senders |= sender
+        directions |= measured
     return math.inf
 
 
 def record(measured: list[Measurement], recording: Recording) -> None:
     """Note the changes that these rows mean. They are in the order of time, and their nodes are in the recording."""
-    bursts = _bursts(measured)
+    has_channels = any(m.has_channel for m in measured)
+    all_bursts = _bursts([m for m in measured if m.has_channel == has_channels])
+    second_round_s = _second_round_s(all_bursts)
+    bursts = list(filter(_is_heard, all_bursts))
     recording.draft.notes += _deaf_note(bursts, recording.draft.ids)
-    second_round_s = _second_round_s(bursts)
-    receivers: dict[str, set[str]] = {}
+    single_rows = [m for m in measured if m.has_channel != has_channels]
+    single_rows += [m for burst in all_bursts if not _is_heard(burst) for m in burst]
+    first_round = {(m.source, m.target): m.t for burst in bursts for m in burst if m.t < second_round_s}
+    end_s = max(first_round.values(), default=0.0)
+
+    def in_run(t: float) -> float:
+        return t if t >= second_round_s else 0.0
+
+    # By sender: the receivers that hear it, and until when a burst without their row does not contradict that.
+    receivers: defaultdict[str, dict[str, float]] = defaultdict(dict)
     changes = []
-    for burst in bursts:
-        first, heard = burst[0], {m.target for m in burst}
-        gone = sorted(receivers.get(first.source, heard) - heard)
-        changes += [(first.t, first.source, target, 0.0) for target in gone]
-        changes += [(m.t if m.t >= second_round_s else 0.0, m.source, m.target, m.ratio) for m in burst]
-        receivers[first.source] = heard
+    groups = [([m], False) for m in single_rows] + [(burst, True) for burst in bursts]
+    for rows, is_burst in sorted(groups, key=lambda group: group[0][0].t):
+        first, hearing = rows[0], receivers[rows[0].source]
+        if is_burst:
+            gone = {target for target, until_s in hearing.items() if until_s < first.t}
+            gone -= {m.target for m in rows}
+            changes += [(in_run(first.t), first.source, target, 0.0) for target in sorted(gone)]
+            changes += [(in_run(m.t), m.source, m.target, m.ratio) for m in rows]
+            for target in gone:
+                del hearing[target]
+        else:
+            is_start = first.t <= first_round.get((first.source, first.target), end_s)
+            changes.append((0.0 if is_start else first.t, first.source, first.target, first.ratio))
+        for m in rows:
+            if m.ratio:
+                hearing[m.target] = -math.inf if is_burst else m.t + BURST_S
+            else:
+                hearing.pop(m.target, None)
     if missing := len(changes) - len(measured):
         recording.draft.notes.append(
             f"missing rows that count as a ratio of 0, because other nodes heard the sender: {missing:,}; "
