@@ -1,12 +1,13 @@
-"""What a document says that its author hardly means: late events, wildcards without effect, doubtful positions."""
+"""What a document says that its author hardly means: late events, mistyped channels, doubtful positions."""
 
 from collections.abc import Iterator
 
 from engine.commands.publish import Publish
 from engine.commands.request import Request
+from engine.commands.subscribe import Subscribe
 from engine.core.declare import ProtocolSpec
 from engine.documents.content import values
-from engine.documents.topic_filters import has_wildcards, is_valid_filter, is_valid_name
+from engine.documents.topic_filters import has_wildcards, is_valid_filter, is_valid_name, matches
 from engine.networks.explicit import UNITS_M, Explicit
 from engine.scenario.scenario import Scenario
 
@@ -16,6 +17,10 @@ _NO_WILDCARDS = (
 )
 _INVALID_FILTER = "{}: a wildcard must be a whole level, and # the last one. Elsewhere + and # are plain text"
 _INVALID_NAME = "{}: a published topic has no wildcards, so + and # are plain text"
+_NEAR_MISS = (
+    "{}. The names differ only by case or spaces, so they do not match. If they mean the same channel, "
+    "spell them alike"
+)
 _IMPLIED_RANGE = "{} has no range_m, so mobile nodes are linked up to the length of its longest link"
 _TINY = (
     "{} spans at most 2 m, as the layout of a drawing does. This radio needs the real positions, in metres"
@@ -30,7 +35,8 @@ LAYOUT_M = 2.0
 def document_warnings(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) -> list[str]:
     """One warning of each kind, which names the first case. A session plays past the end: `now` is how far it is."""
     cases: dict[str, list[str]] = {}
-    for warning, case in (*_late(scenario, now), *_topics(scenario, spec), *_positions(scenario)):
+    of_topics = (*_topics(scenario, spec), *_near_misses(scenario, spec))
+    for warning, case in (*_late(scenario, now), *of_topics, *_positions(scenario)):
         cases.setdefault(warning, []).append(case)
     return [
         warning.format(f"{first} (and {len(others):,} more)" if others else first)
@@ -85,3 +91,47 @@ def _topic_warning(text: str, event: Request, spec: ProtocolSpec) -> str:
     if has_wildcards(text) and not spec.by_content:
         return _NO_WILDCARDS
     return "" if is_valid_filter(text) else _INVALID_FILTER
+
+
+def _near_misses(scenario: Scenario, spec: ProtocolSpec) -> Iterator[tuple[str, str]]:
+    """Each published channel that a subscription would match if case and spaces did not count."""
+    plain: dict[str, list[str]] = {}
+    with_wildcards: dict[str, str] = {}
+    subscribed = _channels(scenario, Subscribe)
+    for wanted in subscribed:
+        if spec.by_content and has_wildcards(_folded(wanted)):
+            with_wildcards[wanted] = _folded(wanted)
+        else:
+            plain.setdefault(_folded(wanted), []).append(wanted)
+    for name, where in _channels(scenario, Publish).items():
+        folded = _folded(name)
+        missed = [wanted for wanted in plain.get(folded, ()) if wanted != name]
+        missed += [
+            wanted
+            for wanted, loose in with_wildcards.items()
+            if (wanted, name) != (loose, folded) and matches(loose, folded) and not matches(wanted, name)
+        ]
+        if missed:
+            wanted = missed[0]
+            yield (
+                _NEAR_MISS,
+                f'{where} publishes on "{name}", but {subscribed[wanted]} subscribes to "{wanted}"',
+            )
+
+
+def _folded(name: str) -> str:
+    return "".join(name.split()).casefold()
+
+
+def _channels(scenario: Scenario, request: type[Request]) -> dict[str, str]:
+    """The channels of all publications or all subscriptions, each with the first place that names it."""
+    found: dict[str, str] = {}
+    for k, event in enumerate(scenario.events):
+        for name in values(event.about.get("channel")) if isinstance(event, request) else ():
+            if isinstance(name, str):
+                found.setdefault(name, f"events[{k}]")
+    if (workload := scenario.workload) is not None:
+        for name in workload.names or values((workload.content or {}).get("channel")):
+            if isinstance(name, str):
+                found.setdefault(name, "the workload")
+    return found

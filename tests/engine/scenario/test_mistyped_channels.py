@@ -1,0 +1,62 @@
+"""A run warns of a publication that misses a subscription only because of case or spaces."""
+
+import pytest
+
+from tests.engine.support import document_of, play, publish, subscribe
+
+LINE = {"kind": "line", "n": 2}
+
+
+def run_of(events, protocol="flooding", **more):
+    return play(document_of(protocol, LINE, events, 40, **more), until=0)
+
+
+def warned(run):
+    return [warning.partition(". The names")[0] for warning in run.warnings() if "case or spaces" in warning]
+
+
+@pytest.mark.parametrize(
+    ("protocol", "wanted", "name", "warns"),
+    [
+        ("flooding", "news", "News", True),
+        ("flooding", "news ", "news", True),
+        ("flooding", "room 1", "Room1", True),
+        ("flooding", "straße", "STRASSE", True),
+        ("flooding", "News", "News", False),
+        ("flooding", "news", "new", False),
+        ("flooding", "Home/#", "home/door", False),
+        ("hash", "news", "News", True),
+        ("hash", "Home/#", "home/door", True),
+        ("hash", "home/+/open", "home/door/ open", True),
+        ("hash", "home/#", "home/Door", False),
+        ("hash", "Home/#", "garden/door", False),
+    ],
+)
+def test_events(protocol, wanted, name, warns):
+    expected = f'events[1] publishes on "{name}", but events[0] subscribes to "{wanted}"'
+    assert warned(run_of([subscribe("0", wanted), publish("1", 1, name)], protocol)) == [expected] * warns
+
+
+def test_publications_alone_and_subscriptions_alone_cause_no_warning():
+    assert not warned(
+        run_of([publish("1", 1, "a"), publish("1", 1, "A"), *(subscribe("0", x) for x in "bB")])
+    )
+
+
+def test_a_workload_is_compared_with_events():
+    assert not warned(run_of([subscribe("0", "c1")], workload={}))
+    assert warned(run_of([subscribe("0", "C1")], workload={})) == [
+        'the workload publishes on "c1", but events[0] subscribes to "C1"'
+    ]
+    assert warned(run_of([publish("0", 1, "c 1")], workload={})) == [
+        'events[0] publishes on "c 1", but the workload subscribes to "c1"'
+    ]
+    assert warned(run_of([publish("0", 1, "Rain")], "hash", workload={"content": {"channel": ["rain"]}}))
+
+
+def test_live_commands_count_and_each_channel_counts_once():
+    run = run_of([subscribe("0", "news")])
+    assert not warned(run)
+    for name in ("News", "News", "NEWS"):
+        run.command({"do": "publish", "node": "1", "channel": name})
+    assert warned(run) == ['events[1] publishes on "News", but events[0] subscribes to "news" (and 1 more)']
