@@ -84,6 +84,7 @@ def create(
         "offset": links.offset,
         "link": link,
         "alive": np.ones(n, np.int8),
+        "crash_seq": np.zeros(n, np.int64),
         "loss": np.zeros(len(links.near)),
         "gates": np.array(stack.gates, np.int64),
         "returned": np.array(stack.spec.returned, np.int64),

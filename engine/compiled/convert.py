@@ -101,6 +101,7 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
         "root": sim.env.root,
         "peers": sim.peers,
         "alive": sim.alive,
+        "crash_seq": net.crash_seq.tolist(),
         "works": sim.works,
         "loss": sim.loss,
         "lossy": sim.lossy,
@@ -193,7 +194,7 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     net.sent_by[:] = other.sent_by
     net.traffic[:], net.radio_s[:] = other.meter()
     net.drawn[:] = [streams.drawn for streams in other.streams]
-    net.alive[:] = sim.alive
+    net.alive[:], net.crash_seq[:] = sim.alive, other.crash_seq
     for v, row in enumerate(other.loss):
         net.loss[sim.links.offset[v] : sim.links.offset[v + 1]] = row
         sim.update_receivers(v)

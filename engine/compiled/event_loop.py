@@ -309,7 +309,7 @@ def play_entry(st: Any, net: Any, x: int) -> None:
         if j == FRAME_DUE:
             end_flight(st, net, x)
             return
-        if net.alive[v]:
+        if net.alive[v] and k[CAUSE] >= net.crash_seq[v]:
             gate = net.gates[row[E_KIND]]
             degree = net.offset[v + 1] - net.offset[v]
             if j >= 0 and (j >= degree or (gate >= 0 and not gate_opens(st, gate, net.offset[v] + j))):

@@ -27,6 +27,7 @@ from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRAC
 FIELDS = (
     *("k", "clock", "periods", "streams", "drawn"),  # numbers and clock
     *("offset", "link", "alive", "loss", "gates"),  # the radio: slots, what works
+    "crash_seq",  # by node: the sequence number at its latest crash, which discards its earlier entries
     "returned",  # by kind of message: the kind under which it comes back if nobody acknowledged it, or NONE
     *("frame_t", "frame", "lists", "receivers"),  # frames in flight
     *("delayed", "split"),  # see engine.core.scheduling

@@ -522,6 +522,8 @@ class CompiledSimulator:
     def set_alive(self, v: int, alive: bool) -> None:
         if alive != self.alive[v]:
             switch(self.net.radio_s, v, alive, self.now)
+        if not alive:
+            self.net.crash_seq[v] = self.seq
         self.alive[v] = alive
         self.update_receivers_around(v)
 

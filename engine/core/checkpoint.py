@@ -28,6 +28,7 @@ def save(sim: Simulator) -> dict[str, Any]:
         "root": sim.st.env.root,
         "peers": sim.peers,
         "alive": sim.alive,
+        "crash_seq": sim.crash_seq,
         "works": sim.works,
         "loss": sim.loss,
         "lossy": sim.lossy,
@@ -63,6 +64,7 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
         return (t, seq, v, slot, kind, m)
 
     sim.alive[:] = saved["alive"]
+    sim.crash_seq[:] = saved.get("crash_seq") or [0 if alive else saved["seq"] for alive in sim.alive]
     sim.works[:] = saved["works"]
     sim.loss[:] = saved["loss"]
     sim.lossy = saved["lossy"]

@@ -88,7 +88,7 @@ class Engine(Protocol):
     # --- changes of the network
 
     def set_alive(self, v: int, alive: bool) -> None:
-        """Switch node v on or off."""
+        """Switch node v on or off. Switching it off discards the timers that it has set with `net.after`."""
 
     def set_links(self, works: Mapping[tuple[int, int], bool]) -> None:
         """Set whether these links work, from one node to another."""

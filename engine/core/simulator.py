@@ -10,6 +10,9 @@ Theory of operation. Future events are ordered by (time, sequence number) and li
 Sequence numbers break ties. They are given in order of sending, so a run depends on its inputs alone. Random numbers come
 from counter-based streams, one per (purpose, node). Their counters are the complete random state.
 
+A crash discards the timers that the node has set with `net.after`. Finding them would take a search of the whole queue, so
+they stay in it, and their sequence numbers show that they are older than the crash.
+
 Commands may change the state between calls of `run`. During `run` only handlers change it, each only its own
 node and layer.
 """
@@ -71,6 +74,9 @@ class Simulator(SimulatorState):
         st = storage.create(spec, Env(len(rows), root, channels), par, rows, guard, content, columns)
         super().__init__(spec, rows, st, seed, delay_s, loss, tries, nodes if home is None else home)
         self.sizes, self.shares_medium = frame_sizes(spec, medium), is_shared(medium)
+        self.crash_seq = [
+            0
+        ] * self.n  # per node: `seq` at its latest crash, which discards its earlier events
         self.guarded = guard is not list
         self.acting_node = NONE  # the node whose handler runs, for guards
         self.timers = [self._guarded_rule(rule) for layer in spec.layers for rule in layer.every]
@@ -221,7 +227,7 @@ class Simulator(SimulatorState):
 
     def _handle_local(self, v: int, j: int, kind: int, m: Any) -> None:
         """Handle a message of v to itself, or one that a fault injected at slot j."""
-        if not self.alive[v]:
+        if not self.alive[v] or self.cause < self.crash_seq[v]:
             return
         gate = self.gates[kind]
         if j >= 0 and (j >= len(self.peers[v]) or (gate is not None and not gate[v][j])):
@@ -361,6 +367,8 @@ class Simulator(SimulatorState):
     def set_alive(self, v: int, alive: bool) -> None:
         if alive != self.alive[v]:
             switch(self.radio_s, v, alive, self.now)
+        if not alive:
+            self.crash_seq[v] = self.seq
         self.alive[v] = alive
         self.update_receivers_around(v)
 
@@ -397,6 +405,7 @@ class Simulator(SimulatorState):
         ):
             table.append([])
         self.alive.append(True)
+        self.crash_seq.append(0)
         self.sent_by.append(0)
         for sizes in self.traffic:
             sizes.append(0)

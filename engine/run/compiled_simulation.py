@@ -13,6 +13,7 @@ from engine.compiled.signals import hear
 from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.state_view import StateView
 from engine.core.declare import NONE, Layer
+from engine.core.medium import FRAME_DUE
 from engine.core.simulator import Simulator
 from engine.run.deliveries import DeliveryLog, Publication
 from engine.run.environment import Model
@@ -194,6 +195,8 @@ class CompiledSimulation(Simulation):
         frames = net.frame[np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)]
         queued = np.isin(net.local[:, kernel.E_KIND], wanted)  # also the frames of a shared medium
         queued[net.free[: k[kernel.FREE]] - k[kernel.TIMERS]] = False
+        discarded = net.due[k[kernel.TIMERS] :, kernel.D_SEQ] < net.crash_seq[net.local[:, kernel.E_NODE]]
+        queued[discarded & (net.local[:, kernel.E_SLOT] != FRAME_DUE)] = False
         frames = frames[np.isin(frames[:, kernel.F_KIND], wanted)]
         rows = [(row[kernel.F_KIND], row[kernel.F_FIELDS :]) for row in frames.tolist()]
         rows += [(row[kernel.E_KIND], row[kernel.E_SIZE + 1 :]) for row in net.local[queued].tolist()]

@@ -293,7 +293,8 @@ class InterpretedSimulation(Simulation):
 
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
         sim = self.sim
-        events = chain(sim.frames_in_flight, sim.event_queue)
+        queued = (event for event in sim.event_queue if event[1] >= sim.crash_seq[event[2]])
+        events = chain(sim.frames_in_flight, queued)
         found = [event[5] for event in events if event[5] is not None and event[4] in kinds]
         found += [copy.message for copy in sim.delayed if copy.kind in kinds]
         if sim.radio is not None:
