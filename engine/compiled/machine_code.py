@@ -15,6 +15,7 @@ from hashlib import blake2b
 from pathlib import Path
 from typing import Any
 
+from llvmlite.binding import address_of_symbol
 from numba.core.caching import NullCache
 from numba.core.compiler import CompileResult
 from numba.core.serialize import dumps
@@ -43,13 +44,16 @@ class MachineCode(NullCache):
     def load_overload(self, signature: Any, context: Any) -> Any:
         """The compiled function, or None if it has to be compiled.
 
-        Unlike numba's cache, this does not register everything that numba can compile, which takes 0.25 s.
+        numba's cache always refreshes the context first, which takes 0.25 s. That also starts numba's runtime and gives
+        addresses to its symbols, without which the code would crash. So it is done here if a symbol has no address.
         """
         content = _verified(self._file(signature, context.codegen()))
         if content is None:
             return None
         try:
-            compiled_for, parts = pickle.loads(content)  # noqa: S301 (the cache holds code in any case)
+            compiled_for, symbols, parts = pickle.loads(content)  # noqa: S301 (the cache holds code in any case)
+            if not all(map(address_of_symbol, symbols)):
+                context.refresh()
             return CompileResult._rebuild(context, *parts) if compiled_for == signature else None
         except Exception:  # the file is intact, but refers to something that this process lacks
             return None
@@ -59,7 +63,7 @@ class MachineCode(NullCache):
         if not (result.lifted or result.library.has_dynamic_globals):
             path, content = (
                 self._file(signature, result.codegen),
-                dumps((signature, inlining.reduced(result))),
+                dumps((signature, _external_symbols(result), inlining.reduced(result))),
             )
             write(path, _checksum(path, content) + content)
 
@@ -70,6 +74,15 @@ class MachineCode(NullCache):
             self.place
             / f"{code.co_name.strip('<>')}.{blake2b(key.encode(), digest_size=8).hexdigest()}{SUFFIX}"
         )
+
+
+def _external_symbols(result: Any) -> list[str]:
+    """The functions and variables that compiled code expects to find in the process."""
+    module = result.library._final_module
+    declared = (
+        symbol.name for symbol in (*module.functions, *module.global_variables) if symbol.is_declaration
+    )
+    return [name for name in declared if not name.startswith("llvm.")]
 
 
 def is_in(place: Path) -> bool:
