@@ -19,7 +19,7 @@ from typing import NoReturn
 from backend.cli.commands import COMMANDS
 from backend.platforms import spark_problem, use_utf8_output
 from engine import ENGINE_VERSION
-from engine.core.errors import PluginError, ScenarioError
+from engine.core.errors import OutsideSubset, PluginError, ScenarioError
 
 SERVE_HELP, BENCH_HELP = COMMANDS["serve"].help, COMMANDS["bench"].help
 WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile", "node", "testbed")
@@ -133,6 +133,8 @@ def _as_mistake(error: Exception) -> str | None:
         return None if error.filename is None else f"{error.filename}: {os.strerror(error.errno or 0)}"
     if isinstance(error, ScenarioError):
         return None if isinstance(error, PluginError) else str(error)
+    if isinstance(error, OutsideSubset):  # in a command that needs the compiled engine
+        return str(error)
     from backend.errors import Refusal
     from backend.extras import MissingExtra
 

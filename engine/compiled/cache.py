@@ -23,6 +23,7 @@ from numba.extending import register_jitable
 from engine.compiled import inlining, machine_code
 from engine.compiled.fingerprint import fingerprint
 from engine.compiled.location import home as home
+from engine.core.errors import OutsideSubset
 
 MAX_FOLDERS = 200  # of about 1 MB; the least recently used are removed
 MARK = ".ringcast-cache"
@@ -39,8 +40,19 @@ used: set[Path] = set()
 _callable: dict[int, Callable[..., Any]] = {}
 
 
+class CompilerDisabled(OutsideSubset):
+    """numba has been told to compile nothing. Whoever can use the interpreted engine instead does so."""
+
+    def __init__(self) -> None:
+        reason = "nothing can be compiled while the environment variable NUMBA_DISABLE_JIT is set"
+        super().__init__("", [reason])
+        self.args = (reason,)
+
+
 def folder(*roots: object) -> Path:
-    """The folder for the code that is compiled from these functions and values."""
+    """The folder for the code that is compiled from these functions and values. Raises CompilerDisabled."""
+    if numba.config.DISABLE_JIT:  # all compiled code asks for its folder first
+        raise CompilerDisabled
     place = home() / fingerprint(BOUNDS, *roots)
     used.add(place)
     _prepare(place)
