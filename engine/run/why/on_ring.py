@@ -48,8 +48,9 @@ def next_subscriber(case: Case, v: int) -> Reason | None:
             return lost(case, v, sent[-1], (look, key))
         to = case.names[hop.to]
         text = f"{node} sent it to {to}, which did not look as far as position {q}."
-        if hop.end is not None and hop.message.goal not in positions_of_receiver(case, hop):
-            text = f"{node} sent it to position {hop.message.goal}, which {to} did not have any more."
+        goal = getattr(hop.message, "goal", None)
+        if hop.end is not None and goal is not None and goal not in positions_of_receiver(case, hop):
+            text = f"{node} sent it to position {goal}, which {to} did not have any more."
         return Reason(
             "ended",
             f"The message for {name} ended on its way.",

@@ -92,9 +92,10 @@ def hop_as_plain(hop: Hop, simulation: Simulation, since: float, parent: int | N
 def _hop(answer: Answer, k: int, place: dict[int, int]) -> dict[str, Any]:
     hop, entry = answer.story.hops[k], answer.decided_by(k)
     rule = answer.sent_at.get(hop.seq)
+    positions = [getattr(hop.message, name, None) for name in ("from_pos", "goal")]
     return {
         **hop_as_plain(hop, answer.simulation, answer.publication.t, place.get(hop.parent)),
-        "positions": [hop.message.from_pos, hop.message.goal] if hasattr(hop.message, "from_pos") else None,
+        "positions": None if None in positions else positions,
         "entry": None if entry is None else _entry(answer, *entry),
         "rule": None if rule is None else rule._asdict(),
     }
