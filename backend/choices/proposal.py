@@ -10,6 +10,7 @@ from backend.errors import Problem
 from backend.live import limits
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
+from engine.documents.limits import radio_within
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.radios.propagation import Propagation
@@ -78,7 +79,8 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
         if fit_power:
             scenario = scenario.model_copy(update={"radio": radio.model_copy(update={"tx_dbm": suitable})})
         power = suitable if fit_power or suitable > radio.tx_dbm else None
-    return Accepted(limits.check(scenario, settings), own, power)
+    with radio_within(settings.session_mb * 1e6):
+        return Accepted(limits.check(scenario, settings), own, power)
 
 
 def _way_out(

@@ -49,6 +49,9 @@ def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
     match part, rest:
         case "radio", ["kind"]:
             return _for_radio(scenario, chosen)
+        case "radio", []:
+            reason = "With this radio, too many nodes hear each other for the memory of this server."
+            return _with_ideal_radio(reason) if chosen == "network" else _other_network(reason, scenario)
         case "topology", []:
             return _for_size(error, scenario, chosen)
         case "topology", ["mean_degree"]:
@@ -82,6 +85,10 @@ def _for_radio(scenario: Scenario, chosen: Chosen) -> Remedy:
         reason = "The radio needs distances, and this network has no positions in metres."
     if chosen != "network":
         return _other_network(reason, scenario, keeps_mobility=not scenario.radio.needs_quality)
+    return _with_ideal_radio(reason)
+
+
+def _with_ideal_radio(reason: str) -> Remedy:
     return Remedy(
         reason, "with the ideal radio", {"radio": {"kind": "ideal", **IdealRadio.presets[0].settings}}
     )

@@ -10,6 +10,7 @@ from backend.live import limits
 from backend.settings import Settings
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.documents.limits import radio_within
 from engine.mobility.static import Static
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.network import Network
@@ -27,7 +28,8 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
     limits.check_node_count(scenario, settings)
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
     own = topology.build(scenario.seed, drawn=False)
-    linked = scenario.network(drawn=False) if scenario.radio.needs_metres or scenario.clients else own
+    with radio_within(settings.session_mb * 1e6):
+        linked = scenario.network(drawn=False) if scenario.radio.needs_metres or scenario.clients else own
     found = Unavailable(networks={}, radios={}, protocols={})
 
     for entry in catalogue():

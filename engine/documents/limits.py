@@ -7,6 +7,7 @@ the document.
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
+from math import inf
 
 MAX_NODES = 20_000
 MAX_LINKS = 400_000
@@ -41,6 +42,7 @@ NODE_BYTES, LINK_BYTES = 1_500, 500
 """About what a run needs with the smallest protocol. Building the network alone needs less."""
 
 _memory: ContextVar[int | None] = ContextVar("memory", default=None)
+_radio_memory: ContextVar[float | None] = ContextVar("radio_memory", default=None)
 
 
 @contextmanager
@@ -59,6 +61,21 @@ def by_memory(size: int) -> Iterator[None]:
 def memory() -> int | None:
     """The bytes that a run may take; None: the constants limit it."""
     return _memory.get()
+
+
+@contextmanager
+def radio_within(size: float) -> Iterator[None]:
+    """In this block, a radio refuses a network whose signals need more than `size` bytes. No other limit changes."""
+    token = _radio_memory.set(size)
+    try:
+        yield
+    finally:
+        _radio_memory.reset(token)
+
+
+def radio_memory() -> float:
+    """The bytes that a radio may take for the signals between all nodes."""
+    return _radio_memory.get() or memory() or inf
 
 
 def most_nodes() -> int:

@@ -281,7 +281,7 @@ class Propagation(SharedMedium):
                 kept.append((a[same], b[same], mw[same]))
         reach = self.reach_m(self.tx_dbm + 4.0 * self.shadowing_db - self.weakest_dbm)
         x, y, z = positions.T
-        most = (limits.memory() or math.inf) / PAIR_BYTES
+        most = limits.radio_memory() / PAIR_BYTES
         a, b = vectorised.pairs_within(x, y, z, reach, np.flatnonzero(changed), most)
         pairs: Any = np.array((a, b)).T
         mw = np.array(self.mean_powers(seed, positions, pairs), float)
