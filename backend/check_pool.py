@@ -9,8 +9,8 @@ has it. That one rule covers a short check, which ends before any worker has sta
 a worker cannot load the protocol, raises an exception or dies, its job is run here, with the effect that it would have
 had without workers.
 
-The workers are killed when the check ends. If this process is killed first, a worker ends when it finds its pipe closed,
-or after `STUCK_S` if a rule never returns.
+The workers are killed when the check ends. If this process is killed first, they end with it (`backend.lifeline`). Where
+the system cannot interrupt a rule that never returns, a worker ends after `STUCK_S`.
 """
 
 import faulthandler
@@ -24,10 +24,12 @@ import threading
 import time
 from collections import deque
 from collections.abc import Iterator, Sequence
-from contextlib import redirect_stdout, suppress
+from contextlib import ExitStack, redirect_stdout, suppress
+from multiprocessing.connection import Connection, Pipe
 from types import FunctionType
 from typing import IO, Any
 
+from backend.lifeline import end_with_parent
 from backend.platforms import cores
 from engine import plugin_transfer, registry
 from engine.check.jobs import Job, Result, Results, Worker, in_this_process
@@ -40,7 +42,11 @@ START_AFTER_S = 0.15
 PAUSE_S = 0.2
 """The time between two signs of life while a job runs."""
 STUCK_S = 60
-PROGRAM = "import sys; sys.path[:] = sys.argv[1:]; from backend.check_pool import work; work()"
+NO_LIFELINE = -1
+"""Windows cannot pass a file descriptor to a worker."""
+PROGRAM = (
+    "import sys; sys.path[:] = sys.argv[2:]; from backend.check_pool import work; work(int(sys.argv[1]))"
+)
 
 
 class Pool:
@@ -79,6 +85,7 @@ class _Team:
         self._changed = threading.Condition()
         self._processes: list[subprocess.Popen[bytes]] = []
         self._threads: list[threading.Thread] = []
+        self._lifelines = ExitStack()
 
     def results(self, worker: Worker) -> Results:
         for index, job in enumerate(self._jobs):
@@ -105,21 +112,27 @@ class _Team:
             setup = pickle.dumps((plugin, worker.name, worker.task, _built_in_code()))
         except Exception:  # a protocol may refer to any object
             return
-        command = [sys.executable, "-P", "-c", PROGRAM, *map(str, sys.path)]
         with suppress(OSError, RuntimeError):  # the system refuses more processes or threads
             for _ in range(count):
-                process = subprocess.Popen(
-                    command,
-                    stdin=subprocess.PIPE,
-                    stdout=subprocess.PIPE,
-                    # Ctrl-C must reach only this process, which then ends the workers.
-                    start_new_session=True,
-                    creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
-                )
-                self._processes.append(process)
+                self._processes.append(process := self._start_worker())
                 thread = threading.Thread(target=self._feed, args=(process, setup), daemon=True)
                 thread.start()
                 self._threads.append(thread)
+
+    def _start_worker(self) -> subprocess.Popen[bytes]:
+        watched, held = Pipe(duplex=False)
+        self._lifelines.enter_context(held)
+        with watched:
+            lifeline = NO_LIFELINE if sys.platform == "win32" else watched.fileno()
+            return subprocess.Popen(
+                [sys.executable, "-P", "-c", PROGRAM, str(lifeline), *map(str, sys.path)],
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                pass_fds=() if lifeline == NO_LIFELINE else (lifeline,),
+                # Ctrl-C must reach only this process, which then ends the workers.
+                start_new_session=True,
+                creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
+            )
 
     def stop(self) -> None:
         for process in self._processes:
@@ -128,6 +141,7 @@ class _Team:
             thread.join()
         for process in self._processes:
             process.wait()
+        self._lifelines.close()
 
     def _feed(self, process: subprocess.Popen[bytes], setup: bytes) -> None:
         if sys.platform != "win32":  # the `ringcast` command would die from writing to a dead worker
@@ -157,8 +171,10 @@ class _Team:
             return self._waiting.popleft() if self._waiting else None
 
 
-def work() -> None:
+def work(lifeline: int = NO_LIFELINE) -> None:
     """The program of a worker. It ends silently on any error, which the other process then meets itself."""
+    if lifeline != NO_LIFELINE:
+        end_with_parent(Connection(lifeline))
     gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command
     with (
         suppress(BaseException),

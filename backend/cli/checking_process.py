@@ -3,6 +3,7 @@
 This is no sandbox: the code has the rights of whoever runs the command.
 """
 
+import faulthandler
 import multiprocessing
 import os
 import signal
@@ -15,6 +16,7 @@ from typing import Any
 import psutil
 from pydantic import TypeAdapter
 
+from backend.lifeline import end_with_parent
 from engine.check.jobs import Runner, in_this_process
 from engine.check.report import CheckProgress, CheckReport, Outcome, check, finished, unchecked
 from engine.check.task import Task
@@ -22,6 +24,8 @@ from engine.core.errors import ScenarioError
 from engine.plugins import load
 from engine.registry import BUILT_IN, add, plugin_mistake
 
+GRACE_S = 2.0
+"""So long after the timeout, the process ends itself if the command has not ended it."""
 _MESSAGE: TypeAdapter[CheckProgress | CheckReport] = TypeAdapter(CheckProgress | CheckReport)
 
 
@@ -51,10 +55,13 @@ def check_apart(
 
     context = multiprocessing.get_context("spawn")
     answers, sender = context.Pipe(duplex=False)
-    process = context.Process(target=_work, args=(name, plugins, task, runner, text, sender), daemon=True)
+    watched, lifeline = context.Pipe(duplex=False)
+    arguments = name, plugins, task, runner, text, sender, watched, timeout_s
+    process = context.Process(target=_work, args=arguments, daemon=True)
     end = time.monotonic() + timeout_s
     process.start()
     sender.close()
+    watched.close()
     progress = None
     try:
         while (left := end - time.monotonic()) > 0 and answers.poll(left):
@@ -62,13 +69,9 @@ def check_apart(
             if isinstance(message, CheckReport):
                 return message
             on_progress(progress := message)
-        advice = _advice(task, progress, is_built_in=not plugins)
-        return without_result(
-            "timeout",
-            f"The check did not end within {timeout_s:g} s, so it was stopped without a verdict. {advice}",
-        )
     except (EOFError, OSError):
-        return without_result("error", "The code ended its process before the check was over.")
+        if time.monotonic() < end:
+            return without_result("error", "The code ended its process before the check was over.")
     finally:
         with suppress(psutil.Error):
             checking = psutil.Process(process.pid)
@@ -79,6 +82,12 @@ def check_apart(
         process.kill()
         process.join()
         answers.close()
+        lifeline.close()
+    advice = _advice(task, progress, is_built_in=not plugins)
+    return without_result(
+        "timeout",
+        f"The check did not end within {timeout_s:g} s, so it was stopped without a verdict. {advice}",
+    )
 
 
 def _advice(task: Task, progress: CheckProgress | None, *, is_built_in: bool = False) -> str:
@@ -94,8 +103,18 @@ def _advice(task: Task, progress: CheckProgress | None, *, is_built_in: bool = F
 
 
 def _work(
-    name: str | None, plugins: Sequence[Path], task: Task, runner: Runner, text: str, sender: Any
+    name: str | None,
+    plugins: Sequence[Path],
+    task: Task,
+    runner: Runner,
+    text: str,
+    sender: Any,
+    lifeline: Any,
+    timeout_s: float,
 ) -> None:
+    end_with_parent(lifeline)
+    # Like that of a worker, this watchdog needs no interpreter lock.
+    faulthandler.dump_traceback_later(timeout_s + GRACE_S, exit=True, file=os.open(os.devnull, os.O_WRONLY))
     if task.exercise is not None:  # an answer would print in every case; the workers inherit this
         os.dup2(os.open(os.devnull, os.O_WRONLY), 2)
     os.dup2(2, 1)  # what the code prints must not get into a report on standard output

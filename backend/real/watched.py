@@ -6,11 +6,8 @@ The testbed first sends a `Briefing`, and then the names and arguments of method
 
 import asyncio
 import marshal
-import os
-import signal
 import socket
 import sys
-import threading
 from collections import namedtuple
 from contextlib import suppress
 from importlib import import_module
@@ -18,6 +15,7 @@ from inspect import getmembers
 from multiprocessing.connection import Connection
 from typing import Any, NamedTuple
 
+from backend.lifeline import end_with_parent
 from backend.real.context import Context
 from backend.real.host import Host, Program
 from backend.real.link import Address, Link
@@ -187,25 +185,8 @@ async def _obey(connection: Connection, sock: socket.socket) -> None:
     await ended
 
 
-def _end_with_testbed(lifeline: int) -> None:
-    """End the process when this pipe closes. The testbed holds the other end, and never writes to it."""
-
-    def wait() -> None:
-        os.read(lifeline, 1)
-        os._exit(0)
-
-    # On Linux, SIGIO ends even a rule that never releases the interpreter's lock. Other systems need the thread.
-    if sys.platform != "win32":  # Windows lacks fcntl, and must get as far as the testbed's refusal
-        import fcntl
-
-        signal.signal(signal.SIGIO, signal.SIG_DFL)
-        fcntl.fcntl(lifeline, fcntl.F_SETOWN, os.getpid())
-        fcntl.fcntl(lifeline, fcntl.F_SETFL, os.O_ASYNC)
-    threading.Thread(target=wait, daemon=True).start()
-
-
 def main() -> None:
     """The process. Its arguments are the file descriptors of the connection, the node's UDP socket and the lifeline."""
-    _end_with_testbed(int(sys.argv[3]))
+    end_with_parent(Connection(int(sys.argv[3])))
     with suppress(EOFError, ConnectionError):  # the testbed has ended
         asyncio.run(_obey(Connection(int(sys.argv[1])), socket.socket(fileno=int(sys.argv[2]))))

@@ -11,6 +11,8 @@ from importlib import import_module
 from multiprocessing.process import BaseProcess
 from typing import Any
 
+from backend.lifeline import end_with_parent
+
 PRELOADED = "backend.http.preload"
 COMMAND = "backend.cli"
 """Each new process runs the script `ringcast` again, which imports this."""
@@ -25,19 +27,20 @@ def start() -> None:
         forkserver.ensure_running()
 
 
-def start_player(*arguments: Any) -> BaseProcess:
-    """Start a process that calls `player.main` with these arguments."""
+def start_player(lifeline: Any, *arguments: Any) -> BaseProcess:
+    """Start a process that calls `player.main` with these arguments. `lifeline`: see `backend.lifeline`."""
     start()
     if sys.platform == "linux":
         context = multiprocessing.get_context("forkserver")
     else:
         context = multiprocessing.get_context("spawn")
-    process = context.Process(target=_play, args=arguments, name="player", daemon=True)
+    process = context.Process(target=_play, args=(lifeline, *arguments), name="player", daemon=True)
     process.start()
     return process
 
 
-def _play(*arguments: Any) -> None:
+def _play(lifeline: Any, *arguments: Any) -> None:
+    end_with_parent(lifeline)
     # Ctrl-C is for the server, which then stops this process. It may come while the program loads.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     if sys.platform == "win32":

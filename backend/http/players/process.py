@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import multiprocessing
 import socket
 import sys
 import time
@@ -39,6 +40,10 @@ class Ended(Exception):
     """The process was ended, or has died. The message says why."""
 
 
+class TookTooLong(Ended):
+    """The process was ended because of the very request that gets this error."""
+
+
 class PlayerProcess:
     """One process. Its `task` is done when it has ended."""
 
@@ -57,8 +62,9 @@ class PlayerProcess:
     async def start(self, host: str, server: str) -> None:
         """Start it for the server of this address and id. Raises OSError."""
         here, there = socket.socketpair()
-        with there:
-            self._process = await asyncio.to_thread(start_player, there, self.settings, host, server)
+        watched, self._lifeline = multiprocessing.Pipe(duplex=False)
+        with there, watched:
+            self._process = await asyncio.to_thread(start_player, watched, there, self.settings, host, server)
         self._pipe = await Pipe.on(here)
         self.pid, self._heard_at = self._process.pid, self.clock()
         self.task = asyncio.create_task(self._follow(), name=f"player {self.pid}")
@@ -87,7 +93,9 @@ class PlayerProcess:
             log.error("session process %s has died: exit code %s", self.pid, self._process.exitcode)
         await self._pipe.close()
         self._process.close()
-        for future in self._requests.values():
+        self._lifeline.close()
+        # The oldest request is the most likely cause, so it is the last to be repeated.
+        for future in reversed(self._requests.values()):
             if not future.done():
                 future.set_exception(Ended(self.fault or ON_DISK))
         for queue in self.sockets.values():
@@ -164,6 +172,7 @@ class PlayerProcess:
             self.end(self._too_large)
         except TimeoutError:
             self.end(f"this took more than {self.settings.answer_s:g} s, so the server has ended it")
+            raise TookTooLong(self.fault) from None
         finally:
             del self._requests[id]
         raise Ended(self.fault)
