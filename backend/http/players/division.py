@@ -12,7 +12,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from backend.errors import Problem, Refusal
 from backend.http.errors import answer
-from backend.http.players.process import Ended, PlayerProcess, say_bye
+from backend.http.players.process import Ended, PlayerProcess, TookTooLong, say_bye
 from backend.http.policy import Where
 from backend.live.host import SessionHost, unknown
 from backend.live.messages import Close
@@ -22,6 +22,7 @@ from backend.store import Store
 MOST_FAULTS = 2
 """After so many faults, a session is not tried again for `FORGIVE_S`."""
 FORGIVE_S = 600.0
+RETRY_S = 5
 
 
 class Players(SessionHost[PlayerProcess]):
@@ -124,6 +125,8 @@ class Players(SessionHost[PlayerProcess]):
         try:
             if where is Where.NEW_SESSION:
                 response = await self._create(request)
+            elif where is Where.SHARED:
+                response = await self._ask_shared(request)
             elif (process := await self._process_for(where, id)) is not None:
                 response = await process.request(request)
         except Ended as ended:
@@ -138,11 +141,6 @@ class Players(SessionHost[PlayerProcess]):
         """None if the session stays on disk, or is unknown: its route may find another mistake first."""
         if where is Where.SESSION_OR_DISK and "." not in id:  # of `ID.1` nothing is on disk
             return self.live.get(id)
-        if where is Where.SHARED:
-            async with self._lock("shared"):
-                if self._shared not in self._all:
-                    self._shared = await self._take_process()
-            return self._shared
         try:
             process = await self.visit(id)
         except Refusal as refusal:
@@ -151,6 +149,43 @@ class Players(SessionHost[PlayerProcess]):
             return None
         process.left_at = self.clock()
         return process
+
+    async def _ask_shared(self, request: Request) -> Response:
+        """The answer of the process that all visitors share. Raises Ended if this request is at fault, or Refusal.
+
+        If that process runs out of memory or dies, any of its requests may be the cause. These requests change nothing,
+        so each is repeated alone.
+        """
+        await request.body()  # the process may end while a slow sender is sending
+        async with self._lock("shared"):
+            if self._shared is None or self._shared not in self._all or self._shared.fault:
+                self._shared = await self._take_process()
+            process = self._shared
+        try:
+            return await process.request(request)
+        except TookTooLong:
+            raise
+        except Ended:
+            await asyncio.wait([process.task])
+        return await self._ask_alone(request)
+
+    async def _ask_alone(self, request: Request) -> Response:
+        """The answer of a process that has no other request. One such process exists at a time."""
+        turn = self._lock("alone")
+        try:
+            async with asyncio.timeout(self.settings.answer_s):
+                await turn.acquire()
+        except TimeoutError:
+            message = "the server is busy with the large requests of other visitors"
+            raise Refusal(503, "server", None, "another attempt in a few seconds", message, RETRY_S) from None
+        try:
+            self._check_open()
+            process = await self._take_process()
+            response = await process.request(request)
+            self._free.append(process)
+            return response
+        finally:
+            turn.release()
 
     async def _create(self, request: Request) -> Response:
         await request.body()  # a slow sender must not hold a place

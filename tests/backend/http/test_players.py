@@ -1,16 +1,20 @@
 """Sessions in processes of their own: one that hangs, grows or dies costs the others nothing."""
 
+import asyncio
 import os
 import signal
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from functools import partial
 from itertools import count
 from typing import Any
 
 import psutil
 import pytest
 
+from backend.errors import Refusal
 from backend.http.players.division import Players
 from backend.live.messages import Close
 from backend.store import Store
@@ -141,3 +145,33 @@ def test_a_stop_puts_all_on_disk(tmp_path):
     assert parked.t >= viewer.mirror.t
     assert parked.snapshot is not None
     assert not parked.interrupted
+
+
+@pytest.mark.slow
+def test_the_requests_of_others_survive_the_end_of_the_shared_process(own_server):
+    server = own_server(session_mb=200.0)
+    upload = partial(server.http.post, "/api/networks", content=b"a b\nb c", timeout=120)
+    large = scenario(topology={"kind": "gnp", "n": 15_000, "mean_degree": 12.0})
+    assert upload().status_code == 200
+    shared = server.sessions._shared
+    os.kill(shared.pid, signal.SIGSTOP)
+    with ThreadPoolExecutor(3) as visitors:
+        cause = visitors.submit(server.http.post, "/api/scenarios/check", json=large, timeout=120)
+        others = [visitors.submit(upload) for _ in range(2)]
+        wait_for(lambda: len(shared._requests) == 3, "all requests to be in the shared process")
+        os.kill(shared.pid, signal.SIGKILL)
+    assert [other.result().json()["facts"]["nodes"] for other in others] == [3, 3]
+    assert cause.result().status_code == 422
+    assert "more than 200 MB" in cause.result().json()["error"]["message"]
+    assert upload().status_code == 200
+
+
+def test_a_request_that_waits_too_long_for_its_repetition_is_told_to_come_back(tmp_path):
+    async def ask():
+        players = Players(settings_for(tmp_path, answer_s=0.001), None, None, "")
+        async with players._lock("alone"):
+            await players._ask_alone(None)
+
+    with pytest.raises(Refusal) as refusal:
+        asyncio.run(ask())
+    assert (refusal.value.status, refusal.value.retry_s) == (503, 5)
