@@ -11,6 +11,7 @@ that many positions.
 A `Kind` gives an entry's domain, its value at power-on, and its label and unit for readers.
 
 Most of a declaration has defaults. A field without a kind holds a whole number of 31 bits, or as a float a time.
+The default of a field, as in `parent: Column[int] = NONE`, is the value of every entry at power-on.
 """
 
 from collections import namedtuple
@@ -18,6 +19,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from functools import cache, cached_property
+from math import inf
+from numbers import Real
 from typing import (
     Annotated,
     Any,
@@ -584,10 +587,13 @@ class Field(NamedTuple):
 @cache
 def fields(declared: type) -> tuple[Field, ...]:
     """The annotated fields of a state or message type, in order."""
-    found = []
+    found, defaults = [], getattr(declared, "_field_defaults", {})
     for name, hint in get_type_hints(declared, include_extras=True).items():
         holds, *axes = get_args(hint) if get_origin(hint) is Annotated else (hint,)
-        kind = axes.pop() if axes and isinstance(axes[-1], Kind) else _kind_of(declared, name, holds)
+        has_kind = bool(axes) and isinstance(axes[-1], Kind)
+        kind = axes.pop() if has_kind else _kind_of(declared, name, holds)
+        if name in defaults and get_origin(holds) is list:  # Python itself applies the defaults of a message
+            kind = _starting_at(defaults[name], f"{declared.__name__}.{name}", holds, kind, has_kind)
         if axes[:1] == [_SPARSE]:
             axes, kind = axes[1:], replace(kind, sparse=True)
         found.append(Field(name, tuple(axes), kind))
@@ -598,11 +604,57 @@ def _kind_of(declared: type, name: str, holds: Any) -> Kind:
     """The kind of a field that declares none."""
     if holds is int and name in ("channel", "publication", "to"):  # the engine reads these of a message
         return {"channel": Int(name, 0, "channel"), "publication": Int(name, 0, 0), "to": NodeId(name)}[name]
-    while get_origin(holds) in (list, Sequence):
-        (holds,) = get_args(holds)
+    holds = _entry_type(holds)
     if holds not in (int, float):
         raise ProtocolBug(f"{declared.__name__}.{name} holds neither int nor float")
     return Int(name, NONE, LARGEST) if holds is int else Seconds(name)
+
+
+def _entry_type(holds: Any) -> Any:
+    while get_origin(holds) in (list, Sequence):
+        (holds,) = get_args(holds)
+    return holds
+
+
+def _starting_at(default: Any, name: str, holds: Any, kind: Kind, has_kind: bool) -> Kind:
+    """The kind of a state field whose entries have this default. Raises ProtocolBug."""
+
+    def refusal(problem: str, remedy: str) -> ProtocolBug:
+        return ProtocolBug(f"{name} has the default {default!r:.40}, {problem}", remedy=remedy)
+
+    entries = _entries(default)
+    if all(isinstance(x, Real | str) and x == kind.start for x in entries):
+        return kind
+    if not all(isinstance(x, Real) and x == entries[0] for x in entries):
+        remedy = "Give the number with which every entry starts, such as 0 or NONE, or remove the default"
+        raise refusal("which is not a single number", remedy)
+    value = entries[0]
+    if kind.start != {"hops": "n", "node": NONE, "slot": NONE}.get(kind.name, 0):
+        raise refusal(f"but its kind has start={kind.start!r}", "Remove either the default or `start`")
+    is_float = isinstance(kind, Seconds) or isinstance(kind.start, float) or _entry_type(holds) is float
+    if not is_float and not (abs(value) < inf and value == int(value)):
+        raise refusal("but holds whole numbers", "Give a whole number, or declare the field with float")
+    low, high = _possible_starts(kind, has_kind)
+    if not low <= value <= high:
+        allowed = f"{low:,}" if low == high else f"{low:,} to {high:,}"
+        where = " in every network" if isinstance(kind.hi, str) or isinstance(kind, Slot) else ""
+        remedy = "Change or remove the default, or declare a kind with a wider domain"
+        raise refusal(f"but only {allowed} is a valid start{where}", remedy)
+    return replace(kind, start=float(value) if is_float else int(value))
+
+
+def _entries(default: Any) -> list[Any]:
+    """A default may be written as a row, such as `[NONE] * 4`. An empty row gives no value."""
+    return [x for part in default for x in _entries(part)] if isinstance(default, list | tuple) else [default]
+
+
+def _possible_starts(kind: Kind, has_kind: bool) -> tuple[float, float]:
+    """The least and the greatest value that fits a kind even in the smallest network."""
+    if isinstance(kind, Seconds):
+        return -inf, 0 if isinstance(kind, Stopwatch) else inf
+    if not has_kind or (isinstance(kind, Input) and kind.hi == Input.hi):  # the author has given no domain
+        return -(1 << 63), (1 << 63) - 1
+    return (NONE, NONE) if isinstance(kind, Slot) else (kind.lo, kind.top(Env(1, NONE, 1)))
 
 
 def int_fields(message: type) -> list[str]:

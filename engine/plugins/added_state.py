@@ -106,6 +106,8 @@ def _extended(state: type, module: str, fields: tuple[tuple[str, Any], ...]) -> 
     make: Any = NamedTuple
     extended: type = make(name, list((_hints(state) | dict(fields)).items()))
     extended.__module__, extended.__doc__ = module, state.__doc__
+    defaults = getattr(state, "_field_defaults", {})
+    extended._field_defaults = {key: defaults[key] for key in defaults.keys() - dict(fields).keys()}  # type: ignore[attr-defined]
     for key, method in vars(state).items():
         if isinstance(method, FunctionType) and not key.startswith("_"):
             setattr(extended, key, method)

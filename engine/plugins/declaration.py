@@ -185,6 +185,8 @@ def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
         fields(declared)
     except (NameError, TypeError, ProtocolBug) as error:
         remedy, field = "Correct the annotation of that field", str(error).partition(" ")[0].partition(".")[2]
+        if isinstance(error, ProtocolBug) and error.remedy:
+            yield Mistake(str(error), error.remedy, declared, field)
         if declared is layer.state and field in getattr(declared, "_fields", ()):
             remedy = _instead_of_field(layer, field) or remedy
         yield Mistake(str(error), remedy, declared)

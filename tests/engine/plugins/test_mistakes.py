@@ -52,6 +52,7 @@ MISTAKES = [
     (SEEN, "set", "class Flood", "neither int nor float"),
     (SEEN, "Table[int]", "seen:", "does not fit its axes"),
     (SEEN, "Annotated[Table[int], 256]", "seen:", 'a number such as "16"'),
+    ("Stopwatch()]", "Stopwatch()] = None", "since:", "or remove the default"),
     ("% 256", "% 256 + 300", "if st.flood", "IndexError"),
     ("if st.flood.seen", "if st.flood.sen", "if st.flood", "AttributeError"),
     (DELIVER, "net.deliver(v, m)", "net.deliver(", "TypeError"),
