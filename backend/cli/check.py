@@ -5,18 +5,18 @@ from __future__ import annotations
 import argparse
 import json
 import sys
-from contextlib import nullcontext, redirect_stdout
+from contextlib import redirect_stdout
 from pathlib import Path
 from textwrap import fill
 from typing import TYPE_CHECKING, Any
 
 from backend.cli.commands import add_command
 from backend.cli.files import open_output, read_file
+from backend.outputs import output_file, output_folder
 from backend.terminal import clear_progress, count, seconds, seed, show_progress, show_share
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.documents.limits import MAX_DOCUMENT
-from engine.documents.locations import output_path
 
 if TYPE_CHECKING:
     from engine.check.report import CheckProgress, CheckReport, SearchResult
@@ -26,6 +26,7 @@ PAGE = "http://127.0.0.1:8000/"
 TIMEOUT_S = 300
 EXHAUSTIVE_TIMEOUT_S = 3600
 WIDTH = 100
+COUNTEREXAMPLE = "counterexample.json"
 
 
 def add_to(commands: Any) -> None:
@@ -57,8 +58,8 @@ def add_to(commands: Any) -> None:
     command.add_argument("--seed", type=seed, metavar="S", help="random seed of the scenarios (default: 1)")
     command.add_argument(
         "--out",
-        type=output_path,
-        default=".",
+        type=lambda text: output_folder(text, COUNTEREXAMPLE),
+        default=Path(),  # not examined: a check that passes writes nothing there
         metavar="DIR",
         help="folder for counterexample.json (default: the current folder)",
     )
@@ -83,7 +84,9 @@ def add_to(commands: Any) -> None:
         help="grade the protocol as the web UI grades this exercise: a name (also from "
         "RINGCAST_LESSONS), or a FILE.md",
     )
-    command.add_argument("--report", metavar="FILE", help="write the result as JSON; - is standard output")
+    command.add_argument(
+        "--report", type=output_file, metavar="FILE", help="write the result as JSON; - is standard output"
+    )
     command.add_argument(
         "--timeout",
         type=seconds,
@@ -151,8 +154,6 @@ def _check(args: argparse.Namespace) -> int:
     from backend.cli.checking_process import check_apart, chosen
     from engine.check.report import check, finished
 
-    if args.out.exists() and not args.out.is_dir():
-        raise ScenarioError("--out", str(args.out), "a folder", "this is a file")
     if args.protocol is None and not args.plugin:
         raise ScenarioError("PROTOCOL", "", "a name, or --plugin FILE.py", "there is nothing to check")
     if args.nodes and not args.exhaustive:  # implying it would silently drop the random cases
@@ -166,20 +167,20 @@ def _check(args: argparse.Namespace) -> int:
             "only the check of a plug-in and an exhaustive check can have a timeout",
         )
     task, pool = _task(args), Pool(args.processes)
-    with open_output(args.report) if args.report else nullcontext() as out:
-        if args.timeout or (args.plugin and (args.report or args.exercise)):
-            timeout_s = args.timeout or (EXHAUSTIVE_TIMEOUT_S if task.exhaustive else TIMEOUT_S)
-            report = check_apart(args.protocol, args.plugin, task, timeout_s, _show, pool)
-        else:
-            report = finished(check(chosen(args.protocol, args.plugin), task, pool), _show)
-        clear_progress()
-        if out is not None:
+    if args.timeout or (args.plugin and (args.report or args.exercise)):
+        timeout_s = args.timeout or (EXHAUSTIVE_TIMEOUT_S if task.exhaustive else TIMEOUT_S)
+        report = check_apart(args.protocol, args.plugin, task, timeout_s, _show, pool)
+    else:
+        report = finished(check(chosen(args.protocol, args.plugin), task, pool), _show)
+    clear_progress()
+    if args.report:
+        with open_output(args.report) as out:
             out.write(report.model_dump_json(indent=2) + "\n")
     if report.outcome == "error":
         print(f"ringcast: {' '.join(report.sentence.split())}", file=sys.stderr)
         return 2
     with redirect_stdout(sys.stderr if args.report == "-" else sys.stdout):
-        _print(report, args.out / "counterexample.json")
+        _print(report, args.out / COUNTEREXAMPLE)
     return 0 if report.outcome == "passed" else 1
 
 

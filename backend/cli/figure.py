@@ -7,16 +7,18 @@ from typing import Any
 
 from backend.cli.commands import add_command
 from backend.extras import require
+from backend.outputs import output_folder
 from backend.research.figures import FIGURES, SCALES, make
 from backend.terminal import clear_progress, show_share
-from engine.documents.locations import output_path
 
 
 def add_to(commands: Any) -> None:
     """Add the command."""
     command = add_command(commands, "figure")
     command.add_argument("name", choices=FIGURES, metavar="ID", help=f"one of: {', '.join(FIGURES)}")
-    command.add_argument("--out", required=True, type=output_path, metavar="DIR", help="folder for the files")
+    command.add_argument(
+        "--out", required=True, type=output_folder, metavar="DIR", help="folder for the files"
+    )
     command.add_argument(
         "--scale",
         choices=SCALES,

@@ -1,13 +1,16 @@
 """Files that commands read and write. `-` is standard input or output."""
 
 import os
+import shutil
 import sys
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
+from tempfile import TemporaryFile
 from typing import TextIO
 
+from backend.outputs import FILE, is_stream, refusing
 from engine.core.errors import ScenarioError
 
 
@@ -22,7 +25,8 @@ def read_file(name: str, max_bytes: int) -> bytes:
         with open(name, "rb") as file:
             return file.read(max_bytes + 1)
     except OSError as error:
-        raise _unusable(name, error, "a file that can be read, or - for standard input") from None
+        allowed = "a file that can be read, or - for standard input"
+        raise ScenarioError("file", name, allowed, os.strerror(error.errno or 0).lower()) from None
     except ValueError:
         raise ScenarioError(
             "file", name, "the name of a file, or - for standard input", "not a file name"
@@ -33,33 +37,27 @@ def read_file(name: str, max_bytes: int) -> bytes:
 def open_output(name: str) -> Iterator[TextIO]:
     """Open a text file or standard output for writing. Raises: ScenarioError
 
-    The text goes to a temporary file, which is renamed at the end: an interrupted command leaves no partial file.
-    Pipes and devices are written directly. A file has the same bytes on every system.
+    The text goes to a temporary file without a name, so even a killed command leaves no partial file. At the end, a copy
+    replaces the file in one step. Pipes and devices are written directly. A file has the same bytes on every system.
     """
     if name == "-":
         yield sys.stdout
         return
-    allowed = "a file that can be written, or - for standard output"
-    try:
-        target = Path(name).resolve()  # writes through a symbolic link instead of replacing it
-    except (OSError, ValueError):
-        raise ScenarioError("file", name, allowed, "not a file name") from None
-    try:
-        if target.exists() and not target.is_file():
-            with target.open("w", encoding="utf-8", newline="") as file:
-                yield file
+    with refusing(name, FILE):
+        if is_stream(Path(name)):
+            with open(name, "w", encoding="utf-8", newline="") as stream:
+                yield stream
             return
-        part = target.with_name(f".ringcast-{uuid.uuid4().hex}.part")
-        try:
-            with part.open("w", encoding="utf-8", newline="") as file:
-                yield file
-            part.replace(target)
-        finally:
-            with suppress(OSError):
-                part.unlink(missing_ok=True)
-    except OSError as error:
-        raise _unusable(name, error, allowed) from None
-
-
-def _unusable(name: str, error: OSError, allowed: str) -> ScenarioError:
-    return ScenarioError("file", name, allowed, os.strerror(error.errno or 0).lower())
+        target = Path(os.path.realpath(name))  # writes through a symbolic link instead of replacing it
+        with TemporaryFile(dir=target.parent) as unnamed:
+            with open(unnamed.fileno(), "w", encoding="utf-8", newline="", closefd=False) as text:
+                yield text
+            unnamed.seek(0)
+            part = target.with_name(f".ringcast-{uuid.uuid4().hex}.part")
+            try:
+                with part.open("wb") as file:
+                    shutil.copyfileobj(unnamed, file)
+                part.replace(target)
+            finally:
+                with suppress(OSError):
+                    part.unlink(missing_ok=True)

@@ -5,10 +5,10 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from backend.cli.commands import COMMANDS, add_command
+from backend.outputs import output_folder
 from backend.settings import Settings
 from backend.static_page import docs, publish
 from engine.core.errors import ScenarioError
-from engine.documents.locations import output_path
 
 HELP = COMMANDS["page"].help
 
@@ -16,7 +16,7 @@ HELP = COMMANDS["page"].help
 def add_to(commands: Any) -> None:
     """Add the command."""
     page = add_command(commands, "page")
-    page.add_argument("--out", type=output_path, required=True, metavar="DIR", help="the folder")
+    page.add_argument("--out", type=output_folder, required=True, metavar="DIR", help="the folder")
     page.add_argument(
         "--address",
         type=_address,

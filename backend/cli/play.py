@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import argparse
 import json
+import os
 import sys
 import time
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack, redirect_stdout
 from io import StringIO
+from pathlib import Path
 from typing import Any
 
 from backend.cli.commands import add_command
@@ -22,12 +24,12 @@ from backend.cli.unwatched import CompilationNotice as CompilationNotice
 from backend.cli.unwatched import needs_layout as needs_layout
 from backend.cli.unwatched import start_run
 from backend.memory import available_bytes
+from backend.outputs import is_stream, output_file
 from backend.terminal import clear_progress, gigabytes, seconds, show_progress
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
-from engine.documents.locations import output_name
 from engine.documents.text import decoded
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -57,13 +59,13 @@ def add_to(commands: Any) -> None:
     )
     run.add_argument(
         "--report",
-        type=output_name,
+        type=output_file,
         metavar="F",
         default="-",
         help="file for the report (default: standard output)",
     )
     run.add_argument(
-        "--trace", type=output_name, metavar="F.jsonl", help="file for the trace, one record per line"
+        "--trace", type=output_file, metavar="F.jsonl", help="file for the trace, one record per line"
     )
     run.add_argument(
         "--mobility",
@@ -108,6 +110,8 @@ def _run(args: argparse.Namespace) -> int:
     if args.trace == "-" and args.report == "-":
         allowed = "a file for one of them: --report F or --trace F.jsonl"
         raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")
+    if args.trace not in (None, "-") and _is_same_file(args.trace, args.report):
+        raise ScenarioError("--trace", args.trace, "another file", "the report goes to this file already")
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
         scenario = read_scenario(args.file, args.topology, args.mobility, args.options)
         end_s = args.until or scenario.duration_s
@@ -133,6 +137,10 @@ def _run(args: argparse.Namespace) -> int:
         files.close()  # the results are complete, even if the second simulation is interrupted
         print_notes(_verdict(run))
     return 0
+
+
+def _is_same_file(name: str, other: str) -> bool:
+    return os.path.realpath(name) == os.path.realpath(other) and not is_stream(Path(name))
 
 
 def _verdict(run: Run) -> list[str]:

@@ -7,10 +7,10 @@ import sys
 from typing import Any
 
 from backend.cli.commands import add_command
+from backend.outputs import output_folder
 from backend.research.studies import CASES, STUDIES
 from backend.research.studies.common import Document
 from backend.terminal import clear_progress, count, seed, show_share
-from engine.documents.locations import output_path
 
 MAX_PRINTED = 3  # scenarios of failed cases, without --out
 
@@ -29,7 +29,7 @@ def add_to(commands: Any) -> None:
         "--threads", type=count, default=os.cpu_count() or 1, help="number of threads (default: one per core)"
     )
     command.add_argument(
-        "--out", type=output_path, metavar="DIR", help="folder for the scenarios of failed cases"
+        "--out", type=output_folder, metavar="DIR", help="folder for the scenarios of failed cases"
     )
     command.set_defaults(run=_study)
 

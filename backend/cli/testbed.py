@@ -3,7 +3,7 @@
 import argparse
 import json
 import sys
-from contextlib import nullcontext, redirect_stdout, suppress
+from contextlib import redirect_stdout, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
@@ -16,8 +16,8 @@ from backend.cli.interruption import Interruption, stop_as_with_ctrl_c
 from backend.cli.node import survive_closed_pipes
 from backend.cli.play import EVENTS_PER_SLICE, read_scenario
 from backend.cli.unwatched import needs_layout, start_run
+from backend.outputs import output_file
 from backend.terminal import clear_progress, seconds, show_progress
-from engine.documents.locations import output_name
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
@@ -34,7 +34,7 @@ def add_to(commands: Any) -> None:
     command.add_argument("file", help="a scenario document (- for standard input)")
     command.add_argument(
         "--report",
-        type=output_name,
+        type=output_file,
         metavar="F",
         help="file for the report (default: standard output, or no report with --serve)",
     )
@@ -60,8 +60,7 @@ def _testbed(args: argparse.Namespace) -> int:
     stop_as_with_ctrl_c()
     name = args.report or (None if args.serve else "-")
     end = scenario.duration_s if args.until is None else args.until
-    # The file is opened first, so that a wrong name does not cost the run.
-    with Interruption() as interruption, open_output(name) if name else nullcontext() as out:
+    with Interruption() as interruption:
         with redirect_stdout(sys.stderr):
             run, simulated = (
                 (_serve(scenario, args, interruption), None)
@@ -69,9 +68,10 @@ def _testbed(args: argparse.Namespace) -> int:
                 else _run(scenario, end, interruption)
             )
         report = testbed.real_report(run)
-        if out is not None:
-            json.dump(report, out, indent=2, ensure_ascii=False)
-            out.write("\n")
+        if name:
+            with open_output(name) as out:
+                json.dump(report, out, indent=2, ensure_ascii=False)
+                out.write("\n")
     if is_cut_short := not args.serve and (run.now < end or interruption.was_forced):
         print(f"Stopped after {run.now:g} of {end:g} s; the report covers this time", file=sys.stderr)
     if interruption.was_forced:  # within a moment, for which the simulator has no counterpart

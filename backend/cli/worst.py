@@ -8,10 +8,10 @@ from typing import Any
 
 from backend.cli.commands import add_command
 from backend.cli.files import open_output, read_file
+from backend.outputs import output_file
 from backend.terminal import clear_progress, count, seed, show_share
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
-from engine.documents.locations import output_name
 from engine.run.worst_start import worst
 
 
@@ -31,7 +31,7 @@ def add_to(commands: Any) -> None:
     )
     command.add_argument(
         "--out",
-        type=output_name,
+        type=output_file,
         metavar="F",
         default="-",
         help="file for the scenario with that state (default: standard output)",

@@ -15,12 +15,12 @@ from collections.abc import Sequence
 from importlib.resources import as_file, files
 from pathlib import Path
 
+from backend.outputs import examine_folder
 from backend.research.bench.engine_report import LONG_NODES, Measured, Start, markdown, write
 from backend.research.bench.race import Child, OnProgress, Result, race
-from backend.research.bench.report import machine
+from backend.research.bench.report import machine, report_folder
 from backend.research.bench.workload import DEGREE, SEED, network
 from backend.terminal import clear_progress, show_progress
-from engine.documents.locations import output_name
 from engine.run.batch import run_batch
 
 BEACONS = ("beacons compiled", "beacons interpreted", "simpy lean", "simpy idiomatic")
@@ -32,7 +32,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
     parser.add_argument(
         "--write",
-        type=output_name,
+        type=report_folder,
         metavar="DIR",
         help="also write the tables into DIR/performance.md and a plot into DIR/images/performance.svg",
     )
@@ -46,6 +46,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 def measure(args: argparse.Namespace) -> int:
     """Run the benchmark and print the tables."""
     if args.write:
+        examine_folder(Path(args.write) / "images", "performance.svg")
         (Path(args.write) / "images").mkdir(parents=True, exist_ok=True)
     measured = run(quick=args.quick, on_progress=show_progress)
     clear_progress()

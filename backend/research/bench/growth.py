@@ -9,9 +9,8 @@ import time
 from statistics import fmean
 from typing import Any, NamedTuple
 
-from backend.research.bench.report import machine, publish, table, three_digits
+from backend.research.bench.report import machine, publish, report_folder, table, three_digits
 from backend.terminal import clear_progress, count, show_progress
-from engine.documents.locations import output_name
 from engine.registry import BUILT_IN
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -78,7 +77,10 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"
     )
     parser.add_argument(
-        "--write", type=output_name, metavar="FOLDER", help="also write the table into FOLDER/performance.md"
+        "--write",
+        type=report_folder,
+        metavar="FOLDER",
+        help="also write the table into FOLDER/performance.md",
     )
 
 

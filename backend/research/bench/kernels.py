@@ -13,10 +13,9 @@ from typing import Any
 
 from backend.research.bench import networkx_analysis, proof
 from backend.research.bench.race import OnProgress
-from backend.research.bench.report import machine, publish, table, three_digits
+from backend.research.bench.report import machine, publish, report_folder, table, three_digits
 from backend.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
-from engine.documents.locations import output_name
 from engine.kernels.studies import WAYS, gains, workload
 from engine.networks.random_networks import Gnp
 
@@ -117,7 +116,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
     parser.add_argument("--quick", action="store_true", help="takes a second, for tests")
     parser.add_argument(
-        "--write", type=output_name, metavar="DIR", help="also write the table into DIR/performance.md"
+        "--write", type=report_folder, metavar="DIR", help="also write the table into DIR/performance.md"
     )
     parser.add_argument(
         "--prove",

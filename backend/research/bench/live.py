@@ -17,11 +17,10 @@ from backend.live.session import Session
 from backend.live.start import Start
 from backend.live.viewer import Viewer
 from backend.live.why import Answers, Question, who_set
-from backend.research.bench.report import machine, peak_mb, publish, table
+from backend.research.bench.report import machine, peak_mb, publish, report_folder, table
 from backend.research.bench.steps import Sink, without_waiting
 from backend.settings import Settings
 from backend.terminal import clear_progress, count, show_progress
-from engine.documents.locations import output_name
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -35,7 +34,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--nodes", type=count, default=10_000, help="approximate number of nodes (default %(default)s)"
     )
     parser.add_argument(
-        "--write", type=output_name, metavar="FOLDER", help="also update performance.md in this folder"
+        "--write", type=report_folder, metavar="FOLDER", help="also update performance.md in this folder"
     )
 
 

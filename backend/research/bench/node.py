@@ -21,10 +21,9 @@ from typing import Any
 
 import psutil
 
-from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
+from backend.research.bench.report import machine, peak_mb, publish, report_folder, table, three_digits
 from backend.terminal import count
 from engine.core.errors import ScenarioError
-from engine.documents.locations import output_name
 
 CONTENDERS = {"ringcast": "Ringcast, PSVR 2", "zenoh": "Zenoh", "zenoh-tuned": "Zenoh, lease of 3.2 s"}
 LINE, DIAMOND = ((0, 1), (1, 2), (2, 3), (3, 4)), ((0, 1), (0, 2), (1, 3), (2, 3))
@@ -166,7 +165,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument(
         "--write",
-        type=output_name,
+        type=report_folder,
         metavar="DIR",
         help="also write the table into performance.md in this folder",
     )

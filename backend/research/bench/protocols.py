@@ -13,10 +13,9 @@ from multiprocessing import get_context
 from typing import NamedTuple
 
 from backend.memory import available_bytes
-from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
+from backend.research.bench.report import machine, peak_mb, publish, report_folder, table, three_digits
 from backend.terminal import clear_progress, count, show_progress
 from engine.documents import limits
-from engine.documents.locations import output_name
 from engine.registry import BUILT_IN
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -102,7 +101,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"
     )
     parser.add_argument(
-        "--write", type=output_name, metavar="FOLDER", help="also update performance.md in this folder"
+        "--write", type=report_folder, metavar="FOLDER", help="also update performance.md in this folder"
     )
 
 

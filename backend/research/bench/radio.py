@@ -11,10 +11,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from backend.research.bench.race import OnProgress
-from backend.research.bench.report import machine, publish, table, three_digits
+from backend.research.bench.report import machine, publish, report_folder, table, three_digits
 from backend.research.figures.psvr_11 import document
 from backend.terminal import clear_progress, seconds, show_progress
-from engine.documents.locations import output_name
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -140,7 +139,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         help="the interpreted engine also simulates the whole run, which takes minutes",
     )
     parser.add_argument(
-        "--write", type=output_name, metavar="DIR", help="also write the table into DIR/performance.md"
+        "--write", type=report_folder, metavar="DIR", help="also write the table into DIR/performance.md"
     )
 
 

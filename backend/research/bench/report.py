@@ -8,6 +8,8 @@ from pathlib import Path
 
 import psutil
 
+from backend.outputs import output_folder
+
 if sys.platform == "darwin":
     import resource
 
@@ -54,11 +56,17 @@ def table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
     )
 
 
+def report_folder(text: str) -> str:
+    """The `type` of the option `--write`."""
+    return text and str(output_folder(text, "performance.md"))
+
+
 def publish(text: str, mark: str, folder: str | None) -> None:
     """Print a report, and write it into performance.md in `folder`, if one is given."""
     sys.stdout.write(text)
     if folder:
         page = Path(folder) / "performance.md"
+        page.parent.mkdir(parents=True, exist_ok=True)
         replace_section(page, mark, text)
         sys.stdout.write(f"written: {page}\n")
 

@@ -14,11 +14,10 @@ from multiprocessing import get_context
 from typing import NamedTuple
 
 from backend.memory import available_bytes
-from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
+from backend.research.bench.report import machine, peak_mb, publish, report_folder, table, three_digits
 from backend.terminal import clear_progress, count, show_progress
 from engine.compiled.storage import LARGE
 from engine.documents import limits
-from engine.documents.locations import output_name
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -98,7 +97,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--nodes", type=count, nargs="+", default=SIZES, help="sizes (default 100 … 1,000,000)"
     )
     parser.add_argument(
-        "--write", type=output_name, metavar="FOLDER", help="also update performance.md in this folder"
+        "--write", type=report_folder, metavar="FOLDER", help="also update performance.md in this folder"
     )
 
 

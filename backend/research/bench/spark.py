@@ -11,9 +11,8 @@ from statistics import median
 from typing import Any
 
 from backend.extras import require
-from backend.research.bench.report import machine, publish, table, three_digits
+from backend.research.bench.report import machine, publish, report_folder, table, three_digits
 from backend.terminal import clear_progress, count, show_progress
-from engine.documents.locations import output_name
 
 MARK = "ringcast bench spark --write docs"
 TITLES = {"compiled": "compiled engine", "routes": "static kernels"}
@@ -26,7 +25,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--quick", action="store_true", help="400 runs in two slices, for tests")
     parser.add_argument(
-        "--write", type=output_name, metavar="DIR", help="also write the table into DIR/performance.md"
+        "--write", type=report_folder, metavar="DIR", help="also write the table into DIR/performance.md"
     )
 
 

@@ -24,10 +24,9 @@ import psutil
 
 from backend.extras import require
 from backend.research.bench.browser import Browser
-from backend.research.bench.report import machine, publish, table, three_digits
+from backend.research.bench.report import machine, publish, report_folder, table, three_digits
 from backend.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
-from engine.documents.locations import output_name
 
 RUN = {
     "version": 1,
@@ -189,7 +188,10 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--repeat", type=count, default=1, metavar="N", help="take the fastest of N measurements (default 1)"
     )
     parser.add_argument(
-        "--write", type=output_name, metavar="FOLDER", help="also write the table into FOLDER/performance.md"
+        "--write",
+        type=report_folder,
+        metavar="FOLDER",
+        help="also write the table into FOLDER/performance.md",
     )
 
 

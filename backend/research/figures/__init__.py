@@ -4,6 +4,7 @@ from collections.abc import Callable
 from importlib import import_module
 from pathlib import Path
 
+from backend.outputs import examine_folder
 from backend.research.figures.result import FigureResult
 
 FIGURES = {  # name: module, whose `measure` gives the result
@@ -27,6 +28,7 @@ def make(
     name: str, scale: str, folder: Path, on_progress: Callable[[float], None] = lambda share: None
 ) -> list[Path]:
     """Write the files of one figure into a folder and return them. `on_progress` gets the share that is done."""
+    examine_folder(folder, *(f"{name}.{kind}" for kind in ("csv", "svg", "verdict.json")))
     module = import_module(f"backend.research.figures.{FIGURES[name]}")
     result: FigureResult = module.measure(scale, on_progress)
     return result.write(folder, name)

@@ -9,6 +9,7 @@ import argparse
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+from backend.outputs import output_folder
 from backend.research.figures import systems_claims, systems_plot
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import Cell, FigureResult, cell
@@ -16,7 +17,6 @@ from backend.research.figures.systems_runs import Point, Runs, points, sweep
 from backend.research.system_sweeps import DEFAULT, DENSE, FILTERED, FIRST, LARGE, RATES, SETTINGS, WEAK
 from backend.research.tuning import SYSTEMS
 from engine.core.errors import ScenarioError
-from engine.documents.locations import output_path
 from engine.run.batch import play_one
 from engine.sweeps import Folder
 from engine.sweeps.metrics import need_judges
@@ -81,7 +81,7 @@ def main() -> None:
     """Write the figure from the results of the sweeps."""
     parser = argparse.ArgumentParser(description=main.__doc__)
     parser.add_argument("results", type=Path, help=f"a folder with the folders {', '.join(SETTINGS)}")
-    parser.add_argument("out", type=output_path, help="folder for the files")
+    parser.add_argument("out", type=output_folder, help="folder for the files")
     args, runs = parser.parse_args(), Runs()
     try:
         for file in SETTINGS:

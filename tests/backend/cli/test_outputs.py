@@ -1,0 +1,134 @@
+"""Every command examines the paths that it will write before it begins the work."""
+
+import argparse
+import json
+import os
+import re
+import sys
+
+import pytest
+
+from backend.cli import main, parser
+from backend.cli.files import open_output
+from backend.outputs import output_file, output_folder
+from backend.research import bench
+from backend.research.figures import make
+from engine.core.errors import ScenarioError
+from spark_batch import __main__ as spark
+from tests.backend.support import scenario
+
+FILES = ["run --report", "run --trace", "check --report", "testbed --report", "worst --out"]
+FOLDERS = ["check --out", "figure --out", "study --out", "page --out"]
+CLAIMED = ["sweep --out", "cluster --dir", "key file"]
+"""The first thing that these commands do is to write there."""
+INPUTS = {
+    *("file", "files", "network", "--plugin", "--topology", "--mobility", "--exercise", "--key-file"),
+    *(
+        "--sweep-key-file",
+        "--lessons",
+        "--cacert",
+        "--against",
+        "--format",
+        "--columns",
+        "--sheet",
+        "--header",
+    ),
+}
+URLS = {"--root-path", "--address"}
+ABOUT_A_PATH = re.compile(r"\b(f|files?|dir|directory|folder|path|write|out)\b", re.IGNORECASE)
+
+
+def subcommands(top):
+    (found,) = (action.choices for action in top._actions if isinstance(action, argparse._SubParsersAction))
+    return found
+
+
+def path_options(name, command):
+    for action in command._actions:
+        label = (action.option_strings or [action.dest])[-1]
+        takes_text = action.nargs != 0 and action.choices is None and action.type not in (int, float)
+        if takes_text and ABOUT_A_PATH.search(f"{label} {action.metavar} {action.help}"):
+            yield f"{name} {label}", label
+
+
+@pytest.mark.slow
+def test_every_option_with_a_path_is_a_known_input_or_an_examined_output(tmp_path, capsys):
+    commands = subcommands(spark.parser()) | {
+        name: command for name, command in subcommands(parser()).items() if command._actions
+    }
+    commands |= {f"bench {part}": bench.parser(part) for part in bench.PARTS}
+    options = {key: label for name, command in commands.items() for key, label in path_options(name, command)}
+    tables = [key for key in options if re.fullmatch(r"bench \w+ --write", key)]
+    others = {key for key, label in options.items() if label not in INPUTS | URLS or key in CLAIMED}
+    assert others == {*FILES, *FOLDERS, *CLAIMED, *tables}
+
+    (tmp_path / "performance.md").mkdir()
+    for key in tables:
+        with pytest.raises(SystemExit, match="2"):
+            bench.main([*key.split()[1:], str(tmp_path)])
+        assert "--write: is a directory" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("option", "path", "problem"),
+    [
+        *((option, "missing/x", "no such file") for option in FILES),
+        *((option, ".", "is a directory") for option in FILES),
+        *((option, "file", "this is a file") for option in FOLDERS),
+        *((option, "file/x", "not a directory") for option in FILES + FOLDERS),
+        *((option, "x" * 300, "file name too long") for option in FILES + FOLDERS),
+    ],
+    ids=lambda value: value[:20],
+)
+def test_a_wrong_path_is_refused_with_the_arguments(option, path, problem, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "file").touch()
+    with pytest.raises(SystemExit, match="2"):
+        main([*option.split(), path])
+    assert f"{option.split()[1]}: {problem}" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("words", [["sweep", "sweep.json", "--out"], ["cluster", "start", "--dir"]])
+def test_spark_is_not_started_for_a_wrong_folder(words, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("gc.set_threshold", lambda *_: None)
+    monkeypatch.setattr("subprocess.Popen", lambda *_, **__: pytest.fail("a process was started"))
+    (tmp_path / "sweep.json").write_text(json.dumps({"version": 1, "base": scenario(), "metrics": []}))
+    monkeypatch.setattr(sys, "argv", ["ringcast", *words, "sweep.json/x"])
+    assert spark.main() == 2
+    assert "sweep.json/x" in capsys.readouterr().err
+
+
+def test_a_folder_without_the_permission_to_write_is_refused(tmp_path, monkeypatch):
+    monkeypatch.setattr(os, "access", lambda *_: False)  # root may write everywhere
+    for examine in (output_file, output_folder):
+        with pytest.raises(argparse.ArgumentTypeError, match="permission denied"):
+            examine(str(tmp_path / "new"))
+
+
+def test_the_examination_changes_nothing(tmp_path):
+    (tmp_path / "old").write_text("kept")
+    for name in (str(tmp_path / "old"), str(tmp_path / "new"), "-", os.devnull):
+        assert output_file(name) == name
+    assert output_folder(str(tmp_path / "a" / "b"), "file") == tmp_path / "a" / "b"
+    assert [(path.name, path.read_text()) for path in tmp_path.iterdir()] == [("old", "kept")]
+
+
+def test_a_figure_is_not_measured_if_one_of_its_files_cannot_be_written(tmp_path):
+    (tmp_path / "psvr-7.svg").mkdir()
+    with pytest.raises(ScenarioError, match="is a directory"):
+        make("psvr-7", "quick", tmp_path, lambda share: pytest.fail("the work has begun"))
+
+
+def test_the_trace_does_not_replace_the_report(tmp_path, capsys):
+    assert main(["run", "a.json", "--report", f"{tmp_path}/x", "--trace", f"{tmp_path}/./x"]) == 2
+    assert "the report goes to this file already" in capsys.readouterr().err
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="there the file has a name until its process ends")
+def test_an_unfinished_file_has_no_name_that_a_killed_command_would_leave(tmp_path):
+    with open_output(str(tmp_path / "trace")) as out:
+        out.write("é\n" * 10_000)
+        assert not list(tmp_path.iterdir())
+    assert (tmp_path / "trace").read_bytes() == b"\xc3\xa9\n" * 10_000
