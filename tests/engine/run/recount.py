@@ -20,7 +20,7 @@ import networkx as nx
 
 OVERLAYS = ("hash", "spine", "rb")  # the protocols with access links
 RADIO = {"kind": "ideal", "mac": "simple", "retries": 3, "payload_bytes": 20}  # the defaults
-OVERHEAD_BYTES, FIELD_BYTES, BYTE_S = 17, 2, 8 / 250_000
+OVERHEAD_BYTES, FIELD_BYTES, BYTE_S, TURNAROUND_S = 17, 2, 8 / 250_000, 192e-6
 ACK_BYTES = {"simple": 17, "ieee802.15.4": 11}  # an ACK takes 544 µs or 352 µs
 LONGEST_FRAME = 6 + 127  # bytes under IEEE 802.15.4, with the preamble
 
@@ -46,6 +46,7 @@ class Recount:
         self.least_bytes, self.most_bytes = Counter(), Counter()  # by node and "publication" or "upkeep"
         self._events, self._ids, self._graph = document["events"], ids, nx.Graph(links)
         self._graph.add_nodes_from(ids)
+        self._end_s = document["duration_s"]
         self._radio = RADIO | document.get("radio", {})
         self._shared = self._radio["kind"] in ("unit-disk", "log-distance")
         self._ack = ACK_BYTES[self._radio["mac"]]
@@ -142,20 +143,21 @@ class Recount:
         if line["to"] and (frame["arrived"] or fragment):
             self._charge(line["to"], frame, 0, self._ack)
 
-    def _end_of_hop(self, frame, arrived):
+    def _end_of_hop(self, frame, t, arrived):
         """Charge the ACK or the retries of a unicast."""
         if not (frame["to"] and frame["on_radio"]):
             return
         frame["arrived"] |= arrived
         if self._shared and arrived:
-            self._charge(frame["to"], frame, self._ack, self._ack)
+            begins = t + TURNAROUND_S <= self._end_s
+            self._charge(frame["to"], frame, self._ack if begins else 0, self._ack)
         elif self._radio["kind"] == "measured" and frame["from"] not in self._failed:
             retries = self._radio["retries"] * frame["size"]
             self._charge(frame["from"], frame, 0 if arrived else retries, retries)
 
     def _receive(self, line):
         frame, node = self._frames[line["seq"]], line["node"]
-        self._end_of_hop(frame, arrived=True)
+        self._end_of_hop(frame, line["t"], arrived=True)
         if frame["fields"].get("to", -1) not in (-1, self._ids.index(node)):
             self.messages[line["message"]] -= 1  # the router forwards it, which makes no new message
         elif frame["number"]:
@@ -166,7 +168,7 @@ class Recount:
     def _drop(self, line):
         self.dropped[line["reason"]] += 1
         if line["seq"] in self._frames:
-            self._end_of_hop(self._frames[line["seq"]], arrived=line["reason"] == "filtered")
+            self._end_of_hop(self._frames[line["seq"]], line["t"], arrived=line["reason"] == "filtered")
         else:  # a message without a route, which is never transmitted
             self.messages[line["message"]] += 1
 

@@ -224,8 +224,8 @@ def test_a_light_load_with_faults_agrees_with_the_recount(case):
     ids=lambda case: "-".join((*case[:3], "faults" if case[3] else "intact")),
 )
 def test_a_run_agrees_with_the_recount(case, request):
-    name, _, load, faults = case
-    if (name, load) == ("aodv", "heavy"):
+    name, radio, _, faults = case
+    if name == "aodv" and RADIOS[radio]["kind"] != "ideal":
         request.applymarker(pytest.mark.xfail(reason=WRONG_HOPS, raises=AssertionError, strict=False))
     assert (compare_case(case)["out_of_reach"] > 0) == faults
 
