@@ -2,7 +2,8 @@
 
 The delivery ratio is `delivered` ÷ `expected` over all publications, so no pair is left out because of its outcome or its
 age. Counting pairs that are still on their way as lost would lower the ratio, and leaving them out would raise it, because
-failures usually take longer than successes. A copy of the run therefore continues until their outcome is known.
+failures usually take longer than successes. A copy of the run therefore continues until no publication travels any more,
+which also completes the counts of transmissions and duplicates.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
 from engine.run._untraced import why_untraced
 from engine.run.deliveries import Publication, tally
-from engine.run.delivery_states import DeliveryState, pending
+from engine.run.delivery_states import DeliveryState, is_travelling, pending
 
 if TYPE_CHECKING:
     from engine.run.run import Run
@@ -48,8 +49,11 @@ class Books:
 
     def __init__(self, run: Run) -> None:
         self._end_s = run.now
-        self._unfinished = {p.number for p in run.publications if _is_on_its_way(run, p)}
-        later, self._stopped = _continued(run, self._unfinished) if self._unfinished else (run, "")
+        self._unfinished = {
+            p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
+        }
+        travelling = {p.number for p in run.publications if is_travelling(run, p)}
+        later, self._stopped = _continued(run, travelling) if travelling else (run, "")
         self.publications = later.publications[: len(run.publications)]
         self._pending = {p.number: found for p in self.publications if (found := pending(later, p))}
         self.untraced = why_untraced(run.protocol, self.publications)
@@ -112,12 +116,8 @@ def _by_name(states: Counter[DeliveryState]) -> dict[str, int]:
     }
 
 
-def _is_on_its_way(run: Run, publication: Publication) -> bool:
-    return DeliveryState.ON_ITS_WAY in pending(run, publication).values()
-
-
 def _continued(run: Run, numbers: set[int]) -> tuple[Run, str]:
-    """A copy of the run in which these publications have finished, or else the reason why it stopped earlier."""
+    """A copy of the run in which these publications no longer travel, or else the reason why it stopped earlier."""
     if run.simulation.is_real:
         return run, "A run of real processes cannot be continued after its end."
     later, step_s = run, FIRST_STEP_S
@@ -129,7 +129,7 @@ def _continued(run: Run, numbers: set[int]) -> tuple[Run, str]:
             with redirect_stdout(StringIO()):  # what a plug-in prints here is not part of the user's run
                 later.advance(later.now + step_s)
             published = later.publications
-            numbers = {number for number in numbers if _is_on_its_way(later, published[number - 1])}
+            numbers = {number for number in numbers if is_travelling(later, published[number - 1])}
             if not numbers:
                 return later, ""
             step_s = min(2 * step_s, LONGEST_STEP_S)

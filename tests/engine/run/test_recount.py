@@ -270,9 +270,6 @@ def test_a_copy_for_another_subscriber_does_not_change_the_hops():
     compare(document_of("aodv", explicit(["pm", "ma", "ae", "pu", "uv", "va"]), events, 5))
 
 
-@pytest.mark.xfail(
-    reason="The books close when the last pair has arrived.", raises=AssertionError, strict=True
-)
 def test_a_flood_counts_in_full_although_its_subscriber_is_reached_early():
     line = explicit(list(pairwise(ascii_lowercase)))
     compare(document_of("flooding", line, [subscribe("b"), publish("a", 3)], 3.005))
