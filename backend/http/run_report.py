@@ -232,6 +232,9 @@ class Report(Part):
     dropped: dict[str, int] = Field(description="receivers that a message did not reach, by reason")
     radio_use: ReportedRadioUse = Field(description="bytes, air time and energy")
     delivery: ReportedCounts = Field(description="how many deliveries took place")
+    ignored_requests: int = Field(
+        description="the commands `publish`, `subscribe` and `unsubscribe` to failed nodes"
+    )
     publications: list[ReportedPublication] = Field(description="in order of publishing")
     legitimacy: dict[str, ReportedLayer] = Field(
         description="by judged layer, bottom up; empty if no layer is judged"

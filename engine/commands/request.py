@@ -94,6 +94,8 @@ class Request(Command):
         number = self.number(simulation)
         if simulation.is_alive(v):
             self.ask(simulation, v, number)
+        else:
+            simulation.ignore_request()
 
     def number(self, simulation: World) -> int:
         """The number of what it is about."""

@@ -118,6 +118,10 @@ class Environment(ABC):
         """The neighbour at each slot of node v."""
         return self.sim.peers[v]
 
+    def ignore_request(self) -> None:
+        """Count a request to a node that has failed."""
+        self.interventions.ignored_requests += 1
+
     def is_alive(self, v: int) -> bool:
         """Whether node v is switched on."""
         return self.sim.alive[v]

@@ -8,7 +8,8 @@ class Interventions:
     """`without_effect`: the commands, by index, that found no message. `released_s`: when a rescheduled message last
     arrived. `reordered_s`: when such a message last arrived out of order; None: never. `layer_reordered_s`: the
     same, but only the order among the messages of one layer counts. `moved`: for each command that found its message,
-    the time, and the sequence number and receiver of the copy.
+    the time, and the sequence number and receiver of the copy. `ignored_requests`: how many commands asked a failed
+    node to publish, subscribe or unsubscribe.
     """
 
     without_effect: list[int] = field(default_factory=list)
@@ -16,3 +17,4 @@ class Interventions:
     reordered_s: float | None = None
     layer_reordered_s: float | None = None
     moved: list[tuple[float, int, int]] = field(default_factory=list)
+    ignored_requests: int = 0

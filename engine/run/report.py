@@ -40,6 +40,7 @@ def run_report(run: Run) -> dict[str, Any]:
         "dropped": dropped(simulation),
         "radio_use": radios(simulation, split=not books.untraced),
         "delivery": books.counts(),
+        "ignored_requests": simulation.interventions.ignored_requests,
         "publications": [publication(simulation, p) | _pending(run, p) | unknown for p in published],
         "legitimacy": {
             name: {"wrong": wrong, "since_s": None if since is None else round(since, 9)}

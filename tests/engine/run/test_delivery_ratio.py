@@ -218,3 +218,9 @@ def test_hops_and_transmissions_per_delivery_cover_the_subscribers_that_were_out
     document["protocol"]["params"] = {"hello_timeout_s": 10}
     row = row_of(document)
     assert (row["expected"], row["hops_per_delivery"], row["transmissions_per_delivery"]) == (1, 6, 6)
+
+
+def test_the_requests_to_a_failed_node_are_counted():
+    failed = {"t": 5, "do": "fail-node", "node": "0"}
+    report = ringcast.run(line("flooding", (0, 1), [failed, *publish(11, 12)], 13)).report
+    assert (report["ignored_requests"], report["delivery"]["publications"]) == (3, 0)
