@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Sequence
 from contextlib import redirect_stdout
 from io import StringIO
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from weakref import WeakKeyDictionary
 
 from engine.core.errors import ProtocolBug, ScenarioError
@@ -20,9 +20,7 @@ from engine.documents.wording import plural
 from engine.run._untraced import why_untraced
 from engine.run.deliveries import Publication, tally
 from engine.run.delivery_states import DeliveryState, is_travelling, pending
-
-if TYPE_CHECKING:
-    from engine.run.run import Run
+from engine.run.state import RunState
 
 FIRST_STEP_S, LONGEST_STEP_S = 0.125, 4.0
 MOST_S = 300.0
@@ -30,15 +28,20 @@ MOST_S = 300.0
 MOST_EVENTS, MOST_EVENTS_PER_NODE = 1_000_000, 1_000
 """A copy also stops after the step in which it exceeds this many events, as in a message storm."""
 
-_latest: WeakKeyDictionary[Run, tuple[tuple[int, int, float], Books]] = WeakKeyDictionary()
+_latest: WeakKeyDictionary[RunState, tuple[tuple[int, int, float], Books]] = WeakKeyDictionary()
 
 
-def books_of(run: Run) -> Books:
+def books_of(run: RunState) -> Books:
     """The books of a run as it is now. The run itself does not change."""
     moment = len(run.applied), run.events, run.now
     if run not in _latest or _latest[run][0] != moment:
         _latest[run] = moment, Books(run)
     return _latest[run][1]
+
+
+def delivery_counts(run: RunState, publications: Sequence[Publication]) -> dict[str, Any]:
+    """The released `engine.run.delivery_states.delivery_counts`."""
+    return books_of(run).sums(publications)
 
 
 class Books:
@@ -47,7 +50,7 @@ class Books:
     `untraced` says why their hops and transmissions are unknown, and is empty if they are known.
     """
 
-    def __init__(self, run: Run) -> None:
+    def __init__(self, run: RunState) -> None:
         self._end_s = run.now
         self._unfinished = {
             p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
@@ -116,7 +119,7 @@ def _by_name(states: Counter[DeliveryState]) -> dict[str, int]:
     }
 
 
-def _continued(run: Run, numbers: set[int]) -> tuple[Run, str]:
+def _continued(run: RunState, numbers: set[int]) -> tuple[RunState, str]:
     """A copy of the run in which these publications no longer travel, or else the reason why it stopped earlier."""
     if run.simulation.is_real:
         return run, "A run of real processes cannot be continued after its end."

@@ -5,12 +5,9 @@ Ringcast follows a publication through the messages that have the shape `publica
 """
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from engine.core.declare import ProtocolSpec
-
-if TYPE_CHECKING:
-    from engine.run.deliveries import Publication
+from engine.run.deliveries import Publication
 
 _UNKNOWN = "Hops, transmissions of publications and bytes for publications are not reported"
 
@@ -24,7 +21,7 @@ def unclear_messages(spec: ProtocolSpec) -> list[str]:
     return [kind.__name__ for kind in naming if kind not in described] if len(naming) > 1 else []
 
 
-def why_untraced(spec: ProtocolSpec, publications: "Sequence[Publication]") -> str:
+def why_untraced(spec: ProtocolSpec, publications: Sequence[Publication]) -> str:
     """Why the hops and transmissions of these publications are unknown; empty if they are known."""
     if not publications:
         return ""

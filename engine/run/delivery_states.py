@@ -9,15 +9,14 @@ publication counts as on its way until it has been quiet for longer than the pro
 
 from collections.abc import Sequence
 from enum import StrEnum
-from typing import TYPE_CHECKING, Any
 
+from engine.core.deprecation import keep_names
 from engine.registry import BUILT_IN
 from engine.run.copies import ANYBODY, Copies
 from engine.run.deliveries import Publication
 from engine.run.state import RunState
 
-if TYPE_CHECKING:
-    from engine.run.run import Run
+keep_names(__name__, "engine.run._books", "delivery_counts", instead="engine.run.report.delivery")
 
 _NOWHERE = Copies()
 
@@ -63,13 +62,6 @@ def awaited(run: RunState, publication: Publication) -> list[DeliveryState]:
 def finished(run: RunState, publications: Sequence[Publication]) -> list[Publication]:
     """The publications that are not on their way to any expected subscriber."""
     return [p for p in publications if DeliveryState.ON_ITS_WAY not in awaited(run, p)]
-
-
-def delivery_counts(run: "Run", publications: Sequence[Publication]) -> dict[str, Any]:
-    """The sums for a delivery ratio, which is `delivered` ÷ `expected`. `engine.run._books` defines them."""
-    from engine.run._books import books_of  # which imports this module
-
-    return books_of(run).sums(publications)
 
 
 def is_travelling(run: RunState, publication: Publication) -> bool:

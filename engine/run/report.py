@@ -1,10 +1,8 @@
 """The run report: what was sent, who got what, how legitimate each layer is, and how long it took after every fault."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
@@ -18,11 +16,8 @@ from engine.run.state import RunState
 from engine.run.views import dropped, positions, wrong_bits
 from engine.scenario.scenario import as_document
 
-if TYPE_CHECKING:
-    from engine.run.run import Run
 
-
-def run_report(run: Run) -> dict[str, Any]:
+def run_report(run: RunState) -> dict[str, Any]:
     """The run report of the contract: what was sent, who got what, how legitimate each layer is."""
     simulation, books = run.simulation, books_of(run)
     unknown = {"messages": None} if books.untraced else {}
@@ -117,7 +112,7 @@ def _pending(run: RunState, p: Publication) -> dict[str, list[str]]:
     }
 
 
-def delivery(run: Run, published: list[Publication]) -> dict[str, Any]:
+def delivery(run: RunState, published: list[Publication]) -> dict[str, Any]:
     """The counts for the delivery ratio of these publications."""
     return books_of(run).counts(published)
 

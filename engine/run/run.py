@@ -344,7 +344,6 @@ class Run(DeprecatedMembers):
         return self._written(self.simulation if self.is_large else self.simulation.interpreted())
 
     def _copy(self) -> Run:
-        """An independent run on the same engine, without trace and judges."""
         return Run(
             self.scenario, trace="none", drawn=False, judged=False, saved=self._written(self.simulation)
         )

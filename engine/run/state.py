@@ -45,6 +45,14 @@ class RunState:
         self._filtered = 0  # of `applied`, for `disturbances`
         self._copies: tuple[tuple[int, int, float], dict[int, Copies]] = (-1, 0, 0.0), {}
 
+    def advance(self, until: float, budget: int | None = None) -> bool:
+        """See `Run`. A reader advances only a `_copy`."""
+        raise NotImplementedError
+
+    def _copy(self) -> RunState:
+        """An independent run on the same engine, without trace and judges."""
+        raise NotImplementedError
+
     @property
     def engine(self) -> str:
         """Which engine plays it: interpreted or compiled."""
