@@ -117,6 +117,8 @@ def create(
         "delivered": np.zeros((8, (n + 7) // 8), np.uint8),
         "routed": np.zeros((8, (n + 7) // 8), np.uint8),
         "received": np.zeros((8, n), np.int32),
+        "copies": np.zeros((1, kernel.COPY_BEFORE + 1), np.int64),
+        "last_copy": np.zeros((8, n if any(m.only_for for m in stack.spec.messages) else 0), np.int32),
         "deliveries": np.zeros((2 * need_air, 3), np.int64),
         "deliveries_t": np.zeros(2 * need_air),
         "sends": np.zeros((2 * need_air, 4 + width), np.int64),
@@ -206,6 +208,8 @@ def enlarge(net: Any) -> Any:
         (k[kernel.SAMPLES] + 1, ("sample", "sample_t")),
     ):
         net = doubled(net, names, int(rows))
+    if net.last_copy.size:
+        net = doubled(net, ("copies",), int(net.copies[0, 0]) + len(net.receivers) + 1)
     if "mac" in net._fields and transmissions.lacks_room(net):
         net = net._replace(**_as_arrays(transmissions.enlarged(net)))
     return net

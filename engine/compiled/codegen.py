@@ -160,6 +160,7 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         "from engine.compiled.underlay import access_slot",
         ROUTES if spec.has_far_messages else NO_ROUTES,
         f"FAR = {spec.has_far_messages}",
+        f"ONLY_FOR = {any(m.only_for for m in spec.messages)}",
         f"Net = namedtuple('Net', {' '.join(kernel.FIELDS + more_fields)!r}, module=__name__)",
         f"Par = namedtuple('Par', {' '.join(parameters)!r}, module=__name__)",
         # Not the protocol's own class: numba's cache needs types that belong to a module.
@@ -176,7 +177,8 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
     ]
     stack.source = "\n".join(text)
     digest = spec.origin.digest if spec.origin else None
-    declared = [layer.state for layer in spec.layers], truths, names, lists, [m.shape for m in spec.messages]
+    messages = [(m.shape, m.only_for) for m in spec.messages]
+    declared = [layer.state for layer in spec.layers], truths, names, lists, messages
     stack.place = cache.folder(stack.source, _imported(stack.source), scope, _NET_SCOPE, declared, digest)
     name = "".join(c if c.isalnum() else "_" for c in spec.name)
     module = cache.load(name, stack.source, stack.place, scope)
@@ -467,22 +469,24 @@ def _size(kind: int, listed: str | None) -> str:
     )
 
 
-def _details(stack: Stack, kind: int, m: str) -> tuple[str, str, str]:
-    """Code for a message's number of fields, its publication or 0, and whether it carries a payload."""
+def _details(stack: Stack, kind: int, m: str) -> tuple[str, ...]:
+    """Code for a message's number of fields, publication or 0, whether it has a payload, and one subscriber or NONE."""
+    only_for = stack.spec.messages[kind].only_for
     names, carries = stack.fields[kind], stack.spec.messages[kind].shape == "publication"
     return (
         str(len(names)),
         f"{m}.publication" if carries and "publication" in names else "0",
         str(int(carries)),
+        f"{m}.{only_for}" if only_for in names else "NONE",
     )
 
 
-def _sending(stack: Stack, fill: list[str], details: tuple[str, str, str], *, far: bool) -> list[str]:
+def _sending(stack: Stack, fill: list[str], details: tuple[str, ...], *, far: bool) -> list[str]:
     """Code that sends a frame with `kind` and `size` from v to slot j; `fill` writes its message into `row`.
 
     far: j may be an access slot, whose link is not part of a shared medium.
     """
-    numbers, publication, carries = details
+    numbers, publication, carries, subscriber = details
     start, queue = "start_frame(net, v, j, kind, size)", "pass"
     if stack.shared:
         start = "start_flight(net, v, j, kind, size)" + far * f" if j >= 0 else {start}"
@@ -491,7 +495,7 @@ def _sending(stack: Stack, fill: list[str], details: tuple[str, str, str], *, fa
         f"f = {start}",
         "row = net.frame[f]",
         *fill,
-        f"record_send(net, f, {numbers}, {publication})",
+        f"record_send(net, f, {numbers}, {publication}, {subscriber})",
         queue,
     ]
 
@@ -567,7 +571,7 @@ def _forward(net: Any, v: Any, received: Any, to: Any, size: Any, details: Any) 
         copy_list(net, row, view(net.lists, received[F_LIST], received[F_LIST] + size))
         """
     stack = _by_net[net.instance_class]
-    sending = _sending(stack, [_lines(fill)], ("details[0]", "details[1]", "details[2]"), far=True)
+    sending = _sending(stack, [_lines(fill)], tuple(f"details[{a}]" for a in range(4)), far=True)
     return _generate("forward", "net, v, received, to, size, details", [_lines(text), *sending])
 
 

@@ -29,7 +29,7 @@ from engine.core.medium import (
 from engine.core.simulator import Simulator
 
 PublicationFrames = dict[int, tuple[int, int]]
-"""Frames that carry publications, by sequence number: publication, hops."""
+"""Frames that carry publications, by sequence number: publication, F_HOPS."""
 
 
 def reshape(sim: CompiledSimulator, change: Callable[[Simulator], object]) -> None:
@@ -226,8 +226,8 @@ def _keep_logs(sim: CompiledSimulator, old: Any) -> None:
     ]
     sim.k[numbers] = old.k[numbers]
     logs = ("publication_counts", "publication_t", "deliveries", "deliveries_t", "sends", "sends_t")
-    kept = {name: getattr(old, name) for name in (*logs, "sample", "sample_t")}
-    for name in ("delivered", "routed", "received"):  # they have a column a node
+    kept = {name: getattr(old, name) for name in (*logs, "copies", "sample", "sample_t")}
+    for name in ("delivered", "routed", "received", "last_copy"):  # they have a column a node
         before, now = getattr(old, name), getattr(sim.net, name)
         kept[name] = np.zeros((len(before), now.shape[1]), now.dtype)
         kept[name][:, : before.shape[1]] = before

@@ -81,6 +81,7 @@ from engine.core.trace import DEAD_LINK, DEAD_NODE, FILTERED, LOSS
 from engine.core.underlay import access_slot
 
 FAR = False  # whether the protocol has messages to far nodes
+ONLY_FOR = False  # whether it has messages for one subscriber
 LOCAL_ROW = 2  # of HANDLING: the message is in the row behind the frames in flight, not in the first of them
 LOW, SPAN = 1 - JITTER, 2 * JITTER
 DONE, FULL, STOPPED = range(3)
@@ -326,6 +327,8 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
     k = net.k
     while True:
         if nearly_full(net) or pools_nearly_full(st):
+            return FULL
+        if ONLY_FOR and net.copies[0][0] + len(net.receivers) >= len(net.copies):
             return FULL
         if k[HANDLING] != 0:
             last = len(net.frame_t)

@@ -37,6 +37,7 @@ FIELDS = (
     "words",  # of the digest, not yet hashed
     *("trace", "traced", "watched"),  # see engine.compiled.trace
     *("publication_counts", "publication_t", "delivered", "routed", "received"),  # a row a publication
+    *("copies", "last_copy"),  # see `note_copy`
     # Logs: a row a first delivery, a frame with a publication.
     *("deliveries", "deliveries_t", "sends", "sends_t"),
     *("bits", "wrong", "never_right", "sample_t", "sample"),  # what sampling writes
@@ -71,6 +72,9 @@ L_NODE, L_BACK, L_SLOT, L_WORKS = range(4)
 FAILED, WORKS, AWAY = range(3)  # values of L_WORKS; AWAY: out of reach, where nodes move
 MESSAGES, DUPLICATES = range(2)  # of `publication_counts`
 # `received`, per publication and node: 1 + the hops over which it first arrived; 0: it has not.
+COPY_FOR, COPY_HOPS, COPY_BEFORE = range(2, 5)  # of `copies`, whose rows begin with publication and node
+# A frame for one subscriber s (`Message.only_for`) has (s + 1) · FOR_ONE added to its F_HOPS, which saves a column.
+FOR_ONE = 1 << 32
 
 (TOO_MANY_FRAMES, TOO_LONG_LISTS, TOO_MANY_WORDS, TOO_MANY_LOCAL, LIST_SIZE, NO_SLOT) = range(1, 7)
 (TOO_MANY_DELIVERIES, NEGATIVE_DELAY) = range(7, 9)
@@ -291,7 +295,7 @@ def add_words(net: Any, row: Any, first: Int, count: Int) -> None:
 
 
 @not_inlined
-def record_send(net: Any, f: int, numbers: int, publication: int) -> None:
+def record_send(net: Any, f: int, numbers: int, publication: int, subscriber: int) -> None:
     """Record the message in row f, which has so many fields, in the digest, the trace and the log of its publication."""
     row = net.frame[f]
     if net.k[OBSERVE] == 1:
@@ -300,7 +304,7 @@ def record_send(net: Any, f: int, numbers: int, publication: int) -> None:
     if net.k[TRACING] != OFF:
         trace_send(net, f)
     if 1 <= publication <= net.k[PUBLICATIONS]:  # a corrupt message may have a number that no one published
-        log_send(net, f, row[F_NODE], row[F_SLOT], publication)
+        log_send(net, f, row[F_NODE], row[F_SLOT], publication, subscriber)
 
 
 @inlined
@@ -329,11 +333,31 @@ def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int) -> None:
         net.traffic[row][v] += size
 
 
+@not_inlined
+def note_copy(net: Any, v: Int, subscriber: Int) -> None:
+    """Log that v receives the frame that is being handled, which is only for this subscriber.
+
+    copies[0][0] counts the further rows. The rows of one publication and node form a list, which begins with the latest
+    row, last_copy[publication][v], and ends with 0. `last_copy` has no columns unless the protocol has such messages.
+    """
+    publication = net.k[PUBLICATION]
+    net.copies[0][0] += 1
+    row = net.copies[net.copies[0][0]]
+    row[0], row[1], row[COPY_FOR], row[COPY_HOPS] = publication, v, subscriber, net.k[HOPS]
+    row[COPY_BEFORE] = net.last_copy[publication][v]
+    net.last_copy[publication][v] = net.copies[0][0]
+
+
 @inlined
-def hops_made(net: Any, v: int, publication: int) -> Int:
-    """The hops that a publication has made to node v: with the frame that v is handling, or when v first received it."""
+def hops_made(net: Any, v: int, publication: int, subscriber: int) -> Int:
+    """The hops that the copy for a subscriber has made to node v, as in `engine.run.deliveries.DeliveryLog._hops`."""
     if net.k[PUBLICATION] == publication:
         return net.k[HOPS]
+    at = np.int64(net.last_copy[publication][v] if net.copies[0][0] > 0 else 0)
+    while at > 0:
+        if net.copies[at][COPY_FOR] == subscriber:
+            return net.copies[at][COPY_HOPS]
+        at = net.copies[at][COPY_BEFORE]
     return net.received[publication][v] - 1 if net.received[publication][v] > 0 else UNTRACED
 
 
@@ -358,9 +382,9 @@ def note_overtaking(net: Any, seq: Int, v: Int, kind: Int, count: Int) -> None:
 
 
 @inlined
-def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: int) -> None:
-    """Prepare to handle a frame at the first `count` of `receivers`."""
-    k = net.k
+def begin_handling(net: Any, count: Int, frame: Any, publication: int, hops: int) -> None:
+    """Prepare to handle a frame at the first `count` of `receivers`; `hops` is its F_HOPS."""
+    k, depth = net.k, hops & (FOR_ONE - 1)
     k[NEXT_RECEIVER], k[RECEIVERS], k[CAUSE], k[PUBLICATION], k[HOPS] = 0, count, frame[0], publication, depth
     if k[TRACING] != OFF:
         for i in range(count):
@@ -372,6 +396,8 @@ def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: in
             v = net.receivers[i][0]
             if net.received[publication][v] == 0:
                 net.received[publication][v] = depth + 1
+            if hops >= FOR_ONE:
+                note_copy(net, v, hops // FOR_ONE - 1)
 
 
 @inlined
@@ -381,10 +407,11 @@ def next_receiver(net: Any, i: Int) -> tuple[Int, Int]:
 
 
 @not_inlined
-def log_send(net: Any, f: int, v: int, j: int, publication: int) -> None:
+def log_send(net: Any, f: int, v: int, j: int, publication: int, subscriber: int) -> None:
     """Log that a frame with a publication is sent, and count its hop."""
     k = net.k
-    net.frame[f][F_PUBLICATION], net.frame[f][F_HOPS] = publication, hops_made(net, v, publication) + 1
+    hops = hops_made(net, v, publication, subscriber) + 1 + max(subscriber + 1, 0) * FOR_ONE
+    net.frame[f][F_PUBLICATION], net.frame[f][F_HOPS] = publication, hops
     net.publication_counts[publication][MESSAGES] += 1
     net.publication_t[publication] = net.clock[NOW]
     if net.publication_counts[publication][MESSAGES] <= KEPT_SENDS:
@@ -423,7 +450,7 @@ def deliver(net: Any, v: int, channel: int, publication: int) -> None:
     net.delivered[publication][v >> 3] |= bit
     row = net.deliveries[k[DELIVERIES]]
     row[0], row[1] = publication, v
-    row[2] = hops_made(net, v, publication)
+    row[2] = hops_made(net, v, publication, v)
     net.deliveries_t[k[DELIVERIES]] = net.clock[NOW]
     k[DELIVERIES] += 1
 

@@ -432,7 +432,7 @@ class CompiledSimulator:
 
     def add_publication(self, number: int, publisher: int) -> None:
         """Add publication `number`, the next one, of this publisher."""
-        rows = ("publication_t", "publication_counts", "delivered", "routed", "received")
+        rows = ("publication_t", "publication_counts", "delivered", "routed", "received", "last_copy")
         self.net = arrays.doubled(self.net, rows, number + 1)
         self.net.received[number, publisher] = 1
         self.k[kernel.PUBLICATIONS] = number

@@ -1,9 +1,10 @@
 """Delivery, from the trace: who should have got a publication, who did, how often, over how many hops."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from engine.core.declare import NONE
 from engine.core.trace import DELIVER, RECV, ROUTE, SEND, UNTRACED, Record
 
 KEPT_SENDS = 10_000  # a publication that goes in circles is still counted, but not listed without end
@@ -64,13 +65,19 @@ class DeliveryLog:
     """All publications of a run. Feed it every record of a publication kind.
 
     `all_carry`: whether each of these kinds is known to carry the payload. Otherwise no route is known.
+    `only_for`: by kind of message, the field with the one subscriber that a copy is for.
     """
 
-    def __init__(self, kinds: set[int], *, all_carry: bool = True) -> None:
-        self._all_carry = all_carry
+    def __init__(
+        self, kinds: set[int], *, all_carry: bool = True, only_for: Mapping[int, str] | None = None
+    ) -> None:
+        self._all_carry, self._only_for = all_carry, only_for or {}
         self.kinds = kinds  # message kinds that carry publications
         self.all: list[Publication] = []
-        self.frames: dict[int, tuple[int, int]] = {}  # by sequence number: publication, hops
+        # By sequence number: the publication, the hops, and the one subscriber that the frame is for or NONE.
+        self.frames: dict[int, tuple[int, int, int]] = {}
+        # By publication, node and subscriber: the hops of the latest copy for that subscriber that the node received.
+        self._copy_hops: dict[tuple[int, int, int], int] = {}
 
     def published(
         self,
@@ -95,13 +102,16 @@ class DeliveryLog:
         """Sums over all publications, whether finished or not."""
         return tally(self.all)
 
-    def _hops(self, entry: Publication, v: int, cause: int) -> int:
-        """The hops that a publication has made to node v, which now handles event `cause`.
+    def _hops(self, entry: Publication, v: int, cause: int, subscriber: int) -> int:
+        """The hops that the copy for a subscriber (NONE: for anybody) has made to node v, which handles event `cause`.
 
-        They are those of the frame that v is handling; v may also have stored the publication when it first received it.
+        They are those of the frame that v is handling. If the copy has waited at v, they are those of the latest copy for
+        this subscriber that v received, or else of the first copy of any kind.
         """
-        number, hops = self.frames.get(cause, (0, 0))
-        return hops if number == entry.number else entry.hops.get(v, UNTRACED)
+        number, hops, _ = self.frames.get(cause, (0, 0, NONE))
+        if number == entry.number:
+            return hops
+        return self._copy_hops.get((entry.number, v, subscriber), entry.hops.get(v, UNTRACED))
 
     def note_first(self, entry: Publication, v: int, t: float, hops: int) -> None:
         """Note the first delivery of a publication to node v."""
@@ -110,17 +120,20 @@ class DeliveryLog:
     def feed(self, record: Record) -> None:
         """Take one SEND, RECV, DELIVER or ROUTE record into account; others are ignored."""
         if record[0] == SEND and record[6] in self.kinds:
-            _, t, seq, cause, v, to, _, m = record
+            _, t, seq, cause, v, to, kind, m = record
             entry = self.get(m.publication)
             if entry is not None:
-                self.frames[seq] = (entry.number, self._hops(entry, v, cause) + 1)
+                subscriber = max(getattr(m, self._only_for[kind]), NONE) if kind in self._only_for else NONE
+                self.frames[seq] = (entry.number, self._hops(entry, v, cause, subscriber) + 1, subscriber)
                 entry.messages += 1
                 entry.last = t
                 if len(entry.sends) < KEPT_SENDS:
                     entry.sends.append((t, v, to, _without_list(m)))
         elif record[0] == RECV and record[2] in self.frames:
-            number, hops = self.frames[record[2]]
+            number, hops, subscriber = self.frames[record[2]]
             self.all[number - 1].hops.setdefault(record[3], hops)
+            if subscriber != NONE:
+                self._copy_hops[number, record[3], subscriber] = hops
         elif record[0] == ROUTE:
             entry = self.get(record[4])
             if entry is not None:
@@ -133,7 +146,7 @@ class DeliveryLog:
                 if v in entry.delivered:
                     entry.duplicates += 1
                 else:
-                    self.note_first(entry, v, t, self._hops(entry, v, cause))
+                    self.note_first(entry, v, t, self._hops(entry, v, cause, v))
 
 
 def _without_list(m: Any) -> Any:

@@ -51,7 +51,10 @@ class Simulation(DeprecatedSimulation):
             for k, m in enumerate(spec.messages)
             if m.shape == "publication" and "publication" in m.type.__annotations__
         }
-        self.deliveries = DeliveryLog(carriers, all_carry=not unclear_messages(spec))
+        only_for = {
+            k: m.only_for for k, m in enumerate(spec.messages) if m.only_for in m.type.__annotations__
+        }
+        self.deliveries = DeliveryLog(carriers, all_carry=not unclear_messages(spec), only_for=only_for)
         self.last_send: dict[int, int] = {}  # node: publication
         self._kinds = {f"{key}.{f.name}": f.kind.name for key, f in columns(spec)}
         # Which links are good enough, by a real radio or by their quality, is the neighbourhood's to say: the layers above

@@ -45,6 +45,7 @@ def save(simulation: Simulation) -> dict[str, Any]:
             for p in simulation.deliveries.all
         ],
         "frames": [[seq, *frames[seq]] for seq in sorted(_in_flight(sim) & frames.keys())] if logged else [],
+        "copy_hops": sorted([*key, h] for key, h in simulation.deliveries._copy_hops.items() if logged),
         "compiled": simulation.compiled,
     }
 
@@ -87,6 +88,7 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
         entry.duplicates, entry.messages, entry.last = duplicates, count, last
         entry.sends = [(when, a, b, carrier[name](*m)) for when, a, b, name, m in sends]
         entry.hops, entry.routed = dict(hops), set(routed)
-    simulation.deliveries.frames = {seq: (number, hops) for seq, number, hops in saved["frames"]}
+    simulation.deliveries.frames = {seq: (number, hops, s) for seq, number, hops, s in saved["frames"]}
+    simulation.deliveries._copy_hops = {(number, v, s): hops for number, v, s, hops in saved["copy_hops"]}
     if simulation.nodes_meet:
         simulation.update_reach()

@@ -17,7 +17,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.metrics import with_ratios
 from tests.engine.run.recount import Recount
-from tests.engine.support import document_of, long_unless, publish, subscribe
+from tests.engine.support import document_of, long_unless, publish, slow_unless, subscribe
 
 RADIOS = {
     "ideal": {"kind": "ideal"},
@@ -52,7 +52,6 @@ SAMPLE = [
     for k, name in enumerate(PUBLISHERS)
     for shift, condition in ((0, CONDITIONS[0]), (3, CONDITIONS[1 + k // 2 % 3]))
 ]
-WRONG_HOPS = "A copy of AODV that waits at a node takes the hops of the first copy that passed the node."
 
 
 def scenario_of(name, radio, load, faults, seed=1):
@@ -223,10 +222,8 @@ def test_a_light_load_with_faults_agrees_with_the_recount(case):
     ],
     ids=lambda case: "-".join((*case[:3], "faults" if case[3] else "intact")),
 )
-def test_a_run_agrees_with_the_recount(case, request):
-    name, radio, _, faults = case
-    if name == "aodv" and RADIOS[radio]["kind"] != "ideal":
-        request.applymarker(pytest.mark.xfail(reason=WRONG_HOPS, raises=AssertionError, strict=False))
+def test_a_run_agrees_with_the_recount(case):
+    *_, faults = case
     assert (compare_case(case)["out_of_reach"] > 0) == faults
 
 
@@ -234,7 +231,7 @@ def test_a_run_agrees_with_the_recount(case, request):
 def test_the_sample_has_every_radio_and_condition_and_every_kind_of_outcome():
     assert {case[1] for case in SAMPLE} == set(RADIOS)
     assert {case[2:] for case in SAMPLE} == set(CONDITIONS)
-    found = sum((compare_case(case) for case in SAMPLE if case[0] != "aodv"), Counter())
+    found = sum((compare_case(case) for case in SAMPLE), Counter())
     assert all(found[name] > 0 for name in ("missed", "kept", "out_of_reach", "after_end")), found
     assert found["uncertain_hops"] < found["delivered"] / 100
 
@@ -261,13 +258,50 @@ def test_the_compiled_engine_agrees_with_the_recount(case):
     assert compare(scenario_of(*case, "heavy", True), "compiled")["after_end"] > 0
 
 
-@pytest.mark.xfail(reason=WRONG_HOPS, raises=AssertionError, strict=True)
-def test_a_copy_for_another_subscriber_does_not_change_the_hops():
+ENGINES = [slow_unless(engine == "interpreted", engine) for engine in ("interpreted", "compiled")]
+
+
+def detour():
     """The copy for e passes a after two hops. The copy for a loses its link, and arrives over u and v."""
     held = {"t": 3.005, "do": "delay-message", "from": "p", "to": "m", "message": "DATA", "by_s": 0.1}
     failed = {"t": 3.05, "do": "fail-link", "link": ["p", "m"]}
     events = [subscribe("a"), subscribe("e"), publish("p", 1), publish("p", 3), held, failed]
-    compare(document_of("aodv", explicit(["pm", "ma", "ae", "pu", "uv", "va"]), events, 5))
+    return document_of("aodv", explicit(["pm", "ma", "ae", "pu", "uv", "va"]), events, 5)
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_copy_for_another_subscriber_does_not_change_the_hops(engine):
+    compare(detour(), engine)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
+def test_the_hops_of_a_copy_survive_a_snapshot_and_a_switch_of_engines_after_any_event(engine):
+    run = Run(load_scenario(detour()), engine=engine, judged=False)
+    run.advance(3)
+    a, e = map(run.network.ids.index, "ae")
+    while run.publications[1].missing():
+        switched = run._copy()
+        switched.leave_compiled()
+        for other in (switched, run._copy(), Run.resume(run.snapshot())):
+            other.advance(5)
+            assert {v: hops for v, (_, hops) in other.publications[1].delivered.items()} == {a: 3, e: 3}
+        run.step_event()
+    assert run.now > 3.1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("radio", [long_unless(x == "measured", x) for x in ("measured", "ieee802.15.4")])
+def test_both_engines_count_the_same_hops_for_copies_that_are_corrupted_in_flight(radio):
+    document = scenario_of("aodv", radio, "heavy", True)
+    document["events"] += [{"t": t, "do": "corrupt-messages", "share": 0.5} for t in (20.025, 24.525)]
+    runs = [Run(load_scenario(document), engine=x, judged=False) for x in ("interpreted", "compiled")]
+    for t in (20.03, 24.53, END_S):
+        for run in runs:
+            run.advance(t)
+        interpreted, compiled = (run.snapshot()["simulation"] for run in runs)
+        assert all(interpreted[part] == compiled[part] for part in ("books", "frames", "copy_hops"))
+    assert len(compiled["copy_hops"]) > 100
 
 
 def test_a_flood_counts_in_full_although_its_subscriber_is_reached_early():
