@@ -184,6 +184,7 @@ export class TimelineView {
     this.surface.remove()
   }
 
+  /** Also called on input: the observer reports a timeline that was hidden only with the next frame. */
   private measure(): void {
     this.width = Math.round(this.surface.clientWidth)
     this.height = Math.round(this.surface.clientHeight)
@@ -275,6 +276,7 @@ export class TimelineView {
     const { timeWindow, surface } = this
     listenTimeline(surface, {
       press: (at) => {
+        this.measure()
         this.grip = this.inOverview(at)
           ? timeWindow.gripOverview(at.x, this.width)
           : { what: this.options.onSeek ? 'moment' : 'lanes', x: at.x, window: timeWindow.window }
@@ -300,6 +302,7 @@ export class TimelineView {
         this.stale = true
       },
       wheel: (x, sideways, factor) => {
+        this.measure()
         const { from, to } = timeWindow.window
         const at = timeWindow.follows ? timeWindow.now : from + (x / this.width) * (to - from)
         if (sideways) timeWindow.shift((sideways / this.width) * (to - from))

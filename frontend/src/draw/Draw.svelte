@@ -20,11 +20,13 @@
 
   let dialog = $state.raw<HTMLDialogElement>()
   let sheet = $state.raw<ReturnType<typeof Sheet>>()
+  let isOpen = $state(false)
 
   onMount(() => {
     dialog?.showModal()
-    void sheet?.focus()
+    isOpen = true
   })
+  $effect(() => void sheet?.focus())
 
   const close = (): void => dialog?.close()
 
@@ -78,7 +80,8 @@
   </div>
   <div class="board">
     <Tools {editor} ondone={() => void sheet?.focus()} />
-    <Sheet bind:this={sheet} {editor} />
+    <!-- The sheet measures itself when it is mounted. In a closed dialog, it would have no size until the next frame. -->
+    {#if isOpen}<Sheet bind:this={sheet} {editor} />{/if}
     <p id="drawing-said" class="said" role="status">{editor.said}</p>
   </div>
   <div class="side scroll">

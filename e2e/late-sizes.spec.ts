@@ -1,0 +1,34 @@
+/** A browser reports the size of an element with its next frame, and input can come earlier. Here, no report comes. */
+import { test } from './fixtures.ts'
+import { expect, openMesh, openNetworks } from './page.ts'
+
+test.beforeEach(({ page }) =>
+  page.addInitScript(() => {
+    ResizeObserver.prototype.observe = () => undefined
+  }),
+)
+
+test('the first click in the network editor adds a node under the pointer @slow', async ({ page }) => {
+  await openMesh(page)
+  await openNetworks(page)
+  await page.getByRole('button', { name: 'New network' }).click()
+  await expect(page.getByLabel('Links as text')).toHaveValue('')
+  await page.mouse.click(300, 400)
+  await expect(page.getByLabel('Links as text')).toHaveValue('a')
+  const box = (await page.getByRole('button', { name: 'Node a,' }).boundingBox())!
+  expect(Math.hypot(box.x + box.width / 2 - 300, box.y + box.height / 2 - 400)).toBeLessThan(2)
+})
+
+test('a timeline that has just appeared keeps a valid time axis when it is scrolled @slow', async ({
+  page,
+}) => {
+  const timeline = page.getByRole('slider', { name: 'Moment shown' })
+  await openMesh(page)
+  await page.keyboard.press('v')
+  await expect(page.getByRole('region', { name: 'Code' })).toBeVisible()
+  await page.setViewportSize({ width: 390, height: 844 }) // creates a new timeline, which the Code view hides
+  await expect(timeline).toBeHidden()
+  await page.getByRole('button', { name: 'Close the code' }).click()
+  await timeline.dispatchEvent('wheel', { deltaX: 50 })
+  expect(await page.evaluate(() => Number.isFinite(window.ringcast.timeX(1)))).toBe(true)
+})
