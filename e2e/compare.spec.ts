@@ -2,11 +2,12 @@
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
+  clickBetween,
   clickNode,
+  cutLink,
   expect,
   grown,
   live,
-  menuItem,
   openMesh,
   openSession,
   rested,
@@ -27,41 +28,15 @@ async function report(page: Page, suffix = ''): Promise<Report> {
   return (await (await page.request.get(`/api/sessions/${id}${suffix}/report`)).json()) as Report
 }
 
-/** A point on the link that is longest on the screen, in the map of this name. */
-async function onLink(
-  page: Page,
-  map: string,
-): Promise<{ link: readonly [string, string]; x: number; y: number }> {
-  const [own, other] = await Promise.all(
-    ['Network', map].map((name) => page.getByRole('application', { name, exact: true }).boundingBox()),
-  )
-  const found = await page.evaluate(() => {
-    const places = window.ringcast.links.map((link) => {
+/** The link that is longest on the screen. */
+const longestLink = (page: Page): Promise<readonly [string, string]> =>
+  page.evaluate(() => {
+    const length = (link: readonly string[]): number => {
       const [a, b] = link.map((id) => window.ringcast.node(id)!.screen!)
-      return {
-        link,
-        x: (a!.x + b!.x) / 2,
-        y: (a!.y + b!.y) / 2,
-        length: Math.hypot(a!.x - b!.x, a!.y - b!.y),
-      }
-    })
-    return places.toSorted((a, b) => b.length - a.length)[0]!
+      return Math.hypot(a!.x - b!.x, a!.y - b!.y)
+    }
+    return window.ringcast.links.toSorted((a, b) => length(b) - length(a))[0]!
   })
-  return {
-    link: found.link,
-    x: found.x + (other?.x ?? 0) - (own?.x ?? 0),
-    y: found.y + (other?.y ?? 0) - (own?.y ?? 0),
-  }
-}
-
-/** Clicks halfway between two nodes, in the map of this name. */
-async function clickBetween(page: Page, map: string, a: string, b: string): Promise<void> {
-  await rested(page)
-  const first = (await page.getByRole('application', { name: 'Network', exact: true }).boundingBox())!
-  const [from, to] = await page.evaluate((ids) => ids.map((id) => window.ringcast.node(id)!.screen!), [a, b])
-  const position = { x: (from!.x + to!.x) / 2 - first.x, y: (from!.y + to!.y) / 2 - first.y }
-  await page.getByRole('application', { name: map, exact: true }).click({ position })
-}
 
 test('compare two protocols and fail a link in both', async ({ page, context }) => {
   await openMesh(page)
@@ -72,9 +47,9 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
   await expect(maps.getByRole('heading')).toHaveText(['PSVR', 'Flooding'])
 
   // A click on the second map acts on both.
-  const { link, x, y } = await onLink(page, 'Network with Flooding')
-  await page.mouse.click(x, y)
-  await menuItem(page, /^Cut$/)
+  await rested(page)
+  const link = await longestLink(page)
+  await cutLink(page, link, 'Network with Flooding')
   await expect
     .poll(async () => (await report(page, '.1')).scenario.events.at(-1))
     .toMatchObject({ do: 'fail-link', link })
@@ -178,7 +153,7 @@ test('the second run has its own ring, events, messages and inspector @slow', as
   await expect(inspector.getByRole('button', { name: 'Virtual ring' })).toHaveCount(0)
 
   // A tree of three nodes has a ring of 2 · (3 − 1) positions.
-  await clickBetween(page, 'Network with PSVR', 'C', 'C')
+  await clickBetween(page, ['C', 'C'], 'Network with PSVR')
   await expect(inspector.getByRole('button', { name: 'PSVR', pressed: true })).toBeVisible()
   await expect(inspector.getByRole('region', { name: 'Virtual ring of PSVR' })).toContainText('4 positions')
   await expect(inspector.getByRole('table')).toBeVisible()
@@ -192,7 +167,7 @@ test('the second run has its own ring, events, messages and inspector @slow', as
   await expect(inspector.getByRole('button', { name: /^p1/ })).toContainText('2.0 hops')
 
   // A link that only the second run has.
-  await clickBetween(page, 'Network with PSVR', 'A', 'C')
+  await clickBetween(page, ['A', 'C'], 'Network with PSVR')
   await expect(inspector.getByRole('heading', { name: 'A – C' })).toBeVisible()
   await expect(inspector).toContainText('tree link')
   await inspector.getByRole('button', { name: 'Deselect' }).click()

@@ -246,6 +246,19 @@ export async function clickNode(page: Page, id: string): Promise<void> {
   await page.mouse.click(screen.x, screen.y)
 }
 
+/** Clicks halfway between two nodes, in the map of this name. */
+export async function clickBetween(
+  page: Page,
+  ends: readonly [string, string],
+  map = 'Network',
+): Promise<void> {
+  await rested(page)
+  const first = (await page.getByRole('application', { name: 'Network', exact: true }).boundingBox())!
+  const [from, to] = await page.evaluate((ids) => ids.map((id) => window.ringcast.node(id)!.screen!), ends)
+  const position = { x: (from!.x + to!.x) / 2 - first.x, y: (from!.y + to!.y) / 2 - first.y }
+  await page.getByRole('application', { name: map, exact: true }).click({ position })
+}
+
 /** Colours on the network's node layer around a node: how many pixels differ from the ground. */
 export async function painted(page: Page): Promise<number> {
   return page.evaluate(() => {
@@ -275,6 +288,21 @@ export async function switchOff(page: Page, id: string): Promise<void> {
   await clickNode(page, id)
   await menuItem(page, 'Switch off')
   await page.waitForFunction((failed) => window.ringcast.node(failed)?.alive === false, id)
+}
+
+/** Fails a link as a visitor would, in the map of this name, and waits until the run has the command. */
+export async function cutLink(page: Page, ends: readonly [string, string], map?: string): Promise<void> {
+  await clickBetween(page, ends, map)
+  await cutSelectedLink(page)
+}
+
+/** The same for a link that the test has selected in another way. */
+export async function cutSelectedLink(page: Page): Promise<void> {
+  const cuts = (): Promise<number> =>
+    page.evaluate(() => window.ringcast.commands.filter((name) => name === 'fail-link').length)
+  const before = await cuts()
+  await menuItem(page, /^Cut( link)?$/)
+  await expect.poll(cuts).toBe(before + 1)
 }
 
 export { expect }

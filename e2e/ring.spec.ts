@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { expect, legitimate, menuItem, openSession, rested, speed, until } from './page.ts'
+import { cutSelectedLink, expect, legitimate, menuItem, openSession, rested, speed, until } from './page.ts'
 
 /** Fig. 5 of the paper: the walk around its tree visits these nodes. */
 const WALK = [...'recacedbde']
@@ -127,7 +127,7 @@ test('nodes and links are failed and restored on the ring @slow', async ({ page 
   })
 
   await test.step('a cut link stays in the picture after the ring has healed without it', async () => {
-    await menuItem(page, /^Cut( link)?$/)
+    await cutSelectedLink(page)
     // The healed walk comes first, and then the node that stands aside.
     await hasWalk('recedbdea')
     await page.keyboard.press('Escape')
