@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
+import { withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, openSession, speed, until } from './page.ts'
 
@@ -61,6 +62,7 @@ async function boxOf(locator: Locator): Promise<{ x: number; y: number; width: n
 }
 
 test('read the rules, step through them, and find the one that sent a hop @slow', async ({ page }) => {
+  await withoutPython(page.context())
   await page.setViewportSize({ width: 1440, height: 900 })
   await openSession(page, LINE)
   const [view, marks] = [viewOf(page), marksOf(page)]

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { PYTHON_MS, openEditor, pythonReady } from './editor.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, live, menuItem, newRun, openSession, until } from './page.ts'
+import { clickNode, expect, followLink, live, menuItem, newRun, openSession, until } from './page.ts'
 
 const SEND = 'net.unicast(v, j, Pub(p, goal, new_ep'
 const LINE = {
@@ -14,6 +14,16 @@ const LINE = {
     { t: 5, do: 'publish', node: '0', channel: 'c' },
   ],
   duration_s: 600,
+}
+/** Node 1 broadcasts two publications to the nodes 0 and 2, and both are in flight at once. */
+const TWO_IN_FLIGHT = {
+  ...LINE,
+  radio: { kind: 'ideal', delay_s: 0.5 },
+  events: [
+    { t: 1, do: 'subscribe', node: '2', channel: 'c' },
+    { t: 5, do: 'publish', node: '1', channel: 'c' },
+    { t: 5.25, do: 'publish', node: '1', channel: 'c' },
+  ],
 }
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true })
@@ -107,11 +117,11 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
   await expect(page.getByTestId('verdict')).toBeVisible()
 })
 
-test('Play and Step run the code in the editor, and a reload offers it again @slow', async ({
+test('Play, Step and Deliver run the code in the editor, and a reload offers it again @slow', async ({
   page,
   context,
 }) => {
-  test.setTimeout(300_000)
+  test.setTimeout(400_000) // Python starts twice
   const sent: string[] = []
   context.on('request', (request) => sent.push(`${request.url()} ${request.postData()}`))
   await openSession(page, LINE)
@@ -162,4 +172,31 @@ test('Play and Step run the code in the editor, and a reload offers it again @sl
   await until(page, () => window.ringcast.protocol === 'flooding')
   await expect(page.getByRole('textbox', { name: 'engine/protocols/flooding.py' })).toBeVisible()
   expect(sent.filter((request) => request.startsWith('http') && request.includes('my secret'))).toEqual([])
+
+  await test.step('Deliver runs the code in the editor, and Step stops at its rule in both directions', async () => {
+    await live(page)
+    await followLink(page, TWO_IN_FLIGHT)
+    await button(page, 'First PUB').click()
+    await expect(said(page)).toHaveText(/^Node 1 got the command/)
+    await button(page, 'Edit').click()
+    await button(page, 'Reset').click()
+    await expect(page.getByTestId('other-code')).toBeHidden()
+    await append('; print("my code")')
+    await button(page, 'Messages in flight').first().click()
+    await button(page, 'Deliver PUB from 1 to 2').click()
+    await expect(page.getByLabel('Printed by the code')).toContainText('my code')
+    await expect(said(page)).toHaveText('Node 2 got PUB from 1.')
+
+    const [publishes, gets] = [/^Node 1 got the command/, 'Node 2 got PUB from 1.']
+    await button(page, 'Step back').click()
+    await expect(said(page)).toHaveText(publishes)
+    await button(page, 'Step').click()
+    await expect(said(page)).toHaveText(gets)
+    await button(page, 'Step').click()
+    await expect(said(page)).toHaveText(publishes) // for the second time
+    for (const text of [gets, publishes]) {
+      await button(page, 'Step back').click()
+      await expect(said(page)).toHaveText(text)
+    }
+  })
 })

@@ -7,7 +7,7 @@ import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { PYTHON_MS, codeField, openEditor, pythonReady, withoutPython, writeCode } from './editor.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, menuItem, newRun, openScenario, openSession, until } from './page.ts'
+import { clickNode, expect, followLink, menuItem, newRun, openScenario, openSession, until } from './page.ts'
 
 const ROOT = resolve(import.meta.dirname, '..')
 const GRID = {
@@ -45,14 +45,36 @@ async function download(page: Page, name: string | RegExp, folder: string): Prom
 
 test.use({ expectedErrors: [/404.*\/api\/originals\//] })
 
-test('a change is run, mended, compared, downloaded and shared @slow', async ({ page, context }, info) => {
-  test.setTimeout(300_000) // Python starts twice
+test('a change is run, found again by Back, mended, compared, downloaded and shared @slow', async ({
+  page,
+  context,
+}, info) => {
+  test.setTimeout(500_000) // Python starts twice
   page.setDefaultTimeout(30_000)
-  await openSession(page, GRID)
+  await test.step('Back into an edited run shows its code, also from another protocol', async () => {
+    await openSession(page, { ...GRID, protocol: { name: 'flooding' } })
+    await openEditor(page)
+    await pythonReady(page)
+    await codeField(page).click()
+    await page.keyboard.press('ControlOrMeta+Home')
+    await page.keyboard.insertText('# my edit\n')
+    await newRun(page, () => page.keyboard.press('Control+Enter'))
+    await openScenario(page, GRID)
+    await expect(startFrom(page)).toHaveValue('psvr')
+    await newRun(page, async () => void (await page.goBack()))
+    await expect(startFrom(page)).toHaveValue('flooding')
+    // The editor draws only the lines in view.
+    await codeField(page).click()
+    await page.keyboard.press('ControlOrMeta+Home')
+    await expect(codeField(page)).toContainText('# my edit')
+  })
+
+  await followLink(page, GRID)
+  await expect(codeField(page)).toBeHidden()
   const { adding, line } = await psvr(page)
   const changed = adding('if v == 11: return print("<b>lost</b> at", v)  # secret \u202e')
   await openEditor(page)
-  await pythonReady(page)
+  await expect(startFrom(page)).toHaveValue('psvr')
   const sent: string[] = []
   context.on('request', (request) => sent.push(`${request.url().split('#')[0]} ${request.postData()}`))
 
@@ -237,23 +259,4 @@ test.describe('without Python', () => {
     await startFrom(page).selectOption('psvr')
     await expect(codeField(page)).toContainText('long long')
   })
-})
-
-test('Back into an edited run shows its code, also from another protocol @slow', async ({ page }) => {
-  test.setTimeout(200_000)
-  await openSession(page, { ...GRID, protocol: { name: 'flooding' } })
-  await openEditor(page)
-  await pythonReady(page)
-  await codeField(page).click()
-  await page.keyboard.press('ControlOrMeta+Home')
-  await page.keyboard.insertText('# my edit\n')
-  await newRun(page, () => page.keyboard.press('Control+Enter'))
-  await openScenario(page, GRID)
-  await expect(startFrom(page)).toHaveValue('psvr')
-  await newRun(page, async () => void (await page.goBack()))
-  await expect(startFrom(page)).toHaveValue('flooding')
-  // The editor draws only the lines in view.
-  await codeField(page).click()
-  await page.keyboard.press('ControlOrMeta+Home')
-  await expect(codeField(page)).toContainText('# my edit')
 })

@@ -1,7 +1,7 @@
 /** An exercise, solved as a student would. */
-import { PYTHON_MS, pythonReady, withoutPython } from './editor.ts'
+import { PYTHON_MS, withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
-import { expect, live, until } from './page.ts'
+import { expect, live, newRun, until } from './page.ts'
 
 test('a student fails an exercise, looks at the failing run, and solves it @slow', async ({ page }) => {
   test.setTimeout(300_000)
@@ -75,6 +75,7 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await panel.getByRole('button', { name: 'Run the scenario' }).click()
   await expect(page).toHaveTitle(/Exercise: write flooding/)
 
+  await withoutPython(page.context())
   await page.reload()
   await expect(panel).toContainText('Your best answer so far needed 33 messages.')
   await expect(page.getByTestId('editor').getByRole('button', { name: 'Reset' })).toBeEnabled()
@@ -112,50 +113,52 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   ).toBeVisible()
 })
 
-test('a check keeps the lines that the run has printed @slow', async ({ page }) => {
-  test.setTimeout(300_000)
-  await page.goto('/#lesson.write-flooding')
-  const editor = page.getByTestId('editor')
-  await expect(editor).toContainText('Flooding on a network without cycles')
-  await pythonReady(page)
-  await editor.locator('.cm-line', { hasText: 'net.deliver(' }).click()
-  await page.keyboard.press('End')
-  await page.keyboard.insertText('; print(v, "delivers")')
-  await editor.getByRole('button', { name: 'Run', exact: true }).click()
-  const printed = page.getByLabel('Printed by the code')
-  await expect(printed).toContainText('b delivers', { timeout: PYTHON_MS })
-  const check = page.getByRole('region', { name: 'Check' })
-  await check.getByRole('button', { name: 'Check' }).click()
-  await expect(check).toContainText('Broken promise', { timeout: PYTHON_MS })
-  await expect(printed).toContainText('b delivers')
-})
-
-test('after a reload, the code is still compared with the protocol of the exercise @slow', async ({
+test('a check leaves the run alone, and a reload keeps the protocol of the exercise @slow', async ({
   page,
 }) => {
-  test.setTimeout(300_000)
-  await page.goto('/#lesson.add-leases')
+  test.setTimeout(400_000) // Python starts twice
   const editor = page.getByTestId('editor')
-  const compare = editor.getByRole('button', { name: /^Compare with/ })
-  await expect(compare).toContainText('Single tree', { timeout: PYTHON_MS })
-  const isEdited = (): boolean => window.ringcast.live && window.ringcast.protocol === 'my-leases'
-  await editor.getByRole('button', { name: 'Run', exact: true }).click()
-  await until(page, isEdited, PYTHON_MS)
-  await page.reload()
-  await page.getByRole('button', { name: 'Run my code again' }).click()
-  await until(page, isEdited, PYTHON_MS)
-  await expect(compare).toContainText('Single tree')
-})
-
-test('a check does not cancel a run that is still starting @slow', async ({ page }) => {
-  test.setTimeout(300_000)
-  await page.goto('/#lesson.write-flooding')
-  const editor = page.getByTestId('editor')
-  await expect(editor).toContainText('Flooding on a network without cycles')
-  await live(page)
-  await editor.getByRole('button', { name: 'Run', exact: true }).click()
+  const run = editor.getByRole('button', { name: 'Run', exact: true })
   const check = page.getByRole('region', { name: 'Check' })
-  await check.getByRole('button', { name: 'Check' }).click()
-  await expect(check).toContainText('Broken promise', { timeout: PYTHON_MS })
-  await expect(page.getByRole('banner')).toContainText('your code')
+
+  // This step comes first, because Python must still be starting.
+  await test.step('a check does not cancel a run that is still starting', async () => {
+    await page.goto('/#lesson.write-flooding')
+    await expect(editor).toContainText('Flooding on a network without cycles')
+    await live(page)
+    await run.click()
+    await check.getByRole('button', { name: 'Check' }).click()
+    await expect(check).toContainText('Broken promise', { timeout: PYTHON_MS })
+    await expect(page.getByRole('banner')).toContainText('your code')
+  })
+
+  await test.step('a check keeps the lines that the run has printed', async () => {
+    await editor.locator('.cm-line', { hasText: 'net.deliver(' }).click()
+    await page.keyboard.press('End')
+    await page.keyboard.insertText('; print(v, "delivers")')
+    await newRun(page, () => run.click())
+    const printed = page.getByLabel('Printed by the code')
+    await expect(printed).toContainText('b delivers', { timeout: PYTHON_MS })
+    const outdated = check.getByText('The code has changed since this check.')
+    await expect(outdated).toBeVisible()
+    await check.getByRole('button', { name: 'Check' }).click()
+    await expect(outdated).toBeHidden()
+    await expect(check).toContainText('Broken promise', { timeout: PYTHON_MS })
+    await expect(printed).toContainText('b delivers')
+  })
+
+  await test.step('after a reload, the code is still compared with the protocol of the exercise', async () => {
+    await page.getByRole('button', { name: 'Exercise 1 of 4' }).click()
+    await newRun(page, () => page.getByRole('button', { name: 'Survive corruption' }).click())
+    await expect(editor.getByRole('button', { name: 'Download add-leases.py' })).toBeVisible()
+    const compare = editor.getByRole('button', { name: /^Compare with/ })
+    await expect(compare).toContainText('Single tree', { timeout: PYTHON_MS })
+    const isEdited = (): boolean => window.ringcast.live && window.ringcast.protocol === 'my-leases'
+    await run.click()
+    await until(page, isEdited, PYTHON_MS)
+    await page.reload()
+    await page.getByRole('button', { name: 'Run my code again' }).click()
+    await until(page, isEdited, PYTHON_MS)
+    await expect(compare).toContainText('Single tree')
+  })
 })

@@ -1,6 +1,5 @@
 /** The list of messages in flight, and the lesson in which a student reorders two of them. */
 import type { Locator, Page } from '@playwright/test'
-import { pythonReady } from './editor.ts'
 import { test } from './fixtures.ts'
 import { clickNode, expect, live, newRun, node, openSession, rested, until, watcherOf } from './page.ts'
 import { expectUncovered } from './uncovered.ts'
@@ -133,37 +132,4 @@ test('Undo removes the warning about reordering, and a drop repaints the paused 
   const before = await drawn()
   await button(page, 'Drop SUB from B to A').dispatchEvent('click') // pointing at the row would repaint, too
   await expect.poll(async () => (await drawn()) !== before).toBe(true)
-})
-
-test('Deliver runs the code in the editor, and Step stops at its rule in both directions @slow', async ({
-  page,
-}) => {
-  test.setTimeout(300_000)
-  const said = page.getByTestId('step').getByRole('status')
-  await openSession(page, LINE)
-  await page.keyboard.press('v')
-  await button(page, 'First PUB').click()
-  await expect(said).toHaveText(/^Node 1 got the command/)
-  await button(page, 'Edit').click()
-  await pythonReady(page)
-  await page.locator('.cm-line', { hasText: 'net.deliver(' }).click()
-  await page.keyboard.press('End')
-  await page.keyboard.insertText('; print("my code")')
-  await expect(page.getByTestId('other-code')).toBeVisible()
-  await opener(page).click()
-  await button(page, 'Deliver PUB from 1 to 2').click()
-  await expect(page.getByLabel('Printed by the code')).toContainText('my code')
-  await expect(said).toHaveText('Node 2 got PUB from 1.')
-
-  const [publishes, gets] = [/^Node 1 got the command/, 'Node 2 got PUB from 1.']
-  await button(page, 'Step back').click()
-  await expect(said).toHaveText(publishes)
-  await button(page, 'Step').click()
-  await expect(said).toHaveText(gets)
-  await button(page, 'Step').click()
-  await expect(said).toHaveText(publishes) // for the second time
-  for (const text of [gets, publishes]) {
-    await button(page, 'Step back').click()
-    await expect(said).toHaveText(text)
-  }
 })

@@ -364,6 +364,7 @@ test('a lesson is uncovered, also with its code @slow', async ({ page }) => {
 })
 
 test('an exercise is uncovered @slow', async ({ page }) => {
+  await withoutPython(page.context())
   await page.goto('/#lesson.mend-the-rule')
   await expect(page.getByTestId('editor').locator('.cm-content')).toBeVisible({ timeout: 60_000 })
   await expectBothUncovered(page, 'an exercise')

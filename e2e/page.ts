@@ -105,7 +105,7 @@ export async function newRun(page: Page, start: () => Promise<void>): Promise<st
 }
 
 /** Seventeen nodes, three that listen: for what has nothing to do with the size of a network. */
-const MESH = {
+export const MESH = {
   version: 1,
   name: 'A small mesh',
   topology: { kind: 'builtin', name: 'mesh-17' },
@@ -158,6 +158,11 @@ export async function openSession(page: Page, scenario: object, url = ''): Promi
   paths.set(key, path)
   await page.goto(`${url}${path}`)
   await live(page)
+}
+
+/** Follows a link to another scenario in a page that shows a run. The page is not loaded again, so its Python stays. */
+export async function followLink(page: Page, scenario: object, url = ''): Promise<void> {
+  await newRun(page, () => openSession(page, scenario, url))
 }
 
 /** Opens the choice of a network, by the button with the present one. */

@@ -4,7 +4,8 @@ import { type AddressInfo, type Socket, connect, createServer } from 'node:net'
 import type { Locator, Page } from '@playwright/test'
 import { PYTHON_MS, openEditor, pythonReady, writeCode } from './editor.ts'
 import { test } from './fixtures.ts'
-import { expect, live, openScenario, openSession, until } from './page.ts'
+import { expect, followLink, live, newRun, openScenario, openSession, until } from './page.ts'
+import { patch, runsIdentically } from './releasedPatch.ts'
 
 const MARKUP = '<img src=x id=planted>'
 const GRID = {
@@ -238,32 +239,51 @@ test('a server without Python for the browser says so; below a root path it work
   await page.goto('about:blank') // before its server stops
 })
 
-test('on a static host the code is confined, and ended when it fills the memory @slow', async ({
-  page,
-  staticHost,
-}) => {
-  await openSession(page, GRID, staticHost.url)
-  const original = await sessionOf(page)
-  await openEditor(page)
-  await play(page, prying(staticHost.url))
-  await expectConfined(page)
+test.describe('on a static host', () => {
+  test.use({ expectedErrors: [/from-edited-code|404/] })
 
-  await submit(page, 'kept = [bytes(50_000_000) for _ in range(100)]')
-  await expect(python(page)).toContainText('used up its memory', { timeout: PYTHON_MS })
-  await shows(page, original)
+  test('a failed start is repeated, and code is confined and ended when it fills the memory @slow', async ({
+    page,
+    staticHost,
+  }) => {
+    await test.step('a start that fails says so, and offers another one', async () => {
+      await page.route(/server\.bin/, (route) => route.fulfill({ status: 404 }))
+      await page.goto(staticHost.url)
+      const obstacle = page.getByTestId('obstacle')
+      await expect(obstacle).toContainText('The engine has stopped', { timeout: 60_000 })
+      await page.unroute(/server\.bin/)
+      await obstacle.getByRole('button', { name: 'Reload the page' }).click()
+      await live(page)
+    })
+
+    await followLink(page, GRID, staticHost.url)
+    const original = await sessionOf(page)
+    await openEditor(page)
+    await play(page, prying(staticHost.url))
+    await expectConfined(page)
+
+    await submit(page, 'kept = [bytes(50_000_000) for _ in range(100)]')
+    await expect(python(page)).toContainText('used up its memory', { timeout: PYTHON_MS })
+    await shows(page, original)
+  })
 })
 
-test('in the one file the code is confined, and can be stopped whatever it does @firefox @slow', async ({
+test('in the one file a released patch runs, and code is confined and can be stopped whatever it does @firefox @slow', async ({
   page,
   server,
   staticHost,
 }) => {
+  await test.step('a released patch runs in the standalone HTML file', async () => {
+    await page.goto(`${staticHost.file}#${patch.link}`)
+    await runsIdentically(page)
+  })
+
   const { id } = await (await page.request.post('/api/sessions', { data: { scenario: GRID } })).json()
   const { fragment } = await (await page.request.get(`/api/sessions/${id}/link`)).json()
-  await page.goto(`${staticHost.file}#${fragment}`)
-  await live(page)
+  await newRun(page, async () => void (await page.goto(`${staticHost.file}#${fragment}`)))
   const original = await sessionOf(page)
   await openEditor(page)
+  await page.getByRole('button', { name: 'Difference', pressed: true }).click() // the draft is still the patch
   await play(page, prying(server.url))
   await expectConfined(page)
 

@@ -95,17 +95,3 @@ test('the copy of a student plays in his own browser @slow', async ({ page, cont
   await student.getByRole('button', { name: 'Back to watching' }).click()
   await student.waitForFunction((id) => window.ringcast?.session === id && window.ringcast.live, session)
 })
-
-test.describe('a start that fails', () => {
-  test.use({ expectedErrors: [/404/] })
-
-  test('says so, and offers another one @slow', async ({ page, staticHost }) => {
-    await page.route(/server\.bin/, (route) => route.fulfill({ status: 404 }))
-    await page.goto(staticHost.url)
-    const obstacle = page.getByTestId('obstacle')
-    await expect(obstacle).toContainText('The engine has stopped', { timeout: 60_000 })
-    await page.unroute(/server\.bin/)
-    await obstacle.getByRole('button', { name: 'Reload the page' }).click()
-    await live(page)
-  })
-})

@@ -1,6 +1,17 @@
 /** A browser that denies every kind of storage, as in a frame of another site or with cookies blocked. */
 import { test } from './fixtures.ts'
-import { clickNode, expect, live, menuItem, openMesh, speed, switchOff, watcherOf } from './page.ts'
+import {
+  MESH,
+  clickNode,
+  expect,
+  followLink,
+  live,
+  menuItem,
+  openMesh,
+  speed,
+  switchOff,
+  watcherOf,
+} from './page.ts'
 
 function denyStorage(): void {
   const denied = {
@@ -16,14 +27,10 @@ function denyStorage(): void {
 
 test.beforeEach(({ context }) => context.addInitScript(denyStorage))
 
-test('a run is played, broken and shared, and a challenge is solved @static @slow', async ({ page }) => {
-  await openMesh(page)
-  await expect(page.evaluate(() => localStorage.length)).rejects.toThrow('denied')
-  await switchOff(page, 'K')
-  await page.getByRole('button', { name: 'Share' }).click()
-  await expect(page.getByTestId('share-url')).toHaveValue(/^http/)
+test('a challenge is solved, and a run is played, broken and shared @static @slow', async ({ page }) => {
   await page.goto('/') // a first visit
   await live(page)
+  await expect(page.evaluate(() => localStorage.length)).rejects.toThrow('denied')
 
   await page.getByRole('button', { name: 'Lessons', exact: true }).click()
   await page.getByRole('button', { name: 'Publish and subscribe' }).click()
@@ -34,6 +41,13 @@ test('a run is played, broken and shared, and a challenge is solved @static @slo
   await clickNode(page, 'K')
   await menuItem(page, 'Publish')
   await expect(challenge).toContainText('Solved with 7 sends', { timeout: 30_000 })
+
+  await followLink(page, MESH)
+  await expect(challenge).toBeHidden()
+  await page.getByRole('button', { name: 'Play' }).click()
+  await switchOff(page, 'K')
+  await page.getByRole('button', { name: 'Share' }).click()
+  await expect(page.getByTestId('share-url')).toHaveValue(/^http/)
 })
 
 test('a student votes, makes a copy and goes back to watching @slow', async ({ page }) => {
