@@ -35,6 +35,7 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   await page.goto(`${ownServer.url}/sweep/${ID}`)
   const note = page.getByTestId('other-engine')
   await expect(note).toContainText('from engine 2.0.1 or older')
+  await expect(note).toContainText('old definition of the delivery ratio')
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
 
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('stabilised_s.pubsub')

@@ -30,6 +30,7 @@ def sweep(
     spark: a session, which is left as it was. Default: the one that is running, or a new local one.
     out: a folder for the results, as a path or as "s3://BUCKET/PATH". A sweep that was begun there is continued.
     Default: a temporary folder that lasts as long as this process.
+    Warns if runs failed, or if their results come with warnings.
     Raises: ScenarioError, and RuntimeError if Spark fails.
     """
     _require_spark("ringcast.sweep")
@@ -42,7 +43,8 @@ def sweep(
 def read_sweep(path: str | os.PathLike[str]) -> SweepResults:
     """Read the folder of a sweep, also at "s3://BUCKET/PATH", or a Parquet file that the web UI exported.
 
-    Starts no Spark. Raises: ScenarioError
+    Starts no Spark. Warns if runs failed, if their results come with warnings, or if the sweep has delivery metrics with
+    an old definition. Raises: ScenarioError
     """
     return SweepResults(path)
 

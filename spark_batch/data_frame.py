@@ -11,6 +11,7 @@ import os
 import shutil
 import tempfile
 import threading
+import warnings
 from contextlib import suppress
 from typing import TYPE_CHECKING
 from uuid import uuid4
@@ -18,6 +19,7 @@ from uuid import uuid4
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
 from engine.sweeps.folder import chunk_name
+from engine.sweeps.problems import Problems
 from spark_batch import launch
 from spark_batch.chunks import read_runs
 from spark_batch.folders import claimed, open_folder
@@ -47,6 +49,8 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
         finally:
             bar.close()
+        for warning in Problems.of_summary(folder.read_summary() or {}).warnings(sweep.runs):
+            warnings.warn(warning, stacklevel=3)
         return _rows(session, sweep, folder).orderBy("run")
 
 

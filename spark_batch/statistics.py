@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from engine.run.metrics import METRICS
 from engine.sweeps import Sweep
+from engine.sweeps.folder import MIN_FOR_QUANTILES
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.student_t import TABLE, beyond_table
 
@@ -19,8 +20,6 @@ if TYPE_CHECKING:
     from pyspark.sql import Column, DataFrame
 
 QUANTILES = tuple(k / 100 for k in range(101))
-MIN_FOR_QUANTILES = 5
-"""Quantiles of fewer values mean little."""
 HIGH_IS_BETTER = tuple(metric.name for metric in METRICS if metric.better == "more")
 NULL_IS_WORST = tuple(metric.name for metric in METRICS if metric.null_is_worst)
 POINT_COLUMNS = (

@@ -9,6 +9,7 @@ import json
 import math
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -17,11 +18,12 @@ import pyarrow.compute as pc
 
 from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
-from engine.sweeps.folder import FORMAT
+from engine.sweeps.folder import FORMAT, MAX_POINTS, MIN_FOR_QUANTILES
+from engine.sweeps.problems import Problems
 from engine.sweeps.rows import row_columns
 from spark_batch.chunks import arrow_schema, read_runs, to_parquet
 from spark_batch.session import Session
-from spark_batch.statistics import MIN_FOR_QUANTILES, PAIR_COLUMNS, POINT_COLUMNS, by_point, differences
+from spark_batch.statistics import PAIR_COLUMNS, POINT_COLUMNS, by_point, differences
 from spark_batch.upload import is_lost, upload
 
 if TYPE_CHECKING:
@@ -32,8 +34,6 @@ UNCOMPILED_ROWS = 50_000
 """For fewer rows Spark takes longer to compile a query than to interpret it."""
 SINGLE_TASK_ROWS = 5_000
 """For fewer rows one task is faster than several that exchange them."""
-MAX_POINTS = 2_000
-"""Points in summary.json. summary.parquet has all."""
 TABLE = "summary.parquet"
 UPLOADS = 3
 """Of the same rows, if executors die with them."""
@@ -83,6 +83,7 @@ class Summaries:
     def __init__(self, session: Session, sweep: Sweep, folder: Folder, plan: Plan, tag: str) -> None:
         self.session, self.sweep, self.folder, self.plan, self._tag = session, sweep, folder, plan, tag
         self.metrics, self._points = list(sweep.metrics), min(MAX_POINTS, sweep.points)
+        self._problems = dict[int, Problems]()  # of the chunks that have been read, by their first run
 
     def _run(self, action: Callable[[], T]) -> T:
         """Run in a separate pool, so that statistics do not wait for the tasks that play runs."""
@@ -99,6 +100,8 @@ class Summaries:
         numbers = range(self.plan.chunk_of(first), self.plan.chunk_of(end - 1) + 1)
         names = list(dict.fromkeys(("run", "point", "seed", *self.sweep.types, *self.metrics)))
         for table in read_runs(self.folder, filter(finished.__contains__, numbers), self.plan):
+            texts = table.select(["run", "error", "warnings"]).to_pydict()
+            self._problems[texts["run"][0]] = Problems.of_rows(texts)
             error = pc.utf8_slice_codeunits(table["error"], 0, 0)  # its text does not matter
             rows = table.select(names).append_column("error", error)
             yield rows.filter((pc.field("run") >= first) & (pc.field("run") < end))
@@ -173,11 +176,13 @@ class Summaries:
             empty = {"point": row["point"], "values": self.sweep.shown(row["point"]), "metrics": {}}
             point = points.setdefault(row["point"], empty)
             point["metrics"][row["metric"]] = {name: _json_value(row[name]) for name in POINT_COLUMNS}
+        problems = sum(map(self._problems.__getitem__, sorted(self._problems)), Problems())
         summary = {
             "format": FORMAT,
             "engine": ENGINE_VERSION,
             "runs_done": done,
-            "runs_failed": failed,
+            **asdict(problems),
+            "runs_failed": failed,  # also of the points that a partial summary leaves out
             "points": list(points.values()),
             "differences": pairs,
             "truncated": self.sweep.points > MAX_POINTS,

@@ -13,6 +13,7 @@ from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.sweeps import Folder, Sweep, checks, load_sweep
 from engine.sweeps.folder import other_engine
+from engine.sweeps.problems import Problems
 from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import repair
 from spark_batch import session as sessions
@@ -133,7 +134,10 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
         sys.stderr.write(
             "warning: some runs did not heal. Mean times leave them out; the column unhealed counts them.\n"
         )
-    failed = summary.get("runs_failed", 0)
+    problems = Problems.of_summary(summary)
+    for warning in filter(None, (folder.format_warning(), *problems.warnings(sweep.runs))):
+        sys.stderr.write(f"warning: {warning}\n")
+    failed = problems.runs_failed
     note = f", {failed:,} of them failed (column error says why)" if failed else ""
     sys.stdout.write(f"{sweep.runs:,} runs of {sweep.points:,} points{note}: {folder}\n")
 

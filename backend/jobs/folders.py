@@ -5,16 +5,18 @@ import logging
 import os
 import re
 import shutil
+from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 
 from backend.errors import Refusal
-from backend.jobs.old_summaries import current_summary
+from backend.jobs.old_summaries import current_summary, is_abandoned
 from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
 from engine.sweeps.damage import DamagedFile, checksum
+from engine.sweeps.folder import FORMAT
 
 log = logging.getLogger("ringcast")
 
@@ -48,6 +50,14 @@ def engine_of(root: Path, id: str) -> str:
         return Folder(root / id).engine
     except (OSError, ScenarioError):  # reading its results tells why
         return "unknown"
+
+
+def format_warning_of(root: Path, id: str) -> str | None:
+    """Why the results in a folder cannot be compared with new results. None if they can."""
+    try:
+        return Folder(root / id).format_warning()
+    except (OSError, ScenarioError):  # reading its results tells why
+        return None
 
 
 def sweep_of(root: Path, id: str) -> Sweep:
@@ -109,6 +119,9 @@ def _entry_of(path: Path) -> Entry | None:
     except (OSError, DamagedFile):
         entry.state, entry.reason, entry.done = "failed", "summary.json is damaged", 0
         return entry
+    with suppress(OSError, ScenarioError):  # reading its results tells why
+        if is_abandoned(folder):
+            summary = current_summary(folder) or {}
     entry.failed = int(summary.get("runs_failed", 0))
     if not folder.done:
         entry.state, entry.reason = "cancelled", "it was found on the disk, unfinished"
@@ -132,14 +145,22 @@ def megabytes(root: Path) -> tuple[float, float]:
 def read_summary(root: Path, id: str) -> bytes | None:
     """The latest summary as JSON. None if there is none yet. Raises DamagedFile."""
     folder = Folder(root / id)
-    if folder.versions().format == 1 and (summary := current_summary(folder)) is not None:
-        return json.dumps(summary, ensure_ascii=False).encode()
+    if is_abandoned(folder):
+        return _converted_summary(folder.path, None)
     try:
         data = folder.read_summary_file("summary.json")
     except FileNotFoundError:
         return None
+    if folder.versions().format < FORMAT:
+        return _converted_summary(folder.path, checksum(data))
     _check_summary(folder.path, checksum(data))
     return data
+
+
+@lru_cache(maxsize=16)
+def _converted_summary(path: Path, digest: str | None) -> bytes:
+    """Once for each content of summary.json, as in `_check_summary`. Raises DamagedFile."""
+    return json.dumps(current_summary(Folder(path)), ensure_ascii=False).encode()
 
 
 @lru_cache(maxsize=256)

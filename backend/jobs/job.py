@@ -17,9 +17,10 @@ ENDED = ("done", "failed", "cancelled")
 class SweepJob:
     """One sweep of the server."""
 
-    def __init__(self, entry: Entry, engine: str = ENGINE_VERSION) -> None:
+    def __init__(self, entry: Entry, engine: str = ENGINE_VERSION, format_warning: str | None = None) -> None:
         self.entry = entry
         self.engine = engine
+        self.format_warning = format_warning
         self.per_s: float | None = None
         self.left_s: float | None = None
         self.doing: str | None = None

@@ -58,7 +58,8 @@ class Jobs:
         """Load the sweeps of the last server."""
         for entry in await self._in_thread(self._database, self._load_entries):
             engine = await self._in_thread(self._readers, folders.engine_of, self.root, entry.id)
-            job = self.all[entry.id] = SweepJob(entry, engine)
+            warning = await self._in_thread(self._readers, folders.format_warning_of, self.root, entry.id)
+            job = self.all[entry.id] = SweepJob(entry, engine, warning)
             if job.outdated and not job.ended:
                 self.scheduler.set_state(job, "cancelled", other_engine(engine))
             elif entry.state == "running":
@@ -173,6 +174,7 @@ class Jobs:
             yours=is_owner(entry.owner, visitor),
             engine=job.engine,
             outdated=job.outdated,
+            format_warning=job.format_warning,
         )
 
     def describe_all(self, visitor: str | None) -> list[Job]:

@@ -1,63 +1,44 @@
-"""Reads summaries of folder format 1 as those of format 2. The files stay as they are.
+"""The summaries of sweeps that another engine version simulated, in the current format. The files stay as they are.
 
-Format 1 does not count unhealed runs, and names the wrong worst run for some metrics. Both follow from the rows.
+Nobody continues such a sweep, so the summary of an unfinished sweep would lag behind its rows for ever. It is computed
+from the rows instead. Format 1 does not count unhealed runs, and names the wrong worst run for some metrics. Both also
+follow from the rows. Reading rows needs the extra `spark`.
 """
 
-from collections import Counter
+import json
+from collections.abc import Iterator
+from dataclasses import asdict
 from functools import lru_cache
 from importlib.util import find_spec
-from math import inf
 from pathlib import Path
 from typing import Any
 
+from backend.jobs.row_statistics import StoredRows
+from engine import ENGINE_VERSION
 from engine.sweeps import Folder
-from engine.sweeps.metrics import declaration, null_is_unhealed
+from engine.sweeps.metrics import declaration
+from engine.sweeps.problems import Problems
 
 WRONG_WORST = ("delivery_of_published", "delivery_of_routed", "received", "healed_s")
-UNJUDGED = ("aodv",)
-"""Protocols that had no judge then: their runs have no time to heal."""
 
 
 class Corrections:
-    """The worst run and the number of unhealed runs, by point and metric."""
+    """The worst run and the number of unhealed runs of a folder of format 1, by point and metric."""
 
     def __init__(self, folder: Folder) -> None:
-        self._sweep = folder.sweep()
-        self._worst: dict[tuple[int, str], tuple[float, int]] = {}
-        self._unhealed = Counter[tuple[int, str]]()
-        self._readable = find_spec("pyarrow") is not None
-        metrics = [m for m in self._sweep.metrics if m in WRONG_WORST or declaration(m).null_is_worst]
+        self._readable = _can_read_rows()
+        self._found: dict[tuple[int, str], tuple[int | None, int | None]] = {}
+        metrics = [m for m in folder.sweep().metrics if m in WRONG_WORST or declaration(m).null_is_worst]
         if metrics and self._readable:
-            for number in sorted(folder.chunks()):
-                self._add(folder, number, metrics)
-
-    def _add(self, folder: Folder, number: int, metrics: list[str]) -> None:
-        from backend.jobs import parquet
-
-        columns = parquet.read(parquet.chunk(folder, None, number), ["run", "point", "error", *metrics])
-        stride, specs = self._sweep.protocol_axis
-        for metric in metrics:
-            sign = -1 if declaration(metric).better == "more" else 1
-            judged = [spec.name not in UNJUDGED and null_is_unhealed(metric, spec) for spec in specs]
-            rows = zip(columns["run"], columns["point"], columns["error"], columns[metric], strict=True)
-            for run, point, error, value in rows:
-                if value is not None:
-                    self._rank((point, metric), sign * value, run)
-                elif error is None and judged[point // stride % len(specs)]:
-                    self._rank((point, metric), inf, run)
-                    self._unhealed[point, metric] += 1
-
-    def _rank(self, key: tuple[int, str], badness: float, run: int) -> None:
-        if key not in self._worst or badness > self._worst[key][0]:
-            self._worst[key] = badness, run
+            rows = StoredRows(folder, None)
+            for point, columns in rows.by_point(metrics):
+                self._found |= {(point, m): rows.worst(point, columns, m) for m in metrics}
 
     def of(self, point: int, metric: str) -> dict[str, Any]:
-        """The statistics to replace. They are null if the rows cannot be read without the extra `spark`."""
-        key = point, metric
-        changes = {"unhealed": self._unhealed[key] if self._readable else None}
-        if metric in WRONG_WORST:
-            changes["worst_run"] = self._worst[key][1] if key in self._worst else None
-        return changes
+        """The statistics to replace. They are null if the rows cannot be read."""
+        worst_run, unhealed = self._found.get((point, metric), (None, 0))
+        changes = {"unhealed": unhealed if self._readable else None}
+        return changes | ({"worst_run": worst_run} if metric in WRONG_WORST else {})
 
 
 @lru_cache(maxsize=16)
@@ -66,12 +47,39 @@ def corrections(path: Path) -> Corrections:
     return Corrections(Folder(path))
 
 
+def _can_read_rows() -> bool:
+    return find_spec("pyarrow") is not None
+
+
+def is_abandoned(folder: Folder) -> bool:
+    """Whether another engine version left the sweep unfinished, so that its statistics come from the rows."""
+    return not folder.done and folder.engine != ENGINE_VERSION and _can_read_rows()
+
+
+def _stored_rows(folder: Folder) -> StoredRows:
+    return StoredRows(folder, folder.plan(folder.sweep().runs))
+
+
+@lru_cache(maxsize=16)
+def _summary_of_rows(path: Path) -> str:
+    """As JSON, which takes less memory. The rows never change."""
+    return json.dumps(_stored_rows(Folder(path)).summary())
+
+
+def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
+    """The statistics of every point of an abandoned sweep, also beyond those that its summary lists."""
+    return _stored_rows(folder).points()
+
+
 def current_summary(folder: Folder) -> dict[str, Any] | None:
-    """The latest summary in the current format. None if there is none yet."""
-    summary = folder.read_summary()
-    if summary is not None and folder.versions().format == 1:
+    """The latest summary in the current format. None if there is none yet. Raises DamagedFile."""
+    if is_abandoned(folder):
+        return {"engine": folder.engine, **json.loads(_summary_of_rows(folder.path))}
+    if (summary := folder.read_summary()) is None:
+        return None
+    if folder.versions().format == 1:
         summary["engine"] = folder.engine
         for point in summary["points"]:
             for metric, statistics in point["metrics"].items():
                 statistics.update(corrections(folder.path).of(point["point"], metric))
-    return summary
+    return asdict(Problems()) | summary

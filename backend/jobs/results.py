@@ -11,7 +11,7 @@ from typing import Any
 from backend.errors import Refusal
 from backend.jobs import folders
 from backend.jobs.csv_cells import csv_line
-from backend.jobs.old_summaries import corrections, current_summary
+from backend.jobs.old_summaries import all_points, corrections, current_summary, is_abandoned
 from backend.jobs.schemas import SweepDots, SweepFailure, SweepRun
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
@@ -19,7 +19,8 @@ from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
-from engine.sweeps.rows import LEFT_OUT, row_columns
+from engine.sweeps.metrics import CAVEATS
+from engine.sweeps.rows import row_columns
 
 STATISTICS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max")
 PERCENTILES = (5, 25, 50, 75, 95)
@@ -140,11 +141,12 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         point=row["point"],
         seed=row["seed"],
         values={path: row[path] for path in sweep.types},
-        metrics={name: row[name] for name in (*sweep.metrics, *filter(row.get, LEFT_OUT))},
+        metrics={name: row[name] for name in (*sweep.metrics, *filter(row.get, CAVEATS))},
         method=row["method"] or sweep.method,
         engine=row["engine"],
         digest=row["digest"],
         error=row["error"],
+        warnings=row["warnings"],
         worst_s=row["worst_s"],
         worst_why=row["worst_why"],
         document=sweep.document(number),
@@ -220,7 +222,10 @@ def _statistics(folder: Folder) -> Iterator[dict[str, Any]]:
 
     Raises DamagedFile at once, not during the iteration.
     """
-    summary = folder.read_summary() or {}
+    summary = current_summary(folder) or {}
+    points = (
+        all_points(folder) if summary.get("truncated") and is_abandoned(folder) else summary.get("points", [])
+    )
     if summary.get("truncated") and folder.done and (names := folder.summary_parts()):
         from backend.jobs import parquet
 
@@ -230,6 +235,6 @@ def _statistics(folder: Folder) -> Iterator[dict[str, Any]]:
         return (row for name in names for row in parquet.rows(folder.path / name))
     return (
         {"point": point["point"], **point["values"], "metric": metric, **statistics}
-        for point in summary.get("points", [])
+        for point in points
         for metric, statistics in point["metrics"].items()
     )

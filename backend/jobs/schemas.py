@@ -42,6 +42,10 @@ class Job(BaseModel):
     outdated: bool = Field(
         False, description="the server has another engine: start the sweep again to get its results"
     )
+    format_warning: str | None = Field(
+        None,
+        description="why its results cannot be compared with new results; null: no definition has changed",
+    )
 
 
 class SweepEstimate(BaseModel):
@@ -119,6 +123,9 @@ class SweepSummary(BaseModel):
     engine: str = Field(default=ENGINE_VERSION, description="the engine version that simulated them")
     runs_done: int = 0
     runs_failed: int = 0
+    first_error: str | None = Field(default=None, description="the first failed run and its error, if known")
+    runs_warned: int = Field(default=0, description="runs whose results come with a warning")
+    first_warning: str | None = Field(default=None, description="the first such run and its warnings")
     points: list[SweepPoint] = []
     differences: list[SweepDifference] = []
     truncated: bool = Field(False, description="there are more points; summary.csv has all")
@@ -142,12 +149,14 @@ class SweepRun(BaseModel):
     seed: int
     values: dict[str, Value] = Field(description="by the path of the axis; objects by their label")
     metrics: dict[str, float | None] = Field(
-        description="the metrics of the sweep, and `unfinished` and `kept` if they are above 0"
+        description="the metrics of the sweep, and `unfinished`, `kept`, `on_its_way`, `out_of_reach` and "
+        "`overflows` if they are above 0"
     )
     method: str
     engine: str = Field(ENGINE_VERSION, description="the engine version that simulated it")
     digest: str | None = Field(description="at the end of the run; null: the method has none")
     error: str | None
+    warnings: str | None = Field(None, description="what to know about its results; null: nothing")
     worst_s: float | None = Field(description="virtual time of the worst moment; null: none")
     worst_why: str | None = Field(description="what happened at that time")
     document: dict[str, Any] = Field(description="a scenario document, to make a session from")

@@ -13,6 +13,7 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, load_sweep
 from engine.sweeps.damage import REPAIR, DamagedFile
 from engine.sweeps.folder import chunk_name
+from engine.sweeps.problems import Problems, format_warning
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
 
@@ -20,12 +21,30 @@ ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, Al
 def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     """The sweep, and its finished rows in the order of their runs. `folder` may be the file.
 
-    Each run has one row at most. Warns if the folder has a run twice, or is marked as complete although it lacks runs.
-    Raises: ScenarioError
+    Each run has one row at most. Warns if the folder has a run twice, or is marked as complete although it lacks runs,
+    and about everything in `engine.sweeps.problems`. Raises: ScenarioError
     """
+    is_export = folder.local and folder.path.is_file()
+    sweep, table = _read_export(folder.path) if is_export else _read_folder(folder)
+    texts = table.select([name for name in ("run", "error", "warnings") if name in table.column_names])
+    problems = Problems.of_rows(texts.to_pydict()).warnings(table.num_rows)
+    measured = [name for name in sweep.metrics if _has_values(table, name)]
+    for warning in filter(None, (format_warning(_format_of(table), measured), *problems)):
+        warnings.warn(warning, stacklevel=4)
+    return sweep, table
+
+
+def _has_values(table: pa.Table, column: str) -> bool:
+    return column in table.column_names and table[column].null_count < table.num_rows
+
+
+def _format_of(table: pa.Table) -> int:
+    """The format as far as the rows show it, because an export has no versions.json. Format 1 counts as 2."""
+    return 4 if _has_values(table, "out_of_reach") else 3 if _has_values(table, "unfinished") else 2
+
+
+def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
     name = str(folder)
-    if folder.local and folder.path.is_file():
-        return _read_export(folder.path)
     if not folder.exists("sweep.json"):
         exists = folder.path.exists() if folder.local else folder.files.entries()
         problem = "this folder has no sweep.json" if exists else "no such file or folder"
@@ -41,7 +60,7 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
         problem = (
             f"{missing:,} of its {sweep.runs:,} runs are missing, and {surplus:,} surplus rows were left out"
         )
-        warnings.warn(f"The sweep in {name} is damaged: {problem}. Run {REPAIR}.", stacklevel=4)
+        warnings.warn(f"The sweep in {name} is damaged: {problem}. Run {REPAIR}.", stacklevel=5)
     return sweep, table.take(firsts)
 
 

@@ -12,8 +12,9 @@
 A file is complete or absent. Temporary names and locks begin with a dot. `spark_batch.ownership` admits one writer.
 
 A folder holds the results of one engine version. Other versions read it and never add to it. Format 1 has no
-versions.json, no column `engine` and no count of unhealed runs. Formats 1 and 2 have no columns `unfinished` and `kept`,
-and their delivery ratios count both as lost.
+versions.json, no column `engine` and no count of unhealed runs. Formats 1 and 2 have no columns `unfinished` and `kept`.
+Formats 1 to 3 have no columns `out_of_reach`, `overflows` and `warnings`, and other definitions of the delivery ratio,
+which `engine.sweeps.problems` describes.
 """
 
 import json
@@ -34,11 +35,16 @@ from engine.sweeps.document import Sweep, load_sweep, sweep_id
 from engine.sweeps.files import Files, LocalFiles
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
 from engine.sweeps.plan import Plan
+from engine.sweeps.problems import format_warning
 
 PART = "part.parquet"
 CHUNK = re.compile(rf"rows/chunk=([0-9]+)/{re.escape(PART)}")
 SUMMARY_FILE = re.compile(r"summary\.json|summary\.parquet/part-[0-9]+\.parquet")
-FORMAT = 3
+FORMAT = 4
+MAX_POINTS = 2_000
+"""Points in summary.json. summary.parquet has all."""
+MIN_FOR_QUANTILES = 5
+"""Quantiles of fewer values mean little."""
 VERSIONS = "versions.json"
 UNRECORDED_ENGINE = "2.0.1 or older"
 
@@ -195,8 +201,10 @@ class Folder:
             case {"format": int(number), "engine": str(engine)}:
                 return _versions(number, engine)
         match self._json("summary.json"):  # it names the engine since format 2, and the format since format 3
-            case {"engine": str(engine), **others}:
-                return _versions(FORMAT if others.get("format") == FORMAT else 2, engine)
+            case {"format": int(number), "engine": str(engine)}:
+                return _versions(number, engine)
+            case {"engine": str(engine)}:
+                return _versions(2, engine)
         # Only 2.0.1 and older wrote no versions.json, and their chunks have no origin.
         if not self.exists(VERSIONS) and not any(
             map(stored_origin, self.read_chunks(islice(self.chunks(), 1)))
@@ -221,6 +229,12 @@ class Folder:
         recorded = self.versions().engine
         has_results = self.exists("summary.json") or next(self.chunks(), None) is not None
         return recorded if has_results else ENGINE_VERSION
+
+    def format_warning(self) -> str | None:
+        """Why the results cannot be compared with new results. None if they can. Raises: ScenarioError"""
+        if self.engine == ENGINE_VERSION:
+            return None
+        return format_warning(self.versions().format, self.sweep().metrics)
 
     def check_engine(self) -> None:
         """Raises: ScenarioError if the results are those of another engine version."""

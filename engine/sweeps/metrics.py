@@ -10,7 +10,11 @@ from engine.run.metrics import METRICS, Metric
 
 RATIOS = {metric.name: metric.ratio for metric in METRICS if metric.ratio is not None}
 """By name: numerator and denominator. Without value if the denominator is 0."""
-TALLIES = ("publications", "expected", "delivered", "duplicates", "transmissions", "hops")
+TALLIES = (
+    "publications", "expected", "delivered", "missed", "subscribed", "received", "duplicates", "transmissions", "hops",
+)  # fmt: skip
+CAVEATS = ("unfinished", "kept", "on_its_way", "out_of_reach", "overflows")
+"""Counts that a delivery ratio should be read with, if they are above 0."""
 ROUTE_METRICS = (
     *TALLIES,
     *(name for name, of in RATIOS.items() if {*of} <= {*TALLIES, "messages"}),

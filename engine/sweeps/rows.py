@@ -6,10 +6,10 @@ from typing import Any
 from engine import ENGINE_VERSION
 from engine.sweeps.axes import RowType
 from engine.sweeps.document import Sweep
-from engine.sweeps.metrics import with_ratios
+from engine.sweeps.metrics import CAVEATS, with_ratios
 
-LEFT_OUT = ("unfinished", "kept")
-"""What the delivery ratio leaves out. Every row has these counts, whichever metrics the sweep names."""
+COUNTS = ("expected", "delivered", "missed", *CAVEATS)
+"""Every row has these counts, whichever metrics the sweep names."""
 
 
 def row_columns(sweep: Sweep) -> dict[str, RowType]:
@@ -23,12 +23,13 @@ def row_columns(sweep: Sweep) -> dict[str, RowType]:
         "digest": "string",
         "events": "int64",
         "end_s": "double",
-        **{name: "double" for name in sweep.metrics if name not in ("events", "end_s", *LEFT_OUT)},
+        **{name: "double" for name in sweep.metrics if name not in ("events", "end_s", *COUNTS)},
         "worst_s": "double",
         "worst_why": "string",
         "error": "string",
         "engine": "string",
-        **dict.fromkeys(LEFT_OUT, "int64"),
+        **dict.fromkeys(COUNTS, "int64"),
+        "warnings": "string",
     }
 
 

@@ -16,6 +16,7 @@ from engine.networks.network import central_node
 from engine.registry import parameters, protocol
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule, check_events
+from engine.sweeps.metrics import CAVEATS
 
 WAYS = {
     "psvr": "psvr_all_links",
@@ -90,13 +91,15 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         totals["transmissions"] += sum(columns[way])
         totals["duplicates"] += sum(columns["duplicates"])
         totals["hops"] += sum(columns.get(f"hops_{way.removeprefix('psvr_')}", ()))
-    psvr = spec.name == "psvr"
+    psvr, delivered = spec.name == "psvr", totals["expected"] - totals["missed"]
     return {
         "publications": totals["publications"],
-        "unfinished": 0,
-        "kept": 0,
+        **dict.fromkeys(CAVEATS, 0),  # the network is connected, and the kernels know neither time nor tables
         "expected": totals["expected"],
-        "delivered": totals["expected"] - totals["missed"],
+        "delivered": delivered,
+        "missed": totals["missed"],
+        "subscribed": totals["expected"],
+        "received": delivered,
         "duplicates": totals["duplicates"],
         "transmissions": totals["transmissions"],
         "hops": totals["hops"] if psvr else None,

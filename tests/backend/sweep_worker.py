@@ -14,6 +14,7 @@ import queue
 import sys
 import threading
 import time
+from dataclasses import asdict
 from pathlib import Path
 from statistics import fmean, median_low, stdev
 from typing import Any
@@ -24,6 +25,7 @@ import pyarrow.parquet as pq
 from engine import ENGINE_VERSION
 from engine.run.batch import play_one
 from engine.sweeps import Folder, Plan, Sweep
+from engine.sweeps.problems import Problems
 from engine.sweeps.rows import Rows, row_columns
 
 WAIT_S = 0.02
@@ -89,8 +91,8 @@ def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
         here = [row for row in rows if row["point"] == point]
         metrics = {metric: spread(here, metric) for metric in sweep.metrics}
         points.append({"point": point, "values": sweep.shown(point), "metrics": metrics})
-    failed = sum(row["error"] is not None for row in rows)
-    tree = {"engine": ENGINE_VERSION, "runs_done": len(rows), "runs_failed": failed, "points": points}
+    problems = Problems.of_rows({name: [row[name] for row in rows] for name in ("run", "error", "warnings")})
+    tree = {"engine": ENGINE_VERSION, "runs_done": len(rows), **asdict(problems), "points": points}
     folder.write("summary.json", json.dumps({**tree, "differences": [], "truncated": False}).encode())
 
 

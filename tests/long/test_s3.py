@@ -139,7 +139,8 @@ def test_a_sweep_equals_a_plain_loop_and_keeps_its_secret(store, port, tmp_path)
     assert done.stdout.endswith(": s3://results/a b\n")
     expected = support.plain_loop(sweep)
     assert rows(store, "results/a b") == expected
-    assert ringcast.read_sweep(out).rows["run"].tolist() == list(range(sweep.runs))
+    with pytest.warns(UserWarning, match="12 of 48 runs failed"):
+        assert ringcast.read_sweep(out).rows["run"].tolist() == list(range(sweep.runs))
     summary = pq.read_table("results/a b/summary.parquet", filesystem=store)
     assert summary.num_rows == sweep.points * len(sweep.metrics)
     again = support.ringcast(*words)

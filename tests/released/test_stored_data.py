@@ -153,15 +153,16 @@ def test_an_unfinished_sweep_is_not_resumed_and_keeps_its_rows(tmp_path, monkeyp
 def test_the_document_of_an_unfinished_sweep_gives_the_rows_of_the_finished_sweep(version):
     sweep = load_sweep(frozen(version, "half-sweep/sweep.json"))
     digests = [row["digest"] for row in map(Player(sweep).row, range(sweep.runs))]
-    assert digests == read_sweep(HERE / version / "python-sweep").rows["digest"].tolist()
+    with pytest.warns(UserWarning, match="old definition"):
+        assert digests == read_sweep(HERE / version / "python-sweep").rows["digest"].tolist()
 
 
 @each_version("exported.parquet")
 def test_an_exported_sweep_opens(version):
     rows = table(frozen(version, "sweep-results.json")["rows.csv"])
-    assert read_sweep(HERE / version / "exported.parquet").rows["digest"].tolist() == [
-        r["digest"] for r in rows
-    ]
+    with pytest.warns(UserWarning, match="old definition"):
+        exported = read_sweep(HERE / version / "exported.parquet")
+    assert exported.rows["digest"].tolist() == [r["digest"] for r in rows]
 
 
 @each("files.json")

@@ -181,7 +181,8 @@ def test_a_complete_sweep_needs_no_permission_to_write(session, tmp_path, monkey
     out = support.folder(tmp_path, SWEEP)
     Job(session, out, "writable").play()
     monkeypatch.setattr(ownership, "_open", read_only)
-    assert ringcast.sweep(SWEEP.plain, spark=session.spark, out=tmp_path).count() == SWEEP.runs
+    with pytest.warns(UserWarning, match="2 of 8 runs failed"):
+        assert ringcast.sweep(SWEEP.plain, spark=session.spark, out=tmp_path).count() == SWEEP.runs
     out.chunk(0).unlink()
     with pytest.raises(ScenarioError, match="Read-only file system"):
         Job(session, out, "needs a repair").play()

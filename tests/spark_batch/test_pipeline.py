@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from engine.sweeps import load_sweep
-from engine.sweeps.rows import row_columns
+from engine.sweeps.rows import COUNTS, row_columns
 from spark_batch import summary, upload
 from spark_batch.chunks import failed_runs, to_table, write
 from spark_batch.job import Job, reason
@@ -105,6 +105,7 @@ def test_routes_are_counted_by_the_kernels(session: Session, tmp_path: Path) -> 
         assert kernel["delivery_ratio"] == engine["delivery_ratio"] == 1.0
         assert kernel["transmissions_per_delivery"] == engine["transmissions_per_delivery"]
         assert kernel["hops_per_delivery"] == engine["hops_per_delivery"]
+        assert [kernel[name] for name in COUNTS] == [engine[name] for name in COUNTS]
 
 
 def test_runs_are_judged_only_for_metrics_of_layers() -> None:

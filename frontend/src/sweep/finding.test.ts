@@ -257,6 +257,9 @@ describe('from the summary to a chart', () => {
     engine: '2.1.0',
     runs_done: 24,
     runs_failed: 0,
+    first_error: null,
+    runs_warned: 0,
+    first_warning: null,
     differences: [],
     truncated: false,
     points: [8, 16, 30].flatMap((d, i) =>

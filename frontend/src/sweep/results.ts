@@ -80,7 +80,8 @@ export function summaryOfDots(dots: SweepDots, dims: readonly Dimension[], metri
     }
     return { point, values: valuesAt(point, dims), metrics: { [metric]: spread } }
   })
-  return { engine: '', runs_done: dots.of, runs_failed: 0, points, differences: [], truncated: false }
+  const problems = { runs_failed: 0, first_error: null, runs_warned: 0, first_warning: null }
+  return { engine: '', runs_done: dots.of, ...problems, points, differences: [], truncated: false }
 }
 
 /** The values of the k-th point: the last axis changes fastest. */

@@ -5,19 +5,25 @@ import json
 import pytest
 
 from backend.jobs.folders import read_summary
+from engine import ENGINE_VERSION
 from engine.sweeps import Folder
 from engine.sweeps.damage import DamagedFile
+from engine.sweeps.folder import FORMAT
 
 
-def test_each_version_of_a_summary_is_parsed_once(tmp_path, monkeypatch):
+@pytest.mark.parametrize(
+    "versions", [{"format": 2, "engine": "2.1.0"}, {"format": FORMAT, "engine": ENGINE_VERSION}]
+)
+def test_each_version_of_a_summary_is_parsed_once(tmp_path, monkeypatch, versions):
     folder, parsed, parse = Folder(tmp_path / "id"), [], Folder.read_summary
     folder.path.mkdir()
     monkeypatch.setattr(Folder, "read_summary", lambda self: parsed.append(1) or parse(self))
-    folder.write("versions.json", b'{"format": 2, "engine": "2.1.0"}')
+    folder.write("versions.json", json.dumps(versions).encode())
+    folder.write("_done", b"")
     assert read_summary(tmp_path, "id") is None
     for version in (1, 2):
         folder.write("summary.json", text := json.dumps({"points": [], "runs_done": version}).encode())
-        assert [read_summary(tmp_path, "id") for _ in range(3)] == [text] * 3
+        assert [json.loads(read_summary(tmp_path, "id"))["runs_done"] for _ in range(3)] == [version] * 3
     assert len(parsed) == 2
     folder.write("summary.json", text[:-1])
     with pytest.raises(DamagedFile, match=r"summary\.json"):

@@ -16,6 +16,7 @@ from backend.store import Store
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
+from engine.sweeps.rows import COUNTS
 from spark_batch.chunks import to_table, write
 from spark_batch.job import Job
 from tests import known_rows
@@ -114,26 +115,32 @@ def test_resume_of_a_complete_sweep_names_its_engine(old):
     before, done = files(old), resume(old)
     assert (done.returncode, done.stdout) == (0, f"6 runs of 2 points: {old.path}\n")
     assert OLD in done.stderr
+    assert "warning: This sweep uses an old definition" in done.stderr
     assert files(old) == before
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("engine", ["2.1.0", ENGINE_VERSION])
+@pytest.mark.parametrize(("version", "number"), [("2.1.0", 2), ("2.2.0", 3)])
+@pytest.mark.parametrize("is_pre_release", [False, True])
 @pytest.mark.parametrize("with_versions", [True, False])
-def test_results_of_format_2_are_readable_and_not_continued(tmp_path, engine, with_versions):
-    (released,) = (RELEASED.parents[3] / "2.1.0/data/sweeps").glob("[0-9a-f]*")
+def test_an_old_format_is_readable_and_not_continued(
+    tmp_path, version, number, is_pre_release, with_versions
+):
+    engine = ENGINE_VERSION if is_pre_release else version
+    (released,) = (RELEASED.parents[3] / version / "data/sweeps").glob("[0-9a-f]*")
     folder = Folder(shutil.copytree(released, tmp_path / released.name))
     folder.remove("_done")
     folder.write("summary.json", json.dumps(folder.read_summary() | {"engine": engine}).encode())
-    folder.write("versions.json", json.dumps({"format": 2, "engine": engine}).encode())
+    folder.write("versions.json", json.dumps({"format": number, "engine": engine}).encode())
     if not with_versions:
         folder.remove("versions.json")
     before = files(folder)
+    assert folder.versions().format == number
     with pytest.raises(ScenarioError, match=f"simulated by engine {engine}"):
         folder.begin()
     exported = pq.read_table(io.BytesIO(b"".join(results.export_rows(tmp_path, released.name, "parquet"))))
     stored = [row for path in sorted(released.glob("rows/*/*.parquet")) for row in parquet.rows(path)]
-    assert exported.to_pylist() == [row | {"unfinished": None, "kept": None} for row in stored]
+    assert exported.to_pylist() == [dict.fromkeys((*COUNTS, "warnings")) | row for row in stored]
     assert files(folder) == before
 
 
@@ -152,12 +159,12 @@ def test_a_sweep_of_a_pre_release_keeps_its_id(old, tmp_path):
 def test_a_folder_without_results_is_taken_over(tmp_path):
     shutil.copy(RELEASED / "sweep.json", tmp_path)
     Folder(tmp_path).begin()
-    assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 3, "engine": ENGINE_VERSION}
+    assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 4, "engine": ENGINE_VERSION}
 
 
 @pytest.mark.parametrize(
     ("text", "says"),
-    [(b"", "damaged"), (b"\xff", "damaged"), (b'{"format": 2}', "damaged"), (b'{"format": 4}', "newer")],
+    [(b"", "damaged"), (b"\xff", "damaged"), (b'{"format": 2}', "damaged"), (b'{"format": 5}', "newer")],
 )
 def test_unreadable_versions_are_an_error(old, text, says):
     old.write("versions.json", text)
@@ -188,6 +195,7 @@ def test_an_old_summary_gets_the_right_worst_runs(tmp_path):
     metrics = dict.fromkeys(("delivery_of_published", "delivery_of_routed", "received", "healed_s"), wrong)
     point = {"point": 0, "values": known_rows.SWEEP.shown(0), "metrics": metrics}
     folder.write("summary.json", json.dumps({"points": [point]}).encode())
+    folder.write("_done", b"")
     served = json.loads(folders.read_summary(tmp_path, "known"))["points"][0]["metrics"]
     exported = csv.DictReader(io.StringIO(b"".join(results.export_summary(tmp_path, "known")).decode()))
     for metric, row in zip(metrics, exported, strict=True):

@@ -206,7 +206,8 @@ def test_the_notebook_opens_the_export(
 ) -> None:
     exported = tmp_path / "losses-rows.parquet"
     exported.write_bytes(get(finished, "/rows.parquet").content)
-    found = play_notebook(exported, monkeypatch)
+    with pytest.warns(UserWarning, match="9 of 18 runs failed"):
+        found = play_notebook(exported, monkeypatch)
     assert found["metric"] == "messages"
     assert found["summary"]["count"].to_dict() == {
         ("five", 0.0): 3,

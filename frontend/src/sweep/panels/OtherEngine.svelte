@@ -17,6 +17,7 @@
       <b>These results are from engine {result.job.engine}.</b>
       This server has another version, which may give other results. Run the sweep again to get them. The old results
       are kept.
+      {result.job.format_warning ?? ''}
     </p>
     <button class="outline" onclick={() => void again()}>Run again</button>
   </div>

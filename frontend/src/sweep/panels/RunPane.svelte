@@ -77,6 +77,7 @@
   {:else if own.length > 1}
     <Seeds {result} {own} selected={run.run} />
   {/if}
+  {#if run.warnings}<p class="error" data-testid="run-warnings">{run.warnings}</p>{/if}
   <dl>
     {#if value !== null}
       <dt>{titleWithUnit(result.measure)}</dt>

@@ -148,6 +148,12 @@
         </ul>
       {/if}
     {/if}
+    {#if result.summary?.runs_warned}
+      <p class="warned" data-testid="sweep-warnings">
+        The results of {plural(result.summary.runs_warned, 'run')} come with a warning.
+        {result.summary.first_warning}
+      </p>
+    {/if}
   </section>
   {#if result.actionError}<ErrorMessage problem={result.actionError} />{/if}
   <div class="buttons">
@@ -220,6 +226,10 @@
   .failed {
     justify-self: start;
     color: var(--wrong-ink);
+  }
+  .warned {
+    color: var(--wrong-ink);
+    overflow-wrap: anywhere;
   }
   .failures {
     display: grid;

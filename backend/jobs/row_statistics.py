@@ -1,0 +1,144 @@
+"""The statistics of `spark_batch.statistics` without Spark, for the sweeps that no batch process will summarise."""
+
+from array import array
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict
+from functools import cached_property
+from itertools import groupby
+from math import fsum, inf, isnan, nan, sqrt
+from operator import itemgetter
+from typing import Any, TypeAlias
+
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import ScenarioError
+from engine.sweeps import Folder, Plan
+from engine.sweeps.folder import MAX_POINTS, MIN_FOR_QUANTILES
+from engine.sweeps.metrics import declaration, null_is_unhealed
+from engine.sweeps.problems import Problems
+from engine.sweeps.student_t import half_width
+
+Columns: TypeAlias = dict[str, tuple[Any, ...]]
+UNJUDGED_IN_FORMAT_1 = ("aodv",)
+"""Protocols that had no judge then: their runs have no time to heal."""
+
+
+class StoredRows:
+    """The rows in a folder, read one point at a time. With `plan`, each chunk must hold the runs of the plan."""
+
+    def __init__(self, folder: Folder, plan: Plan | None) -> None:
+        self._folder, self._plan, self._sweep = folder, plan, folder.sweep()
+        self._unjudged = UNJUDGED_IN_FORMAT_1 if folder.versions().format == 1 else ()
+
+    def by_point(self, metrics: Sequence[str]) -> Iterator[tuple[int, Columns]]:
+        """The points that have rows, in order, each with its columns. Raises DamagedFile."""
+        from backend.jobs import parquet
+
+        names = ["point", "run", "error", "warnings", *metrics]
+        chunks = (parquet.chunk(self._folder, self._plan, number) for number in sorted(self._folder.chunks()))
+        rows = (row for chunk in chunks for row in zip(*parquet.read(chunk, names).values(), strict=True))
+        for point, of_point in groupby(rows, itemgetter(0)):
+            yield point, dict(zip(names, zip(*of_point, strict=True), strict=True))
+
+    @cached_property
+    def _protocols(self) -> tuple[int, list[ProtocolSpec]] | None:
+        try:
+            return self._sweep.protocol_axis
+        except ScenarioError:  # a plug-in that this server lacks
+            return None
+
+    def worst(self, point: int, columns: Columns, metric: str) -> tuple[int | None, int | None]:
+        """The worst run, and the number of unhealed runs. That number is None if the protocol is unknown."""
+        sign, judged = -1 if declaration(metric).better == "more" else 1, self._is_judged(point, metric)
+        rows = list(zip(columns["run"], columns["error"], columns[metric], strict=True))
+        unhealed = [(inf, -run) for run, error, x in rows if judged and x is None and error is None]
+        ranked = unhealed or [(sign * x, -run) for run, _, x in rows if x is not None]
+        return -max(ranked)[1] if ranked else None, None if judged is None else len(unhealed)
+
+    def _is_judged(self, point: int, metric: str) -> bool | None:
+        if not declaration(metric).null_is_worst:
+            return False
+        if self._protocols is None:
+            return None
+        stride, specs = self._protocols
+        spec = specs[point // stride % len(specs)]
+        return spec.name not in self._unjudged and null_is_unhealed(metric, spec)
+
+    def points(self) -> Iterator[dict[str, Any]]:
+        """The statistics of all points, as summary.json lists them."""
+        return (self._point(point, columns) for point, columns in self.by_point(self._sweep.metrics))
+
+    def _point(self, point: int, columns: Columns) -> dict[str, Any]:
+        metrics = {}
+        for name in self._sweep.metrics:
+            worst_run, unhealed = self.worst(point, columns, name)
+            metrics[name] = _spread(columns["run"], columns[name])
+            metrics[name] |= {"worst_run": worst_run, "unhealed": unhealed}
+        return {"point": point, "values": self._sweep.shown(point), "metrics": metrics}
+
+    def summary(self) -> dict[str, Any]:
+        """What summary.json would hold for all stored rows, without the versions."""
+        sweep, done, problems, points = self._sweep, 0, Problems(), []
+        by_seed: dict[int, dict[str, array[float]]] = {}
+        for point, columns in self.by_point(sweep.metrics):
+            done, problems = done + len(columns["run"]), problems + Problems.of_rows(columns)
+            if point < MAX_POINTS:
+                points.append(self._point(point, columns))
+                if sweep.compared is not None:
+                    by_seed[point] = {name: self._by_seed(columns, name) for name in sweep.metrics}
+        return {
+            "runs_done": done,
+            **asdict(problems),
+            "points": points,
+            "differences": list(self._differences(by_seed)),
+            "truncated": sweep.points > MAX_POINTS,
+        }
+
+    def _by_seed(self, columns: Columns, metric: str) -> "array[float]":
+        """A value for each repetition up to the last stored run, or NaN."""
+        repetitions = self._sweep.repetitions
+        values = array("d", [nan]) * (max(run % repetitions for run in columns["run"]) + 1)
+        for run, value in zip(columns["run"], columns[metric], strict=True):
+            values[run % repetitions] = nan if value is None else value
+        return values
+
+    def _differences(self, by_seed: "dict[int, dict[str, array[float]]]") -> Iterator[dict[str, Any]]:
+        stride, size = self._sweep.compared or (1, 1)
+        for a in by_seed:
+            later = range(a + stride, min(a + (size - a // stride % size) * stride, MAX_POINTS), stride)
+            for b in filter(by_seed.__contains__, later):
+                for metric in self._sweep.metrics:
+                    pairs = zip(by_seed[a][metric], by_seed[b][metric], strict=False)
+                    if differences := [y - x for x, y in pairs if not isnan(y - x)]:
+                        mean = _mean(differences)
+                        del mean["sd"]
+                        yield {"point_a": a, "point_b": b, "metric": metric, **mean}
+
+
+def _mean(values: Sequence[float]) -> dict[str, Any]:
+    """The number of values, their mean and standard deviation, and the 95 % confidence interval of the mean."""
+    n = len(values)
+    mean = fsum(values) / n if n else None
+    if mean is None or n == 1:
+        return {"n": n, "mean": mean, "sd": None, "ci95_low": None, "ci95_high": None}
+    sd = sqrt(fsum((x - mean) ** 2 for x in values) / (n - 1))
+    half = half_width(n, sd)
+    return {"n": n, "mean": mean, "sd": sd, "ci95_low": mean - half, "ci95_high": mean + half}
+
+
+def _spread(runs: Sequence[int], column: Sequence[float | None]) -> dict[str, Any]:
+    by_run = {run: float(x) for run, x in zip(runs, column, strict=True) if x is not None}
+    if not (values := sorted(by_run.values())):
+        return _mean(values) | dict.fromkeys(("min", "max", "q", "median_run"))
+    median, has_quantiles = _percentile(values, 50), len(values) >= MIN_FOR_QUANTILES
+    return _mean(values) | {
+        "min": values[0],
+        "max": values[-1],
+        "q": [float(f"{_percentile(values, k):.6g}") for k in range(101)] if has_quantiles else None,
+        "median_run": min(by_run, key=lambda run: (abs(by_run[run] - median), run)),
+    }
+
+
+def _percentile(ordered: Sequence[float], percent: int) -> float:
+    """Interpolated linearly, as Spark does."""
+    k, rest = divmod((len(ordered) - 1) * percent, 100)
+    return ordered[k] * (1 - rest / 100) + ordered[k + 1] * (rest / 100) if rest else ordered[k]

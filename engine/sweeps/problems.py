@@ -1,0 +1,86 @@
+"""What a reader of a sweep's results must be told: failed runs, runs with warnings, and outdated definitions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, fields
+from typing import Any
+
+from engine.run.metrics import METRICS
+
+OF_DELIVERIES = {
+    *(metric.name for metric in METRICS if metric.group == "Outcome"),
+    "transmissions",
+    "transmissions_per_delivery",
+} - {"publications", "unfinished"}
+"""The metrics that depend on which deliveries count."""
+AS_LOST = (
+    "Ringcast 2.1.0 and earlier counted the deliveries that were still on their way at the end of a run as lost, "
+    "so their delivery ratios can be too low."
+)
+LEFT_OUT = (
+    "Ringcast 2.2.0 left out the deliveries that a node still kept at the end of a run, and the recent publications "
+    "that had not reached every subscriber, so its delivery ratios can be too high."
+)
+OLD_DEFINITIONS = {1: AS_LOST, 2: AS_LOST, 3: LEFT_OUT}
+"""What was wrong, by the format of the folder."""
+
+
+def format_warning(folder_format: int, metrics: Iterable[str]) -> str | None:
+    """Why these metrics, in a folder of this format, cannot be compared with new results. None if they can."""
+    affected = [name for name in metrics if name in OF_DELIVERIES]
+    if not affected or folder_format not in OLD_DEFINITIONS:
+        return None
+    return (
+        f"This sweep uses an old definition of the delivery ratio. {OLD_DEFINITIONS[folder_format]} "
+        f"Run the sweep again before you quote or compare these metrics: {', '.join(affected)}."
+    )
+
+
+@dataclass(frozen=True)
+class Problems:
+    """The runs that failed or have warnings. The fields are also those of summary.json."""
+
+    runs_failed: int = 0
+    first_error: str | None = None
+    runs_warned: int = 0
+    first_warning: str | None = None
+
+    @staticmethod
+    def of_rows(columns: Mapping[str, Sequence[Any]]) -> Problems:
+        """From the columns `run`, `error` and `warnings`, in the order of the runs. Old rows lack `warnings`."""
+
+        def count(name: str) -> tuple[int, str | None]:
+            texts = columns.get(name, ())
+            found = [k for k, text in enumerate(texts) if text is not None]
+            return len(found), f"Run {columns['run'][found[0]]}: {texts[found[0]]}" if found else None
+
+        return Problems(*count("error"), *count("warnings"))
+
+    @staticmethod
+    def of_summary(summary: Mapping[str, Any]) -> Problems:
+        """From summary.json. Before format 4 it has only `runs_failed`."""
+        return Problems(**{f.name: summary[f.name] for f in fields(Problems) if f.name in summary})
+
+    def __add__(self, later: Problems) -> Problems:
+        return Problems(
+            self.runs_failed + later.runs_failed,
+            self.first_error or later.first_error,
+            self.runs_warned + later.runs_warned,
+            self.first_warning or later.first_warning,
+        )
+
+    def warnings(self, runs: int) -> list[str]:
+        """A message about the failed runs and a message about the runs with warnings, if there are such runs."""
+        found = []
+        if self.runs_failed:
+            found.append(
+                f"{self.runs_failed:,} of {runs:,} runs failed and have no results, so statistics cover only the "
+                f"other runs. The column error gives the reasons. {self.first_error or ''}".rstrip()
+            )
+        if self.runs_warned:
+            found.append(
+                f"The results of {self.runs_warned:,} of {runs:,} runs come with a warning, which is in the column "
+                f"warnings. {self.first_warning}"
+            )
+        return found

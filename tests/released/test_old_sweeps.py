@@ -1,0 +1,86 @@
+"""Sweeps of released versions warn about their delivery ratios, and their statistics cover all stored rows."""
+
+import csv
+import io
+import json
+import shutil
+from statistics import fmean
+
+import pyarrow.parquet as pq
+import pytest
+
+from backend.jobs import folders, results, row_statistics
+from engine.sweeps import Folder
+from engine.sweeps.problems import format_warning
+from ringcast import read_sweep
+from tests.released.support import HERE, each_version, frozen, get
+
+FOLDERS = sorted(path.parent for path in HERE.rglob("plan.json"))
+FAULTS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}
+
+
+def name_of(path):
+    return path.relative_to(HERE).as_posix()
+
+
+def fault_of(path):
+    return FAULTS[path.relative_to(HERE).parts[0]]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", [*FOLDERS, *sorted(HERE.glob("*/exported.parquet"))], ids=name_of)
+def test_python_says_what_was_wrong_with_the_ratio(path, tmp_path):
+    paths = [path]
+    if path.is_dir():  # a new export of old rows has all the new columns
+        paths.append(tmp_path / "exported.parquet")
+        paths[1].write_bytes(b"".join(results.export_rows(path.parent, path.name, "parquet")))
+    for source in paths:
+        with pytest.warns(UserWarning, match=f"{fault_of(path)}.*delivery_ratio") as caught:
+            read_sweep(source)
+        assert [warning.filename for warning in caught] == [__file__]
+
+
+@each_version("sweep.json", slow="2.1.0")
+def test_the_server_says_what_was_wrong_with_the_ratio(server_of, version):
+    job = get(server_of(version), f"sweeps/{frozen(version, 'sweep-results.json')['id']}").json()
+    assert FAULTS[version] in job["format_warning"]
+
+
+def test_only_affected_metrics_get_a_warning():
+    others = ["messages", "bytes", "healed_s", "stabilised_s.ring", "publications"]
+    assert [format_warning(number, others) for number in (1, 2, 3)] == [None] * 3
+    assert format_warning(3, [*others, "delay_s", "hops"]).endswith(": delay_s, hops.")
+    assert format_warning(4, ["delivery_ratio"]) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", [path for path in FOLDERS if (path / "_done").exists()], ids=name_of)
+def test_statistics_from_the_rows_are_those_that_spark_computed(path, tmp_path):
+    folder = Folder(shutil.copytree(path, tmp_path / "id"))
+    stored = json.loads(folders.read_summary(tmp_path, "id"))
+    folder.remove("_done")
+    folder.write("summary.json", json.dumps(stored | {"runs_done": 1, "differences": []}).encode())
+    stored.pop("format", None)
+    expected = json.loads(json.dumps(stored), parse_float=lambda text: pytest.approx(float(text)))
+    assert json.loads(folders.read_summary(tmp_path, "id")) == expected
+
+
+@pytest.mark.parametrize(("name", "listed"), [("half-sweep", 2), ("python-sweep", 2), ("python-sweep", 1)])
+def test_the_statistics_of_an_unfinished_sweep_cover_all_stored_rows(tmp_path, monkeypatch, name, listed):
+    """`listed`: the points that a summary has room for. The CSV file has all points."""
+    monkeypatch.setattr(row_statistics, "MAX_POINTS", listed)
+    id = Folder(HERE / "2.2.0" / name).sweep_id()
+    folder = Folder(shutil.copytree(HERE / "2.2.0" / name, tmp_path / id))
+    folder.remove("_done")
+    folder.remove_chunk(0)
+    rows = pq.read_table(folder.rows).to_pylist()
+    means = {
+        point: fmean(row["messages"] for row in rows if row["point"] == point)
+        for point in sorted({row["point"] for row in rows})
+    }
+    summary = json.loads(folders.read_summary(tmp_path, id))
+    assert summary["runs_done"] == folders.recover(tmp_path, set())[0].done == len(rows)
+    served = [(point["point"], point["metrics"]["messages"]["mean"]) for point in summary["points"]]
+    assert served == list(means.items())[:listed]
+    lines = csv.DictReader(io.StringIO(b"".join(results.export_summary(tmp_path, id)).decode()))
+    assert {int(x["point"]): float(x["mean"]) for x in lines if x["metric"] == "messages"} == means

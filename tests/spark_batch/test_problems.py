@@ -1,0 +1,81 @@
+"""Every way to get the results of a sweep reports its failed runs and its runs with warnings."""
+
+import json
+import sys
+
+import pytest
+
+import ringcast
+from backend.jobs import folders, results
+from engine.sweeps import Plan, load_sweep
+from spark_batch.__main__ import main
+from spark_batch.play import Player
+from tests.spark_batch.support import folder
+
+LINE = {"kind": "line", "n": 5}
+BASE = {
+    "version": 1,
+    "topology": LINE,
+    "protocol": {"name": "flooding"},
+    "duration_s": 12,
+    "events": [
+        *({"t": 0, "do": "subscribe", "node": node, "channel": "a"} for node in "134"),
+        {"t": 1, "do": "fail-node", "node": "2"},
+        {"t": 9, "do": "publish", "node": "0", "channel": "a"},
+    ],
+}
+NETWORKS = {"whole": {"kind": "ring", "n": 5}, "cut": LINE, "too small": {"kind": "line", "n": 4}}
+AXIS = {"path": "topology", "values": list(NETWORKS.values()), "labels": list(NETWORKS)}
+SWEEP = load_sweep(
+    {
+        "version": 1,
+        "base": BASE,
+        "axes": [AXIS],
+        "repetitions": 2,
+        "method": "interpreted",
+        "metrics": ["messages"],
+    },
+)
+
+
+def test_a_row_has_the_counts_whichever_metrics_the_sweep_names():
+    names = ("expected", "delivered", "missed", "kept", "on_its_way", "out_of_reach", "overflows")
+    whole, cut, failed = map(Player(SWEEP).row, (0, 2, 4))
+    assert [whole[name] for name in (*names, "warnings")] == [3, 3, 0, 0, 0, 0, 0, None]
+    assert [cut[name] for name in names] == [1, 1, 0, 0, 0, 2, 0]
+    assert "out of reach" in cut["warnings"]
+    assert {failed[name] for name in (*names, "warnings")} == {None}
+
+
+@pytest.mark.slow
+def test_python_the_command_and_the_server_report_the_same_runs(session, tmp_path, monkeypatch, capsys):
+    out = folder(tmp_path / "id", SWEEP)
+    out.write_plan(Plan.of(6, 1, 1, 2))
+    warning, error = Player(SWEEP).row(2)["warnings"], Player(SWEEP).row(4)["error"]
+    said = []
+    for call in (
+        lambda: ringcast.sweep(SWEEP.plain, spark=session.spark, out=out.path),
+        lambda: ringcast.read_sweep(out.path),
+    ):
+        with pytest.warns(UserWarning, match="2 of 6 runs") as caught:
+            call()
+        said.append([str(w.message) for w in caught if w.filename == __file__])
+    failed, warned = said[0]
+    assert said[1] == said[0]
+    assert failed.startswith("2 of 6 runs failed")
+    assert failed.endswith(f"Run 4: {error}")
+    assert warned.endswith(f"Run 2: {warning}")
+
+    monkeypatch.setattr("spark_batch.session.connect", lambda *_: session)
+    monkeypatch.setattr(type(session), "stop", lambda *_, **__: None)
+    monkeypatch.setattr("gc.set_threshold", lambda *_: None)
+    monkeypatch.setattr(
+        sys, "argv", ["ringcast", "sweep", f"{out}/sweep.json", "--out", str(out), "--resume"]
+    )
+    assert main() == 0
+    assert f"warning: {failed}\nwarning: {warned}\n" in capsys.readouterr().err
+
+    summary = json.loads(folders.read_summary(tmp_path, "id"))
+    assert (summary["runs_warned"], summary["first_warning"]) == (2, f"Run 2: {warning}")
+    run = results.run(tmp_path, "id", 2)
+    assert (run.warnings, run.metrics["out_of_reach"]) == (warning, 2)
