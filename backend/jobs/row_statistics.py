@@ -96,7 +96,7 @@ class StoredRows:
     def _by_seed(self, columns: Columns, metric: str) -> "array[float]":
         """A value for each repetition up to the last stored run, or NaN."""
         repetitions = self._sweep.repetitions
-        values = array("d", [nan]) * (max(run % repetitions for run in columns["run"]) + 1)
+        values = array("d", [nan] * (max(run % repetitions for run in columns["run"]) + 1))
         for run, value in zip(columns["run"], columns[metric], strict=True):
             values[run % repetitions] = nan if value is None else value
         return values

@@ -12,7 +12,7 @@ import pytest
 from backend.jobs import folders, results, row_statistics
 from engine.sweeps import Folder
 from engine.sweeps.problems import format_warning
-from ringcast import read_sweep
+from ringcast import read_sweep, register
 from tests.released.support import HERE, each_version, frozen, get
 
 FOLDERS = sorted(path.parent for path in HERE.rglob("plan.json"))
@@ -55,12 +55,17 @@ def test_only_affected_metrics_get_a_warning():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", [path for path in FOLDERS if (path / "_done").exists()], ids=name_of)
-def test_statistics_from_the_rows_are_those_that_spark_computed(path, tmp_path):
+def test_statistics_from_the_rows_are_those_that_spark_computed(path, tmp_path, files_of, own_registry):
+    for file in files_of(path.relative_to(HERE).parts[0]).glob("plugins/*.py"):
+        register(file)
     folder = Folder(shutil.copytree(path, tmp_path / "id"))
     stored = json.loads(folders.read_summary(tmp_path, "id"))
     folder.remove("_done")
     folder.write("summary.json", json.dumps(stored | {"runs_done": 1, "differences": []}).encode())
     stored.pop("format", None)
+    for statistics in (x for point in stored["points"] for x in point["metrics"].values()):
+        if not statistics["n"] and not statistics["unhealed"]:
+            statistics["worst_run"] = None  # format 1 named a run also for a layer that the protocol lacks
     expected = json.loads(json.dumps(stored), parse_float=lambda text: pytest.approx(float(text)))
     assert json.loads(folders.read_summary(tmp_path, "id")) == expected
 

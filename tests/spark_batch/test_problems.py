@@ -43,7 +43,7 @@ def test_a_row_has_the_counts_whichever_metrics_the_sweep_names():
     whole, cut, failed = map(Player(SWEEP).row, (0, 2, 4))
     assert [whole[name] for name in (*names, "warnings")] == [3, 3, 0, 0, 0, 0, 0, None]
     assert [cut[name] for name in names] == [1, 1, 0, 0, 0, 2, 0]
-    assert "out of reach" in cut["warnings"]
+    assert "1 of 3 pairs" in cut["warnings"]
     assert {failed[name] for name in (*names, "warnings")} == {None}
 
 
