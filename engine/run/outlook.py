@@ -9,7 +9,9 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator
 from operator import attrgetter
 from typing import Literal, NamedTuple, TypeAlias
+from weakref import WeakKeyDictionary
 
+from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
 from engine.commands.move_node import MoveNode
 from engine.commands.node_registry import NodeRegistry
@@ -27,6 +29,9 @@ State: TypeAlias = Literal["promised", "unpromised", "lossy", "overdue"]
 Damage: TypeAlias = Literal["links", "memory", "messages"]
 """Links or nodes have come or gone; variables were corrupted; messages were lost."""
 
+_GROUPS: WeakKeyDictionary[RunState, dict[tuple[Promise, ...] | None, list[int]]] = WeakKeyDictionary()
+"""Indices into a run's `disturbances`: the changes of its trace by the promises they need, and under None the rest."""
+
 
 class Outlook(NamedTuple):
     """promised: it will heal. Else it may or may not, and `reason` says why.
@@ -42,7 +47,7 @@ class Outlook(NamedTuple):
 def outlook(run: RunState, at: float | None = None) -> Outlook:
     """What is promised after the commands up to time `at`; by default now. The radio counts as it is now."""
     until = run.now if at is None else at
-    commands, weak = commands_since_correct(run, until), weaknesses(run)
+    commands, weak = _decisive_commands(run, until), weaknesses(run)
     if reason := run.broken_assumption(since=commands[0].t if commands else 0.0):
         return Outlook("unpromised", reason)
     if weak:
@@ -67,7 +72,7 @@ def outlook(run: RunState, at: float | None = None) -> Outlook:
 def _postponed_until(run: RunState, commands: list[Command]) -> float:
     """When the last message or timer that a command has moved is due. The time to settle counts from then."""
     timers = {(c.node, c.timer): c.t + c.in_s for c in commands if isinstance(c, SetTimer)}
-    messages = [copy.due for copy in run.simulation.sim.delayed]
+    messages = [copy.due for copy in run.simulation.sim.delayed[-1:]]
     return max([run.simulation.interventions.released_s, *messages, *timers.values()])
 
 
@@ -99,6 +104,31 @@ def commands_since_correct(run: RunState, until: float) -> list[Command]:
 
     A shorter time does not count, because a fault may take a moment to show. The latest fault is always among them.
     """
+    begin, end = _since_correct(run, until)
+    return run.disturbances()[begin:end]
+
+
+def _decisive_commands(run: RunState, until: float) -> list[Command]:
+    """The same, but of the trace's changes that need the same promises only the first and the last.
+
+    The web UI asks for the outlook after every change, so the cost must not grow with the changes so far.
+    """
+    commands, groups = run.disturbances(), _GROUPS.setdefault(run, {})
+    for k in range(sum(map(len, groups.values())), len(commands)):
+        groups.setdefault(commands[k].promises if isinstance(commands[k], ChangeLinks) else None, []).append(
+            k
+        )
+    begin, end = _since_correct(run, until)
+    chosen: set[int] = set()
+    for promises, indices in groups.items():
+        first, after = bisect_left(indices, begin), bisect_left(indices, end)
+        if first < after:
+            chosen.update(indices[first:after] if promises is None else (indices[first], indices[after - 1]))
+    return [commands[k] for k in sorted(chosen)]
+
+
+def _since_correct(run: RunState, until: float) -> tuple[int, int]:
+    """Where `commands_since_correct` begin and end among the run's `disturbances`."""
     since, following, round_s = 0.0, None, run.round_s
     for recovery in reversed(run.recoveries.all):
         if following is not None and (end := recovery.end) is not None and following - end >= round_s:
@@ -107,12 +137,12 @@ def commands_since_correct(run: RunState, until: float) -> list[Command]:
         if recovery.t <= until:
             following = recovery.t
     commands, time = run.disturbances(), attrgetter("t")
-    return commands[bisect_left(commands, since, key=time) : bisect_right(commands, until, key=time)]
+    return bisect_left(commands, since, key=time), bisect_right(commands, until, key=time)
 
 
 def damage(run: RunState) -> list[Damage]:
     """What has been hit since the run was last correct. The network that it starts with is no damage."""
-    commands = [command for command in commands_since_correct(run, run.now) if command.t > 0]
+    commands = [command for command in _decisive_commands(run, run.now) if command.t > 0]
     found: dict[Damage, bool] = {
         "links": any(map(_changes_links, commands)),
         "memory": any(Promise.CORRUPTION in command.promises for command in commands),

@@ -16,6 +16,7 @@ from math import inf
 from typing import Any, NamedTuple, TypeVar
 
 from engine import ENGINE_VERSION
+from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
 from engine.commands.registry import AnyCommand
 from engine.commands.request import Request
@@ -223,11 +224,25 @@ class Run(DeprecatedMembers):
         self.applied.append(index)
         if self._setup.automatic_depth and not isinstance(event, Request):
             self._next_check = (self.now // CHECK_S + 1) * CHECK_S
+        is_sampled = self.sample_s < inf and not self._joins_changes(event)
         if event.disturbs:
             self.recoveries.fault(self.now, event.do, self.simulation.sim.counts)
         self._collecting(self.simulation.run, self.now)  # what the command started at this very moment
-        if self.sample_s < inf:
+        if is_sampled:
             self._sample()
+
+    def _joins_changes(self, event: Command) -> bool:
+        """Whether both this command and the latest fault are changes of the trace, with no regular sample in between.
+
+        The next sample judges such changes together. A sample costs as much as the network is large, and a trace may have
+        hundreds of changes between two regular samples.
+        """
+        last = self.recoveries.last
+        return (
+            isinstance(event, ChangeLinks)
+            and event.do in last.caused_by
+            and last.t >= self._ticks * self.sample_s
+        )
 
     def command(self, document: dict[str, Any]) -> int:
         """Check a command, let it take effect now, append it to the document; its index there.
