@@ -65,7 +65,7 @@ H_ENTRY = (
     2  # of `heap`, whose rows begin with a copy of the entry's `due`: comparing them needs no other memory
 )
 E_NODE, E_SLOT, E_KIND, E_SIZE = range(4)  # of the row of a local message
-C_SEQ, C_SENDER, C_RECEIVER, C_OVERTAKEN = range(4)  # of `delayed`, one row a copy
+C_SEQ, C_SENDER, C_RECEIVER, C_OVERTAKEN = range(4)  # of `delayed`, one row a copy, sorted by sender
 C_DISORDER = 4  # the first of its further columns, which hold its `disorder` with each kind of message
 # Of `link`: neighbour, its slot for this link (of all, its own), whether it works.
 L_NODE, L_BACK, L_SLOT, L_WORKS = range(4)
@@ -364,18 +364,31 @@ def hops_made(net: Any, v: int, publication: int, subscriber: int) -> Int:
 @not_inlined
 def is_split(net: Any, seq: Int) -> bool:
     """Whether the frames with this sequence number are the copies of a broadcast."""
-    found = False
-    for i in range(len(net.split)):
-        found = found or net.split[i] == seq
-    return found
+    low, high = 0, len(net.split)
+    while low < high:
+        middle = (low + high) // 2
+        if net.split[middle] < seq:
+            low = middle + 1
+        else:
+            high = middle
+    return bool(low < len(net.split) and net.split[low] == seq)
 
 
 @not_inlined
 def note_overtaking(net: Any, seq: Int, v: Int, kind: Int, count: Int) -> None:
     """Mark the delayed copies that frame `seq` of v overtakes by reaching the first `count` of `receivers`."""
-    for c in range(len(net.delayed)):
+    low, high = 0, len(net.delayed)
+    while low < high:
+        middle = (low + high) // 2
+        if net.delayed[middle][C_SENDER] < v:
+            low = middle + 1
+        else:
+            high = middle
+    for c in range(low, len(net.delayed)):
         copy = net.delayed[c]
-        if copy[C_SENDER] == v and copy[C_SEQ] < seq:
+        if copy[C_SENDER] != v:
+            break
+        if copy[C_SEQ] < seq:
             for i in range(count):
                 if net.receivers[i][0] == copy[C_RECEIVER]:
                     copy[C_OVERTAKEN] = max(copy[C_OVERTAKEN], copy[C_DISORDER + kind])

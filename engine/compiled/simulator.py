@@ -74,6 +74,9 @@ class CompiledSimulator:
         self.digest = ""  # after the last full chunk of words
         self.watching: tuple[list[bool] | None, Collection[int] | None] = None, None
         self._delayed: list[MessageCopy] = []
+        # By row of `net.delayed`: the index of its copy in `_delayed`, and the field `overtaken` of that copy.
+        self._copy_at: list[int] = []
+        self._marks = np.zeros(0, np.int64)
         self.delayed_publications: dict[int, tuple[int, int]] = {}  # by sequence number: publication, hops
         self.create_state(Env(self.n, root, channels))
         self._start_timers()
@@ -240,22 +243,26 @@ class CompiledSimulator:
 
     @property
     def delayed(self) -> list[MessageCopy]:
-        if not self._delayed:
-            return []
-        marks = self.net.delayed[:, kernel.C_OVERTAKEN].tolist()
-        return [copy._replace(overtaken=mark) for copy, mark in zip(self._delayed, marks, strict=True)]
+        if self._delayed:  # a run asks before each step, so only the copies with a new mark are converted
+            marks = self.net.delayed[:, kernel.C_OVERTAKEN]
+            for row in np.flatnonzero(marks != self._marks).tolist():
+                k = self._copy_at[row]
+                self._delayed[k] = self._delayed[k]._replace(overtaken=int(marks[row]))
+            self._marks[:] = marks
+        return self._delayed
 
     def set_delayed(self, copies: list[MessageCopy], publications: Mapping[int, tuple[int, int]]) -> None:
         """Replace the delayed messages. `publications` has the publication and the hops of frames by sequence number."""
         self._delayed = list(copies)
         self.delayed_publications = {c.seq: publications[c.seq] for c in copies if c.seq in publications}
         kinds = range(len(self.spec.message_types))
+        self._copy_at = sorted(range(len(copies)), key=lambda k: copies[k].sender)
         rows = [
             (c.seq, c.sender, c.receiver, c.overtaken, *(disorder(self.spec, c.kind, k) for k in kinds))
-            for c in copies
+            for c in (copies[k] for k in self._copy_at)
         ]
         table = np.array(rows, np.int64).reshape(-1, kernel.C_DISORDER + len(kinds))
-        self.net = self.net._replace(delayed=table)
+        self.net, self._marks = self.net._replace(delayed=table), table[:, kernel.C_OVERTAKEN].copy()
 
     def meter(self) -> Meter:
         settle_all(self.net)

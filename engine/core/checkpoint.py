@@ -80,7 +80,7 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.event_queue.replace(map(event, saved["event_queue"]))
     sim.frames_in_flight.clear()
     sim.frames_in_flight.extend(event(e) for e in saved["frames_in_flight"])
-    sim.delayed[:] = [MessageCopy.from_plain(sim.spec, copy) for copy in saved.get("delayed", ())]
+    sim.held.replace(MessageCopy.from_plain(sim.spec, copy) for copy in saved.get("delayed", ()))
     sim.split = set(saved.get("split", ()))
     if sim.radio is not None:
         sim.radio.load(saved["radio"])

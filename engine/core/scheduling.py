@@ -1,9 +1,9 @@
 """Changes to the schedule of a run: when one message arrives, and when one timer fires.
 
 Theory of operation. The event loops rely on frames arriving in the order in which they were sent, so a rescheduled copy
-leaves them and waits in `sim.delayed`. When it is due, the caller pauses the engine and calls `release`, which makes the
-copy the first frame in flight. It then arrives like any other frame, with its original sequence number, and is lost if
-its link or its receiver does not work at that moment.
+leaves them and waits in `sim.held`, which lists its copies in `sim.delayed`. When it is due, the caller pauses the engine
+and calls `release`, which makes the copy the first frame in flight. It then arrives like any other frame, with its
+original sequence number, and is lost if its link or its receiver does not work at that moment.
 
 To take one copy out of a broadcast, the broadcast is split into a frame for each receiver. `sim.split` remembers its
 sequence number, because a lost copy of a broadcast is neither sent again nor returned to its sender.
@@ -12,7 +12,6 @@ These functions run between calls of `run`, when no event is left at the present
 through `engine.compiled.convert.reshape`.
 """
 
-from bisect import insort
 from collections.abc import Iterator
 from math import inf
 
@@ -29,6 +28,14 @@ def in_flight(sim: Simulator, v: int, w: int) -> list[MessageCopy]:
     """The messages that are in flight or delayed on the hop from v to w, the oldest first."""
     delayed = [copy for copy in sim.delayed if (copy.sender, copy.receiver) == (v, w)]
     return sorted([*delayed, *_not_delayed(sim, v, w)], key=lambda copy: copy.seq)
+
+
+def nth_in_flight(sim: Simulator, v: int, w: int, name: str, nth: int) -> MessageCopy | None:
+    """The nth copy of this message in `in_flight`, counted from 1; None if there are fewer."""
+    carried = [copy for copy in _not_delayed(sim, v, w) if sim.spec.messages[copy.kind].name == name]
+    skipped = max(0, nth - 1 - len(carried))  # so many delayed copies come before the nth in any case
+    rest = sorted([*sim.held.oldest(v, w, name, slice(skipped, nth)), *carried], key=lambda copy: copy.seq)
+    return rest[nth - 1 - skipped] if nth - skipped <= len(rest) else None
 
 
 def all_copies(sim: Simulator) -> Iterator[MessageCopy]:
@@ -51,12 +58,13 @@ def reschedule(sim: Simulator, copy: MessageCopy, due: float) -> None:
     if due == inf:
         sim.record_drop(sim.now, seq, v, kind, w, BY_COMMAND)
     else:
-        insort(sim.delayed, copy._replace(due=due))
+        sim.held.add(copy._replace(due=due))
 
 
 def release(sim: Simulator) -> int:
     """Make the first delayed copy, which is due now, the next event. Returns its worst `disorder`."""
-    copy = sim.delayed.pop(0)
+    copy = sim.delayed[0]
+    sim.held.remove(copy)
     _, seq, v, w, kind, m, is_access, overtaken = copy
     if (
         not is_access and w not in sim.peers[v]
@@ -113,13 +121,14 @@ def _withdraw(sim: Simulator, copy: MessageCopy) -> None:
     def carries(frame: Event) -> bool:
         return frame[1] == copy.seq and w in _receivers(sim, v, frame[3])
 
-    if copy in sim.delayed:
-        sim.delayed.remove(copy)
-    elif (place := next((k for k, frame in enumerate(frames) if carries(frame)), None)) is not None:
+    if sim.held.remove(copy):
+        return
+    if (place := next((k for k, frame in enumerate(frames) if carries(frame)), None)) is not None:
         t, seq, _, j, kind, m = frames[place]
         del frames[place]
         if j == NONE:
-            sim.split &= {waiting[1] for waiting in (*frames, *sim.delayed)}
+            if len(sim.split) > 2 * (len(frames) + len(sim.delayed)):  # most of them have arrived
+                sim.split &= {waiting[1] for waiting in (*frames, *sim.delayed)}
             sim.split.add(seq)
             for slot in reversed(sim.in_reach[v]):
                 if sim.peers[v][slot] != w:

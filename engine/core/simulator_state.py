@@ -10,7 +10,7 @@ from typing import Any
 
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.event_queue import Event, EventQueue
-from engine.core.message_copy import MessageCopy, disorder
+from engine.core.held_copies import HeldCopies
 from engine.core.meter import Meter, settle
 from engine.core.rng import P_LOSS, PURPOSES, Streams
 from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, Digest, Record
@@ -63,7 +63,8 @@ class SimulatorState:
         self.event_queue = EventQueue(self.n * sum(1 / period for period in self.periods))
         self.frames_in_flight: deque[Event] = deque()
         self.transmit: Callable[[Event], None] = self.frames_in_flight.append
-        self.delayed: list[MessageCopy] = []  # this and `split`: see engine.core.scheduling
+        self.held = HeldCopies(spec)  # this, `delayed` and `split`: see engine.core.scheduling
+        self.delayed = self.held.copies
         self.split: set[int] = set()
         self.streams = [Streams(seed, purpose, self.n) for purpose in PURPOSES]
         self.observing = True
@@ -116,10 +117,8 @@ class SimulatorState:
 
     def note_overtaking(self, seq: int, v: int, kind: int, receivers: list[tuple[int, int]]) -> None:
         """Mark the delayed copies that frame `seq` of v overtakes by reaching these receivers."""
-        for k, copy in enumerate(self.delayed):
-            if copy.sender == v and copy.seq < seq and any(w == copy.receiver for w, _ in receivers):
-                worst = max(copy.overtaken, disorder(self.spec, copy.kind, kind))
-                self.delayed[k] = copy._replace(overtaken=worst)
+        for w, _ in receivers:
+            self.held.note_arrival(seq, v, w, kind)
 
     def loss_reason(self, v: int, slot: int, tries: int = 1) -> int:
         """Why the link at this slot loses what v sends now, so often; NONE if it does not."""

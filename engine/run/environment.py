@@ -305,13 +305,13 @@ class Environment(ABC):
         """Command `index` moves the arrival of the nth oldest such message on a hop, to no earlier than now."""
 
         def change(sim: Simulator) -> None:
-            copies = [c for c in scheduling.in_flight(sim, *hop) if sim.spec.messages[c.kind].name == message]
-            if nth > len(copies):
+            copy = scheduling.nth_in_flight(sim, *hop, message, nth)
+            if copy is None:
                 self.interventions.without_effect.append(index)
                 return
-            self.interventions.moved.append((sim.now, copies[nth - 1].seq, hop[1]))
-            due = max(sim.now, copies[nth - 1].due + shift_s)
-            scheduling.reschedule(sim, copies[nth - 1], due)
+            self.interventions.moved.append((sim.now, copy.seq, hop[1]))
+            due = max(sim.now, copy.due + shift_s)
+            scheduling.reschedule(sim, copy, due)
             if due == sim.now:
                 self._release(sim)
 

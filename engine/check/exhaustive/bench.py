@@ -174,7 +174,7 @@ class Bench:
 
     def deliver(self, copy: MessageCopy) -> None:
         """A message that is no longer in flight arrives now."""
-        self.sim.delayed[:] = [copy._replace(due=self.sim.now)]
+        self.sim.held.replace([copy._replace(due=self.sim.now)])
         scheduling.release(self.sim)
         self.advance(self.sim.now)
 
@@ -274,7 +274,7 @@ class Bench:
             if tuple(sim.streams[purpose].drawn) != drawn:
                 sim.streams[purpose].restore(drawn)
         self.subscriptions = saved.subscriptions
-        sim.delayed.clear()
+        sim.held.replace(())
         if timers:
             sim.event_queue.replace(saved.queue)
             sim.frames_in_flight.clear()
