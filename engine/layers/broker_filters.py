@@ -58,6 +58,30 @@ def has_same_records(table: Any, v: int, w: int) -> bool:
     return True
 
 
+def is_sorted(table: Any, v: int) -> bool:
+    """Whether the pairs are in order. Only a memory fault can disorder them."""
+    who, filters = table.who[v], table.filters[v]
+    for k in range(1, end_of_records(table, v)):
+        if who[k - 1] > who[k] or (who[k - 1] == who[k] and filters[k - 1] >= filters[k]):
+            return False
+    return True
+
+
+def own_in_order(table: Any, v: int, s: int) -> int:
+    """How many of v's first pairs of subscriber s are the first filters that s wants, in the same ascending order.
+
+    Filters are numbered at first use, so this often covers all of them, and saves a binary search for each.
+    """
+    who, filters, own, before = table.who[v], table.filters[v], table.own[s], NONE
+    first = place_of(table, v, s, 0)
+    count = min(int(table.owned[s]), end_of_records(table, v) - first)
+    for k in range(count):
+        if who[first + k] != s or filters[first + k] != own[k] or own[k] <= before:
+            return k
+        before = own[k]
+    return count
+
+
 def set_filter(table: Any, v: int, s: int, f: int, on: int) -> bool:
     """Subscriber s wants filter f, or no longer. Returns whether the table has changed."""
     if has_filter(table, v, s, f) == (on == 1):

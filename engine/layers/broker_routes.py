@@ -21,9 +21,9 @@ from engine.core.declare import NONE, Input, Int, Judge, Message, Net, Param, Sl
 from engine.core.demand import Demand, Size
 from engine.core.deprecation import keep_constants
 from engine.layers import application
-from engine.layers.broker_filters import has_filter, has_same_records, places_of
+from engine.layers.broker_filters import has_filter, has_same_records, own_in_order, places_of
 from engine.layers.broker_tree import OverlayState, broker_of, in_tree, is_broker
-from engine.layers.by_content import MOST, Publish, matches
+from engine.layers.by_content import MOST, Publish, first_match, matches
 from engine.layers.chains import end_of
 from engine.layers.event_store import LARGEST
 from engine.layers.records import end_of_records, in_use, is_wanted
@@ -119,11 +119,18 @@ def matched_subscriber(st: RoutesState, v: int, k: int, event: int) -> int:
     return s if s != v and matches(st, st.routes.filters[v][k], event) else NONE
 
 
+def next_match(st: RoutesState, v: int, begin: int, event: int) -> int:
+    """The first of v's records from `begin` on whose filter matches the event, or NONE."""
+    return first_match(st, st.routes.filters[v], begin, end_of_records(st.routes, v), event)
+
+
 def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> bool:
     """One copy to each next hop, but not back to slot j, where the event came from. False: a subscriber has none."""
     routes, reaches_all = st.routes, True
-    for k in range(end_of_records(routes, v)):
+    k = next_match(st, v, 0, m.channel)
+    while k != NONE:
         s = matched_subscriber(st, v, k, m.channel)
+        k = next_match(st, v, k + 1, m.channel)
         if s != NONE:
             net.count_routed(s, m.publication)
             y = routes.next[v][s]
@@ -197,10 +204,13 @@ def is_wrong(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
 
 def knows_filters(routes: Any, x: int, s: int) -> bool:
     """Whether broker x has the filters that subscriber s wants, and no others of it."""
-    for k in range(routes.owned[s]):
-        if not has_filter(routes, x, s, routes.own[s][k]):
-            return False
-    return bool(len(places_of(routes, x, s)) == routes.owned[s])
+    if len(places_of(routes, x, s)) != routes.owned[s]:
+        return False
+    if own_in_order(routes, x, s) < routes.owned[s]:
+        for k in range(routes.owned[s]):
+            if not has_filter(routes, x, s, routes.own[s][k]):
+                return False
+    return True
 
 
 def next_hop(st: RoutesState, truth: Any, x: int, s: int) -> int:

@@ -15,7 +15,7 @@ A layer over `undelivered` declares these fields, calls `turn` to change a route
 from engine.core.declare import NONE, Int, Net, Slot
 from engine.core.search import where
 from engine.layers.broker_filters import places_of
-from engine.layers.broker_routes import Pub, RoutesState, matched_subscriber, publish, receive
+from engine.layers.broker_routes import Pub, RoutesState, matched_subscriber, next_match, publish, receive
 from engine.layers.broker_tree import is_broker
 from engine.layers.by_content import Publish
 from engine.layers.event_store import LARGEST, keep
@@ -65,8 +65,10 @@ def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     routes = st.routes
     routes.highest[v] = max(routes.highest[v], m.publication)
     route(st, net, v, j, m)
-    for k in range(end_of_records(routes, v)):
+    k = next_match(st, v, 0, m.channel)
+    while k != NONE:
         s = matched_subscriber(st, v, k, m.channel)
+        k = next_match(st, v, k + 1, m.channel)
         if s != NONE and routes.next[v][s] == routes.dead_end[v][s] != NONE:
             keep(routes, v, m.channel, m.publication, s)
     if j == NONE:

@@ -6,8 +6,17 @@ or as a checksum above these bits.
 
 from typing import Any
 
-from engine.core.declare import Int, Ints
-from engine.layers.broker_filters import clear_filters, places_of, set_filter
+from engine.core.declare import NONE, Int, Ints
+from engine.layers.broker_filters import (
+    clear_filters,
+    is_sorted,
+    own_in_order,
+    place_of,
+    places_of,
+    remove_places,
+    set_filter,
+)
+from engine.layers.records import find_own
 from engine.layers.repetition import mixed
 
 BITS = 32
@@ -48,7 +57,19 @@ def replace_filters(table: Any, v: int, s: int, bits: int, size: int, further: I
 
 
 def copy_own(table: Any, v: int) -> None:
-    """Make v's records of itself equal to its own subscriptions."""
-    clear_filters(table, v, v)
-    for k in range(table.owned[v]):
+    """Make v's records of itself equal to its own subscriptions.
+
+    Each insertion shifts the rest of the table, so the correct records stay. A table that a fault may have damaged is
+    cleared of v's records instead.
+    """
+    first, count, correct = place_of(table, v, v, 0), len(places_of(table, v, v)), 0
+    added = table.owned[v] - count
+    if added >= -1 and table.held[v] + added <= len(table.who[v]) and is_sorted(table, v):
+        correct = own_in_order(table, v, v)
+        for k in range(first + count - 1, first + correct - 1, -1):
+            if find_own(table, v, table.filters[v][k]) == NONE:
+                remove_places(table, v, k, 1)
+    else:
+        clear_filters(table, v, v)
+    for k in range(correct, table.owned[v]):
         set_filter(table, v, v, table.own[v][k], 1)

@@ -20,7 +20,7 @@ from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Flag, Int, Message, Net, NodeId, Seconds
 from engine.core.promises import Assumption, Promise, Promises
-from engine.layers.broker_filters import has_filter, places_of, set_filter
+from engine.layers.broker_filters import has_filter, is_sorted, own_in_order, place_of, set_filter
 from engine.layers.broker_routes import FILTER, RoutesState, tell_brokers
 from engine.layers.broker_tree import NewParent, in_tree, is_broker, is_recent
 from engine.layers.by_content import MOST, Subscribe, Unsubscribe
@@ -118,11 +118,11 @@ def report_one(st: RoutesState, net: Net, v: int) -> bool:
 
 def first_unreported(routes: Any, v: int) -> int:
     """The smallest filter that v wants and has not reported, or the other way round; MOST: there is none."""
-    first = MOST
-    for k in range(routes.owned[v]):
+    first, reported = MOST, own_in_order(routes, v, v) if is_sorted(routes, v) else 0
+    for k in range(reported, routes.owned[v]):
         if not has_filter(routes, v, v, routes.own[v][k]):
             first = min(first, routes.own[v][k])
-    for k in places_of(routes, v, v):
+    for k in range(place_of(routes, v, v, 0) + reported, place_of(routes, v, v + 1, 0)):
         if find_own(routes, v, routes.filters[v][k]) == NONE:
             first = min(first, routes.filters[v][k])
     return first

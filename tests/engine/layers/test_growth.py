@@ -13,12 +13,12 @@ from engine.scenario.scenario import load_scenario
 from tests.engine.support import document_of, subscribe
 
 
-def lines_run(work):
+def lines_run(work, counted="line"):
     count, before = 0, sys.gettrace()
 
     def trace(frame, event, arg):
         nonlocal count
-        count += event == "line"
+        count += event == counted
         return trace
 
     sys.settrace(trace)
