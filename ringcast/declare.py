@@ -19,6 +19,7 @@ from engine.core.declare import (
     Message,
     Net,
     NodeId,
+    Overflows,
     Param,
     Period,
     Position,
@@ -47,10 +48,10 @@ from engine.protocols import psvr
 __all__ = [
     "CHANNELS", "NEIGHBOURHOOD", "NONE", "REQUESTS", "ROOT", "SPANNING_TREE", "SUBSCRIPTIONS", "Annotated",
     "Assumption", "Column", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message",
-    "NamedTuple", "Net", "NodeId", "Param", "Period", "Position", "Profile", "Promise", "Promises", "ProtocolSpec",
-    "PsvrPub", "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Stopwatch", "Subscribe", "Table", "TooSmall",
-    "Unsubscribe", "Voids", "closest", "in_open", "is_subscribed", "is_tree", "on_the_ring", "own", "psvr_with",
-    "slots",
+    "NamedTuple", "Net", "NodeId", "Overflows", "Param", "Period", "Position", "Profile", "Promise", "Promises",
+    "ProtocolSpec", "PsvrPub", "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Stopwatch", "Subscribe", "Table",
+    "TooSmall", "Unsubscribe", "Voids", "closest", "in_open", "is_subscribed", "is_tree", "on_the_ring", "own",
+    "psvr_with", "slots",
 ]  # fmt: skip
 
 

@@ -95,7 +95,7 @@ class Broadcast:
         self._run_state_due = 0.0
         self._emitted: tuple[float, int] | None = None  # the run's time and events at the latest frame
         self._outlook = outlook(run).state  # at the latest command
-        self._warned_of: tuple[int, ...] | None = None
+        self._warned_of: tuple[object, ...] | None = None
         self._warnings: list[str] = []
         self._note_progress()
         self.trace()
@@ -230,13 +230,13 @@ class Broadcast:
         )
 
     def _latest_warnings(self) -> list[str]:
-        """The run's warnings, which can only change with its network, its document or its scheduling commands."""
+        """The run's warnings, which can only change with its network, document, scheduling commands or overflows."""
         simulation = self.run.simulation
         scheduled = len(simulation.interventions.without_effect) + simulation.has_reordered()
         scenario = self.run.scenario
         until = max(scenario.duration_s, self.present.now, self.playback.goal or 0.0, self.goal or 0.0)
         reached = sum(event.t <= until for event in scenario.events) if until > scenario.duration_s else 0
-        changes = simulation.changes, len(scenario.events), scheduled, reached
+        changes = simulation.changes, len(scenario.events), scheduled, reached, self.run.overflows()
         if changes != self._warned_of:
             self._warned_of, self._warnings = changes, self.run.warnings(until)
         return self._warnings

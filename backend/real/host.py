@@ -17,7 +17,7 @@ from backend.real.context import Context, put_bounded
 from backend.real.frames import encode
 from backend.real.link import Link
 from engine.core import storage
-from engine.core.declare import NONE, Content, Env, Field, Input, ProtocolSpec, TooSmall, fields, has_list
+from engine.core.declare import NONE, Content, Env, Field, Input, Overflows, ProtocolSpec, fields, has_list
 from engine.core.errors import ProtocolBug
 from engine.core.simulator import JITTER
 
@@ -136,7 +136,7 @@ class Host:
 
     def _check_tables(self) -> None:
         for f, column in self._inputs:
-            if isinstance(f.kind, TooSmall) and column[self.v]:
+            if isinstance(f.kind, Overflows) and column[self.v]:
                 self._context.warn("table full", f"a table was full; raise the parameter {f.kind.parameter}")
 
     def _act(self, cause: int, rule: Callable[..., None], *args: Any) -> None:

@@ -191,13 +191,25 @@ class Input(Kind):
 
 
 @dataclass(frozen=True)
-class TooSmall(Input):
+class Overflows(Input):
+    """A count without further axes. Rules add 1 for each live entry or message that a table or a rate limit loses.
+
+    The run then warns, with the label as the consequence, and names `parameter`, which sets the size or the limit.
+    """
+
+    label: str = "entries or messages were lost"
+    hi: int | str = LARGEST
+    parameter: str = ""
+
+
+@dataclass(frozen=True)
+class TooSmall(Overflows):
     """Rules write 1 when a table has no room for something that belongs in it. Unless a memory fault can have filled the
     table, the run then ends with an error that names `parameter`, the one with the size of the table.
     """
 
     label: str = "a table was too small"
-    parameter: str = ""
+    hi: int | str = 1
 
 
 class Role(StrEnum):

@@ -42,7 +42,19 @@ class Demand(Protocol):
 
     @property
     def crossing_s(self) -> float:
-        """An estimate from above of the time that a flood takes."""
+        """An estimate from above of the time that a flood takes, also while it waits in the queues of radios."""
+
+    @property
+    def longest_route(self) -> int:
+        """An estimate of the network's diameter at the start, in hops."""
+
+    @property
+    def hop_s(self) -> float:
+        """The time that a message takes to a neighbour, if the medium is free."""
+
+    @property
+    def has_memory_faults(self) -> bool:
+        """Whether memory is corrupted. Each entry then draws a random number, so the size of a table changes the result."""
 
     @property
     def latest_copy_s(self) -> float:
@@ -51,12 +63,21 @@ class Demand(Protocol):
     def publications_within(self, seconds: float) -> int:
         """The most publications in any interval of this length."""
 
+    def subscribes_within(self, seconds: float) -> int:
+        """The most requests to subscribe in any interval of this length."""
+
+    def publications_in_outages(self, after_s: float) -> int:
+        """The publications while a command keeps a node or a link down, or up to `after_s` later."""
+
 
 class Size(NamedTuple):
     """How many entries a scenario needs.
 
-    `shortage` says what happens with fewer, and becomes a warning. A table that has a `TooSmall` field needs none.
+    `shortage` says what happens with fewer, and becomes a warning. A table that counts its `Overflows` needs none.
+    `grows_by_one`: a command adds at most 1 to the need. A live run then leaves the size out of its document while the
+    default has room to spare.
     """
 
     needed: Callable[[Demand], int]
     shortage: str = ""
+    grows_by_one: bool = False

@@ -14,6 +14,7 @@ from the RFC are listed in engine/protocols/aodv.py.
 
 from collections import Counter
 from collections.abc import Callable
+from math import ceil
 from typing import Any
 
 from engine.core.declare import NONE, Handler, Layer, Message, Net, Param, Period
@@ -51,6 +52,7 @@ from engine.layers.aodv_state import (
     HELLO_LOSS,
     MOST_HOPS,
     NET_DIAMETER,
+    NET_TRAVERSAL_S,
     NEVER,
     NODE_TRAVERSAL_S,
     NUMBER,
@@ -83,6 +85,7 @@ __all__ += ["BUSY_S", "NODE_TRAVERSAL_S", "NUMBER", "PATH_DISCOVERY_S", "RREQ_RE
 __all__ += ["TTL_INCREMENT", "TTL_START", "TTL_THRESHOLD", "raised"]
 
 MOST_STORED = 1 << 20  # in the whole network: automatic stores do not grow beyond that
+DETOURS = 1.25  # times the longest route at the start; repeated requests and the routes back allow for more
 
 # --- neighbours
 
@@ -189,6 +192,8 @@ def relay(st: AodvState, net: Net, v: int, m: Data) -> None:
         net.broadcast(v, Rerr(1, a.lost[v]))
     if m.ttl > 1:
         pass_on(st, net, v, Data(w, m.channel, m.publication, m.ttl - 1, m.origin))
+    elif m.ttl == 1 and st.par.diameter < st.env.n - 1:  # otherwise it went round in a loop
+        a.cut_short[v] += 1
 
 
 def on_data_back(st: AodvState, net: Net, v: int, j: int, m: Data) -> None:
@@ -199,10 +204,22 @@ def on_data_back(st: AodvState, net: Net, v: int, j: int, m: Data) -> None:
         pass_on(st, net, v, m)
 
 
+def diameter_needed(demand: Demand) -> int:
+    """No route passes a node twice. In a large network, routes are much shorter than that."""
+    return min(demand.nodes + demand.joins - 1, max(MOST_HOPS, 2 * demand.longest_route))
+
+
+def factor_needed(demand: Demand) -> int:
+    """NET_TRAVERSAL_TIME of §10 from the diameter and the radio, as a multiple of the RFC's default."""
+    round_trip_s = 2.0 * demand.hop_s * demand.longest_route
+    return 1 if round_trip_s <= NET_TRAVERSAL_S else ceil(DETOURS * round_trip_s / NET_TRAVERSAL_S)
+
+
 def events_waiting(demand: Demand) -> int:
     """The most events that wait at a node: one for each subscriber of all that is published while it looks for them."""
     subscribers = min(demand.subscriptions, demand.nodes + demand.joins)
-    wait_s = SEARCH_S + subscribers * SEARCH_REQUESTS / RREQ_RATELIMIT
+    factor = max(demand.params["timeout_factor"], factor_needed(demand))
+    wait_s = SEARCH_S * factor + subscribers * SEARCH_REQUESTS / RREQ_RATELIMIT
     return min(demand.publications_within(wait_s) * subscribers, MOST_STORED // demand.nodes)
 
 
@@ -295,9 +312,19 @@ AODV_LAYER = Layer(
             "Diameter",
             "The maximum length of a route, in hops. By default it grows with the network.",
             1,
-            MOST_HOPS,
-            size=Size(lambda demand: demand.nodes + demand.joins - 1),
+            30_000,
+            size=Size(diameter_needed),
         ),
         STORE._replace(size=Size(events_waiting)),
+        Param(
+            "timeout_factor",
+            1.0,
+            "Timeout factor",
+            "Multiplies the timeouts of route discovery, which in RFC 3561 allow 2.8 s to cross the network and return. "
+            "By default it grows with the network's diameter and the radio's delay.",
+            1.0,
+            10_000.0,
+            size=Size(factor_needed),
+        ),
     ),
 )

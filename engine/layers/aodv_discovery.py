@@ -13,6 +13,7 @@ from engine.layers.aodv_routes import (
     learn,
     raised,
     renew,
+    stretch,
     traversal_s,
 )
 from engine.layers.aodv_state import (
@@ -73,9 +74,15 @@ def on_search(st: AodvState, net: Net, v: int, j: int, m: Search) -> None:
         return
     a.requests[v], a.own[v], a.request[v] = a.requests[v] + 1, raised(a.own[v]), raised(a.request[v])
     net.broadcast(v, Rreq(v, a.own[v], a.request[v], w, known_number(st, net, v, w), 0, m.radius))
-    patience = traversal_s(min(m.radius + 2, NET_DIAMETER)) * (1 << a.retries[v][w])
+    patience = ring_traversal_s(st, m.radius) * (1 << a.retries[v][w])
     a.broadcast_s[v], a.due_s[v][w] = now, now + patience
     net.after(v, patience, Wait(w, m.radius))
+
+
+def ring_traversal_s(st: AodvState, radius: int) -> float:
+    """RING_TRAVERSAL_TIME of §10. The time of a hop follows from the network's traversal time and its diameter."""
+    hop_factor = max(1.0, stretch(st) * NET_DIAMETER / max(NET_DIAMETER, st.par.diameter))
+    return float(min(hop_factor * traversal_s(radius + 2), stretch(st) * traversal_s(NET_DIAMETER)))
 
 
 def on_wait(st: AodvState, net: Net, v: int, j: int, m: Wait) -> None:
@@ -100,7 +107,7 @@ def on_wait(st: AodvState, net: Net, v: int, j: int, m: Wait) -> None:
 def is_new_request(st: AodvState, net: Net, v: int, origin: int, request: int) -> bool:
     """§6.5: whether v sees a request for the first time. Bit k of the window stands for the k-th before the latest."""
     a, latest = st.aodv, st.aodv.seen[v][origin]
-    if not is_within(net, a.seen_s[v][origin], PATH_DISCOVERY_S):
+    if not is_within(net, a.seen_s[v][origin], PATH_DISCOVERY_S * stretch(st)):
         a.seen[v][origin], a.window[v][origin] = request, 0
     elif is_newer(request, latest):
         shift = min((request - latest) & LARGEST, WINDOW)
@@ -121,7 +128,7 @@ def on_rreq(st: AodvState, net: Net, v: int, j: int, m: Rreq) -> None:
     if not is_new_request(st, net, v, m.origin, m.request):
         return
     hops = min(m.hops + 1, st.env.n)
-    lifetime_s = max(PATH_DISCOVERY_S - traversal_s(hops), ACTIVE_ROUTE_S)
+    lifetime_s = stretch(st) * max(PATH_DISCOVERY_S - traversal_s(hops), ACTIVE_ROUTE_S)
     learn(st, net, v, j, m.origin, m.own, hops, lifetime_s)
     if w == v and is_newer(m.number, a.own[v]):
         a.own[v] = m.number
@@ -129,13 +136,20 @@ def on_rreq(st: AodvState, net: Net, v: int, j: int, m: Rreq) -> None:
         return
     known = known_number(st, net, v, w)
     if w == v:
-        net.unicast(v, a.next[v][m.origin], Rrep(v, a.own[v], 0, m.origin, MY_ROUTE_MS))
+        net.unicast(v, a.next[v][m.origin], Rrep(v, a.own[v], 0, m.origin, my_route_ms(st)))
     elif can_offer(st, net, v, w, m.origin) and not is_newer(m.number, known):
         offer(st, net, v, w, m.origin)
     elif m.ttl > 1:
         number = known if is_newer(known, m.number) else m.number
         a.broadcast_s[v], a.answered[v][w] = net.now(), NONE
         net.broadcast(v, Rreq(m.origin, m.own, m.request, w, number, hops, m.ttl - 1))
+    elif st.par.diameter == hops < st.env.n - 1:
+        a.cut_short[v] += 1
+
+
+def my_route_ms(st: AodvState) -> int:
+    """MY_ROUTE_TIMEOUT of §10."""
+    return int(MY_ROUTE_MS * stretch(st))
 
 
 def can_offer(st: AodvState, net: Net, v: int, w: int, origin: int) -> bool:
@@ -147,7 +161,7 @@ def can_offer(st: AodvState, net: Net, v: int, w: int, origin: int) -> bool:
 def offer(st: AodvState, net: Net, v: int, w: int, origin: int) -> None:
     """§6.6.2, §6.7: send v's route to w towards `origin`, with the lifetime that remains."""
     a, back = st.aodv, st.aodv.next[v][origin]
-    lifetime_ms = min(int(1000.0 * (a.until[v][w] - net.now()) + 0.5), MY_ROUTE_MS)
+    lifetime_ms = min(int(1000.0 * (a.until[v][w] - net.now()) + 0.5), my_route_ms(st))
     a.used_s[v][w], a.answered[v][w] = net.now(), origin
     renew(st, net, v, back, origin)
     net.unicast(v, back, Rrep(w, a.number[v][w], a.hops[v][w], origin, lifetime_ms))
@@ -162,6 +176,14 @@ def on_rrep(st: AodvState, net: Net, v: int, j: int, m: Rrep) -> None:
         return
     if (is_better or a.answered[v][w] != m.origin) and can_offer(st, net, v, w, m.origin):
         offer(st, net, v, w, m.origin)
+    elif not has_route(st, net, v, m.origin) and is_late(st, net, v, m.origin):
+        a.late_replies[v] += 1
+
+
+def is_late(st: AodvState, net: Net, v: int, origin: int) -> bool:
+    """Whether the latest request of a node is so old that the route back to that node may have expired."""
+    seen_s = st.aodv.seen_s[v][origin]
+    return seen_s != NEVER and net.now() - seen_s >= ACTIVE_ROUTE_S * stretch(st)
 
 
 def on_rrep_back(st: AodvState, net: Net, v: int, j: int, m: Rrep) -> None:

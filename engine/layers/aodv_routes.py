@@ -34,9 +34,14 @@ def traversal_s(hops: int) -> float:
     return 2.0 * NODE_TRAVERSAL_S * hops
 
 
+def stretch(st: AodvState) -> float:
+    """The factor for the times of §10 that must outlast a round trip through the network."""
+    return float(st.par.timeout_factor)
+
+
 def delete_s(st: AodvState) -> float:
     """DELETE_PERIOD of §10."""
-    return float(5.0 * max(ACTIVE_ROUTE_S, st.par.hello_s))
+    return float(5.0 * max(ACTIVE_ROUTE_S * stretch(st), st.par.hello_s))
 
 
 def is_rebooting(st: AodvState, net: Net, v: int) -> bool:
@@ -148,7 +153,7 @@ def admit(st: AodvState, net: Net, v: int, j: int) -> bool:
     """§6.8: whether a broadcast from slot j counts. A neighbour on the blacklist gets an echo request instead (§6.10)."""
     a = st.aodv
     a.heard[v][j] = net.now()
-    if not is_within(net, a.failed_s[v][j], SEARCH_S):
+    if not is_within(net, a.failed_s[v][j], SEARCH_S * stretch(st)):
         return True
     if not is_within(net, a.failed_s[v][j], ECHO_S):
         a.failed_s[v][j] = net.now()

@@ -11,25 +11,30 @@ from engine.core.declare import (
     Int,
     Ints,
     NodeId,
+    Overflows,
     Seconds,
     Slot,
     Sparse,
     Table,
 )
-from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED, TOPIC
+from engine.layers.event_store import KEPT, LARGEST, LATEST, OVERWRITTEN, OWED, TOPIC
 from engine.layers.stack_state import StackState
 
 NEVER = -1000.0
 ACTIVE_ROUTE_S, NODE_TRAVERSAL_S, PATH_DISCOVERY_S = 3.0, 0.04, 5.6
+NET_TRAVERSAL_S = 2.8  # a round trip through the network, for which the times of a search suffice
 MY_ROUTE_MS = 6000
 SEARCH_S, SEARCH_REQUESTS = 22.0, 7  # of a search that finds nothing; the blacklist lasts as long (§6.8)
 ECHO_S = 0.2  # between two echo requests to a neighbour
 HELLO_LOSS = 2.2  # periods: two, which jitter makes up to a tenth longer
 BUSY_S = 0.1  # between two looks whether another request is allowed
-TTL_START, TTL_INCREMENT, TTL_THRESHOLD, NET_DIAMETER, MOST_HOPS = 1, 2, 7, 35, 255
+TTL_START, TTL_INCREMENT, TTL_THRESHOLD, NET_DIAMETER = 1, 2, 7, 35
+MOST_HOPS = 255  # that a fault writes, and of an automatic diameter unless routes are longer
 RREQ_RETRIES, RREQ_RATELIMIT = 2, 10
 WINDOW = 31  # requests of one origin that a node tells apart
 NUMBER = Int("sequence number", 0, LARGEST)
+LATE = Overflows("nodes dropped route replies because the route back had expired", parameter="timeout_factor")
+CUT_SHORT = Overflows("route requests or events reached the hop limit", parameter="diameter")
 
 
 class Aodv(NamedTuple):
@@ -67,6 +72,9 @@ class Aodv(NamedTuple):
     kept: Annotated[Sparse[int], "store", KEPT]
     topic: Annotated[Sparse[int], "store", TOPIC]
     owed: Annotated[Sparse[int], "store", OWED]
+    store_overflows: Annotated[Column[int], OVERWRITTEN]
+    late_replies: Annotated[Column[int], LATE]
+    cut_short: Annotated[Column[int], CUT_SHORT]
 
 
 class Send(NamedTuple):

@@ -8,6 +8,7 @@ parameters:
     owned: Annotated[Column[int], OWNED]              what the node wants itself, see `records`
     own: Annotated[Table[int], "records", OWN]
     seen: Annotated[Table[int], "memory", SEEN]       events by their numbers, modulo the size of this table
+    memory_overflows: Annotated[Column[int], overflows.FORGOTTEN]
     next: Annotated[Sparse[int], "node", NEXT]
     told: Annotated[Table[int], "slot", TOLD]         so that several subscribers behind a slot share an event
 
@@ -15,6 +16,7 @@ It also sets `counts_routed`, for these brokers tell whom they know.
 """
 
 from collections.abc import Callable
+from math import inf
 from typing import Annotated, Any, NamedTuple, Protocol
 
 from engine.core.declare import NONE, Input, Int, Judge, Message, Net, Param, Slot
@@ -26,8 +28,10 @@ from engine.layers.broker_tree import OverlayState, broker_of, in_tree, is_broke
 from engine.layers.by_content import MOST, Publish, first_match, matches
 from engine.layers.chains import end_of
 from engine.layers.event_store import LARGEST
+from engine.layers.overflows import note_collision
 from engine.layers.records import end_of_records, in_use, is_wanted
 
+MOST_KEPT = 1 << 21  # entries of a table in all nodes together, unless the scenario sets its size
 OWNED = Input("own subscriptions", 0, MOST)
 OWN = Input("own filter", 0, MOST)
 FILTER = Int("filter", 0, MOST)
@@ -45,6 +49,14 @@ def events_under_way(demand: Demand) -> int:
     return demand.publications_within(2.0 * demand.params["silence_s"])
 
 
+def events_to_remember(demand: Demand) -> int:
+    """A stored copy of an event can arrive at any later time, so nodes with a store remember all events."""
+    if "store" not in demand.params or demand.has_memory_faults:
+        return events_under_way(demand)
+    every = min(demand.publications_within(inf), MOST_KEPT // (demand.nodes + demand.joins))
+    return max(events_under_way(demand), every)
+
+
 MEMORY = Param(
     "memory",
     1024,
@@ -52,7 +64,7 @@ MEMORY = Param(
     "How many events a node remembers in order to detect duplicates. By default it grows with the scenario.",
     1,
     65536,
-    size=Size(events_under_way),
+    size=Size(events_to_remember),
 )
 
 
@@ -91,6 +103,7 @@ def is_new(st: RoutesState, v: int, publication: int) -> bool:
     seen = st.routes.seen[v]
     k = publication % len(seen)
     known = seen[k] == publication
+    note_collision(st.routes, v, seen[k], publication, len(seen))
     seen[k] = publication
     return not known
 

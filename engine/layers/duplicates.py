@@ -8,16 +8,20 @@ A layer that uses `is_new` declares these fields, and adds `records.REMEMBERED` 
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
     newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
     served_at: Annotated[Table[float], "remembered", SINCE]
+    memory_overflows: Annotated[Column[int], SERVED_AGAIN]
+    memory_horizon: Annotated[Column[int], overflows.HORIZON]
 """
 
 from math import ceil
 from typing import Any
 
-from engine.core.declare import NONE, Net, Param, Stopwatch
+from engine.core.declare import NONE, Net, Overflows, Param, Stopwatch
 from engine.core.demand import Size
+from engine.layers.overflows import note_replaced
 from engine.layers.records import CROSSINGS, is_first
 
 SINCE = Stopwatch("remembered since")
+SERVED_AGAIN = Overflows("nodes may have delivered a publication again", parameter="remembered")
 
 
 def remember_for(default_s: float, crossings: int) -> Param:
@@ -50,7 +54,10 @@ def is_new(st: Any, net: Net, table: Any, v: int, publication: int) -> bool:
     for k in range(len(served)):
         if served[k] == publication and net.now() - served_at[k] > st.par.remember_s:
             served[k] = NONE
+    oldest = (table.newest[v] + 1) % len(served)
+    replaced = served[oldest]
     if not is_first(table, v, publication):
         return False
-    served_at[table.newest[v]] = net.now()
+    note_replaced(table, v, replaced, publication, net.now() - served_at[oldest] <= st.par.remember_s)
+    served_at[oldest] = net.now()
     return True

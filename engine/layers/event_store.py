@@ -6,20 +6,23 @@ A layer that uses this declares these fields, and adds STORE to its parameters:
     kept: Annotated[Sparse[int], "store", KEPT]
     topic: Annotated[Sparse[int], "store", TOPIC]
     owed: Annotated[Sparse[int], "store", OWED]      NONE: the place is free
+    store_overflows: Annotated[Column[int], OVERWRITTEN]
 
 All functions take the layer's state, such as `st.routes`, as `table`.
 """
 
 from typing import Any
 
-from engine.core.declare import NONE, Int, NodeId, Param
+from engine.core.declare import NONE, Int, NodeId, Overflows, Param
 from engine.core.search import where
+from engine.layers.overflows import is_real
 
 LARGEST = (1 << 31) - 1  # publication number
 LATEST = Int("Index of the latest event kept", 0, LARGEST)
 KEPT = Int("Event kept", NONE, LARGEST, NONE)
 TOPIC = Int("Its channel", 0, "channel")
 OWED = NodeId("Kept for")
+OVERWRITTEN = Overflows("nodes dropped events that they had stored for a subscriber", parameter="store")
 STORE = Param(
     "store",
     1024,
@@ -32,16 +35,17 @@ STORE = Param(
 
 def keep(table: Any, v: int, channel: int, publication: int, s: int) -> None:
     """Keep an event for subscriber s. Only if the store is full does it replace the oldest event."""
-    for k in where(table.owed[v], s):
-        if table.kept[v][k] == publication:
+    for k in where(table.kept[v], publication):
+        if table.owed[v][k] == s:
             return
     k = (table.latest[v] + 1) % len(table.owed[v])
-    make_room(table, v, k)
+    if not make_room(table, v, k) and is_real(table.kept[v][k], publication):
+        table.store_overflows[v] += 1
     table.latest[v], table.kept[v][k], table.topic[v][k], table.owed[v][k] = k, publication, channel, s
 
 
-def make_room(table: Any, v: int, k: int) -> None:
-    """Move the events from index k on towards the next free entry, if there is any. They keep their order."""
+def make_room(table: Any, v: int, k: int) -> bool:
+    """Move the events from index k on towards the next free entry, in their order. False: no entry is free."""
     kept, topic, owed = table.kept[v], table.topic[v], table.owed[v]
     size, distance = len(owed), 0
     while distance < size and owed[(k + distance) % size] != NONE:
@@ -49,6 +53,7 @@ def make_room(table: Any, v: int, k: int) -> None:
     for i in range(k + distance % size, k, -1):
         to, at = i % size, (i - 1) % size
         kept[to], topic[to], owed[to] = kept[at], topic[at], owed[at]
+    return distance < size
 
 
 def oldest_for(table: Any, v: int, s: int) -> int:

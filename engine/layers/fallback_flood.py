@@ -1,18 +1,23 @@
 """Flooding as a fallback: for a publication that routing cannot take further. Subscribers still deliver it only once.
 
-Source: docs/psvr2.md. The layer that uses it has the key `pubsub`, with `wants`, `seen`, `seen_at` and `flooded`.
+Source: docs/psvr2.md. The layer that uses it has the key `pubsub`, with `wants`, `seen`, `seen_at` and `flooded`,
+and the fields of `engine.layers.overflows`.
 Stabilises: yes, every entry expires. A young entry makes room for no other, and a node floods only what it can remember.
 So copies cannot breed, whatever the load.
 """
 
 from typing import Annotated, Any, NamedTuple
 
-from engine.core.declare import NONE, Int, Message, Net, Param
+from engine.core.declare import NONE, Int, Message, Net, Overflows, Param
 from engine.core.demand import Demand, Size
 from engine.layers.neighbourhood import NEVER
+from engine.layers.overflows import note_replaced
 
 PROTECTED = 0.1  # share of `remember_s` in which an entry makes room for no other
 SEEN = Int("publication seen", NONE, (1 << 31) - 1, NONE)
+NOT_REMEMBERED = Overflows(
+    "nodes did not flood a publication, or may have delivered it again", parameter="memory"
+)
 
 
 class Flood(NamedTuple):
@@ -34,7 +39,10 @@ def remember(st: Any, net: Net, v: int, publication: int) -> tuple[int, bool]:
         if stamp < oldest:
             free, oldest = k, stamp
     if free != NONE:
+        note_replaced(st.pubsub, v, seen[free], publication, net.now() - oldest < st.par.remember_s)
         seen[free], seen_at[free], st.pubsub.flooded[v][free] = publication, net.now(), 0
+    elif st.par.memory > 0 and seen_at[0] <= net.now():  # only a memory fault writes a future time
+        st.pubsub.memory_overflows[v] += 1
     return free, True
 
 
@@ -59,7 +67,7 @@ def on_flood(st: Any, net: Net, v: int, j: int, m: Flood) -> None:
     k, is_new = remember(st, net, v, m.publication)
     if k != NONE and is_new and st.pubsub.wants[v] >> m.channel & 1:
         net.deliver(v, m.channel, m.publication)
-    if m.hops < st.env.n:
+    if k != NONE and m.hops < st.env.n:
         flood(st, net, v, m.channel, m.publication, m.hops)
 
 
@@ -85,7 +93,7 @@ PARAMS = (
         "flooding off. By default it grows with the scenario.",
         0,
         1024,
-        size=Size(memory_needed, "a node does not flood what it cannot remember"),
+        size=Size(memory_needed),
     ),
     Param(
         "remember_s",

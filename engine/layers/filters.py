@@ -34,7 +34,7 @@ from engine.layers.records import (
     write_record,
 )
 from engine.layers.spanning_tree import TreeState, is_tree
-from engine.layers.storm_limits import HANDLED, RECENT, is_repeated
+from engine.layers.storm_limits import FORWARDED_AGAIN, HANDLED, is_copy, was_forwarded
 from engine.layers.truth import Truth
 
 
@@ -50,7 +50,8 @@ class Filters(NamedTuple):
     towards: Annotated[Table[int], "records", Slot("link towards it")]
     heard: Annotated[Table[float], "records", Seconds("renewed")]
     waits: Annotated[Column[int], Input("waits for the first tree (only SF)", 0, 1)]
-    handled: Annotated[Table[int], str(RECENT), HANDLED]
+    handled: Annotated[Table[int], "recent", HANDLED]
+    memory_overflows: Annotated[Column[int], FORWARDED_AGAIN]
 
 
 class Sub(NamedTuple):
@@ -107,9 +108,10 @@ def on_publish(st: FiltersState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_pub_once(st: FiltersState, net: Net, v: int, j: int, m: Pub) -> None:
-    """`on_pub`, but an event that comes a second time has no hops left. That happens only while the tree has cycles."""
-    repeated = is_tree(st, v, j) and is_repeated(st.filters.handled[v], m.publication)
-    on_pub(st, net, v, j, Pub(m.event, m.publication, st.env.n) if repeated else m)
+    """`on_pub`, but an event that comes a second time ends here. That happens only while the tree has cycles."""
+    repeated = is_tree(st, v, j) and was_forwarded(st.filters, v, m.publication)
+    if not is_copy(repeated, m.publication):
+        on_pub(st, net, v, j, Pub(m.event, m.publication, st.env.n) if repeated else m)
 
 
 def on_pub(st: FiltersState, net: Net, v: int, j: int, m: Pub) -> None:

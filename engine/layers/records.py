@@ -59,10 +59,7 @@ REMEMBERED = Param(
     "How many publications a node remembers in order to deliver each only once. By default it grows with the scenario.",
     1,
     1000,
-    size=Size(
-        lambda demand: demand.publications_within(CROSSINGS * demand.crossing_s),
-        "nodes deliver again what they have forgotten",
-    ),
+    size=Size(lambda demand: demand.publications_within(CROSSINGS * demand.crossing_s)),
 )
 
 
@@ -75,9 +72,13 @@ def find_own(table: Any, v: int, f: int) -> int:
 
 def add_own(table: Any, v: int, f: int) -> None:
     """The application subscribes."""
-    if find_own(table, v, f) == NONE and table.owned[v] < len(table.own[v]):
+    if find_own(table, v, f) != NONE:
+        return
+    if table.owned[v] < len(table.own[v]):
         table.own[v][table.owned[v]] = f
         table.owned[v] += 1
+    else:
+        table.full[v] = 1
 
 
 def remove_own(table: Any, v: int, f: int) -> None:

@@ -11,29 +11,95 @@ PUB and the copies that are paid out of its room are at most 2n messages. Positi
 disagree about the length of the ring. Two kinds of copies are free, and each starts at most 2n messages too:
 
 - The publisher's copies, of which there is at most one per neighbour.
-- FREE_COPIES per node and period, for all publications together. While the ring is being renumbered, a copy that exceeds
+- `free_copies` per node and period, for all publications together. While the ring is being renumbered, a copy that exceeds
   the room is often harmless, and may reach a subscriber.
 
 On the tree. No local test of a single message can work: if every node of a complete graph takes all others for its
 children, each node sees a correct star. So nodes remember what they have forwarded in the current period.
 
 - A node forwards a publication only once, so the publication takes at most two messages per link, plus those of its
-  publisher. This holds for any RECENT consecutive publications that are in flight together. Beyond that number, entries
-  replace each other; no publication is lost by this.
-- Injected and corrupted PUBs all have the number 0, so a node cannot tell them apart. It forwards up to RECENT - 1 of them.
+  publisher. This holds for any `recent` consecutive publications that are in flight together. Beyond that number, entries
+  replace each other; no publication is lost by this. A node does not deliver a copy that it recognises.
+- Injected and corrupted PUBs all have the number 0, so a node cannot tell them apart. It forwards up to `recent` - 1.
 - SUBs have no numbers, so a node counts them. The limit is more than all nodes send if they subscribe to all channels every
-  second and also renew. A SUB beyond the limit is dropped, and the protocol repairs that like any other loss.
+  second and also renew, plus `spare_subs`. A SUB beyond the limit is dropped, and the protocol repairs that like any loss.
+
+`pay_for_copy`, `was_forwarded` and `relays` apply the limits with their parameters, and count the overflows.
 """
 
-from engine.core.declare import NONE, Column, Int
+from math import inf
+from typing import Any
+
+from engine.core.declare import NONE, Column, Int, Overflows, Param
+from engine.core.demand import Demand, Size
+from engine.layers.overflows import note_collision
 
 FREE_COPIES = 2
 RECENT = 8
+SPARE_SUBS = 32
 RENEWALS_PER_S = 6  # of one node, with the shortest lease
 LARGEST = (1 << 31) - 1
 UNPAID = Int("PUBs beyond their interval in this period", 0, LARGEST)
 HANDLED = Int("publication forwarded in this period", NONE, LARGEST, NONE)
 RELAYED = Int("SUBs forwarded in this period", 0, LARGEST)
+COPIES_DROPPED = Overflows(
+    "nodes dropped copies of PUBs on a wrong ring, where this limit prevents a message storm",
+    parameter="free_copies",
+)
+FORWARDED_AGAIN = Overflows(
+    "nodes may have forwarded a publication again, or dropped a PUB without a number", parameter="recent"
+)
+SUBS_DROPPED = Overflows(
+    "nodes dropped SUBs, which delays a subscription unless they were copies on a wrong tree",
+    parameter="spare_subs",
+)
+
+
+def recent_needed(demand: Demand) -> int:
+    """The publications that are in flight together."""
+    if demand.has_memory_faults or demand.publications_within(inf) <= RECENT:
+        return 0
+    return demand.publications_within(demand.crossing_s)
+
+
+def spare_subs_param(period: str) -> Param:
+    """The parameter `spare_subs` of a protocol in which the parameter `period` sets how often the count is reset."""
+
+    def needed(demand: Demand) -> int:
+        requests = demand.subscribes_within(2.0 * demand.params[period])
+        return int(requests - demand.nodes * demand.params.get("channels", 0))
+
+    return Param(
+        "spare_subs",
+        SPARE_SUBS,
+        "Spare SUBs",
+        "How many SUBs a node forwards per second beyond the renewals and one SUB for each node and channel. "
+        "The limit prevents message storms. By default it grows with the scenario.",
+        0,
+        1_000_000,
+        size=Size(needed, grows_by_one=True),
+    )
+
+
+RECENT_PARAM = Param(
+    "recent",
+    RECENT,
+    "Recent publications",
+    "How many publications a node remembers in order to forward each only once while the tree has cycles. "
+    "By default it grows with the scenario.",
+    RECENT,
+    4096,
+    size=Size(recent_needed),
+)
+FREE_COPIES_PARAM = Param(
+    "free_copies",
+    FREE_COPIES,
+    "Free copies",
+    "How many copies of publications a node may send per clean period that cannot occur on a correct ring. "
+    "The limit prevents message storms.",
+    0,
+    10_000,
+)
 
 
 def room_between(start: int, end: int, n: int) -> int:
@@ -41,39 +107,73 @@ def room_between(start: int, end: int, n: int) -> int:
     return 2 * n * n if start == NONE else (end - start - 1) % (2 * n)
 
 
-def pay(room: int, cost: int, unpaid: Column[int]) -> tuple[bool, int]:
+def pay(room: int, cost: int, unpaid: Column[int], free: int = FREE_COPIES) -> tuple[bool, int]:
     """Whether a copy with this cost may be sent, and the room that remains. `unpaid[0]` counts the free copies."""
     if cost <= room:
         return True, room - cost
-    return count_up(unpaid, FREE_COPIES), room
+    return count_up(unpaid, free), room
+
+
+def pay_for_copy(st: Any, v: int, room: int, cost: int) -> tuple[bool, int]:
+    """`pay` at node v of the layer `pubsub`, which drops the copy if it may not send it."""
+    sends, rest = pay(room, cost, st.pubsub.unpaid[v], st.par.free_copies)
+    if not sends:
+        st.pubsub.copy_overflows[v] += 1
+    return sends, rest
 
 
 def is_repeated(handled: Column[int], publication: int) -> bool:
     """Whether a node has already forwarded this publication. The call records that it does so now."""
     if handled[0] < NONE:  # no timer resets this table: see `engine.plugins.added_state`
         return False
-    # Entry 0 holds a multiple of RECENT, so its remainder is free to count the PUBs with number 0.
-    k = publication % RECENT
+    # Entry 0 holds a multiple of the size, so its remainder is free to count the PUBs with number 0.
+    size = len(handled)
+    k = publication % size
     entry = max(handled[k], 0)
-    count = entry % RECENT if k == 0 else 0
+    count = entry % size if k == 0 else 0
     if publication == 0:
-        handled[0] = entry + int(count < RECENT - 1)
-        return count == RECENT - 1
+        handled[0] = entry + int(count < size - 1)
+        return count == size - 1
     handled[k] = publication + count
     return entry - count == publication
+
+
+def was_forwarded(table: Any, v: int, publication: int) -> bool:
+    """`is_repeated` at node v. `table` is the state of the layer."""
+    handled = table.handled[v]
+    size = len(handled)
+    entry = handled[publication % size]
+    note_collision(table, v, entry - entry % size if publication % size == 0 else entry, publication, size)
+    repeated = is_repeated(handled, publication)
+    if repeated and publication == 0:
+        table.memory_overflows[v] += 1
+    return repeated
+
+
+def is_copy(repeated: bool, publication: int) -> bool:
+    """Whether the application has had this PUB before. PUBs without a number may all differ, so each is delivered."""
+    return repeated and publication != 0
 
 
 def forget_handled(handled: Column[int]) -> None:
     """Call this every period, so that a corrupted entry cannot block a later publication."""
     if handled[0] < NONE:  # the mark of a table without a limit must stay: see `is_repeated`
         return
-    for k in range(RECENT):
+    for k in range(len(handled)):
         handled[k] = NONE
 
 
-def may_relay(relayed: Column[int], n: int, channels: int, period_s: float) -> bool:
+def may_relay(relayed: Column[int], n: int, channels: int, period_s: float, spare: int = SPARE_SUBS) -> bool:
     """Whether one more SUB may be forwarded in this period. `relayed[0]` counts the SUBs."""
-    return count_up(relayed, int((32 + n * (channels + RENEWALS_PER_S)) * max(1.0, period_s)))
+    return count_up(relayed, int((spare + n * (channels + RENEWALS_PER_S)) * max(1.0, period_s)))
+
+
+def relays(st: Any, v: int, period_s: float) -> bool:
+    """`may_relay` at node v of the layer `pubsub`."""
+    if may_relay(st.pubsub.relayed[v], st.env.n, st.env.channels, period_s, st.par.spare_subs):
+        return True
+    st.pubsub.sub_overflows[v] += 1
+    return False
 
 
 def count_up(count: Column[int], most: int) -> bool:

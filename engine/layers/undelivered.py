@@ -18,6 +18,7 @@ from engine.core.demand import Demand, Size
 from engine.core.search import where, where_not
 from engine.layers.broker_routes import (
     EVENT,
+    MOST_KEPT,
     Pub,
     RoutesState,
     events_under_way,
@@ -37,16 +38,17 @@ AT_ONCE = 8  # kept events that are sent without a pause
 WAITS = Flag("Gets what is kept for it next")
 FAILED = Seconds("A kept event came back from there", start=NEVER)
 ONCE = 1  # of the choice `replay`
-MOST_KEPT = 1 << 21  # in all nodes together, unless the scenario sets `store`
 STORES = (
     40  # promised to each subscriber: the default `store` has room for 23 subscribers with that many events
 )
 
 
 def events_to_keep(demand: Demand) -> int:
-    """Room for a change of broker: each event under way, for each subscriber."""
-    nodes = demand.nodes + demand.joins
-    return min(events_under_way(demand) * min(demand.subscriptions, nodes), MOST_KEPT // nodes)
+    """For each subscriber: the events during a change of broker, and during outages until the next retry."""
+    nodes, events = demand.nodes + demand.joins, events_under_way(demand)
+    if not demand.has_memory_faults:
+        events += demand.publications_in_outages(2.0 * demand.params["silence_s"] + demand.params["retry_s"])
+    return min(events * min(demand.subscriptions, nodes), MOST_KEPT // nodes)
 
 
 PARAMS = (

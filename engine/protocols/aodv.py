@@ -12,12 +12,12 @@ node's own route; §6.7 drops it, so that two searches for the same node hinder 
 without a rate limit, and they raise their sequence numbers themselves (§6.11). There are no routes without a sequence
 number (§6.5), and a node distinguishes only the latest 31 requests of another node. The radio's acknowledgements take the
 place of RREP-ACK; a lost event also puts a neighbour on the blacklist, and an echo takes it off (§6.8). Only next hops in
-use are watched for silence (§6.9). All timeouts assume a diameter of 35 (§10). Only a reboot is followed by the wait of
-§6.13, not the first start.
+use are watched for silence (§6.9). The timeouts of §10 grow in proportion to `timeout_factor`, except those of hellos
+and of routes in use. Only a reboot is followed by the wait of §6.13, not the first start.
 
 Weaknesses, kept on purpose: publishers must know all subscribers, and searches flood the network. A node sends at most ten
 requests per second, so many subscribers are found slowly. After a reboot it routes nothing for 15 s. Each one-way link on
-the route can cost a search one of its three to seven requests. No route is longer than 255 hops.
+the route can cost a search one of its three to seven requests.
 """
 
 from typing import Annotated, NamedTuple, Protocol

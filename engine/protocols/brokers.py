@@ -81,7 +81,14 @@ from engine.layers.records import (
     remove_own,
 )
 from engine.layers.spanning_tree import is_tree
-from engine.layers.storm_limits import HANDLED, RECENT, forget_handled, is_repeated
+from engine.layers.storm_limits import (
+    FORWARDED_AGAIN,
+    HANDLED,
+    RECENT_PARAM,
+    forget_handled,
+    is_copy,
+    was_forwarded,
+)
 from engine.layers.truth import Truth
 
 
@@ -100,7 +107,8 @@ class Leases(NamedTuple):
     advertised_behind: Annotated[Table[int], "node", BEHIND]
     advertised_s: Annotated[Table[float], "node", RENEWED]
     established: Annotated[Table[int], "1", ESTABLISHED]
-    handled: Annotated[Table[int], str(RECENT), HANDLED]
+    handled: Annotated[Table[int], "recent", HANDLED]
+    memory_overflows: Annotated[Column[int], FORWARDED_AGAIN]
 
 
 class Flood(NamedTuple):
@@ -178,9 +186,10 @@ def on_publish(st: FiltersState, net: Net, v: int, j: int, m: Publish) -> None:
 
 def on_flood(st: FiltersState, net: Net, v: int, j: int, m: Flood) -> None:
     if is_tree(st, v, j):
-        if is_wanted(st, st.filters, v, m.event):
+        repeated = was_forwarded(st.filters, v, m.publication)
+        if is_wanted(st, st.filters, v, m.event) and not is_copy(repeated, m.publication):
             net.deliver(v, m.event, m.publication)
-        if m.hops < st.env.n and not is_repeated(st.filters.handled[v], m.publication):
+        if m.hops < st.env.n and not repeated:
             flood(st, net, v, j, Flood(m.event, m.publication, m.hops + 1))
 
 
@@ -251,7 +260,7 @@ LEASED_FILTERS = Layer(
     facts=filters.facts,
     table=filters.table,
     check=application.check_leases,
-    params=(*application.LEASES, RECORDS, ADVERTISEMENTS),
+    params=(*application.LEASES, RECORDS, ADVERTISEMENTS, RECENT_PARAM),
 )
 
 

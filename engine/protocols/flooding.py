@@ -22,6 +22,7 @@ from engine.layers import application
 from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.duplicates import SINCE, remember_for
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState
+from engine.layers.overflows import FORGOTTEN, HORIZON, note_replaced
 
 LARGEST = (1 << 31) - 1  # publication number
 MOST = 1024  # publications remembered
@@ -35,6 +36,8 @@ class Flood(NamedTuple):
     seen: Annotated[Table[int], "memory", Int("publication seen", NONE, LARGEST, NONE)]
     next: Annotated[Column[int], Int("index of the next entry", 0, MOST - 1)]
     seen_at: Annotated[Table[float], "memory", SINCE]
+    memory_overflows: Annotated[Column[int], FORGOTTEN]
+    memory_horizon: Annotated[Column[int], HORIZON]
 
 
 class Pub(NamedTuple):
@@ -87,6 +90,8 @@ def is_known(st: FloodState, v: int, publication: int, now: float = 0.0) -> bool
 def remember(st: FloodState, v: int, publication: int, now: float = FOR_EVER) -> None:
     """In place of the oldest."""
     k = st.flood.next[v] % st.par.memory
+    is_live = now - st.flood.seen_at[v][k] <= st.par.remember_s
+    note_replaced(st.flood, v, st.flood.seen[v][k], publication, is_live)
     st.flood.seen[v][k] = publication
     st.flood.seen_at[v][k] = now
     st.flood.next[v] = (k + 1) % st.par.memory
@@ -120,10 +125,7 @@ FLOOD = Layer(
             "duplicates. By default it grows with the scenario.",
             1,
             MOST,
-            size=Size(
-                lambda demand: demand.publications_within(demand.crossing_s),
-                "nodes send and deliver again what they have forgotten",
-            ),
+            size=Size(lambda demand: demand.publications_within(demand.crossing_s)),
         ),
         remember_for(6.0, crossings=1),
     ),

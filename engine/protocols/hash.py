@@ -50,9 +50,10 @@ from engine.core.promises import Promises
 from engine.core.underlay import ASSUMES_ROUTES
 from engine.layers import application, by_content, receipts
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, key_of, matches
-from engine.layers.duplicates import REMEMBER_S, SINCE, is_new
+from engine.layers.duplicates import REMEMBER_S, SERVED_AGAIN, SINCE, is_new
 from engine.layers.lattice import SIDES, beside, broker_of, candidate, next_slot
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState, slots
+from engine.layers.overflows import HORIZON
 from engine.layers.receipts import (
     LAZY,
     RECEIPT_S,
@@ -108,6 +109,8 @@ class Broker(NamedTuple):
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
     newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
     served_at: Annotated[Table[float], "remembered", SINCE]
+    memory_overflows: Annotated[Column[int], SERVED_AGAIN]
+    memory_horizon: Annotated[Column[int], HORIZON]
     receipt_s: Annotated[Table[float], "node", RECEIPT_S]
 
 

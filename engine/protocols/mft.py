@@ -46,6 +46,7 @@ from engine.core.declare import (
     Message,
     Net,
     NodeId,
+    Overflows,
     Param,
     ProtocolSpec,
     Seconds,
@@ -87,8 +88,9 @@ from engine.layers.broker_tree import (
 )
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe
 from engine.layers.dead_ends import DEAD_END, HIGHEST, TURNED_AFTER, turn
-from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED
+from engine.layers.event_store import KEPT, LARGEST, LATEST, OVERWRITTEN, OWED
 from engine.layers.filter_sets import BITS, CHECKSUM, checksum, copy_own, list_filters, replace_filters
+from engine.layers.overflows import FORGOTTEN
 from engine.layers.records import RECORDS, add_own, find_own, remove_own
 from engine.layers.route_repair import ROUTE_REPAIR, RepairState, Resubscribe, doubt, doubt_lost, has_doubt
 from engine.layers.undelivered import (
@@ -107,6 +109,7 @@ from engine.layers.undelivered import (
 MOST_T = (1 << 28) - 1
 ACCESS = 1  # of the choice `mode`
 T = Int("number of the subscriber's message", 0, MOST_T)
+UNLISTED = Overflows("a migration left the route to a subscriber as it was", parameter="list_room")
 
 
 class Routes(NamedTuple):
@@ -116,6 +119,7 @@ class Routes(NamedTuple):
     own: Annotated[Table[int], "records", OWN]
     clock: Annotated[Column[int], Input("messages as a subscriber", 0, MOST_T)]
     seen: Annotated[Table[int], "memory", SEEN]
+    memory_overflows: Annotated[Column[int], FORGOTTEN]
     held: Annotated[Column[int], HELD]
     who: Annotated[Table[int], "records", WHO]
     filters: Annotated[Table[int], "records", FILTERS]
@@ -132,7 +136,9 @@ class Routes(NamedTuple):
     kept: Annotated[Sparse[int], "store", KEPT]
     topic: Annotated[Sparse[int], "store", EVENT]
     owed: Annotated[Sparse[int], "store", OWED]
+    store_overflows: Annotated[Column[int], OVERWRITTEN]
     listed: Annotated[Table[int], "list_room", Int("Entry of the next BMIG", 0, LARGEST)]
+    list_overflows: Annotated[Column[int], UNLISTED]
     sending: Annotated[Table[int], "records", FILTER]
     renewed: Annotated[Sparse[float], "node", Seconds("Latest BSUB", start=NEVER)]
     has_routed: Annotated[Column[int], Input("has ever known a subscriber")]
@@ -400,6 +406,7 @@ def note(st: MftState, v: int, size: int, s: int, t: int, h: int) -> int:
     """Add a subscriber to the next BMIG, if there is room; returns the number of entries."""
     row = st.routes.listed[v]
     if size + 3 > len(row):
+        st.routes.list_overflows[v] += 1
         return size
     row[size], row[size + 1], row[size + 2] = s, t, h
     return size + 3
@@ -631,10 +638,7 @@ ROUTES = Layer(
             "Three numbers for each subscriber. By default it grows with the scenario.",
             3,
             30000,
-            size=Size(
-                lambda demand: 3 * min(demand.subscriptions, demand.nodes + demand.joins),
-                "a migration leaves the routes to some subscribers as they were",
-            ),
+            size=Size(lambda demand: 3 * min(demand.subscriptions, demand.nodes + demand.joins)),
         ),
     ),
 )

@@ -42,7 +42,8 @@ from engine.layers.broker_routes import (
 )
 from engine.layers.broker_tree import ASSUMES_BROKERS, BROKER_TREE, NewParent, in_tree, is_broker
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe
-from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED
+from engine.layers.event_store import KEPT, LARGEST, LATEST, OVERWRITTEN, OWED
+from engine.layers.overflows import FORGOTTEN
 from engine.layers.records import RECORDS
 from engine.layers.static_brokers import (
     REPEAT_S,
@@ -70,6 +71,7 @@ class Routes(NamedTuple):
     since: Annotated[Column[float], SINCE]
     shared: Annotated[Table[int], "slot", SHARED]
     seen: Annotated[Table[int], "memory", SEEN]
+    memory_overflows: Annotated[Column[int], FORGOTTEN]
     held: Annotated[Column[int], HELD]
     who: Annotated[Table[int], "records", WHO]
     filters: Annotated[Table[int], "records", FILTERS]
@@ -83,6 +85,7 @@ class Routes(NamedTuple):
     kept: Annotated[Sparse[int], "store", KEPT]
     topic: Annotated[Sparse[int], "store", EVENT]
     owed: Annotated[Sparse[int], "store", OWED]
+    store_overflows: Annotated[Column[int], OVERWRITTEN]
     repeats: Annotated[Table[int], "records", REPEATS]
     repeat_s: Annotated[Table[float], "records", REPEAT_S]
 

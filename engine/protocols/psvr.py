@@ -52,7 +52,17 @@ from engine.layers.next_subscribers import Pub
 from engine.layers.on_ring import closest
 from engine.layers.on_tree import has_child
 from engine.layers.spanning_tree import from_child, from_parent
-from engine.layers.storm_limits import RELAYED, UNPAID, may_relay, pay, room_between
+from engine.layers.storm_limits import (
+    COPIES_DROPPED,
+    FREE_COPIES_PARAM,
+    RELAYED,
+    SUBS_DROPPED,
+    UNPAID,
+    pay_for_copy,
+    relays,
+    room_between,
+    spare_subs_param,
+)
 from engine.layers.virtual_ring import RingState, in_half, in_open, own
 
 AS_PRINTED, OWN_CHANNELS, OLD_CANDIDATES = 1, 1, 2  # places in the lists of choices
@@ -80,6 +90,8 @@ class PubSub(NamedTuple):
     waited: Annotated[Table[int], "1", WAITED]
     relayed: Annotated[Table[int], "1", RELAYED]
     unpaid: Annotated[Table[int], "1", UNPAID]
+    sub_overflows: Annotated[Column[int], SUBS_DROPPED]
+    copy_overflows: Annotated[Column[int], COPIES_DROPPED]
 
 
 class Sub(NamedTuple):
@@ -149,8 +161,7 @@ def on_sub(st: PsvrState, net: Net, v: int, j: int, m: Sub) -> None:
             for i in range(m.size):
                 update_next(st, net, v, c, m.pos[i])
     rest = m.channels & ~st.pubsub.wants[v]
-    relayed = st.pubsub.relayed[v]
-    if rest != 0 and has_child(st, v) and may_relay(relayed, st.env.n, st.env.channels, st.par.clean_s):
+    if rest != 0 and has_child(st, v) and relays(st, v, st.par.clean_s):
         net.broadcast(v, Sub(st.hood.peer[v][j], 1 if above else 0, rest, m.size, m.pos))
 
 
@@ -228,7 +239,7 @@ def route(
                 j, goal = closest(st, v, p, ns, length)
                 sends = j != NONE
                 if sends and not printed:  # deviation 5
-                    sends, room = pay(room, 1 + room_between(p, new_ep, st.env.n), st.pubsub.unpaid[v])
+                    sends, room = pay_for_copy(st, v, room, 1 + room_between(p, new_ep, st.env.n))
                 if sends:
                     net.unicast(v, j, Pub(p, goal, new_ep, c, publication, hops + 1))
 
@@ -264,7 +275,7 @@ PUBSUB = Layer(
     judge=next_subscribers.JUDGE,
     facts=next_subscribers.facts,
     table=table,
-    params=(*application.LEASES, LEASE_PER_POSITION),
+    params=(*application.LEASES, LEASE_PER_POSITION, spare_subs_param("clean_s"), FREE_COPIES_PARAM),
     check=application.check_leases,
 )
 

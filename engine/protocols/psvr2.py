@@ -56,11 +56,12 @@ from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application, fallback_flood, next_subscribers, on_ring, on_tree, quiet_ring
 from engine.layers.application import Publish, Subscribe, Unsubscribe
-from engine.layers.fallback_flood import FLOOD, SEEN, Flood, flood, forget, on_flood, remember
+from engine.layers.fallback_flood import FLOOD, NOT_REMEMBERED, SEEN, Flood, flood, forget, on_flood, remember
 from engine.layers.motion import is_restless, takes_turn
 from engine.layers.neighbourhood import slots
 from engine.layers.next_subscribers import Pub
 from engine.layers.on_ring import closest
+from engine.layers.overflows import HORIZON
 from engine.layers.repetition import LONGEST, mixed
 from engine.layers.spanning_tree import is_tree
 from engine.layers.storm_limits import UNPAID, pay, room_between
@@ -85,6 +86,8 @@ class PubSub(NamedTuple):
     seen_at: Annotated[Table[float], "memory", Seconds("seen at")]
     flooded: Annotated[Table[int], "memory", Flag("sent to all neighbours")]
     unpaid: Annotated[Table[int], "1", UNPAID]
+    memory_overflows: Annotated[Column[int], NOT_REMEMBERED]
+    memory_horizon: Annotated[Column[int], HORIZON]
 
 
 class Steps(NamedTuple):

@@ -43,7 +43,8 @@ from engine.core.underlay import ASSUMES_ROUTES
 from engine.layers import application, by_content
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, key_of, matches
 from engine.layers.chord import CHORD, LONGEST, ChordState, are_connected, is_other, next_peer, works
-from engine.layers.duplicates import REMEMBER_S, SINCE, is_new
+from engine.layers.duplicates import REMEMBER_S, SERVED_AGAIN, SINCE, is_new
+from engine.layers.overflows import HORIZON
 from engine.layers.records import (
     LARGEST,
     LEASES,
@@ -85,6 +86,8 @@ class Rendezvous(NamedTuple):
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
     newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
     served_at: Annotated[Table[float], "remembered", SINCE]
+    memory_overflows: Annotated[Column[int], SERVED_AGAIN]
+    memory_horizon: Annotated[Column[int], HORIZON]
 
 
 class Sub(NamedTuple):

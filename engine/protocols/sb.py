@@ -30,6 +30,7 @@ from engine.core.declare import (
     Message,
     Net,
     NodeId,
+    Overflows,
     Param,
     ProtocolSpec,
     Seconds,
@@ -62,6 +63,7 @@ from engine.layers.truth import Truth
 
 BROADCAST = 0  # of the choice `flood`
 ECHO_S = 3.0  # so long after a SUB, neighbours may still bring copies of it
+UNNOTED = Overflows("a subscription that ended at once may be flooded without end", parameter="endings")
 
 
 class Paths(NamedTuple):
@@ -80,6 +82,7 @@ class Paths(NamedTuple):
     ended_filter: Annotated[Table[int], "endings", Int("its filter", 0, MOST)]
     ended_towards: Annotated[Table[int], "endings", Slot("link towards it")]
     ended_heard: Annotated[Table[float], "endings", Seconds("its last SUB")]
+    ending_overflows: Annotated[Column[int], UNNOTED]
 
 
 class Cbr(NamedTuple):
@@ -148,12 +151,15 @@ def on_unsub(st: SbState, net: Net, v: int, j: int, m: Unsub) -> None:
 def note_ending(st: SbState, v: int, k: int, now: float) -> None:
     """Remember the k-th record in the first free place, if copies of its SUB may still come."""
     table = st.filters
-    for i in range(len(table.ended_who[v]) if now - table.heard[v][k] <= ECHO_S else 0):
+    if now - table.heard[v][k] > ECHO_S:
+        return
+    for i in range(len(table.ended_who[v])):
         is_same = table.ended_who[v][i] == table.who[v][k] and table.ended_filter[v][i] == table.filter[v][k]
         if is_same or table.ended_who[v][i] == NONE or not 0.0 <= now - table.ended_heard[v][i] <= ECHO_S:
             table.ended_who[v][i], table.ended_filter[v][i] = table.who[v][k], table.filter[v][k]
             table.ended_towards[v][i], table.ended_heard[v][i] = table.towards[v][k], table.heard[v][k]
             return
+    table.ending_overflows[v] += 1
 
 
 def is_echo(st: SbState, v: int, j: int, m: Sub, now: float) -> bool:
@@ -294,10 +300,7 @@ PATHS = Layer(
             "How many subscriptions a node remembers that have just ended. By default it grows with the scenario.",
             1,
             MOST,
-            size=Size(
-                lambda demand: min(demand.unsubscriptions, demand.subscriptions),
-                "a subscription that ends at once may be flooded without end",
-            ),
+            size=Size(lambda demand: min(demand.unsubscriptions, demand.subscriptions)),
         ),
     ),
 )

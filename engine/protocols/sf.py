@@ -33,6 +33,7 @@ from engine.layers.records import (
     remove_record,
 )
 from engine.layers.spanning_tree import is_tree
+from engine.layers.storm_limits import RECENT_PARAM
 from engine.layers.truth import Truth
 
 
@@ -171,6 +172,7 @@ FORWARDED_FILTERS = Layer(
             1,
         ),
         RECORDS,
+        RECENT_PARAM,
     ),
 )
 

@@ -44,7 +44,18 @@ from engine.layers.branches import wrong as wrong_branches
 from engine.layers.neighbourhood import slots
 from engine.layers.on_tree import branch_table, has_child
 from engine.layers.spanning_tree import TreeState, from_child, from_parent, is_tree
-from engine.layers.storm_limits import HANDLED, RECENT, RELAYED, forget_handled, is_repeated, may_relay
+from engine.layers.storm_limits import (
+    FORWARDED_AGAIN,
+    HANDLED,
+    RECENT_PARAM,
+    RELAYED,
+    SUBS_DROPPED,
+    forget_handled,
+    is_copy,
+    relays,
+    spare_subs_param,
+    was_forwarded,
+)
 
 
 class PubSub(NamedTuple):
@@ -56,8 +67,10 @@ class PubSub(NamedTuple):
         Table[int], "slot", Int("channels with a subscriber behind this neighbour", 0, "channels")
     ]
     awake: Annotated[Column[int], Flag("has made its own entry since it was switched on")]
-    handled: Annotated[Table[int], str(RECENT), HANDLED]
+    handled: Annotated[Table[int], "recent", HANDLED]
+    memory_overflows: Annotated[Column[int], FORWARDED_AGAIN]
     relayed: Annotated[Table[int], "1", RELAYED]
+    sub_overflows: Annotated[Column[int], SUBS_DROPPED]
 
 
 class Sub(NamedTuple):
@@ -109,7 +122,7 @@ def on_sub(st: ShenState, net: Net, v: int, j: int, m: Sub) -> None:
     if m.previous == v or not (above or (m.down == 0 and from_child(st, v, j))):
         return
     st.pubsub.behind[v][j] |= m.channels
-    if has_child(st, v) and may_relay(st.pubsub.relayed[v], st.env.n, st.env.channels, st.par.exchange_s):
+    if has_child(st, v) and relays(st, v, st.par.exchange_s):
         net.broadcast(v, Sub(st.hood.peer[v][j], 1 if above else 0, m.channels))
 
 
@@ -165,10 +178,11 @@ def on_publish(st: ShenState, net: Net, v: int, j: int, m: Publish) -> None:
 
 def on_pub(st: ShenState, net: Net, v: int, j: int, m: Pub) -> None:
     if is_tree(st, v, j):
-        if st.pubsub.wants[v] >> m.channel & 1:
-            net.deliver(v, m.channel, m.publication)
         # While parents form a circle, so might publications.
-        if m.hops < st.env.n and not is_repeated(st.pubsub.handled[v], m.publication):
+        repeated = was_forwarded(st.pubsub, v, m.publication)
+        if st.pubsub.wants[v] >> m.channel & 1 and not is_copy(repeated, m.publication):
+            net.deliver(v, m.channel, m.publication)
+        if m.hops < st.env.n and not repeated:
             spread(st, net, v, j, m.channel, m.publication, m.hops)
 
 
@@ -243,6 +257,8 @@ PUBSUB = Layer(
             "How often tree neighbours exchange their routing tables.",
             600.0,
         ),
+        RECENT_PARAM,
+        spare_subs_param("exchange_s"),
     ),
 )
 

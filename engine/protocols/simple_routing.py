@@ -40,6 +40,7 @@ from engine.layers.broker_routes import (
 )
 from engine.layers.broker_tree import ASSUMES_BROKERS, BROKER_TREE, NewParent
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe
+from engine.layers.overflows import FORGOTTEN
 from engine.layers.records import RECORDS
 from engine.layers.static_brokers import REPEAT_S, REPEATS, REPORTED, SHARED, SINCE, SUB, Sub
 
@@ -53,6 +54,7 @@ class Routes(NamedTuple):
     since: Annotated[Column[float], SINCE]
     shared: Annotated[Table[int], "slot", SHARED]
     seen: Annotated[Table[int], "memory", SEEN]
+    memory_overflows: Annotated[Column[int], FORGOTTEN]
     held: Annotated[Column[int], HELD]
     who: Annotated[Table[int], "records", WHO]
     filters: Annotated[Table[int], "records", FILTERS]

@@ -21,7 +21,14 @@ from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import slots
 from engine.layers.on_tree import branch_table
 from engine.layers.spanning_tree import TreeState, is_tree
-from engine.layers.storm_limits import HANDLED, RECENT, forget_handled, is_repeated
+from engine.layers.storm_limits import (
+    FORWARDED_AGAIN,
+    HANDLED,
+    RECENT_PARAM,
+    forget_handled,
+    is_copy,
+    was_forwarded,
+)
 
 
 class Branches(NamedTuple):
@@ -29,7 +36,8 @@ class Branches(NamedTuple):
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     behind: Annotated[Table[int], "slot", Int("channels wanted behind it", 0, "channels")]
-    handled: Annotated[Table[int], str(RECENT), HANDLED]
+    handled: Annotated[Table[int], "recent", HANDLED]
+    memory_overflows: Annotated[Column[int], FORWARDED_AGAIN]
 
 
 class Wanted(NamedTuple):
@@ -96,9 +104,10 @@ def on_publish(st: SingleTreeState, net: Net, v: int, j: int, m: Publish) -> Non
 def on_pub(st: SingleTreeState, net: Net, v: int, j: int, m: Pub) -> None:
     if not is_tree(st, v, j):
         return  # the tree is being repaired: nodes disagree about it
-    if st.pubsub.wants[v] >> m.channel & 1:
+    repeated = was_forwarded(st.pubsub, v, m.publication)
+    if st.pubsub.wants[v] >> m.channel & 1 and not is_copy(repeated, m.publication):
         net.deliver(v, m.channel, m.publication)
-    if m.hops < st.env.n and not is_repeated(st.pubsub.handled[v], m.publication):
+    if m.hops < st.env.n and not repeated:
         forward(st, net, v, j, m.channel, m.publication, m.hops + 1)
 
 
@@ -156,6 +165,7 @@ BRANCHES = Layer(
             "Table period",
             "How often a node sends its tree neighbours the channels that are wanted.",
         ),
+        RECENT_PARAM,
     ),
 )
 

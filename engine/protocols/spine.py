@@ -43,7 +43,8 @@ from engine.core.promises import Promises
 from engine.core.underlay import ASSUMES_ROUTES
 from engine.layers import application, by_content
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, matches
-from engine.layers.duplicates import REMEMBER_S, SINCE, is_new
+from engine.layers.duplicates import REMEMBER_S, SERVED_AGAIN, SINCE, is_new
+from engine.layers.overflows import HORIZON
 from engine.layers.records import (
     LARGEST,
     LEASES,
@@ -88,6 +89,8 @@ class Paths(NamedTuple):
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
     newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
     served_at: Annotated[Table[float], "remembered", SINCE]
+    memory_overflows: Annotated[Column[int], SERVED_AGAIN]
+    memory_horizon: Annotated[Column[int], HORIZON]
 
 
 class Sub(NamedTuple):

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from bisect import bisect_left
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import chain
 from operator import attrgetter
 from typing import Any, NamedTuple
 
 from engine.core import checkpoint
-from engine.core.declare import NONE, Layer, Role, TooSmall
+from engine.core.declare import NONE, Layer, Overflows, Role, TooSmall
 from engine.core.engine import Engine
 from engine.core.errors import ScenarioError
 from engine.core.simulator import Simulator
@@ -42,9 +43,8 @@ class Simulation(DeprecatedSimulation):
     def __init__(self, model: Model, sim: Engine) -> None:
         super().__init__(model, sim)
         spec = model.spec
-        self._tables = [
-            (key, f.name, f.kind.parameter) for key, f in columns(spec) if isinstance(f.kind, TooSmall)
-        ]
+        self._counts = [(key, f.name, f.kind) for key, f in columns(spec) if isinstance(f.kind, Overflows)]
+        self._tables = [(key, name, x.parameter) for key, name, x in self._counts if isinstance(x, TooSmall)]
         self.legitimacy = Legitimacy(spec)
         carriers = {
             k
@@ -217,6 +217,14 @@ class Simulation(DeprecatedSimulation):
     @abstractmethod
     def restore(self, saved: dict[str, Any]) -> None:
         """Bring a new engine to a checkpoint."""
+
+    def overflows(self) -> Counter[Overflows]:
+        """How often the tables and rate limits of all nodes have overflowed, if they have."""
+        found = Counter[Overflows]()
+        for key, field, kind in self._counts:
+            column = getattr(getattr(self.sim.st, key), field)
+            found[kind] += int(column.sum() if hasattr(column, "sum") else sum(column))
+        return +found
 
     @property
     def has_tables(self) -> bool:

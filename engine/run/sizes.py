@@ -1,13 +1,14 @@
-"""The sizes of tables, where they follow from the scenario: see `engine.core.demand`.
+"""The sizes of tables, where they follow from the scenario (see `engine.core.demand`), and the warnings about them.
 
 Tables are allocated once. A live command would change what the document needs, and with that its replay. So the first one
 writes the sizes into the document.
 """
 
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from functools import cached_property
-from math import ceil
+from math import ceil, inf
 from typing import Any
 
 from engine.commands.attach import Attach
@@ -18,12 +19,15 @@ from engine.commands.note import Note
 from engine.commands.publish import Publish
 from engine.commands.request import Request
 from engine.commands.reschedule import DelayMessage
-from engine.commands.subscribe import Unsubscribe
-from engine.core.declare import Param, ProtocolSpec, Role
+from engine.commands.storm import Storm
+from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.core.declare import Overflows, Param, ProtocolSpec, Role, TooSmall
 from engine.core.demand import Size
 from engine.networks.network import Network, depths
+from engine.radios.shared_medium import SharedMedium
 from engine.run.live_network import LiveNetwork
 from engine.scenario.scenario import Scenario
+from engine.scenario.schedule import Schedule
 
 MORE_RECORDS = 64  # room for subscriptions that are yet to come
 SIZE_OF_RECORDS = Size(lambda demand: demand.subscriptions + MORE_RECORDS)
@@ -65,7 +69,33 @@ class ScenarioDemand:
 
     @cached_property
     def _published(self) -> list[float]:
-        return sorted(c.t for c in (*self._workload, *self._scenario.events) if isinstance(c, Publish))
+        return self._times_of(Publish)
+
+    def _times_of(self, kind: type[Command]) -> list[float]:
+        return sorted(c.t for c in (*self._workload, *self._scenario.events) if isinstance(c, kind))
+
+    @cached_property
+    def has_memory_faults(self) -> bool:
+        return any(
+            e.corrupts or (isinstance(e, Storm) and e.corruptions_per_s > 0) for e in self._scenario.events
+        )
+
+    @cached_property
+    def _keeps_links(self) -> bool:
+        """Whether no command changes a node or a link."""
+        return all(isinstance(e, Request | Corrupt | Note) for e in self._scenario.events)
+
+    @cached_property
+    def longest_route(self) -> int:
+        """The hops from the deepest node of a tree to the node that is farthest from it. This is exact on a tree."""
+        adjacency = self._network.adjacency
+        first = depths(adjacency, [])
+        return max(depths(adjacency, [first.index(max(first))]))
+
+    @property
+    def hop_s(self) -> float:
+        radio = self._scenario.radio
+        return radio.slow_hop_s / (1 + radio.backoffs if isinstance(radio, SharedMedium) else 1)
 
     @cached_property
     def movers(self) -> int:
@@ -79,26 +109,66 @@ class ScenarioDemand:
         return [network.place(v) for v in range(self.nodes) if network.is_peer(v)]
 
     @cached_property
-    def crossing_s(self) -> float:
-        """No way is longer than twice the depth of a tree. Where links change, it may pass every node."""
+    def _unqueued_s(self) -> float:
+        """No route is longer than twice the depth of a tree. Where links change, it may pass every node."""
         scenario, hops = self._scenario, self.nodes + self.joins
-        is_static = not scenario.mobility.moves and not self._network.changes
-        if is_static and all(isinstance(e, Request | Corrupt | Note) for e in scenario.events):
+        if not scenario.mobility.moves and not self._network.changes and self._keeps_links:
             hops = min(hops, 2 * max(depths(self._network.adjacency, [])))
         return (hops + ECHO_HOPS) * scenario.radio.slow_hop_s
+
+    @cached_property
+    def crossing_s(self) -> float:
+        """A publication waits for the backlog of earlier publications, but at most for a full queue at each hop."""
+        radio = self._scenario.radio
+        if not isinstance(radio, SharedMedium):
+            return self._unqueued_s
+        hop_s, free_at, backlog_s = radio.slow_hop_s, 0.0, 0.0
+        for t in self._published:
+            free_at = max(free_at, t) + hop_s
+            backlog_s = max(backlog_s, free_at - t)
+        return max(self._unqueued_s, min(backlog_s, radio.queue * self._unqueued_s))
 
     @cached_property
     def latest_copy_s(self) -> float:
         """After losses a copy may pass every node. On a shared medium it also waits for the other publications."""
         radio, hops = self._scenario.radio, self.nodes + self.joins + ECHO_HOPS
         if radio.shares_medium:
-            hops += ECHO_HOPS * self.publications_within(self.crossing_s)
+            hops += ECHO_HOPS * self.publications_within(self._unqueued_s)
         delays_s = sum(event.by_s for event in self._scenario.events if isinstance(event, DelayMessage))
         return hops * radio.slow_hop_s + delays_s
 
     def publications_within(self, seconds: float) -> int:
-        times = self._published
-        return max((bisect_right(times, t + seconds) - k for k, t in enumerate(times)), default=0)
+        return _most_within(self._published, seconds)
+
+    def subscribes_within(self, seconds: float) -> int:
+        return _most_within(self._times_of(Subscribe), seconds)
+
+    def publications_in_outages(self, after_s: float) -> int:
+        times, count, counted = self._published, 0, 0
+        for begin, end in self._outages:
+            first, counted = max(counted, bisect_left(times, begin)), bisect_right(times, end + after_s)
+            count += counted - first
+        return count
+
+    @cached_property
+    def _outages(self) -> list[tuple[float, float]]:
+        """The intervals in which commands, also those of fault storms, keep any node or link down."""
+        if self._keeps_links:
+            return []
+        schedule = Schedule(self._scenario, replace(self._network, changes=()))
+        found, begin = [], inf
+        while schedule.due is not None:
+            t = schedule.pop()[1].t
+            if schedule.registry.failed or schedule.registry.cut:
+                begin = min(begin, t)
+            elif begin < inf:
+                found.append((begin, t))
+                begin = inf
+        return [*found, (begin, inf)]
+
+
+def _most_within(times: Sequence[float], seconds: float) -> int:
+    return max((bisect_right(times, t + seconds) - k for k, t in enumerate(times)), default=0)
 
 
 class Sizes:
@@ -106,6 +176,7 @@ class Sizes:
 
     def __init__(self, spec: ProtocolSpec, given: Mapping[str, Any], demand: ScenarioDemand) -> None:
         self.demand = demand
+        self._params = {p.name: p for p in spec.all_params()}
         self._declared = [(p, size) for p in spec.all_params() if (size := _size_of(p))]
         self.automatic = {
             p.name: type(p.default)(min(max(p.default, size.needed(demand)), int(p.hi)))
@@ -116,14 +187,39 @@ class Sizes:
     def written_into(self, scenario: Scenario) -> Scenario:
         """The document with these sizes."""
         choice = scenario.protocol
-        params = {**choice.params, **self.automatic}
+        spare = {
+            p.name for p, size in self._declared if size.grows_by_one and size.needed(self.demand) < p.default
+        }
+        params = {**choice.params, **{k: x for k, x in self.automatic.items() if k not in spare}}
         if params == choice.params:
             return scenario
         return scenario.model_copy(update={"protocol": choice.model_copy(update={"params": params})})
 
+    @property
+    def _values(self) -> dict[str, Any]:
+        return self.demand.params | self.automatic
+
+    def is_due_to_fault(self, kind: Overflows) -> bool:
+        """Whether only the entries that a memory fault wrote can have filled this table."""
+        if not (isinstance(kind, TooSmall) and self.demand.has_memory_faults):
+            return False
+        needs = (size.needed(self.demand) for p, size in self._declared if p.name == kind.parameter)
+        return all(self._values[kind.parameter] >= needed for needed in needs)
+
+    def overflow_warning(self, kind: Overflows, count: int) -> str:
+        """A sentence about a table or a rate limit that has overflowed so often."""
+        name, times = kind.parameter, "once" if count == 1 else f"{count:,} times"
+        if name not in self._params:
+            return f"a table of fixed size was too small {times}: {kind.label}. Enlarge it in the protocol's code"
+        value = self._values[name]
+        remedy = f"Raise protocol.params.{name}"
+        if value >= self._params[name].hi:
+            remedy = f"This is the largest value of protocol.params.{name}, so reduce the load"
+        return f"{name} = {value} was too small {times}: {kind.label}. {remedy}"
+
     def warnings(self) -> list[str]:
         """A sentence for each table that is smaller than the scenario may need. A size of 0 turns a table off."""
-        values = self.demand.params | self.automatic
+        values = self._values
         return [
             f"{p.name} = {values[p.name]} is less than the {needed} that this scenario may need: {size.shortage}"
             for p, size in self._declared

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from functools import cached_property
 from math import inf
 
 from engine.commands.command import Command
 from engine.commands.reschedule import Reschedule
+from engine.core.declare import Overflows
 from engine.core.promises import Assumption
 from engine.core.simulator import JITTER
 from engine.registry import BUILT_IN, warnings
@@ -188,7 +190,19 @@ class RunState:
         of_document = removed + document_warnings(self.scenario, self.protocol, reached) + self._of_trace()
         of_parameters = warnings(self.protocol, self.params) + self.sizes.warnings() + self._of_weak_links
         of_order = [broken] if (broken := self.broken_assumption()) else []
-        return of_document + of_parameters + of_network + of_order + self._without_effect()
+        of_tables = [self.sizes.overflow_warning(kind, count) for kind, count in self._overflows()]
+        return of_document + of_parameters + of_tables + of_network + of_order + self._without_effect()
+
+    def overflows(self) -> dict[str, int]:
+        """How often tables and rate limits have lost a live entry or a message, by the parameter to raise; no zeros."""
+        found = Counter[str]()
+        for kind, count in self._overflows():
+            found[kind.parameter] += count
+        return dict(found)
+
+    def _overflows(self) -> list[tuple[Overflows, int]]:
+        counts = self.simulation.overflows().items()
+        return [(kind, count) for kind, count in counts if not self.sizes.is_due_to_fault(kind)]
 
     @cached_property
     def _of_weak_links(self) -> list[str]:

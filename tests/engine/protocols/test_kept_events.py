@@ -92,7 +92,9 @@ def test_an_event_for_the_new_parent_itself_is_not_kept():
 
 
 def store(size):
-    return SimpleNamespace(latest=[0], kept=[[NONE] * size], topic=[[0] * size], owed=[[NONE] * size])
+    return SimpleNamespace(
+        store_overflows=[0], latest=[0], kept=[[NONE] * size], topic=[[0] * size], owed=[[NONE] * size]
+    )
 
 
 def take(table, s):

@@ -229,6 +229,7 @@ def test_a_corrupted_unsubscription_does_not_block_a_later_subscription_in_sb():
 def test_the_storm_of_a_corrupted_ring_is_a_few_messages():
     run = play(schedule("psvr-publication-storm"))
     assert 0 < run.counts["PUB"] <= 2 * 7
+    assert list(run.overflows()) == ["free_copies"]
 
 
 def test_a_node_sends_only_two_copies_per_period_that_exceed_their_interval():
@@ -242,6 +243,7 @@ def test_a_node_sends_only_two_copies_per_period_that_exceed_their_interval():
     for m in 5 * [within, beyond]:
         psvr.on_pub(st, net, 0, 0, m)
     assert Counter(m.publication for _, _, m in net.sent) == {1: 5, 2: 2}
+    assert st.pubsub.copy_overflows[0] == 3
     psvr.clean(st, net, 0)
     psvr.on_pub(st, net, 0, 0, beyond)
     assert Counter(m.publication for _, _, m in net.sent) == {1: 5, 2: 3}

@@ -87,6 +87,8 @@ SEARCH = [
 ]
 REMEMBER = [
     "k = st.flood.next[v] % st.par.memory",
+    "is_live = now - st.flood.seen_at[v][k] <= st.par.remember_s",
+    "note_replaced(st.flood, v, st.flood.seen[v][k], publication, is_live)",
     "st.flood.seen[v][k] = publication",
     "st.flood.seen_at[v][k] = now",
     "st.flood.next[v] = (k + 1) % st.par.memory",

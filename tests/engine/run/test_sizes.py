@@ -2,6 +2,7 @@
 
 import pytest
 
+from engine.layers.overflows import FORGOTTEN
 from engine.layers.zone_sizes import most_contacts
 from engine.run.run import Run
 from tests.engine.support import play, publish, subscribe
@@ -44,14 +45,15 @@ def test_the_memory_holds_a_workload_on_a_slow_radio(radio):
 def test_a_memory_that_is_set_stays_and_gets_a_warning():
     run = play(document("flooding", GRID, BURST, params={"memory": 16}))
     assert run.counts["PUB"] > 17 * 16
-    assert [text[:31] for text in run.warnings()] == ["memory = 16 is less than the 17"]
+    assert [text[:25] for text in run.warnings()] == ["memory = 16 was too small"]
 
 
 def test_a_size_lies_between_the_default_and_the_limit():
     apart = play(document("flooding", GRID, [publish("0", t) for t in range(40)]), 0)
     assert apart.params["memory"] == 16
     at_once = play(document("flooding", GRID, [publish("0", 5)] * 1100), 0)
-    assert at_once.warnings()[0].startswith("memory = 1024 is less than the 1100")
+    assert at_once.params["memory"] == 1024
+    assert at_once.sizes.overflow_warning(FORGOTTEN, 1).endswith("so reduce the load")
 
 
 def test_live_publications_get_a_warning_and_replay_exactly():
@@ -66,12 +68,11 @@ def test_live_publications_get_a_warning_and_replay_exactly():
         assert each.warnings()[0].startswith("memory = 16 ")
 
 
-def test_live_subscriptions_get_the_warning_of_their_replay():
-    run = play({**document("mft", GRID, []), "protocol": {"name": "mft", "params": {"list_room": 4}}}, 1)
-    for node in "012":
-        run.command({"do": "subscribe", "node": node, "channel": "c"})
+def test_a_live_command_gets_the_warning_of_its_replay():
+    run = play(document("flooding", GRID, [publish("0", 5)]), 5)
+    run.command({"do": "delay-message", "from": "0", "to": "1", "message": "PUB", "by_s": 100})
     assert run.warnings() == Run(run.scenario).warnings()
-    assert run.warnings()[0].startswith("list_room = 4 is less than the 9 ")
+    assert run.warnings()[0].startswith("remember_s = 6.0 is less than the 101 ")
 
 
 def test_the_fallback_floods_a_whole_burst():
