@@ -159,8 +159,9 @@ def test_publications_go_into_branches_but_not_back(net: FakeNet) -> None:
     on_pub(st, net, 1, 0, Pub(0, 5, 1))
     assert net.sent == [(1, 0, 5), (1, 1, Pub(0, 5, 2))]
     net.sent.clear()
-    on_pub(st, net, 1, 0, Pub(0, 5, 3))  # as many hops as there are nodes
-    assert net.sent == [(1, 0, 5)]
+    on_pub(st, net, 1, 0, Pub(0, 5, 2))  # a copy
+    on_pub(st, net, 1, 0, Pub(0, 6, 3))  # as many hops as there are nodes
+    assert net.sent == [(1, 0, 6)]
 
 
 def test_unsubscribing_clears_the_own_entry(net: FakeNet) -> None:
