@@ -230,6 +230,9 @@ class Report(Part):
         description="the same messages in three categories; only for protocols with content-based subscriptions",
     )
     dropped: dict[str, int] = Field(description="receivers that a message did not reach, by reason")
+    overflows: dict[str, int] = Field(
+        description="live entries and messages that tables and limits have lost, by the parameter to raise"
+    )
     radio_use: ReportedRadioUse = Field(description="bytes, air time and energy")
     delivery: ReportedCounts = Field(description="how many deliveries took place")
     ignored_requests: int = Field(

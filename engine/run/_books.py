@@ -59,6 +59,10 @@ class Books:
         later, self._stopped = _continued(run, travelling) if travelling else (run, "")
         self.publications = later.publications[: len(run.publications)]
         self._pending = {p.number: found for p in self.publications if (found := pending(later, p))}
+        known = run._overflow_warnings()
+        self._later_overflows = [
+            text for kind, text in later._overflow_warnings().items() if kind not in known
+        ]
         self.untraced = why_untraced(run.protocol, self.publications)
 
     def counts(self, publications: Sequence[Publication] | None = None) -> dict[str, Any]:
@@ -90,6 +94,9 @@ class Books:
     def warnings(self) -> list[str]:
         """What a reader must know in order not to misread these numbers."""
         counts, found = self.counts(), [self.untraced] if self.untraced else []
+        found += [
+            f"While the simulation was continued after its end, {text}." for text in self._later_overflows
+        ]
         expected, left_out = counts["expected"], counts["out_of_reach"]
         if left_out["pairs"] > expected:
             found.append(

@@ -53,6 +53,7 @@ def run_batch(
     - `sent.NAME`, `dropped.REASON`: messages, and receivers that one did not reach;
     - `publications`, `expected` and `delivered` (receivers), `duplicates`, `transmissions`, `hops` (to first deliveries);
     - `kept`, `on_its_way` and `missed`: the rest of `expected`; `unfinished`: publications on their way at the end;
+    - `overflows`: live entries and messages that bounded tables and rate limits have lost;
     - `warnings`: None, or what a reader must know about these results;
     - `subscribed` and `received`: the same for all subscribers, with those `out_of_reach`;
       `routed`: the subscribers that a broker on the way knew, if the protocol counts them;
@@ -163,13 +164,14 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     worst_s, worst_why = worst_moment(run, measured.deliveries.all)
     asked = {name.split(".")[0] for name in metrics}
     wanted = [m for m in METRICS if m.name in asked or not m.on_request]
+    warnings = [f"{text}." for text in run._overflow_warnings().values()] + books_of(run).warnings()
     return {
         "method": run.engine,
         "digest": run.digest,
         **{name: value for metric in wanted for name, value in metric.columns(measured)},
         "worst_s": worst_s,
         "worst_why": worst_why,
-        "warnings": " ".join(books_of(run).warnings()) or None,
+        "warnings": " ".join(warnings) or None,
     }
 
 

@@ -350,6 +350,10 @@ METRICS = (
     Metric("received", "deliveries to all subscribers", "Outcome", "more", _tally("received")),
     Metric("routed", "subscribers that brokers knew", "Outcome", "", _tally("routed"), of_routed=True),
     Metric("duplicates", "duplicates", "Outcome", "less", _tally("duplicates")),
+    Metric(
+        "overflows", "overflows of tables", "Outcome", "less", lambda r: sum(r.run.overflows().values()),
+        help="The live entries and messages that bounded tables and rate limits have lost.",
+    ),
     Metric("transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions")),
     Metric("hops", "hops of all deliveries", "Outcome", "less", _tally("hops")),
     Metric("events", "engine events", "Cost", "less", lambda r: r.run.events),

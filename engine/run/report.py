@@ -33,6 +33,7 @@ def run_report(run: RunState) -> dict[str, Any]:
         "messages": run.counts,
         **({"travel": run.travel} if run.protocol.by_content else {}),
         "dropped": dropped(simulation),
+        "overflows": run.overflows(),
         "radio_use": radios(simulation, split=not books.untraced),
         "delivery": books.counts(),
         "ignored_requests": simulation.interventions.ignored_requests,

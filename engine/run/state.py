@@ -190,7 +190,7 @@ class RunState:
         of_document = removed + document_warnings(self.scenario, self.protocol, reached) + self._of_trace()
         of_parameters = warnings(self.protocol, self.params) + self.sizes.warnings() + self._of_weak_links
         of_order = [broken] if (broken := self.broken_assumption()) else []
-        of_tables = [self.sizes.overflow_warning(kind, count) for kind, count in self._overflows()]
+        of_tables = list(self._overflow_warnings().values())
         return of_document + of_parameters + of_tables + of_network + of_order + self._without_effect()
 
     def overflows(self) -> dict[str, int]:
@@ -199,6 +199,9 @@ class RunState:
         for kind, count in self._overflows():
             found[kind.parameter] += count
         return dict(found)
+
+    def _overflow_warnings(self) -> dict[Overflows, str]:
+        return {kind: self.sizes.overflow_warning(kind, count) for kind, count in self._overflows()}
 
     def _overflows(self) -> list[tuple[Overflows, int]]:
         counts = self.simulation.overflows().items()

@@ -791,6 +791,8 @@ export interface Job {
   engine: string;
   /** the server has another engine: start the sweep again to get its results */
   outdated: boolean;
+  /** why its results cannot be compared with new results; null: no definition has changed */
+  format_warning: string | null;
 }
 
 /** What a node's layer holds. */
@@ -1859,7 +1861,7 @@ export interface SweepRun {
   seed: number;
   /** by the path of the axis; objects by their label */
   values: Record<string, string | number | boolean | null>;
-  /** the metrics of the sweep, and `unfinished` and `kept` if they are above 0 */
+  /** the metrics of the sweep, and `unfinished`, `kept`, `on_its_way`, `out_of_reach` and `overflows` if they are above 0 */
   metrics: Record<string, number | null>;
   method: string;
   /** the engine version that simulated it */
@@ -1867,6 +1869,8 @@ export interface SweepRun {
   /** at the end of the run; null: the method has none */
   digest: string | null;
   error: string | null;
+  /** what to know about its results; null: nothing */
+  warnings: string | null;
   /** virtual time of the worst moment; null: none */
   worst_s: number | null;
   /** what happened at that time */
@@ -1901,6 +1905,12 @@ export interface SweepSummary {
   engine: string;
   runs_done: number;
   runs_failed: number;
+  /** the first failed run and its error, if known */
+  first_error: string | null;
+  /** runs whose results come with a warning */
+  runs_warned: number;
+  /** the first such run and its warnings */
+  first_warning: string | null;
   points: SweepPoint[];
   differences: SweepDifference[];
   /** there are more points; summary.csv has all */

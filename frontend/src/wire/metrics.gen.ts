@@ -342,6 +342,16 @@ export const METRICS = {
     "family": "",
     "of_delivered": false
   },
+  "overflows": {
+    "title": "overflows of tables",
+    "group": "Outcome",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "The live entries and messages that bounded tables and rate limits have lost.",
+    "family": "",
+    "of_delivered": false
+  },
   "transmissions": {
     "title": "transmissions of publications",
     "group": "Cost",

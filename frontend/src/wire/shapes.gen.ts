@@ -134,7 +134,7 @@ export const SHAPES = {
 
   Inspect: {"type": {"is": ["inspect"]}, "node": "string", "t": "number", "name": "string", "layers": {"list": "LayerFacts"}, "subscriptions": {"list": "string"}, "table": {"any": ["Table", "null"]}, "messages": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "radio_use": "Usage"},
 
-  Job: {"id": "string", "name": "string", "state": {"is": ["queued", "running", "done", "failed", "cancelled"]}, "made": "string", "runs": "number", "points": "number", "done": "number", "failed": "number", "per_s": {"any": ["number", "null"]}, "left_s": {"any": ["number", "null"]}, "doing": {"any": ["string", "null"]}, "queue_place": {"any": ["number", "null"]}, "reason": {"any": ["string", "null"]}, "summary_version": "number", "yours": "boolean", "engine": "string", "outdated": "boolean"},
+  Job: {"id": "string", "name": "string", "state": {"is": ["queued", "running", "done", "failed", "cancelled"]}, "made": "string", "runs": "number", "points": "number", "done": "number", "failed": "number", "per_s": {"any": ["number", "null"]}, "left_s": {"any": ["number", "null"]}, "doing": {"any": ["string", "null"]}, "queue_place": {"any": ["number", "null"]}, "reason": {"any": ["string", "null"]}, "summary_version": "number", "yours": "boolean", "engine": "string", "outdated": "boolean", "format_warning": {"any": ["string", "null"]}},
 
   LayerFacts: {"name": "string", "title": "string", "wrong": "number", "facts": {"list": "Fact"}},
 
@@ -326,11 +326,11 @@ export const SHAPES = {
 
   SweepPoint: {"point": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": "SweepSpread"}},
 
-  SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "document": {"map": "unknown"}},
+  SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "warnings": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "document": {"map": "unknown"}},
 
   SweepSpread: {"n": "number", "mean": {"any": ["number", "null"]}, "sd": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}, "min": {"any": ["number", "null"]}, "max": {"any": ["number", "null"]}, "q": {"any": [{"list": "number"}, "null"]}, "median_run": {"any": ["number", "null"]}, "worst_run": {"any": ["number", "null"]}, "unhealed": {"any": ["number", "null"]}},
 
-  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
+  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "first_error": {"any": ["string", "null"]}, "runs_warned": "number", "first_warning": {"any": ["string", "null"]}, "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
 
   SweepValues: {"problems": {"list": {"any": ["string", "null"]}}},
 
