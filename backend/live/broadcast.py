@@ -31,6 +31,7 @@ from engine.registry import describe
 from engine.run import views
 from engine.run.copies import Copies
 from engine.run.deliveries import Publication
+from engine.run._untraced import why_untraced
 from engine.run.delivery_states import copies_of, is_final
 from engine.run.link_measurement import is_measuring, measured_at, required_quality
 from engine.run.outlook import outlook
@@ -239,7 +240,8 @@ class Broadcast:
         changes = simulation.changes, len(scenario.events), scheduled, reached, self.run.overflows()
         if changes != self._warned_of:
             self._warned_of, self._warnings = changes, self.run.warnings(until)
-        return self._warnings
+        untraced = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
+        return [*self._warnings, untraced] if untraced else self._warnings
 
     def _history(self) -> messages.History:
         self._complete_log()

@@ -15,26 +15,29 @@
   const worded = (text: string): string => warningText(text, run.protocol?.params ?? [])
 
   // Show each warning once per run. Some appear only when the network is known.
+  // The count of an overflow keeps rising, which does not make its warning a new warning.
+  const keyOf = (text: string): string => text.replace(/too small (once|[\d,]+ times)/, '')
   let said = new Set<string>()
   let saidIn = ''
-  let shown = { id: 0, texts: [] as string[] }
+  let shown = { id: 0, keys: [] as string[] }
   $effect(() => {
     // Until a run is welcomed, the warnings are those of the previous run.
     if (!run.welcomed) return
     if (saidIn !== run.session) [said, saidIn] = [new Set(), run.session]
     // Undo, or a jump in time, can remove the cause of a warning.
-    if (shown.texts.some((text) => !warnings.includes(text))) {
+    const keys = warnings.map(keyOf)
+    if (shown.keys.some((key) => !keys.includes(key))) {
       untrack(() => notices.dismiss(shown.id))
-      for (const text of shown.texts) if (!warnings.includes(text)) said.delete(text)
-      shown.texts = []
+      for (const key of shown.keys) if (!keys.includes(key)) said.delete(key)
+      shown.keys = []
     }
-    const fresh = warnings.filter((text) => !said.has(text))
+    const fresh = warnings.filter((text) => !said.has(keyOf(text)))
     if (!fresh.length) return
-    for (const text of fresh) said.add(text)
+    for (const text of fresh) said.add(keyOf(text))
     untrack(() => {
       const [remedy] = session.owner ? remediesFor(fresh) : []
       const id = notices.warn('A warning about this run', fresh.map(worded).join(' '), remedy)
-      shown = { id, texts: fresh }
+      shown = { id, keys: fresh.map(keyOf) }
     })
   })
 
