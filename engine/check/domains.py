@@ -7,8 +7,11 @@ from typing import Any
 from engine.core.declare import NONE, Field, Input, Kind, ProtocolSpec, Seconds, Slot, Stopwatch, fields
 from engine.core.long_row import LongRow, LongRows
 from engine.core.simulator import Simulator
+from engine.core.source import names
 from engine.core.storage import widths
+from engine.plugins.added_state import STATISTICS
 from engine.plugins.containers import container_named, instead_of
+from engine.plugins.parts import own_functions
 
 PLAIN = (Kind, Slot, Seconds, Stopwatch)
 """The kinds of variables for which the engine decides what a fault writes."""
@@ -17,10 +20,13 @@ PLAIN = (Kind, Slot, Seconds, Stopwatch)
 def spared(spec: ProtocolSpec) -> str:
     """A sentence about a declaration that hides a variable from corruption; empty: there is none."""
     wants = spec.overlays.get("subscriptions", {}).get("wants")
+    # Built-in helpers keep statistics in these fields. They hide nothing unless the protocol's own rules use them.
+    statistics = {name for counts in STATISTICS.values() for name in counts}
+    statistics -= {name for f in own_functions(spec) for name in names(f.__code__)}
     for key, f in own_fields(spec):
         name = f"{key}.{f.name}"
         if isinstance(f.kind, Input):
-            if name != wants or f.axes:
+            if (name != wants and f.name not in statistics) or f.axes:
                 return f"st.{name} is an Input, which no fault corrupts. Declare it as ordinary state."
         elif type(f.kind) not in PLAIN:
             return (

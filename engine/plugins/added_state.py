@@ -1,7 +1,8 @@
 """Keeps plug-ins working that declare their own state, but import rules or helpers from a built-in protocol.
 
 Version 2.2.0 gave some of these functions new variables and a new parameter. A plug-in that was written before cannot have
-declared them, so the loader adds the declarations that the imported functions need.
+declared them, so the loader adds the declarations that the imported functions need. Later versions added counts
+of overflows and the parameters of storm limits. These change no result by themselves, so they are added without a warning.
 """
 
 import sys
@@ -12,12 +13,14 @@ from functools import cache, partial
 from types import FunctionType, ModuleType
 from typing import Annotated, Any, NamedTuple, get_type_hints
 
-from engine.core.declare import LARGEST, Input, Layer, ProtocolSpec, Table
+from engine.core.declare import LARGEST, Column, Input, Kind, Layer, ProtocolSpec, Table
+from engine.core.declare import fields as fields_of
 from engine.core.deprecation import deprecated
 from engine.core.source import names, names_read, reachable
+from engine.layers import broker_filters, duplicates, event_store, fallback_flood, overflows, storm_limits
 from engine.layers.storm_limits import RECENT
 from engine.plugins.parts import is_built_in
-from engine.protocols import brokers, flooding, mft, psvr, psvr2, rb, shen, single_tree, spine
+from engine.protocols import brokers, flooding, mft, psvr, psvr2, rb, sb, shen, single_tree, spine
 from engine.protocols import hash as hashing
 
 ADDED: dict[ModuleType, tuple[Layer, tuple[str, ...]]] = {
@@ -38,10 +41,52 @@ COUNTERS = ("handled", "relayed", "unpaid")
 UNLIMITED = Annotated[
     Table[int], str(RECENT), Input("a count that never reaches its limit", -LARGEST, LARGEST, -LARGEST)
 ]
+STATISTICS: dict[str, dict[str, Kind]] = {
+    "seen": {"memory_overflows": overflows.FORGOTTEN, "memory_horizon": overflows.HORIZON},
+    "flooded": {"memory_overflows": fallback_flood.NOT_REMEMBERED},
+    "served": {"memory_overflows": duplicates.SERVED_AGAIN, "memory_horizon": overflows.HORIZON},
+    "handled": {"memory_overflows": storm_limits.FORWARDED_AGAIN},
+    "relayed": {"sub_overflows": storm_limits.SUBS_DROPPED},
+    "unpaid": {"copy_overflows": storm_limits.COPIES_DROPPED},
+    "owed": {"store_overflows": event_store.OVERWRITTEN},
+    "listed": {"list_overflows": mft.UNLISTED},
+    "ended_who": {"ending_overflows": sb.UNNOTED},
+    "owned": {"full": broker_filters.FULL},
+}
+"""For each table: the fields in which built-in functions count its overflows."""
+LIMITS = (
+    storm_limits.RECENT_PARAM,
+    storm_limits.FREE_COPIES_PARAM,
+    storm_limits.spare_subs_param("")._replace(size=None),
+)
+"""Parameters that were constants."""
 
 
 def completed(spec: ProtocolSpec) -> ProtocolSpec:
-    """The protocol with the declarations that its imported functions need. A DeprecationWarning names them."""
+    """The protocol with the declarations that its imported functions need."""
+    spec, used = _with_variables(spec), _functions(spec.rules)
+    read = {name for f in used if is_built_in(f) for name in names(f.__code__)}
+    layers, declared = [], {p.name for p in spec.all_params()}
+    for layer in spec.layers:
+        hints = _hints(layer.state)
+        kinds = {name: kind for table, x in STATISTICS.items() if table in hints for name, kind in x.items()}
+        added = tuple(
+            (k, Annotated[Column[int], x]) for k, x in kinds.items() if k in read and k not in hints
+        )
+        needed = {axis for f in fields_of(layer.state) for axis in f.axes} | (
+            read if layer is spec.layers[-1] else set()
+        )
+        params = tuple(p for p in LIMITS if p.name in needed - declared)
+        declared |= {p.name for p in params}
+        state = _extended(layer.state, _home(layer, used), added) if added else layer.state
+        layers.append(
+            replace(layer, state=state, params=(*layer.params, *params)) if added or params else layer
+        )
+    return replace(spec, layers=tuple(layers))
+
+
+def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
+    """The protocol with the declarations of version 2.2.0. A DeprecationWarning names them."""
     used, timed = _functions(spec.rules), _functions(timer for x in spec.layers for timer in x.every)
     own_names = {name for f in used if not is_built_in(f) for name in names(f.__code__)}
     for module, (model, added) in ADDED.items():
@@ -64,14 +109,18 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
             deprecated(
                 f"Importing functions of {module.__name__} without {missing}", "them as that module does"
             )
-            # Only the classes of the plug-in's own modules are sent to workers.
-            own = sorted({thing.__module__ for thing in used if not is_built_in(thing)})
-            home = layer.state.__module__
-            home = own[0] if own and home.startswith("engine.") else home
+            home = _home(layer, used)
             state = _extended(layer.state, home, tuple(fields.items())) if fields else layer.state
             new = replace(layer, state=state, params=(*layer.params, *params))
             spec = replace(spec, layers=tuple(new if x is layer else x for x in spec.layers))
     return spec
+
+
+def _home(layer: Layer, used: set[FunctionType]) -> str:
+    """The module for an extended state. Only the classes of the plug-in's own modules are sent to workers."""
+    own = sorted({thing.__module__ for thing in used if not is_built_in(thing)})
+    home = layer.state.__module__
+    return own[0] if own and home.startswith("engine.") else home
 
 
 def _functions(rules: Iterable[Any]) -> set[FunctionType]:

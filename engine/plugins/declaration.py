@@ -15,6 +15,7 @@ from engine.core.origin import Origin
 from engine.core.promises import Assumption, Promises
 from engine.layers.subscriptions import SUBSCRIPTIONS
 from engine.plugins import places
+from engine.plugins.added_state import LIMITS
 from engine.plugins.containers import container_named, instead_of
 
 NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,39}")
@@ -144,7 +145,7 @@ def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
 
 
 def _types(spec: ProtocolSpec) -> Iterator[Mistake]:
-    sizes = [p.name for p in spec.all_params() if p.kind == "int"]
+    sizes = [p.name for p in (*spec.all_params(), *LIMITS) if p.kind == "int"]
     for layer in spec.layers:
         for declared in (layer.state, *layer.on, *layer.back, *(m.type for m in layer.messages)):
             yield from _readable(declared, layer)
