@@ -85,16 +85,21 @@ def _summary(model: Model) -> str:
     return blocks(*map(plain, cleandoc(model.__doc__ or "").split("\n\n")))
 
 
-def _report_tables(model: Model, path: str) -> str:
-    rows, sections = [], []
+def _report_tables(model: Model, path: str, described: set[str] | None = None) -> str:
+    """`described`: the anchors of the models that have a section already."""
+    rows, sections, described = [], [], set() if described is None else described
     for name, field in fields(model).items():
         links = {}
         for inner in models(field):
             inner_path = f"{path}.{name}".lstrip(".") + _step(field.annotation)
             anchor = f"report-{inner.__name__.removeprefix('Reported').lower()}"
             links[inner] = f"see [`{name}`](#{anchor})"
-            heading = f"### `{inner_path}` {{#{anchor}}}"
-            sections.append(blocks(heading, _summary(inner), _report_tables(inner, inner_path)))
+            if anchor not in described:
+                described.add(anchor)
+                heading = f"### `{inner_path}` {{#{anchor}}}"
+                sections.append(
+                    blocks(heading, _summary(inner), _report_tables(inner, inner_path, described))
+                )
         rows.append((f"`{name}`", meaning(field, links)))
     return blocks(table(("field", "meaning and values"), rows), *sections)
 

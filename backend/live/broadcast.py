@@ -29,9 +29,9 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.registry import describe
 from engine.run import views
+from engine.run._untraced import why_untraced
 from engine.run.copies import Copies
 from engine.run.deliveries import Publication
-from engine.run._untraced import why_untraced
 from engine.run.delivery_states import copies_of, is_final
 from engine.run.link_measurement import is_measuring, measured_at, required_quality
 from engine.run.outlook import outlook

@@ -128,6 +128,6 @@ def test_edited_code_is_marked_like_the_original_and_prints_once(own_server, own
             calls += latest(server, session["id"])["calls"]
     server.http.get(f"/api/sessions/{session['id']}/publications/1/why").raise_for_status()
     original, own = calls
-    assert own["lines"] == [{"file": file, "lines": original["lines"][0]["lines"]}]
+    assert own["lines"] == [{"file": file, "lines": original["lines"][0]["lines"]}, *original["lines"][1:]]
     assert [printed.text for printed in edited.output().printed] == ["1"]
     edited.forget()

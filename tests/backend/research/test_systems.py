@@ -227,10 +227,11 @@ def test_the_link_filter_is_the_one_that_is_suggested():
     assert filtered == {name: pytest.approx(params) for name, params in suggested.items() if params}
 
 
-def test_kept_deliveries_count_as_failures():
+def test_kept_deliveries_count_as_failures_only_once():
+    """They are part of `expected` already."""
     delivered = COLUMNS["delivered"].value
-    assert delivered({"delivery_ratio": 0.75, "expected": 8, "kept": 2}) == pytest.approx(60)
-    assert delivered({"delivery_ratio": None, "expected": 0, "kept": 2}) == 0
+    assert delivered({"delivery_ratio": 0.6, "expected": 10, "kept": 2}) == pytest.approx(60)
+    assert delivered({"delivery_ratio": 0.0, "expected": 2, "kept": 2}) == 0
     assert delivered({"delivery_ratio": None, "expected": 0, "kept": 0}) is None
 
 

@@ -80,9 +80,9 @@ export class DeliveryRatio {
     return then
   }
 
-  private dropOldest(count: number): void {
-    for (const column of [this.t, this.outcomes]) column.splice(0, count)
-    this.first += count
+  private dropOldest(dropped: number): void {
+    for (const column of [this.t, this.outcomes]) column.splice(0, dropped)
+    this.first += dropped
   }
 
   /** All times of publishing, with the counts of those until `now` that come before the first one still pending. */
