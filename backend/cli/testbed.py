@@ -79,7 +79,8 @@ def _testbed(args: argparse.Namespace) -> int:
     if simulated is None or is_cut_short:
         with redirect_stdout(sys.stderr):
             simulated = _simulate(run.scenario, run.now)  # with all commands of the operator
-    print("\n".join(testbed.comparison(run_report(simulated), report)), file=sys.stderr)
+    with redirect_stdout(sys.stderr):
+        print("\n".join(testbed.comparison(run_report(simulated), report)))
     warnings = run.warnings()
     if (lag_s := report["testbed"]["lag_s"]) > LATE_S:
         warnings.append(f"the machine was too busy: events and measurements were up to {lag_s:.1f} s late")

@@ -10,29 +10,32 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from contextlib import redirect_stdout
-from io import StringIO
 from typing import Any
 from weakref import WeakKeyDictionary
 
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
+from engine.registry import BUILT_IN
 from engine.run._untraced import why_untraced
 from engine.run.deliveries import Publication, tally
-from engine.run.delivery_states import DeliveryState, is_travelling, pending
+from engine.run.delivery_states import DeliveryState, awaited, is_travelling, pending
 from engine.run.state import RunState
 
 FIRST_STEP_S, LONGEST_STEP_S = 0.125, 4.0
 MOST_S = 300.0
 """How long a copy continues at most, in addition to the protocol's `deliver_s`."""
 MOST_EVENTS, MOST_EVENTS_PER_NODE = 1_000_000, 1_000
-"""A copy also stops after the step in which it exceeds this many events, as in a message storm."""
+"""A copy also stops after about this many events, as in a message storm."""
+HIDDEN_S = 30.0
+"""How long a plug-in may hold a copy unseen, in addition to the time that the copy needs to pass every node."""
 
 _latest: WeakKeyDictionary[RunState, tuple[tuple[int, int, float], Books]] = WeakKeyDictionary()
 
 
-def books_of(run: RunState) -> Books:
-    """The books of a run as it is now. The run itself does not change."""
+def books_of(run: RunState, most_events: int | None = None) -> Books:
+    """The books of a run as it is now. The run itself does not change. `most_events`: a stricter limit for its copy."""
+    if most_events is not None:
+        return Books(run, most_events)
     moment = len(run.applied), run.events, run.now
     if run not in _latest or _latest[run][0] != moment:
         _latest[run] = moment, Books(run)
@@ -50,13 +53,13 @@ class Books:
     `untraced` says why their hops and transmissions are unknown, and is empty if they are known.
     """
 
-    def __init__(self, run: RunState) -> None:
+    def __init__(self, run: RunState, most_events: int | None = None) -> None:
         self._end_s = run.now
         self._unfinished = {
             p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
-        travelling = {p.number for p in run.publications if is_travelling(run, p)}
-        later, self._stopped = _continued(run, travelling) if travelling else (run, "")
+        later, self._stopped = _continued(run, most_events)
+        self._ignored = run.simulation.interventions.ignored_requests
         self.publications = later.publications[: len(run.publications)]
         self._pending = {p.number: found for p in self.publications if (found := pending(later, p))}
         known = run._overflow_warnings()
@@ -104,10 +107,20 @@ class Books:
                 "and a subscriber, because the other subscribers had failed or were in another partition at the time. "
                 f"Of those {left_out['pairs']:,} pairs, {left_out['delivered']:,} were delivered."
             )
-        if counts["on_its_way"]:
+        if self._ignored > counts["publications"] > 0:
             found.append(
-                f"The delivery ratio may be too low, because it counts {plural(counts['on_its_way'], 'pair')} of a "
-                f"publication and a subscriber as not delivered while a copy is still on its way. {self._stopped}".strip()
+                f"Failed nodes ignored {self._ignored:,} commands to publish, subscribe or unsubscribe. The delivery ratio "
+                f"covers only the {plural(counts['publications'], 'publication')} of working nodes."
+            )
+        if self._stopped:
+            found.append(
+                f"Publications were still travelling at the end of the run, and {self._stopped}. Their deliveries, "
+                f"duplicates and transmissions may be too low. Expected deliveries on their way: {counts['on_its_way']:,}."
+            )
+        if counts["kept"]:
+            found.append(
+                f"The delivery ratio counts {plural(counts['kept'], 'stored event')} as not delivered. "
+                "The ratio may be higher in a longer run."
             )
         return found
 
@@ -126,23 +139,44 @@ def _by_name(states: Counter[DeliveryState]) -> dict[str, int]:
     }
 
 
-def _continued(run: RunState, numbers: set[int]) -> tuple[RunState, str]:
-    """A copy of the run in which these publications no longer travel, or else the reason why it stopped earlier."""
-    if run.simulation.is_real:
-        return run, "A run of real processes cannot be continued after its end."
-    later, step_s = run, FIRST_STEP_S
+def _any_travels(run: RunState, count: int) -> bool:
+    """Whether one of the first `count` publications travels."""
+    return any(is_travelling(run, p) for p in reversed(run.publications[:count]))
+
+
+def _may_change(run: RunState, count: int) -> bool:
+    """Whether the first `count` publications may get further soon.
+
+    A store that is being emptied pauses between its bursts. A plug-in may hold copies where Ringcast does not see them.
+    """
+    if _any_travels(run, count):
+        return True
+    published, spec = run.publications[:count], run.protocol
+    lacking = [p for p in published if p.missing()]
+    if lacking and spec.name not in BUILT_IN:
+        patience_s = HIDDEN_S + run.sizes.demand.latest_copy_s
+        if any(run.now < p.last + patience_s for p in lacking):
+            return True
+    if not any(DeliveryState.KEPT in awaited(run, p) for p in lacking):
+        return False
+    since = run.now - spec.promised.deliver_s - run.round_s
+    return any(t > since for p in published for t, _ in p.arrivals())
+
+
+def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str]:
+    """A copy of the run in which its publications have come to rest, and the reason if some of them still travel."""
+    later, count, step_s = run, len(run.publications), FIRST_STEP_S
     last_s = run.now + MOST_S + run.protocol.promised.deliver_s
-    last_event = run.events + MOST_EVENTS + MOST_EVENTS_PER_NODE * len(run.network.ids)
+    last_event = run.events + (most_events or MOST_EVENTS + MOST_EVENTS_PER_NODE * len(run.network.ids))
+    reason = "a run of real processes cannot be continued"
     try:
-        later = run._copy()
-        while later.now < last_s and later.events < last_event:
-            with redirect_stdout(StringIO()):  # what a plug-in prints here is not part of the user's run
-                later.advance(later.now + step_s)
-            published = later.publications
-            numbers = {number for number in numbers if is_travelling(later, published[number - 1])}
-            if not numbers:
-                return later, ""
+        while not run.simulation.is_real and _may_change(later, count):
+            if later.now >= last_s or later.events >= last_event:
+                reason = f"its continuation reached the limit after {later.now - run.now:g} s"
+                break
+            later = run._copy() if later is run else later
+            later.advance(later.now + step_s, last_event - later.events)
             step_s = min(2 * step_s, LONGEST_STEP_S)
     except (ScenarioError, ProtocolBug) as error:
-        return later, f"The simulation could not be continued after its end: {error}"
-    return later, f"The simulation was continued for {later.now - run.now:g} s after its end."
+        reason = f"its continuation failed ({error})"
+    return later, reason if _any_travels(later, count) else ""

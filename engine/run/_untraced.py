@@ -21,6 +21,15 @@ def unclear_messages(spec: ProtocolSpec) -> list[str]:
     return [kind.__name__ for kind in naming if kind not in described] if len(naming) > 1 else []
 
 
+def _sends_only_unseen(spec: ProtocolSpec) -> bool:
+    """Whether the layer that publishes has messages, although the protocol has no message for a publication."""
+    shapes = {m.type: m.shape for m in spec.messages}
+    publishing = [layer for layer in spec.layers if spec.services.get("publish") in layer.on]
+    return "publication" not in shapes.values() and any(
+        shapes[m] != "local" for layer in publishing for m in layer.on
+    )
+
+
 def why_untraced(spec: ProtocolSpec, publications: Sequence[Publication]) -> str:
     """Why the hops and transmissions of these publications are unknown; empty if they are known."""
     if not publications:
@@ -35,10 +44,14 @@ def why_untraced(spec: ProtocolSpec, publications: Sequence[Publication]) -> str
     unnumbered = [
         m for m in spec.messages if m.shape == "publication" and "publication" not in m.type.__annotations__
     ]
-    if unnumbered or any(hops is None for p in publications for _, hops in p.delivered.values()):
+    if (
+        unnumbered
+        or _sends_only_unseen(spec)
+        or any(hops is None for p in publications for _, hops in p.delivered.values())
+    ):
         return (
-            f"{_UNKNOWN}, because publications travel in messages without the field `publication`, such as batches, or in "
-            'messages of another shape than "publication". The total bytes include one payload for each message of that '
-            "shape, and no other payloads."
+            f"{_UNKNOWN}, because publications reach nodes outside the messages that Ringcast follows, such as in batches "
+            'or in copies that a command has forged. Ringcast follows messages with the field and the shape "publication". '
+            "The total bytes include one payload for each message of that shape, and no other payloads."
         )
     return ""

@@ -164,7 +164,8 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     worst_s, worst_why = worst_moment(run, measured.deliveries.all)
     asked = {name.split(".")[0] for name in metrics}
     wanted = [m for m in METRICS if m.name in asked or not m.on_request]
-    warnings = [f"{text}." for text in run._overflow_warnings().values()] + books_of(run).warnings()
+    of_tables = (*run._overflow_warnings().values(), *run.sizes.warnings())
+    warnings = [f"{text}." for text in of_tables] + books_of(run).warnings()
     return {
         "method": run.engine,
         "digest": run.digest,

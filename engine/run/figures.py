@@ -61,7 +61,7 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
         "last_delivery_s": fmean(took) if took else None,
         "duplicates": sum(p.duplicates for p in final),
         "upkeep_per_s": upkeep / run.now if run.now and is_traced else None,
-        "subscription_upkeep_per_s": sent["subscription"] / run.now if run.now else None,
+        "subscription_upkeep_per_s": sent["subscription"] / run.now if run.now and is_traced else None,
         "bytes": sum(results.radio_use.bytes),
         "most_bytes": max(results.radio_use.bytes),
         "air_time_s": fsum(results.radio_use.air_time_s),

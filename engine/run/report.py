@@ -17,9 +17,12 @@ from engine.run.views import dropped, positions, wrong_bits
 from engine.scenario.scenario import as_document
 
 
-def run_report(run: RunState) -> dict[str, Any]:
-    """The run report of the contract: what was sent, who got what, how legitimate each layer is."""
-    simulation, books = run.simulation, books_of(run)
+def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, Any]:
+    """The run report of the contract: what was sent, who got what, how legitimate each layer is.
+
+    `most_events`: a limit on the events that are simulated to find the outcome of travelling publications.
+    """
+    simulation, books = run.simulation, books_of(run, most_events)
     unknown = {"messages": None} if books.untraced else {}
     published, trees = run.publications, simulation.trees()
     simulation.list_sends(published)

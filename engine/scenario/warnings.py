@@ -11,7 +11,10 @@ from engine.documents.topic_filters import has_wildcards, is_valid_filter, is_va
 from engine.networks.explicit import UNITS_M, Explicit
 from engine.scenario.scenario import Scenario
 
-_AFTER_THE_END = "{} comes after the end of the run. Raise duration_s to include it"
+_AFTER_THE_END = (
+    "{} comes after the end of the run, so it affects only publications that are still travelling then. "
+    "Raise duration_s to include it"
+)
 _NO_WILDCARDS = (
     "{}: this protocol has no wildcards, so this is a plain name. Use a content-based protocol, such as hash"
 )

@@ -23,6 +23,9 @@ from engine.run.figures import figures as run_figures
 from engine.run.report import run_report
 from engine.scenario.scenario import load_scenario
 
+_REPORT_EVENTS = 50_000
+"""How far a report looks ahead. The session's viewers wait meanwhile."""
+
 router = Router(prefix="/api/sessions", tags=["sessions"])
 Id = Annotated[str, Path(max_length=64, description="the session's id")]
 
@@ -98,7 +101,9 @@ async def scenario(server: Server, id: Id) -> Document:
 @router.get("/{id}/report", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def report(server: Server, id: Id) -> Report:
     """The run report so far; GET /api/schemas/run-report describes it."""
-    document = await server.sessions.on(id, lambda session: run_report(session.finish_moment()))
+    document = await server.sessions.on(
+        id, lambda session: run_report(session.finish_moment(), most_events=_REPORT_EVENTS)
+    )
     return Report.model_validate(document)
 
 

@@ -92,7 +92,10 @@ def test_the_id_of_a_sweep_does_not_depend_on_the_spelling(path):
 
 def test_an_event_after_the_end_gets_a_warning_but_a_live_command_none():
     late = LINE | {"events": [{"t": t, "do": "fail-node", "node": "1"} for t in (35, 50)]}
-    expected = ["events[1] at 50 s comes after the end of the run. Raise duration_s to include it"]
+    expected = [
+        "events[1] at 50 s comes after the end of the run, so it affects only publications that are still travelling then. "
+        "Raise duration_s to include it"
+    ]
     assert Run(load_scenario(late)).warnings() == expected
     sweep = {"version": 1, "base": late, "axes": [{"path": "duration_s", "values": [60, 40, 35]}]}
     assert checks.warnings(load_sweep(sweep)) == expected

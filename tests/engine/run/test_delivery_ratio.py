@@ -159,7 +159,8 @@ def test_a_kept_delivery_is_expected_but_not_delivered():
     row = row_of(document)
     assert (row["delivery_ratio"], row["expected"], row["kept"], row["unfinished"]) == (0.5, 2, 1, 0)
     assert row["delivery_of_published"] == 0.5
-    run = ringcast.run(document)
+    with pytest.warns(UserWarning, match="counts 1 stored event as not delivered"):
+        run = ringcast.run(document)
     assert run.report["publications"][0]["kept"] == ["11"]
     assert "Deliveries: 1 of 2 (1 kept)." in repr(run)
 
@@ -196,7 +197,7 @@ def test_a_report_does_not_change_its_run(engine):
 def test_the_run_warns_if_the_continuation_reaches_its_limit(monkeypatch):
     monkeypatch.setattr(_books, "MOST_EVENTS", 1)
     monkeypatch.setattr(_books, "MOST_EVENTS_PER_NODE", 0)
-    with pytest.warns(UserWarning, match="may be too low, because it counts 1 pair .* was continued for"):
+    with pytest.warns(UserWarning, match="reached the limit after .* may be too low.* on their way: 1"):
         run = ringcast.run(line("flooding", (1, 11), publish(20), 20.5))
     assert "Deliveries: 1 of 2 (1 still on the way)." in repr(run)
 
@@ -224,3 +225,27 @@ def test_the_requests_to_a_failed_node_are_counted():
     failed = {"t": 5, "do": "fail-node", "node": "0"}
     report = ringcast.run(line("flooding", (0, 1), [failed, *publish(11, 12)], 13)).report
     assert (report["ignored_requests"], report["delivery"]["publications"]) == (3, 0)
+
+
+def test_a_run_warns_if_its_publisher_was_down_for_most_publications():
+    failed = {"t": 12, "do": "fail-node", "node": "0"}
+    with pytest.warns(UserWarning, match="ignored 2 commands .* only the 1 publication "):
+        ringcast.run(line("flooding", (1,), [failed, *publish(11, 13, 14)], 15))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("duration_s", [36, 37.3, 39])
+def test_a_store_that_is_being_emptied_is_followed_to_its_end(duration_s):
+    """A link loses everything for six seconds, and MFT-PubSub delivers all stored events afterwards."""
+    burst = {"t": 29, "do": "loss-burst", "loss": 1, "duration_s": 6, "link": ["2", "3"]}
+    document = line("mft", (3,), [burst, *publish(*(30 + k / 50 for k in range(200)))], duration_s, 0.01)
+    row = row_of(document | {"topology": {"kind": "line", "n": 4}})
+    assert (row["delivered"], row["expected"], row["warnings"]) == (200, 200, None)
+
+
+def test_a_report_can_limit_how_far_it_looks_ahead():
+    run = Run(load_scenario(line("flooding", (11,), publish(20), 30, delay_s=2)))
+    run.advance(21)
+    limited, full = run_report(run, most_events=100), run_report(run)
+    assert (limited["delivery"]["on_its_way"], full["delivery"]["delivered"]) == (1, 1)
+    assert "reached the limit" in limited["warnings"][-1]

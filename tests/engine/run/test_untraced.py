@@ -97,12 +97,16 @@ def described(layer, **shapes):
     )
 
 
-def simulate(layer, engine="interpreted"):
+def simulate(layer, engine="interpreted", **fields):
     events = [{"t": 0, "do": "subscribe", "node": "2", "channel": "a"}]
     events += [{"t": 1, "do": "publish", "node": "0", "channel": "a"}]
     protocol = ProtocolSpec("spread", layers=(SUBSCRIPTIONS, layer))
     return ringcast.run(
-        topology={"kind": "line", "n": 3}, protocol=protocol, events=events, duration_s=10, engine=engine
+        topology={"kind": "line", "n": 3},
+        protocol=protocol,
+        events=events,
+        engine=engine,
+        **{"duration_s": 10} | fields,
     )
 
 
@@ -111,10 +115,10 @@ def simulate(layer, engine="interpreted"):
     [
         (PULL, "Describe Data, IHave, IWant in", "interpreted"),
         (described(PULL, Data="publication", IHave="structure"), "Describe IWant in", "interpreted"),
-        (BATCHES, "such as batches", "interpreted"),
-        (described(BATCHES, Batch="publication"), "such as batches", "interpreted"),
-        (MIXED, "such as batches", "interpreted"),
-        pytest.param(MIXED, "such as batches", "compiled", marks=pytest.mark.slow),
+        (BATCHES, "such as in batches", "interpreted"),
+        (described(BATCHES, Batch="publication"), "such as in batches", "interpreted"),
+        (MIXED, "such as in batches", "interpreted"),
+        pytest.param(MIXED, "such as in batches", "compiled", marks=pytest.mark.slow),
     ],
 )
 def test_an_unknown_route_has_no_numbers(layer, reason, engine):
@@ -137,6 +141,19 @@ def test_an_unknown_route_has_no_numbers(layer, reason, engine):
     assert [row[name] for name in unknown] == [None] * 5
     assert (row["delivery_ratio"], reason in row["warnings"]) == (1, True)
     assert figures(run._played.run)["messages_per_publication"] is None
+
+
+@pytest.mark.filterwarnings("ignore:Hops")
+@pytest.mark.parametrize("duration_s", [1.5, 5, 9])
+def test_a_batch_that_is_slower_than_its_deadline_is_not_missed(duration_s):
+    run = simulate(BATCHES, radio={"kind": "ideal", "delay_s": 5}, duration_s=duration_s)
+    assert (run.report["delivery"]["delivered"], run.report["delivery"]["after_end"]) == (1, 1)
+
+
+def test_lost_batches_do_not_cost_nothing():
+    with pytest.warns(UserWarning, match="such as in batches"):
+        run = simulate(BATCHES, radio={"kind": "ideal", "loss": 1})
+    assert run.report["publications"][0]["messages"] is None
 
 
 @pytest.mark.parametrize("more", [{}, {"Data": "publication"}])
