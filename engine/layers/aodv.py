@@ -210,9 +210,12 @@ def diameter_needed(demand: Demand) -> int:
 
 
 def factor_needed(demand: Demand) -> int:
-    """NET_TRAVERSAL_TIME of §10 from the diameter and the radio, as a multiple of the RFC's default."""
+    """NET_TRAVERSAL_TIME of §10 from the diameter and the radio, as a multiple of the RFC's default.
+
+    The default suffices for twice its 2.8 s, because the first repetition of a request renews the routes back.
+    """
     round_trip_s = 2.0 * demand.hop_s * demand.longest_route
-    return 1 if round_trip_s <= NET_TRAVERSAL_S else ceil(DETOURS * round_trip_s / NET_TRAVERSAL_S)
+    return 1 if round_trip_s <= PATH_DISCOVERY_S else ceil(DETOURS * round_trip_s / NET_TRAVERSAL_S)
 
 
 def events_waiting(demand: Demand) -> int:
@@ -324,7 +327,7 @@ AODV_LAYER = Layer(
             "By default it grows with the network's diameter and the radio's delay.",
             1.0,
             10_000.0,
-            size=Size(factor_needed),
+            size=Size(factor_needed, "route discovery may fail for distant nodes"),
         ),
     ),
 )

@@ -129,7 +129,8 @@ def test_a_table_warns_if_it_is_too_small_and_not_with_its_automatic_size(name, 
     value, document = TOO_SMALL[name, parameter]
     run = play(too_small(name, parameter), judged=False)
     assert list(run.overflows()) == [parameter]
-    (warning,) = run.warnings()
+    *estimates, warning = run.warnings()
+    assert len(estimates) == (parameter == "timeout_factor")  # a search can fail before any reply is late
     assert warning.startswith(f"{parameter} = {value} was too small ")
     assert warning.endswith(f"Raise protocol.params.{parameter}")
     run = play(document, judged=False)
