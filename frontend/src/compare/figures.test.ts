@@ -163,10 +163,15 @@ describe('in words', () => {
       expect(worthFrom(changed(change))).toBeNull()
       expect(row(changed(change), 'publication').join()).not.toContain('best')
     }
-    expect([findingOf(changed({ delivered: 139, awaited: 1 })), findingOf(changed({ t: 50 }))]).toEqual([
-      '',
-      '',
-    ])
+    expect([
+      findingOf(changed({ delivered: 139, awaited: 1, kept: 1 })),
+      findingOf(changed({ t: 50 })),
+    ]).toEqual(['', ''])
+    expect(findingOf(changed({ delivered: 100, awaited: 40 }))).toBe('')
+    expect(findingOf(changed({ delivered: 133, awaited: 7 }))).toMatch(
+      /^Both reach every connected subscriber/,
+    )
+    expect(row(changed({ pending: 6 }), 'publication').join()).not.toContain('best')
     expect(notesOf(changed({ t: 50 }))).toEqual(['PSVR has stopped at 0:50, and is not compared.'])
   })
 

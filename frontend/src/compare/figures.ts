@@ -52,9 +52,12 @@ const seconds = (x: number): string => (x < 10 ? `${x.toFixed(2)} s` : durationT
 const reached = ({ delivered, expected }: Pick<Figures, 'delivered' | 'expected'>): number | null =>
   expected ? delivered / expected : null
 
-/** What a run keeps for its subscribers may still change the costs and delays of its publications. */
+/**
+ * What a run keeps for its subscribers may still change the costs and delays of its publications.
+ * So may a majority of pending publications, because early losses finish first.
+ */
 const ofPublications = ({ kept, pending, publications }: Figures): FigureState =>
-  kept || (pending && pending === publications) ? 'pending' : 'final'
+  kept || 2 * pending > publications ? 'pending' : 'final'
 
 const MEASURED: readonly Measured[] = [
   {
@@ -269,9 +272,15 @@ function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | nul
   return cells.map(({ value, best }, i) => ({ title: runs[i]?.title ?? '', value: Number(value), best }))
 }
 
+/** Under traffic, a few deliveries are always in transit. The sentence does not wait for them, or it would flicker. */
+function withoutFewInTransit({ figures: f, ...run }: ComparedFigures): ComparedFigures {
+  const areFew = !f.kept && f.awaited <= (1 - ENOUGH) * f.expected
+  return { ...run, figures: areFew ? { ...f, delivered: f.delivered + f.awaited, awaited: 0 } : f }
+}
+
 /** "Both reach every connected subscriber. PSVR sends a fifth as much per publication." Empty: nothing to say yet. */
 export function findingOf(runs: readonly ComparedFigures[]): string {
-  const shares = finalRow('reached', runs)
+  const shares = finalRow('reached', runs.map(withoutFewInTransit))
   if (!shares) return ''
   const values = shares.map(({ value }) => value)
   const winners = shares.filter(({ best }) => best).map(({ title }) => title)

@@ -72,7 +72,7 @@
     run.publications.some((p) => p.out_of_reach.length && p.t > (run.summary?.t ?? 0) - WINDOW_S),
   )
   const qualifier = ({ onItsWay, kept }: DeliveryCounts): string =>
-    onItsWay ? ' so far' : kept ? `, ${count(kept)} kept` : someOutOfReach ? ' in reach' : ''
+    kept ? `, ${count(kept)} kept` : someOutOfReach ? ' in reach' : onItsWay ? ' so far' : ''
   // While a network starts, commands are no faults to recover from.
   const recovery = $derived(run.summary?.stopwatch.start && !session.lanes ? run.state?.recovery : null)
 
