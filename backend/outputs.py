@@ -22,8 +22,10 @@ def output_file(text: str) -> str:
     """The `type` of an option that names a file for `backend.cli.files.open_output`."""
     with _as_argument():
         name = local_name(text, "")
-        if name != "-":
+        if name not in ("", "-"):  # an empty name asks for no file
             with refusing(name, FILE):
+                if name.endswith(("/", os.sep)):
+                    raise OSError(errno.EISDIR, "")
                 _examine_file(Path(name))
         return name
 

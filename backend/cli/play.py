@@ -24,7 +24,7 @@ from backend.cli.unwatched import CompilationNotice as CompilationNotice
 from backend.cli.unwatched import needs_layout as needs_layout
 from backend.cli.unwatched import start_run
 from backend.memory import available_bytes
-from backend.outputs import is_stream, output_file
+from backend.outputs import FILE, is_stream, output_file
 from backend.terminal import clear_progress, gigabytes, seconds, show_progress
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
@@ -110,8 +110,13 @@ def _run(args: argparse.Namespace) -> int:
     if args.trace == "-" and args.report == "-":
         allowed = "a file for one of them: --report F or --trace F.jsonl"
         raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")
-    if args.trace not in (None, "-") and _is_same_file(args.trace, args.report):
+    if not args.report:
+        raise ScenarioError("--report", "", FILE, "not a file name")
+    if _is_same_file(args.trace, args.report):
         raise ScenarioError("--trace", args.trace, "another file", "the report goes to this file already")
+    for option, name in (("--report", args.report), ("--trace", args.trace)):
+        if any(_is_same_file(name, given) for given in (args.file, args.topology, args.mobility)):
+            raise ScenarioError(option, name, "another file", "this would overwrite an input of the run")
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
         scenario = read_scenario(args.file, args.topology, args.mobility, args.options)
         end_s = args.until or scenario.duration_s
@@ -130,8 +135,10 @@ def _run(args: argparse.Namespace) -> int:
                     out.write(json.dumps(line, separators=(",", ":")) + "\n")
 
         run = _play(run, end_s, args.engine == "auto" and not args.trace, write_trace)
+        with redirect_stdout(StringIO()):  # what a plug-in prints after the end is not part of the run
+            document = run_report(run)
         report = files.enter_context(open_output(args.report))
-        json.dump(document := run_report(run), report, indent=2, ensure_ascii=False)
+        json.dump(document, report, indent=2, ensure_ascii=False)
         report.write("\n")
         print_notes([f"warning: {warning}" for warning in document["warnings"]])
         files.close()  # the results are complete, even if the second simulation is interrupted
@@ -139,7 +146,9 @@ def _run(args: argparse.Namespace) -> int:
     return 0
 
 
-def _is_same_file(name: str, other: str) -> bool:
+def _is_same_file(name: str | None, other: str | None) -> bool:
+    if not name or not other or "-" in (name, other):
+        return False
     return os.path.realpath(name) == os.path.realpath(other) and not is_stream(Path(name))
 
 

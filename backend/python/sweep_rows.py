@@ -21,7 +21,7 @@ ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, Al
 def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     """The sweep, and its finished rows in the order of their runs. `folder` may be the file.
 
-    Each run has one row at most. Warns if the folder has a run twice, or is marked as complete although it lacks runs,
+    Each run has one row at most. Warns if the folder has a run twice or lacks runs,
     and about everything in `engine.sweeps.problems`. Raises: ScenarioError
     """
     is_export = folder.local and folder.path.is_file()
@@ -61,6 +61,10 @@ def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
             f"{missing:,} of its {sweep.runs:,} runs are missing, and {surplus:,} surplus rows were left out"
         )
         warnings.warn(f"The sweep in {name} is damaged: {problem}. Run {REPAIR}.", stacklevel=5)
+    elif missing:
+        warnings.warn(
+            f"The sweep in {name} is unfinished: it has {len(firsts):,} of {sweep.runs:,} runs.", stacklevel=5
+        )
     return sweep, table.take(firsts)
 
 

@@ -4,12 +4,14 @@ from collections.abc import Mapping
 from typing import Any
 
 from engine import ENGINE_VERSION
+from engine.core.deprecation import keep_constants
 from engine.sweeps.axes import RowType
 from engine.sweeps.document import Sweep
 from engine.sweeps.metrics import CAVEATS, with_ratios
 
 COUNTS = ("expected", "delivered", "missed", *CAVEATS)
 """Every row has these counts, whichever metrics the sweep names."""
+keep_constants(__name__, "engine.sweeps.rows.COUNTS", LEFT_OUT=("unfinished", "kept"))
 
 
 def row_columns(sweep: Sweep) -> dict[str, RowType]:

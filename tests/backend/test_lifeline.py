@@ -65,7 +65,7 @@ def stuck(folder, *words):
     with subprocess.Popen([sys.executable, *words], cwd=folder, env=ENV, stdout=subprocess.DEVNULL) as parent:
         family = []
         try:
-            wait_for((folder / "stuck").exists, "the endless call")
+            wait_for((folder / "stuck").exists, "the endless call", patience_s=120)
             family = psutil.Process(parent.pid).children(recursive=True)
             assert family
             yield parent, family

@@ -3,6 +3,7 @@
 import csv
 import io
 import json
+import re
 import shutil
 from statistics import fmean
 
@@ -35,9 +36,14 @@ def test_python_says_what_was_wrong_with_the_ratio(path, tmp_path):
         paths.append(tmp_path / "exported.parquet")
         paths[1].write_bytes(b"".join(results.export_rows(path.parent, path.name, "parquet")))
     for source in paths:
-        with pytest.warns(UserWarning, match=f"{fault_of(path)}.*delivery_ratio") as caught:
+        with pytest.warns(UserWarning, match="sweep") as caught:
             read_sweep(source)
-        assert [warning.filename for warning in caught] == [__file__]
+        *unfinished, ratio = (str(warning.message) for warning in caught)
+        assert re.search(f"{fault_of(path)}.*delivery_ratio", ratio)
+        assert ["is unfinished" in text for text in unfinished] == [True] * (
+            source.is_dir() and not (source / "_done").exists()
+        )
+        assert {warning.filename for warning in caught} == {__file__}
 
 
 @each_version("sweep.json", slow="2.1.0")

@@ -126,7 +126,8 @@ def test_a_store_that_stops_answering_ends_the_sweep_which_can_be_resumed(sessio
     assert not remote.done
     Job(session, remote, "working store").play()
     assert remote.done
-    assert read_rows(remote)[1].to_pylist() == support.plain_loop(sweep)
+    with pytest.warns(UserWarning, match="4 of 16 runs failed"):
+        assert read_rows(remote)[1].to_pylist() == support.plain_loop(sweep)
 
 
 def test_rows_are_read_back_in_order(folder):
@@ -138,7 +139,8 @@ def test_rows_are_read_back_in_order(folder):
     for number, runs in enumerate(([2, 3], [0, 1])):
         pq.write_table(pa.table({"run": runs}), sink := pa.BufferOutputStream())
         folder.write_chunk(number, sink.getvalue().to_pybytes())
-    assert read_rows(folder)[1].to_pydict() == {"run": [0, 1, 2, 3]}
+    with pytest.warns(UserWarning, match="unfinished: it has 4 of 48 runs"):
+        assert read_rows(folder)[1].to_pydict() == {"run": [0, 1, 2, 3]}
     folder.write_chunk(2, b"cut")
     with pytest.raises(ScenarioError, match="not readable as Parquet"):
         read_rows(folder)

@@ -74,6 +74,7 @@ def test_every_option_with_a_path_is_a_known_input_or_an_examined_output(tmp_pat
     [
         *((option, "missing/x", "no such file") for option in FILES),
         *((option, ".", "is a directory") for option in FILES),
+        *((option, "new/", "is a directory") for option in FILES),
         *((option, "file", "this is a file") for option in FOLDERS),
         *((option, "file/x", "not a directory") for option in FILES + FOLDERS),
         *((option, "x" * 300, "file name too long") for option in FILES + FOLDERS),
@@ -124,6 +125,19 @@ def test_a_figure_is_not_measured_if_one_of_its_files_cannot_be_written(tmp_path
 def test_the_trace_does_not_replace_the_report(tmp_path, capsys):
     assert main(["run", "a.json", "--report", f"{tmp_path}/x", "--trace", f"{tmp_path}/./x"]) == 2
     assert "the report goes to this file already" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("option", ["--report", "--trace"])
+@pytest.mark.parametrize("before", [[], ["--topology"], ["a.json", "--mobility"]])
+def test_a_run_does_not_replace_its_input(before, option, capsys):
+    assert main(["run", *before, "given.json", option, "./given.json"]) == 2
+    assert "would overwrite an input" in capsys.readouterr().err
+
+
+def test_an_empty_name_asks_for_no_trace(tmp_path, capsys):
+    (tmp_path / "a.json").write_text('{"version": 1, "topology": {"kind": "line", "n": 2}, "duration_s": 1}')
+    assert main(["run", f"{tmp_path}/a.json", "--trace", "", "--engine", "interpreted"]) == 0
+    assert '"digest"' in capsys.readouterr().out
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="there the file has a name until its process ends")
