@@ -68,7 +68,7 @@ class Run:
 
     @cached_property
     def deliveries(self) -> pd.DataFrame:
-        """A row for each publication and each subscriber that got it by the end. Unknown hops are NaN."""
+        """A row for each publication and each subscriber that got it, also after the end. Unknown hops are NaN."""
         import pandas as pd
 
         frame = pd.DataFrame(self._played.deliveries(), columns=list(DELIVERY_COLUMNS))

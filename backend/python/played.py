@@ -1,7 +1,10 @@
 """A scenario that was played as `ringcast run` plays it, and what can be read from it."""
 
 from collections.abc import Callable, Hashable, Sequence
+from contextlib import redirect_stdout
 from functools import cached_property
+from io import StringIO
+from threading import Lock
 from typing import Any
 
 from backend.cli.check import PAGE
@@ -16,6 +19,8 @@ from engine.documents.limits import by_memory
 from engine.run._books import books_of
 from engine.run.report import radios, run_report
 
+_QUIET = Lock()
+"""Held while the output of a plug-in after the end of its run is discarded, because threads share `sys.stdout`."""
 ENGINES = ("auto", "compiled", "interpreted")
 DELIVERY_COLUMNS = {
     "publication": "object",
@@ -52,9 +57,9 @@ class Played:
                     lambda run: bar.update(run.now - bar.n),
                     may_switch=engine == "auto",
                 )
-            self.books = books_of(
-                self.run
-            )  # now, because a later run may register another protocol of this name
+            # The books are closed now, because a later run may register another protocol of this name.
+            with _QUIET, redirect_stdout(StringIO()):
+                self.books = books_of(self.run)
 
     @cached_property
     def nodes(self) -> list[Hashable]:
@@ -91,7 +96,7 @@ class Played:
                 *(round(seconds, 9) for seconds in (p.t, t, t - p.t)),
                 *(hops, v in p.expected),
             )
-            for p in self.run.publications
+            for p in self.books.publications
             for v, (t, hops) in sorted(p.delivered.items(), key=lambda entry: (entry[1][0], entry[0]))
         ]
 

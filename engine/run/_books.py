@@ -18,7 +18,7 @@ from engine.documents.wording import plural
 from engine.registry import BUILT_IN
 from engine.run._untraced import why_untraced
 from engine.run.deliveries import Publication, tally
-from engine.run.delivery_states import DeliveryState, awaited, is_travelling, pending
+from engine.run.delivery_states import DeliveryState, is_travelling, pending
 from engine.run.state import RunState
 
 FIRST_STEP_S, LONGEST_STEP_S = 0.125, 4.0
@@ -26,6 +26,7 @@ MOST_S = 300.0
 """How long a copy continues at most, in addition to the protocol's `deliver_s`."""
 MOST_EVENTS, MOST_EVENTS_PER_NODE = 1_000_000, 1_000
 """A copy also stops after about this many events, as in a message storm."""
+LARGE_SHARE = 0.1
 HIDDEN_S = 30.0
 """How long a plug-in may hold a copy unseen, in addition to the time that the copy needs to pass every node."""
 
@@ -59,6 +60,9 @@ class Books:
             p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
         later, self._stopped = _continued(run, most_events)
+        workload = run.scenario.workload
+        has_ended = workload is not None and (workload.end_s or run.scenario.duration_s) <= run.now
+        self._load_ends = has_ended and run.scenario.radio.shares_medium
         self._ignored = run.simulation.interventions.ignored_requests
         self.publications = later.publications[: len(run.publications)]
         self._pending = {p.number: found for p in self.publications if (found := pending(later, p))}
@@ -114,13 +118,19 @@ class Books:
             )
         if self._stopped:
             found.append(
-                f"Publications were still travelling at the end of the run, and {self._stopped}. Their deliveries, "
-                f"duplicates and transmissions may be too low. Expected deliveries on their way: {counts['on_its_way']:,}."
+                f"Publications were still travelling at the end of the run, and {self._stopped}. "
+                "Their deliveries, duplicates and transmissions are counted up to that point. "
+                f"Expected deliveries on their way: {counts['on_its_way']:,}."
             )
-        if counts["kept"]:
+        if kept := counts["kept"] + left_out["kept"]:
             found.append(
-                f"The delivery ratio counts {plural(counts['kept'], 'stored event')} as not delivered. "
-                "The ratio may be higher in a longer run."
+                f"The results count {plural(kept, 'stored event')} as not delivered. "
+                "The delivery ratios, delays and hops may be higher in a longer run."
+            )
+        if self._load_ends and counts["after_end"] > LARGE_SHARE * counts["delivered"]:
+            found.append(
+                f"{counts['after_end']:,} of {counts['delivered']:,} deliveries took place after the end of the run, when "
+                "the workload no longer loaded the medium. For a lasting load, set workload.end_s later than duration_s."
             )
         return found
 
@@ -152,12 +162,11 @@ def _may_change(run: RunState, count: int) -> bool:
     if _any_travels(run, count):
         return True
     published, spec = run.publications[:count], run.protocol
-    lacking = [p for p in published if p.missing()]
-    if lacking and spec.name not in BUILT_IN:
+    if published and spec.name not in BUILT_IN:
         patience_s = HIDDEN_S + run.sizes.demand.latest_copy_s
-        if any(run.now < p.last + patience_s for p in lacking):
+        if any(run.now < p.last + patience_s for p in published):
             return True
-    if not any(DeliveryState.KEPT in awaited(run, p) for p in lacking):
+    if not any(copies.kept for number, copies in run.copies.items() if 1 <= number <= count):
         return False
     since = run.now - spec.promised.deliver_s - run.round_s
     return any(t > since for p in published for t, _ in p.arrivals())

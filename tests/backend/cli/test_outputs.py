@@ -135,7 +135,10 @@ def test_a_run_does_not_replace_its_input(before, option, capsys):
 
 
 def test_an_empty_name_asks_for_no_trace(tmp_path, capsys):
-    (tmp_path / "a.json").write_text('{"version": 1, "topology": {"kind": "line", "n": 2}, "duration_s": 1}')
+    scenario = (
+        '{"version": 1, "topology": {"kind": "line", "n": 2}, "protocol": {"name": "psvr"}, "duration_s": 1}'
+    )
+    (tmp_path / "a.json").write_text(scenario)
     assert main(["run", f"{tmp_path}/a.json", "--trace", "", "--engine", "interpreted"]) == 0
     assert '"digest"' in capsys.readouterr().out
 

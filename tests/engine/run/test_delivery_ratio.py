@@ -99,7 +99,8 @@ def test_independent_loss_on_a_line_gives_the_known_ratio_for_every_deadline(dur
         )
         counts = run.report["delivery"]
         assert counts["expected"] == counts["publications"] == counts["delivered"] + counts["missed"]
-        assert counts["delivered"] - counts["after_end"] == len(run.deliveries) < counts["delivered"]
+        assert counts["delivered"] == len(run.deliveries)
+        assert counts["after_end"] == sum(run.deliveries["delivered_s"] > duration_s) > 0
         found.append((counts["delivered"], counts["expected"]))
     assert len(set(found)) == 1
     delivered, expected = found[0]
@@ -159,7 +160,7 @@ def test_a_kept_delivery_is_expected_but_not_delivered():
     row = row_of(document)
     assert (row["delivery_ratio"], row["expected"], row["kept"], row["unfinished"]) == (0.5, 2, 1, 0)
     assert row["delivery_of_published"] == 0.5
-    with pytest.warns(UserWarning, match="counts 1 stored event as not delivered"):
+    with pytest.warns(UserWarning, match="count 1 stored event as not delivered"):
         run = ringcast.run(document)
     assert run.report["publications"][0]["kept"] == ["11"]
     assert "Deliveries: 1 of 2 (1 kept)." in repr(run)
@@ -197,7 +198,7 @@ def test_a_report_does_not_change_its_run(engine):
 def test_the_run_warns_if_the_continuation_reaches_its_limit(monkeypatch):
     monkeypatch.setattr(_books, "MOST_EVENTS", 1)
     monkeypatch.setattr(_books, "MOST_EVENTS_PER_NODE", 0)
-    with pytest.warns(UserWarning, match="reached the limit after .* may be too low.* on their way: 1"):
+    with pytest.warns(UserWarning, match="reached the limit after .* up to that point.* on their way: 1"):
         run = ringcast.run(line("flooding", (1, 11), publish(20), 20.5))
     assert "Deliveries: 1 of 2 (1 still on the way)." in repr(run)
 
@@ -249,3 +250,24 @@ def test_a_report_can_limit_how_far_it_looks_ahead():
     limited, full = run_report(run, most_events=100), run_report(run)
     assert (limited["delivery"]["on_its_way"], full["delivery"]["delivered"]) == (1, 1)
     assert "reached the limit" in limited["warnings"][-1]
+
+
+def test_a_row_warns_of_events_that_are_stored_for_a_subscriber_out_of_reach():
+    cut = {"t": 39, "do": "fail-link", "link": ["10", "11"]}
+    row = play_one(
+        line("mft", (1, 11), [cut, *publish(40)], 50, delay_s=0.01), {}, "interpreted", judged=False
+    )
+    assert (row["kept"], row["out_of_reach"]) == (0, 1)
+    assert "count 1 stored event" in row["warnings"]
+
+
+@pytest.mark.parametrize(("end_s", "warns"), [(None, True), (9, False)])
+def test_a_row_warns_if_many_deliveries_profit_from_the_end_of_the_load(end_s, warns):
+    workload = {"publishers": ["0"], "subscribers": ["2"], "rate_per_s": 40, "subscribe_s": 0, "start_s": 5}
+    document = line("flooding", (), [], 6) | {
+        "topology": {"kind": "line", "n": 3},
+        "radio": {"kind": "unit-disk", "bitrate_bps": 20_000},
+        "workload": workload | {"end_s": end_s},
+    }
+    row = play_one(document, {}, "interpreted", judged=False)
+    assert ("set workload.end_s later" in (row["warnings"] or "")) == warns

@@ -150,6 +150,19 @@ def test_a_batch_that_is_slower_than_its_deadline_is_not_missed(duration_s):
     assert (run.report["delivery"]["delivered"], run.report["delivery"]["after_end"]) == (1, 1)
 
 
+def repeat_later(st, net, v, j, m):
+    net.broadcast(v, Data(m.publication))
+    net.after(v, 10.0, Batch(m.publication))
+
+
+def test_a_repetition_behind_a_timer_counts_in_a_short_run():
+    def repeat(st, net, v, j, m):
+        net.broadcast(v, Data(m.first))
+
+    layer = Layer("spread", state=Newest, on={Publish: repeat_later, Batch: repeat, Data: on_data})
+    assert results(simulate(layer, duration_s=2)._played.run)["transmissions"] == 2
+
+
 def test_lost_batches_do_not_cost_nothing():
     with pytest.warns(UserWarning, match="such as in batches"):
         run = simulate(BATCHES, radio={"kind": "ideal", "loss": 1})
