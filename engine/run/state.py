@@ -52,7 +52,7 @@ class RunState:
         raise NotImplementedError
 
     def _copy(self) -> RunState:
-        """An independent run on the same engine, without trace and judges."""
+        """An independent run in the same state, without trace and judges."""
         raise NotImplementedError
 
     @property

@@ -271,3 +271,16 @@ def test_a_row_warns_if_many_deliveries_profit_from_the_end_of_the_load(end_s, w
     }
     row = play_one(document, {}, "interpreted", judged=False)
     assert ("set workload.end_s later" in (row["warnings"] or "")) == warns
+
+
+@pytest.mark.slow
+def test_both_engines_continue_a_mobile_run_alike():
+    document = line("flooding", (1, 5, 11), publish(20, 20.4), 20.5) | {
+        "topology": {"kind": "geometric", "n": 12, "mean_degree": 5},
+        "mobility": {"kind": "waypoint", "speed_m_per_s": 5, "width_m": 100, "height_m": 100},
+    }
+    interpreted, compiled = (
+        play_one(document, {}, engine, judged=False) for engine in ("interpreted", "compiled")
+    )
+    assert (interpreted["error"], interpreted["unfinished"] > 0) == (None, True)
+    assert interpreted | {"method": "compiled"} == compiled
