@@ -45,7 +45,12 @@ def traffic(publisher, *subscribers):
 
 
 PAIR, VAN = traffic("b", "a"), traffic("van", "west", "east")
-pytestmark = pytest.mark.filterwarnings(r"ignore:(\S+\.\w+|DataFrame). :UserWarning")  # notes on the files
+pytestmark = [
+    pytest.mark.filterwarnings(r"ignore:(\S+\.\w+|DataFrame). :UserWarning"),  # notes on the files
+    pytest.mark.filterwarnings(
+        "ignore:The delivery ratio covers only 0 of 1 pairs"
+    ),  # a node has walked away
+]
 
 
 @pytest.fixture(autouse=True)

@@ -69,7 +69,14 @@ def test_states_become_final(protocol):
             if t == END_S and "store" in PROTOCOLS[protocol].overlays:
                 assert DeliveryState.ON_ITS_WAY not in by_rule[states].values(), (seed, end["id"])
             elif t == END_S:
-                assert final, (seed, end["id"])
+                assert final or is_final_after_slow_search(protocol, seed, end), (seed, end["id"])
+
+
+def is_final_after_slow_search(protocol, seed, entry):
+    """On slow links, a search of AODV takes a multiple of its usual 22 s."""
+    run = Run(load_scenario(document(protocol, seed)), judged=False)
+    run.advance(END_S + 22 * (run.params.get("timeout_factor", 1) - 1))
+    return is_final(run, next(p for p in run.publications if p.id == entry["id"]))
 
 
 @pytest.mark.slow

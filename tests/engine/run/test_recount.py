@@ -139,13 +139,11 @@ def check_sums(delivery, row, at_end, later):
     """`at_end` and `later` are the publications of the run, at its end and when nothing is on its way any more."""
     away, end_s = delivery["out_of_reach"], row["end_s"]
     last = sums(later, end_s, max)
-    if not delivery["unfinished"]:
-        least, most = sums(at_end, end_s, min), sums(at_end, end_s, max)
-    else:  # the books do not wait for kept pairs, which may arrive before or after the books are closed
-        least, most = sums(at_end if delivery["kept"] or away["kept"] else later, end_s, min), last
+    # The books do not wait for a store that delivers nothing, so kept pairs may arrive after the books are closed.
+    least = sums(at_end if delivery["kept"] or away["kept"] else later, end_s, min)
     found = row | {"after_end": delivery["after_end"], "total_delay_s": row["delay_s"] * row["received"]}
     for name in least:
-        assert least[name] - 1e-6 <= found[name] <= most[name] + 1e-6, name
+        assert least[name] - 1e-6 <= found[name] <= last[name] + 1e-6, name
 
     assert all(row[name] == delivery[name] for name in delivery.keys() - {"out_of_reach", "after_end"})
     assert (away["pairs"], away["delivered"]) == (row["out_of_reach"], row["received"] - row["delivered"])
@@ -172,7 +170,8 @@ def compare(document, engine="interpreted"):
     check_traffic(report, row, counted)
 
     at_end = deepcopy(counted.publications)
-    counted.read(trace_until(run, end_s + (30 if run.protocol.name == "aodv" else 5)))  # AODV searches long
+    holds_copies = run.protocol.overlays.keys() & {"queue", "store"}
+    counted.read(trace_until(run, end_s + (60 if holds_copies else 5)))
     check_sums(report["delivery"], row, at_end, counted.publications)
     assert row["delivered"] > 0
     return Counter(
