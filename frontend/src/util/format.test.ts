@@ -51,6 +51,7 @@ it('calls parameters in warnings as the page does', () => {
   expect(warningText('hello_s = 2 s is long for hello_said', params)).toBe(
     'Hello period = 2 s is long for hello_said.',
   )
+  expect(warningText('Raise protocol.params.hello_s', params)).toBe('Raise Hello period.')
   expect(warningText('Stays a sentence.', [])).toBe('Stays a sentence.')
 })
 

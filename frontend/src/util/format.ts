@@ -64,7 +64,7 @@ export function warningText(text: string, params: readonly { name: string; title
   // Other warnings may use the name of a parameter as an ordinary word, as in "FIFO channels".
   const meant = causeOf(text) === 'protocol' ? params : []
   const titles = new Map(meant.map(({ name, title }) => [name, title]))
-  const named = text.replace(/\w+/g, (word) => titles.get(word) ?? word)
+  const named = text.replace(/(?:protocol\.params\.)?(\w+)/g, (all, word: string) => titles.get(word) ?? all)
   return capitalise(named) + (/[.!?…]$/.test(named) ? '' : '.')
 }
 
