@@ -12,6 +12,7 @@ import pytest
 from engine.core.trace import COMMAND, as_json
 from engine.registry import protocol, protocols
 from engine.run.batch import play_one
+from engine.run.delivery_states import is_final, is_travelling
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -135,12 +136,12 @@ def sums(publications, end_s, pick):
     }
 
 
-def check_sums(delivery, row, at_end, later):
+def check_sums(delivery, row, at_end, later, *, has_stored):
     """`at_end` and `later` are the publications of the run, at its end and when nothing is on its way any more."""
     away, end_s = delivery["out_of_reach"], row["end_s"]
     last = sums(later, end_s, max)
-    # The books do not wait for a store that delivers nothing, so kept pairs may arrive after the books are closed.
-    least = sums(at_end if delivery["kept"] or away["kept"] else later, end_s, min)
+    # The books do not wait for a store that delivers nothing, so stored copies may be sent after the books are closed.
+    least = sums(at_end if has_stored or delivery["kept"] or away["kept"] else later, end_s, min)
     found = row | {"after_end": delivery["after_end"], "total_delay_s": row["delay_s"] * row["received"]}
     for name in least:
         assert least[name] - 1e-6 <= found[name] <= last[name] + 1e-6, name
@@ -170,9 +171,12 @@ def compare(document, engine="interpreted"):
     check_traffic(report, row, counted)
 
     at_end = deepcopy(counted.publications)
+    has_stored = not report["delivery"]["unfinished"] and any(
+        not is_final(run, p) and not is_travelling(run, p) for p in run.publications
+    )
     holds_copies = run.protocol.overlays.keys() & {"queue", "store"}
     counted.read(trace_until(run, end_s + (60 if holds_copies else 5)))
-    check_sums(report["delivery"], row, at_end, counted.publications)
+    check_sums(report["delivery"], row, at_end, counted.publications, has_stored=has_stored)
     assert row["delivered"] > 0
     return Counter(
         {name: row[name] for name in ("delivered", "missed", "kept", "duplicates", "out_of_reach")},
