@@ -27,6 +27,7 @@ MOST_S = 300.0
 MOST_EVENTS, MOST_EVENTS_PER_NODE = 1_000_000, 1_000
 """A copy also stops after about this many events, as in a message storm."""
 LARGE_SHARE = 0.1
+"""On a shared medium, a run warns if more than this share of its deliveries took place after the workload had ended."""
 HIDDEN_S = 30.0
 """How long a plug-in may hold a copy unseen, in addition to the time that the copy needs to pass every node."""
 
