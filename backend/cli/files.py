@@ -22,11 +22,8 @@ def read_file(name: str, max_bytes: int) -> bytes:
     if name == "-":
         return sys.stdin.buffer.read(max_bytes + 1)
     try:
-        with open(name, "rb") as file:
+        with refusing(name, "a file that can be read, or - for standard input"), open(name, "rb") as file:
             return file.read(max_bytes + 1)
-    except OSError as error:
-        allowed = "a file that can be read, or - for standard input"
-        raise ScenarioError("file", name, allowed, os.strerror(error.errno or 0).lower()) from None
     except ValueError:
         raise ScenarioError(
             "file", name, "the name of a file, or - for standard input", "not a file name"
