@@ -216,19 +216,27 @@ test('edited code reaches neither tokens, storage nor the server @firefox @slow'
   }
 })
 
+/** Answers these requests with 404 until the returned function is called. */
+async function withhold(page: Page, url: string | RegExp): Promise<() => void> {
+  let missing = true
+  await page.route(url, (route) => (missing ? route.fulfill({ status: 404 }) : route.continue()))
+  return () => void (missing = false)
+}
+
 test('a server without Python for the browser says so; below a root path it works @slow', async ({
   page,
   ownServer,
 }) => {
   ownServer.flags = ['--root-path', '/lab']
   await ownServer.up()
-  await page.route('**/lab/page/', (route) => route.fulfill({ status: 404 }), { times: 1 })
+  const restore = await withhold(page, '**/lab/page/')
   await page.goto(`${ownServer.url}/lab/`)
   await live(page)
   await openScenario(page, GRID)
   const original = await sessionOf(page)
   await openEditor(page)
   await expect(python(page)).toContainText('run make page')
+  restore()
   await page.getByRole('button', { name: 'Run', exact: true }).click()
   await pythonReady(page)
   await until(page, () => window.ringcast.protocol === 'my-flooding' && window.ringcast.live, PYTHON_MS)
@@ -247,11 +255,11 @@ test.describe('on a static host', () => {
     staticHost,
   }) => {
     await test.step('a start that fails says so, and offers another one', async () => {
-      await page.route(/server\.bin/, (route) => route.fulfill({ status: 404 }))
+      const restore = await withhold(page, /server\.bin/)
       await page.goto(staticHost.url)
       const obstacle = page.getByTestId('obstacle')
       await expect(obstacle).toContainText('The engine has stopped', { timeout: 60_000 })
-      await page.unroute(/server\.bin/)
+      restore()
       await obstacle.getByRole('button', { name: 'Reload the page' }).click()
       await live(page)
     })
