@@ -320,6 +320,10 @@ class Judge:
     field that it reads. With `cached`, the same holds for `everywhere`. The engine finds these fields in the judge's code
     and in the global functions that it calls.
 
+    `by_filter` is for a cached judge of a layer with the tables of `engine.layers.records`. It promises that the verdict on
+    a subscription or record depends on no entry for another filter, unless that filter covers it. The interpreted engine
+    then judges only the filters that have changed.
+
     What the layer should hold beyond tree and ring, `update(st, truth)` works out before each look; it returns whether that
     has changed, which may change what is right in the layers above too. It is kept under the layer's key, `truth.pubsub`,
     and declared by `truth` as state is. When the network changes, every entry starts again at its start value.
@@ -335,6 +339,7 @@ class Judge:
     truth: type | None = None
     entry: Callable[[Any, Any, int, int, int], bool] | None = None
     cached: bool = False
+    by_filter: bool = False
 
 
 @dataclass(frozen=True)

@@ -256,7 +256,7 @@ LEASED_FILTERS = Layer(
             fallback="While an advertisement is new, events take every link of the tree.",
         ),
     ),
-    judge=Judge(everywhere=judge, cached=True),
+    judge=Judge(everywhere=judge, cached=True, by_filter=True),
     facts=filters.facts,
     table=filters.table,
     check=application.check_leases,

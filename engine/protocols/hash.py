@@ -457,7 +457,7 @@ BROKER = Layer(
         Message(Copy, "COPY", "subscription", "A copy for the broker's neighbours."),
         *receipts.MESSAGES,
     ),
-    judge=Judge(everywhere=judge, cached=True),
+    judge=Judge(everywhere=judge, cached=True, by_filter=True),
     facts=facts,
     table=table,
     check=application.check_leases,

@@ -339,7 +339,7 @@ RENDEZVOUS = Layer(
         Message(Note, "NOTE", "publication", "An event on its way to subscribers."),
         Message(Sub, "SUB", "subscription", "A subscription on its way to a rendezvous."),
     ),
-    judge=Judge(everywhere=judge, cached=True),
+    judge=Judge(everywhere=judge, cached=True, by_filter=True),
     facts=facts,
     table=table,
     check=application.check_leases,

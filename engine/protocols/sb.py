@@ -41,6 +41,7 @@ from engine.core.declare import (
 from engine.core.demand import Size
 from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
+from engine.core.search import where
 from engine.layers import application, by_content, filters
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, matches
 from engine.layers.chains import end_of
@@ -219,9 +220,9 @@ def on_cbr(st: SbState, net: Net, v: int, j: int, m: Cbr) -> None:
 def way_back(st: SbState, v: int, who: int, event: int) -> int:
     """The slot that leads to a subscriber. Of its filters that match, all nodes follow the one with the smallest number."""
     table, first, back = st.filters, MOST + 1, NONE
-    for k in range(end_of_records(table, v)):
+    for k in where(table.who[v], who, 0, end_of_records(table, v)):
         f = table.filter[v][k]
-        if table.who[v][k] == who and f < first and matches(st, f, event):
+        if f < first and matches(st, f, event):
             first, back = f, table.towards[v][k]
     return back
 
@@ -275,7 +276,7 @@ PATHS = Layer(
         filters.SUB,
         filters.UNSUB,
     ),
-    judge=Judge(everywhere=judge, cached=True),
+    judge=Judge(everywhere=judge, cached=True, by_filter=True),
     facts=filters.facts,
     table=filters.table,
     check=application.check_leases,

@@ -158,7 +158,7 @@ FORWARDED_FILTERS = Layer(
         filters.SUB,
         filters.UNSUB,
     ),
-    judge=Judge(everywhere=judge, cached=True),
+    judge=Judge(everywhere=judge, cached=True, by_filter=True),
     facts=filters.facts,
     table=filters.table,
     waits_for_tree="waits",

@@ -460,7 +460,7 @@ PATHS = Layer(
         Message(Renew, "RENEW", "subscription", "All subscriptions of a peer, once more."),
         Message(Unsub, "UNSUB", "subscription", "The end of a subscription."),
     ),
-    judge=Judge(everywhere=judge, cached=True),
+    judge=Judge(everywhere=judge, cached=True, by_filter=True),
     overlays={"paths": {"contacts": "next"}},
     facts=facts,
     table=table,

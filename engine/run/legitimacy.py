@@ -6,7 +6,8 @@ all nodes is called every time, unless it is `cached`. Messages on their way do 
 
 from collections import namedtuple
 from collections.abc import Collection, Sequence
-from functools import cache
+from functools import cache, partial
+from operator import add
 from typing import Any
 
 from engine.core import storage
@@ -14,6 +15,7 @@ from engine.core.declare import Judge, Layer, ProtocolSpec, Role, fields
 from engine.core.long_row import LongRows
 from engine.core.source import names_read
 from engine.layers.truth import Truth, structure
+from engine.run._by_filter import FEW_FILTERS, ByFilter, has_records
 
 
 class Legitimacy:
@@ -31,6 +33,11 @@ class Legitimacy:
         self._most = spec.name_of(Role.MOST_NEIGHBOURS)
         self._judged = [(layer, layer.judge) for layer in spec.judged if layer.judge is not None]
         self._rows = [_Rows(spec, layer, judge) for layer, judge in self._judged]
+        self._by_filter = {
+            k: ByFilter(layer, judge.everywhere)
+            for k, (layer, judge) in enumerate(self._judged)
+            if judge.everywhere and judge.cached and judge.by_filter and has_records(layer)
+        }
         self._filters = 0  # how many the run had at the last look
         self._counts: list[list[int]] = []  # by layer and node
         own = [layer.key for layer, judge in self._judged if judge.truth is not None]
@@ -76,13 +83,23 @@ class Legitimacy:
                 for v in changed:
                     counts[v] = judge.at_node(st, truth, v)
             elif changed or not judge.cached:
+                counts[:] = self._count_again(k, st, changed)
                 changed = range(st.env.n)
-                counts[:] = self._everywhere(judge, st)
             for v in changed:
                 counts[v] *= alive[v]
                 self.bits[v] = self.bits[v] & ~(1 << k) | (counts[v] > 0) << k
             self.wrong[k] = sum(counts)
         return self.wrong
+
+    def _count_again(self, k: int, st: Any, changed: Collection[int]) -> list[int]:
+        """The result of `everywhere` for layer k, after the rows of these nodes have changed."""
+        judge = partial(self._everywhere, self._judged[k][1])
+        if (tables := self._by_filter.get(k)) and self._filters > FEW_FILTERS:
+            if not self._rows[k].changed_only(tables.fields):
+                tables.remember(st, changed)
+            elif (difference := tables.difference(st, changed, judge)) is not None:
+                return list(map(add, self._counts[k], difference))
+        return judge(st)
 
     def _everywhere(self, judge: Judge, st: Any) -> list[int]:
         assert judge.everywhere is not None
@@ -133,6 +150,7 @@ class _Rows:
         self._fields = [(each.key, f) for each in layers for f in fields(each.state) if f.name in read]
         self._columns: list[list[Any]] = [[] for _ in self._fields]
         self._all_changed = True
+        self._changed_fields: set[tuple[str, str]] | None = None  # at the last look; None: all
 
     def forget(self) -> None:
         """At the next look every node counts as changed."""
@@ -140,19 +158,25 @@ class _Rows:
 
     def changed(self, st: Any) -> Collection[int]:
         """The nodes whose rows have changed since the last call."""
-        found = set()
+        found, changed_fields = set(), set()
         for (key, field), old in zip(self._fields, self._columns, strict=True):
             column = getattr(getattr(st, key), field.name)
             if field.axes[1:] == ("near",):
                 column = [rows.contents() if isinstance(rows, LongRows) else rows for rows in column]
             if column != old:
+                changed_fields.add((key, field.name))
                 old += [None] * (len(column) - len(old))  # nodes that are new
                 for v, row in enumerate(column):
                     if row != old[v]:
                         old[v] = _copy(row, len(field.axes))
                         found.add(v)
         everything, self._all_changed = self._all_changed, False
+        self._changed_fields = None if everything else changed_fields
         return range(st.env.n) if everything else found
+
+    def changed_only(self, names: set[tuple[str, str]]) -> bool:
+        """Whether the last call of `changed` found no other change than in these fields, given as (layer's key, name)."""
+        return self._changed_fields is not None and self._changed_fields <= names
 
 
 def _copy(row: Any, axes: int) -> Any:

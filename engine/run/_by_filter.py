@@ -1,0 +1,137 @@
+"""Judges only the filters whose subscriptions or records have changed (`Judge.by_filter`).
+
+A sample follows every `subscribe`, so a judge that reads all records each time needs work in the square of their number.
+The result of such a judge is a sum of one term for each filter, and of a rest that depends on no record. The judge is
+therefore called twice, on tables that contain only the changed filters: as they were, and as they are now. All other terms
+are equal in both calls, so the difference between the two results is the change of the whole sum.
+
+The term of a filter may also depend on the filters that cover it, so the small tables include these too.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator
+from copy import copy
+from itertools import compress, count
+from operator import ne
+from typing import Any
+
+from engine.core.declare import Layer, fields
+from engine.core.source import names_read
+
+FEW_FILTERS = 8
+"""With at most this many filters, it is faster to judge all of them."""
+
+Entry = tuple[Any, ...]
+Change = tuple[tuple[int, int], Entry | None, Entry | None]  # (node, index), the old entry, the new entry
+
+
+def has_records(layer: Layer) -> bool:
+    """Whether a layer has the tables of `engine.layers.records`."""
+    return {"owned", "own", "held", "filter"} <= {f.name for f in fields(layer.state)}
+
+
+class ByFilter:
+    """The subscriptions and records of a layer as they were at the last sample. `fields`: their names."""
+
+    def __init__(self, layer: Layer, judge: Callable[..., None]) -> None:
+        read = names_read(judge) - {"own", "filter"}
+        others = [f.name for f in fields(layer.state) if f.axes == ("records",) and f.name in read]
+        self._key = layer.key
+        self._tables = _Table("owned", ["own"]), _Table("held", ["filter", *others])
+        self.fields = {(layer.key, name) for table in self._tables for name in (table.size, *table.names)}
+        self._narrower: dict[int, list[int]] = defaultdict(list)  # by filter: the filters that it covers
+        self._filters = 0
+
+    def remember(self, st: Any, nodes: Collection[int]) -> None:
+        """Note the present tables of these nodes."""
+        for table in self._tables:
+            table.apply(table.changes(getattr(st, self._key), nodes))
+
+    def difference(
+        self, st: Any, nodes: Collection[int], judge: Callable[[Any], list[int]]
+    ) -> list[int] | None:
+        """`remember`, and return by how much each node's result has changed. None: it is faster to judge everything."""
+        changes = [table.changes(getattr(st, self._key), nodes) for table in self._tables]
+        changed = {entry[0] for found in changes for _, *entries in found for entry in entries if entry}
+        filters = self._with_related(changed, st.content.covered_by)
+        before = judge(self._only(st, filters)) if 3 * len(filters) < len(self._tables[0].by_filter) else None
+        for table, found in zip(self._tables, changes, strict=True):
+            table.apply(found)
+        if before is None:
+            return None
+        return [new - old for new, old in zip(judge(self._only(st, filters)), before, strict=True)]
+
+    def _with_related(self, changed: set[int], covered_by: list[list[int]]) -> set[int]:
+        """These filters, the filters that they cover, and all filters that cover any of them."""
+        if self._filters != len(covered_by):
+            self._filters = len(covered_by)
+            self._narrower.clear()
+            for f, row in enumerate(covered_by):
+                for wider in row:
+                    self._narrower[wider].append(f)
+        affected = changed.union(*(self._narrower.get(f, ()) for f in changed))
+        return affected.union(*(covered_by[f] for f in affected if 0 <= f < len(covered_by)))
+
+    def _only(self, st: Any, filters: set[int]) -> Any:
+        """The state with the remembered entries of these filters, and no others."""
+        columns = {name: x for table in self._tables for name, x in table.only(filters, st.env.n).items()}
+        return _replaced(st, {self._key: _replaced(getattr(st, self._key), columns)})
+
+
+class _Table:
+    """A copy of the fields `names`, of which the first holds filters. The field `size` says how many entries are in use."""
+
+    def __init__(self, size: str, names: list[str]) -> None:
+        self.size, self.names = size, names
+        self.by_filter: dict[int, dict[tuple[int, int], Entry]] = defaultdict(dict)
+        self._rows: dict[int, list[list[Any]]] = defaultdict(lambda: [[] for _ in names])
+
+    def changes(self, layer: Any, nodes: Collection[int]) -> list[Change]:
+        """How the tables of these nodes have changed since the last call. Pass the result to `apply`."""
+        found: list[Change] = []
+        sizes, columns = getattr(layer, self.size), [getattr(layer, name) for name in self.names]
+        for v in nodes:
+            old, new = self._rows[v], [column[v][: max(0, sizes[v])] for column in columns]
+            if old != new:
+                self._rows[v] = new
+                indices = {k for rows in zip(old, new, strict=True) for k in _differences(*rows)}
+                found += [((v, k), _entry(old, k), _entry(new, k)) for k in indices]
+        return found
+
+    def apply(self, changes: Iterable[Change]) -> None:
+        for place, old, new in changes:
+            if old:
+                del self.by_filter[old[0]][place]
+            if new:
+                self.by_filter[new[0]][place] = new
+
+    def only(self, filters: set[int], n: int) -> dict[str, list[Any]]:
+        """The fields with only the entries of these filters, in their order."""
+        sizes, columns = [0] * n, [[list[Any]() for _ in range(n)] for _ in self.names]
+        for (v, _), entry in sorted(x for f in filters for x in self.by_filter.get(f, {}).items()):
+            sizes[v] += 1
+            for column, value in zip(columns, entry, strict=True):
+                column[v].append(value)
+        return {self.size: sizes, **dict(zip(self.names, columns, strict=True))}
+
+
+def _differences(a: list[Any], b: list[Any]) -> Iterator[int]:
+    """The indices at which two rows differ, or which only one of them has."""
+    shorter, longer = (a, b) if len(a) < len(b) else (b, a)
+    if longer[: len(shorter)] != shorter:
+        yield from compress(count(), map(ne, a, b))
+    yield from range(len(shorter), len(longer))
+
+
+def _entry(rows: list[list[Any]], k: int) -> Entry | None:
+    return tuple([row[k] for row in rows]) if k < len(rows[0]) else None
+
+
+def _replaced(record: Any, values: dict[str, Any]) -> Any:
+    """A shallow copy of a state, which is a named tuple or an object with slots, with these fields replaced."""
+    if isinstance(record, tuple):
+        return record._replace(**values)  # type: ignore[attr-defined]
+    record = copy(record)
+    for name, value in values.items():
+        setattr(record, name, value)
+    return record
