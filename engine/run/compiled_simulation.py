@@ -230,10 +230,10 @@ class CompiledSimulation(Simulation):
         other.deliveries = self.delivery_log()
         self.list_sends(other.deliveries.all)
         other.last_send = self.sim.last_sent(range(self.sim.n))
-        other.deliveries.frames = {
-            seq: (number, both % kernel.FOR_ONE, both // kernel.FOR_ONE - 1)
+        other.deliveries._set_frames(
+            (seq, number, both % kernel.FOR_ONE, both // kernel.FOR_ONE - 1)
             for seq, (number, both) in convert.publication_frames(self.sim).items()
-        }
+        )
         copies = self.sim.net.copies[1 : self.sim.net.copies[0, 0] + 1].tolist()
         other.deliveries._copy_hops = {(number, v, s): hops for number, v, s, hops, _ in copies}
         for p in other.deliveries.all:

@@ -1,6 +1,6 @@
 """Delivery, from the trace: who should have got a publication, who did, how often, over how many hops."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -74,8 +74,8 @@ class DeliveryLog:
         self._all_carry, self._only_for = all_carry, only_for or {}
         self.kinds = kinds  # message kinds that carry publications
         self.all: list[Publication] = []
-        # By sequence number: the publication, the hops, and the one subscriber that the frame is for or NONE.
-        self.frames: dict[int, tuple[int, int, int]] = {}
+        self.frames: dict[int, tuple[int, int]] = {}  # by sequence number: publication, hops
+        self._frame_for: dict[int, int] = {}  # by sequence number: the one subscriber, if the frame has one
         # By publication, node and subscriber: the hops of the latest copy for that subscriber that the node received.
         self._copy_hops: dict[tuple[int, int, int], int] = {}
 
@@ -102,13 +102,28 @@ class DeliveryLog:
         """Sums over all publications, whether finished or not."""
         return tally(self.all)
 
+    def _note_frame(self, seq: int, number: int, hops: int, subscriber: int) -> None:
+        self.frames[seq] = (number, hops)
+        if subscriber != NONE:
+            self._frame_for[seq] = subscriber
+
+    def _set_frames(self, frames: Iterable[Sequence[int]]) -> None:
+        """Replace all frames. Each is given by the arguments of `_note_frame`."""
+        self.frames, self._frame_for = {}, {}
+        for frame in frames:
+            self._note_frame(*frame)
+
+    def _frame(self, seq: int) -> tuple[int, int, int]:
+        """The publication of a frame, its hops, and the one subscriber that it is for or NONE."""
+        return *self.frames[seq], self._frame_for.get(seq, NONE)
+
     def _hops(self, entry: Publication, v: int, cause: int, subscriber: int) -> int:
         """The hops that the copy for a subscriber (NONE: for anybody) has made to node v, which handles event `cause`.
 
         They are those of the frame that v is handling. If the copy has waited at v, they are those of the latest copy for
         this subscriber that v received, or else of the first copy of any kind.
         """
-        number, hops, _ = self.frames.get(cause, (0, 0, NONE))
+        number, hops = self.frames.get(cause, (0, 0))
         if number == entry.number:
             return hops
         return self._copy_hops.get((entry.number, v, subscriber), entry.hops.get(v, UNTRACED))
@@ -124,13 +139,13 @@ class DeliveryLog:
             entry = self.get(m.publication)
             if entry is not None:
                 subscriber = max(getattr(m, self._only_for[kind]), NONE) if kind in self._only_for else NONE
-                self.frames[seq] = (entry.number, self._hops(entry, v, cause, subscriber) + 1, subscriber)
+                self._note_frame(seq, entry.number, self._hops(entry, v, cause, subscriber) + 1, subscriber)
                 entry.messages += 1
                 entry.last = t
                 if len(entry.sends) < KEPT_SENDS:
                     entry.sends.append((t, v, to, _without_list(m)))
         elif record[0] == RECV and record[2] in self.frames:
-            number, hops, subscriber = self.frames[record[2]]
+            number, hops, subscriber = self._frame(record[2])
             self.all[number - 1].hops.setdefault(record[3], hops)
             if subscriber != NONE:
                 self._copy_hops[number, record[3], subscriber] = hops

@@ -15,7 +15,7 @@ def save(simulation: Simulation) -> dict[str, Any]:
     """Everything about a simulation that is not in its document. Shares lists with the simulation: copy before it goes
     on."""
     names = {m.type: m.name for m in simulation.spec.messages}
-    sim, frames = simulation.checkpoint(), simulation.deliveries.frames
+    sim, log = simulation.checkpoint(), simulation.deliveries
     logged = not simulation.compiled  # else the messages of publications are part of the checkpoint
     return {
         "network": simulation.network.as_plain(),
@@ -44,7 +44,9 @@ def save(simulation: Simulation) -> dict[str, Any]:
             ]
             for p in simulation.deliveries.all
         ],
-        "frames": [[seq, *frames[seq]] for seq in sorted(_in_flight(sim) & frames.keys())] if logged else [],
+        "frames": [[k, *log._frame(k)] for k in sorted(_in_flight(sim) & log.frames.keys())]
+        if logged
+        else [],
         "copy_hops": sorted([*key, h] for key, h in simulation.deliveries._copy_hops.items() if logged),
         "compiled": simulation.compiled,
     }
@@ -88,7 +90,7 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
         entry.duplicates, entry.messages, entry.last = duplicates, count, last
         entry.sends = [(when, a, b, carrier[name](*m)) for when, a, b, name, m in sends]
         entry.hops, entry.routed = dict(hops), set(routed)
-    simulation.deliveries.frames = {seq: (number, hops, s) for seq, number, hops, s in saved["frames"]}
+    simulation.deliveries._set_frames(saved["frames"])
     simulation.deliveries._copy_hops = {(number, v, s): hops for number, v, s, hops in saved["copy_hops"]}
     if simulation.nodes_meet:
         simulation.update_reach()
