@@ -104,16 +104,20 @@ def _schema(columns: dict[str, RowType]) -> pa.Schema:
     return pa.schema([(name, TYPES[kind]) for name, kind in columns.items()])
 
 
-def as_csv(paths: Sequence[Path], columns: dict[str, RowType]) -> Iterator[bytes]:
-    """All rows as CSV with a header, in parts."""
+def as_csv(paths: Sequence[Path], columns: dict[str, RowType], warning: str | None = None) -> Iterator[bytes]:
+    """All rows as CSV with a header, in parts. `warning` fills the column `warnings`, which old rows lack."""
     schema = _schema(columns)
     out = io.BytesIO()
     with pa_csv.CSVWriter(out, schema):
         pass
     yield out.getvalue()
     for table in _row_groups(paths, schema):
-        out = io.BytesIO()
-        pa_csv.write_csv(_without_formulas(table), out, pa_csv.WriteOptions(include_header=False))
+        out, shown = io.BytesIO(), _without_formulas(table)
+        if warning:
+            shown = shown.set_column(
+                schema.names.index("warnings"), "warnings", pa.repeat(warning, len(table))
+            )
+        pa_csv.write_csv(shown, out, pa_csv.WriteOptions(include_header=False))
         yield out.getvalue()
 
 

@@ -188,7 +188,7 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
         parquet.chunk(folder, plan, number)
     paths = [folder.chunk(number) for number in numbers]
     if form == "csv":
-        return parquet.as_csv(paths, row_columns(sweep))
+        return parquet.as_csv(paths, row_columns(sweep), folder.format_warning())
     return parquet.as_parquet(paths, row_columns(sweep), dump(sweep.plain))
 
 
@@ -201,7 +201,8 @@ def export_summary(root: Path, id: str) -> Iterator[bytes]:
 def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any]]) -> Iterator[bytes]:
     names = ("point", *axes, "metric", *STATISTICS)
     folder_format, engine = folder.versions()
-    yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine"])
+    warning = {"warnings": text} if (text := folder.format_warning()) else {}
+    yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine", *warning])
     for row in rows:
         if folder_format == 1:
             row.update(corrections(folder.path).of(row["point"], row["metric"]))
@@ -213,6 +214,7 @@ def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any
                 *(row[name] for name in RUNS),
                 row.get("unhealed"),
                 engine,
+                *warning.values(),
             ]
         )
 

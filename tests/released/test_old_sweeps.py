@@ -52,6 +52,15 @@ def test_the_server_says_what_was_wrong_with_the_ratio(server_of, version):
     assert FAULTS[version] in job["format_warning"]
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("path", [path for path in FOLDERS if (path / "_done").exists()], ids=name_of)
+def test_csv_exports_say_what_was_wrong_with_the_ratio(path):
+    where = path.parent, path.name
+    for parts in (results.export_rows(*where, "csv"), results.export_summary(*where)):
+        [warning] = {row["warnings"] for row in csv.DictReader(io.StringIO(b"".join(parts).decode()))}
+        assert re.search(f"{fault_of(path)}.*delivery_ratio", warning)
+
+
 def test_only_affected_metrics_get_a_warning():
     others = ["messages", "bytes", "healed_s", "stabilised_s.ring", "publications"]
     assert [format_warning(number, others) for number in (1, 2, 3)] == [None] * 3
