@@ -53,6 +53,7 @@ class Movement:
         self.step_s, self.corners = ways.step_s, ways.corners
         self.steps = 0  # that everybody has walked
         self.stands = False  # by command
+        self.left_range = False  # whether a client has been out of range of all working routers
         coordinates = (*network.x, *network.y, *(network.z or ()), *ways.corners[0], *ways.corners[1])
         self._reach_m = None if network.range_m is None else widened(network.range_m, coordinates)
         self._places, self._signals = Places(ways), radio.signals(seed, self._reach_m or 0.0)
@@ -113,6 +114,7 @@ class Movement:
         squared = dx * dx + dy * dy
         nearest = routers[squared.argmin(axis=1)]
         near = squared.min(axis=1) <= (inf if self._reach_m is None else self._reach_m * self._reach_m)
+        self.left_range |= not near.all()
         found = near & (nearest != home[walking])
         return list(zip(walking[found].tolist(), nearest[found].tolist(), strict=True))
 

@@ -375,6 +375,7 @@ class Run(DeprecatedMembers):
             "next_check": None if self._next_check == inf else self._next_check,
             "depth_limit": self.params.get(self._setup.automatic_depth),
             "walked": None if movement is None else [movement.steps, movement.stands],
+            "left_range": movement is not None and movement.left_range,
             "samples": [[t, list(wrong)] for t, wrong in self.samples],
             "wrong_bits": views.wrong_bits(simulation) if self.samples else None,
             "since": list(self.since),

@@ -85,6 +85,7 @@ class Setup:
             if state is not None:
                 steps, stands = state["walked"]
                 movement.go_on(steps, stands, state["simulation"]["sim"]["peers"])
+                movement.left_range = state.get("left_range", False)
             movement.put(self.network)
         self.movement, self.first_network = movement, network
         more = min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)

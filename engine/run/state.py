@@ -185,6 +185,7 @@ class RunState:
         `until`: a time beyond the scenario's end that the run is going to reach.
         """
         of_network = views.warnings(self.simulation, fixed_depth=not self._setup.automatic_depth)
+        of_network += self._of_clients()
         removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
         reached = max(self.now, until)
         of_document = removed + document_warnings(self.scenario, self.protocol, reached) + self._of_trace()
@@ -210,6 +211,19 @@ class RunState:
     @cached_property
     def _of_weak_links(self) -> list[str]:
         return threshold_warnings(self._setup)
+
+    def _of_clients(self) -> list[str]:
+        """A warning if a mobile client has left the range of all routers, and its link has not become worse."""
+        movement, has_radio = self.simulation.movement, not self.protocol.has_far_messages
+        if movement is None or not movement.left_range or (has_radio and self.scenario.radio.needs_metres):
+            return []
+        remedy = (
+            "the radio log-distance" if has_radio else "a protocol whose clients have a radio, such as mft"
+        )
+        return [
+            "mobility: a client was out of range of all working routers, but the link to its last router works at any "
+            f"distance, so the delivery ratio can be too high. To study gaps in coverage, use {remedy}"
+        ]
 
     def _of_trace(self) -> list[str]:
         """A warning if the run ends before the trace changes any link."""

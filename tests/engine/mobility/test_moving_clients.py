@@ -52,6 +52,28 @@ def test_publications_follow_a_client(protocol: str) -> None:
     assert resumed.digest == runs[0].digest
 
 
+@pytest.mark.parametrize(
+    ("protocol", "radio", "warns"),
+    [
+        ("simple-routing", "ideal", True),
+        ("simple-routing", "unit-disk", True),
+        ("simple-routing", "log-distance", False),
+        ("hash", "log-distance", True),
+    ],
+)
+def test_a_run_warns_of_a_link_beyond_the_range(protocol: str, radio: str, warns: bool) -> None:
+    """The client is in range until 1 s, then 500 m away, and back after 3 s."""
+
+    def has_warning(run: Run) -> bool:
+        return any("out of range" in text for text in run.warnings())
+
+    away = {"kind": "trace", "paths": {"c1": [[1, 0, 5], [2, 0, 500], [3, 0, 5]]}}
+    run = play(document(protocol, away, radio={"kind": radio}), 1.0)
+    assert not has_warning(run)
+    run.advance(4.0)
+    assert has_warning(run) == has_warning(Run.resume(run.snapshot())) == warns
+
+
 def test_simple_routing_loses_a_client_that_walks() -> None:
     run = play(document("simple-routing", events=[subscribe("c1"), publish("c0", 9), publish("c0", 28)]))
     assert [len(p.delivered) for p in run.publications] == [1, 0]
