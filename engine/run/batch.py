@@ -165,7 +165,7 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     asked = {name.split(".")[0] for name in metrics}
     wanted = [m for m in METRICS if m.name in asked or not m.on_request]
     of_tables = (*run._overflow_warnings().values(), *run.sizes.warnings())
-    warnings = [f"{text}." for text in of_tables] + books_of(run).warnings()
+    warnings = [f"{text}." for text in (*of_tables, *run._of_clients())] + books_of(run).warnings()
     return {
         "method": run.engine,
         "digest": run.digest,

@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -72,6 +73,7 @@ def test_a_run_warns_of_a_link_beyond_the_range(protocol: str, radio: str, warns
     assert not has_warning(run)
     run.advance(4.0)
     assert has_warning(run) == has_warning(Run.resume(run.snapshot())) == warns
+    assert ("out of range" in (results(run)["warnings"] or "")) == warns
 
 
 def test_simple_routing_loses_a_client_that_walks() -> None:
