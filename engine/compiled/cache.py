@@ -18,11 +18,12 @@ from types import ModuleType
 from typing import Any
 
 import numba
-from numba.extending import register_jitable
+from numba.extending import overload
 
 from engine.compiled import inlining, machine_code
 from engine.compiled.fingerprint import fingerprint
 from engine.compiled.location import home as home
+from engine.compiled.slices import LOOPS
 from engine.core.errors import OutsideSubset
 
 MAX_FOLDERS = 200  # of about 1 MB; the least recently used are removed
@@ -117,7 +118,12 @@ def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None
     for f in functions:
         if id(f) not in _callable:
             _callable[id(f)] = f
-            register_jitable(_nrt=False, **options)(f)
+            _compile_as(f, LOOPS.get(f, f), options)
+
+
+def _compile_as(f: Callable[..., Any], body: Callable[..., Any], options: dict[str, Any]) -> None:
+    """What `numba.extending.register_jitable` does, except that the compiled body can be another function."""
+    overload(f, jit_options={"_nrt": False, **options}, strict=False)(lambda *_, **__: body)
 
 
 def compiled(

@@ -22,7 +22,8 @@ from engine.core.source import names
 LIBRARIES = ("numba", "llvmlite", "numpy", "builtins", "math", "typing")
 """Their versions stand for their content."""
 GENERATORS = tuple(
-    f"engine.compiled.{name}" for name in ("cache", "codegen", "inlining", "machine_code", "memory", "sparse")
+    f"engine.compiled.{name}"
+    for name in ("cache", "codegen", "inlining", "machine_code", "memory", "slices", "sparse")
 )
 """These modules shape all compiled code."""
 _TEXTS = {

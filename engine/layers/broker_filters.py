@@ -14,6 +14,7 @@ All functions take the layer's state, such as `st.routes`, as `table`.
 from typing import Any
 
 from engine.core.declare import NONE, Int, NodeId, TooSmall
+from engine.layers._slices import end_of_run, is_ascending, move_entries, same_entries
 from engine.layers.by_content import MOST
 from engine.layers.records import end_of_records
 
@@ -49,20 +50,19 @@ def has_filter(table: Any, v: int, s: int, f: int) -> bool:
 def has_same_records(table: Any, v: int, w: int) -> bool:
     """For judges: whether two brokers have the same pairs in the same places."""
     end = end_of_records(table, v)
-    if end != end_of_records(table, w):
-        return False
-    who, filters, their_who, their_filters = table.who[v], table.filters[v], table.who[w], table.filters[w]
-    for k in range(end):
-        if who[k] != their_who[k] or filters[k] != their_filters[k]:
-            return False
-    return True
+    return (
+        end == end_of_records(table, w)
+        and same_entries(table.filters[v], 0, table.filters[w], 0, end)
+        and same_entries(table.who[v], 0, table.who[w], 0, end)
+    )
 
 
 def is_sorted(table: Any, v: int) -> bool:
     """Whether the pairs are in order. Only a memory fault can disorder them."""
-    who, filters = table.who[v], table.filters[v]
-    for k in range(1, end_of_records(table, v)):
-        if who[k - 1] > who[k] or (who[k - 1] == who[k] and filters[k - 1] >= filters[k]):
+    who, k, end = table.who[v], 0, end_of_records(table, v)
+    while k < end:
+        first, k = k, end_of_run(who, k, end)
+        if (k < end and who[k] < who[first]) or not is_ascending(table.filters[v], first, k):
             return False
     return True
 
@@ -75,6 +75,9 @@ def own_in_order(table: Any, v: int, s: int) -> int:
     who, filters, own, before = table.who[v], table.filters[v], table.own[s], NONE
     first = place_of(table, v, s, 0)
     count = min(int(table.owned[s]), end_of_records(table, v) - first)
+    is_run = count > 1 and who[first] == s and end_of_run(who, first, first + count) == first + count
+    if is_run and same_entries(filters, first, own, 0, count) and is_ascending(own, 0, count):
+        return count
     for k in range(count):
         if who[first + k] != s or filters[first + k] != own[k] or own[k] <= before:
             return k
@@ -93,8 +96,8 @@ def set_filter(table: Any, v: int, s: int, f: int, on: int) -> bool:
     if end == len(who):
         table.full[v] = 1
         return False
-    for i in range(end, k, -1):
-        who[i], filters[i] = who[i - 1], filters[i - 1]
+    move_entries(who, k, k + 1, end - k)
+    move_entries(filters, k, k + 1, end - k)
     who[k], filters[k], table.held[v] = s, f, end + 1
     return True
 
@@ -107,8 +110,8 @@ def clear_filters(table: Any, v: int, s: int) -> None:
 def remove_places(table: Any, v: int, first: int, count: int) -> None:
     """Remove so many pairs, and close the gap."""
     who, filters, end = table.who[v], table.filters[v], end_of_records(table, v) - count
-    for k in range(first, end):
-        who[k], filters[k] = who[k + count], filters[k + count]
+    move_entries(who, first + count, first, end - first)
+    move_entries(filters, first + count, first, end - first)
     for k in range(end, end + count):
         who[k] = NONE
     table.held[v] = end

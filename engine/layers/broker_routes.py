@@ -23,6 +23,7 @@ from engine.core.declare import NONE, Input, Int, Judge, Message, Net, Param, Sl
 from engine.core.demand import Demand, Size
 from engine.core.deprecation import keep_constants
 from engine.layers import application
+from engine.layers._slices import end_of_run
 from engine.layers.broker_filters import has_filter, has_same_records, own_in_order, places_of
 from engine.layers.broker_tree import OverlayState, broker_of, in_tree, is_broker
 from engine.layers.by_content import MOST, Publish, first_match, matches
@@ -166,9 +167,10 @@ def judge(st: RoutesState, truth: Any, wrong: Any) -> None:
         if routes.owned[s] > 0 and truth.alive[s]:
             count_misses(st, truth, s, wrong)
     for x in range(st.env.n):
-        for k in range(end_of_records(routes, x)):
-            s = routes.who[x][k]
-            if s != NONE and routes.owned[s] == 0 and (k == 0 or routes.who[x][k - 1] != s):
+        who, k, end = routes.who[x], 0, end_of_records(routes, x)
+        while k < end:
+            s, k = who[k], end_of_run(who, k, end)
+            if s != NONE and routes.owned[s] == 0:
                 wrong[x] += is_wrong(st, truth, x, s, broker_of(st, truth, s))
 
 

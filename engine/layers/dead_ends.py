@@ -13,7 +13,7 @@ A layer over `undelivered` declares these fields, calls `turn` to change a route
 """
 
 from engine.core.declare import NONE, Int, Net, Slot
-from engine.core.search import where
+from engine.core.search import where, where_not
 from engine.layers.broker_filters import places_of
 from engine.layers.broker_routes import Pub, RoutesState, matched_subscriber, next_match, publish, receive
 from engine.layers.broker_tree import is_broker
@@ -65,7 +65,7 @@ def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     routes = st.routes
     routes.highest[v] = max(routes.highest[v], m.publication)
     route(st, net, v, j, m)
-    k = next_match(st, v, 0, m.channel)
+    k = next_match(st, v, 0, m.channel) if _may_have_dead_end(st, v) else NONE
     while k != NONE:
         s = matched_subscriber(st, v, k, m.channel)
         k = next_match(st, v, k + 1, m.channel)
@@ -77,6 +77,15 @@ def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
         # Only the sender knows the latest filters of s. If the event does not match them, s will ignore it.
         if routes.next[v][s] != j and not is_matched(st, v, s, m.channel):
             keep(routes, v, m.channel, m.publication, s)
+
+
+def _may_have_dead_end(st: RoutesState, v: int) -> bool:
+    """False saves a search of v's records. If there are fewer records than nodes, that search is the cheaper one."""
+    if end_of_records(st.routes, v) < st.env.n:
+        return True
+    for _ in where_not(st.routes.dead_end[v], NONE):
+        return True
+    return False
 
 
 def is_matched(st: RoutesState, v: int, s: int, event: int) -> bool:

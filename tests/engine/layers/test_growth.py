@@ -108,3 +108,17 @@ def test_judging_a_burst_of_subscriptions_takes_work_in_proportion_to_its_size()
 
     lines(1)  # the first run loads code
     assert lines(400) < 5 * lines(100)
+
+
+@pytest.mark.slow
+def test_mft_judges_and_stores_four_times_the_subscriptions_with_at_most_five_times_the_work():
+    def lines(count):
+        events = [
+            {"t": 10 + k / 100, "do": "subscribe", "node": str(k % 3), "channel": f"c{k}"}
+            for k in range(count)
+        ]
+        run = Run(load_scenario(document_of("mft", {"kind": "line", "n": 3}, events, 13)))
+        run.advance(9.99)
+        return lines_run(lambda: run.advance(10 + count / 100))
+
+    assert lines(240) < 5 * lines(60)
