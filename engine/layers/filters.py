@@ -182,9 +182,13 @@ def slot_towards(truth: Truth, node: int, goal: int) -> int:
 def is_known(st: FiltersState, truth: Truth, node: int, j: int, f: int, covering: int) -> bool:
     """Whether a node has a record of this filter behind slot j, or with `covering` of one that covers it."""
     table, end = st.filters, end_of_records(st.filters, node)
-    for k in where(table.filter[node], f, 0, end):
-        if table.who[node][k] != NONE and table.towards[node][k] == j:
-            return True
+    # Records mostly have the order in which the judge asks for them, so the search begins at the previous result.
+    start = max(0, min(truth.spare[st.env.n + node], end))
+    for wrapped in range(2):
+        for k in where(table.filter[node], f, 0 if wrapped else start, start if wrapped else end):
+            if table.who[node][k] != NONE and table.towards[node][k] == j:
+                truth.spare[st.env.n + node] = k
+                return True
     if covering == 1:
         for k in where(table.towards[node], j, 0, end):
             if table.who[node][k] != NONE and covers(st, table.filter[node][k], f):
@@ -202,9 +206,18 @@ def is_right(st: FiltersState, truth: Truth, node: int, k: int, count: int) -> b
     for i in range(NONE, count):
         who = table.who[node][k] if i == NONE else truth.spare[i]
         is_other = who != node and truth.part[who] == truth.part[node]
-        if is_other and find_own(table, who, f) != NONE and slot_towards(truth, node, who) == j:
+        if is_other and is_own(st, truth, who, f) and slot_towards(truth, node, who) == j:
             return True
     return False
+
+
+def is_own(st: Any, truth: Truth, who: int, f: int) -> bool:
+    """Whether a node subscribes to a filter. The entry after the previous result is tried first, to save a search."""
+    table, k = st.filters, truth.spare[st.env.n + who]
+    if not (0 <= k < table.owned[who] and table.own[who][k] == f):
+        k = find_own(table, who, f)
+    truth.spare[st.env.n + who] = k + 1
+    return k != NONE
 
 
 JUDGE = Judge(everywhere=judge, cached=True)

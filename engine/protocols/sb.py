@@ -45,7 +45,7 @@ from engine.core.search import where
 from engine.layers import application, by_content, filters
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, matches
 from engine.layers.chains import end_of
-from engine.layers.filters import Sub, Unsub, keep
+from engine.layers.filters import Sub, Unsub, is_own, keep
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState, slots, up
 from engine.layers.records import (
     LEASES,
@@ -53,7 +53,6 @@ from engine.layers.records import (
     RENEWAL,
     add_own,
     end_of_records,
-    find_own,
     find_record,
     is_wanted,
     remove_old_records,
@@ -236,7 +235,8 @@ def judge(st: SbState, truth: Truth, wrong: Any) -> None:
     for who in range(st.env.n):
         for i in range(table.owned[who] if truth.alive[who] else 0):
             for node in range(st.env.n):
-                truth.spare[node] = step_back(st, truth, node, who, table.own[who][i])
+                k = record_in_order(st, truth, node, who, i)
+                truth.spare[node] = step_back(st, truth, node, who, table.own[who][i], k)
             for node in range(st.env.n):
                 if truth.part[node] == truth.part[who]:
                     wrong[node] += end_of(truth.spare, node) != who
@@ -244,14 +244,37 @@ def judge(st: SbState, truth: Truth, wrong: Any) -> None:
         for k in range(end_of_records(table, node) if truth.alive[node] else 0):
             who = table.who[node][k]
             if who != NONE and truth.alive[who]:
-                wrong[node] += find_own(table, who, table.filter[node][k]) == NONE
+                wrong[node] += not is_own(st, truth, who, table.filter[node][k])
 
 
-def step_back(st: SbState, truth: Truth, node: int, who: int, f: int) -> int:
-    """The neighbour that a node's record of this subscription leads to; the node itself where the way ends."""
-    k = find_record(st.filters, node, who, f)
+def record_in_order(st: SbState, truth: Truth, node: int, who: int, i: int) -> int:
+    """A node's record of the i-th filter of a subscriber, if it is the next after the records of the earlier filters.
+
+    Otherwise the result is NONE. Most records have this order, so the judge seldom has to search the whole table.
+    """
+    table, place = st.filters, st.env.n + node
+    end = 0 if node == who else end_of_records(table, node)
+    if i == 0:
+        truth.spare[place] = 0
+    for k in where(table.who[node], who, truth.spare[place], end):
+        if table.filter[node][k] != table.own[who][i]:
+            return NONE
+        truth.spare[place] = k + 1
+        return k
+    return NONE
+
+
+def step_back(st: SbState, truth: Truth, node: int, who: int, f: int, k: int = NONE) -> int:
+    """The neighbour that a node's record of this subscription leads to; the node itself where the way ends.
+
+    `k` is the index of that record, if the caller knows it.
+    """
+    if node == who:
+        return node
+    if k == NONE:
+        k = find_record(st.filters, node, who, f)
     j = NONE if k == NONE else st.filters.towards[node][k]
-    if node == who or not 0 <= j < len(truth.peer[node]) or truth.up[node][j] == 0:
+    if not 0 <= j < len(truth.peer[node]) or truth.up[node][j] == 0:
         return node
     return truth.peer[node][j]
 

@@ -5,6 +5,7 @@ from random import Random
 
 import pytest
 
+from engine.core.search import where
 from engine.core.underlay import Underlay
 from engine.layers.chains import end_of
 from engine.layers.sorting import sort_nodes
@@ -122,3 +123,30 @@ def test_mft_judges_and_stores_four_times_the_subscriptions_with_at_most_five_ti
         return lines_run(lambda: run.advance(10 + count / 100))
 
     assert lines(240) < 5 * lines(60)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", ["brokers", "sb", "sf"])
+def test_one_sample_does_not_search_a_table_for_each_subscription(protocol, monkeypatch):
+    """The compiled engine judges everything in each sample. A search hides its work from `lines_run`, so it is counted."""
+    searched, places = [], where.__iter__
+
+    def counted(search):
+        begin = search.begin
+        for k in places(search):
+            searched.append(k + 1 - begin)
+            begin = k + 1
+            yield k
+        searched.append(min(search.end, len(search.row)) - begin)
+
+    def entries_searched(count):
+        events = [subscribe(str(k % 3), t=10) | {"channel": f"c{k}"} for k in range(count)]
+        run = Run(load_scenario(document_of(protocol, {"kind": "line", "n": 3}, events, 11)), judged=False)
+        run.advance(11)
+        searched.clear()
+        with monkeypatch.context() as patch:
+            patch.setattr(where, "__iter__", counted)
+            assert not any(run.simulation.judged())
+        return sum(searched)
+
+    assert entries_searched(240) < 5 * entries_searched(60)
