@@ -39,7 +39,8 @@
   /** The code stands beside the map, in place of the inspector. A lesson needs the ring, so its code stands below. */
   const codeBeside = $derived(ui.source !== null && (!learning || ui.source.editing === true))
   const inspects = $derived(
-    !media.compact &&
+    ui.drawer !== null &&
+      !media.compact &&
       !ui.presenting &&
       introduction.shows('overlay') &&
       !codeBeside &&

@@ -24,7 +24,7 @@
   import SidePicture from '../structure/SidePicture.svelte'
   import Pictures from './Pictures.svelte'
   import { roomForSecond } from './secondPicture'
-  import Stopwatch from './Stopwatch.svelte'
+  import StoryLine from '../story/StoryLine.svelte'
   import SwapButton from './SwapButton.svelte'
   import Tabs from './Tabs.svelte'
   import Words from '../guide/Words.svelte'
@@ -98,7 +98,7 @@
       {#await import('../compare/FirstDifference.svelte') then { default: FirstDifference }}
         <FirstDifference />
       {/await}
-    {:else if introduction.shows('healing')}<Stopwatch />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
+    {:else if introduction.shows('healing')}<StoryLine />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
     {#if ui.presenting && !compares}<div class="sentences"><Words /></div>{/if}
     {#if introduction.shows('layers')}<div class="tools">
         {#if structures.length}<SwapButton {structures} brief={narrow} />{/if}

@@ -6,7 +6,10 @@ import type { CommandName } from '../run/scenario'
 /** A command that waits for its place in the picture; node: null for a new one. */
 export type Placing = { do: CommandName; node: number | null } | null
 
-export type Pane = 'network' | 'overlay'
+/** What the stage draws: the map, the protocol's structure such as the ring, or both side by side. */
+export type Pane = 'network' | 'both' | 'overlay'
+/** The tabs of the drawer. `metrics` compares several runs. */
+export type DrawerTab = 'selection' | 'flight' | 'events' | 'totals' | 'metrics'
 /** Which lesson to open, and from which step on (1 is the first). `result`: a link with a result to beat. */
 export interface LessonAsked {
   name: string
@@ -38,6 +41,11 @@ class Ui {
   keys = $state(false)
   help = $state(false)
   pane = $state<Pane>('network')
+  /** null: the drawer is closed. */
+  drawer = $state<DrawerTab | null>(null)
+  palette = $state(false)
+  /** The timeline has a lane for each layer, instead of one row. */
+  timelineOpen = $state(false)
   tab = $state<Tab>('run')
   view = $state<View>('overlay')
   /** In a comparison without a selection, the panel shows the metrics instead of `view`. */

@@ -1,0 +1,5 @@
+<script lang="ts">
+  import Stopwatch from '../stage/Stopwatch.svelte'
+</script>
+
+<Stopwatch />
