@@ -55,6 +55,9 @@ interface Ringcast {
   nodes(): string[]
   /** `picture` is the `data-picture` attribute of the element that draws the node. */
   drawnNodes(): { picture: string; id: string; x: number; y: number; r: number }[]
+  drawnMessages(): { picture: string; type: string; from: string; to: string; x: number; y: number }[]
+  /** A point at which a click selects the link, and no node or message on it. */
+  linkPoint(a: string, b: string, picture?: string): { x: number; y: number } | null
   readonly pictures: {
     element: HTMLElement
     kinds?: readonly { hidden?: boolean }[]

@@ -7,23 +7,27 @@ import type { Box } from '../util/box'
 import { neighbourInDirection } from './direction'
 import type { GestureTarget } from './gestures'
 import { Grid } from './grid'
+import type { MessageSprites } from './messageSprites'
+import type { Curve } from './overlay/curve'
 import { Picture } from './picture'
 import { Surface } from './surface'
 import { readTheme } from './theme'
 import { nearestRouter, type Carried } from './map/clients'
 import { absorbLooks, absorbState, noChanges } from './map/changes'
 import { pressKey } from './map/keyboard'
+import { drawnLink } from './map/links'
 import { Painter, type Moment } from './map/painter'
 import { centremost, pickAt } from './map/pick'
 import { createScene, project, reach, type Scene, type TintPainter } from './map/scene'
 import { Viewpoint } from './map/viewpoint'
-import type { Direction, Hit, Padding, Point, Spot, TopologyOptions, Via } from './types'
+import type { Anchor, Direction, Hit, Padding, Point, Spot, TopologyOptions, Via } from './types'
 
 const PADDING: Padding = { top: 36, right: 40, bottom: 58, left: 40 }
 
 export class TopologyView extends Picture {
   protected readonly stage: Surface
   private readonly painter: Painter
+  protected readonly sprites: MessageSprites
   private readonly view: Viewpoint
   /** What is painted. The animation of a swap reads it. */
   scene: Scene | null = null
@@ -48,6 +52,7 @@ export class TopologyView extends Picture {
     )
     this.view.fixed = options.fixed ?? false
     this.painter = new Painter(this.stage.surface)
+    this.sprites = this.painter.messageSprites
     this.setTheme()
   }
 
@@ -94,6 +99,10 @@ export class TopologyView extends Picture {
     return this.view.box
   }
 
+  get isMoved(): boolean {
+    return this.view.box !== null
+  }
+
   /** Shows what somebody else has chosen to see. */
   show(box: Box | null): void {
     this.view.show(box)
@@ -108,6 +117,16 @@ export class TopologyView extends Picture {
   /** Where a node is drawn, px in the host. */
   screenOf(node: number): Point {
     return this.view.screenOf(node)
+  }
+
+  protected anchorOfNode(node: number): Anchor | null {
+    const { scene } = this
+    if (!scene || !Number.isFinite(scene.sx[node])) return null
+    return { x: scene.sx[node]!, y: scene.sy[node]!, r: reach(scene.look[node]!, scene.r) }
+  }
+
+  curvesOf(link: number): Curve[] {
+    return this.scene && link < this.scene.world.m ? [drawnLink(this.scene, link).curve] : []
   }
 
   spots(): Spot[] {
@@ -153,7 +172,7 @@ export class TopologyView extends Picture {
     if (!scene) return
     if (gliding || panned) project(scene)
     if (panned) this.options.onCamera?.()
-    this.point(painter.messageSprites, this.options)
+    this.point(now, this.options)
     this.moment = {
       scene,
       paths,
@@ -206,7 +225,7 @@ export class TopologyView extends Picture {
     return {
       pan: (dx, dy) => this.view.pan(dx, dy),
       zoomAt: (x, y, factor) => this.view.zoomAt(x, y, factor),
-      click: (at, via) => this.options.onPick?.(this.pick(at.x, at.y, via), at, via),
+      click: (at, via) => this.click(at, via, this.options),
       doubleClick: (at) => {
         if (!this.pick(at.x, at.y)) this.view.zoomAround(at.x, at.y, 2)
       },

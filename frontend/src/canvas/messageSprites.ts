@@ -10,6 +10,7 @@ import { type Loss } from '../run/symbols'
 import { paint } from './paint'
 import { shape } from './shapes'
 import type { Theme } from './theme'
+import type { Anchor } from './types'
 
 type Shape = MessageKind['shape']
 
@@ -59,6 +60,17 @@ export class MessageSprites {
       if (distance < reach) [best, reach] = [places[i + 2]!, distance]
     }
     return best
+  }
+
+  /** The messages that are drawn. */
+  all(): (Anchor & { slot: number })[] {
+    const { places } = this
+    return Array.from({ length: places.length / 3 }, (_, i) => ({
+      x: places[3 * i]!,
+      y: places[3 * i + 1]!,
+      r: 12,
+      slot: places[3 * i + 2]!,
+    }))
   }
 
   /** Paints a ring around the message in a slot, if that message is drawn. */

@@ -7,6 +7,7 @@ import type { DrawnLink } from './failures'
 import { Layer } from './layer'
 import { pressKey } from './map/keyboard'
 import { MessageSprites } from './messageSprites'
+import type { Curve } from './overlay/curve'
 import type { Drawing, Overlay, Seat } from './overlay/drawing'
 import { Figure } from './overlay/figure'
 import { paintGround, paintLive } from './overlay/painter'
@@ -16,7 +17,7 @@ import { paintMessages, type Moment } from './overlay/traffic'
 import { Picture } from './picture'
 import { Surface } from './surface'
 import { readTheme } from './theme'
-import type { Direction, Hit, PictureOptions, Point, Spot, Via } from './types'
+import type { Anchor, Direction, Hit, PictureOptions, Point, Spot, Via } from './types'
 
 /** Free space at the edges, px. */
 const PADDING = 10
@@ -39,7 +40,7 @@ export class OverlayView extends Picture {
   private hops: DrawnLink[] = []
   private pieces: PlacedPiece[] = []
   protected readonly stage: Surface
-  private readonly sprites = new MessageSprites(300)
+  protected readonly sprites = new MessageSprites(300)
   private readonly ground: Layer
   private readonly live: Layer
   /** Layers need a camera. It stays still, because zooming lays the structure out again in a larger box. */
@@ -68,7 +69,7 @@ export class OverlayView extends Picture {
         zoomAt: (x, y, factor) => this.zoomAt(x, y, factor),
         click: (at, via) => {
           this.seat = this.figure?.pick(at, via, this.hops)?.seat ?? -1
-          options.onPick?.(this.pick(at.x, at.y, via), at, via)
+          this.click(at, via, options)
         },
         doubleClick: ({ x, y }) => !this.pick(x, y) && this.zoomAt(x, y, 2),
         point: (at) => (this.pointer = at),
@@ -114,6 +115,10 @@ export class OverlayView extends Picture {
     return this.zoom.scale > 1
   }
 
+  get isMoved(): boolean {
+    return this.isZoomed
+  }
+
   zoomBy(factor: number): void {
     this.zoomAt(this.size.width / 2, this.size.height / 2, factor)
   }
@@ -153,6 +158,20 @@ export class OverlayView extends Picture {
     return seat ? { x: seat.x, y: seat.y } : null
   }
 
+  protected anchorOfNode(node: number): Anchor | null {
+    const at = this.screenOf(node)
+    return at && { ...at, r: this.figure!.marks.radius + 2 }
+  }
+
+  curvesOf(link: number): Curve[] {
+    const { figure } = this
+    if (!figure || link >= figure.scene.world.m) return []
+    const ways = [...figure.failed.filter((way) => way.link === link), ...figure.waysOf(link)]
+    return [...ways.map((way) => figure.drawn(way)), ...this.hops]
+      .filter((line) => line.link === link)
+      .map(({ curve }) => curve)
+  }
+
   private seatOf(node: number): number {
     const own = this.figure?.seatsOf(node) ?? []
     return own.includes(this.seat) ? this.seat : (own[0] ?? -1)
@@ -178,7 +197,7 @@ export class OverlayView extends Picture {
     this.absorb(this.world, this.state, width, height)
     const { figure } = this
     if (!figure) return
-    this.point(sprites, this.options)
+    this.point(now, this.options)
     const wall = performance.now()
     if (this.stale.ground && wall - this.painted > this.ground.cost * 5) {
       this.ground.repaint(this.camera, (ctx) => this.drawGround(ctx, figure))

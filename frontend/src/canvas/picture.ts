@@ -3,22 +3,32 @@ import type { Flights, MessageKind, State, World } from '../run/model'
 import { linkBetween } from './failures'
 import type { Focus } from './map/names'
 import type { MessageSprites } from './messageSprites'
+import { along, apart, distanceToCurve, type Curve } from './overlay/curve'
 import { Paths } from './paths'
 import type { Surface } from './surface'
 import { readTheme } from './theme'
-import type { Hit, PictureOptions, Point, Pointed, Spot, Via } from './types'
+import type { Anchor, Hit, PictureOptions, Point, Pointed, Spot, Via } from './types'
+
+/** The run counts as playing for so long after its time has last moved, ms. */
+const STILL_AFTER = 250
 
 export abstract class Picture {
   protected abstract readonly stage: Surface
   /** Version of the state that was read last; -1: none. */
   protected abstract seen: { state: number }
+  protected abstract readonly sprites: MessageSprites
   readonly paths = new Paths()
   protected theme = readTheme(null)
   protected world: World | null = null
   protected state: State | null = null
   flights: Flights | null = null
   kinds: readonly MessageKind[] = []
-  protected selected: Hit | null = null
+  protected selected: Pointed | null = null
+  /** The subscribers that are marked because they missed a publication. */
+  protected missed: ReadonlySet<number> = new Set()
+  /** Where the user last clicked. */
+  protected clicked: Point | null = null
+  private time = { now: NaN, movedAt: -Infinity }
   /** Where the pointer has moved to since the last frame; null: away. */
   protected pointer: Point | null | undefined
   private hovered: Pointed | null = null
@@ -31,6 +41,11 @@ export abstract class Picture {
   abstract pick(x: number, y: number, via?: Via): Hit | null
   /** Where a node is drawn, px in the host; null: nowhere. */
   abstract screenOf(node: number): Point | null
+  /** Whether the user has zoomed or panned since the picture last showed everything. `onCamera` reports a change. */
+  abstract readonly isMoved: boolean
+  protected abstract anchorOfNode(node: number): Anchor | null
+  /** The lines that stand for a link. */
+  abstract curvesOf(link: number): Curve[]
   /** Larger (> 1) or smaller around the middle of the picture. */
   abstract zoomBy(factor: number): void
   /** Shows everything. */
@@ -65,7 +80,7 @@ export abstract class Picture {
     this.paths.forget()
   }
 
-  select(hit: Hit | null): void {
+  select(hit: Pointed | null): void {
     this.selected = hit
     this.refocus()
   }
@@ -82,6 +97,60 @@ export abstract class Picture {
     this.refocus()
   }
 
+  /** Marks the subscribers that missed a publication. */
+  setMissed(nodes: Iterable<number>): void {
+    this.missed = new Set(nodes)
+    this.refocus()
+  }
+
+  /**
+   * Where a node, link or message is drawn; null: nowhere. Of several positions of a node, or lines of a link, it is the
+   * one that was clicked. A message that is no longer drawn is replaced by its link.
+   */
+  anchorOf(hit: Pointed): Anchor | null {
+    const message =
+      hit.message === undefined ? undefined : this.messages().find((m) => m.slot === hit.message)
+    if (message) return message
+    if ('node' in hit) return this.anchorOfNode(hit.node)
+    const { width, height } = this.size
+    const near = this.clicked ?? { x: width / 2, y: height / 2 }
+    const [curve] = this.curvesOf(hit.link).toSorted(
+      (a, b) => distanceToCurve(a, near) - distanceToCurve(b, near),
+    )
+    if (!curve || Number.isNaN(curve.c.x)) return null
+    // In a zoomed picture the middle of the link may be out of sight.
+    const points = [0.5, 0.35, 0.65, 0.2, 0.8, 0.05, 0.95].map((u) => along(curve, u))
+    const { x, y } = points.find((p) => p.x > 0 && p.y > 0 && p.x < width && p.y < height) ?? points[0]!
+    return { x, y, r: 14 }
+  }
+
+  /** The messages that are drawn now, each with its slot in `Flights`. */
+  messages(): (Anchor & { slot: number })[] {
+    return this.sprites.all()
+  }
+
+  /**
+   * What a click at a point selects. The symbol of a node comes first, then a message, then what is nearby. While the run
+   * plays, the line of a link also comes before a message, so that passing messages do not get in the way of a cut.
+   */
+  pointedAt(at: Point, via: Via = 'mouse'): Pointed | null {
+    const { flights, world } = this
+    const hit = this.pick(at.x, at.y, via)
+    const message = this.sprites.at(at.x, at.y, via === 'touch' ? 16 : 10)
+    if (message < 0 || !flights || !world) return hit
+    const onSymbol = (spot: Spot): boolean => apart(spot, at) <= spot.r
+    if (hit && 'node' in hit && this.spots().some(onSymbol)) return hit
+    const plays = performance.now() - this.time.movedAt < STILL_AFTER
+    if (plays && this.pick(at.x, at.y, 'mouse')) return hit
+    const link = linkBetween(world, flights.from[message]!, flights.to[message]!)
+    return link < 0 ? { node: flights.to[message]!, message } : { link, message }
+  }
+
+  protected click(at: Point, via: Via, { onPick }: PictureOptions): void {
+    this.clicked = at
+    onPick?.(this.pointedAt(at, via), at, via)
+  }
+
   get focus(): Focus {
     const { selected, hovered } = this
     return {
@@ -89,26 +158,19 @@ export abstract class Picture {
       link: selected && 'link' in selected ? selected.link : -1,
       hoveredNode: hovered && 'node' in hovered ? hovered.node : -1,
       hoveredLink: hovered && 'link' in hovered ? hovered.link : -1,
-      message: hovered?.message ?? -1,
+      message: hovered?.message ?? selected?.message ?? -1,
       publisher: this.paths.publisher,
       pointed: this.pointed,
     }
   }
 
-  /** Finds what the pointer is on, once a frame. A message also stands for the link that it crosses. */
-  protected point(sprites: MessageSprites, { onHover }: PictureOptions): void {
-    const { pointer, flights, world } = this
+  /** Finds what the pointer is on, once a frame. */
+  protected point(now: number, { onHover }: PictureOptions): void {
+    const { pointer } = this
+    if (now !== this.time.now) this.time = { now, movedAt: performance.now() }
     if (pointer === undefined) return
     this.pointer = undefined
-    let hit: Pointed | null = pointer && this.pick(pointer.x, pointer.y)
-    const message = pointer ? sprites.at(pointer.x, pointer.y) : -1
-    if (message >= 0 && flights && world) {
-      const link = linkBetween(world, flights.from[message]!, flights.to[message]!)
-      hit = {
-        ...(hit && 'node' in hit ? hit : link < 0 ? { node: flights.to[message]! } : { link }),
-        message,
-      }
-    }
+    const hit = pointer && this.pointedAt(pointer)
     if (JSON.stringify(hit) === this.underPointer) return
     this.underPointer = JSON.stringify(hit)
     this.element.style.cursor = hit ? 'pointer' : ''

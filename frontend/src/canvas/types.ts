@@ -6,16 +6,20 @@ export interface Point {
   y: number
 }
 
-/** A node as a picture draws it: the centre and the radius of its symbol. */
-export interface Spot extends Point {
-  node: number
+/** The centre and the radius of something that a picture draws. */
+export interface Anchor extends Point {
   r: number
+}
+
+/** A node as a picture draws it. */
+export interface Spot extends Anchor {
+  node: number
 }
 
 /** What is under a point. */
 export type Hit = { node: number } | { link: number }
 
-/** What the pointer is on: a node or link, and perhaps a message there, by its slot in `Flights`. */
+/** What the pointer is on. A message is given by its slot in `Flights`, together with the link that it crosses. */
 export type Pointed = Hit & { message?: number }
 
 /** The input device. Menus differ for touch. */
@@ -33,7 +37,7 @@ export interface PictureOptions {
   /** The pointer moved to another node or link, or to none. */
   onHover?: (hit: Pointed | null) => void
   /** Click, tap, or Enter on the selected node; null: on empty ground. The picture selects nothing by itself. */
-  onPick?: (hit: Hit | null, at: Point, via: Via) => void
+  onPick?: (hit: Pointed | null, at: Point, via: Via) => void
   /** An arrow key asks for another node. */
   onStep?: (node: number) => void
   /** The user cannot zoom or pan, as in a small picture beside the main stage. */

@@ -6,10 +6,14 @@
  *     ringcast.node('R9')            its flags in words, parent, depth, positions, and where it is on the screen
  *     ringcast.nodes()               all ids
  *     ringcast.drawnNodes()          every node or ring position in a visible picture, in viewport pixels
+ *     ringcast.drawnMessages()       every message in a visible picture, in viewport pixels
+ *     ringcast.linkPoint('e', 'c')   a point at which a click selects this link, and no node or message on it
  *     ringcast.pictures              the mounted pictures; each can `draw` itself on another context
  *     ringcast.timeX(83)             where the timeline shows a virtual time
  */
-import type { Picture } from '../canvas/picture'
+import { linkBetween } from '../canvas/failures'
+import { along } from '../canvas/overlay/curve'
+import { Picture } from '../canvas/picture'
 import { FLAG, LINK } from '../run/model'
 import { radioOf } from '../run/radios'
 import { run, type Run } from '../run/run.svelte'
@@ -38,6 +42,15 @@ export const pictures = new Map<
   Pick<Picture, 'element' | 'spots' | 'draw'> & Partial<Pick<Picture, 'kinds'>>,
   Run
 >()
+
+/** The pictures that can be seen, each with its run and its corner in the viewport. */
+const visiblePictures = () =>
+  [...pictures].flatMap(([picture, of]) => {
+    const { element } = picture
+    const { left, top, width, height } = element.getBoundingClientRect()
+    const visible = element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
+    return width && height && visible ? [{ picture, name: element.dataset.picture ?? '', of, left, top }] : []
+  })
 
 let timeX: ((t: number) => number) | null = null
 
@@ -140,19 +153,38 @@ const view = {
     return [...pictures.keys()]
   },
   drawnNodes: () =>
-    [...pictures].flatMap(([picture, { world }]) => {
-      const { element } = picture
-      const { left, top, width, height } = element.getBoundingClientRect()
-      if (!width || !height || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
-        return []
-      return picture.spots().map(({ node, x, y, r }) => ({
-        picture: element.dataset.picture ?? '',
-        id: world.ids[node] ?? '',
+    visiblePictures().flatMap(({ picture, name, of, left, top }) =>
+      picture
+        .spots()
+        .map(({ node, x, y, r }) => ({
+          picture: name,
+          id: of.world.ids[node] ?? '',
+          x: left + x,
+          y: top + y,
+          r,
+        })),
+    ),
+  drawnMessages: () =>
+    visiblePictures().flatMap(({ picture, name, of: { world, kinds, model }, left, top }) =>
+      (picture instanceof Picture ? picture.messages() : []).map(({ slot, x, y }) => ({
+        picture: name,
+        type: kinds[model.flights.kind[slot]!]?.name ?? '',
+        from: world.ids[model.flights.from[slot]!] ?? '',
+        to: world.ids[model.flights.to[slot]!] ?? '',
         x: left + x,
         y: top + y,
-        r,
-      }))
-    }),
+      })),
+    ),
+  linkPoint(a: string, b: string, inPicture = 'network') {
+    const found = visiblePictures().find(({ name }) => name === inPicture)
+    if (!found || !(found.picture instanceof Picture)) return null
+    const { picture, of, left, top } = found
+    const link = linkBetween(of.world, of.indexOf(a), of.indexOf(b))
+    const at = (link < 0 ? [] : picture.curvesOf(link))
+      .flatMap((curve) => [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map((u) => along(curve, u)))
+      .find((point) => JSON.stringify(picture.pointedAt(point)) === JSON.stringify({ link }))
+    return at ? { x: left + at.x, y: top + at.y } : null
+  },
   node(id: string) {
     const v = run.indexOf(id)
     if (v < 0) return null
