@@ -69,7 +69,6 @@
 
   function learn(): void {
     introduction.end()
-    ui.pane = 'network'
     ui.lesson = 'all'
   }
 

@@ -3,11 +3,9 @@
   announced and the keyboard focus stays where it is. The later steps are loaded once a router is off.
 -->
 <script lang="ts">
-  import { untrack } from 'svelte'
   import { act } from '../commands/actions'
   import { introduction, type Caption } from '../state/introduction.svelte'
   import { opening } from '../state/open.svelte'
-  import { ui } from '../state/openPanels.svelte'
   import { media } from '../util/media.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
@@ -29,10 +27,6 @@
 
   $effect(() => {
     if (chapter === 'fault' && session.diverged) introduction.leave('fault')
-  })
-  $effect(() => {
-    if (chapter === 'overlay') ui.pane = 'overlay'
-    else if (chapter && untrack(() => ui.pane) === 'overlay') ui.pane = 'network'
   })
 </script>
 

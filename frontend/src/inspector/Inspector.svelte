@@ -3,21 +3,17 @@
   stage, the events or the messages. The metrics of a comparison need the whole height, so they have a tab too.
 -->
 <script lang="ts">
-  import { OVERLAYS } from '../canvas/overlay/overlays'
   import { comparison } from '../state/comparison.svelte'
   import RunChoice from '../ui/RunChoice.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { View } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
-  import { overlayOf, structureIsStaged } from '../structure/overlayOf'
-  import SidePicture from '../structure/SidePicture.svelte'
   import Words from '../guide/Words.svelte'
 
   type Tab = [view: View | 'metrics', title: string]
 
   const shown = $derived(comparison.inspected)
-  const overlay = $derived(overlayOf(shown))
   const hasMetrics = $derived(comparison.compares && !shown.selection)
   // Each comparison opens with its metrics.
   $effect(() => {
@@ -28,13 +24,10 @@
       ['events', 'Events'],
       ['messages', 'Messages'],
     ]
-    if (overlay) all.unshift(['overlay', structureIsStaged() ? 'Map' : OVERLAYS[overlay]!.title])
     if (hasMetrics) all.unshift(['metrics', 'Metrics'])
     return all
   })
-  const view = $derived(
-    hasMetrics && ui.metrics ? 'metrics' : ui.view === 'overlay' && !overlay ? 'events' : ui.view,
-  )
+  const view = $derived(hasMetrics && ui.metrics ? 'metrics' : ui.view === 'overlay' ? 'events' : ui.view)
 
   function choose(name: Tab[0]): void {
     if (hasMetrics) ui.metrics = name === 'metrics'
@@ -42,12 +35,7 @@
   }
 </script>
 
-<aside
-  class={['dock', view === 'overlay' && !hasMetrics && 'pictured']}
-  id="inspector"
-  tabindex="-1"
-  aria-label="Inspector"
->
+<aside class="dock" id="inspector" tabindex="-1" aria-label="Inspector">
   {#if !hasMetrics}
     <RunChoice />
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
@@ -79,14 +67,15 @@
         />{/await}
     {:else if view === 'messages'}{#await import('./MessageCounts.svelte') then { default: MessageCounts }}<MessageCounts
         />{/await}
-    {:else}<SidePicture {shown} />{/if}
+    {/if}
   </div>
 </aside>
 
 <style>
   .dock {
     --around: 8px 20px;
-    flex: 0 0 var(--dock);
+    flex: 1;
+    min-width: 0;
     background: var(--panel);
     border-left: 1px solid var(--line);
     display: flex;
@@ -138,13 +127,6 @@
     min-height: 0;
     display: flex;
     flex-direction: column;
-  }
-  /* The picture keeps its place and size whatever is selected, so that the next click does not miss. */
-  .pictured .upper {
-    flex: 1;
-  }
-  .pictured .lower {
-    flex: 0 0 min(var(--dock) + 40px, 46%);
   }
   .views:first-child {
     border-top: 0;

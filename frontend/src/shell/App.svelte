@@ -5,7 +5,15 @@
   import { expose } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
   import { keepFocus } from './keepFocus'
-  import { loadCode, loadDraw, loadLessons, loadSweep, loadWhy, preloadActions } from './laterPanels'
+  import {
+    loadCode,
+    loadDraw,
+    loadDrawer,
+    loadLessons,
+    loadSweep,
+    loadWhy,
+    preloadActions,
+  } from './laterPanels'
   import { press } from '../commands/actions'
   import { pressTime } from '../state/timeActions'
   import { media } from '../util/media.svelte'
@@ -19,11 +27,9 @@
   import { inPage } from '../wire/connection'
   import { ui, WATCH_CODE } from '../state/openPanels.svelte'
   import { startNavigation, tabTitle } from '../state/navigation.svelte'
-  import { overlayOf } from '../structure/overlayOf'
-  import Inspector from '../inspector/Inspector.svelte'
+  import { panes } from '../structure/panes.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Stage from '../stage/Stage.svelte'
-  import Tabs from '../stage/Tabs.svelte'
   import Timeline from '../playback/Timeline.svelte'
   import TopBar from './TopBar.svelte'
 
@@ -36,16 +42,19 @@
       !sweepPage.sweep &&
       ui.why === null,
   )
-  /** The code stands beside the map, in place of the inspector. A lesson needs the ring, so its code stands below. */
-  const codeBeside = $derived(ui.source !== null && (!learning || ui.source.editing === true))
-  const inspects = $derived(
-    ui.drawer !== null &&
-      !media.compact &&
+  /** A lesson needs the width for its pictures, so its code stands below them. */
+  const codeBelow = $derived(learning && !ui.source?.editing && !media.compact)
+  const hasTimeRow = $derived(
+    showsPanel('timeline') &&
+      !introduction.chapter &&
       !ui.presenting &&
-      introduction.shows('overlay') &&
-      !codeBeside &&
-      !(ui.flight && !ui.source),
+      (!(learning && media.compact) || ui.source?.editing === true),
   )
+
+  // The drawer and the code share their place. The drawer hides the code while it is open, and asking for code closes it.
+  $effect.pre(() => {
+    if (ui.source) ui.drawer = null
+  })
 
   comparison.start()
   session.onError = (problem) => notices.showError('That was refused', problem)
@@ -128,19 +137,20 @@
         return true
       case 'i':
       case 'I':
-        if (codeBeside && !media.compact) ui.source = null
-        ui.sheetOpen = !inspects && comparison.inspected.selection !== null
-        void tick().then(() => document.querySelector<HTMLElement>('#inspector, .sheet > .link')?.focus())
+        ui.drawer ??= comparison.inspected.selection ? 'selection' : 'events'
+        void loadDrawer()
+          .then(tick)
+          .then(
+            () => document.querySelector<HTMLElement>('#inspector')?.focus(),
+            () => undefined,
+          )
         return true
       case '/':
-        ui.finding = introduction.shows('layers') && !ui.presenting
+        ui.palette = !introduction.chapter
         return true
       case 'o':
       case 'O':
-        if (sweepPage.sweep || ui.why !== null || session.poll || !comparison.runs.some(overlayOf))
-          return false
-        ui.swap()
-        return true
+        return !sweepPage.sweep && ui.why === null && panes.next()
       case 't':
       case 'T':
         ui.present(!ui.presenting)
@@ -182,7 +192,8 @@
     else if (ui.asking) ui.asking = false
     else if (ui.keys) ui.keys = false
     else if (ui.why !== null) ui.why = null
-    else if (ui.sheetOpen) ui.sheetOpen = false
+    else if (introduction.chapter && !sweepPage.sweep) introduction.end()
+    else if (ui.drawer) ui.drawer = null
     else if (comparison.inspected.selection || run.selection) comparison.select(null)
     else if (ui.flight) ui.flight = false
     else if (ui.source && !ui.source.editing) ui.source = null
@@ -228,8 +239,7 @@
   class={[
     'page',
     learning && (media.compact && !media.flat ? 'learning-below' : 'learning'),
-    media.flat && !sweepPage.sweep && !learning && 'flat',
-    inspects && (!learning || media.roomy) && 'docked',
+    media.flat && 'flat',
     embedding && 'embedded',
     ui.presenting && 'presenting',
   ]}
@@ -267,17 +277,17 @@
         <NotLoaded />
       {/await}
     {/if}
-    <main class="work">
+    <main class={['work', ui.drawer && 'with-drawer']}>
       <div class="split">
         <div class="middle">
           {#if run.welcomed && run.state?.hunt}
             {#await import('../hall/HuntBar.svelte') then { default: HuntBar }}<HuntBar />{/await}
           {/if}
-          <Stage bind:this={stage} docked={inspects} />
+          <Stage bind:this={stage} switches={!(media.phone && hasTimeRow)} />
         </div>
         {#if ui.source}
           {#await loadCode() then { default: CodeView }}
-            <CodeView below={inspects} />
+            <CodeView below={codeBelow} />
           {:catch}
             <NotLoaded />
           {/await}
@@ -289,13 +299,18 @@
           {/await}
         {/if}
       </div>
-      {#if inspects}<Inspector />{/if}
+      {#if ui.drawer}
+        <div class="drawer">
+          {#await loadDrawer() then { default: Drawer }}
+            <Drawer />
+          {:catch}
+            <NotLoaded />
+          {/await}
+        </div>
+      {/if}
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
     </main>
-    {#if introduction.shows('layers') && !ui.presenting && (!(learning && media.compact) || ui.source?.editing)}
-      {#if showsPanel('timeline') && introduction.chapter !== 'overlay'}<Timeline />{/if}
-      {#if (media.phone || media.flat) && !learning && showsPanel('inspector')}<Tabs />{/if}
-    {/if}
+    {#if hasTimeRow}<Timeline />{/if}
   {/if}
   {#if ui.keys}
     {#await import('./Keys.svelte') then { default: Keys }}
@@ -329,32 +344,8 @@
   .embedded {
     grid-template-rows: 40px minmax(0, 1fr);
   }
-  /* A phone on its side has no room for the layers: only the buttons, beside the tabs. */
-  .flat {
-    grid-template: 44px minmax(0, 1fr) / minmax(0, 1fr) 280px;
-    grid-auto-rows: 48px;
-  }
-  .flat > :global(:is(header, main)) {
-    grid-column: 1 / -1;
-  }
-  .flat :global(.lanes) {
-    display: none;
-  }
-  /* On a low screen a structure on the stage takes the height of the lanes, which slide away during the swap. */
-  @media (max-height: 820px), (max-width: 640px) {
-    .page:has(:global(.pictures[data-pane='overlay'])) :global(.timeline .lanes) {
-      height: 0 !important;
-      margin-bottom: 0;
-      visibility: hidden;
-      overflow: clip;
-    }
-    .page:has(:global(.pictures[data-swap])) :global(.timeline .lanes) {
-      overflow: clip;
-      transition:
-        height 400ms,
-        margin-bottom 400ms,
-        visibility 400ms;
-    }
+  .flat:not(.presenting) {
+    grid-template-rows: 44px minmax(0, 1fr);
   }
   /* The lesson is as high as the run and its time line. */
   .learning {
@@ -366,55 +357,18 @@
   .learning > :global(aside) {
     grid-area: 2 / 1 / span 2 / 2;
   }
-  /* The pictures have no height to spare, so the lesson lends the row for a caption or a selection while it is needed. */
   .learning-below {
-    --work: 46dvh;
-    --lent: 0px;
-    grid-template-rows: 52px calc(var(--work) + var(--lent)) minmax(0, 1fr);
+    --work: 50dvh;
+    grid-template-rows: 52px var(--work) minmax(0, 1fr);
   }
   .learning-below.presenting {
-    grid-template-rows: 0 calc(var(--work) + var(--lent)) minmax(0, 1fr);
+    grid-template-rows: 0 var(--work) minmax(0, 1fr);
   }
   .learning-below > .work {
     grid-row: 2;
   }
-  /* A tablet has the row anyway, for its tabs. */
-  .learning-below:not(:has(:global(.stage.narrow))) {
-    --work: calc(46dvh - 44px);
-    --lent: 56px;
-  }
-  .learning-below:has(:global(.narrow .captions :is(.message, .sheet))) {
-    --lent: 96px;
-  }
-  .learning-below :global(.stage .captions) {
-    --tallest-caption: var(--lent);
-    min-height: var(--lent);
-  }
   .learning-below > :global(aside) {
     grid-row: 3;
-  }
-  /* On a laptop the inspector is as high as the page, so that a routing table and the ring both fit. */
-  @media (max-height: 1000px) {
-    .docked > .work {
-      grid-area: 2 / 1 / span 2;
-      display: grid;
-      grid-template: subgrid / minmax(0, 1fr) var(--dock);
-    }
-    .docked :global(#inspector) {
-      grid-row: span 2;
-    }
-    /* The tabs stay in place while sentences come and go. */
-    .docked :global(#inspector .upper) {
-      min-height: 36%;
-    }
-    .docked > :global(footer) {
-      grid-area: 3 / 1;
-      position: relative;
-      margin-right: var(--dock);
-    }
-    .docked.learning > :global(:is(main, footer)) {
-      grid-column: 2;
-    }
   }
   .presenting {
     grid-template-rows: minmax(0, 1fr);
@@ -445,6 +399,26 @@
   }
   .middle {
     flex-direction: column;
+  }
+  .drawer {
+    flex: 0 0 min(clamp(320px, 25vw, 420px), 50%);
+    display: flex;
+    min-width: 0;
+    min-height: 0;
+    background: var(--panel);
+  }
+  .with-drawer .split > :global(.code-view) {
+    display: none;
+  }
+  /* On an upright screen the drawer is a sheet below the pictures. */
+  @media (max-width: 899px) and (orientation: portrait) {
+    .work {
+      flex-direction: column;
+    }
+    .drawer {
+      flex-basis: 56%;
+      border-top: 1px solid var(--line);
+    }
   }
   .dropping {
     position: absolute;

@@ -14,6 +14,8 @@ export const loadWhy = () => import('../why/Why.svelte')
 
 export const loadCode = () => import('../code/CodeView.svelte')
 
+export const loadDrawer = () => import('../inspector/Inspector.svelte')
+
 export const loadDraw = () => import('../draw/Draw.svelte')
 
 export const loadLessons = () => import('../lessons/Lessons.svelte')

@@ -1,61 +1,64 @@
-<!-- The most important symbols, and a button for all of them. -->
+<!-- The symbols that the pictures use at the moment. The palette opens the list of all symbols. -->
 <script lang="ts">
-  import type { Glyph } from '../run/symbols'
   import { lossReasons } from '../run/measures/losses'
+  import { outcomeOf } from '../run/measures/outcome'
+  import type { Run } from '../run/run.svelte'
+  import type { Glyph } from '../run/symbols'
   import { comparison } from '../state/comparison.svelte'
-  import { run } from '../run/run.svelte'
-  import Popover from '../ui/Popover.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
-  import Term from '../guide/Term.svelte'
 
+  const hasDelivered = ({ publications }: Run): boolean =>
+    publications.slice(-1).some((latest) => outcomeOf(latest).arrived > 0)
+
+  /** In the order in which they stay when the row is too short. */
+  const SYMBOLS: [Glyph, string, isUsed: (shown: Run) => unknown][] = [
+    ['subscriber', 'subscriber', ({ summary }) => summary?.subscribers],
+    ['delivered', 'got the publication', hasDelivered],
+    [
+      'wrong',
+      'wrong state',
+      ({ summary, hunting }) => !hunting && summary && summary.wrong > summary.learning,
+    ],
+    ['learning', 'waits for an update', ({ summary, hunting }) => !hunting && summary?.learning],
+    [
+      'failed',
+      'switched off',
+      ({ summary, world }) => summary && summary.alive < world.n - (world.removed?.size ?? 0),
+    ],
+    ['broker', 'broker', (shown) => shown.builds('brokers')],
+    ['root', 'root', (shown) => shown.builds('tree')],
+    ['tree', 'tree link', (shown) => shown.builds('tree')],
+    ['quality', 'link quality', ({ world }) => world.quality],
+  ]
+  const used = $derived(SYMBOLS.filter(([, , isUsed]) => comparison.runs.some(isUsed)))
   /** What the radio has lost in this run. */
   const lost = $derived(
-    lossReasons.filter(({ reason, glyph }) => reason === glyph && (run.state?.dropped[reason] ?? 0) > 0),
+    lossReasons.filter(
+      ({ reason, glyph }) => reason === glyph && comparison.runs.some(({ state }) => state?.dropped[reason]),
+    ),
   )
-  const named = (what: string, message?: string | null): string | null =>
-    message ? `${what} (${message})` : null
-  const short = $derived.by<[Glyph, string][]>(() => {
-    const { runs } = comparison
-    const builds = (overlay: string): boolean => runs.some((one) => one.builds(overlay))
-    const serves = run.offers('subscribe')
-    const all: [Glyph, string | null][] = [
-      ['subscriber', serves ? 'subscriber' : null],
-      builds('brokers') ? ['broker', 'broker'] : ['forwards', serves ? 'forwards' : 'node'],
-      ['wrong', 'wrong'],
-      ['pub', named(serves ? 'publication' : 'message', run.messageOf('publication'))],
-      ['sub', named('subscription', runs.map((one) => one.messageOf('subscription')).find(Boolean))],
-      ['tree', builds('tree') ? 'tree' : null],
-      run.world.quality
-        ? ['quality', 'link quality']
-        : ['shortcut', builds('ring') ? 'shortcut' : builds('tree') ? 'other link' : 'link'],
-    ]
-    return all.filter((entry): entry is [Glyph, string] => entry[1] !== null)
-  })
 </script>
 
 <div class="key" data-testid="symbols">
-  {#each short as [glyph, label] (glyph)}<span>
-      <GlyphIcon name={glyph} size={14} />{#if label === 'shortcut'}<Term term={label} />{:else}{label}{/if}
-    </span>{/each}
+  {#each used as [glyph, label] (glyph)}<span><GlyphIcon name={glyph} size={16} />{label}</span>{/each}
   {#if lost.length}
     <span title="Messages {lost.map(({ text }) => text).join(', ')}" data-testid="lost">
       {#each lost as { glyph, text } (glyph)}<span title={text}>
-          <GlyphIcon name={glyph} size={14} />
+          <GlyphIcon name={glyph} size={16} />
         </span>{/each}lost
     </span>
   {/if}
-  <Popover label="All symbols" align="right" side="above" width={380} buttonClass="link">
-    {#snippet button()}All symbols{/snippet}
-    {#await import('./Symbols.svelte') then { default: Symbols }}<Symbols />{/await}
-  </Popover>
 </div>
 
 <style>
+  /* The row keeps its height. A symbol that does not fit wraps out of sight as a whole. */
   .key {
     display: flex;
-    gap: 2px 11px;
     flex-wrap: wrap;
-    align-items: center;
+    gap: 0 18px;
+    height: 32px;
+    padding: 0 var(--inset);
+    overflow: clip;
     font-size: var(--t0);
     color: var(--ink-2);
   }
@@ -63,6 +66,7 @@
     display: inline-flex;
     align-items: center;
     gap: 6px;
+    height: 32px;
     white-space: nowrap;
   }
 </style>

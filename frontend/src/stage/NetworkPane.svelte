@@ -14,6 +14,7 @@
   import type { Run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
   import CallToAct from '../guide/CallToAct.svelte'
+  import PaneFrame from '../structure/PaneFrame.svelte'
   import Annotations from './Annotations.svelte'
   import StillNetwork from './StillNetwork.svelte'
   import { describePicture, followPage, inputOf, paintRun, tinting } from '../state/picture.svelte'
@@ -29,6 +30,15 @@
   const label = $derived(shown === run ? 'Network' : `Network with ${comparison.titleOf(shown)}`)
 
   let host = $state.raw<HTMLElement>()
+  let zoomed = $state(false)
+
+  const verb = matchMedia('(hover: none)').matches ? 'Tap' : 'Click'
+  const acts = $derived(session.owner && !run.hunting)
+  /** The introduction and a poll say what a click does. */
+  const explains = $derived(!introduction.chapter && !session.poll && !ui.presenting)
+  const size = $derived(shown.summary ? plural(shown.world.n - (shown.world.removed?.size ?? 0), 'node') : '')
+  const hint = $derived(`${verb} a node, link or message to ${acts ? 'fail or ' : ''}inspect it.`)
+  const brief = $derived(`${verb} a node or link to ${acts ? 'fail' : 'inspect'} it.`)
 
   /** The few nodes of a small network are large. */
   function padding(nodes = shown.world.n): Padding {
@@ -67,6 +77,7 @@
         if (!session.owner) session.presenterMap.follow(false)
       },
       onCamera: () => {
+        zoomed = made.box !== null
         if (session.owner && shown === run) session.presenterMap.show(made.box)
       },
     })
@@ -107,7 +118,15 @@
   }
 </script>
 
-<section class="pane" aria-label={label} {hidden}>
+<PaneFrame
+  kind="map"
+  {label}
+  title="Network"
+  hint={explains ? hint : size}
+  brief={explains && !ui.drawer ? brief : size}
+  onfit={zoomed ? () => view?.fit() : null}
+  {hidden}
+>
   <div class={['host', ui.placing && 'placing']} bind:this={host}></div>
   <p id="{uid}-text" class="aloud">{text}</p>
   {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}
@@ -124,15 +143,9 @@
       <HeatMap find={(node) => view!.screenOf(node)} />
     {/await}
   {/if}
-</section>
+</PaneFrame>
 
 <style>
-  .pane {
-    position: relative;
-    min-width: 0;
-    flex: 1;
-    overflow: hidden;
-  }
   .host {
     position: absolute;
     inset: 0;

@@ -44,7 +44,7 @@
     border-style: dashed;
     scale: 1.15;
   }
-  @media (max-width: 1099px) {
+  @media (max-width: 899px) {
     i {
       width: 26px;
       height: 26px;

@@ -2,12 +2,8 @@
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
   import RunHead from '../compare/RunHead.svelte'
-  import { introduction } from '../state/introduction.svelte'
-  import { ui, type Pane } from '../state/openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import RunPictures from './RunPictures.svelte'
-
-  /** A run whose protocol builds no structure always shows its map. */
-  let { pane }: { pane: Pane } = $props()
 
   const panes = $state<(ReturnType<typeof RunPictures> | null)[]>([])
   /** A narrower column has no room for a legible ring and its title, px. */
@@ -22,27 +18,8 @@
       : comparison.runs,
   )
 
-  // A node is placed on the map, and these steps of the introduction point at the map.
-  $effect.pre(() => {
-    const { chapter } = introduction
-    if (ui.pane === 'overlay' && (ui.placing || chapter === 'fault' || chapter === 'detour'))
-      ui.pane = 'network'
-  })
-
-  // A lesson's text begins with the map.
-  const lesson = $derived(ui.lesson === 'all' ? undefined : ui.lesson?.name)
-  $effect.pre(() => {
-    if (lesson) ui.pane = 'network'
-  })
-
   export function placeAtSelection(): void {
     panes[0]?.placeAtSelection()
-  }
-  export function zoomBy(factor: number): void {
-    for (const one of panes) one?.picture()?.zoomBy(factor)
-  }
-  export function fit(): void {
-    for (const one of panes) one?.picture()?.fit()
   }
 </script>
 
@@ -54,7 +31,7 @@
   {#each runs as shown, k (shown)}
     <section aria-label={compares ? comparison.titleOf(shown) : null}>
       {#if compares}<RunHead of={shown} />{/if}
-      <RunPictures bind:this={panes[k]} {shown} {pane} />
+      <RunPictures bind:this={panes[k]} {shown} />
     </section>
   {/each}
 </div>
@@ -78,7 +55,7 @@
     border-left: 1px solid var(--line);
   }
   /* The two figures stand side by side, in the middle. Of more, each stands below its title. */
-  @media (min-width: 641px) and (orientation: landscape), (min-width: 1100px) {
+  @media (min-width: 641px) and (orientation: landscape), (min-width: 900px) {
     .many :global(header) {
       display: grid;
       grid-template-columns: minmax(0, 1fr);
@@ -100,7 +77,7 @@
       justify-content: flex-end;
     }
   }
-  @media (max-width: 1099px) and (orientation: portrait) {
+  @media (max-width: 899px) and (orientation: portrait) {
     .maps {
       grid-auto-flow: row;
       grid-auto-columns: auto;

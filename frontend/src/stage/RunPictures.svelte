@@ -1,4 +1,4 @@
-<!-- The map and the structure of one run. The swap between the map and the ring is animated. -->
+<!-- The map and the structure of one run. When the user switches between them, the map unfolds into the ring. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import type { TopologyView } from '../canvas/map'
@@ -9,71 +9,107 @@
   import { exposePlaces } from '../state/hook'
   import { describeNode } from '../state/node'
   import { ui, type Pane } from '../state/openPanels.svelte'
-  import { exposeMap } from '../state/picture.svelte'
+  import { exposeMap, type ShownMap } from '../state/picture.svelte'
+  import { zoomable } from '../state/zoom'
   import OverlayPane from '../structure/OverlayPane.svelte'
   import { overlayOf } from '../structure/overlayOf'
+  import { panes } from '../structure/panes.svelte'
   import Annotations from './Annotations.svelte'
   import NetworkPane from './NetworkPane.svelte'
+  import { sideBySide } from './sideBySide'
+  import { unfoldingOf, type Unfolding } from './unfolding'
 
   /** `shown` stays the same. */
-  let { shown, pane }: { shown: Run; pane: Pane } = $props()
+  let { shown }: { shown: Run } = $props()
 
   let network: ReturnType<typeof NetworkPane>
   let map = $state.raw<TopologyView>()
   let structure = $state.raw<OverlayView>()
   let swap = $state.raw<SwapView>()
   let Swap = $state.raw<typeof import('./Swap.svelte').default>()
+  let [width, height] = $state([0, 0])
 
   const overlay = $derived(overlayOf(shown))
-  /** 0 is the map, 1 is the structure. */
-  const goal = $derived(pane === 'overlay' && overlay ? 1 : 0)
-  let progress = $state<number>(untrack(() => goal))
-  const swapping = $derived(progress !== goal)
-  const onStage = $derived(goal ? structure : map)
+  /** A run whose protocol builds no structure always shows its map. */
+  const pane = $derived<Pane>(overlay ? panes.shown : 'network')
 
+  let started = $state.raw<Unfolding | null>(null)
+  let progress = $state(0)
+  const unfolding = $derived(started && progress !== started.goal ? started : null)
+  /** The panes move to their new places instead of jumping. */
+  let glides = $state(false)
+
+  // Only the user's choice is animated. A pane that comes or goes for another reason does so at once.
+  let before = untrack(() => ({ pane, overlay, chosen: ui.pane }))
   $effect.pre(() => {
-    if (!swapping) return
-    const still = matchMedia('(prefers-reduced-motion: reduce)').matches
-    if (overlay !== 'ring' || ui.placing || still) progress = goal
-    else
-      import('./Swap.svelte').then(
-        (loaded) => (Swap = loaded.default),
-        () => (progress = goal),
-      )
+    const [was, now] = [before, { pane, overlay, chosen: ui.pane }]
+    before = now
+    if (now.pane === was.pane && now.overlay === was.overlay) return
+    untrack(() => {
+      const still = matchMedia('(prefers-reduced-motion: reduce)').matches
+      glides = now.chosen !== was.chosen && now.overlay === was.overlay && !still
+      if (glides && overlay === 'ring') unfold(unfoldingOf(was.pane, now.pane))
+      else started = null
+    })
   })
 
-  onMount(() => {
-    const hide = exposeMap(
-      {
-        get size() {
-          return (onStage ?? map)?.size ?? { width: 0, height: 0 }
-        },
-        draw: (ctx) => (swap ?? onStage)?.draw(ctx),
-      },
-      shown,
+  function unfold(next: Unfolding): void {
+    if (!unfolding) progress = 1 - next.goal
+    started = next
+    import('./Swap.svelte').then(
+      (loaded) => (Swap = loaded.default),
+      () => (started = null),
     )
-    const stopExposing = shown === run ? exposePlaces(() => onStage) : undefined
+  }
+
+  const split = $derived(unfolding ? unfolding.place !== 'whole' : pane === 'both')
+  const hasMap = $derived(pane !== 'overlay' || unfolding !== null)
+  const hasStructure = $derived(pane !== 'network' || unfolding !== null)
+  const visible = (): (TopologyView | OverlayView)[] =>
+    [pane !== 'overlay' && map, pane !== 'network' && structure].flatMap((view) => view || [])
+
+  /** What a saved picture or a clip shows. */
+  function painted(): ShownMap[] {
+    if (!unfolding || !swap || !map || !structure) return visible()
+    const { size } = map
+    const moving: ShownMap = { size, draw: (ctx) => swap?.draw(ctx) }
+    return { whole: [moving], map: [moving, structure], structure: [map, moving] }[unfolding.place]
+  }
+
+  onMount(() => {
+    const hide = exposeMap(sideBySide(painted), shown)
+    const stopExposing = shown === run ? exposePlaces(() => visible()[0]) : undefined
+    zoomable.add(visible)
     return () => {
       hide()
       stopExposing?.()
+      zoomable.delete(visible)
     }
   })
 
-  export const picture = (): TopologyView | OverlayView | undefined => onStage
   export const placeAtSelection = (): void => network.placeAtSelection()
 </script>
 
-<div class="pictures" data-pane={pane} data-swap={swapping ? (progress < 0.5 ? 'network' : 'overlay') : null}>
-  <NetworkPane bind:this={network} bind:view={map} {shown} hidden={goal === 1 && !swapping} />
-  {#if overlay && (goal || swapping)}
+<div
+  class={['pictures', split && 'split', height > width && 'upright', glides && 'glides']}
+  data-pane={pane}
+  data-swap={unfolding && (progress < 0.5 ? 'network' : 'overlay')}
+  data-place={unfolding?.place}
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+>
+  <NetworkPane bind:this={network} bind:view={map} {shown} hidden={!hasMap} />
+  {#if overlay && hasStructure}
     {#key overlay}
-      <OverlayPane bind:view={structure} {shown} name={overlay} main>
-        {#if structure && goal}<Annotations view={structure} />{/if}
+      <OverlayPane bind:view={structure} {shown} name={overlay}>
+        {#if structure && pane !== 'network'}<Annotations view={structure} />{/if}
       </OverlayPane>
     {/key}
   {/if}
-  {#if swapping && Swap && map && structure}
-    <Swap {shown} {map} ring={structure} {goal} bind:progress bind:view={swap} />
+  {#if unfolding && Swap && map && structure}
+    <div class={['unfolding', unfolding.place]}>
+      <Swap {shown} {map} ring={structure} goal={unfolding.goal} bind:progress bind:view={swap} />
+    </div>
   {/if}
   {#if shown === comparison.inspected}
     <p class="aloud" role="status" data-testid="reached">
@@ -86,17 +122,52 @@
   .pictures {
     position: relative;
     flex: 1;
-    display: flex;
     min-height: 0;
   }
-  /* During the swap both pictures have the whole stage, and only the nearer one is visible below the animation. */
-  [data-swap] > :global(.pane) {
+  /* Both panes have the same size, because the unfolding leads from one picture to the other. */
+  .pictures > :global(:is(.pane, .unfolding)) {
     position: absolute;
     inset: 0;
+  }
+  .glides > :global(:is(.pane, .unfolding)) {
+    transition: inset 300ms;
+  }
+  .split > :global(:is(.pane, .unfolding).map) {
+    inset: 0 50% 0 0;
+  }
+  .split > :global(:is(.pane, .unfolding).structure) {
+    inset: 0 0 0 50%;
+  }
+  .split.upright > :global(:is(.pane, .unfolding).map) {
+    inset: 0 0 50%;
+  }
+  .split.upright > :global(:is(.pane, .unfolding).structure) {
+    inset: 50% 0 0;
+  }
+  .split::after {
+    content: '';
+    position: absolute;
+    z-index: 4;
+    inset: 8px auto 0 50%;
+    border: solid var(--line);
+    border-width: 0 0 0 1px;
     pointer-events: none;
   }
-  [data-swap='network'] > :global(.pane + .pane),
-  [data-swap='overlay'] > :global(.pane:first-child) {
+  .split.upright::after {
+    inset: 50% var(--inset) auto;
+    border-width: 1px 0 0;
+  }
+  /* Below the animation only the nearer picture is visible, and beside the other pane only the pane's own picture. */
+  [data-place='whole'] > :global(.pane),
+  [data-place='map'] > :global(.pane.map),
+  [data-place='structure'] > :global(.pane.structure),
+  .unfolding {
+    pointer-events: none;
+  }
+  [data-place='whole'][data-swap='network'] > :global(.pane.structure),
+  [data-place='whole'][data-swap='overlay'] > :global(.pane.map),
+  [data-place='structure'][data-swap='network'] > :global(.pane.structure > .area),
+  [data-place='map'][data-swap='overlay'] > :global(.pane.map > .area) {
     opacity: 0;
   }
 </style>

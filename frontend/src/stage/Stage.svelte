@@ -1,175 +1,93 @@
 <!--
-  The pictures of the run. A row above them has the stopwatch and the buttons, and a row below has the captions, so that
-  nothing lies over them.
+  The run on the stage: a row with the story line and the switch, the pictures, and their legend. The rows above and below
+  the pictures have fixed heights, so that a picture never moves under the pointer.
 -->
 <script lang="ts">
-  import { comparison } from '../state/comparison.svelte'
-  import RunChoice from '../ui/RunChoice.svelte'
-  import { embedding, showsPanel } from '../util/embedding'
-  import { introduction } from '../state/introduction.svelte'
-  import { media } from '../util/media.svelte'
-  import { ui } from '../state/openPanels.svelte'
-  import { opening } from '../state/open.svelte'
+  import { untrack } from 'svelte'
+  import Introduction from '../guide/Introduction.svelte'
   import { run } from '../run/run.svelte'
-  import { overlayOf } from '../structure/overlayOf'
   import { session } from '../run/session.svelte'
-  import ActionsMenu from '../commands/ActionsMenu.svelte'
+  import { comparison } from '../state/comparison.svelte'
+  import { introduction } from '../state/introduction.svelte'
+  import { notices } from '../state/notices.svelte'
+  import { opening } from '../state/open.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import StoryLine from '../story/StoryLine.svelte'
+  import { panes } from '../structure/panes.svelte'
+  import PaneSwitch from '../structure/PaneSwitch.svelte'
+  import { embedding } from '../util/embedding'
+  import { media } from '../util/media.svelte'
   import CannotOpen from './CannotOpen.svelte'
-  import CaptionRow from './CaptionRow.svelte'
-  import FindNode from '../inspector/FindNode.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import { keepHeight } from './keepHeight'
   import Legend from './Legend.svelte'
   import OpeningRun from './OpeningRun.svelte'
-  import SidePicture from '../structure/SidePicture.svelte'
   import Pictures from './Pictures.svelte'
-  import { roomForSecond } from './secondPicture'
-  import StoryLine from '../story/StoryLine.svelte'
-  import SwapButton from './SwapButton.svelte'
-  import Tabs from './Tabs.svelte'
-  import Words from '../guide/Words.svelte'
 
-  /** `docked`: the inspector stands beside the stage, and shows the selection and the second picture. */
-  let { docked }: { docked: boolean } = $props()
+  /** `switches`: the switch stands beside the story line, and not in the time row. */
+  let { switches }: { switches: boolean } = $props()
 
-  const SENTENCE = 'A simulation of publish/subscribe in a wireless mesh'
-  /** Below this width, in px, captions need more lines and buttons have shorter labels. */
-  const NARROW = 700
+  /** Below this width, in px, the story line needs the room of the switch. */
+  const NARROW = 640
+  /** The shorter side of the smallest legible picture, px. */
+  const LEGIBLE = 210
 
-  let network = $state<ReturnType<typeof Pictures>>()
-  let [width, height] = $state([innerWidth, 0])
-  const { compares, runs } = $derived(comparison)
-  const alone = $derived(ui.lesson === null && !ui.asking && !session.poll)
-  /** A lesson has its own words. An exercise needs those of the run. */
-  const worded = $derived(!compares && (alone || (ui.source?.editing && !ui.asking && !session.poll)))
-  /** A phone on its side; beside a lesson, a poll or code there is room for one column only. */
-  const flat = $derived(media.flat && alone && !ui.source && !ui.presenting)
-  const narrow = $derived(flat || width < (ui.presenting ? 1.4 * NARROW : NARROW))
-  const layout = $derived(
-    [
-      width,
-      run.session,
-      runs.length,
-      ui.presenting,
-      ui.source !== null,
-      alone,
-      introduction.shows('layers'),
-    ].join(),
-  )
+  let pictures = $state<ReturnType<typeof Pictures>>()
+  let [width, height] = $state([innerWidth, innerHeight])
+  const narrow = $derived(width < (ui.presenting ? 1.4 * NARROW : NARROW))
+  /** The introduction takes the place of the story line, unless that has an error to tell. */
+  const interrupted = $derived(run.outage !== null || notices.list.some(({ problem }) => problem))
 
-  const structures = $derived(
-    showsPanel('overlay') && !session.poll ? runs.flatMap((one) => overlayOf(one) ?? []) : [],
-  )
-  const pane = $derived(structures.length ? ui.pane : 'network')
-  /** The second picture stands below the first if the space is higher than wide. */
-  const upright = $derived(compares || height > width)
-  const room = $derived(roomForSecond(width, height, pane === 'overlay' && !compares && !embedding))
-  /** Where the inspector is not docked, the stage has the second picture, if both pictures stay legible. */
-  const second = $derived.by(() => {
-    if (docked || !structures.length || !introduction.shows('overlay')) return false
-    if (compares) return ui.presenting && !media.compact && !media.low && !ui.source
-    // On a phone, a second picture would take the height that the timeline frees for the structure.
-    if (media.phone && !ui.presenting && !embedding) return false
-    return embedding !== null || (!flat && Math.min(width, height, room) >= (media.phone ? 250 : 150))
+  $effect(() => {
+    panes.cramped = Math.min(width, height, Math.max(width, height) / 2) < LEGIBLE
+  })
+
+  // A lesson's text is written for the usual pictures.
+  const lesson = $derived(ui.lesson === 'all' ? undefined : ui.lesson?.name)
+  let lessonBefore = untrack(() => lesson)
+  $effect.pre(() => {
+    if (lesson && lesson !== lessonBefore) ui.pane = null
+    lessonBefore = lesson
   })
 
   export function placeAtSelection(): void {
-    network?.placeAtSelection()
+    pictures?.placeAtSelection()
   }
 </script>
 
 <section
   class={[
     'stage',
-    flat ? 'flat' : media.compact && 'column',
     narrow && 'narrow',
-    docked && 'inspected',
-    !introduction.shows('layers') && 'introducing',
+    media.flat && 'flat',
+    introduction.chapter && 'introducing',
     ui.presenting && 'presenting',
-    compares && 'compares',
+    comparison.compares && 'compares',
     session.poll && 'polling',
-    !showsPanel('inspector') && 'bare',
   ]}
   aria-label="Run"
-  bind:clientWidth={width}
 >
-  <div class="head" {@attach keepHeight(layout)}>
-    {#if compares}
-      {#await import('../compare/FirstDifference.svelte') then { default: FirstDifference }}
-        <FirstDifference />
-      {/await}
-    {:else if introduction.shows('healing')}<StoryLine />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
-    {#if ui.presenting && !compares}<div class="sentences"><Words /></div>{/if}
-    {#if introduction.shows('layers')}<div class="tools">
-        {#if structures.length}<SwapButton {structures} brief={narrow} />{/if}
-        {#if !ui.presenting}
-          {#if session.owner && run.welcomed}<ActionsMenu />{/if}
-          {#if !media.phone && !media.flat}<FindNode />{/if}
-          <!-- Keys and gestures zoom, too. -->
-          {#if !narrow && !media.flat}
-            <div class="zoom" role="group" aria-label="Zoom">
-              <button
-                class="icon"
-                aria-label="Zoom in"
-                title="Zoom in (+)"
-                onclick={() => network?.zoomBy(1.4)}
-              >
-                <Icon name="plus" />
-              </button>
-              <button
-                class="icon"
-                aria-label="Zoom out"
-                title="Zoom out (−)"
-                onclick={() => network?.zoomBy(1 / 1.4)}
-              >
-                <Icon name="minus" />
-              </button>
-              <button
-                class="icon"
-                aria-label="Show everything"
-                title="Show everything (0)"
-                onclick={() => network?.fit()}
-              >
-                <Icon name="fit" />
-              </button>
-            </div>
-          {/if}
-        {/if}
-      </div>{/if}
+  <div class="head">
+    {#if introduction.chapter}<div class="story" hidden={interrupted}><Introduction /></div>{/if}
+    {#if !introduction.chapter || interrupted}<div class="story"><StoryLine /></div>{/if}
+    {#if switches && !introduction.chapter}<PaneSwitch brief={narrow} />{/if}
   </div>
-  <div class="tracks">
-    <div class={['both', upright && 'upright']} bind:clientHeight={height}>
-      <Pictures bind:this={network} {pane} />
-      {#if second}
-        <div class="second" style:--room="{room}px">
-          {#each runs as shown (shown)}<div><SidePicture {shown} /></div>{/each}
-        </div>
-      {/if}
-    </div>
+  <div class="tracks" bind:clientWidth={width} bind:clientHeight={height}>
+    <Pictures bind:this={pictures} />
+  </div>
+  <div class="below">
     {#if ui.tint}
       {#await import('../radioUse/TintLegend.svelte') then { default: TintLegend }}
         <TintLegend tint={ui.tint} />
       {/await}
+    {:else if !ui.presenting && !media.phone && !media.flat && (!embedding || innerHeight > 480)}<Legend
+      />{/if}
+    {#if ui.presenting}
+      <div class="strip">
+        {#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}
+          <PresentStrip />
+        {/await}
+      </div>
     {/if}
   </div>
-  <div class="below">
-    <CaptionRow {docked} {layout}>
-      {#if ui.presenting}
-        {#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}<PresentStrip
-          />{/await}
-      {:else if !media.compact && !(ui.source && worded)}<Legend />
-      {:else if worded && showsPanel('inspector')}<Words />{/if}
-    </CaptionRow>
-    {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
-      />{/if}
-  </div>
-  {#if media.compact && ui.tab === 'events'}<div class="over events">
-      <RunChoice />{#await import('../inspector/EventLog.svelte') then { default: EventLog }}<EventLog
-        />{/await}
-    </div>{/if}
-  {#if media.compact && ui.tab === 'more'}<div class="over">
-      {#await import('./MoreTab.svelte') then { default: MoreTab }}<MoreTab />{/await}
-    </div>{/if}
   {#if !run.summary}
     <p class={['opening', opening.still && 'still']} role="status"><span><OpeningRun /></span></p>
   {/if}
@@ -178,205 +96,104 @@
 
 <style>
   .stage {
-    --inset: 22px;
-    --head: 72px;
-    --reserved: 52px;
+    --inset: 24px;
+    --story: 84px;
+    --title: 36px;
     flex: 1;
     min-width: 0;
     min-height: 0;
     position: relative;
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
-  }
-  .compares,
-  .column {
-    --head: 60px;
-  }
-  .column {
-    --reserved: 64px;
+    grid-template: var(--story) minmax(0, 1fr) auto / minmax(0, 1fr);
   }
   .narrow {
-    --inset: 14px;
+    --inset: 16px;
+    --title: 26px;
+    --title-size: 13px;
   }
-  /* The sheet of a selection has two rows. */
-  .narrow:not(.inspected) {
-    --reserved: 84px;
+  .flat {
+    --story: 56px;
+    --title: 22px;
+    --title-size: 12px;
+  }
+  .stage.introducing {
+    --story: 104px;
+  }
+  .introducing.narrow {
+    --story: 168px;
+  }
+  .introducing.flat {
+    --story: 84px;
   }
   .head {
-    grid-area: 1 / 1;
     display: flex;
     align-items: center;
-    justify-content: space-between;
-    gap: 4px 16px;
-    padding: 4px 14px 4px var(--inset);
+    gap: 20px;
     min-width: 0;
-    min-height: max(var(--head), min(var(--kept, 0px), 30dvh));
+    padding: 0 var(--inset);
   }
   .narrow .head {
-    column-gap: 8px;
-  }
-  .tools {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    flex: none;
-  }
-  .narrow .headline {
-    font-size: var(--t3);
-  }
-  .narrow .tools {
     gap: 4px;
   }
-  .narrow .tools :global(.tool .small) {
-    display: none;
-  }
-  .zoom {
+  .story {
+    flex: 1;
+    align-self: stretch;
     display: flex;
+    flex-direction: column;
+    justify-content: center;
+    min-width: 0;
+    container: story / size;
   }
   .tracks {
-    grid-area: 2 / 1;
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
-    min-width: 0;
-  }
-  .both {
-    flex: 1;
     display: flex;
     min-height: 0;
-  }
-  .upright {
-    flex-direction: column;
-  }
-  .second {
-    flex: 0 0 min(var(--room), max(300px, 38%));
-    display: flex;
-    min-width: 0;
-    min-height: 0;
-    border-left: 1px solid var(--line);
-  }
-  .upright .second {
-    border-left: 0;
-    border-top: 1px solid var(--line);
-  }
-  .compares .second {
-    flex-basis: 38%;
-  }
-  .second > div {
-    flex: 1;
-    display: flex;
     min-width: 0;
   }
-  .below {
-    grid-area: 3 / 1;
+  .strip {
     display: flex;
-    min-width: 0;
-  }
-  .column:not(.introducing, .presenting, .bare) .below,
-  .flat .below {
-    background: var(--panel);
-    box-shadow: 0 -1px var(--line);
-  }
-  .stage.bare {
-    --reserved: 0px;
-  }
-  @media (max-width: 640px) {
-    .stage:not(.bare) {
-      --reserved: 96px;
-    }
-    .stage.introducing {
-      --reserved: 124px;
-    }
-    .compares .head {
-      font-size: var(--t0);
-    }
-    .compares .head > :global(.difference) {
-      flex: 1;
-      gap: 6px;
-    }
-    .compares .tools {
-      flex-direction: column;
-      align-items: stretch;
-    }
+    min-height: 76px;
+    padding: 6px var(--inset);
   }
   /* Read from the back row. */
   .stage.presenting {
     --scale: 1.6;
     --inset: 28px;
-    --head: 136px;
-    --reserved: 76px;
+    --story: 136px;
+    --title: 40px;
+    --title-size: 19px;
     font-size: var(--t1);
     --t0: 19px;
     --t1: 21px;
     --t2: 26px;
     --t3: 34px;
-    --t5: 104px;
-  }
-  .presenting .head {
-    gap: 8px 32px;
-    padding: 8px var(--inset);
-  }
-  .presenting.compares {
-    --head: 76px;
-  }
-  .sentences {
-    flex: 1 1 40%;
-  }
-  .stage .sentences :global(.words) {
-    grid-template-columns: none;
-    gap: 6px;
-  }
-  .stage .sentences :global(.words b) {
-    display: inline;
-    font-size: var(--t2);
-  }
-  .sentences :global(:is(.rest, .parts, li:not(:first-child, :last-child))) {
-    display: none !important;
-  }
-  /* The question is the headline. */
-  .presenting.polling:not(.compares) .head {
-    display: none;
+    --t4: 40px;
   }
   .stage.presenting.narrow {
-    --inset: 14px;
-    --head: 60px;
-    --reserved: 96px;
+    --inset: 16px;
+    --story: 104px;
+    --title: 28px;
+    --title-size: 15px;
     --t0: 14px;
     --t1: 16px;
     --t2: 19px;
     --t3: 22px;
-    --t5: 56px;
+    --t4: 26px;
   }
-  .presenting.narrow .head {
-    flex-wrap: wrap;
-    column-gap: 8px;
+  /* The question is the headline. */
+  .stage.presenting.polling:not(.compares) {
+    --story: 0px;
   }
-  .presenting.narrow .head > :global(:first-child) {
-    flex: 1;
+  .presenting.polling:not(.compares) .head {
+    visibility: hidden;
   }
-  .presenting.narrow .sentences {
-    order: 1;
-    flex-basis: 100%;
+  /* The heading of a compared run is the title of its pictures. */
+  .stage.compares .tracks {
+    --title: 0px;
   }
-  .over,
+  /* The story line stays above, because it may say why the run does not open. */
   .opening {
     position: absolute;
-    inset: 0;
-    z-index: 9;
-    background: var(--panel);
-  }
-  .column .over {
-    position: relative;
-    grid-area: 1 / 1 / 3 / 2;
-  }
-  .events {
-    gap: 8px;
-    padding: 12px 16px 0;
-    display: flex;
-    flex-direction: column;
-  }
-  /* A message why it cannot be opened lies above. */
-  .opening {
+    inset: var(--story) 0 0;
     z-index: 7;
     background: var(--paper);
     color: var(--ink-2);
@@ -387,10 +204,7 @@
   /* Below the picture that stands for it. */
   .opening.still {
     top: auto;
-    height: 48px;
-  }
-  .stage:has(.opening.still) :global(.message:not(.away)) {
-    visibility: hidden;
+    height: 32px;
   }
   /* Most runs open before this appears. */
   .opening span {
@@ -399,34 +213,6 @@
   @keyframes appear {
     from {
       opacity: 0;
-    }
-  }
-  .flat {
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 280px;
-  }
-  .flat .head {
-    grid-area: 1 / 2;
-    flex-wrap: wrap;
-    background: var(--panel);
-    border-left: 1px solid var(--line);
-  }
-  .flat .tracks {
-    grid-area: 1 / 1 / 3 / 2;
-  }
-  .flat .below {
-    --tallest-caption: none;
-    grid-area: 2 / 2;
-    min-height: 0;
-    overflow: auto;
-    align-items: flex-start;
-    border-left: 1px solid var(--line);
-  }
-  .flat .below :global(.message) {
-    flex-wrap: wrap;
-  }
-  @media (max-width: 640px) {
-    .column .over {
-      grid-area: 1 / 1 / 4 / 2;
     }
   }
 </style>

@@ -48,7 +48,7 @@
 <style>
   div {
     position: absolute;
-    inset: 0;
+    inset: var(--title) 0 0;
     z-index: 4;
     overflow: hidden;
   }

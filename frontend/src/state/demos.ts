@@ -32,7 +32,7 @@ export async function showPublishedPsvr(): Promise<void> {
   try {
     const { show } = await api.demos('psvr')
     if (show) await playDemo(show)
-    ui.pane = 'network'
+    ui.pane = null
     ui.view = 'overlay'
   } catch (error) {
     notices.showError(FAILED, asProblem(error))

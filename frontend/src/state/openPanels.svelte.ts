@@ -40,7 +40,8 @@ class Ui {
   focusActions = $state(false)
   keys = $state(false)
   help = $state(false)
-  pane = $state<Pane>('network')
+  /** The user's choice; null: the usual pictures. structure/panes.svelte.ts derives what is shown. */
+  pane = $state<Pane | null>(null)
   /** null: the drawer is closed. */
   drawer = $state<DrawerTab | null>(null)
   palette = $state(false)
@@ -84,11 +85,6 @@ class Ui {
     // Browsers may refuse; the page fills its window then.
     if (on) void whole.requestFullscreen?.().catch(() => undefined)
     else if (document.fullscreenElement) void document.exitFullscreen()
-  }
-
-  /** Swaps the map and the protocol's structure, such as the ring, on the main stage. */
-  swap(): void {
-    this.pane = this.pane === 'overlay' ? 'network' : 'overlay'
   }
 
   /** Brings the actions of a node or link that was picked in a picture into view. */

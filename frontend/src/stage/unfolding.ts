@@ -1,0 +1,16 @@
+/** Where, and in which direction, the unfolding plays when the switch is moved. */
+import type { Pane } from '../state/openPanels.svelte'
+
+export interface Unfolding {
+  /** 0 is the map, 1 is the ring. */
+  goal: 0 | 1
+  /** The pane that plays it beside the other pane, or the whole stage. */
+  place: 'map' | 'structure' | 'whole'
+}
+
+/** Beside a picture that stays, the other pane begins or ends as a copy of that picture. */
+export function unfoldingOf(from: Pane, to: Pane): Unfolding {
+  if (to === 'overlay') return { goal: 1, place: 'whole' }
+  if (from === 'overlay') return { goal: 0, place: to === 'both' ? 'map' : 'whole' }
+  return { goal: to === 'both' ? 1 : 0, place: 'structure' }
+}

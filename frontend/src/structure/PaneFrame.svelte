@@ -1,0 +1,90 @@
+<!-- A pane of the stage: a row with the title and a hint, and the picture below it. The stage sets `--title`. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import Icon from '../ui/Icon.svelte'
+
+  interface Props {
+    kind: 'map' | 'structure'
+    /** The name for screen readers, which also says to which run the pane belongs. */
+    label: string
+    title: string
+    hint: string
+    /** Replaces the hint in a narrow pane. */
+    brief: string
+    /** Shows the whole picture again; null: it is not zoomed. */
+    onfit: (() => void) | null
+    hidden?: boolean
+    children: Snippet
+  }
+  let { kind, label, title, hint, brief, onfit, hidden = false, children }: Props = $props()
+</script>
+
+<section class={['pane', kind]} aria-label={label} {hidden}>
+  <p class="caption">
+    <b>{title}</b>
+    <span class="hint">{hint}</span>
+    <span class="brief">{brief}</span>
+  </p>
+  <div class="area">{@render children()}</div>
+  {#if onfit}
+    <button class="tool" title="Show everything (0)" onclick={onfit}><Icon name="fit" small />Fit</button>
+  {/if}
+</section>
+
+<style>
+  .pane {
+    position: absolute;
+    container-type: inline-size;
+  }
+  .caption {
+    display: flex;
+    align-items: center;
+    gap: 0.65em;
+    height: var(--title);
+    padding: 0 var(--inset);
+    overflow: hidden;
+    font-size: var(--title-size, 14px);
+    white-space: nowrap;
+  }
+  .pane:has(> .tool) .caption {
+    padding-right: 76px;
+  }
+  b {
+    font-weight: 650;
+  }
+  span {
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    color: var(--ink-3);
+  }
+  .brief {
+    display: none;
+  }
+  @container (max-width: 499px) {
+    .hint {
+      display: none;
+    }
+    .brief {
+      display: block;
+    }
+  }
+  @container (max-width: 299px) {
+    .brief {
+      display: none;
+    }
+  }
+  .area {
+    position: absolute;
+    inset: var(--title) 0 0;
+    overflow: hidden;
+  }
+  .tool {
+    position: absolute;
+    z-index: 5;
+    top: max(0px, var(--title) / 2 - 13px);
+    right: 12px;
+    height: 26px;
+    font-size: 13px;
+  }
+</style>
