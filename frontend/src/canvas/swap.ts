@@ -39,17 +39,18 @@ export class SwapView {
     return clamp(Math.min(progress / PHASES.walk[0], (1 - progress) / (1 - PHASES.turn[1])))
   }
 
-  /** Advances towards `goal` by the time on the wall, so that it also works while the run is paused. */
-  frame(goal: 0 | 1, now: number, speed: number): void {
+  /** Advances towards `goal` by the time on the wall, so that it also works while the run is paused. `goal` null: it stays. */
+  frame(goal: 0 | 1 | null, now: number, speed: number): void {
     const { map, ring, layer } = this
     const wall = performance.now()
     const passed = Math.min(LONGEST_FRAME, wall - this.wall)
     this.wall = wall
-    const progress = clamp(this.progress + ((goal ? 1 : -1) * passed) / LASTS[goal])
+    const step = goal === null ? 0 : ((goal ? 1 : -1) * passed) / LASTS[goal]
+    const progress = clamp(this.progress + step)
     const frame = frameOf(map, ring, progress)
     if (!frame) {
       this.waited += passed
-      if (this.waited > PATIENCE) this.progress = goal
+      if (this.waited > PATIENCE) this.progress = goal ?? progress
       return
     }
     this.progress = progress

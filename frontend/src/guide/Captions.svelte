@@ -1,47 +1,48 @@
 <!-- The steps of the introduction after the fault. Each caption explains the terms that its step brings onto the screen. -->
 <script lang="ts">
   import { act, alive } from '../commands/actions'
-  import { introduction } from '../state/introduction.svelte'
-  import type { Caption, Chapter } from '../state/introduction.svelte'
-  import { ui } from '../state/openPanels.svelte'
-  import { opening } from '../state/open.svelte'
-  import { outcomeOf } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { media } from '../util/media.svelte'
-  import { detourText } from './detour'
+  import { introduction, type Caption, type Chapter } from '../state/introduction.svelte'
+  import { notices } from '../state/notices.svelte'
+  import { opening } from '../state/open.svelte'
   import { routeOf } from '../state/route'
+  import { asProblem } from '../wire/api'
+  import { detourText } from './detour'
 
   let { chapter, show }: { chapter: Exclude<Chapter, 'fault'>; show: (caption: Caption) => void } = $props()
 
   const AGAIN = 'is anybody there?'
   const NO_PUBLICATION = -1
+  /** At this moment all its layers are correct, and the first publication is about to start. */
+  const SMALL_RUN = { example: 'psvr-fig5', from_s: 23.6, play: false }
+
   const watch = $derived(run.summary?.stopwatch)
   const isHealed = $derived(watch?.phase === 'legitimate' && Boolean(watch.cause))
   const partitions = $derived(run.summary?.parts.length ?? 1)
-  const whatHealed = $derived(
-    partitions > 1 ? `each of the ${partitions} partitions, which cannot reach each other,` : 'the network',
-  )
-  const missedEarlier = $derived(
-    run.headline?.topic === 'missed'
-      ? ' The missed deliveries belong to reports sent during the healing.'
-      : '',
-  )
-  const reachedAll = $derived(
-    introduction.after !== null && !outcomeOf(introduction.after.publication).missed,
-  )
-  let sending = $state(false)
+  const isSmall = $derived(chapter === 'tree' || chapter === 'ring')
+  let asking = $state(false)
 
-  /** The publisher of the earlier report sends another, so that only the fault can change the way. */
-  async function reportAgain(): Promise<void> {
+  /** The earlier publisher publishes again, so that only the fault can change the route. */
+  async function publishAgain(): Promise<void> {
     const planned = run.events.filter((event) => event.do === 'publish').map((event) => event.node)
     const node = [introduction.before?.publication.node, ...planned].find(
       (id) => id !== undefined && alive(run.indexOf(id)),
     )
-    if (node === undefined) return introduction.end()
-    sending = true
+    if (node === undefined) return openSmallRun()
+    asking = true
     if (await act({ do: 'publish', node, ...run.topic(), data: AGAIN })) introduction.leave('healing')
-    sending = false
+    asking = false
+  }
+
+  async function openSmallRun(): Promise<void> {
+    asking = true
+    try {
+      if ((await opening.replace(SMALL_RUN)) && introduction.chapter) introduction.chapter = 'tree'
+    } catch (error) {
+      notices.showError('The introduction cannot continue', asProblem(error))
+    }
+    asking = false
   }
 
   $effect(() => {
@@ -49,17 +50,18 @@
     if (publication)
       introduction.after = { publication, route: routeOf(run.model.flights, publication.number) }
   })
-  // Later reports do not replace the one that the caption is about. Before it is sent, the healed map shows no trail,
-  // because the last report may have flooded the network.
+  // A publication during the healing may flood the network, and its trail would hide the failed node. Later publications
+  // do not replace the one that the caption is about.
   $effect(() => {
-    if (introduction.showsReport) run.shownPublication = introduction.after?.publication.number ?? null
-    else if (chapter === 'healing' && isHealed) run.shownPublication = NO_PUBLICATION
-    else return
+    if (isSmall) return
+    run.shownPublication = introduction.after?.publication.number ?? NO_PUBLICATION
     return () => (run.shownPublication = null)
   })
 
-  // The run waits, too: the healing would scroll out of the time line before its caption is read.
-  const waits = $derived(chapter === 'healing' ? isHealed : (introduction.after?.publication.final ?? false))
+  // The run waits while its caption is read, and plays on when the visitor does.
+  const waits = $derived(
+    isSmall || (chapter === 'healing' ? isHealed : (introduction.after?.publication.final ?? false)),
+  )
   $effect(() => {
     if (!waits) return
     const id = run.session
@@ -67,40 +69,38 @@
     return () => opening.resume(id)
   })
 
-  function learn(): void {
-    introduction.end()
-    ui.lesson = 'all'
-  }
-
-  const next = (): void => introduction.leave(chapter)
   const CAPTIONS: Record<typeof chapter, () => Caption> = {
     healing: () => ({
-      title: `The router is off, and ${isHealed ? `${whatHealed} has healed` : 'nobody is told'}.`,
-      text: isHealed
-        ? `Green marks the routers that have corrected their information.${missedEarlier} Send another report to see which route it takes now.`
-        : 'Its neighbours notice only its silence. Amber marks routers with outdated information, and the stopwatch times the healing. Meanwhile a report can miss subscribers, or be sent over every link, which turns the map pink.',
-      action: 'Send a report',
-      next: isHealed && !sending ? () => void reportAgain() : null,
+      ...(isHealed
+        ? {
+            title: `The node is off, and ${partitions > 1 ? `each of the ${partitions} separated groups` : 'the network'} has healed.`,
+            text: 'No node was in charge of the repair. Each corrected itself from what its neighbours said. Publish again to see which route is used now.',
+          }
+        : {
+            title: 'The node is off, and nobody is told.',
+            text: 'Its neighbours notice only its silence. Amber marks the nodes whose information is out of date, until they have corrected it.',
+          }),
+      action: 'Publish again',
+      next: isHealed && !asking ? () => void publishAgain() : null,
     }),
     detour: () => ({
-      title: 'A report after the healing.',
-      text: detourText(introduction.before, introduction.after) + (reachedAll ? missedEarlier : ''),
-      action: 'Next',
-      next,
+      title: 'The same node publishes again.',
+      text: detourText(introduction.before, introduction.after),
+      action: 'How does it work?',
+      next: asking ? null : () => void openSmallRun(),
       busy: !introduction.after?.publication.final,
     }),
-    layers: () => ({
-      title: 'It healed layer by layer.',
-      text: 'Four rows of the timeline each show a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong. No layer waits for another, so a higher layer can finish first.',
-      action: 'Next',
-      next,
+    tree: () => ({
+      title: 'Six nodes are enough to show how it works.',
+      text: 'The nodes agree on a tree: the dark links, which join every node to the root. Now imagine a walk around that tree, which starts and ends at the root.',
+      action: 'Unfold the walk',
+      next: run.welcomed ? () => introduction.leave('tree') : null,
     }),
-    overlay: () => ({
-      title: 'Messages follow this ring.',
-      text: `A walk around the tree gives each router one numbered position for each visit, so a router can appear many times. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, use the map button above${media.phone ? '' : ' or the key O'}.`,
+    ring: () => ({
+      title: 'Publications follow this ring.',
+      text: 'The walk gives a node one position for each visit, and the other links become shortcuts. This is the protocol PSVR: publish/subscribe on a virtual ring.',
       action: 'Explore',
-      next,
-      other: { label: 'Learn how it works', run: learn },
+      next: () => introduction.end(),
     }),
   }
   $effect(() => show(CAPTIONS[chapter]()))

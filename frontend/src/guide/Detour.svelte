@@ -1,4 +1,4 @@
-<!-- In the first minute: the route of the report before the fault, and the route of the report after it. -->
+<!-- In the first minute: the route of the publication before the fault, and the route of the publication after it. -->
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'

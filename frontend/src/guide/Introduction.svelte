@@ -1,14 +1,18 @@
 <!--
-  The caption of the introduction. It keeps one live region and one main button through all steps, so that each caption is
-  announced and the keyboard focus stays where it is. The later steps are loaded once a router is off.
+  The caption of the introduction, in the place of the story line. It keeps one live region and one main button through all
+  steps, so that each caption is announced and the keyboard focus stays where it is. The later steps are loaded once a node
+  is off.
 -->
 <script lang="ts">
   import { act } from '../commands/actions'
-  import { introduction, type Caption } from '../state/introduction.svelte'
-  import { opening } from '../state/open.svelte'
-  import { media } from '../util/media.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { introduction, type Caption } from '../state/introduction.svelte'
+  import { opening } from '../state/open.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
+
+  /** The unfolding has faded in at this point, and still shows the map. */
+  const FOLDED = 0.06
 
   const { chapter } = $derived(introduction)
   const uid = $props.id()
@@ -17,10 +21,10 @@
   const marked = $derived(run.world.ids[introduction.marked])
   const caption = $derived<Caption>(
     (chapter !== 'fault' && later) || {
-      title: 'These routers in Leipzig pass messages on by radio.',
-      text: `Routers take turns to publish weather reports. The filled dots are subscribers: they have asked for such reports. The square is the root, around which the others organise themselves. ${marked || chapter !== 'fault' ? 'A report passed through the router marked in blue.' : 'Watch the pink trail to see the route of a report.'}`,
+      title: 'This is publish/subscribe in a wireless mesh in Leipzig.',
+      text: `Pink shows a publication on its way to the subscribers, the filled nodes that have asked for it. The square is the root, around which the others organise themselves. ${marked ? 'A publication has passed the node in the blue circle.' : ''}`,
       other: { label: 'Watch it grow from nothing', run: () => void opening.growFromNothing() },
-      action: `Switch ${media.phone ? 'the marked' : 'this'} router off.`,
+      action: 'Switch this node off',
       next: chapter === 'fault' && marked ? () => void act({ do: 'fail-node', node: marked }) : null,
     },
   )
@@ -30,48 +34,140 @@
   })
 </script>
 
-<aside class="message whole" aria-label="What you see">
-  <p class="text" id={uid} aria-live="polite" aria-atomic="true" aria-busy={caption.busy}>
-    <b>{caption.title}</b>
-    {caption.text}
-  </p>
-  {#if caption.other}<button class="link" onclick={caption.other.run}>{caption.other.label}</button>{/if}
-  <!-- A disabled button would lose the focus. -->
-  <button
-    id="next-step"
-    class={['solid', chapter === 'fault' && !marked && 'unready']}
-    aria-disabled={!caption.next}
-    aria-describedby={uid}
-    onclick={() => caption.next?.()}
-  >
-    {caption.action}
-  </button>
+<aside aria-label="What you see">
+  <div class="text" id={uid} aria-live="polite" aria-atomic="true" aria-busy={caption.busy}>
+    <h2>{caption.title}</h2>
+    <p>{caption.text}</p>
+  </div>
+  <div class="actions">
+    {#if chapter === 'ring'}
+      <label>
+        Tree
+        <input
+          type="range"
+          aria-label="Unfolding"
+          min={FOLDED}
+          max="1"
+          step="0.02"
+          value={introduction.held ?? introduction.unfolded}
+          oninput={(e) => (introduction.held = e.currentTarget.valueAsNumber)}
+        />
+        Ring
+      </label>
+    {/if}
+    {#if caption.other}<button class="link" onclick={caption.other.run}>{caption.other.label}</button>{/if}
+    <!-- A disabled button would lose the focus. -->
+    <button
+      id="next-step"
+      class="solid"
+      aria-disabled={!caption.next}
+      aria-describedby={uid}
+      onclick={() => caption.next?.()}
+    >
+      {caption.action}
+    </button>
+  </div>
 </aside>
 {#if chapter && chapter !== 'fault'}
   {#await import('./Captions.svelte') then { default: Captions }}
     <Captions {chapter} show={(shown) => (later = shown)} />
+  {:catch}
+    <NotLoaded />
   {/await}
 {/if}
 
 <style>
+  aside {
+    display: flex;
+    align-items: center;
+    gap: 6px 32px;
+    height: 100%;
+    padding-top: 8px;
+  }
+  .text {
+    flex: 1;
+    min-width: 0;
+  }
+  h2 {
+    font-size: 22px;
+    font-weight: 650;
+    letter-spacing: -0.02em;
+    line-height: 1.2;
+  }
+  p {
+    max-width: 58em;
+    min-height: 2.8em;
+    margin-top: 4px;
+    font-size: 14px;
+    line-height: 1.4;
+    color: var(--ink-2);
+    text-wrap: pretty;
+  }
+  .actions,
+  label {
+    display: flex;
+    align-items: center;
+    gap: 16px;
+    white-space: nowrap;
+  }
+  label {
+    gap: 8px;
+    min-width: 0;
+    color: var(--ink-2);
+  }
+  input {
+    width: 160px;
+    min-width: 0;
+    height: 32px;
+    accent-color: var(--ink);
+  }
+  .solid {
+    flex: none;
+    min-width: 11em;
+    height: 40px;
+    font-size: 14px;
+  }
   .solid[aria-disabled='true'] {
     background: var(--line);
     color: var(--ink-3);
     cursor: default;
   }
-  .unready {
-    visibility: hidden;
-  }
-  .text {
-    flex: 1;
-  }
-  @media (max-width: 760px), (max-height: 499px) {
-    .message {
-      flex-wrap: wrap;
-      justify-content: flex-end;
+  @container story (max-width: 1049px) {
+    aside {
+      column-gap: 16px;
     }
-    .text {
-      flex: 1 0 100%;
+    h2 {
+      font-size: 18px;
+    }
+    p {
+      font-size: 13px;
+    }
+  }
+  @container story (min-width: 608px) and (max-width: 1049px) {
+    .actions {
+      flex-direction: column-reverse;
+      gap: 4px;
+    }
+    input {
+      width: 100px;
+    }
+  }
+  @container story (max-width: 607px) {
+    aside {
+      flex-direction: column;
+      align-items: stretch;
+      padding-block: 10px 4px;
+    }
+    .actions {
+      justify-content: flex-end;
+      gap: 12px;
+    }
+    .link {
+      white-space: normal;
+    }
+    .solid {
+      min-width: 8em;
+      height: 44px;
     }
   }
 </style>

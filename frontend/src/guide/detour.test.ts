@@ -1,35 +1,35 @@
 import { expect, it } from 'vitest'
-import type { Report } from '../state/introduction.svelte'
+import type { Routed } from '../state/introduction.svelte'
 import { detourOf, detourText, LABEL, placeLabel } from './detour'
 
-/** A report that goes along these nodes to subscriber "s". */
-function report(nodes: number[], changes: object = {}): Report {
+/** A publication that goes along these nodes to subscriber "s". */
+function routed(nodes: number[], changes: object = {}): Routed {
   const route = nodes.slice(1).map((v, i) => [nodes[i], v])
   const arrived = { expected: ['s'], out_of_reach: [], delivered: { s: {} }, final: true }
   return { route, publication: { node: 'p', messages: route.length, ...arrived, ...changes } } as never
 }
 
-const before = report([0, 1, 2, 3])
+const before = routed([0, 1, 2, 3])
 
 it('counts a new link once, whichever way it is used', () => {
-  const after = report([0, 1, 4, 1, 4, 3])
+  const after = routed([0, 1, 4, 1, 4, 3])
   expect(detourOf(before, after)?.left.join(' ')).toBe('1,2 2,3')
   expect(detourText(before, after)).toContain('1 of 1 subscriber. It took another route, over 2 new links')
 })
 
 it('claims no other way where there is none', () => {
   expect(detourText(before, before)).toContain('the same route')
-  const cutOff = report([0, 1], { out_of_reach: ['t', 'u'] })
+  const cutOff = routed([0, 1], { out_of_reach: ['t', 'u'] })
   expect(detourText(before, cutOff)).toBe(
     'It reached 1 of 3 subscribers: there is no route to the rest. The links that it no longer used are dotted.',
   )
 })
 
 it('compares only whole routes of one publisher', () => {
-  const travelling = report([0, 4], { final: false, delivered: {} })
+  const travelling = routed([0, 4], { final: false, delivered: {} })
   expect(detourText(before, travelling)).toBe('It has reached 0 of 1 so far.')
   for (const changes of [{ messages: 9 }, { node: 'q' }])
-    expect(detourText(before, report([0, 4, 3], changes))).toBe('It reached 1 of 1 subscriber.')
+    expect(detourText(before, routed([0, 4, 3], changes))).toBe('It reached 1 of 1 subscriber.')
   expect(detourText(null, before)).toBe('It reached 1 of 1 subscriber.')
 })
 

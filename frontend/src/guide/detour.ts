@@ -1,21 +1,21 @@
-/** Compares a report after the first fault with one before it. */
+/** Compares a publication after the first fault with one before it. */
 import type { Point } from '../canvas/types'
 import { plural } from '../util/format'
-import type { Report } from '../state/introduction.svelte'
+import type { Routed } from '../state/introduction.svelte'
 import { linksOnlyIn } from '../state/route'
 import type { Hop } from '../state/route'
 
-/** The links that only the earlier report took, and those that only the later one took; null: that is not known yet. */
-export function detourOf(before: Report | null, after: Report | null): { left: Hop[]; taken: Hop[] } | null {
+/** The links that only the earlier publication took, and those that only the later one took; null: that is not known yet. */
+export function detourOf(before: Routed | null, after: Routed | null): { left: Hop[]; taken: Hop[] } | null {
   if (!before || !after || before.publication.node !== after.publication.node) return null
-  const isWhole = ({ publication, route }: Report): boolean =>
+  const isWhole = ({ publication, route }: Routed): boolean =>
     publication.final && route.length === publication.messages
   if (!isWhole(before) || !isWhole(after)) return null
   return { left: linksOnlyIn(before.route, after.route), taken: linksOnlyIn(after.route, before.route) }
 }
 
-/** What became of the later report. The visitor may have switched off any router, also one that divides the network. */
-export function detourText(before: Report | null, after: Report | null): string {
+/** What became of the later publication. The visitor may have switched off any node, also one that divides the network. */
+export function detourText(before: Routed | null, after: Routed | null): string {
   if (!after) return ''
   const { expected, delivered, out_of_reach, final } = after.publication
   const got = expected.filter((id) => id in delivered).length
@@ -31,7 +31,7 @@ export function detourText(before: Report | null, after: Report | null): string 
     return `${reached} It took another route, over ${plural(detour.taken.length, 'new link')}, drawn in thick blue. The old route is dotted, and the thin blue links belong to both.`
   return detour.left.length
     ? `${reached} The links that it no longer used are dotted.`
-    : `${reached} It took the same route: that router was not on it.`
+    : `${reached} It took the same route: that node was not on it.`
 }
 
 /** Half the width and half the height of a route's label, px. */

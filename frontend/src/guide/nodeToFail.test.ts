@@ -29,7 +29,7 @@ const via = (a: number, over: number, b: number): Hop[] => [
   [over, b],
 ]
 
-it('is the router between the most subscribers', () => {
+it('is the node between the most subscribers', () => {
   expect(chosen(via(0, 8, 6))).toBe(3)
 })
 
@@ -40,6 +40,6 @@ it('is none whose failure divides the network', () => {
   expect(chosen([])).toBe(-1)
 })
 
-it('is none before a report has gone anywhere', () => {
+it('is none before a publication has gone anywhere', () => {
   expect(chosen(via(0, 8, 6), [])).toBe(-1)
 })

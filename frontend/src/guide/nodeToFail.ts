@@ -1,10 +1,10 @@
-/** Chooses a router to switch off first. */
+/** Chooses a node to switch off first. */
 import { FLAG } from '../run/model'
 import type { State, World } from '../run/model'
 import type { Hop } from '../state/route'
 
 /**
- * A router on the route that neither subscribes nor publishes, and without which the network stays connected; -1: none.
+ * A node on the route that neither subscribes nor publishes, and without which the network stays connected; -1: none.
  * Of these it is the one that lies between the most pairs of subscribers, so other publishers use it, too. Among equals
  * the one with the longest hops wins: its loss is easiest to see.
  */

@@ -14,12 +14,12 @@
   const SYMBOLS: [Glyph, string, isUsed: (shown: Run) => unknown][] = [
     ['subscriber', 'subscriber', ({ summary }) => summary?.subscribers],
     ['delivered', 'got the publication', hasDelivered],
+    ['wrong', 'wrong state', ({ summary, hunting }) => !hunting && summary?.lost],
     [
-      'wrong',
-      'wrong state',
-      ({ summary, hunting }) => !hunting && summary && summary.wrong > summary.learning,
+      'learning',
+      'waits for an update',
+      ({ summary, hunting }) => !hunting && summary && summary.wrong > summary.lost,
     ],
-    ['learning', 'waits for an update', ({ summary, hunting }) => !hunting && summary?.learning],
     [
       'failed',
       'switched off',

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte'
   import { act } from '../commands/actions'
   import { TopologyView } from '../canvas/map'
-  import type { Hit, Padding, Point, Via } from '../canvas/types'
+  import type { Hit, Padding, Point, Pointed, Via } from '../canvas/types'
   import { comparison } from '../state/comparison.svelte'
   import { count, plural } from '../util/format'
   import { introduction } from '../state/introduction.svelte'
@@ -13,7 +13,6 @@
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import CallToAct from '../guide/CallToAct.svelte'
   import PaneFrame from '../structure/PaneFrame.svelte'
   import Annotations from './Annotations.svelte'
   import StillNetwork from './StillNetwork.svelte'
@@ -46,14 +45,14 @@
     return { top: side - (media.compact ? 0 : 10), right: side, bottom: side - 4, left: side }
   }
 
-  function pick(hit: Hit | null, at: Point, via: Via): void {
+  function pick(hit: Pointed | null, at: Point, via: Via): void {
     const { placing } = ui
     if (placing) return drop(at, hit)
     if (introduction.chapter === 'fault') {
       const node = hit && 'node' in hit ? run.world.ids[hit.node] : undefined
       return void (node !== undefined && act({ do: 'fail-node', node }))
     }
-    inputOf(shown).onPick(hit, at, via)
+    if (!introduction.chapter) inputOf(shown).onPick(hit, at, via)
   }
 
   function drop(at: Point, hit: Hit | null): void {
@@ -77,7 +76,7 @@
         if (!session.owner) session.presenterMap.follow(false)
       },
       onCamera: () => {
-        zoomed = made.box !== null
+        zoomed = made.isMoved
         if (session.owner && shown === run) session.presenterMap.show(made.box)
       },
     })
@@ -97,7 +96,7 @@
     if (host && view) describePicture(host, shown === run ? 'network' : shown.session, label, `${uid}-text`)
   })
   $effect(() => view?.setPadding(padding()))
-  $effect(() => view?.setQuiet(introduction.showsReport))
+  $effect(() => view?.setQuiet(introduction.isQuiet))
   $effect(() => view?.setTint(tinting.now?.of(shown) ?? null))
 
   const text = $derived.by(() => {
@@ -131,9 +130,12 @@
   <p id="{uid}-text" class="aloud">{text}</p>
   {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}
   {#if view && !hidden}<Annotations {view} />{/if}
-  {#if view && introduction.chapter === 'fault'}
-    <CallToAct find={(node) => view!.screenOf(node)} />
-  {:else if view && introduction.chapter === 'detour'}
+  {#if view && (introduction.chapter === 'fault' || introduction.isQuiet)}
+    {#await import('../guide/MarkedNode.svelte') then { default: MarkedNode }}
+      <MarkedNode find={(node) => view!.screenOf(node)} />
+    {/await}
+  {/if}
+  {#if view && introduction.chapter === 'detour'}
     {#await import('../guide/Detour.svelte') then { default: Detour }}
       <Detour find={(node) => view!.screenOf(node)} />
     {/await}

@@ -7,6 +7,7 @@
   import { run, type Run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { exposePlaces } from '../state/hook'
+  import { introduction } from '../state/introduction.svelte'
   import { describeNode } from '../state/node'
   import { ui, type Pane } from '../state/openPanels.svelte'
   import { exposeMap, type ShownMap } from '../state/picture.svelte'
@@ -39,10 +40,12 @@
   /** The panes move to their new places instead of jumping. */
   let glides = $state(false)
 
+  const chosen = $derived(introduction.chapter === 'ring' ? 'introduction' : ui.pane)
+
   // Only the user's choice is animated. A pane that comes or goes for another reason does so at once.
-  let before = untrack(() => ({ pane, overlay, chosen: ui.pane }))
+  let before = untrack(() => ({ pane, overlay, chosen }))
   $effect.pre(() => {
-    const [was, now] = [before, { pane, overlay, chosen: ui.pane }]
+    const [was, now] = [before, { pane, overlay, chosen }]
     before = now
     if (now.pane === was.pane && now.overlay === was.overlay) return
     untrack(() => {
@@ -51,6 +54,16 @@
       if (glides && overlay === 'ring') unfold(unfoldingOf(was.pane, now.pane))
       else started = null
     })
+  })
+
+  $effect.pre(() => {
+    const { held } = introduction
+    if (held === null) return
+    untrack(() => unfold(unfoldingOf('network', 'both')))
+    progress = held
+  })
+  $effect(() => {
+    introduction.unfolded = unfolding ? progress : 1
   })
 
   function unfold(next: Unfolding): void {
@@ -108,7 +121,14 @@
   {/if}
   {#if unfolding && Swap && map && structure}
     <div class={['unfolding', unfolding.place]}>
-      <Swap {shown} {map} ring={structure} goal={unfolding.goal} bind:progress bind:view={swap} />
+      <Swap
+        {shown}
+        {map}
+        ring={structure}
+        goal={introduction.held === null ? unfolding.goal : null}
+        bind:progress
+        bind:view={swap}
+      />
     </div>
   {/if}
   {#if shown === comparison.inspected}

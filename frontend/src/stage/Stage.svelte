@@ -108,6 +108,7 @@
   }
   .narrow {
     --inset: 16px;
+    --story: 88px;
     --title: 26px;
     --title-size: 13px;
   }
@@ -120,10 +121,10 @@
     --story: 104px;
   }
   .introducing.narrow {
-    --story: 168px;
+    --story: 196px;
   }
   .introducing.flat {
-    --story: 84px;
+    --story: 96px;
   }
   .head {
     display: flex;
@@ -143,6 +144,7 @@
     justify-content: center;
     min-width: 0;
     container: story / size;
+    --story-height: var(--story);
   }
   .tracks {
     display: flex;

@@ -12,8 +12,8 @@
     shown: Run
     map: TopologyView
     ring: OverlayView
-    /** 0 is the map, 1 is the ring. The goal may change at any time. */
-    goal: 0 | 1
+    /** 0 is the map, 1 is the ring. The goal may change at any time; null: `progress` is held from outside. */
+    goal: 0 | 1 | null
     progress: number
     view?: SwapView | undefined
   }
@@ -27,11 +27,12 @@
     pictures.set(made, shown)
     const stop = onTick((now, speed) => {
       try {
+        made.progress = progress
         made.frame(goal, now, speed)
         progress = made.progress
       } catch (error) {
         // The stage must not stay between the two pictures.
-        progress = goal
+        progress = goal ?? 1
         throw error
       }
     })

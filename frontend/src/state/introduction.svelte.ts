@@ -1,14 +1,15 @@
 /**
- * The first minute: a visitor switches off a router and sees the others heal, and a report take another way. Then the
- * parts of the page appear, one after the other. Only the visitor moves it on.
+ * The first minute: a visitor sees a publication, switches off a node on its route, and sees the others heal and the next
+ * publication take another route. Then a network of six nodes unfolds into its ring. Only the visitor moves it on.
  */
 import type { Hop } from './route'
 import { inBrowser, saveText } from '../util/storage'
 import type { Publication } from '../wire/messages.gen'
 
-export type Chapter = 'fault' | 'healing' | 'detour' | 'layers' | 'overlay'
+const CHAPTERS = ['fault', 'healing', 'detour', 'tree', 'ring'] as const
+export type Chapter = (typeof CHAPTERS)[number]
 
-export interface Report {
+export interface Routed {
   publication: Publication
   route: Hop[]
 }
@@ -25,17 +26,20 @@ export interface Caption {
   busy?: boolean
 }
 
-const CHAPTERS: readonly Chapter[] = ['fault', 'healing', 'detour', 'layers', 'overlay']
 const KEY = 'ringcast.introduced'
 
 class Introduction {
   /** null: it is over, and everything is shown. */
   chapter = $state<Chapter | null>(null)
-  /** The router that the visitor is asked to switch off; -1: it is not chosen yet. */
+  /** The node that the visitor is asked to switch off; -1: it is not chosen yet. */
   marked = $state(-1)
-  /** The last report before the fault, and the one that the visitor sent after the healing. */
-  before = $state.raw<Report | null>(null)
-  after = $state.raw<Report | null>(null)
+  /** The last publication before the fault, and the visitor's publication after the healing. */
+  before = $state.raw<Routed | null>(null)
+  after = $state.raw<Routed | null>(null)
+  /** How far the six nodes have unfolded into their ring, from 0 to 1. */
+  unfolded = $state(1)
+  /** Where the visitor holds the unfolding; null: it plays by itself. */
+  held = $state<number | null>(null)
 
   /** Starts, unless this browser has seen it and it is not asked for `again`. */
   begin(again = false): void {
@@ -46,6 +50,7 @@ class Introduction {
     }
     this.chapter = 'fault'
     this.before = this.after = null
+    this.marked = -1
   }
 
   /** Moves on from `chapter`, if that is the current one. */
@@ -58,13 +63,18 @@ class Introduction {
 
   end(): void {
     if (!this.chapter) return
-    this.chapter = null
+    this.chapter = this.held = null
     saveText(inBrowser, KEY, '1')
   }
 
-  /** In these steps the map shows the visitor's report and no other publication. */
-  get showsReport(): boolean {
-    return this.chapter === 'detour' || this.chapter === 'layers'
+  /** The map shows no trails, so that the failed node and the two routes stand out. */
+  get isQuiet(): boolean {
+    return this.chapter === 'healing' || this.chapter === 'detour'
+  }
+
+  /** Of all messages in flight, only the first publications and the visitor's publication are drawn. */
+  get hidesMessages(): boolean {
+    return this.isQuiet && (this.after?.publication.final ?? true)
   }
 
   /** Whether the page has got so far. */

@@ -225,7 +225,7 @@ class Opening {
   async growFromNothing(): Promise<void> {
     introduction.end()
     if (!(await this.replace({ example: FIRST_VISIT, from_s: 0 }))) return
-    notices.describeRun('The routers have just been switched on', 'They now find each other.', {
+    notices.describeRun('The nodes have just been switched on', 'They now find each other.', {
       label: 'Back to the introduction',
       run: () => void this.introduce(),
     })

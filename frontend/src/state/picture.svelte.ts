@@ -43,11 +43,13 @@ export function describePicture(host: HTMLElement, id: string, label: string, te
   surface.setAttribute('aria-describedby', text)
 }
 
-/** In the first minute and for a projector, only publications are drawn in flight, and none once the visitor's report has arrived. */
+/** In the first minute and for a projector, only publications are drawn in flight, and none while the introduction hides them. */
 function shownKinds({ kinds }: Run): MessageKind[] {
   const calm = ui.presenting || introduction.chapter !== null
-  const arrived = introduction.showsReport && introduction.after?.publication.final === true
-  return kinds.map((kind) => ({ ...kind, hidden: arrived || (calm && kind.shape !== 'publication') }))
+  return kinds.map((kind) => ({
+    ...kind,
+    hidden: introduction.hidesMessages || (calm && kind.shape !== 'publication'),
+  }))
 }
 
 /** Paints a track on `view` until the returned function is called. */

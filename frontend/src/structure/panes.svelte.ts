@@ -30,7 +30,7 @@ class Panes {
 
   readonly shown = $derived.by((): Pane => {
     if (!this.structures.length) return 'network'
-    if (introduction.chapter) return introduction.chapter === 'overlay' ? 'overlay' : 'network'
+    if (introduction.chapter) return introduction.chapter === 'ring' ? 'both' : 'network'
     // A node is placed on the map.
     if (ui.placing && ui.pane === 'overlay') return 'network'
     return ui.pane ?? (comparison.compares || (this.cramped && !embedding) ? 'network' : 'both')

@@ -1,4 +1,4 @@
-<!-- In the first minute: marks a router on the route of the reports. The caption has the button that switches it off. -->
+<!-- In the first minute: marks a node on the route of the publications, and then the node that was switched off. -->
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'
@@ -10,37 +10,38 @@
   /** Where a node is in the picture, px. */
   let { find }: { find: (node: number) => Point } = $props()
 
-  let node = $state(-1)
-  let at = $state.raw<Point>({ x: 0, y: 0 })
+  const asks = $derived(introduction.chapter === 'fault')
+  const failed = $derived(run.events.findLast((event) => event.do === 'fail-node')?.node)
+  const node = $derived(asks ? introduction.marked : run.indexOf(failed ?? ''))
+  let at = $state.raw<Point | null>(null)
   $effect(() => {
     const publication = run.publications.findLast(({ final }) => final)
     // When the introduction starts again, the publications are those of the previous run until the server has answered.
-    if (!publication || !run.welcomed) return
+    if (!asks || !publication || !run.welcomed) return
     const { world, state, flights } = run.model
     const route = routeOf(flights, publication.number)
     introduction.before = { publication, route }
-    if (node < 0) node = nodeToFail(world, state, route)
-  })
-  $effect(() => {
-    introduction.marked = node
+    if (introduction.marked < 0) introduction.marked = nodeToFail(world, state, route)
   })
   $effect(() =>
     onTick(() => {
       if (node < 0) return
       const now = find(node)
-      if (Math.abs(now.x - at.x) + Math.abs(now.y - at.y) > 0.5) at = now
+      if (!at || Math.abs(now.x - at.x) + Math.abs(now.y - at.y) > 0.5) at = now
     }),
   )
 </script>
 
-{#if node >= 0}
-  <span class="rings" style:left="{at.x}px" style:top="{at.y}px" aria-hidden="true"><i></i><i></i></span>
+{#if node >= 0 && at}
+  <span class="rings" style:left="{at.x}px" style:top="{at.y}px" data-testid="marked" aria-hidden="true">
+    {#if asks}<i></i><i></i>{/if}
+  </span>
 {/if}
 
 <style>
   .rings {
     position: absolute;
-    z-index: 4;
+    z-index: 5;
     pointer-events: none;
   }
   .rings::before,
@@ -55,8 +56,7 @@
     border-radius: 50%;
   }
   .rings::before {
-    border-width: 7px;
-    scale: 0.6;
+    box-shadow: 0 0 0 2px var(--paper);
   }
   i {
     animation: pulse 1.6s ease-out infinite;
@@ -66,10 +66,10 @@
   }
   @keyframes pulse {
     from {
-      scale: 0.4;
+      scale: 1;
     }
     to {
-      scale: 1.5;
+      scale: 2;
       opacity: 0;
     }
   }
