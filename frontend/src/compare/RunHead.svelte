@@ -1,4 +1,4 @@
-<!-- Above the map of a compared run: what it is, and large, how many messages the publication took. -->
+<!-- Above the map of a compared run: what it is, and large, how many transmissions the publication took. -->
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
   import { capitalise, count } from '../util/format'
@@ -73,7 +73,7 @@
       <span>catching up</span>
     {:else}
       <b>{figure === undefined ? '–' : count(figure)}</b>
-      <span>{soFar(figure === 1 ? 'message' : 'messages', publication?.final ?? false)}</span>
+      <span>{soFar(figure === 1 ? 'transmission' : 'transmissions', publication?.final ?? false)}</span>
       {#if publication}<button class="link" onclick={askWhy}>Why?</button>{/if}
     {/if}
   </p>
@@ -84,14 +84,13 @@
     display: flex;
     justify-content: space-between;
     gap: 16px;
-    min-height: 92px;
-    padding: 6px 20px 0;
+    min-height: 60px;
+    padding: 4px var(--inset) 0;
     flex: none;
     min-width: 0;
   }
   .who {
     min-width: 0;
-    align-self: center;
     position: relative;
   }
   .title {
@@ -105,7 +104,7 @@
     height: 24px;
   }
   h2 {
-    font-size: var(--t3);
+    font-size: var(--name, 16px);
     font-weight: 650;
     letter-spacing: -0.015em;
     line-height: 1.2;
@@ -136,15 +135,15 @@
   .figure b {
     display: block;
     color: var(--ink);
-    font-size: clamp(40px, var(--figure, 4.6vw), var(--t6));
+    font-size: clamp(32px, var(--figure, 32px), var(--t6));
     font-weight: 700;
-    letter-spacing: -0.045em;
+    letter-spacing: -0.03em;
     line-height: 1;
   }
   .large {
-    --figure: 9vw;
-    --t6: 132px;
-    --t3: clamp(19px, 3vw, 40px);
+    --figure: 7vw;
+    --t6: 104px;
+    --name: clamp(19px, 3vw, 40px);
   }
   @media (max-width: 640px) {
     header {
@@ -160,7 +159,7 @@
       font-size: var(--t0);
     }
     .figure b {
-      font-size: 32px;
+      font-size: 24px;
     }
   }
 </style>

@@ -66,7 +66,8 @@
     if (!waits) return
     const id = run.session
     session.pause()
-    return () => opening.resume(id)
+    // A teardown still reads the previous session, and would start the run that has replaced it.
+    return () => queueMicrotask(() => opening.resume(id))
   })
 
   const CAPTIONS: Record<typeof chapter, () => Caption> = {

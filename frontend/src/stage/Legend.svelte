@@ -69,4 +69,9 @@
     height: 32px;
     white-space: nowrap;
   }
+  @media (max-height: 499px) {
+    .key {
+      display: none;
+    }
+  }
 </style>

@@ -91,7 +91,7 @@
   /* Three or four rows would leave a phone no room for the maps. */
   @media (max-width: 640px) and (orientation: portrait) {
     .many {
-      --t3: var(--t1);
+      --name: var(--t1);
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
     .many section:nth-child(even) {

@@ -15,7 +15,6 @@
   import StoryLine from '../story/StoryLine.svelte'
   import { panes } from '../structure/panes.svelte'
   import PaneSwitch from '../structure/PaneSwitch.svelte'
-  import { embedding } from '../util/embedding'
   import { media } from '../util/media.svelte'
   import CannotOpen from './CannotOpen.svelte'
   import Legend from './Legend.svelte'
@@ -35,6 +34,9 @@
   const narrow = $derived(width < (ui.presenting ? 1.4 * NARROW : NARROW))
   /** The introduction takes the place of the story line, unless that has an error to tell. */
   const interrupted = $derived(run.outage !== null || notices.list.some(({ problem }) => problem))
+
+  /** The introduction explains its symbols itself, and a low or narrow stage has no room for them. */
+  const hasLegend = $derived(!introduction.chapter && !ui.presenting && !media.phone && !media.flat)
 
   $effect(() => {
     panes.cramped = Math.min(width, height, Math.max(width, height) / 2) < LEGIBLE
@@ -78,8 +80,7 @@
       {#await import('../radioUse/TintLegend.svelte') then { default: TintLegend }}
         <TintLegend tint={ui.tint} />
       {/await}
-    {:else if !ui.presenting && !media.phone && !media.flat && (!embedding || innerHeight > 480)}<Legend
-      />{/if}
+    {:else if hasLegend}<Legend />{/if}
     {#if ui.presenting}
       <div class="strip">
         {#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}
