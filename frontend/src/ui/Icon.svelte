@@ -3,6 +3,8 @@
     chevron: '<path d="m4 6 4 4 4-4"/>',
     play: '<path class="f" d="M5 3v10l8-5z"/>',
     pause: '<path d="M5 3v10M11 3v10" stroke-width="2.6"/>',
+    step: '<path d="M3 3.5v9L10 8zM13 3.5v9"/>',
+    stepBack: '<path d="M13 3.5v9L6 8zM3 3.5v9"/>',
     back: '<path d="M3 3v3.5h3.5M3.2 6.3A5.4 5.4 0 1 1 2.6 9"/>',
     undo: '<path d="M6 3 2.5 6.5 6 10M2.5 6.5h7a4 4 0 0 1 0 8H7"/>',
     redo: '<path d="M10 3l3.5 3.5L10 10M13.5 6.5h-7a4 4 0 0 0 0 8H9"/>',

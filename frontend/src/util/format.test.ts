@@ -4,6 +4,7 @@ import {
   durationText,
   clock,
   plural,
+  secondsText,
   nameList,
   elapsedTime,
   times,
@@ -81,4 +82,9 @@ it('never writes a time as later than the clock shows it', () => {
 it('writes ordinal numbers', () => {
   const written = [2, 3, 4, 10, 11, 12, 13, 21, 22, 101, 112].map(ordinal)
   expect(written.join(' ')).toBe('2nd 3rd 4th 10th 11th 12th 13th 21st 22nd 101st 112th')
+})
+
+it('shows the clock in seconds, later in minutes, and never ahead of the time', () => {
+  const texts = [0, 33.5, 33.59, 599.99, 600, 3600.5].map(secondsText)
+  expect(texts).toEqual(['0.0 s', '33.5 s', '33.5 s', '599.9 s', '10:00.0', '1:00:00'])
 })

@@ -11,6 +11,12 @@ export function clock(t: number, decimals = 3): string {
   return `${hours ? `${hours}:` : ''}${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}${fraction}`
 }
 
+/** 33.5 s, then 10:00.0 from ten minutes on, and 1:00:00 from one hour on. Like the clock, it never rounds up. */
+export function secondsText(t: number): string {
+  const tenths = Math.max(0, Math.floor(Math.round(t * 1000) / 100))
+  return tenths < 6000 ? `${(tenths / 10).toFixed(1)} s` : clock(t, tenths < 36_000 ? 1 : 0)
+}
+
 /** 1:24, as people say it. */
 export const momentText = (t: number): string => clock(Math.floor(t), 0).replace(/^0/, '')
 
