@@ -12,8 +12,10 @@
     primary?: boolean
     /** Another link is on its way. */
     waits?: boolean
+    /** Called when the link is copied, with the button or by hand. */
+    oncopy?: () => void
   }
-  let { url, label, testid, atOnce = false, primary = false, waits = false }: Props = $props()
+  let { url, label, testid, atOnce = false, primary = false, waits = false, oncopy }: Props = $props()
 
   let field = $state.raw<HTMLInputElement>()
   /** The link that was copied. */
@@ -28,6 +30,7 @@
       field?.select()
       copied = document.execCommand('copy') ? text : ''
     }
+    oncopy?.()
   }
 
   $effect(() => {
@@ -43,6 +46,7 @@
     value={url}
     aria-label={label}
     data-testid={testid}
+    {oncopy}
     onfocus={(e) => e.currentTarget.select()}
   />
   <button

@@ -35,6 +35,7 @@
   const share = $derived(job && job.runs ? (100 * job.done) / job.runs : 0)
   const active = $derived(job?.state === 'running' || job?.state === 'queued')
   let more = $state(false)
+  let isCopied = $state(false)
 
   const how = $derived.by(() => {
     if (!job) return ''
@@ -175,8 +176,8 @@
     <Exports {result} />
   </div>
   {#await publicOrigin().catch(() => location.origin) then origin}
-    <CopyField url={origin + result.address} label="Link to this sweep" />
-    <Unreachable address={origin} />
+    <CopyField url={origin + result.address} label="Link to this sweep" oncopy={() => (isCopied = true)} />
+    {#if isCopied}<Unreachable address={origin} />{/if}
   {/await}
 {/if}
 
