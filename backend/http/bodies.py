@@ -36,6 +36,9 @@ class NewSession(Asked):
     play: bool | None = Field(
         None, description="start the run when the first viewer connects; default: true, but false for a link"
     )
+    hurry: bool = Field(
+        False, description="play fast through the start-up, until shortly before there is something to see"
+    )
     from_s: float | None = Field(
         None,
         ge=0,
@@ -117,6 +120,7 @@ class Unlinked(BaseModel):
     engine: str
     digest: str | None
     end_s: float | None
+    lead_s: float | None = Field(description="it plays from so long before `end_s`; null: it waits there")
     note: str | None = Field(description="set when the link was made by another engine version")
 
 

@@ -4,6 +4,7 @@ import asyncio
 from dataclasses import replace
 
 from backend.http.bodies import SharedLink, Unlinked
+from backend.live.links import shared_run
 from backend.live.start import ExpectedDigest, Moment, Start
 from engine.core.errors import ScenarioError
 from engine.run import sharing
@@ -20,9 +21,7 @@ LEAD_S = 3.0
 
 def make_link(run: Run, first_command: int | None = None) -> SharedLink:
     """The run so far as a share link. The events from `first_command` on were given during the run."""
-    is_changed = first_command is not None and len(run.scenario.events) > first_command
-    scenario = run.scenario.without_expectation() if is_changed else run.scenario
-    return _as_link(sharing.shared(scenario), run.digest, run.now)
+    return _as_link(shared_run(run, first_command), run.digest, run.now)
 
 
 def moment_link(text: str, question: str) -> SharedLink:
@@ -56,6 +55,7 @@ def unlink(text: str) -> Unlinked:
         engine=shared.engine,
         digest=shared.digest,
         end_s=shared.end_s,
+        lead_s=shared.lead_s,
         note=sharing.differences(shared),
     )
 

@@ -201,6 +201,7 @@ class Broadcast:
             present=None if playback.present is None else playback.present.t,
             playing=playback.playing,
             speed=playback.pace.speed,
+            hurrying=playback.pace.hurrying if playback.playing else None,
             achieved=round(playback.pace.achieved(), 3) if playback.state is State.PLAYING else 0.0,
             digest=run.digest,
             events=run.events,

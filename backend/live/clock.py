@@ -24,6 +24,7 @@ class Pace:
 
     def __init__(self, speed: float = 1.0) -> None:
         self.speed = speed
+        self.hurrying: float | None = None  # a speed that applies instead, during the start-up
         self._start: tuple[float, float] | None = None
         self._marks: deque[tuple[float, float]] = deque()
 
@@ -36,9 +37,10 @@ class Pace:
         """The virtual time due now, for a run that is at t: at most `MAX_LAG_S` ahead."""
         if self._start is None:
             self._start = wall, t
-        due = self._start[1] + (wall - self._start[0]) * self.speed
-        if due - t > MAX_LAG_S * self.speed:
-            due = t + MAX_LAG_S * self.speed
+        speed = self.hurrying or self.speed
+        due = self._start[1] + (wall - self._start[0]) * speed
+        if due - t > MAX_LAG_S * speed:
+            due = t + MAX_LAG_S * speed
             self._start = wall, due
         return max(t, round(due, 4))
 

@@ -4,6 +4,7 @@ from typing import Any
 
 from backend.live import edits, limits, time_controls
 from backend.live.find import find
+from backend.live.links import link_as_it_stands
 from backend.live.messages import (
     WATCHERS_MAY,
     Ask,
@@ -17,6 +18,8 @@ from backend.live.messages import (
     Follow,
     Fork,
     Lead,
+    Link,
+    Linked,
     Look,
     Pause,
     Play,
@@ -40,8 +43,10 @@ from backend.live.viewer import Viewer
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import load_event, load_variants
 
-ABOUT_MOMENT = (Command, Find, Fork, Redo, Reset, Step, Switch, Undo, Until)
+ABOUT_MOMENT = (Command, Find, Fork, Link, Redo, Reset, Step, Switch, Undo, Until)
 """These are about the moment shown, so they wait until a replay has led there."""
+TAKE_OVER = (Command, Find, Fork, Pause, Play, Redo, Reset, Seek, Speed, Step, Switch, Undo, Until)
+"""With these the owner takes over, so the run stops hurrying through its start-up."""
 
 
 def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
@@ -70,6 +75,8 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
         session.check(message)
         if isinstance(message, Vote) and track is not session.main:
             raise ScenarioError("vote", track.id, f"on the socket of {session.id}", "a person has one vote")
+        if isinstance(message, TAKE_OVER):
+            session.stop_hurrying()
         seeks = isinstance(message, Seek)
         if (seeks or isinstance(message, ABOUT_MOMENT)) and session.must_wait(seeks=seeks):
             if not session.wait(lambda: handle(session, track, viewer, message)):
@@ -128,8 +135,10 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 track.broadcast.meter.send(viewer)
             case Point(x=x, y=y):
                 session.hall.point(viewer, x, y)
-            case Look(box=box):
-                session.hall.look(viewer, box)
+            case Link():
+                viewer.send(Linked(fragment=link_as_it_stands(session.run, track.shared.first_command)))
+            case Look(box=box, pane=pane):
+                session.hall.look(viewer, box, pane)
             case Follow(value=follows):
                 session.hall.follow(viewer, follows)
             case Lead(session=other):

@@ -10,7 +10,7 @@ from weakref import WeakKeyDictionary
 from pydantic import BaseModel
 
 from backend.live.broadcast import Broadcast
-from backend.live.messages import Ask, Led, Looked, Pointed, Poll, Polled, Tally, Vote
+from backend.live.messages import Ask, Led, Looked, Pane, Pointed, Poll, Polled, Tally, Vote
 from backend.live.viewer import Viewer
 from engine.core.errors import ScenarioError
 
@@ -49,9 +49,9 @@ class Hall:
         """Show everybody else where the presenter points."""
         self._send(None, Pointed(x=x, y=y), "pointed", but=presenter)
 
-    def look(self, presenter: Viewer, box: list[float] | None) -> None:
-        """Show them which part of the network the presenter's map shows."""
-        self._looked = Looked(box=box)
+    def look(self, presenter: Viewer, box: list[float] | None, pane: Pane = None) -> None:
+        """Show them which pictures the presenter sees, and which part of the network the map shows."""
+        self._looked = Looked(box=box, pane=pane)
         self._send(None, self._looked, "looked", but=presenter)
 
     def follow(self, watcher: Viewer, follows: bool) -> None:

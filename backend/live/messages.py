@@ -22,6 +22,10 @@ MAX_COMPARED = 3
 Short = Annotated[str, Field(max_length=200)]
 Ref = Annotated[int, Field(ge=0, le=2**53 - 1, description="chosen by the browser, repeated in the answer")]
 Tint = Literal["bytes", "air_time_s", "energy_j"]
+Pane = Annotated[
+    Literal["network", "both", "overlay"] | None,
+    Field(description="whether the owner sees the map, the protocol's structure or both; null: the default"),
+]
 
 
 class Strict(BaseModel):
@@ -223,6 +227,7 @@ class Look(Strict):
 
     type: Literal["look"]
     box: Box | None
+    pane: Pane = None
 
 
 class Follow(Strict):
@@ -266,6 +271,12 @@ class ClosePoll(Strict):
     forget: bool = Field(default=False, description="remove question and answers instead")
 
 
+class Link(Strict):
+    """Ask for a share link to the moment shown. Answered by `linked`."""
+
+    type: Literal["link"]
+
+
 class Ping(Strict):
     """Answered by `pong`."""
 
@@ -300,6 +311,7 @@ ClientMessage: TypeAlias = Annotated[
     | Ask
     | Vote
     | ClosePoll
+    | Link
     | Ping,
     Field(discriminator="type"),
 ]
@@ -406,6 +418,9 @@ class RunState(Outgoing):
     )
     playing: bool
     speed: float = Field(description="asked for")
+    hurrying: float | None = Field(
+        None, description="the speed that applies instead while the run hurries through its start-up"
+    )
     achieved: float = Field(description="measured, virtual seconds a second; 0 while paused")
     digest: str = Field(
         description="16 hexadecimal digits: a hash over every send, receipt, drop and delivery so far"
@@ -772,6 +787,14 @@ class Looked(Outgoing):
 
     type: Literal["looked"] = "looked"
     box: Box | None
+    pane: Pane = None
+
+
+class Linked(Outgoing):
+    """Answers `link`."""
+
+    type: Literal["linked"] = "linked"
+    fragment: str = Field(description="a share link's part after `#`")
 
 
 class Led(Outgoing):
@@ -884,6 +907,7 @@ ServerMessage: TypeAlias = Annotated[
     | Bye
     | Pointed
     | Looked
+    | Linked
     | Led
     | Polled
     | Pong,

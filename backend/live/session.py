@@ -23,6 +23,7 @@ from backend.live.actor import Action, Actor, T
 from backend.live.clock import MAX_LAG_S, Load
 from backend.live.follow import Comparison
 from backend.live.hall import Hall
+from backend.live.hurry import Hurry, speed_at
 from backend.live.prepared import Prepared
 from backend.live.saving import Record
 from backend.live.start import Start
@@ -78,6 +79,8 @@ class Session(Actor):
             goal=start.goal,
             play=start.play,
         )
+        self._hurry = Hurry() if start.hurry else None
+        self.playback.pace.hurrying = speed_at(run.now) if start.hurry else None
         first = len(run.scenario.events) if start.first_command is None else start.first_command
         shared = Shared(self.playback, clock, settings, self.load, self.prepared, first)
         self.main = Track(id, run, shared, start)
@@ -235,9 +238,11 @@ class Session(Actor):
     def play_slice(self) -> bool:
         """Play the main track towards where it should be now; True if there is more to do at once."""
         playback, run = self.playback, self.run
+        limit = self._hurry_limit()
         target = playback.target(self.clock(), run.now)
         if target is None:
             return False
+        target = min(target, limit)
         if self._replay_key is not None:
             self.prepared.may_replay(self._replay_key, self.id)
         before, replayed, breakpoint = playback.state, playback.replaying, playback.breakpoint
@@ -264,7 +269,30 @@ class Session(Actor):
         elif playback.state is not before:
             self.emit(at_once=True)
         self.main.changed |= playback.state is not before
-        return False
+        return target == limit
+
+    def _hurry_limit(self) -> float:
+        """How far the next slice may hurry. Sets the speed for that, or ends the hurry."""
+        if self._hurry is None or self.playback.state is not State.PLAYING:
+            return inf
+        limit = self._hurry.limit(self.run)
+        if limit is None:
+            self.stop_hurrying()
+            return inf
+        self._hurry_at(speed_at(self.run.now))
+        return limit
+
+    def stop_hurrying(self) -> None:
+        """Return to the speed that was asked for, for good."""
+        self._hurry = None
+        self._hurry_at(None)
+
+    def _hurry_at(self, speed: float | None) -> None:
+        pace = self.playback.pace
+        if speed != pace.hurrying:
+            pace.hurrying = speed
+            pace.restart()
+            self.send_state()
 
     def block(self, error: ScenarioError) -> None:
         """Pause at a rule that raises an error, or before a command of the document that cannot take effect."""

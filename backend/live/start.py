@@ -49,6 +49,7 @@ class TrackNumbers:
 class Start:
     """`goal`: a virtual time to replay to first. `play`: play from there as soon as somebody watches.
 
+    `hurry`: play fast through the start-up; a session that returns from disk does not.
     `moment`: what the session is about. `first_command`: how many events the document had before the owner gave
     commands; None: all of them. `led`: where the owner has gone on. `plugins`: by protocol name, the hash of each
     plug-in that its runs were simulated with. `unknown`: stored fields that this version does not know, but keeps.
@@ -58,6 +59,7 @@ class Start:
     goal: float | None = None
     play: bool = False
     speed: float = 1.0
+    hurry: bool = False
     expected_digest: ExpectedDigest | None = None
     moment: Moment | None = None
     first_command: int | None = None
@@ -75,7 +77,7 @@ PLAIN_START = TypeAdapter(Start)
 
 def to_stored(start: Start) -> dict[str, Any]:
     """As plain data, for `Parked.extra`."""
-    return {**start.unknown, **PLAIN_START.dump_python(start, mode="json", exclude={"unknown"})}
+    return {**start.unknown, **PLAIN_START.dump_python(start, mode="json", exclude={"unknown", "hurry"})}
 
 
 def from_stored(stored: dict[str, Any]) -> Start:

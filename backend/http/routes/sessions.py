@@ -45,6 +45,7 @@ async def create(server: Server, body: NewSession) -> Created:
             start.expected_digest = ExpectedDigest(body.digest, scenario.duration_s)
     if body.play is not None:
         start.play = body.play
+    start.hurry = body.hurry
     if len(scenario.events) > server.settings.max_events:
         most = f"at most {server.settings.max_events:,} events on this server"
         raise ScenarioError("events", len(scenario.events), most, "too many events")

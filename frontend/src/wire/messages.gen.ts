@@ -893,6 +893,18 @@ export interface LessonTitle {
   rules: string;
 }
 
+/** Ask for a share link to the moment shown. Answered by `linked`. */
+export interface Link {
+  type: 'link';
+}
+
+/** Answers `link`. */
+export interface Linked {
+  type: 'linked';
+  /** a share link's part after `#` */
+  fragment: string;
+}
+
 /** The protocol of a file, or its error. After an error the previous code stays loaded. */
 export interface Loaded {
   /** the latest */
@@ -912,12 +924,16 @@ export interface Log {
 export interface Look {
   type: 'look';
   box: number[] | null;
+  /** whether the owner sees the map, the protocol's structure or both; null: the default */
+  pane?: 'network' | 'both' | 'overlay' | null;
 }
 
 /** Which part of the network the owner's map shows, for watchers; null: all of it. */
 export interface Looked {
   type: 'looked';
   box: number[] | null;
+  /** whether the owner sees the map, the protocol's structure or both; null: the default */
+  pane: 'network' | 'both' | 'overlay' | null;
 }
 
 /** A message did not reach the node. */
@@ -1048,6 +1064,8 @@ export interface NewSession {
   example?: string | null;
   /** start the run when the first viewer connects; default: true, but false for a link */
   play?: boolean | null;
+  /** play fast through the start-up, until shortly before there is something to see */
+  hurry?: boolean;
   /** first simulate a scenario or an example up to this virtual time at full speed; default: 0, or for an example shortly before its main event */
   from_s?: number | null;
   /** the expected digest of a scenario or an example at its duration_s; `run.verified` reports whether it matched */
@@ -1510,6 +1528,8 @@ export interface RunState {
   playing: boolean;
   /** asked for */
   speed: number;
+  /** the speed that applies instead while the run hurries through its start-up */
+  hurrying: number | null;
   /** measured, virtual seconds a second; 0 while paused */
   achieved: number;
   /** 16 hexadecimal digits: a hash over every send, receipt, drop and delivery so far */
@@ -1979,6 +1999,8 @@ export interface Unlinked {
   engine: string;
   digest: string | null;
   end_s: number | null;
+  /** it plays from so long before `end_s`; null: it waits there */
+  lead_s: number | null;
   /** set when the link was made by another engine version */
   note: string | null;
 }
@@ -2257,6 +2279,7 @@ export type ClientMessage =
   | Ask
   | Vote
   | ClosePoll
+  | Link
   | Ping;
 
 export type ServerMessage =
@@ -2277,6 +2300,7 @@ export type ServerMessage =
   | Bye
   | Pointed
   | Looked
+  | Linked
   | Led
   | Polled
   | Pong;

@@ -154,13 +154,17 @@ export const SHAPES = {
 
   LessonTitle: {"name": "string", "title": "string", "summary": "string", "rules": "string"},
 
+  Link: {"type": {"is": ["link"]}},
+
+  Linked: {"type": {"is": ["linked"]}, "fragment": "string"},
+
   Loaded: {"mistake": {"any": ["Mistake", "null"]}, "printed": {"list": "Printed"}, "protocol": {"any": ["Protocol", "null"]}},
 
   Log: {"type": {"is": ["log"]}, "lines": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}},
 
-  Look: {"type": {"is": ["look"]}, "box": {"any": [{"list": "number"}, "null"]}},
+  Look: {"type": {"is": ["look"]}, "box": {"any": [{"list": "number"}, "null"]}, "pane": {"any": [{"is": ["network", "both", "overlay"]}, "null"]}},
 
-  Looked: {"type": {"is": ["looked"]}, "box": {"any": [{"list": "number"}, "null"]}},
+  Looked: {"type": {"is": ["looked"]}, "box": {"any": [{"list": "number"}, "null"]}, "pane": {"any": [{"is": ["network", "both", "overlay"]}, "null"]}},
 
   LossLine: {"t": "number", "node": "number", "kind": {"is": ["loss"]}, "message": "string", "sender": "number", "reason": "number"},
 
@@ -182,7 +186,7 @@ export const SHAPES = {
 
   NetworkFormat: {"name": "string", "title": "string", "writable": "boolean", "extensions": {"list": "string"}, "has_columns": "boolean", "moves": "boolean"},
 
-  NewSession: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}},
+  NewSession: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "hurry": "boolean", "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}},
 
   Obstacle: {"reason": "string", "way_out": "string"},
 
@@ -266,7 +270,7 @@ export const SHAPES = {
 
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
-  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
+  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
 
   ScenarioAsked: {"scenario": {"map": "unknown"}},
 
@@ -346,7 +350,7 @@ export const SHAPES = {
 
   Undo: {"type": {"is": ["undo"]}, "ref": "number"},
 
-  Unlinked: {"scenario": {"map": "unknown"}, "engine": "string", "digest": {"any": ["string", "null"]}, "end_s": {"any": ["number", "null"]}, "note": {"any": ["string", "null"]}},
+  Unlinked: {"scenario": {"map": "unknown"}, "engine": "string", "digest": {"any": ["string", "null"]}, "end_s": {"any": ["number", "null"]}, "lead_s": {"any": ["number", "null"]}, "note": {"any": ["string", "null"]}},
 
   Until: {"type": {"is": ["until"]}, "what": {"is": ["layer", "receive", "miss", "time"]}, "name": "string", "t": "number"},
 

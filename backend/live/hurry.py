@@ -1,0 +1,49 @@
+"""Playing a new run fast through its start-up, until shortly before there is something to see.
+
+The start-up lasts until all layers have been correct once, or for `SETTLE_S` if they never are. Subscriptions and the
+changes of a trace never end the hurry, and neither do publications of the workload while the start-up lasts. Every other
+command does, because its author wants to see it. Only the pace changes, so the digest stays the same.
+"""
+
+from engine.commands.change_links import ChangeLinks
+from engine.commands.publish import Publish
+from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.run.link_measurement import measured_at
+from engine.run.run import Run
+
+SETTLE_S = 60.0
+"""The longest wait for correct layers, in virtual seconds after the nodes have measured their links."""
+AHEAD_S = 30.0
+"""The run hurries on to a command that is due at most so long after that."""
+LEAD_S = 0.5
+"""The usual speed returns so long before that command."""
+SPEEDS = ((0.0, 10.0), (10.0, 25.0), (30.0, 50.0), (80.0, 100.0))
+"""From which virtual time on which speed applies. The beginning stays visible, and three minutes take under 4 s."""
+
+
+def speed_at(t: float) -> float:
+    """Virtual seconds a second for a run that hurries at time t."""
+    return max(speed for since, speed in SPEEDS if since <= t)
+
+
+class Hurry:
+    """Decides how far one run hurries."""
+
+    def __init__(self) -> None:
+        self._has_started = False
+
+    def limit(self, run: Run) -> float | None:
+        """The virtual time up to which the run may hurry before it asks again; None: the hurry is over."""
+        measured = measured_at(run)
+        settled = measured + SETTLE_S
+        # While nodes move, the layers may never be correct.
+        is_correct = run.scenario.mobility.moves or (run.now > 0 and None not in run.since)
+        self._has_started |= run.now >= (measured if is_correct else settled)
+        due = run.schedule.due
+        if due is None or due > settled + AHEAD_S:
+            return None if self._has_started else settled
+        index, command = run.schedule.peek()
+        is_early_traffic = isinstance(command, Publish) and index < 0 and not self._has_started
+        if due == 0 or is_early_traffic or isinstance(command, Subscribe | Unsubscribe | ChangeLinks):
+            return due
+        return due - LEAD_S if run.now < due - LEAD_S else None

@@ -1,0 +1,128 @@
+"""A new run hurries through its start-up, and a session gives links to the moment shown."""
+
+from typing import Any
+
+import pytest
+
+from backend.live.hurry import Hurry, speed_at
+from engine.registry import BUILT_IN, protocol
+from engine.run.link_measurement import measured_at
+from engine.run.run import Run
+from engine.scenario import share_link
+from engine.scenario.scenario import load_scenario
+from tests.backend.support import Serving, kind, scenario
+
+WORKLOAD = {"subscribers": 2, "publications": "periodic", "rate_per_s": 0.2, "subscribe_s": 2, "start_s": 30}
+PUBLISH = {"t": 21, "do": "publish", "node": "0", "channel": "c"}
+
+
+def hurried(**changes: Any) -> tuple[Run, float]:
+    """The run at the end of its hurry, and the real seconds that the hurry takes on a fast enough machine."""
+    run, hurry, wall = Run(load_scenario(scenario(duration_s=600, **changes))), Hurry(), 0.0
+    while (limit := hurry.limit(run)) is not None:
+        before = run.now
+        run.advance(min(limit, before + 0.5))
+        wall += (run.now - before) / speed_at(before)
+    return run, wall
+
+
+def test_it_ends_when_the_layers_are_correct_if_nothing_is_planned() -> None:
+    run, _ = hurried()
+    assert None not in run.since
+    assert run.now - max(t or 0 for t in run.since) <= 0.5
+
+
+@pytest.mark.parametrize("event", [PUBLISH, {"t": 3, "do": "fail-node", "node": "2"}])
+def test_it_ends_before_an_event_of_the_scenario(event: dict[str, Any]) -> None:
+    assert hurried(events=[*scenario()["events"], event])[0].now == event["t"] - 0.5
+
+
+def test_it_does_not_skip_to_a_late_event() -> None:
+    assert hurried(events=[{**PUBLISH, "t": 500}])[0].now < 30
+
+
+def test_it_ends_although_the_layers_never_become_correct() -> None:
+    run, wall = hurried(radio={"kind": "ideal", "loss": 1.0})
+    assert run.now == 60
+    assert wall < 3
+
+
+def test_it_passes_the_publications_of_a_workload_while_nodes_measure_their_links() -> None:
+    params = {"quality_in": 0.9, "quality_out": 0.5}
+    run, wall = hurried(
+        topology={"kind": "geometric", "n": 8, "mean_degree": 4},
+        radio={"kind": "log-distance"},
+        protocol={"name": "psvr", "params": params},
+        events=[],
+        workload={**WORKLOAD, "start_s": 1},
+    )
+    assert run.now >= measured_at(run) > 10
+    assert run.publications
+    assert wall < 4
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [name for name in BUILT_IN if "publish" in protocol(name).services])
+def test_every_protocol_publishes_within_five_seconds(name: str) -> None:
+    grid = (
+        {"kind": "zones", "Z": 2, "clients": 4} if name == "spine" else {"kind": "grid", "rows": 3, "cols": 3}
+    )
+    run, wall = hurried(topology=grid, protocol={"name": name}, events=[], workload=WORKLOAD)
+    before = len(run.publications)
+    run.advance(run.now + 0.501)
+    assert len(run.publications) > before
+    assert wall + 0.5 < 5
+
+
+def test_a_session_returns_to_its_speed_and_keeps_its_digest(server: Serving) -> None:
+    document = scenario(events=[{**PUBLISH, "t": 4}])
+    with server.viewer(server.create({"scenario": document, "hurry": True})) as owner:
+        owner.until(lambda m: kind(m) == "run" and m["hurrying"] is None)
+        assert owner.all("welcome")[0]["run"]["hurrying"] == 10
+        ended = next(m for m in owner.all("run") if m["hurrying"] is None)
+        assert (ended["t"], ended["speed"], ended["playing"]) == (3.5, 1, True)
+    plain = Run(load_scenario(document))
+    plain.advance(3.5)
+    assert ended["digest"] == plain.digest
+
+
+@pytest.mark.parametrize(
+    "message",
+    [
+        {"type": "pause"},
+        {"type": "speed", "value": 1},
+        {"type": "command", "ref": 1, "event": {"do": "fail-node", "node": "2"}},
+    ],
+    ids=lambda message: message["type"],
+)
+def test_a_session_gives_way_to_its_owner(server: Serving, message: dict[str, Any]) -> None:
+    document = scenario(radio={"kind": "ideal", "loss": 1.0})
+    with server.viewer(server.create({"scenario": document, "hurry": True})) as owner:
+        owner.send(**message)
+        assert owner.until(lambda m: kind(m) == "run" and m["hurrying"] is None)["t"] < 60
+
+
+def test_a_link_leads_to_the_moment_shown_and_simulates_nothing(server: Serving) -> None:
+    session = server.create({"scenario": scenario(), "from_s": 5, "play": False})
+    with server.viewer(session) as owner:
+
+        def link() -> share_link.Shared:
+            owner.send(type="link")
+            return share_link.decode(owner.until("linked")["fragment"])
+
+        def digest() -> str:
+            return str(server.http.get(f"/api/sessions/{session['id']}").json()["digest"])
+
+        shared = link()
+        assert (shared.end_s, shared.digest) == (5, digest())
+        owner.send(type="command", ref=1, event={"do": "fail-node", "node": "2"})
+        owner.send(type="seek", t=2)
+        shared = link()
+        assert (shared.end_s, shared.digest) == (2, digest())
+        assert [event.do for event in shared.scenario.events] == ["subscribe", "fail-node"]
+
+        owner.send(type="step", what="event")
+        owner.until(lambda m: kind(m) == "run" and m["t"] > 2)
+        before = digest()
+        assert link().digest is None
+        assert digest() == before
