@@ -15,15 +15,8 @@
   import { api, asProblem } from '../wire/api'
   import type { Problem } from '../wire/messages.gen'
   import type { Variant } from '../wire/schema'
-  import {
-    PUBLISH_EVERY_S,
-    PUBLISH_FROM_S,
-    onDrawnLinks,
-    subscribersAmong,
-    toTopology,
-    withNodeParams,
-    withTraffic,
-  } from './convert'
+  import { onDrawnLinks, toTopology, withNodeParams } from './convert'
+  import { PUBLISH_EVERY_S, PUBLISH_FROM_S, subscribersAmong, withTraffic } from '../run/sampleTraffic'
   import { linkIndices } from './drawing'
   import type { Editor } from './editor.svelte'
   import { BLANK } from './history'
@@ -49,7 +42,7 @@
     const protocols = run.protocol ? [run.protocol] : []
     const fresh = suited(drawn, onDrawnLinks(drawn, models), { protocols, models })
     const quiet = withNodeParams(fresh, run.scenario, run.protocol?.params ?? [], names)
-    return traffic && publishes ? withTraffic(quiet, names.length) : quiet
+    return traffic && publishes ? withTraffic(quiet, subscribersAmong(names.length)) : quiet
   })
 
   /** The settings that come along from the run on the page. */

@@ -1,6 +1,5 @@
 /** From the network of a run to a drawing, and from a drawing to a scenario. */
 import type { World } from '../run/model'
-import { TRAFFIC_S } from '../run/scenario'
 import type { Scenario, Topology } from '../run/scenario'
 import { radioOf } from '../run/radios'
 import type { Param } from '../wire/messages.gen'
@@ -11,9 +10,6 @@ import { LINK_LENGTH, usualLength } from './geometry'
 
 /** Slow enough to follow a message with the eye. */
 const IDEAL = { kind: 'ideal', delay_s: 0.12 }
-export const PUBLISH_EVERY_S = 5
-/** By then a small network has built its structures. */
-export const PUBLISH_FROM_S = 15
 
 /** Nodes keep the names that the map shows, if those can be ids. */
 export function fromWorld({ ids, names, x, y, from, to, removed }: World): Drawing {
@@ -38,8 +34,6 @@ export const toTopology = ({ nodes, links }: Drawing): Topology => ({
   links,
 })
 
-export const subscribersAmong = (nodes: number): number => Math.ceil(Math.sqrt(nodes))
-
 /** The same on a radio that uses the links as drawn: one that needs metres or measurements gives way to the ideal one. */
 export function onDrawnLinks(scenario: Scenario, models: readonly Variant[]): Scenario {
   const model = models.find(({ name }) => name === radioOf(scenario).kind)?.schema
@@ -60,16 +54,4 @@ export function withNodeParams(
   )
   const params = { ...scenario.protocol.params, ...Object.fromEntries(kept) }
   return { ...scenario, protocol: { ...scenario.protocol, params } }
-}
-
-export function withTraffic(scenario: Scenario, nodes: number): Scenario {
-  const workload = {
-    subscribers: subscribersAmong(nodes),
-    publishers: 1,
-    publications: 'periodic',
-    rate_per_s: 1 / PUBLISH_EVERY_S,
-    subscribe_s: 2,
-    start_s: PUBLISH_FROM_S,
-  }
-  return { ...scenario, workload, duration_s: TRAFFIC_S }
 }

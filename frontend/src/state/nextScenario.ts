@@ -3,9 +3,13 @@ import { fits } from '../run/commands'
 import { withoutExpectation } from '../run/counterexample'
 import { lastingUntil } from '../run/lastingUntil'
 import { run } from '../run/run.svelte'
+import { subscribersAmong, withTraffic } from '../run/sampleTraffic'
 import { withoutDefaults } from '../run/scenario'
 import type { Scenario, ScenarioEvent, Topology } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
+
+/** On a larger network, traffic would slow the run down before the user has asked for any. */
+const MOST_NODES_WITH_TRAFFIC = 500
 
 /** The same protocol on another network, without the events of the old one. */
 export function withTopology(topology: Topology, name: string): Scenario {
@@ -24,6 +28,14 @@ export function withTopology(topology: Topology, name: string): Scenario {
     ),
     duration_s: before?.duration_s ?? 120,
   }
+}
+
+/** The same for a built-in or generated network of so many nodes. A small network gets sample traffic. */
+export function onNewNetwork(topology: Topology, name: string, nodes: number): Scenario {
+  const quiet = withTopology(topology, name)
+  if (!nodes || nodes > MOST_NODES_WITH_TRAFFIC || !run.offers('publish')) return quiet
+  // A share also fits a network in which only some clients can subscribe.
+  return withTraffic(quiet, { share: Number((subscribersAmong(nodes) / nodes).toPrecision(2)) })
 }
 
 /** The same network under another protocol, other parameters or another seed. */
