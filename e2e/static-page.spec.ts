@@ -52,7 +52,8 @@ test('one file opens by a double click, keeps its run, and shares links with a s
   await opensIdentically(other, `${server.url}/${fragment}`)
   await other.close()
 
-  const kept = (): boolean => /"playing":false/.test(sessionStorage.getItem('ringcast.run') ?? '')
+  const kept = (): boolean =>
+    /^#s1\./.test(location.hash) && /"playing":false/.test(sessionStorage.getItem('ringcast.visited') ?? '')
   await until(page, kept)
   await page.reload()
   await live(page)

@@ -10,6 +10,7 @@ All but the first two may be missing. A new field is one more in `_About` and `S
 Format 1 includes the deflate dictionary below: changing one byte of it breaks every link ever made, so a
 better one means `s2.`. Every alteration of a character, every cut and every bomb is refused with a remedy.
 A fragment that begins with `c1.` has changed code before the run. Only the page reads it.
+Parameters such as `&view=ring` may follow a fragment. They say how the web UI shows the run, and are skipped here.
 """
 
 import base64
@@ -145,8 +146,8 @@ def content_id(fragment: str) -> str:
 
 
 def normal(fragment: str) -> str:
-    """The fragment alone: without blanks around, without `#` and the address before it."""
-    return fragment.strip().rpartition("#")[2]
+    """The fragment alone: without blanks around, `#` and the address before it, and the view after it."""
+    return re.split(r"&[a-z]+=", fragment.strip().rpartition("#")[2], maxsplit=1)[0]
 
 
 def _body(fragment: str) -> bytes:

@@ -73,10 +73,11 @@ describe('the first difference', () => {
   })
 
   test('waits for a run that catches up', () => {
-    const main = { t: 60, replaying: null, playing: false, speed: 100 }
+    const main = { t: 60, replaying: null, playing: false, speed: 100, hurrying: null }
     const tracks = [null, { ...main, replaying: 60 }, { ...main, t: 57 }, main]
     expect(tracks.map((track) => isBehind(track, main))).toEqual([true, true, true, false])
     expect(isBehind({ ...main, t: 57 }, { ...main, playing: true })).toBe(false)
+    expect(isBehind({ ...main, t: 40 }, { ...main, playing: true, speed: 1, hurrying: 25 })).toBe(false)
   })
 
   test('or a publication that not the same number got', () => {

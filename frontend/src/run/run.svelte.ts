@@ -122,6 +122,8 @@ export class Run {
   readonly edited = $derived(isEdited(this.session))
   /** The session shows a moment of the past. */
   readonly looksBack = $derived(this.state !== null && this.state.present !== null)
+  /** A new run plays faster than `state.speed` through its start-up. */
+  readonly hurrying = $derived(Boolean(this.state?.hurrying))
   /** How far the run is. */
   readonly present = $derived(this.state?.present ?? this.state?.t ?? 0)
   readonly summary = $derived(this.measures.summary)

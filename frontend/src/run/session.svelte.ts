@@ -74,6 +74,8 @@ class Session {
   onError: (problem: Problem) => void = () => undefined
   /** Called when the presenter has gone on in another session. */
   onLed: (session: string) => void = () => undefined
+  /** Called with the link that was asked for. */
+  onLinked: (fragment: string) => void = () => undefined
 
   /** Connects to a session, and closes the one before. */
   open(address: TrackAddress): void {
@@ -206,7 +208,7 @@ class Session {
   private setClock(state: RunState): void {
     this.shown = { present: state.present ?? state.t, jumps: state.jumps }
     if (state.replaying === null) this.seeking.arrived(state.jumps)
-    this.clock.run(state.playing, state.speed)
+    this.clock.run(state.playing, state.hurrying ?? state.speed)
   }
 
   private receive(message: ServerMessage): void {
@@ -228,6 +230,8 @@ class Session {
         return
       case 'looked':
         return this.presenterMap.receive(message)
+      case 'linked':
+        return this.onLinked(message.fragment)
       case 'led':
         return this.onLed(message.session)
       case 'polled':

@@ -8,7 +8,9 @@
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { run } from '../run/run.svelte'
   import { publicPath } from '../util/rootPath'
+  import { sharedView } from '../state/shownView.svelte'
   import { LONG_LINK, watchPath } from '../state/url'
+  import { withView } from '../state/view'
   import { api, asProblem, patiently, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Problem, SharedLink, ShortLink } from '../wire/messages.gen'
@@ -21,6 +23,8 @@
   /** While somebody types, wait so long for the next letter. */
   const TYPING_MS = 300
   const WAYS = { ...(inPage ? {} : { live: 'Watch live' }), picture: 'Picture', embed: 'Embed', cite: 'Cite' }
+
+  const view = sharedView()
 
   let origin = $state(location.origin)
   /** The run up to the moment when this was opened. */
@@ -38,7 +42,9 @@
   let hasFile = $state(false)
 
   const address = $derived(inPage ? pageAddress() : origin + publicPath('/'))
-  const url = $derived(moment && (short ? origin + publicPath(short.path) : `${address}#${moment.fragment}`))
+  const url = $derived(
+    moment && withView(short ? origin + publicPath(short.path) : `${address}#${moment.fragment}`, view),
+  )
   const isReachable = $derived(whyUnreachable(address, inPage) === null)
   const watchUrl = $derived(origin + watchPath(run.session))
 
@@ -116,7 +122,8 @@
     <Unreachable {address} />
     <p class="help">
       {#if !address}Append it to the URL of any <i>ringcast.html</i>.{/if}
-      The run starts three seconds before this moment. Anybody can continue it.
+      The run starts three seconds before this moment{view.afterwards ? ' and pauses there' : ''}. Anybody can
+      continue it.
       {#if inPage}{:else if short}
         This server keeps it until {short.kept_until}, and longer each time somebody opens it.
       {:else}

@@ -23,7 +23,6 @@
   import { session } from '../run/session.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
   import { takeEditedRun } from '../state/editedRun'
-  import { keepRun } from '../state/keptRun'
   import { inPage } from '../wire/connection'
   import { ui, WATCH_CODE } from '../state/openPanels.svelte'
   import { startNavigation, tabTitle } from '../state/navigation.svelte'
@@ -66,7 +65,6 @@
     expose()
     for (const input of ['pointermove', 'pointerdown', 'keydown'])
       addEventListener(input, preloadActions, { once: true })
-    return inPage && !embedding ? keepRun(() => opening.shown) : undefined
   })
 
   // A reload runs no code by itself.

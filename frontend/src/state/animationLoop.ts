@@ -15,7 +15,7 @@ function frame(wall: number): void {
   requestAnimationFrame(frame) // first, so that an error does not end the loop
   run.tick(wall / 1000)
   const now = session.clock.tick(wall / 1000)
-  const speed = run.state?.speed ?? 1
+  const speed = run.state?.hurrying ?? run.state?.speed ?? 1
   for (const tick of ticks) {
     try {
       tick(now, speed)

@@ -97,6 +97,9 @@ const view = {
   get playing() {
     return run.state?.playing ?? false
   },
+  get hurrying() {
+    return run.hurrying
+  },
   get phase() {
     return run.summary?.stopwatch.phase ?? null
   },
@@ -154,15 +157,13 @@ const view = {
   },
   drawnNodes: () =>
     visiblePictures().flatMap(({ picture, name, of, left, top }) =>
-      picture
-        .spots()
-        .map(({ node, x, y, r }) => ({
-          picture: name,
-          id: of.world.ids[node] ?? '',
-          x: left + x,
-          y: top + y,
-          r,
-        })),
+      picture.spots().map(({ node, x, y, r }) => ({
+        picture: name,
+        id: of.world.ids[node] ?? '',
+        x: left + x,
+        y: top + y,
+        r,
+      })),
     ),
   drawnMessages: () =>
     visiblePictures().flatMap(({ picture, name, of: { world, kinds, model }, left, top }) =>

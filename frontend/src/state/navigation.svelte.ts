@@ -4,22 +4,29 @@ import { run } from '../run/run.svelte'
 import { embedding } from '../util/embedding'
 import { home } from '../wire/connection'
 import { introduction } from './introduction.svelte'
+import { notices } from './notices.svelte'
 import { opening } from './open.svelte'
 import { ui } from './openPanels.svelte'
-import { Entries, type Place } from './places'
+import { Entries, isTooLong, type Place } from './places'
+import { followRun } from './runLink.svelte'
+import { followView, showView, shownView } from './shownView.svelte'
 import { sweepPage } from './sweepPage.svelte'
 import { addressKey, readAddress, readSweepPath, saveSession } from './url'
-import { newRunKey } from './visitedRuns'
+import { readView } from './view'
+import { newRunKey, visitedRuns } from './visitedRuns'
 
 const ACTIONS = ['pointerdown', 'click', 'keydown', 'change', 'drop']
 
-const entries = new Entries(history, home + location.search, window !== window.top)
+const base = home + location.search
+const entries = new Entries(history, base, window !== window.top)
 
 function currentPlace(): Place {
   const { lesson } = ui
   return {
     run: opening.key,
     from: opening.from,
+    link: opening.link,
+    view: shownView(),
     edited: opening.edited,
     introduction: introduction.chapter !== null || opening.introducing,
     lesson:
@@ -41,9 +48,14 @@ function placeOfAddress(): Place {
   const sweep = readSweepPath(location.pathname)
   const lesson = address.kind === 'lesson' ? address : null
   const keepsRun = opening.key !== '' && (sweep ?? lesson) !== null
+  // The tab's own address, entered again, leads to its session instead of a copy.
+  const { latest } = visitedRuns
+  const own = address.kind === 'link' && latest?.link === address.fragment && !latest.from ? latest : null
   return {
-    run: keepsRun ? opening.key : newRunKey(),
-    from: lesson ? '' : addressKey(address),
+    run: keepsRun ? opening.key : (own?.key ?? newRunKey()),
+    from: lesson || own ? '' : addressKey(address),
+    link: '',
+    view: keepsRun ? shownView() : readView(location.hash),
     edited: false,
     introduction: false,
     lesson,
@@ -57,8 +69,9 @@ function placeOfAddress(): Place {
 
 /** Shows the place of the browser's current entry. `loads`: the page has just been loaded. */
 function restore(loads: boolean): void {
-  const state = history.state as Place | null
-  const stored = typeof state?.run === 'string' ? state : null
+  const state = history.state as Omit<Place, 'link' | 'view'> | null
+  // Entries of version 2.2.0 have neither a link nor a view.
+  const stored = typeof state?.run === 'string' ? { link: '', view: readView(''), ...state } : null
   const place = stored ?? placeOfAddress()
   entries.arrived(stored)
 
@@ -81,6 +94,9 @@ function restore(loads: boolean): void {
   sweepPage.chart = place.chart
 
   if (!place.introduction) introduction.end()
+  // Lessons and the introduction choose their own pictures.
+  showView(isLesson || place.introduction ? { ...shownView(), selected: [], afterwards: null } : place.view)
+  if (place.link && !place.from) visitedRuns.recall(place.run, place.link, place.view.afterwards === 'play')
   const startsAgain = place.introduction && !(introduction.chapter && opening.isShown(place.run))
   if (startsAgain) void opening.introduce()
   else void opening.show(place.run, place.from, isLesson && !place.sweep && place.why === null)
@@ -90,6 +106,22 @@ function restore(loads: boolean): void {
 /** An embedded page keeps its address, from which it starts again. */
 function record(): void {
   if (!embedding) entries.record(currentPlace())
+}
+
+/** Says once that the address cannot hold a run. */
+function pointToShare(): void {
+  let hasSaid = false
+  $effect(() => {
+    const place = currentPlace()
+    if (hasSaid || !place.link || place.from || place.lesson || place.sweep || !isTooLong(place, base)) return
+    hasSaid = true
+    untrack(() =>
+      notices.show(
+        'This run is too large for the address bar',
+        'Reloading and Back still work. To send the run to somebody, use Share.',
+      ),
+    )
+  })
 }
 
 export function tabTitle(): string {
@@ -114,4 +146,8 @@ export function startNavigation(): void {
   for (const action of ACTIONS) addEventListener(action, () => entries.acted(), { capture: true })
   // Before the page is updated, so that the entry that is left keeps its title.
   $effect.pre(record)
+  followView()
+  if (embedding) return
+  followRun()
+  pointToShare()
 }

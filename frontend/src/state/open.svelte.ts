@@ -10,8 +10,7 @@ import { notices } from './notices.svelte'
 import { ui } from './openPanels.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import { readKeptRun } from './keptRun'
-import type { Scenario } from '../run/scenario'
+import { asScenario, type Scenario } from '../run/scenario'
 import {
   addressKey,
   readAddress,
@@ -23,7 +22,8 @@ import {
 } from './url'
 import type { Address } from './url'
 import { sweepPage } from './sweepPage.svelte'
-import { afterExpiry, newRunKey, visitedRuns, type VisitedRun } from './visitedRuns'
+import type { Afterwards } from './view'
+import { afterExpiry, newRunKey, visitedRuns, type Opened, type VisitedRun } from './visitedRuns'
 import { CLOSE } from '../wire/messages.gen'
 import type { Created, NewSession, Problem } from '../wire/messages.gen'
 
@@ -54,6 +54,10 @@ class Opening {
   key = $state('')
   /** The link that this run was opened from; empty: none, or the run has been changed since. */
   from = $state('')
+  /** The latest link to this run, which replaces `from`; empty: none yet. runLink.svelte.ts asks for it. */
+  link = $state('')
+  /** What the address says should happen at the moment of its link. */
+  afterwards = $state<Afterwards | null>(null)
   /** The introduction starts again as soon as its run is there. */
   introducing = $state(false)
   /** Where the presenter's run is, of which this tab has made a copy; null: of none. */
@@ -64,6 +68,8 @@ class Opening {
   shown = $state.raw<VisitedRun | null>(null)
   /** Play the run when it is connected again. */
   private resumePlaying = false
+  /** The session that is to play up to its shared moment and pause there, once it is connected. */
+  private pausesAtMoment = ''
   /** Somebody has watched a run of this tab. */
   private hasClass = false
   /** Counts the requests for a run, so that a later request overtakes an earlier one. */
@@ -75,6 +81,11 @@ class Opening {
     return run.edited && this.shown?.key === this.key
   }
 
+  /** The run is connected, and the server has replayed it to the moment that was asked for. */
+  get hasArrived(): boolean {
+    return this.shown?.key === this.key && run.live && run.welcomed && run.state?.replaying === null
+  }
+
   isShown(key = this.key): boolean {
     return this.shown?.key === key && run.connected
   }
@@ -82,7 +93,7 @@ class Opening {
   /** Follows the session and its connection. Called while the page is set up. */
   watch(): void {
     $effect(() => {
-      if (session.diverged) untrack(() => this.onDiverged())
+      if (session.diverged) untrack(() => notices.clearDescription())
     })
     $effect(() => {
       const { link } = run
@@ -103,6 +114,7 @@ class Opening {
   private headFor(key: string, from = ''): () => boolean {
     this.key = key
     this.from = from
+    this.link = visitedRuns.get(key)?.link ?? ''
     this.obstacle = null
     return this.takeTurn()
   }
@@ -116,7 +128,7 @@ class Opening {
     const isWanted = this.headFor(key, known?.from ?? from)
     if (this.isShown() || (ofLesson && !(known?.id && run.session))) return
     // After a reload, the saved session is the latest word on the run that was shown last.
-    if (known?.id && (run.session || !visitedRuns.isLatest(key))) {
+    if (known?.id && (run.session || visitedRuns.latest !== known)) {
       if (this.hasClass) await this.settled()
       if (isWanted()) this.connect(known)
     } else if (known?.link && !known.id) await this.replay(known.link, known.playing ?? false)
@@ -135,13 +147,10 @@ class Opening {
   private async open(address: Address, isWanted: () => boolean): Promise<void> {
     const { key, from } = this
     const saved = readSavedSession()
-    // A reload ends a run in the page, so it is played again to where it was.
-    const kept = inPage && !embedding && readKeptRun(from)
     if (address.kind === 'none' && inPage) address = addressOf(`#${sharedRun()}`)
     try {
       // Edited code waits until the visitor chooses to run it.
       if (address.kind === 'change') this.obstacle = address
-      else if (kept) await this.replay(kept.fragment, kept.playing)
       else if (address.kind === 'watch' && inPage) this.obstacle = { kind: 'needs-server' }
       else if (address.kind === 'watch')
         this.connect({
@@ -153,8 +162,8 @@ class Opening {
       // A reload resumes the session instead of opening its link again.
       else if (saved?.from === from) {
         const known = visitedRuns.get(key)
-        const { link, returned }: Partial<VisitedRun> = known?.id === saved.id ? known : {}
-        this.connect({ key, ...saved, link, returned })
+        const { link, opened }: Partial<VisitedRun> = known?.id === saved.id ? known : {}
+        this.connect({ key, ...saved, link, opened })
       } else if (address.kind === 'link') await this.openLink(address.fragment, address, isWanted)
       else if (address.kind === 'short')
         await this.openLink((await api.stored(address.id)).fragment, address, isWanted)
@@ -186,7 +195,7 @@ class Opening {
   }
 
   private async firstVisit(isWanted: () => boolean): Promise<void> {
-    this.from = ''
+    this.from = this.link = ''
     this.still = FIRST_NETWORK
     const again = this.introducing
     // The introduction would take the faults of a run that is still shown for the visitor's first action.
@@ -207,6 +216,8 @@ class Opening {
   ): Promise<Created | null> {
     try {
       const created = await make(asked, isWanted)
+      const pauses = asked.play === false && this.afterwards === 'pause' && embedding?.play !== false
+      if (asked.link && pauses) this.pausesAtMoment = created.id
       if (this.hasClass) await this.settled()
       return isWanted() ? created : null
     } catch (error) {
@@ -233,25 +244,34 @@ class Opening {
 
   /** Opens the run of a link. A link from another engine version asks first. */
   private async openLink(fragment: string, address: Address, isWanted: () => boolean): Promise<void> {
-    const { note, engine } = await api.unlink(fragment)
+    const { note, engine, end_s, lead_s, scenario } = await api.unlink(fragment)
     const here = note ? (await api.health()).version : engine
     if (!isWanted()) return
     if (note && here !== engine) {
       this.obstacle = { kind: 'other-version', made: engine, here, note, fragment, address }
-    } else await this.openAsIs(fragment, address)
+      return
+    }
+    const t = end_s ?? 0
+    const from_s = lead_s === null ? null : Math.max(0, t - lead_s)
+    await this.openAsIs(fragment, address, { t, from_s, compared: asScenario(scenario).compare?.length ?? 0 })
   }
 
-  async openAsIs(fragment: string, address: Address, play = embedding?.play ?? null): Promise<void> {
+  async openAsIs(
+    fragment: string,
+    address: Address,
+    opened?: Opened,
+    play = embedding?.play ?? (this.afterwards && this.afterwards === 'play'),
+  ): Promise<void> {
     try {
       const created = await this.create({ link: fragment, play }, this.takeTurn())
-      if (created) this.openCreated(created)
+      if (created) this.openCreated(created, opened)
     } catch (error) {
       this.fail(error, address)
     }
   }
 
   private replay(link: string, play: boolean): Promise<void> {
-    return this.openAsIs(link, { kind: 'none' }, play)
+    return this.openAsIs(link, { kind: 'none' }, undefined, play)
   }
 
   /** Opens the first example, whatever went wrong before. */
@@ -273,11 +293,12 @@ class Opening {
   }
 
   /**
-   * Starts a new run. `notice` says what changed and offers the way back. Raises ApiError, and then keeps the
-   * current run.
+   * Starts a new run from a form, which hurries through its start-up. `notice` says what changed and offers the way
+   * back. Raises ApiError, and then keeps the current run.
    */
   async begin(scenario: Scenario, notice: { title: string; text: string } | null = null): Promise<void> {
-    if ((await this.replace({ scenario: { ...scenario } })) && notice && this.previousRuns.length)
+    const hasBegun = await this.replace({ scenario: { ...scenario }, hurry: true })
+    if (hasBegun && notice && this.previousRuns.length)
       notices.show(
         notice.title,
         notice.text,
@@ -296,7 +317,7 @@ class Opening {
     introduction.end()
     if (!(await this.replace({ scenario: { ...scenario }, from_s, digest, play: true }))) return
     sweepPage.leave()
-    notices.show(notice.title, notice.text, notice)
+    notices.showWithRun(notice.title, notice.text, notice)
   }
 
   async example(name: string): Promise<void> {
@@ -314,7 +335,7 @@ class Opening {
       const created = await this.create(asked, isWanted, make)
       if (!created) return false
       this.key = newRunKey()
-      this.from = ''
+      this.from = this.link = ''
       ui.why = null
       this.openCreated(created)
       return true
@@ -365,8 +386,8 @@ class Opening {
     }
   }
 
-  private openCreated({ id, token, note }: Created): void {
-    this.connect({ key: this.key, from: this.from, id, token })
+  private openCreated({ id, token, note }: Created, opened?: Opened): void {
+    this.connect({ key: this.key, from: this.from, link: this.link, opened, id, token })
     if (note) notices.show(note)
   }
 
@@ -407,7 +428,7 @@ class Opening {
     // The server may delete the session before the user returns.
     if (!embedding && !run.edited && state.replaying === null)
       api.link(id, true).then(
-        ({ fragment }) => visitedRuns.update(key, { link: fragment, returned: this.shown?.key === key }),
+        ({ fragment }) => visitedRuns.update(key, { link: fragment }),
         () => undefined,
       )
   }
@@ -418,20 +439,20 @@ class Opening {
   }
 
   private onConnected(): void {
-    if (this.shown) visitedRuns.update(this.shown.key, { returned: true })
     if (this.resumePlaying && session.owner) session.play()
+    if (this.pausesAtMoment === run.session && session.moment) session.playUntil('time', '', session.moment.t)
     this.resumePlaying = false
+    this.pausesAtMoment = ''
   }
 
-  /** The run has changed: removes its link from the address. */
-  private onDiverged(): void {
-    notices.clearDescription()
+  /** The owner's run has changed, and this link replaces the one that it was opened from. */
+  relink(link: string): void {
     const { shown } = this
-    if (!shown?.token || !['link', 'short'].includes(addressOf(shown.from).kind)) return
-    this.shown = { ...shown, from: '' }
-    visitedRuns.update(shown.key, { from: '' })
+    if (!shown?.token) return
+    this.shown = { ...shown, from: '', link }
+    visitedRuns.update(shown.key, { from: '', link, playing: run.state?.playing ?? false })
     saveSession({ id: shown.id, token: shown.token, from: '' })
-    if (this.isShown()) this.from = ''
+    if (this.isShown()) [this.from, this.link] = ['', link]
   }
 
   /** The server refused the session. */

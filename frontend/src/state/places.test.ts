@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { Entries, addressOf, type Place } from './places'
 import { addressKey, readAddress, readSweepPath } from './url'
+import { readView } from './view'
 
 const RUN: Place = {
   run: 'a',
   from: '',
+  link: '',
+  view: readView(''),
   edited: false,
   introduction: false,
   lesson: null,
@@ -19,7 +22,7 @@ const lesson = (name: string, step = 1, result: string | null = null) => ({ name
 /** Places that a user tells apart. Each has a second form, which differs only in what is no move. */
 const PLACES: Record<string, [Partial<Place>, Partial<Place>]> = {
   introduction: [{ introduction: true }, { run: 'z' }],
-  run: [{ from: '#s1.x' }, { from: '', editing: true }],
+  run: [{ from: '#s1.x' }, { from: '', link: 's1.y', view: readView('view=ring&node=a'), editing: true }],
   'another run': [{ run: 'b', from: '/s/abc' }, { from: '' }],
   'edited run': [{ run: 'e', edited: true }, { run: 'f' }],
   lessons: [{ lesson: 'all' }, { editing: true }],
@@ -189,6 +192,25 @@ describe('the address of a place', () => {
   it.each([lesson('leases'), lesson('leases', 12), lesson('leases', 1, 's1.x')])('names %j', (asked) => {
     const { pathname, hash } = read({ from: '/s/abc', lesson: asked })
     expect(readAddress(pathname, hash)).toEqual({ kind: 'lesson', ...asked })
+  })
+
+  const view = readView('view=ring&node=e&then=play')
+
+  it.each([
+    [{ link: 's1.y' }, '/#s1.y&view=ring&node=e&then=play'],
+    [{ link: 's1.y', from: '#s1.x' }, '/#s1.x&view=ring&node=e&then=play'],
+    [{ from: '/s/abc' }, '/s/abc#view=ring&node=e&then=play'],
+    [{ from: '#watch.abc' }, '/#watch.abc'],
+    [{ link: 's1.y', introduction: true }, '/'],
+    [{ link: 's1.y', lesson: lesson('leases') }, '/#lesson.leases'],
+    [{}, '/'],
+  ])('%j with a view is %s', (place, address) => {
+    expect(addressOf({ ...RUN, ...place, view }, '/')).toBe(address)
+  })
+
+  it('stays short if it would have more than 8,000 characters', () => {
+    const lengthWith = (n: number): number => addressOf({ ...RUN, link: 'x'.repeat(n) }, '/').length
+    expect([lengthWith(7_900), lengthWith(7_999)]).toEqual([7_902, 1])
   })
 
   it('names a sweep and its chart', () => {

@@ -7,6 +7,10 @@
  */
 import { publicPath } from '../util/rootPath'
 import type { LessonAsked } from './openPanels.svelte'
+import { withView, type View } from './view'
+
+/** Some servers, proxies and apps refuse longer addresses. */
+const LONGEST_ADDRESS = 8_000
 
 /** What the window shows. It is the state of a history entry, so it holds no token. */
 export interface Place {
@@ -14,6 +18,9 @@ export interface Place {
   run: string
   /** The link that the run was opened from, as `addressKey` writes it; empty: none. */
   from: string
+  /** The fragment of the latest link to the run; empty: none. The address has it unless it is too long. */
+  link: string
+  view: View
   edited: boolean
   introduction: boolean
   lesson: LessonAsked | 'all' | null
@@ -27,13 +34,22 @@ export interface Place {
 }
 
 /** The path and hash of a place. `home` is the address of the page without a run. */
-export function addressOf({ sweep, chart, lesson, from }: Place, home: string): string {
+export function addressOf(place: Place, home: string): string {
+  const { sweep, chart, lesson, from, link, view, introduction } = place
   if (sweep) return publicPath(sweep.id === null ? '/sweep' : `/sweep/${sweep.id}${chart && `#${chart}`}`)
   if (lesson && lesson !== 'all') {
     const more = lesson.result ?? (lesson.step > 1 && lesson.step)
     return `${home}#lesson.${lesson.name}${more ? `.${more}` : ''}`
   }
-  return from.startsWith('/') ? publicPath(from) : home + from
+  if (from.startsWith('#watch.')) return home + from
+  if (from) return withView(from.startsWith('/') ? publicPath(from) : home + from, view)
+  return link && !introduction && !isTooLong(place, home) ? withView(`${home}#${link}`, view) : home
+}
+
+/** Whether the run's own link does not fit into the address. */
+export function isTooLong({ link, view }: Place, home: string): boolean {
+  const origin = globalThis.location?.origin ?? ''
+  return withView(`${origin}${home}#${link}`, view).length > LONGEST_ADDRESS
 }
 
 /** What a user would call the place. Lessons and the introduction start runs of their own, and so does each edit. */

@@ -39,7 +39,8 @@ class Upload {
     try {
       const scenario = await scenarioIn(file)
       if (scenario) {
-        await opening.begin(scenario)
+        // The author of a scenario has planned its time, so it does not hurry.
+        await opening.replace({ scenario: { ...scenario } })
         this.clear()
       } else {
         this.reading = new FileReading((choice) => api.upload(file, choice))

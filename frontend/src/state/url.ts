@@ -17,10 +17,10 @@ export type Address =
 /**
  * Reads an address: `#s1.…` (a whole scenario), `#c1.…` (one with changed code), `/s/<id>` (kept by the server),
  * `#watch.<session>` (for a testbed's operator with `.<token>`),
- * `#lesson.<name>` with a step (`.2`) or a result to beat (`.s1.…`).
+ * `#lesson.<name>` with a step (`.2`) or a result to beat (`.s1.…`). view.ts reads the parameters that may follow.
  */
 export function readAddress(pathname: string, hash: string): Address {
-  const fragment = hash.replace(/^#/, '')
+  const fragment = hash.replace(/^#|&[a-z]+=.*/g, '')
   if (/^s\d+\./.test(fragment)) return { kind: 'link', fragment }
   if (/^c\d+\./.test(fragment)) return { kind: 'change', fragment }
   const watch = /^watch\.([\w-]{1,64})(?:\.([\w-]{1,64}))?$/.exec(fragment)

@@ -12,7 +12,7 @@ describe('the runs of a tab', () => {
   it('survive a reload, except edited runs and very long links', () => {
     const { store } = tab()
     const before = new VisitedRuns(store)
-    const long = 'x'.repeat(1_000_000)
+    const long = 'x'.repeat(1_000_001)
     for (const one of [visited('a'), visited('b', 'b', long), visited('c', 'edited.c')]) before.add(one)
     expect([before.get('b')?.link, before.get('c')?.id]).toEqual([long, 'edited.c'])
 
@@ -22,18 +22,29 @@ describe('the runs of a tab', () => {
       visited('b', 'b', ''),
       undefined,
     ])
-    expect(after.isLatest('b')).toBe(true)
+    expect(after.latest?.key).toBe('b')
   })
 
-  it('say after a reload that the link of an expired run lacks what followed a return', () => {
+  it('say after a reload whether an expired run can be simulated again', () => {
     const { store } = tab()
     const runs = new VisitedRuns(store)
     const told = () => afterExpiry(new VisitedRuns(store).get('a'))
     expect(told()).toBe('A new run has started.')
     runs.add(visited('a'))
-    expect(told()).toBe('It was simulated again up to the moment when you left it.')
-    runs.update('a', { returned: true })
-    expect(told()).toContain('Anything that you did after returning to it is missing.')
+    expect(told()).toBe('It was simulated again, with everything that you did.')
+  })
+
+  it('keep a long link only for the latest run, and take it back from a history entry', () => {
+    const { store } = tab()
+    const long = 'x'.repeat(100_000)
+    const before = new VisitedRuns(store)
+    for (const key of ['a', 'b']) before.add(visited(key, key, long))
+    const after = new VisitedRuns(store)
+    expect([after.get('a')?.link, after.get('b')?.link]).toEqual(['', long])
+
+    for (const key of ['a', 'b', 'unknown']) after.recall(key, 's1.entry', true)
+    expect([after.get('a'), after.get('b')?.link]).toEqual([visited('a', 'a', 's1.entry'), long])
+    expect(after.get('unknown')).toMatchObject({ id: '', token: null, link: 's1.entry', playing: true })
   })
 
   it('fill less than half of the storage', () => {

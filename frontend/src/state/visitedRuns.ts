@@ -8,6 +8,13 @@ import { inTab, readJson, saveText, type Store } from '../util/storage'
 import { inPage } from '../wire/connection'
 import { isEdited } from '../wire/diversion.svelte'
 
+/** Where a link leads: to time `t`, with so many compared runs. It plays from `from_s`; null: it waits at `t`. */
+export interface Opened {
+  t: number
+  from_s: number | null
+  compared: number
+}
+
 export interface VisitedRun {
   key: string
   /** Its session; empty: the session has ended. */
@@ -16,26 +23,23 @@ export interface VisitedRun {
   token: string | null
   /** The link that it was opened from, '' after a change. */
   from: string
-  /** It was playing when it was left. */
+  /** Where `from` leads. */
+  opened?: Opened | undefined
+  /** It was playing when it was left, or when `link` was made. */
   playing?: boolean
-  /** Replays it to the moment when it was left. */
+  /** Replays it up to its latest change, or to the moment when it was left. */
   link?: string | undefined
-  /** It has been shown again since `link` was made, so the link lacks whatever happened afterwards. */
-  returned?: boolean | undefined
 }
 
 /** Says what takes the place of a run whose session has expired. */
-export function afterExpiry({ link, returned }: Partial<VisitedRun> = {}): string {
-  if (!link) return 'A new run has started.'
-  const lost = returned ? ' for another run. Anything that you did after returning to it is missing' : ''
-  return `It was simulated again up to the moment when you left it${lost}.`
-}
+export const afterExpiry = ({ link }: Partial<VisitedRun> = {}): string =>
+  link ? 'It was simulated again, with everything that you did.' : 'A new run has started.'
 
 const KEY = 'ringcast.visited'
 /** Browsers keep about as many history entries. */
 const MOST_RUNS = 100
-/** Longer links last only until a reload, so that the tab's storage of 5 MB does not fill up. */
-const MOST_STORED_CHARACTERS = 20_000
+/** Longer links are not stored, so that the tab's storage of 5 MB does not fill up. Their history entries have them. */
+const MOST_STORED_CHARACTERS = { latest: 1_000_000, earlier: 20_000 }
 
 export const newRunKey = (): string => Math.random().toString(36).slice(2)
 
@@ -52,8 +56,15 @@ export class VisitedRuns {
     return this.runs.find((one) => one.key === key)
   }
 
-  isLatest(key: string): boolean {
-    return this.runs.at(-1)?.key === key
+  get latest(): VisitedRun | undefined {
+    return this.runs.at(-1)
+  }
+
+  /** Takes the link of a history entry, if the tab's storage has none for this run. */
+  recall(key: string, link: string, playing: boolean): void {
+    const known = this.get(key)
+    if (!known) this.add({ key, id: '', token: null, from: '', link, playing })
+    else if (!known.link) this.update(key, { link })
   }
 
   add(run: VisitedRun): void {
@@ -73,10 +84,10 @@ export class VisitedRuns {
     this.runs = runs
     const stored = runs
       .filter(({ id }) => !isEdited(id))
-      .map(({ id, link = '', ...rest }) => ({
+      .map(({ id, link = '', ...rest }, k, { length }) => ({
         ...rest,
         id: inPage ? '' : id,
-        link: link.length > MOST_STORED_CHARACTERS ? '' : link,
+        link: link.length > MOST_STORED_CHARACTERS[k === length - 1 ? 'latest' : 'earlier'] ? '' : link,
       }))
     saveText(this.store, KEY, JSON.stringify(stored))
   }

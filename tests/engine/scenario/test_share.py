@@ -167,3 +167,12 @@ def test_any_scenario_comes_back_equal(
     assert share_link.decode(
         share_link.encode(share_link.Shared(made, engine="9.9", end_s=end))
     ) == share_link.Shared(made, "9.9", None, end)
+
+
+def test_the_view_after_a_link_is_skipped() -> None:
+    link = share_link.encode(share_link.Shared(scenario(), "2.3.0", DIGEST, 90.0))
+    address = f"http://host/#{link}&view=ring&node=a%23b&then=pause"
+    assert share_link.decode(address) == share_link.decode(link)
+    assert share_link.content_id(address) == share_link.content_id(link)
+    with pytest.raises(ScenarioError, match="cut or altered"):
+        share_link.decode(f"{link[:-1]}&view=ring")

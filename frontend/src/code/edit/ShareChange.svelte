@@ -10,7 +10,9 @@
   import Pictures from '../../share/Pictures.svelte'
   import { whyUnreachable } from '../../ui/reach'
   import Unreachable from '../../ui/Unreachable.svelte'
+  import { sharedView } from '../../state/shownView.svelte'
   import { LONG_LINK } from '../../state/url'
+  import { withView } from '../../state/view'
   import CopyField from '../../ui/CopyField.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Warning from '../../ui/Warning.svelte'
@@ -23,6 +25,8 @@
   import { trial } from './trial.svelte'
 
   const WAYS = { picture: 'Picture', cite: 'Cite' }
+
+  const view = sharedView()
 
   let wholeFile = $state(false)
   let way = $state<string | null>(null)
@@ -48,7 +52,7 @@
   {#await prepared}
     <p class="mute">Preparing the link…</p>
   {:then { code, address, moment, short, whole }}
-    {const url = $derived(`${address}#${wholeFile ? whole : short}`)}
+    {const url = $derived(withView(`${address}#${wholeFile ? whole : short}`, view))}
     <h2 class="heading">Share this moment and your code, {momentText(moment.end_s)}</h2>
     <CopyField {url} label="Link with the change" testid="share-url" atOnce primary />
     <Unreachable {address} />

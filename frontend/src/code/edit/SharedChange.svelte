@@ -48,7 +48,7 @@
   async function play({ change: { origin, file, run }, original, before, after }: Read): Promise<void> {
     tried = true
     const code = { origin, file, text: after }
-    if (!(await trial.play(code, () => ({ link: run, play: true })))) return
+    if (!(await trial.play(code, () => ({ link: run, play: opening.afterwards !== 'pause' })))) return
     draft.adopt(code, original, before)
     ui.source = { editing: true }
   }

@@ -1,0 +1,66 @@
+/** Reads the view from the web UI, shows a view again, and lets watchers follow the presenter's pictures. */
+import { untrack } from 'svelte'
+import { run, type Selection } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
+import { comparison } from './comparison.svelte'
+import { opening } from './open.svelte'
+import { ui } from './openPanels.svelte'
+import type { View } from './view'
+
+/** A view whose selection waits for its run. A node may join only during the replay. */
+let waiting = $state.raw<View | null>(null)
+
+function selectedIds(): string[] {
+  const { selection, world } = comparison.inspected
+  if (!selection) return []
+  const nodes =
+    'node' in selection ? [selection.node] : [world.from[selection.link], world.to[selection.link]]
+  return nodes.flatMap((node) => world.ids[node ?? -1] ?? [])
+}
+
+function selectionOf(ids: readonly string[]): Selection {
+  const [a = -1, b] = ids.map((id) => run.indexOf(id))
+  if (b === undefined) return a < 0 ? null : { node: a }
+  const { from, to } = run.world
+  const link = from.findIndex((v, k) => (v === a && to[k] === b) || (v === b && to[k] === a))
+  return link < 0 ? null : { link }
+}
+
+export const shownView = (): View => ({
+  pane: ui.pane,
+  selected: waiting?.selected ?? selectedIds(),
+  drawer: waiting?.drawer ?? ui.drawer,
+  timeline: ui.timelineOpen,
+  afterwards: opening.afterwards,
+})
+
+/** The view for a link from Share, which leads up to the moment shown. */
+export const sharedView = (): View => ({ ...shownView(), afterwards: run.state?.playing ? null : 'pause' })
+
+export function showView(view: View): void {
+  waiting = view.selected.length ? view : null
+  if (!waiting) comparison.select(null)
+  ui.pane = view.pane
+  ui.drawer = view.drawer
+  ui.timelineOpen = view.timeline
+  opening.afterwards = view.afterwards
+}
+
+/** Called while the page is set up. */
+export function followView(): void {
+  $effect(() => {
+    const view = waiting
+    if (!view || !opening.hasArrived) return
+    untrack(() => {
+      comparison.select(selectionOf(view.selected), run)
+      ui.drawer ??= view.drawer
+      waiting = null
+    })
+  })
+  $effect(() => {
+    const { presenterMap } = session
+    if (!run.live || run.edited) return
+    if (session.owner) presenterMap.showPane(ui.pane)
+    else if (presenterMap.follows) ui.pane = presenterMap.pane
+  })
+}
