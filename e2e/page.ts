@@ -247,24 +247,54 @@ export async function clickable(page: Page, skip: readonly string[] = []): Promi
   return found
 }
 
-export async function clickNode(page: Page, id: string): Promise<void> {
+/** Closes the card if it lies over this point, as a visitor would before clicking there. */
+async function uncover(page: Page, point: { x: number; y: number }): Promise<void> {
+  // The pointer holds a card in place, so the card may still move when the pointer leaves it.
+  await page.mouse.move(0, 0)
   await rested(page)
-  const { screen } = await node(page, id)
-  if (!screen) throw new Error(`${id} is not on the screen`)
-  await page.mouse.click(screen.x, screen.y)
+  const isCovered = await page.evaluate(
+    ({ x, y }) => Boolean(document.elementFromPoint(x, y)?.closest('[data-testid=card]')),
+    point,
+  )
+  if (!isCovered) return
+  await page.keyboard.press('Escape')
+  await expect(card(page)).toHaveCount(0)
 }
 
-/** Clicks halfway between two nodes, in the map of this name. */
+export async function clickNode(page: Page, id: string): Promise<void> {
+  const place = async (): Promise<{ x: number; y: number }> => {
+    const { screen } = await node(page, id)
+    if (!screen) throw new Error(`${id} is not on the screen`)
+    return screen
+  }
+  await rested(page)
+  if (await card(page).isVisible()) await uncover(page, await place())
+  const { x, y } = await place()
+  await page.mouse.click(x, y)
+}
+
+/** Selects the link between two nodes in the map of this name, or the node if both are the same. */
 export async function clickBetween(
   page: Page,
   ends: readonly [string, string],
   map = 'Network',
 ): Promise<void> {
+  const picture = page.getByRole('application', { name: map, exact: true })
+  const place = async (): Promise<{ x: number; y: number }> => {
+    const found = await page.waitForFunction(
+      ([a, b, name]) =>
+        a === b
+          ? window.ringcast.drawnNodes().find((one) => one.picture === name && one.id === a)
+          : window.ringcast.linkPoint(a, b, name),
+      [...ends, (await picture.getAttribute('data-picture')) ?? ''] as const,
+    )
+    const { x, y } = (await found.jsonValue())!
+    return { x, y }
+  }
   await rested(page)
-  const first = (await page.getByRole('application', { name: 'Network', exact: true }).boundingBox())!
-  const [from, to] = await page.evaluate((ids) => ids.map((id) => window.ringcast.node(id)!.screen!), ends)
-  const position = { x: (from!.x + to!.x) / 2 - first.x, y: (from!.y + to!.y) / 2 - first.y }
-  await page.getByRole('application', { name: map, exact: true }).click({ position })
+  if (await card(page).isVisible()) await uncover(page, await place())
+  const { x, y } = await place()
+  await page.mouse.click(x, y)
 }
 
 /** Colours on the network's node layer around a node: how many pixels differ from the ground. */
@@ -282,13 +312,63 @@ export async function painted(page: Page): Promise<number> {
   })
 }
 
-/** Chooses what the panel on the right shows below its sentences. */
-export async function showView(page: Page, name: 'Events' | 'Messages'): Promise<void> {
-  await page.getByLabel('Inspector').getByRole('button', { name, exact: true }).click()
+/** The card of the selected node, link or message. It is not shown while the drawer shows the selection. */
+export const card = (page: Page): Locator => page.getByTestId('card')
+
+export const drawer = (page: Page): Locator => page.getByRole('complementary', { name: 'Drawer' })
+
+/** Opens the drawer, if it is closed, and chooses one of its tabs. */
+export async function showView(
+  page: Page,
+  name: 'In flight' | 'Events' | 'Totals' | 'Metrics',
+): Promise<void> {
+  if (!(await drawer(page).isVisible())) {
+    await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur())
+    await page.keyboard.press('i')
+  }
+  await drawer(page).getByRole('tab', { name, exact: true }).click()
 }
 
+/** Shows everything about the selected node or link, and returns the drawer. */
+export async function showDetails(page: Page): Promise<Locator> {
+  await expect(page.getByTestId('node-menu').or(drawer(page)).first()).toBeVisible()
+  if (await drawer(page).isVisible()) await drawer(page).getByRole('tab').first().click()
+  else await clickInCard(page, 'Details')
+  await expect(drawer(page).getByRole('tab').first()).toHaveAttribute('aria-selected', 'true')
+  return drawer(page)
+}
+
+export async function closeDrawer(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Close the drawer' }).click()
+  await expect(drawer(page)).toHaveCount(0)
+}
+
+/** A card follows its subject until the pointer rests on it, so the pointer goes there first. */
+async function clickInCard(page: Page, name: string | RegExp): Promise<void> {
+  const item = page.getByTestId('node-menu').getByRole('menuitem', { name })
+  await expect(async () => {
+    await item.hover({ force: true })
+    expect(await item.evaluate((button) => button.matches(':hover'))).toBe(true)
+  }).toPass()
+  await item.click()
+}
+
+const UNDER_MORE = ['Corrupt', 'Move', 'Attach to a router', 'Link', 'Remove']
+
+/** Chooses an action on the selection. If the card does not offer that action, this opens the drawer and leaves it open. */
 export async function menuItem(page: Page, name: string | RegExp): Promise<void> {
-  await page.getByTestId('node-menu').getByRole('menuitem', { name }).click()
+  const matches = (label: string): boolean => (typeof name === 'string' ? name === label : name.test(label))
+  const isRare = UNDER_MORE.some(matches) || (typeof name === 'string' && name.includes('→'))
+  const isPhone = (page.viewportSize()?.width ?? Infinity) <= 640
+  const menu = page.getByTestId('node-menu')
+  await expect(menu).toBeVisible()
+  const isOffered = (await menu.getByRole('menuitem', { name }).count()) > 0
+  if (!isOffered && (isRare || (isPhone && ['Publish', 'Subscribe', 'Unsubscribe'].some(matches))))
+    await showDetails(page)
+  const more = drawer(page).getByRole('button', { name: 'More actions' })
+  if (!isRare || !(await more.isVisible())) return clickInCard(page, name)
+  await more.click()
+  await page.getByRole('dialog', { name: 'More actions' }).getByRole('button', { name, exact: true }).click()
 }
 
 /** Fails a node as a visitor would, and waits until the run shows that. */

@@ -60,7 +60,7 @@
     </Files>
   {/if}
   {#if !reading.pointed}<div class="tracks"><RunChoice /></div>{/if}
-  {#if ui.flight && ui.why === null}<div class="list"><InFlight /></div>{/if}
+  {#if ui.drawer === 'flight' && ui.why === null}<div class="list"><InFlight /></div>{/if}
   <Steps />
 </Resizable>
 

@@ -67,7 +67,10 @@
     {/if}
     {#if ui.why === null && !pointed}<FlightButton />{/if}
   </div>
-  {#if !pointed && run.state && !run.state.playing && call && !ui.flight}<CallFacts {call} {name} />{/if}
+  {#if !pointed && run.state && !run.state.playing && call && ui.drawer !== 'flight'}<CallFacts
+      {call}
+      {name}
+    />{/if}
 </div>
 
 <style>

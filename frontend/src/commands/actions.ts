@@ -1,18 +1,18 @@
 /** What a user can do to a node, a link and the whole network, by menus, buttons and keys. */
+import type { Hit } from '../canvas/types'
 import type { Glyph } from '../run/symbols'
 import { momentText } from '../util/format'
 import { COMMANDS, fits } from '../run/commands'
 import { FLAG, LINK } from '../run/model'
 import { notices } from '../state/notices.svelte'
-import { run } from '../run/run.svelte'
+import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
 import { ui } from '../state/openPanels.svelte'
 
 export interface Action {
+  command: CommandName
   label: string
-  /** Where there is little room. */
-  brief?: string
   /** The key that does the same, as KeyboardEvent.key in lower case. */
   key: string | null
   glyph: Glyph
@@ -63,6 +63,7 @@ function actionOf(name: CommandName, target: Pick<ScenarioEvent, 'node' | 'link'
   const { title, symbol, fields, menu } = COMMANDS[name]
   const event: ScenarioEvent = { do: name, ...target, ...menu?.fields }
   return {
+    command: name,
     label: title,
     key: menu?.key ?? null,
     glyph: symbol,
@@ -101,19 +102,34 @@ export function linkActions(k: number, shown = run): Action[] {
   const byte = shown.model.state.link[k] ?? 0
   const [forth, back] = [(byte & LINK.forth) !== 0, (byte & LINK.back) !== 0]
   const state = { works: forth || back, failed: !forth || !back }
-  const oneway = (from: string, to: string, brief: string): Action => ({
+  const oneway = (from: string, to: string): Action => ({
     ...actionOf('fail-link', { link: [from, to] }),
     label: `Cut ${run.name(from)} → ${run.name(to)}`,
-    brief,
     key: null,
     glyph: 'oneway',
     run: () => void act({ do: 'fail-link', link: [from, to], oneway: true }),
   })
   return [
     ...NAMES.filter((name) => available(name, 'link', state)).map((name) => actionOf(name, { link: [a, b] })),
-    ...(forth ? [oneway(a, b, 'Cut →')] : []),
-    ...(back ? [oneway(b, a, 'Cut ←')] : []),
+    ...(forth ? [oneway(a, b)] : []),
+    ...(back ? [oneway(b, a)] : []),
   ]
+}
+
+/** The actions on a node or link, divided by where they are offered. A watcher has none. */
+export function actionsOn(target: Hit, shown: Run): { failure: Action[]; uses: Action[]; others: Action[] } {
+  const all = !session.owner
+    ? []
+    : 'node' in target
+      ? nodeActions(target.node)
+      : linkActions(target.link, shown)
+  const failure = all.filter(({ key }) => key === 'f')
+  const uses = ['p', 's'].flatMap((key) => all.filter((action) => action.key === key))
+  return {
+    failure,
+    uses,
+    others: all.filter((action) => !failure.includes(action) && !uses.includes(action)),
+  }
 }
 
 /** What the keys do to a selected node or link: "F" "switch off, or switch on". */

@@ -1,59 +1,57 @@
+<!-- The drawer's page about a link. -->
 <script lang="ts">
-  import type { Glyph } from '../run/symbols'
   import { linkKind } from '../canvas/tree'
-  import { loseAsMeasured, losesTooLittle } from '../state/measured'
-  import { LINK } from '../run/model'
-  import { opening } from '../state/open.svelte'
-  import { comparison } from '../state/comparison.svelte'
-  import { session } from '../run/session.svelte'
-  import NodeMenu from '../commands/NodeMenu.svelte'
-  import Icon from '../ui/Icon.svelte'
+  import { linkWords } from '../cards/words'
+  import { actionsOn } from '../commands/actions'
   import LossField from '../commands/LossField.svelte'
+  import { LINK } from '../run/model'
+  import { session } from '../run/session.svelte'
+  import type { Glyph } from '../run/symbols'
+  import { comparison } from '../state/comparison.svelte'
+  import { loseAsMeasured, losesTooLittle } from '../state/measured'
+  import { titleOf } from '../state/node'
+  import { opening } from '../state/open.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import { capitalise } from '../util/format'
+  import Subject from './Subject.svelte'
 
   let { k }: { k: number } = $props()
   /** By LinkKind. */
-  const KINDS: readonly [Glyph, string][] = [
-    ['shortcut', 'shortcut'],
-    ['tree', 'tree link'],
-    ['excluded', 'working link, not used'],
-    ['oneway', 'works one way'],
-    ['dead', 'failed'],
-  ]
+  const GLYPHS: readonly Glyph[] = ['shortcut', 'tree', 'excluded', 'oneway', 'dead']
 
   const shown = $derived(comparison.inspected)
-  const a = $derived(shown.world.from[k] ?? 0)
-  const b = $derived(shown.world.to[k] ?? 0)
-  const name = (v: number): string => shown.world.names[v] ?? ''
-  const version = $derived(shown.summary?.version ?? 0)
-  const byte = $derived((void version, shown.model.state.link[k] ?? 0))
-  const [glyph, role] = $derived<readonly [Glyph, string]>(
-    (void version, KINDS[linkKind(shown.world, shown.model.state, k)] ?? ['dead', '']),
-  )
+  const [a, b] = $derived([shown.world.from[k], shown.world.to[k]].map((v) => shown.world.names[v ?? -1]))
+  // The model is not reactive. The summary follows it.
+  const byte = $derived((void shown.summary, shown.model.state.link[k] ?? 0))
+  const glyph = $derived((void shown.summary, GLYPHS[linkKind(shown.world, shown.model.state, k)] ?? 'dead'))
+  const { note, sentence } = $derived((void shown.summary, linkWords(k, shown)))
+  const { failure, others } = $derived((void shown.summary, actionsOn({ link: k }, shown)))
+  /** F does the first of the two actions that a one-way link has. */
+  const items = $derived([
+    ...failure.map(({ label, key, run }, i) => ({ label, run, key: i ? null : key, main: !i })),
+    ...others,
+  ])
   /** Share of frames that get through, there and back; null: not known. */
   const quality = $derived([0, 1].map((way) => (shown.world.quality?.[2 * k + way] ?? 0) || null))
   const percent = (q: number | null | undefined): string => (q ? `${Math.round(q * 100)} %` : '–')
   const way = (works: number, accepted: number): string =>
-    !(byte & works) ? 'failed' : byte & accepted ? 'works' : 'works, not used'
+    !(byte & works) ? 'failed' : byte & accepted ? 'works' : 'works, but is not used'
 </script>
 
+<Subject
+  target={{ link: k }}
+  headline={titleOf({ link: k }, shown)}
+  sentence={note ? `${capitalise(note)}. ${sentence}` : sentence}
+  {items}
+>
+  {#snippet symbol()}<GlyphIcon name={glyph} size={32} />{/snippet}
+</Subject>
 <section>
-  <div class="nhead">
-    <GlyphIcon name={glyph} size={22} />
-    <h2>{name(a)} – {name(b)}</h2>
-    <button class="icon" aria-label="Deselect" onclick={() => comparison.select(null)}>
-      <Icon name="close" small />
-    </button>
-  </div>
-  <NodeMenu />
-</section>
-<section>
+  <h3 class="caption">Each direction</h3>
   <dl>
-    <dt>{glyph === 'dead' || glyph === 'oneway' ? 'State' : 'Role'}</dt>
-    <dd>{role}</dd>
-    <dt>To {name(b)}</dt>
+    <dt>From {a} to {b}</dt>
     <dd>{way(LINK.forth, LINK.acceptedForth)}</dd>
-    <dt>To {name(a)}</dt>
+    <dt>From {b} to {a}</dt>
     <dd>{way(LINK.back, LINK.acceptedBack)}</dd>
     {#if quality[0] || quality[1]}
       <dt>Quality</dt>
@@ -65,6 +63,7 @@
 </section>
 {#if session.owner}
   <section>
+    <h3 class="caption">Lose some messages</h3>
     <LossField {shown} link={k} />
     {#if (quality[0] || quality[1]) && losesTooLittle()}
       <p class="help">
@@ -78,35 +77,19 @@
 {/if}
 
 <style>
-  .nhead {
-    display: flex;
-    align-items: flex-start;
-    gap: 11px;
-  }
-  h2 {
-    flex: 1;
-    font-size: var(--t2);
-    font-weight: 650;
-    overflow-wrap: anywhere;
-  }
-  .icon {
-    width: 28px;
-    height: 28px;
+  h3 {
+    margin-bottom: 8px;
   }
   .help {
     margin-top: 8px;
   }
   dl {
     display: grid;
-    grid-template-columns: auto 1fr;
-    gap: 6px 14px;
+    grid-template-columns: fit-content(55%) 1fr;
+    gap: 7px 14px;
   }
   dt {
-    color: var(--ink-3);
-    max-width: 130px;
+    color: var(--ink-2);
     overflow-wrap: anywhere;
-  }
-  dd {
-    margin: 0;
   }
 </style>

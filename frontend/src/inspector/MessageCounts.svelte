@@ -2,9 +2,7 @@
 <script lang="ts">
   import { count, plural } from '../util/format'
   import { comparison } from '../state/comparison.svelte'
-  import { media } from '../util/media.svelte'
   import RadioTotals from '../radioUse/RadioTotals.svelte'
-  import TintChoice from '../radioUse/TintChoice.svelte'
   import { run } from '../run/run.svelte'
   import { lossReasons } from '../run/measures/losses'
   import { reachedText, sendsText } from '../run/measures/outcome'
@@ -31,9 +29,9 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
-<div class="counts scroll" role="group" aria-label="Messages" tabindex="0">
+<div class="counts scroll" role="group" aria-label="Totals of the run" tabindex="0">
   {#if shown.offers('publish')}<section>
-      <h2>Publications</h2>
+      <h2 class="caption">Publications</h2>
       {#if latest.length}
         <ul class="pubs">
           {#each latest as p (p.number)}
@@ -60,7 +58,7 @@
     </section>{/if}
 
   <section>
-    <h2>Messages sent</h2>
+    <h2 class="caption">Messages sent</h2>
     <ul class={['bars', Object.keys(travel).length && 'parts']}>
       {#if Object.keys(travel).length}
         <li class="mute">
@@ -93,10 +91,8 @@
     {/if}
   </section>
   <section>
-    <h2>All radios</h2>
+    <h2 class="caption">All radios</h2>
     <RadioTotals {shown} />
-    <!-- On a small screen the symbols follow, with the same choice. -->
-    {#if !media.compact}<div class="tint"><TintChoice /></div>{/if}
   </section>
   {#if summary}
     <section class="mute">
@@ -122,11 +118,7 @@
     padding-bottom: 12px;
   }
   h2 {
-    font-weight: 600;
     margin-bottom: 6px;
-  }
-  .tint {
-    margin-top: 10px;
   }
   .pub {
     display: grid;

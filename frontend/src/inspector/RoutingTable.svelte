@@ -1,7 +1,6 @@
 <!-- A node's routing table as the protocol declares it. -->
 <script lang="ts">
   import type { Table } from '../wire/messages.gen'
-  import { media } from '../util/media.svelte'
   import { run } from '../run/run.svelte'
   import Origin from '../ui/Origin.svelte'
 
@@ -24,11 +23,6 @@
   const oldest = $derived(
     Math.max(5, ...table.rows.flatMap((row) => row.cells.map((cell) => seconds(cell) ?? 0))),
   )
-  const shown = $derived(
-    table.columns
-      .map((name, i) => ({ name, i }))
-      .filter(({ name }) => !(media.narrow && /candidate/i.test(name))),
-  )
   const wrong = $derived(up && table.rows.some((row) => row.wrong))
 </script>
 
@@ -37,13 +31,13 @@
     <table>
       <thead>
         <tr>
-          {#each shown as { name, i } (i)}<th scope="col">{name}</th>{/each}
+          {#each table.columns as name, i (i)}<th scope="col">{name}</th>{/each}
         </tr>
       </thead>
       <tbody>
         {#each table.rows as row (row.key)}
           <tr class={[row.in_use && 'use', up && row.wrong && 'bad']}>
-            {#each shown as { i } (i)}
+            {#each table.columns, i (i)}
               {const cell = $derived(row.cells[i] ?? '')}
               {const age = $derived(seconds(cell))}
               {const [position, owner] = $derived(split(cell))}
@@ -56,15 +50,15 @@
                   </span>
                 {:else}
                   {#if i === 1 && !run.real}<button
-                      class="mono"
+                      class="value"
                       aria-expanded={asked === row.key}
                       title="Who set this?"
                       onclick={() => (asked = asked === row.key ? null : row.key)}
                     >
                       {position}
-                    </button>{:else}<span class="mono">{position}</span>{/if}{#if owner}{' '}<span
-                      class="owner"
-                    >
+                    </button>{:else}<span class={[(i === 0 || owner) && 'value']}>
+                      {position}
+                    </span>{/if}{#if owner}{' '}<span class="owner">
                       {owner}
                     </span>{/if}
                 {/if}
@@ -73,7 +67,7 @@
           </tr>
           {#if asked === row.key}
             <tr class="origin">
-              <td colspan={shown.length}>
+              <td colspan={table.columns.length}>
                 <Origin {session} {node} entry={row.key} channel={run.channel ?? ''} />
               </td>
             </tr>
@@ -93,24 +87,23 @@
 
 <style>
   .wrap {
-    max-height: 232px;
-    margin: 0 -10px;
-    padding: 0 10px;
+    max-height: 320px;
+    margin-top: 6px;
   }
   table {
     border-collapse: collapse;
     width: 100%;
   }
   th {
-    font-size: var(--t-1);
-    font-weight: 500;
+    font-size: var(--t0);
+    font-weight: 400;
     color: var(--ink-3);
     text-align: left;
-    padding: 0 6px 5px 0;
+    padding: 0 0 4px 8px;
     white-space: nowrap;
   }
   td {
-    padding: 3.5px 6px 3.5px 0;
+    padding: 4px 0 4px 8px;
     border-top: 1px solid var(--line);
     max-width: 112px;
     overflow-wrap: break-word;
@@ -125,30 +118,16 @@
     white-space: normal;
     color: var(--ink-2);
   }
-  td.v .mono {
-    font-weight: 700;
+  .value {
+    font-weight: 650;
   }
   .owner {
-    color: var(--ink-3);
-    margin-left: 4px;
+    color: var(--ink-2);
   }
   tr.use td {
     background: var(--pub-soft);
   }
-  tr.use td:first-child {
-    position: relative;
-  }
-  tr.use td:first-child::before {
-    content: '';
-    position: absolute;
-    left: -10px;
-    top: 0;
-    bottom: 0;
-    width: 8px;
-    background: var(--pub-soft);
-    border-left: 2px solid var(--pub);
-  }
-  tr.bad td.v .mono,
+  tr.bad td.v .value,
   .stale {
     color: var(--wrong-ink);
     text-decoration: underline wavy var(--wrong) 1px;
@@ -159,8 +138,8 @@
   }
   .age {
     display: inline-block;
-    width: 40px;
-    height: 4px;
+    width: clamp(20px, 100cqw - 310px, 40px);
+    height: 5px;
     border-radius: 2px;
     background: var(--line);
     vertical-align: middle;
@@ -173,6 +152,6 @@
     background: var(--ink-3);
   }
   .help {
-    margin-top: 5px;
+    margin-top: 8px;
   }
 </style>

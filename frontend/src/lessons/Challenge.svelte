@@ -71,7 +71,7 @@
     result = found
     if (!hasEnded) return
     session.pause()
-    if (media.compact) ui.flight = false // the verdict needs the room
+    if (media.compact) ui.drawer = null // the verdict needs the room
     if (shown || !isSolved) return
     keep(lesson.lesson, found, challenge.less_is_better)
     own = ownBest(lesson.lesson)

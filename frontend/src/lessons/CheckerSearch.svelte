@@ -34,7 +34,7 @@
 
   async function open(scenario: Record<string, unknown>): Promise<void> {
     try {
-      if (await opening.replace({ scenario })) ui.flight = false
+      if (await opening.replace({ scenario })) ui.closeDrawer('flight')
     } catch (error) {
       notices.showError('The run could not be started', asProblem(error))
     }

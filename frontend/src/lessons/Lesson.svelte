@@ -34,8 +34,8 @@
   $effect(() => {
     if (!schedules) return
     // On a small screen the list takes much of the text's room, so the student asks for it.
-    if (!untrack(() => media.compact)) ui.flight = true
-    return () => (ui.flight = false)
+    if (!untrack(() => media.compact)) ui.drawer = 'flight'
+    return () => ui.closeDrawer('flight')
   })
   /** The text after such a challenge is about the checker's result, and is shown with that result. */
   const after = $derived(lesson.isChallenge && lesson.lesson.challenge?.reorders ? [] : step.after)
@@ -92,8 +92,8 @@
 <div class="body scroll" bind:this={body} tabindex="0" role="group" aria-label="Step {lesson.at + 1}">
   <h2 class="headline">{step.title}</h2>
   <Prose paragraphs={step.before} />
-  {#if schedules && !ui.flight && !lesson.left}
-    <button class="outline lines" onclick={() => (ui.flight = true)}>
+  {#if schedules && ui.drawer !== 'flight' && !lesson.left}
+    <button class="outline lines" onclick={() => (ui.drawer = 'flight')}>
       <Icon name="traffic" />Show the messages in flight
     </button>
   {/if}

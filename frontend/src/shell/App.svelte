@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, tick, untrack } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import { comparison } from '../state/comparison.svelte'
   import { embedding, showsPanel } from '../util/embedding'
   import { expose } from '../state/hook'
@@ -26,6 +26,7 @@
   import { inPage } from '../wire/connection'
   import { ui, WATCH_CODE } from '../state/openPanels.svelte'
   import { startNavigation, tabTitle } from '../state/navigation.svelte'
+  import { picked } from '../state/picked.svelte'
   import { panes } from '../structure/panes.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Stage from '../stage/Stage.svelte'
@@ -52,7 +53,7 @@
 
   // The drawer and the code share their place. The drawer hides the code while it is open, and asking for code closes it.
   $effect.pre(() => {
-    if (ui.source) ui.drawer = null
+    if (ui.source && untrack(() => ui.showsDrawer)) ui.drawer = null
   })
 
   comparison.start()
@@ -135,13 +136,9 @@
         return true
       case 'i':
       case 'I':
-        ui.drawer ??= comparison.inspected.selection ? 'selection' : 'events'
-        void loadDrawer()
-          .then(tick)
-          .then(
-            () => document.querySelector<HTMLElement>('#inspector')?.focus(),
-            () => undefined,
-          )
+        ui.openDrawer(
+          comparison.inspected.selection ? 'selection' : ui.showsDrawer && ui.drawer ? ui.drawer : 'events',
+        )
         return true
       case '/':
         ui.palette = !introduction.chapter
@@ -161,7 +158,7 @@
       case 'h':
       case 'H':
         if (sweepPage.sweep) return false
-        ui.flight = !ui.flight
+        ui.toggleDrawer('flight')
         return true
       case 'q':
       case 'Q':
@@ -191,9 +188,10 @@
     else if (ui.keys) ui.keys = false
     else if (ui.why !== null) ui.why = null
     else if (introduction.chapter && !sweepPage.sweep) introduction.end()
-    else if (ui.drawer) ui.drawer = null
+    else if (picked.message) picked.releaseMessage()
+    else if (ui.drawer === 'selection') ui.drawer = null
     else if (comparison.inspected.selection || run.selection) comparison.select(null)
-    else if (ui.flight) ui.flight = false
+    else if (ui.drawer) ui.drawer = null
     else if (ui.source && !ui.source.editing) ui.source = null
     else ui.present(false)
   }
@@ -275,7 +273,7 @@
         <NotLoaded />
       {/await}
     {/if}
-    <main class={['work', ui.drawer && 'with-drawer']}>
+    <main class={['work', ui.showsDrawer && 'with-drawer']}>
       <div class="split">
         <div class="middle">
           {#if run.welcomed && run.state?.hunt}
@@ -289,15 +287,9 @@
           {:catch}
             <NotLoaded />
           {/await}
-        {:else if ui.flight}
-          {#await import('../code/flight/FlightPanel.svelte') then { default: FlightPanel }}
-            <FlightPanel />
-          {:catch}
-            <NotLoaded />
-          {/await}
         {/if}
       </div>
-      {#if ui.drawer}
+      {#if ui.showsDrawer}
         <div class="drawer">
           {#await loadDrawer() then { default: Drawer }}
             <Drawer />

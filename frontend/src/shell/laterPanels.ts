@@ -3,8 +3,8 @@
 /** Loads the actions before the first click needs them, so that they also open while the server is unreachable. */
 export function preloadActions(): void {
   const loading = [
-    import('../inspector/NodeSheet.svelte'),
-    import('../inspector/SelectionFacts.svelte'),
+    import('../cards/SelectionCard.svelte'),
+    loadDrawer(),
     import('../commands/NetworkActions.svelte'),
   ]
   void Promise.allSettled(loading)
@@ -14,7 +14,7 @@ export const loadWhy = () => import('../why/Why.svelte')
 
 export const loadCode = () => import('../code/CodeView.svelte')
 
-export const loadDrawer = () => import('../inspector/Inspector.svelte')
+export const loadDrawer = () => import('../inspector/Drawer.svelte')
 
 export const loadDraw = () => import('../draw/Draw.svelte')
 

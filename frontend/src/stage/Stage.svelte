@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte'
+  import Cards from '../cards/Cards.svelte'
   import Introduction from '../guide/Introduction.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
@@ -81,6 +82,7 @@
         <TintLegend tint={ui.tint} />
       {/await}
     {:else if hasLegend}<Legend />{/if}
+    {#if !introduction.chapter}<Cards />{/if}
     {#if ui.presenting}
       <div class="strip">
         {#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}

@@ -5,12 +5,16 @@ import { headlineOf, headlineText, type Headline } from '../run/measures/headlin
 import { sameLink } from '../run/network'
 import { Run, run, type Selection } from '../run/run.svelte'
 import { session, type Lane } from '../run/session.svelte'
+import { embedding } from '../util/embedding'
 import type { ComparedInfo } from '../wire/messages.gen'
 import { isBehind } from './behind'
 import { RunLanes } from './lanes'
+import { ui } from './openPanels.svelte'
 import { titlesOf } from './titles'
 
 const LANES_MS = 100
+/** A comparison opens with its metrics only if each run keeps this width beside the drawer, px. */
+const [LEGIBLE, DRAWER] = [480, 360]
 
 /** The same node or link in another track. Nodes have the same numbers everywhere; links follow from the radio. */
 function translate(selection: Selection, from: Run, to: Run): Selection {
@@ -29,7 +33,7 @@ class Comparison {
   readonly runs = $derived([run, ...this.others])
   readonly titles = $derived(titlesOf(this.runs))
   readonly compares = $derived(this.others.length > 0)
-  /** The track that the inspector, the events, the messages and Why? are about. */
+  /** The track that the cards, the drawer and Why? are about. */
   readonly inspected = $derived(this.runs.includes(this.chosen) ? this.chosen : run)
   /** The tracks that the server still plays up to the moment of the session. */
   readonly behind = $derived(
@@ -67,6 +71,7 @@ class Comparison {
       untrack(() => this.follow(compared))
     })
     $effect(() => (this.compares ? untrack(() => this.watch()) : undefined))
+    $effect(() => (this.compares ? untrack(() => this.offerMetrics()) : undefined))
     $effect(() => {
       const { selection, channel } = run
       for (const other of this.others.filter(({ welcomed }) => welcomed))
@@ -77,6 +82,13 @@ class Comparison {
           other.select(stays ? other.selection : translate(selection, run, other))
         })
     })
+  }
+
+  /** Opens the metrics of a new comparison if there is room for them. The returned function closes them. */
+  private offerMetrics(): () => void {
+    const isAlone = !embedding && !ui.lesson && !ui.source && !ui.presenting && !session.poll
+    if (isAlone && innerWidth - DRAWER >= LEGIBLE * this.runs.length) ui.drawer ??= 'metrics'
+    return () => ui.closeDrawer('metrics')
   }
 
   /** Connects to these runs, and closes the connections to others. */

@@ -33,7 +33,6 @@ export async function showPublishedPsvr(): Promise<void> {
     const { show } = await api.demos('psvr')
     if (show) await playDemo(show)
     ui.pane = null
-    ui.view = 'overlay'
   } catch (error) {
     notices.showError(FAILED, asProblem(error))
   }

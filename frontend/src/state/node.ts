@@ -56,16 +56,9 @@ export function describeNode(v: number, shown: Run): string {
   return `${name}, ${plural(neighbours, 'neighbour')}${run.hunting ? '' : verdict}`
 }
 
-/** "A" for a node, "A – B" for a link. */
+/** "Node a", "Link a–b" */
 export function titleOf(target: Hit, shown: Run): string {
   const { names, from, to } = shown.world
-  const nodes = 'node' in target ? [target.node] : [from[target.link], to[target.link]]
-  return nodes.map((v) => names[v ?? -1] ?? '').join(' – ')
-}
-
-/** Titles of the layers in which a node has a wrong variable. */
-export function wrongLayers(v: number, shown = run): string[] {
-  return (shown.summary?.layers ?? [])
-    .filter((_, k) => has(shown, v, FLAG.wrong(k)))
-    .map(({ title }) => title)
+  if ('node' in target) return `Node ${names[target.node] ?? ''}`
+  return `Link ${[from[target.link], to[target.link]].map((v) => names[v ?? -1] ?? '').join('–')}`
 }

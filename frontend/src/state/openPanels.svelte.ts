@@ -1,5 +1,4 @@
 /** Which panels and menus are open. */
-import type { Via } from '../canvas/types'
 import type { Tint } from '../run/tints'
 import type { CommandName } from '../run/scenario'
 
@@ -18,8 +17,6 @@ export interface LessonAsked {
   /** Back or Forward has led here, so the step continues with the run that it was left with. */
   returns?: boolean
 }
-/** What the panel on the right shows below its sentences. */
-export type View = 'overlay' | 'events' | 'messages'
 export type Tab = 'run' | 'events' | 'more'
 export type Setup = 'network' | 'protocol' | 'radio' | 'traffic' | 'mobility' | 'seed' | 'compare'
 
@@ -44,17 +41,14 @@ class Ui {
   pane = $state<Pane | null>(null)
   /** null: the drawer is closed. */
   drawer = $state<DrawerTab | null>(null)
+  /** The drawer was opened by a key or by a button that has disappeared, so it takes the focus. */
+  focusDrawer = $state(false)
   palette = $state(false)
   /** The timeline has a lane for each layer, instead of one row. */
   timelineOpen = $state(false)
   tab = $state<Tab>('run')
-  view = $state<View>('overlay')
-  /** In a comparison without a selection, the panel shows the metrics instead of `view`. */
-  metrics = $state(true)
   /** What the nodes of the maps are tinted by. */
   tint = $state<Tint | null>(null)
-  /** Where the inspector is not docked: the sheet shows everything about the selection. */
-  sheetOpen = $state(false)
   setup = $state<Setup | null>(null)
   /** The editor for networks is open, with a new network or with that of the run. */
   drawing = $state<'new' | 'current' | null>(null)
@@ -62,8 +56,6 @@ class Ui {
   code = $state.raw<Code | null>(null)
   /** The Code view; null: it is closed. */
   source = $state.raw<SourceAsked | null>(null)
-  /** The list of the messages in flight is open. */
-  flight = $state(false)
   finding = $state(false)
   /** The publication whose story is told instead of the run. */
   why = $state<number | null>(null)
@@ -87,20 +79,35 @@ class Ui {
     else if (document.fullscreenElement) void document.exitFullscreen()
   }
 
-  /** Brings the actions of a node or link that was picked in a picture into view. */
-  showActions(via: Via): void {
-    this.tab = 'run'
-    this.focusActions = via === 'keyboard'
+  /** The Code view has its own place for the messages in flight. */
+  get showsDrawer(): boolean {
+    return this.drawer !== null && !(this.drawer === 'flight' && this.source)
+  }
+
+  /** Opens a tab of the drawer, and moves the focus to that tab. */
+  openDrawer(tab: DrawerTab): void {
+    this.drawer = tab
+    this.focusDrawer = this.showsDrawer
+  }
+
+  /** Closes the drawer if it shows this tab. */
+  closeDrawer(tab: DrawerTab): void {
+    if (this.drawer === tab) this.drawer = null
+  }
+
+  toggleDrawer(tab: DrawerTab): void {
+    this.drawer = this.drawer === tab ? null : tab
   }
 
   toggleSource(): void {
-    this.source = this.source ? null : {}
+    // Code that the drawer hides comes back.
+    if (this.source && this.showsDrawer) this.drawer = null
+    else this.source = this.source ? null : {}
     this.tab = 'run'
   }
 
   place(placing: Placing): void {
     this.placing = placing
-    this.sheetOpen = false
   }
 }
 

@@ -9,8 +9,10 @@ import { introduction } from './introduction.svelte'
 import type { MessageKind } from '../run/model'
 import { run } from '../run/run.svelte'
 import type { Run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 import { theme } from '../util/theme.svelte'
 import { ui } from './openPanels.svelte'
+import { picked } from './picked.svelte'
 
 export interface ShownMap {
   readonly size: { width: number; height: number }
@@ -52,6 +54,9 @@ function shownKinds({ kinds }: Run): MessageKind[] {
   }))
 }
 
+/** The picture that got the latest press of a key or of the pointer. */
+let pressed: Picture | null = null
+
 /** Paints a track on `view` until the returned function is called. */
 export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () => void {
   const stopViewing = shown.addViewer({
@@ -66,8 +71,11 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () =>
     deliver: (node, publication) => view.deliver(node, publication),
   })
   const stopTicking = onTick((now, speed) => view.frame(now, speed))
+  for (const type of ['pointerdown', 'keydown'])
+    view.element.addEventListener(type, () => (pressed = view), true)
   pictures.set(view, shown)
   return () => {
+    if (pressed === view) pressed = null
     pictures.delete(view)
     stopTicking()
     stopViewing()
@@ -77,16 +85,24 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () =>
 
 /** What pointing, picking and the arrow keys do. They do the same in every picture of a run. */
 export const inputOf = (shown: Run): Required<Pick<PictureOptions, 'onPick' | 'onHover' | 'onStep'>> => ({
-  onPick(hit, _at, via) {
-    comparison.select(hit, shown)
-    if (hit) ui.showActions(via)
+  onPick(hit, at, via) {
+    picked.picture = pressed
+    picked.at = via === 'keyboard' ? null : at
+    if (hit && !session.poll && picked.pickMessage(hit, shown)) return comparison.select(null, shown)
+    picked.releaseMessage()
+    comparison.select(hit && ('node' in hit ? { node: hit.node } : { link: hit.link }), shown)
+    ui.focusActions = hit !== null && via === 'keyboard'
   },
   onHover(hit) {
     // Compared runs have the same nodes, but their own links and messages.
     const node = hit && 'node' in hit ? { node: hit.node } : null
     for (const one of comparison.runs) one.hovered = one === shown ? hit : node
   },
-  onStep: (node) => comparison.select({ node }, shown),
+  onStep(node) {
+    picked.picture = pressed
+    picked.at = null
+    comparison.select({ node }, shown)
+  },
 })
 
 /** Keeps theme, highlights and publication of a picture up to date. Called while a component is set up. */
@@ -96,7 +112,7 @@ export function followPage(view: () => Picture | undefined, shown: () => Run): v
     view()?.setTheme()
   })
   $effect(() => view()?.hover(shown().hovered))
-  $effect(() => view()?.select(shown().selection))
+  $effect(() => view()?.select(picked.message?.shown === shown() ? picked.pointed : shown().selection))
   $effect(() => {
     void shown().world
     view()?.name(ui.pointed.map((id) => shown().indexOf(id)))

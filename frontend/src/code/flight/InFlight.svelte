@@ -1,6 +1,6 @@
 <!-- The messages in flight in a paused run. The owner can deliver, hold back or drop each of them. -->
 <script lang="ts">
-  import { tick } from 'svelte'
+  import { onDestroy, tick } from 'svelte'
   import { run } from '../../run/run.svelte'
   import { session } from '../../run/session.svelte'
   import { comparison } from '../../state/comparison.svelte'
@@ -17,6 +17,7 @@
   const PAGE = 50
 
   flightList.follow()
+  onDestroy(() => (flightList.pointed = ''))
 
   const { kinds, filter, note, selected } = $derived(flightList)
   const shown = $derived(comparison.inspected)
@@ -53,8 +54,7 @@
       : ''
   })
 
-  let pointed = $state('')
-  const pointedRow = $derived(rows.find((row) => keyOf(row) === pointed))
+  const pointedRow = $derived(rows.find((row) => keyOf(row) === flightList.pointed))
   let body = $state.raw<HTMLElement>()
 
   async function act(row: MessageInFlight, action: Action): Promise<void> {
@@ -72,7 +72,8 @@
 
 <section class="flight" aria-label="Messages in flight">
   <div class="bar">
-    <h2 class="heading">In flight</h2>
+    <!-- The drawer has a title and a close button of its own. -->
+    {#if !ui.showsDrawer}<h2 class="heading">In flight</h2>{/if}
     <label class="quiet filter">
       <span class="aloud">Which messages</span>
       <select value={filter} onchange={(e) => (flightList.chosen = e.currentTarget.value as Filter)}>
@@ -82,14 +83,14 @@
       </select>
       <Icon name="chevron" small />
     </label>
-    <button
-      class="icon"
-      aria-label="Close the messages in flight"
-      title="Close the messages in flight (H)"
-      onclick={() => (ui.flight = false)}
-    >
-      <Icon name="close" small />
-    </button>
+    {#if !ui.showsDrawer}<button
+        class="icon"
+        aria-label="Close the messages in flight"
+        title="Close the messages in flight (H)"
+        onclick={() => (ui.drawer = null)}
+      >
+        <Icon name="close" small />
+      </button>{/if}
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
   <div
@@ -123,7 +124,7 @@
             now={list.t}
             {mayAct}
             isPointed={row === pointedRow}
-            onpoint={(on) => (on || row === pointedRow) && (pointed = on ? keyOf(row) : '')}
+            onpoint={(on) => (on || row === pointedRow) && (flightList.pointed = on ? keyOf(row) : '')}
             onact={(action) => void act(row, action)}
           />
         {/each}

@@ -1,5 +1,6 @@
 <!-- One copy of a message in flight, with the three things that the adversary can do to it. -->
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { comparison } from '../../state/comparison.svelte'
   import { ordinal } from '../../util/format'
   import type { MessageInFlight } from '../../wire/messages.gen'
@@ -37,6 +38,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the focus marks the message on the map) -->
 <li
   class={{ pointed: isPointed, held: row.held }}
+  {@attach (li) => void (untrack(() => isPointed) && li.scrollIntoView({ block: 'nearest' }))}
   tabindex={hasButtons ? undefined : 0}
   onpointerenter={() => onpoint(true)}
   onpointerleave={(e) => e.pointerType === 'touch' || onpoint(false)}

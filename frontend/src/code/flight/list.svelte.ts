@@ -1,14 +1,14 @@
 /** The messages in flight in the inspected track, and the commands on them. */
 import { untrack } from 'svelte'
 import { sentenceOf } from '../../run/commands'
-import { run } from '../../run/run.svelte'
+import { run, type Run } from '../../run/run.svelte'
 import { session } from '../../run/session.svelte'
 import { comparison } from '../../state/comparison.svelte'
 import { capitalise } from '../../util/format'
 import { asProblem, json, part, patiently } from '../../wire/api'
 import type { InFlight, MessageInFlight } from '../../wire/messages.gen'
 import { momentOf } from '../moment'
-import { commandFor, counterpart, namesOf, queryOf, type Action, type Filter } from './rows'
+import { commandFor, counterpart, namesOf, queryOf, type Action, type Filter, type Hop } from './rows'
 
 interface Answer {
   /** The moment and the query that it belongs to. */
@@ -20,12 +20,40 @@ interface Answer {
 
 const pathOf = (id: string, query: string): string => `/api/sessions/${part(id)}/in-flight?${query}`
 
+/**
+ * Asks the server for one copy of a message in a paused run. `seq` finds it even if a command has delayed it. A string
+ * says why there is no such copy.
+ */
+export async function findMessage(
+  shown: Run,
+  { name, from, to, start, due }: Hop & { name: string; start: number },
+  seq?: number,
+): Promise<MessageInFlight | string> {
+  const [sender, receiver] = [shown.world.ids[from], shown.world.ids[to] ?? null]
+  // Frames give the duration of a flight with 32 bits.
+  const isIt = (row: MessageInFlight): boolean =>
+    row.sender === sender &&
+    row.receiver === receiver &&
+    (seq === undefined ? Math.abs(row.due - due) <= 1e-9 + 1e-6 * (due - start) : row.seq === seq)
+
+  async function search(offset: number): Promise<MessageInFlight | string> {
+    const query = queryOf(`only ${name}`, shown.kinds, receiver, offset)
+    const page = await patiently(() => json<InFlight>(pathOf(shown.session, query)))
+    if (page.shared_medium) return 'On this radio, a message cannot be inspected or changed in flight.'
+    const next = page.offset + page.messages.length
+    return page.messages.find(isIt) ?? (next < page.matching ? search(next) : 'It is no longer in flight.')
+  }
+  return search(0).catch((error: unknown) => `${capitalise(asProblem(error).message)}.`)
+}
+
 class FlightList {
   chosen = $state<Filter>('traffic')
   /** Only the messages from and to the selected node are listed. */
   onlySelected = $state(false)
   holdS = $state(1)
   busy = $state(false)
+  /** The key of the row whose message is marked on the map. */
+  pointed = $state('')
   private answer = $state.raw<Answer | null>(null)
   /** The number of the run's events when the list last looked. */
   private eventCount = 0
@@ -75,15 +103,17 @@ class FlightList {
     })
   }
 
-  async act(clicked: MessageInFlight, action: Action): Promise<void> {
-    if (this.busy) return
+  /** Resolves to whether the command took effect. If it did not, `note` says why. */
+  async act(clicked: MessageInFlight, action: Action): Promise<boolean> {
+    if (this.busy) return false
     const row = session.otherCode ? await this.withShownCode(clicked) : clicked
-    if (!row) return
+    if (!row) return false
     const event = commandFor(row, action, this.holdS)
     const outcome = await session.command(event, row.seq)
     const { subject, past } = sentenceOf(event, (id) => run.name(id))
     if (outcome.ok) this.say(`${subject} ${past}.`)
     else this.say(`${capitalise(outcome.problem.message)}.`, true)
+    return outcome.ok
   }
 
   async undo(): Promise<void> {

@@ -1,5 +1,5 @@
 /** The list of messages in flight: what to ask the server for, and what a row says and does. */
-import { flightSlot, type Flights } from '../../run/model'
+import { endsAt, flightSlot, type Flights } from '../../run/model'
 import type { ScenarioEvent } from '../../run/scenario'
 import type { MessageInFlight } from '../../wire/messages.gen'
 
@@ -57,19 +57,28 @@ export function arrivalText(due: number, now: number): string {
   return `in ${Number(left.toFixed(2))} s`
 }
 
-/** How far along its hop the map draws a message, from 0 to 1; null: the map has not been sent this message. */
-export function progressOf(
-  flights: Flights,
-  hop: { from: number; to: number; kind: number; due: number },
-  now: number,
-): number | null {
+/** One copy of a message, by the indices of its nodes and of its kind. */
+export interface Hop {
+  from: number
+  to: number
+  kind: number
+  due: number
+}
+
+/** The slot of a message in `flights`; -1: the pictures have not been sent this message. */
+export function slotOf(flights: Flights, hop: Hop): number {
   for (let i = flights.size - 1; i >= 0; i--) {
     const k = flightSlot(flights, i)
     if (flights.from[k] !== hop.from || flights.to[k] !== hop.to || flights.kind[k] !== hop.kind) continue
-    const [start, duration] = [flights.start[k]!, flights.flight[k]!]
-    // Durations have 32 bits.
-    if (Math.abs(start + duration - hop.due) > 1e-9 + 1e-6 * duration) continue
-    return duration > 0 ? Math.min(1, Math.max(0, (now - start) / duration)) : 1
+    if (endsAt(flights, k, hop.due)) return k
   }
-  return null
+  return -1
+}
+
+/** How far along its hop the map draws a message, from 0 to 1; null: the map has not been sent this message. */
+export function progressOf(flights: Flights, hop: Hop, now: number): number | null {
+  const k = slotOf(flights, hop)
+  if (k < 0) return null
+  const [start, duration] = [flights.start[k]!, flights.flight[k]!]
+  return duration > 0 ? Math.min(1, Math.max(0, (now - start) / duration)) : 1
 }

@@ -1,0 +1,176 @@
+<!-- The frame of a card: a title, one line of text and buttons. It lies beside its subject, or is a bar on a phone. -->
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte'
+  import type { Pointed } from '../canvas/types'
+  import ActionMenu, { type MenuItem } from '../commands/ActionMenu.svelte'
+  import type { Run } from '../run/run.svelte'
+  import { onTick } from '../state/animationLoop'
+  import { ui } from '../state/openPanels.svelte'
+  import { picked } from '../state/picked.svelte'
+  import { media } from '../util/media.svelte'
+  import { Follower } from './follower'
+
+  interface Props {
+    pointed: Pointed
+    shown: Run
+    /** Changes when the card gets another subject. */
+    subject: unknown
+    title: string
+    /** Replaces the plain title. */
+    heading?: Snippet
+    note: string
+    text: Snippet
+    /** The first row of buttons, and the second row. */
+    first: MenuItem[]
+    second: MenuItem[]
+    children?: Snippet
+  }
+  let { pointed, shown, subject, title, heading, note, text, first, second, children }: Props = $props()
+
+  let card = $state.raw<HTMLElement>()
+  let isHeld = $state(false)
+  /** A phone's bar has one row, but the challenges of lessons need the other buttons at hand. */
+  const hasSecond = $derived(!media.phone || ui.lesson !== null)
+
+  /** Buttons that no longer apply stay until the pointer has left, so that the card keeps its size. */
+  let latest: MenuItem[] = []
+  const kept = $derived.by(() => {
+    if (second.length || !isHeld) return (latest = second)
+    return latest.map(({ label, run }) => ({ label, run, disabled: true }))
+  })
+
+  $effect(() => {
+    void [subject, picked.picture]
+    if (media.phone || !card) return
+    const follower = new Follower(card, () => pointed, shown)
+    const update = (): void => follower.update(isHeld)
+    untrack(update)
+    return onTick(update)
+  })
+</script>
+
+{#key media.phone}
+  <div
+    class={['card', media.phone ? 'bar' : 'floating', hasSecond && kept.length && 'two']}
+    role={media.phone ? 'group' : 'dialog'}
+    aria-label={title}
+    data-testid="card"
+    bind:this={card}
+    onpointermove={(e) => (isHeld = e.pointerType === 'mouse')}
+    onpointerleave={() => (isHeld = false)}
+  >
+    <div class="words">
+      <p class="head">
+        <b>
+          {#if heading}{@render heading()}{:else}{title}{/if}
+        </b>
+        <span class="mute">{note}</span>
+      </p>
+      <p class={['text', media.phone && note && 'aloud']}>{@render text()}</p>
+    </div>
+    <div class="actions" data-testid="node-menu">
+      <ActionMenu label="Actions on {title}" items={hasSecond ? [...first, ...kept] : first} showsKey />
+    </div>
+    {@render children?.()}
+  </div>
+{/key}
+
+<style>
+  .card {
+    display: grid;
+    gap: 10px;
+    background: var(--panel);
+    border: 1px solid var(--line-2);
+    border-radius: var(--r3);
+    box-shadow: var(--shadow);
+    overflow-wrap: anywhere;
+  }
+  .floating {
+    position: fixed;
+    z-index: 6;
+    width: 20.5em;
+    padding: 12px 14px 14px;
+    font-size: var(--t1);
+  }
+  .head {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 8px;
+  }
+  b {
+    font-size: var(--t2);
+    font-weight: 650;
+  }
+  .text {
+    margin-top: 2px;
+    color: var(--ink-2);
+  }
+  .floating .actions :global([role='menu']),
+  .two .actions :global([role='menu']) {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+  }
+  .actions :global(button:last-child:nth-child(odd)) {
+    grid-column: 1 / -1;
+  }
+  /* The tail is a square that is turned by 45 degrees. Two of its edges continue the card's border. */
+  .floating::after {
+    position: absolute;
+    width: 14px;
+    height: 14px;
+    margin: -8px;
+    background: var(--panel);
+    border: solid var(--line-2);
+    border-width: 0 1px 1px 0;
+    clip-path: polygon(100% -8%, 100% 100%, -8% 100%);
+    pointer-events: none;
+  }
+  .floating:global([data-side='above'])::after {
+    content: '';
+    inset: auto auto 0 var(--tail);
+    rotate: 45deg;
+  }
+  .floating:global([data-side='below'])::after {
+    content: '';
+    inset: 0 auto auto var(--tail);
+    rotate: 225deg;
+  }
+  .floating:global([data-side='right'])::after {
+    content: '';
+    inset: var(--tail) auto auto 0;
+    rotate: 135deg;
+  }
+  .floating:global([data-side='left'])::after {
+    content: '';
+    inset: var(--tail) 0 auto auto;
+    rotate: -45deg;
+  }
+  .bar {
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 6px 8px;
+    margin: 0 8px 6px;
+    padding: 5px 5px 5px 14px;
+    box-shadow: none;
+    line-height: 1.25;
+  }
+  .bar .head {
+    flex-direction: column;
+  }
+  .bar :is(.mute, .text) {
+    margin: 0;
+    font-size: var(--t0);
+    color: var(--ink-3);
+  }
+  .bar .actions :global(button) {
+    min-width: 78px;
+  }
+  .bar.two .actions :global(button) {
+    height: 36px;
+  }
+  .bar > :global(:not(.words, .actions)) {
+    grid-column: 1 / -1;
+  }
+</style>

@@ -1,0 +1,58 @@
+<!-- Shows the card of the picked message or of the selection. On a phone it keeps a row free for the card. -->
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte'
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import { comparison } from '../state/comparison.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { picked } from '../state/picked.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
+  import { embedding } from '../util/embedding'
+  import { media } from '../util/media.svelte'
+
+  const shown = $derived(comparison.inspected)
+  /** In a poll, a watcher's click is a vote. */
+  const target = $derived(
+    ui.drawer === 'selection' || ui.placing || (session.poll && !session.owner) ? null : shown.selection,
+  )
+  /** With a reserved row, the pictures stay in place when a card opens. The other views have no height to spare. */
+  const reserves = $derived(
+    media.phone && !(ui.lesson || ui.source || ui.drawer || ui.presenting || session.poll || embedding),
+  )
+
+  $effect(() => {
+    if (shown.selection) untrack(() => picked.releaseMessage())
+  })
+  $effect(() => {
+    if (picked.message && (picked.message.shown !== shown || !shown.welcomed)) picked.releaseMessage(false)
+  })
+  onDestroy(() => picked.releaseMessage(false))
+</script>
+
+<div class={['cards', media.phone && 'row', reserves && 'reserved']}>
+  {#if picked.message && picked.pointed}
+    {#await import('./MessageCard.svelte') then { default: MessageCard }}
+      {#key picked.message}<MessageCard />{/key}
+    {:catch}<NotLoaded />{/await}
+  {:else if target}
+    {#await import('./SelectionCard.svelte') then { default: SelectionCard }}
+      {#if target}<SelectionCard {target} {shown} />{/if}
+    {:catch}<NotLoaded />{/await}
+  {:else if reserves && run.summary}
+    <p class="mute">Tap a node, link or message to {session.owner ? 'fail or ' : ''}inspect it.</p>
+  {/if}
+</div>
+
+<style>
+  .cards {
+    flex: none;
+    min-width: 0;
+  }
+  .reserved {
+    min-height: 62px;
+  }
+  p {
+    flex: 1;
+    text-align: center;
+  }
+</style>

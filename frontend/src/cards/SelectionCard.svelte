@@ -1,0 +1,58 @@
+<!-- The card of the selected node or link. -->
+<script lang="ts">
+  import type { Hit } from '../canvas/types'
+  import type { MenuItem } from '../commands/ActionMenu.svelte'
+  import { actionsOn, alive } from '../commands/actions'
+  import LossField from '../commands/LossField.svelte'
+  import type { Run } from '../run/run.svelte'
+  import { titleOf } from '../state/node'
+  import { ui } from '../state/openPanels.svelte'
+  import Card from './Card.svelte'
+  import { linkWords, nodeWords } from './words'
+
+  let { target, shown }: { target: Hit; shown: Run } = $props()
+
+  const subject = $derived(JSON.stringify(target))
+  // The model, which says whether a node works or subscribes, is not reactive. The summary follows it.
+  const { note, sentence } = $derived(
+    (void shown.summary, 'node' in target ? nodeWords(target.node, shown) : linkWords(target.link, shown)),
+  )
+  const { failure, uses } = $derived((void shown.summary, actionsOn(target, shown)))
+  /** The form for a loss is open. Another subject closes it. */
+  let loses = $derived.by((): boolean => {
+    void subject
+    return false
+  })
+
+  const details: MenuItem = { label: 'Details', key: 'i', run: () => ui.openDrawer('selection') }
+  /** Restoring a link would not help while one of its nodes is switched off. */
+  const downEnd = $derived.by(() => {
+    void shown.summary
+    const ends = 'link' in target ? [shown.world.from[target.link], shown.world.to[target.link]] : []
+    return ends.find((v) => v !== undefined && !alive(v))
+  })
+  const main = $derived.by((): MenuItem[] => {
+    if (downEnd === undefined)
+      return failure.slice(0, 1).map(({ label, key, run }) => ({ label, key, run, main: true }))
+    const name = shown.world.names[downEnd] ?? ''
+    const label = name.length > 5 ? 'Switch it on' : `Switch ${name} on`
+    return actionsOn({ node: downEnd }, shown).failure.map(({ run }) => ({ label, run, main: true }))
+  })
+  const first = $derived([...main, details])
+  const second = $derived.by((): MenuItem[] => {
+    if ('node' in target) return uses
+    // A link that works in one direction can be cut and restored.
+    if (failure.length > 1) return failure.slice(1).map(({ label, run }) => ({ label, run }))
+    const works = failure[0]?.command === 'fail-link'
+    return works ? [{ label: 'Lose some messages…', run: () => (loses = !loses) }] : []
+  })
+</script>
+
+<Card pointed={target} {shown} {subject} title={titleOf(target, shown)} {note} {first} {second}>
+  {#snippet text()}{sentence}{/snippet}
+  {#if loses && 'link' in target}
+    <div {@attach (form) => form.querySelector('input')?.select()}>
+      <LossField {shown} link={target.link} ondone={() => (loses = false)} />
+    </div>
+  {/if}
+</Card>

@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest'
+import { choose, overlaps, rectOf, tailOf, type Obstacles, type Rect, type Surroundings } from './placement'
+
+const PANE = { left: 0, top: 100, right: 700, bottom: 700 }
+const around = (x: number, y: number, pane: Rect = PANE): Surroundings => ({
+  subject: { x, y, r: 20 },
+  size: { width: 260, height: 160 },
+  pane,
+  window: { left: 0, top: 0, right: 1400, bottom: 900 },
+})
+const NOTHING: Obstacles = { controls: [], spots: [] }
+const placed = (where: Surroundings, obstacles = NOTHING): Rect => rectOf(choose(where, obstacles), where)
+const box = (x: number, y: number, r: number): Rect => ({
+  left: x - r,
+  top: y - r,
+  right: x + r,
+  bottom: y + r,
+})
+
+describe('a card', () => {
+  it('lies above its subject if there is room, with its tail in the middle', () => {
+    const where = around(350, 400)
+    expect(placed(where)).toEqual({ left: 220, top: 208, right: 480, bottom: 368 })
+    expect(tailOf(placed(where), 'above', where.subject)).toBe(130)
+  })
+
+  it('stays in its pane and off its subject, wherever that is', () => {
+    for (let x = 0; x <= 700; x += 50)
+      for (let y = 100; y <= 700; y += 50) {
+        const card = placed(around(x, y))
+        expect(overlaps(card, box(x, y, 14)), `at ${x}, ${y}`).toBe(false)
+        expect(
+          Math.min(card.left, card.top - 100, 700 - card.right, 700 - card.bottom),
+        ).toBeGreaterThanOrEqual(0)
+      }
+  })
+
+  it('leaves a pane that is too small, instead of covering its subject', () => {
+    const card = placed(around(150, 200, { left: 0, top: 100, right: 300, bottom: 300 }))
+    expect(overlaps(card, box(150, 200, 20))).toBe(false)
+  })
+
+  it('avoids nodes, but would rather cover nodes than a control', () => {
+    const spots = [{ x: 350, y: 300, r: 20, cost: 2 }]
+    expect(overlaps(placed(around(350, 400), { controls: [], spots }), box(350, 300, 14))).toBe(false)
+    const lowerHalf = { left: 0, top: 390, right: 1400, bottom: 900 }
+    expect(placed(around(350, 400), { controls: [lowerHalf], spots }).bottom).toBeLessThan(390)
+  })
+
+  it('keeps its side while that side is as good as any other', () => {
+    const below = choose(around(350, 120), NOTHING)
+    expect(below.side).toBe('below')
+    expect(choose(around(350, 400), NOTHING, below)).toBe(below)
+  })
+
+  it('has no tail when its subject is out of sight', () => {
+    const where = around(-300, 400)
+    expect(tailOf(placed(where), choose(where, NOTHING).side, where.subject)).toBeNull()
+  })
+})

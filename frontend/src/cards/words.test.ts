@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest'
+import { createCurves, createFlights, createState, FLAG, LINK, pushFlight } from '../run/model'
+import type { ScenarioEvent } from '../run/scenario'
+import { worldOf } from '../run/worldFixture'
+import type { Protocol } from '../wire/messages.gen'
+import { failedAt } from './failures'
+import { linkWords, nodeHeadline, nodeWords, type Described } from './words'
+
+const ACCEPTED = LINK.acceptedForth | LINK.acceptedBack
+const RING = { overlays: { neighbourhood: {}, tree: {}, ring: {} }, services: ['publish', 'subscribe'] }
+
+/** A triangle at 12 s. Its links are a–b, b–c and a–c. */
+function triangle(protocol: object = RING, events: ScenarioEvent[] = []): Described {
+  const links = [
+    [0, 1],
+    [1, 2],
+    [0, 2],
+  ] as const
+  const [world, state] = [worldOf(['a', 'b', 'c'], links, { channels: ['news'] }), createState(3, 3)]
+  state.t = 12
+  state.link.fill(LINK.forth | LINK.back | ACCEPTED)
+  return {
+    model: { world, state, flights: createFlights(8), curves: createCurves([]), columns: [], frame: 0 },
+    protocol: protocol as Protocol,
+    events,
+    kinds: [{ name: 'PUB', shape: 'publication' }],
+    log: [],
+    hunting: false,
+  }
+}
+
+describe('the words about a node', () => {
+  it('name its positions, its role and its neighbours', () => {
+    const shown = triangle()
+    const { state } = shown.model
+    Object.assign(state, { posStart: Uint32Array.of(0, 1, 3, 4), pos: Int32Array.of(0, 1, 3, 2) })
+    expect(nodeWords(1, shown)).toEqual({
+      note: 'positions 1 and 3',
+      sentence: 'It forwards, and has 2 neighbours.',
+    })
+    state.flags[2]! |= FLAG.subscriber
+    state.wants[2] = 1
+    state.link[2] = ACCEPTED
+    expect(nodeWords(2, shown)).toEqual({
+      note: 'position 2',
+      sentence: 'It subscribes to news, and has 1 neighbour.',
+    })
+    expect(nodeHeadline(0, shown)).toEqual({
+      headline: 'Node a only forwards',
+      sentence: 'It still counts c as a neighbour.',
+    })
+  })
+
+  it('do not say that a client forwards, or a node of a protocol without publications', () => {
+    const shown = triangle({ overlays: {}, services: ['publish'], by_content: true })
+    shown.model.state.home[2] = 1
+    expect(nodeWords(2, shown)).toEqual({ note: 'a client of b', sentence: 'It has 2 neighbours.' })
+    expect(nodeHeadline(1, shown).headline).toBe('Node b is a router')
+    expect(nodeWords(0, triangle({ overlays: {}, services: [] })).sentence).toBe('It has 2 neighbours.')
+  })
+
+  it('say since when it has been switched off, also on the cards of its links', () => {
+    const shown = triangle(RING, [{ do: 'fail-node', node: 'b', t: 9 }])
+    shown.model.state.flags[1] = 0
+    shown.model.state.link[0] = ACCEPTED
+    expect(nodeWords(1, shown).note).toBe('switched off 3.0 s ago')
+    expect(linkWords(0, shown)).toEqual({ note: 'not usable', sentence: 'Node b is switched off.' })
+  })
+})
+
+describe('the words about a link', () => {
+  it('call it a shortcut only on a ring', () => {
+    const notes = [RING, { overlays: { tree: {} } }, { overlays: {} }].map(
+      (one) => linkWords(0, triangle(one)).note,
+    )
+    expect(notes).toEqual(['a shortcut', 'not in the tree', ''])
+  })
+
+  it('give the direction that still works', () => {
+    const shown = triangle()
+    shown.model.state.link[1] = LINK.back
+    expect(linkWords(1, shown).sentence).toBe('It works only from c to b.')
+  })
+
+  it.each([
+    [5, 'One publication was lost here.'],
+    [10.5, 'At least one publication was lost here.'],
+  ])(
+    'count two lost copies of a publication once, if the known messages begin at %d s',
+    (oldest, sentence) => {
+      const shown = triangle(RING, [{ do: 'fail-link', link: ['b', 'a'], t: 10 }])
+      const { state, flights } = shown.model
+      state.link[0] = 0
+      expect(linkWords(0, shown)).toEqual({ note: 'cut 2.0 s ago', sentence: 'No message gets across.' })
+      flights.lost[pushFlight(flights, oldest, 0.1, 1, 2, -1, -1, 1, 0)] = 1
+      for (const from of [0, 1]) flights.lost[pushFlight(flights, 11, 0.1, from, 1 - from, -1, -1, 2, 0)] = 1
+      expect(linkWords(0, shown).sentence).toBe(sentence)
+    },
+  )
+})
+
+describe('the time of a failure', () => {
+  const cut: ScenarioEvent = { do: 'fail-link', link: ['a', 'b'], t: 5 }
+  it.each<[string, ScenarioEvent, number | null]>([
+    ['another cut', { do: 'fail-link', link: ['a', 'c'], t: 6 }, 5],
+    ['a repair in the future', { do: 'restore-all', t: 20 }, 5],
+    ['a repair', { do: 'restore-all', t: 6 }, null],
+    ['a partition between its nodes', { do: 'partition', nodes: ['a'], t: 7 }, 7],
+    ['a partition elsewhere', { do: 'partition', nodes: ['a', 'b'], t: 7 }, 5],
+    ['a storm', { do: 'storm', t: 2, duration_s: 6 }, null],
+  ])('takes %s into account', (_, event, expected) => {
+    expect(failedAt([cut, event], ['a', 'b'], 12)).toBe(expected)
+  })
+})

@@ -1,0 +1,154 @@
+/** What the cards and the drawer say about a node or link. Each sentence must be true for every protocol. */
+import { isAlive, isBlocked } from '../canvas/failures'
+import { LinkKind, linkKind } from '../canvas/tree'
+import { FLAG, LINK } from '../run/model'
+import type { Run } from '../run/run.svelte'
+import { andList, count, durationText, plural } from '../util/format'
+import { failedAt, lostPublications } from './failures'
+
+export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting'>
+
+/** `note` stands beside the title. */
+export interface Words {
+  note: string
+  sentence: string
+}
+
+const MOST_LISTED = 3
+
+const builds = ({ protocol }: Described, overlay: string): boolean =>
+  protocol?.overlays[overlay] !== undefined
+const publishes = ({ protocol }: Described): boolean => protocol?.services.includes('publish') ?? false
+const nameOf = ({ model }: Described, v: number): string => model.world.names[v] ?? ''
+const has = ({ model }: Described, v: number, flag: number): boolean => (model.state.flags[v]! & flag) !== 0
+
+/** The other end of each link of v, whether v accepts its messages, and whether they can reach v. */
+export function peersOf(
+  v: number,
+  { model }: Described,
+): { node: number; accepted: boolean; heard: boolean }[] {
+  const { world, state } = model
+  const peers = []
+  for (let k = 0; k < world.m; k++) {
+    if (world.from[k] !== v && world.to[k] !== v) continue
+    const [node, byte] = [world.from[k]! + world.to[k]! - v, state.link[k]!]
+    const accepted = (byte & (world.to[k] === v ? LINK.acceptedForth : LINK.acceptedBack)) !== 0
+    peers.push({ node, accepted, heard: !(byte & LINK.away) && !isBlocked(model, node, v) })
+  }
+  return peers
+}
+
+/** "cut 2.0 s ago", and the sentence about the publications that were lost since. */
+function downWords(shown: Described, nodes: number[], verb: string, otherwise: string): Words {
+  const { world, state, flights } = shown.model
+  const place = nodes.map((v) => world.ids[v] ?? '')
+  const since = failedAt(shown.events, place, state.t + 1e-6)
+  if (since === null) return { note: verb, sentence: otherwise }
+  const note = state.t - since < 0.05 ? `${verb} just now` : `${verb} ${durationText(state.t - since)} ago`
+  const isHere = (from: number, to: number): boolean =>
+    nodes.includes(to) && (nodes.length === 1 || nodes.includes(from))
+  const traffic = { flights, kinds: shown.kinds, log: shown.log }
+  const { n, isExact } = lostPublications(traffic, isHere, [since, state.t])
+  if (!n || !publishes(shown)) return { note, sentence: otherwise }
+  const lost = n > 1 ? `${count(n)} publications were` : `${isExact ? 'One' : 'one'} publication was`
+  return { note, sentence: `${isExact ? '' : 'At least '}${lost} lost here.` }
+}
+
+/** "a client of r2", "a broker", "a router"; empty: the protocol has only one kind of node. */
+function kindOf(v: number, shown: Described): string {
+  const { home, broker } = shown.model.state
+  if (builds(shown, 'brokers')) {
+    if (broker[v] === v) return 'a broker'
+    return broker[v]! < 0 ? 'a client without a broker' : `a client of ${nameOf(shown, broker[v]!)}`
+  }
+  if (home[v] !== v) return `a client of ${nameOf(shown, home[v]!)}`
+  return home.some((router, w) => router !== w) ? 'a router' : ''
+}
+
+function placeOf(v: number, shown: Described): string {
+  const { pos, posStart, parent } = shown.model.state
+  const own = builds(shown, 'ring') ? [...pos.subarray(posStart[v], posStart[v + 1])] : []
+  const positions =
+    own.length > MOST_LISTED
+      ? plural(own.length, 'position')
+      : own.length && `position${own.length > 1 ? 's' : ''} ${andList(own.map(String))}`
+  if (has(shown, v, FLAG.root)) return own.length === 1 ? `the root, ${positions}` : 'the root'
+  return (
+    positions || (builds(shown, 'tree') && parent[v]! >= 0 ? `a child of ${nameOf(shown, parent[v]!)}` : '')
+  )
+}
+
+/** "subscribes to news", "has published" or "forwards"; empty: none of these describes the node. */
+function activityOf(v: number, shown: Described): string {
+  const { world, state } = shown.model
+  if (has(shown, v, FLAG.subscriber)) {
+    const channels = world.channels.filter((_, c) => (state.wants[v]! >> c) & 1)
+    if (shown.protocol?.by_content || !channels.length) return 'subscribes'
+    return `subscribes to ${channels.length > 1 ? plural(channels.length, 'channel') : channels[0]}`
+  }
+  if (has(shown, v, FLAG.publisher)) return 'has published'
+  return publishes(shown) && !kindOf(v, shown).startsWith('a client') ? 'forwards' : ''
+}
+
+function neighboursText(v: number, shown: Described): string {
+  const n = peersOf(v, shown).filter(({ heard }) => heard).length
+  return n ? plural(n, 'neighbour') : 'no neighbours'
+}
+
+export function nodeWords(v: number, shown: Described): Words {
+  if (!has(shown, v, FLAG.alive))
+    return downWords(shown, [v], 'switched off', 'It neither sends nor receives.')
+  const [activity, neighbours] = [activityOf(v, shown), neighboursText(v, shown)]
+  const isAlone = neighbours === 'no neighbours'
+  const does = activity && !(isAlone && activity === 'forwards') ? `${activity}, and ` : ''
+  return { note: kindOf(v, shown) || placeOf(v, shown), sentence: `It ${does}has ${neighbours}.` }
+}
+
+/** The drawer's headline about a node, and the most important sentence about its state. */
+export function nodeHeadline(v: number, shown: Described): { headline: string; sentence: string } {
+  const node = `Node ${nameOf(shown, v)}`
+  if (!has(shown, v, FLAG.alive))
+    return { headline: `${node} is switched off`, sentence: nodeWords(v, shown).sentence }
+  const [kind, activity] = [kindOf(v, shown), activityOf(v, shown)]
+  const plain = kind ? `is ${kind}` : activity && !shown.protocol?.by_content ? 'only forwards' : 'works'
+  const headline = `${node} ${activity && activity !== 'forwards' ? activity : plain}`
+  const stale = staleNeighbours(v, shown).map((w) => nameOf(shown, w))
+  const { place } = shown.model.state.healing
+  let sentence = `It has ${neighboursText(v, shown)}.`
+  if (stale.length > MOST_LISTED) sentence = `It still counts ${stale.length} neighbours that are gone.`
+  else if (stale.length)
+    sentence = `It still counts ${andList(stale)} as ${stale.length > 1 ? 'neighbours' : 'a neighbour'}.`
+  else if (has(shown, v, place & FLAG.anyWrong)) sentence = 'Some of its variables are wrong.'
+  else if (has(shown, v, FLAG.anyWrong)) sentence = 'It waits for an update.'
+  else if (kind && !headline.endsWith(kind)) sentence = `It is ${kind}.`
+  return { headline, sentence }
+}
+
+/** The nodes that a working node still takes for neighbours, although it can no longer hear them. */
+export function staleNeighbours(v: number, shown: Described): number[] {
+  if (!has(shown, v, FLAG.alive) || !builds(shown, 'neighbourhood')) return []
+  return peersOf(v, shown).flatMap(({ node, accepted, heard }) => (accepted && !heard ? [node] : []))
+}
+
+export function linkWords(k: number, shown: Described): Words {
+  const { world, state } = shown.model
+  const [a, b, byte] = [world.from[k] ?? 0, world.to[k] ?? 0, state.link[k] ?? 0]
+  const kind = linkKind(world, state, k)
+  if (kind === LinkKind.away) return { note: 'out of range', sentence: 'Its nodes cannot hear each other.' }
+  // The state of a link does not tell whether the link itself is cut while one of its nodes is down.
+  const down = [a, b].filter((v) => !isAlive(state, v))
+  if (down.length) {
+    const who = down.length > 1 ? 'Both of its nodes are' : `Node ${nameOf(shown, down[0]!)} is`
+    return { note: 'not usable', sentence: `${who} switched off.` }
+  }
+  if (kind === LinkKind.dead) return downWords(shown, [a, b], 'cut', 'No message gets across.')
+  if (kind === LinkKind.oneway) {
+    const [from, to] = (byte & LINK.forth ? [a, b] : [b, a]).map((v) => nameOf(shown, v))
+    return { note: 'one-way', sentence: `It works only from ${from} to ${to}.` }
+  }
+  const other = builds(shown, 'ring') ? 'a shortcut' : builds(shown, 'tree') ? 'not in the tree' : ''
+  return {
+    note: kind === LinkKind.tree ? 'a tree link' : kind === LinkKind.excluded ? 'not in use' : other,
+    sentence: shown.hunting ? 'It may have the hidden fault.' : 'It works in both directions.',
+  }
+}

@@ -1,0 +1,169 @@
+<!-- The drawer: everything about the selection, the messages in flight, the events, the totals and a comparison's metrics. -->
+<script lang="ts">
+  import { run } from '../run/run.svelte'
+  import { comparison } from '../state/comparison.svelte'
+  import { titleOf } from '../state/node'
+  import { ui, type DrawerTab } from '../state/openPanels.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
+  import RunChoice from '../ui/RunChoice.svelte'
+  import LinkFacts from './LinkFacts.svelte'
+  import NodeFacts from './NodeFacts.svelte'
+
+  const PAGES = {
+    flight: () => import('../code/flight/InFlight.svelte'),
+    events: () => import('./EventLog.svelte'),
+    totals: () => import('./MessageCounts.svelte'),
+    metrics: () => import('../compare/Figures.svelte'),
+  }
+  const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowLeft: -1 }
+
+  const shown = $derived(comparison.inspected)
+  const { selection } = $derived(shown)
+  const tabs = $derived.by(() => {
+    const title = selection ? titleOf(selection, shown) : 'Selection'
+    const all: [DrawerTab, string | false][] = [
+      // A long name would push the other tabs out of their row.
+      ['selection', title.length > (comparison.compares ? 9 : 12) ? title.split(' ')[0]! : title],
+      ['flight', !run.real && 'In flight'],
+      ['events', 'Events'],
+      ['totals', 'Totals'],
+      ['metrics', comparison.compares && 'Metrics'],
+    ]
+    return all.filter((tab): tab is [DrawerTab, string] => tab[1] !== false)
+  })
+  const tab = $derived(tabs.find(([name]) => name === ui.drawer)?.[0] ?? 'totals')
+
+  let list: HTMLElement
+  $effect(() => {
+    if (!ui.focusDrawer) return
+    ui.focusDrawer = false
+    list.querySelector<HTMLElement>(`#drawer-${tab}`)?.focus({ preventScroll: true })
+  })
+
+  function press(e: KeyboardEvent): void {
+    const step = STEPS[e.key]
+    if (!step) return
+    e.preventDefault()
+    ui.openDrawer(tabs.at((tabs.findIndex(([name]) => name === tab) + step) % tabs.length)![0])
+  }
+</script>
+
+<aside id="drawer" aria-label="Drawer">
+  <div class="top">
+    <div role="tablist" aria-label="Pages of the drawer" class={{ many: tabs.length > 4 }} bind:this={list}>
+      {#each tabs as [name, title] (name)}
+        <button
+          role="tab"
+          id="drawer-{name}"
+          aria-selected={name === tab}
+          aria-controls="drawer-page"
+          tabindex={name === tab ? 0 : -1}
+          onclick={() => (ui.drawer = name)}
+          onkeydown={press}
+        >
+          {title}
+        </button>
+      {/each}
+    </div>
+    <button class="icon" aria-label="Close the drawer" title="Close (Esc)" onclick={() => (ui.drawer = null)}>
+      <Icon name="close" />
+    </button>
+  </div>
+  {#if tab !== 'metrics'}<RunChoice />{/if}
+  {#key tab}
+    {const scrolls = $derived(tab === 'selection' || tab === 'metrics')}
+    <div
+      id="drawer-page"
+      role="tabpanel"
+      aria-labelledby="drawer-{tab}"
+      class={scrolls ? 'scroll' : 'fills'}
+      tabindex={scrolls ? 0 : -1}
+    >
+      {#if tab !== 'selection'}
+        {#await PAGES[tab]() then { default: Page }}<Page />{:catch}<NotLoaded />{/await}
+      {:else if !selection}
+        <section class="mute">Select a node or link in a picture to see everything about it here.</section>
+      {:else if 'node' in selection}<NodeFacts v={selection.node} />
+      {:else}<LinkFacts k={selection.link} />{/if}
+    </div>
+  {/key}
+</aside>
+
+<style>
+  aside {
+    --around: 10px 20px 0;
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    background: var(--panel);
+    box-shadow: -1px 0 var(--line);
+    container: drawer / inline-size;
+  }
+  .top {
+    flex: none;
+    display: flex;
+    align-items: center;
+    padding: 0 8px 0 10px;
+    box-shadow: inset 0 -1px var(--line);
+  }
+  [role='tablist'] {
+    flex: 1;
+    display: flex;
+    flex-wrap: wrap;
+    min-width: 0;
+  }
+  [role='tab'] {
+    height: 45px;
+    padding: 2px 11px 0;
+    border-bottom: 2px solid transparent;
+    border-radius: 0;
+    color: var(--ink-2);
+    font-weight: 500;
+    white-space: nowrap;
+    outline-offset: -4px;
+  }
+  .many [role='tab'] {
+    padding-inline: 7px;
+  }
+  @container drawer (max-width: 350px) {
+    [role='tab'] {
+      padding-inline: 7px;
+    }
+    .many [role='tab'] {
+      padding-inline: 4px;
+      font-size: var(--t0);
+    }
+  }
+  [role='tab']:hover {
+    color: var(--ink);
+  }
+  [role='tab'][aria-selected='true'] {
+    border-color: var(--ink);
+    color: var(--ink);
+    font-weight: 600;
+  }
+  [role='tabpanel'] {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+    outline-offset: -2px;
+  }
+  .fills {
+    display: flex;
+    flex-direction: column;
+  }
+  [role='tabpanel'] :global(section:not(.flight)) {
+    padding: 14px 20px;
+  }
+  [role='tabpanel'] :global(section + section) {
+    border-top: 1px solid var(--line);
+  }
+  [role='tabpanel'] :global(.caption) {
+    font-size: var(--t0);
+    font-weight: 600;
+    color: var(--ink-3);
+  }
+</style>

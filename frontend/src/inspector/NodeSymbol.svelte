@@ -1,0 +1,61 @@
+<!-- A node as the pictures draw it, with its name inside if that is short. -->
+<script lang="ts">
+  import { FLAG } from '../run/model'
+  import type { Run } from '../run/run.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+
+  let { v, shown }: { v: number; shown: Run } = $props()
+
+  const name = $derived(shown.world.names[v] ?? '')
+  const flags = $derived((void shown.summary, shown.model.state.flags[v] ?? 0))
+  const alive = $derived(flags & FLAG.alive)
+</script>
+
+<span
+  class={{
+    root: flags & FLAG.root,
+    subscriber: alive && flags & FLAG.subscriber,
+    failed: !alive,
+    long: name.length > 2,
+  }}
+  aria-hidden="true"
+>
+  {#if !alive}<GlyphIcon name="cross" />{:else if name.length <= 4}{name}{/if}
+  {#if alive && flags & FLAG.anyWrong & shown.model.state.healing.place}
+    <i><GlyphIcon name="bad" size={15} /></i>
+  {/if}
+</span>
+
+<style>
+  span {
+    position: relative;
+    display: grid;
+    place-items: center;
+    width: 38px;
+    height: 38px;
+    border: 1.5px solid var(--ink);
+    border-radius: 50%;
+    font-size: 15px;
+    font-weight: 650;
+    white-space: nowrap;
+  }
+  .long {
+    font-size: 11px;
+  }
+  .root {
+    border-width: 2px;
+    border-radius: 2px;
+  }
+  .subscriber {
+    background: var(--ink);
+    color: var(--paper);
+  }
+  .failed {
+    border: 1.5px dashed var(--ghost);
+  }
+  i {
+    position: absolute;
+    top: -5px;
+    right: -6px;
+  }
+</style>
