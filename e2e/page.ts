@@ -168,12 +168,24 @@ export async function followLink(page: Page, scenario: object, url = ''): Promis
   await newRun(page, () => openSession(page, scenario, url))
 }
 
-/** Opens the choice of a network, by the button with the present one. */
-export const openNetworks = (page: Page): Promise<void> =>
-  page
-    .getByRole('button', { name: /nodes$/ })
-    .first()
-    .click()
+/** The button of the header that says what is simulated. Its text for screen readers adds traffic, movement and seed. */
+export const conditions = (page: Page): Locator => page.getByRole('banner').locator('.pick')
+
+export const setupPanel = (page: Page): Locator => page.getByRole('dialog', { name: 'Set up a run' })
+
+/** Shows a section of the set-up panel, which is opened if it is closed. */
+export async function openCondition(
+  page: Page,
+  which: 'Network' | 'Protocol' | 'Radio' | 'Traffic' | 'Movement' | 'Seed',
+): Promise<Locator> {
+  if ((await conditions(page).getAttribute('aria-expanded')) !== 'true') await conditions(page).click()
+  const sections = setupPanel(page).getByRole('group', { name: 'Sections' })
+  await sections.getByRole('button', { name: new RegExp(`^${which}`) }).click()
+  return setupPanel(page)
+}
+
+/** Opens the set-up panel, which begins with the networks. */
+export const openNetworks = (page: Page): Promise<void> => conditions(page).click()
 
 /** Opens a scenario document as a visitor would: as a file. */
 export async function openScenario(page: Page, scenario: Record<string, unknown>): Promise<void> {
@@ -184,20 +196,6 @@ export async function openScenario(page: Page, scenario: Record<string, unknown>
     page.getByTestId('file').setInputFiles({ name: 'scenario.json', mimeType: 'application/json', buffer }),
   )
 }
-
-/** Opens the form for one of the conditions of the run. */
-export async function openCondition(
-  page: Page,
-  which: 'Radio' | 'Traffic' | 'Movement' | 'Seed',
-): Promise<Locator> {
-  const panel = page.getByRole('dialog', { name: 'Conditions' })
-  await conditions(page).click()
-  await panel.getByRole('button', { name: which, exact: true }).click()
-  return panel
-}
-
-/** The button of the top bar that tells the conditions. */
-export const conditions = (page: Page): Locator => page.getByRole('button', { name: /^Conditions/ })
 
 /** A chosen speed. */
 export async function speed(page: Page, value: number): Promise<void> {

@@ -18,8 +18,6 @@
   /** The node or link that most have chosen. */
   const place = $derived(poll?.asked.about === 'option' ? undefined : poll?.result?.[0]?.answer)
 
-  ui.tab = 'run' // on a phone, the others would cover the map
-
   function close(): void {
     if (ui.asking) ui.asking = false
     else run.send({ type: 'close-poll', forget: true })

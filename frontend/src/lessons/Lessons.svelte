@@ -1,4 +1,4 @@
-<!-- The lessons beside the run: a list to choose from, or the open one. -->
+<!-- Learn, beside the run: the list of lessons, exercises and prepared runs, or the open lesson. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
   import { capitalise } from '../util/format'
@@ -13,7 +13,9 @@
   import type { Exercise, ExerciseTitle, LessonTitle } from '../wire/messages.gen'
   import { solved } from '../state/challenge'
   import { EXERCISE, allExercises, exerciseOf, solvedExercises } from '../state/exercises.svelte'
+  import { showIntroduction, showPublishedPsvr } from '../state/demos'
   import Lesson from './Lesson.svelte'
+  import PreparedRuns from './PreparedRuns.svelte'
   import { OpenLesson, current } from './lesson.svelte.js'
 
   let titles = $state.raw<LessonTitle[]>([])
@@ -92,6 +94,12 @@
     ui.lesson = { name, step: 1, result: null }
   }
 
+  function jumpTo(section: string): void {
+    const heading = document.getElementById(`learn-${section.toLowerCase()}`)
+    heading?.focus({ preventScroll: true })
+    heading?.parentElement?.scrollTo(0, heading.offsetTop)
+  }
+
   // The lesson stays open behind a sweep or an answer.
   onDestroy(() => {
     if (ui.lesson === null) ui.pointed = []
@@ -122,7 +130,7 @@
     {:else if exercise}
       <button class="link" onclick={() => (ui.lesson = 'all')}>Exercise {place} of {exercises.length}</button>
       <span class="name">{exercise.title}</span>
-    {:else}<h2>Lessons</h2>{/if}
+    {:else}<h2>Learn</h2>{/if}
     <button
       class="icon"
       aria-label="Close the lessons"
@@ -144,15 +152,40 @@
       <p class="problem" role="alert">The exercise could not be loaded. Reload the page.</p>
     {/await}
   {:else}
+    {#if ui.lesson === 'all'}
+      <nav aria-label="Sections of Learn">
+        {#each ['Lessons', 'Exercises', 'Examples', 'Protocols'] as section (section)}
+          <button class="chip" onclick={() => jumpTo(section)}>{section}</button>
+        {/each}
+      </nav>
+    {/if}
     <div class="list scroll">
       {#if problem}<p class="problem" role="alert">{capitalise(problem)}.</p>{/if}
       {#if ui.lesson !== 'all' && !problem}<p class="mute" role="status">Simulating the lesson…</p>
       {:else}
+        <div class="first">
+          <button class="outline" disabled={opening.busy} onclick={showIntroduction}>Introduction</button>
+          <button
+            class="outline"
+            title="PSVR as published: its SUB and PUB messages on the six nodes of the paper's Fig. 5"
+            disabled={opening.busy}
+            onclick={() => void showPublishedPsvr()}
+          >
+            See PSVR
+          </button>
+        </div>
+        <h3 id="learn-lessons" tabindex="-1">
+          Lessons <span>Predict what the network will do, and then watch it.</span>
+        </h3>
         {@render list(titles, solved)}
         {#if exercises.length}
-          <h3>Exercises: write the code</h3>
+          <h3 id="learn-exercises" tabindex="-1">
+            Exercises <span>Write or fix a protocol in Python, in your browser.</span>
+          </h3>
           {@render list(exercises, (one) => solvedExercises.best(one))}
         {/if}
+        <!-- They come last, so that no entry moves when the lessons arrive. -->
+        {#await listed then}<PreparedRuns />{/await}
       {/if}
     </div>
   {/if}
@@ -182,10 +215,29 @@
     font-weight: 700;
     color: var(--ink);
   }
-  h3 {
-    padding: 16px 12px 4px;
-    font-size: var(--t2);
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    padding: 0 15px 8px;
+    border-bottom: 1px solid var(--line);
+  }
+  .first {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 8px;
+    padding: 14px 12px 0;
+  }
+  .list :global(h3) {
+    padding: 20px 12px 4px;
+    font-size: 17px;
     font-weight: 700;
+    outline: none;
+  }
+  .list :global(h3 span) {
+    display: block;
+    font-size: var(--t1);
+    font-weight: 400;
+    color: var(--ink-3);
   }
   .top .link {
     white-space: nowrap;
@@ -197,6 +249,7 @@
     line-height: 1.2;
   }
   .list {
+    position: relative;
     flex: 1;
     min-height: 0;
     padding: 0 12px 16px;
@@ -237,7 +290,7 @@
     font-size: var(--t0);
     color: var(--legit);
   }
-  @media (max-width: 1099px) {
+  @media (max-width: 899px) {
     .lessons {
       border-right: 0;
       border-top: 1px solid var(--line);

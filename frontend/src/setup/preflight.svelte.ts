@@ -1,10 +1,9 @@
 /** Asks the server what a choice would lead to, before the user commits to it. */
 import { onDestroy, untrack } from 'svelte'
-import { radioModels } from '../run/radios'
 import { run } from '../run/run.svelte'
 import type { Scenario } from '../run/scenario'
 import { debounce } from '../util/debounce'
-import { api, json, post } from '../wire/api'
+import { json, post } from '../wire/api'
 import type { ChoiceAsked, Proposal, Unavailable } from '../wire/messages.gen'
 import { suited } from '../run/suited'
 import type { Catalogue } from '../run/suited'
@@ -52,7 +51,7 @@ interface Asking {
 
 let latest: { scenario: Scenario; marks: Promise<Unavailable> } | null = null
 
-/** What cannot be combined with the current run. All pickers share one answer. */
+/** What cannot be combined with the current run. All sections share one answer. */
 export function unavailable(): Promise<Unavailable> {
   const { scenario } = run
   if (!scenario) return Promise.resolve(ALL_AVAILABLE)
@@ -67,14 +66,9 @@ export function unavailable(): Promise<Unavailable> {
   return latest.marks
 }
 
-export async function catalogue(): Promise<Catalogue> {
-  const [protocols, schema] = await Promise.all([api.protocols(), api.schema('scenario')])
-  return { protocols, models: radioModels(schema) }
-}
-
 /** The scenario that the way out of a verdict starts. */
-export const wayOutOf = async ({ choice, way_out }: Verdict): Promise<Scenario> =>
-  suited(choice.scenario, way_out?.change ?? {}, await catalogue())
+export const wayOutOf = ({ choice, way_out }: Verdict, catalogue: Catalogue): Scenario =>
+  suited(choice.scenario, way_out?.change ?? {}, catalogue)
 
 /** The verdict on what a form holds. Create it while a component initialises. */
 export class Preflight {

@@ -3,6 +3,7 @@
   import Help from './Help.svelte'
   import Icon from '../ui/Icon.svelte'
   import { opening } from '../state/open.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { showsPanel } from '../util/embedding'
@@ -25,6 +26,25 @@
   <button class="icon" aria-label="Start again" title="Start again" onclick={() => void opening.start()}>
     <Icon name="back" />
   </button>
+  {#if showsPanel('inspector')}
+    <button
+      class="icon"
+      aria-label="Events and totals"
+      title="Events and totals"
+      aria-expanded={ui.drawer !== null}
+      onclick={() => (ui.drawer ? (ui.drawer = null) : ui.openDrawer('events'))}
+    >
+      <Icon name="list" />
+    </button>
+  {/if}
+  <button
+    class="icon"
+    aria-label="Actions and search"
+    title="Actions and search (/)"
+    onclick={() => (ui.palette = true)}
+  >
+    <Icon name="search" />
+  </button>
   <Help />
   <a class="link" href={location.pathname + location.hash} target="_blank">Open in Ringcast</a>
 </header>
@@ -38,6 +58,12 @@
     white-space: nowrap;
     background: var(--panel);
     border-bottom: 1px solid var(--line);
+  }
+  @media (max-width: 640px) {
+    header {
+      gap: 0;
+      padding: 0 8px;
+    }
   }
   h1 {
     flex: 1;

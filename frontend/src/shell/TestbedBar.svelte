@@ -24,6 +24,14 @@
   {#if !session.owner}<span class="mute desk">You are watching</span>{/if}
   <div class="desk"><DocsLink page="real-network.html" label="About testbeds" /></div>
   <button
+    class="icon"
+    aria-label="Actions and search"
+    title="Actions and search (/)"
+    onclick={() => (ui.palette = true)}
+  >
+    <Icon name="search" />
+  </button>
+  <button
     class="icon desk"
     aria-label="Present"
     title="Present: large type, for a projector (T)"

@@ -89,7 +89,6 @@ function restore(loads: boolean): void {
   ui.why = place.why
   ui.setup = ui.placing = ui.code = null
   ui.share = false
-  ui.tab = 'run'
   sweepPage.sweep = place.sweep
   sweepPage.chart = place.chart
 

@@ -4,6 +4,7 @@ import { api, asProblem } from '../wire/api'
 import type { Problem, UploadedNetwork } from '../wire/messages.gen'
 import { FileReading } from './fileReading.svelte'
 import { opening } from './open.svelte'
+import { ui } from './openPanels.svelte'
 
 /** Reads networks from files. */
 class Upload {
@@ -42,6 +43,7 @@ class Upload {
         // The author of a scenario has planned its time, so it does not hurry.
         await opening.replace({ scenario: { ...scenario } })
         this.clear()
+        ui.setup = null
       } else {
         this.reading = new FileReading((choice) => api.upload(file, choice))
         await this.reading.read()

@@ -19,6 +19,7 @@
     close: '<path d="m4 4 8 8M12 4l-8 8"/>',
     net: '<path d="M4 4.5 11.5 4M4 4.5 8 12.5M11.5 4 8 12.5"/><circle class="f" cx="4" cy="4.5" r="1.7"/><circle class="f" cx="11.6" cy="4" r="1.7"/><circle class="f" cx="8" cy="12.3" r="1.7"/>',
     swap: '<path d="M2.5 5h11M10.5 2l3 3-3 3M13.5 11h-11M5.5 8l-3 3 3 3"/>',
+    menu: '<path d="M2.5 4h11M2.5 8h11M2.5 12h11"/>',
     list: '<path d="M3 4h10M3 8h10M3 12h6"/>',
     move: '<path d="M8 2v12M2 8h12M6 4l2-2 2 2M6 12l2 2 2-2M4 6 2 8l2 2M12 6l2 2-2 2"/>',
     info: '<circle cx="8" cy="8" r="6"/><path d="M8 7.3v3.7M8 5h.01"/>',

@@ -1,7 +1,7 @@
 import type { Attachment } from 'svelte/attachments'
 
 /** How many levels of secondary text the bar can leave out. */
-const LEVELS = 2
+const LEVELS = 3
 
 const wraps = (name: Element): boolean =>
   name.scrollWidth > name.clientWidth || name.clientHeight > 2 * parseFloat(getComputedStyle(name).fontSize)

@@ -12,6 +12,7 @@
   import { sweepKey } from '../key.svelte'
   import DraftForm from './DraftForm.svelte'
   import FieldList from './FieldList.svelte'
+  import PreparedSweeps from './PreparedSweeps.svelte'
   import Questions from './Questions.svelte'
   import SavedSweeps from './SavedSweeps.svelte'
 
@@ -83,6 +84,7 @@
         {#if draft.fields.length}{plural(draft.fields.length, 'parameter')} can vary{/if}
       </span>
     </button>
+    <PreparedSweeps />
   </div>
 {/if}
 <div class="zone side scroll"><SavedSweeps /></div>

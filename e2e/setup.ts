@@ -1,0 +1,90 @@
+/** The header, the set-up panel and Learn, as a visitor uses them on any screen. */
+import type { Locator, Page } from '@playwright/test'
+import { conditions, expect, newRun, openCondition, setupPanel } from './page.ts'
+
+/** Whether the header is so narrow that its menu holds the views. */
+const hasMenu = (page: Page): boolean => (page.viewportSize()?.width ?? Infinity) < 800
+
+/** Chooses an entry in the menu of a small screen: 'Events', 'Totals', 'Metrics', 'Present', … */
+export async function fromMenu(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Menu', exact: true }).click()
+  await page.getByRole('dialog', { name: 'Menu' }).getByText(name, { exact: true }).click()
+}
+
+export const viewLink = (page: Page, name: 'Learn' | 'Play' | 'Code'): Locator =>
+  page.getByRole('banner').getByRole('link', { name, exact: true })
+
+/** Play closes the lessons, the code and a sweep. */
+export const goTo = (page: Page, name: 'Learn' | 'Play' | 'Code'): Promise<void> =>
+  hasMenu(page) ? fromMenu(page, name) : viewLink(page, name).click()
+
+export const openSweepPage = (page: Page): Promise<void> =>
+  hasMenu(page)
+    ? fromMenu(page, 'Sweep on Spark')
+    : page.getByRole('button', { name: 'Sweep on Spark' }).click()
+
+export async function openLearn(page: Page): Promise<Locator> {
+  await goTo(page, 'Learn')
+  return page.getByRole('complementary', { name: 'Lessons' })
+}
+
+/** Opens a lesson or an exercise by a part of its title. */
+export async function openLesson(page: Page, title: string | RegExp): Promise<Locator> {
+  const learn = await openLearn(page)
+  await learn.locator('ol').getByRole('button', { name: title }).click()
+  return learn
+}
+
+/** Opens an example by a part of its title, and waits for its run. */
+export async function openExample(page: Page, title: string | RegExp): Promise<void> {
+  const learn = await openLearn(page)
+  await newRun(page, () => learn.locator('ul').getByRole('button', { name: title }).click())
+  await expect(learn).toBeHidden()
+}
+
+/** Opens PSVR on Fig. 5, and waits for its run. */
+export async function seePsvr(page: Page): Promise<void> {
+  const learn = await openLearn(page)
+  await newRun(page, () => learn.getByRole('button', { name: 'See PSVR' }).click())
+  await expect(learn).toBeHidden()
+}
+
+/** An entry in the list of the open section, by its whole title. A note such as "unavailable" may follow the title. */
+export const entry = (page: Page, title: string): Locator =>
+  setupPanel(page)
+    .getByRole('listitem')
+    .getByRole('button')
+    .filter({ has: page.getByText(title, { exact: true }) })
+
+export const startButton = (page: Page): Locator =>
+  setupPanel(page).getByRole('button', { name: 'Start a new run', exact: true })
+
+/** Starts what the panel holds, and waits for the run. Returns the session that it replaced. */
+export const startRun = (page: Page): Promise<string> => newRun(page, () => startButton(page).click())
+
+/** Selects a protocol by its title, such as 'PSVR 2', and leaves the panel open. */
+export async function selectProtocol(page: Page, title: string): Promise<Locator> {
+  const panel = await openCondition(page, 'Protocol')
+  await entry(page, title).click()
+  return panel
+}
+
+/** Starts a run with this protocol on the same network. */
+export async function chooseProtocol(page: Page, title: string): Promise<void> {
+  await selectProtocol(page, title)
+  await startRun(page)
+}
+
+/** Opens the panel with the parameters of the selected protocol unfolded. */
+export async function openParameters(page: Page): Promise<Locator> {
+  const panel = await openCondition(page, 'Protocol')
+  await panel.getByText('Parameters', { exact: true }).click()
+  return panel
+}
+
+/** Adds a compared run with this protocol. */
+export async function compareWith(page: Page, title: string): Promise<void> {
+  const panel = await openCondition(page, 'Protocol')
+  await panel.getByRole('button', { name: `Compare with ${title}`, exact: true }).click()
+  await expect(conditions(page)).toHaveAttribute('aria-expanded', 'false')
+}

@@ -1,0 +1,43 @@
+<!-- A folded part of a section's details. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import Icon from '../ui/Icon.svelte'
+
+  interface Props {
+    title: string
+    note?: string
+    open?: boolean
+    children: Snippet
+  }
+  let { title, note = '', open = $bindable(false), children }: Props = $props()
+</script>
+
+<details bind:open>
+  <summary><b>{title}</b> <span class="mute">{note}</span><Icon name="chevron" small /></summary>
+  <div class="stack">{@render children()}</div>
+</details>
+
+<style>
+  details {
+    border-top: 1px solid var(--line);
+  }
+  summary {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-height: 38px;
+    cursor: pointer;
+    list-style: none;
+  }
+  b {
+    flex: 1;
+    font-weight: 500;
+  }
+  [open] > summary :global(.ic) {
+    rotate: 180deg;
+  }
+  .stack {
+    grid-template-columns: minmax(0, 1fr);
+    padding-bottom: 14px;
+  }
+</style>

@@ -1,0 +1,133 @@
+<!-- The set-up panel: the sections with their values, the open section, and the footer that starts the run. -->
+<script lang="ts">
+  import { onDestroy, onMount, untrack } from 'svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { upload } from '../state/upload.svelte'
+  import { submit } from '../util/forms'
+  import { Draft, SECTIONS, TITLES } from './draft.svelte'
+  import MobilitySection from './mobility/MobilitySection.svelte'
+  import NetworkSection from './network/NetworkSection.svelte'
+  import type { Offers } from './offers'
+  import ProtocolSection from './protocol/ProtocolSection.svelte'
+  import RadioSection from './radio/RadioSection.svelte'
+  import SeedSection from './SeedSection.svelte'
+  import SetupFooter from './SetupFooter.svelte'
+  import { Starter } from './starter.svelte'
+  import { valuesOfSections } from './summary'
+  import TrafficSection from './traffic/TrafficSection.svelte'
+
+  let { offers }: { offers: Offers } = $props()
+
+  const draft = new Draft(untrack(() => offers))
+  const starter = new Starter(draft)
+  draft.protocol.watch()
+  draft.mobility.watch()
+  const values = $derived(valuesOfSections(draft))
+  let sections = $state.raw<HTMLElement>()
+
+  // A file that was dropped on the page shows up here.
+  $effect.pre(() => {
+    if (upload.file) draft.network.source = 'file'
+  })
+  onMount(() => sections?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus())
+  onDestroy(() => upload.clear())
+</script>
+
+<form novalidate onsubmit={submit(() => starter.start())}>
+  <div class="sections scroll" role="group" aria-label="Sections" bind:this={sections}>
+    {#each SECTIONS as section (section)}
+      <button type="button" aria-pressed={ui.setup === section} onclick={() => (ui.setup = section)}>
+        <span class="title">
+          {TITLES[section]}<span class="aloud">:</span>
+          {#if draft[section].isChanged}<span class="changed">changed</span>{/if}
+        </span>
+        <b>{values[section]}</b>
+      </button>
+    {/each}
+  </div>
+  {#if ui.setup === 'network'}<NetworkSection {draft} />
+  {:else if ui.setup === 'protocol'}<ProtocolSection {draft} {starter} />
+  {:else if ui.setup === 'radio'}<RadioSection {draft} {starter} />
+  {:else if ui.setup === 'traffic'}<TrafficSection {draft} />
+  {:else if ui.setup === 'mobility'}<MobilitySection {draft} />
+  {:else if ui.setup === 'seed'}<SeedSection {draft} />{/if}
+  <SetupFooter {draft} {starter} />
+</form>
+
+<style>
+  form {
+    height: 100%;
+    display: grid;
+    grid-template:
+      'sections list details' minmax(0, 1fr)
+      'footer footer footer' auto / minmax(0, 21fr) minmax(0, 29fr) minmax(0, 50fr);
+  }
+  .sections {
+    grid-area: sections;
+    padding: 10px;
+    border-right: 1px solid var(--line);
+  }
+  button {
+    position: relative;
+    display: block;
+    width: 100%;
+    padding: 7px 12px;
+    text-align: left;
+    overflow-wrap: anywhere;
+  }
+  button:hover,
+  [aria-pressed='true'] {
+    background: var(--sunk);
+  }
+  .title {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    font-size: var(--t0);
+    color: var(--ink-3);
+  }
+  .changed {
+    color: var(--sub);
+  }
+  b {
+    font-size: 14px;
+    font-weight: 600;
+  }
+  @media (max-height: 499px) {
+    .sections {
+      padding: 4px;
+    }
+    button {
+      padding-block: 2px;
+    }
+  }
+  @media (max-width: 640px) {
+    form {
+      grid-template:
+        'sections' auto
+        'list' fit-content(30%)
+        'details' minmax(0, 1fr)
+        'footer' auto / minmax(0, 1fr);
+    }
+    .sections {
+      display: grid;
+      grid-template-columns: repeat(3, minmax(0, 1fr));
+      padding: 6px;
+      border-right: 0;
+      border-bottom: 1px solid var(--line);
+    }
+    button {
+      display: grid;
+      align-content: start;
+      padding: 6px;
+    }
+    b {
+      font-size: var(--t1);
+      line-height: 1.25;
+    }
+    .changed {
+      font-size: var(--t-1);
+      align-self: center;
+    }
+  }
+</style>

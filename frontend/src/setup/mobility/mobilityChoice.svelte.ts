@@ -1,0 +1,74 @@
+/** How the nodes of the next run move: as in `base`, not at all, by a model, or as recorded in a file. */
+import { untrack } from 'svelte'
+import { mobilityOf, suggestField } from '../../run/mobility'
+import { run } from '../../run/run.svelte'
+import type { Scenario } from '../../run/scenario'
+import type { GeoOrigin } from '../../wire/messages.gen'
+import { allValid, changed, valuesOf } from '../../wire/schema'
+import type { Variant } from '../../wire/schema'
+import type { NetworkChoice } from '../network/networkChoice.svelte'
+import { MovementFile } from './movementFile.svelte'
+
+type Values = Record<string, unknown>
+
+export class MobilityChoice {
+  private picked = $state<string | null>(null)
+  private edits = $state.raw<Record<string, Values>>({})
+  readonly file = new MovementFile(() => {
+    const topology = run.scenario?.topology
+    const canMove = run.world.z !== null || topology?.['unit']
+    return { ids: canMove ? run.world.ids : [], origin: (topology?.['origin'] ?? null) as GeoOrigin | null }
+  })
+
+  constructor(
+    readonly models: readonly Variant[],
+    private readonly network: NetworkChoice,
+  ) {}
+
+  private readonly before = $derived.by(() => mobilityOf(this.network.scenario ?? run.scenario))
+  readonly kind = $derived(this.picked ?? this.before.kind)
+  readonly model = $derived.by(() => this.models.find(({ name }) => name === this.kind))
+  /** The paths come from a file. */
+  readonly isRecorded = $derived(this.kind === 'trace')
+  readonly fields = $derived(this.isRecorded ? [] : (this.model?.fields ?? []))
+  readonly values = $derived.by(() => {
+    const world = run.world.z !== null && !this.network.isChanged ? run.world : null
+    const suggested = { ...this.model?.presets[0]?.settings, ...suggestField(world) }
+    const given = this.kind === this.before.kind ? this.before : suggested
+    return this.edits[this.kind] ?? valuesOf(this.fields, given)
+  })
+  readonly isChanged = $derived(
+    this.kind !== this.before.kind || this.kind in this.edits || (this.isRecorded && this.file.name !== ''),
+  )
+  /** A run on the network that the file of recorded paths brings along. */
+  readonly scenario = $derived(this.isChanged && this.isRecorded ? this.file.scenario : null)
+
+  get lack(): string {
+    if (!this.isChanged) return ''
+    if (!this.isRecorded) return allValid(this.fields, this.values) ? '' : 'Correct the settings'
+    if (this.network.isChanged) return 'Recorded paths cannot move a newly chosen network. Choose again'
+    return this.scenario || this.file.paths ? '' : 'Choose a file that fits'
+  }
+
+  get change(): Partial<Scenario> {
+    if (!this.isChanged) return {}
+    if (this.isRecorded) return this.file.paths ? { mobility: this.file.paths } : {}
+    return { mobility: { kind: this.kind, ...changed(this.fields, this.values) } }
+  }
+
+  /** Has the server assign recorded paths to the present nodes. Call it while a component initialises. */
+  watch(): void {
+    $effect(() => {
+      if (this.file.movements && this.file.keepsNetwork) untrack(() => void this.file.assign())
+    })
+  }
+
+  choose(kind: string): void {
+    this.picked = kind
+  }
+
+  edit(values: Values): void {
+    this.picked = this.kind
+    this.edits = { ...this.edits, [this.kind]: values }
+  }
+}

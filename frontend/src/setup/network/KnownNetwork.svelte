@@ -1,0 +1,57 @@
+<!-- The details of the present network or of a built-in one: its picture, size and origin, and its radio range. -->
+<script lang="ts">
+  import { run } from '../../run/run.svelte'
+  import NumberField from '../../ui/NumberField.svelte'
+  import { plural } from '../../util/format'
+  import { RADIO_RANGE } from '../../util/numberRange'
+  import { api } from '../../wire/api'
+  import type { StaticNetwork } from '../../wire/api'
+  import type { Draft } from '../draft.svelte'
+  import { networkTitle } from '../summary'
+  import NetworkThumbnail from './NetworkThumbnail.svelte'
+
+  let { draft }: { draft: Draft } = $props()
+  const { network } = $derived(draft)
+  const { entry, source } = $derived(network)
+
+  /** Painting more links than this would delay the opening of the panel. */
+  const MOST_LINKS = 10_000
+
+  const present = $derived.by((): StaticNetwork | null => {
+    const { x, y, from, to, m, corners } = run.world
+    // Where nodes move, the world lists every link that may ever exist.
+    const links = corners?.length || m > MOST_LINKS ? [] : [...from].flatMap((v, k) => [v, to[k]!])
+    return x.length ? { x: [...x], y: [...y], links, parent: null, roots: [] } : null
+  })
+  let loaded = $state.raw<{ name: string; picture: StaticNetwork } | null>(null)
+  $effect(() => {
+    const name = source === 'builtin' ? entry?.name : undefined
+    if (!name) return
+    api.network(name).then(
+      (picture) => name === entry?.name && (loaded = { name, picture }),
+      () => undefined, // the network can be chosen without its picture
+    )
+  })
+  const builtIn = $derived(loaded && loaded.name === entry?.name ? loaded.picture : null)
+  const scenario = $derived(network.scenario ?? run.scenario)
+</script>
+
+{#if scenario}
+  <NetworkThumbnail network={source === 'builtin' ? builtIn : present} />
+  <div>
+    <h2 class="heading">{entry?.title ?? networkTitle(scenario, draft.offers)}</h2>
+    <p class="about">{entry?.summary ?? `The network of this run has ${plural(network.nodes, 'node')}.`}</p>
+    {#if entry}
+      <p class="about mute">
+        It has {plural(entry.nodes, 'node')} and {plural(entry.links, 'link')}{entry.range_m === null
+          ? ''
+          : ` at a range of ${entry.range_m}\u00a0m`}.
+      </p>
+    {/if}
+  </div>
+  {#if entry && entry.range_m !== null}
+    <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={network.range} />
+  {/if}
+{:else}
+  <p class="about">Choose a network from the list.</p>
+{/if}

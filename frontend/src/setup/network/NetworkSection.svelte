@@ -1,0 +1,101 @@
+<!-- What to run on: the present network, a generated one, a file, a drawing, or a built-in network. -->
+<script lang="ts">
+  import { run } from '../../run/run.svelte'
+  import { ui } from '../../state/openPanels.svelte'
+  import SchemaForm from '../../ui/SchemaForm.svelte'
+  import { andList, plural } from '../../util/format'
+  import { TITLES } from '../draft.svelte'
+  import type { Draft } from '../draft.svelte'
+  import type { Entry, Group } from '../entry'
+  import { marksOf } from '../marks.svelte'
+  import Section from '../Section.svelte'
+  import { networkTitle } from '../summary'
+  import { MOST_NODES } from './drawingLimits'
+  import KnownNetwork from './KnownNetwork.svelte'
+  import OpenFile from './OpenFile.svelte'
+
+  let { draft }: { draft: Draft } = $props()
+  const { network, offers } = $derived(draft)
+  const marks = marksOf(() => draft, 'network')
+
+  /** Where nodes move, the world lists every link that may ever exist. */
+  const isEditable = $derived(run.world.n > 0 && run.world.n <= MOST_NODES && !run.world.corners?.length)
+  /** The editor starts from the present run, so it would lose the changes in these sections. */
+  const unapplied = $derived(draft.changed.filter((section) => section !== 'network'))
+  /** The editor that opens once the user has accepted that loss. */
+  let asked = $state<'new' | 'current' | null>(null)
+
+  function draw(what: 'new' | 'current'): void {
+    // The editor gives the focus back to the button of this panel.
+    document.querySelector<HTMLElement>('.pick')?.focus()
+    ui.setup = ui.placing = null
+    ui.drawing = what
+  }
+
+  const option = (title: string, isChosen: boolean, choose: () => void, note = ''): Entry => ({
+    title,
+    note,
+    isChosen,
+    choose: () => {
+      asked = null
+      choose()
+    },
+  })
+  const source = (title: string, name: typeof network.source): Entry =>
+    option(title, network.source === name, () => (network.source = name))
+  const editor = (title: string, what: 'new' | 'current'): Entry => ({
+    title,
+    choose: () => (unapplied.length ? (asked = what) : draw(what)),
+  })
+
+  const builtIn = $derived(
+    offers.networks.map((entry) => {
+      const isMarked = marks.current.networks[entry.name] && entry !== network.presentEntry
+      const note = isMarked ? 'unavailable' : plural(entry.nodes, 'node')
+      return option(entry.title, entry === network.entry, () => network.choose(entry), note)
+    }),
+  )
+  const groups = $derived.by((): Group[] => {
+    const own = [source('Generate', 'generate'), source('Open a file', 'file'), editor('New network', 'new')]
+    if (isEditable) own.push(editor('Edit this network', 'current'))
+    const all: Group[] = [
+      ['Your own', own],
+      ['Built in', builtIn],
+    ]
+    if (!run.scenario || network.presentEntry) return all
+    return [['This run', [source(networkTitle(run.scenario, offers), 'present')]], ...all]
+  })
+</script>
+
+<Section label="Networks" {groups}>
+  {#if asked}
+    <p role="alert">
+      The editor starts from the present run, without your changes under
+      {andList(unapplied.map((section) => TITLES[section]))}. To keep them, start a new run first.
+    </p>
+    <div class="buttons">
+      <button type="button" class="outline" onclick={() => asked && draw(asked)}>
+        Open the editor anyway
+      </button>
+    </div>
+  {:else if network.source === 'generate'}
+    <div class="field">
+      <label for="generator">Kind</label>
+      <select
+        id="generator"
+        class="input"
+        value={network.generator?.kind}
+        onchange={(e) =>
+          network.generate(offers.generators.find(({ kind }) => kind === e.currentTarget.value))}
+      >
+        {#each offers.generators as { kind, title } (kind)}<option value={kind}>{title}</option>{/each}
+      </select>
+      <span class="help">{network.generator?.summary}</span>
+    </div>
+    <SchemaForm fields={network.generator?.fields ?? []} bind:values={network.values} id="generator" />
+  {:else if network.source === 'file'}
+    <OpenFile {draft} />
+  {:else}
+    <KnownNetwork {draft} />
+  {/if}
+</Section>

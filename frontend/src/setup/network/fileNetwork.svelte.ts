@@ -1,0 +1,88 @@
+/** A network from a file, with the settings that the user makes before its run. */
+import { TRAFFIC_S } from '../../run/scenario'
+import type { Scenario } from '../../run/scenario'
+import { onMeasuredRadio } from '../../run/suited'
+import type { Catalogue } from '../../run/suited'
+import { withTopology } from '../../state/nextScenario'
+import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
+import type { UploadedNetwork } from '../../wire/messages.gen'
+import { isLossy, TRACE_SPEED, TRACE_START } from './linkTrace'
+import { keepNodes, linksWithin, partsOf } from './reach'
+import type { Written } from './reach'
+
+/** With more nodes the links are not drawn anew while the range changes. */
+const MOST_NODES = 3000
+
+/** "campus" for campus.csv.gz. */
+export const withoutExtension = (file: string): string => file.replace(/(\.[^.]*)?(\.gz)?$/i, '')
+
+export class FileNetwork {
+  readonly topology: Written
+  /** The range that the file suggests; null: its links are given. */
+  readonly offered: number | null
+  /** The losses of a trace always apply, so the radio should retransmit and the protocol should avoid weak links. */
+  readonly hasLossyTrace: boolean
+  range = $state<number | null>(null)
+  subscribers = $state<number | null>(null)
+  publishers = $state<number | null>(null)
+  start = $state<number | null>(null)
+  speed = $state<number | null>(null)
+  measured = $state(false)
+  largestOnly = $state(false)
+
+  constructor(
+    readonly network: UploadedNetwork,
+    private readonly file: string,
+    private readonly catalogue: Catalogue,
+  ) {
+    const topology = (this.topology = network.topology as unknown as Written)
+    this.range = this.offered = topology.range_m ?? null
+    this.hasLossyTrace = topology.trace !== undefined && isLossy(topology.trace)
+    this.subscribers = Number(network.workload['subscribers'] ?? 1)
+    this.publishers = Number(network.workload['publishers'] ?? 1)
+    this.start = topology.trace?.start_s ?? 0
+    this.speed = topology.trace?.speed ?? 1
+  }
+
+  get hasOtherRange(): boolean {
+    return this.range !== this.offered && this.range !== null && this.network.facts.nodes <= MOST_NODES
+  }
+
+  readonly links = $derived.by(() => {
+    if (!this.hasOtherRange || this.range === null) return this.network.drawing.links
+    return linksWithin({ ...this.network.drawing, z: this.topology.nodes.map(({ z }) => z ?? 0) }, this.range)
+  })
+  readonly parts = $derived.by(() => partsOf(this.network.facts.nodes, this.links))
+  readonly largest = $derived(this.parts[0] ?? [])
+  /** How many nodes the run has. */
+  readonly nodes = $derived.by(() => (this.largestOnly ? this.largest.length : this.network.facts.nodes))
+
+  private get isValid(): boolean {
+    const some = { lo: 0, hi: this.nodes, integer: true }
+    return [
+      this.offered === null ? null : checkNumber(RADIO_RANGE, this.range),
+      checkNumber(TRACE_START, this.start),
+      checkNumber(TRACE_SPEED, this.speed),
+      checkNumber(some, this.subscribers),
+      checkNumber(some, this.publishers),
+    ].every((error) => error === null)
+  }
+
+  /** null while a setting is wrong. */
+  get scenario(): Scenario | null {
+    if (!this.isValid) return null
+    const { topology, subscribers, publishers } = this
+    const ranged = this.range === this.offered ? topology : { ...topology, range_m: this.range ?? 0 }
+    const trace = topology.trace && { ...topology.trace, start_s: this.start ?? 0, speed: this.speed ?? 1 }
+    const timed = trace ? { ...ranged, trace } : ranged
+    const chosen = this.largestOnly ? keepNodes(timed, this.largest) : timed
+    const { mobility, workload } = this.network
+    const made: Scenario = {
+      ...withTopology(chosen, withoutExtension(this.file)),
+      ...(mobility ? { mobility } : {}),
+      workload: subscribers || publishers ? { ...workload, subscribers, publishers, end_s: TRAFFIC_S } : null,
+      duration_s: TRAFFIC_S,
+    }
+    return this.measured || this.hasLossyTrace ? onMeasuredRadio(made, this.catalogue) : made
+  }
+}

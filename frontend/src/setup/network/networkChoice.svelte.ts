@@ -1,0 +1,84 @@
+/** The network of the next run: the present one, a built-in one, a generated one, or one from a file. */
+import { run } from '../../run/run.svelte'
+import type { Scenario } from '../../run/scenario'
+import { onNewNetwork } from '../../state/nextScenario'
+import { upload } from '../../state/upload.svelte'
+import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
+import type { CatalogueEntry } from '../../wire/messages.gen'
+import { allValid } from '../../wire/schema'
+import { nodesOf } from '../checkLoad'
+import type { Offers } from '../offers'
+import { FileNetwork } from './fileNetwork.svelte'
+import { topologyOf } from './generators'
+import type { Generator } from './generators'
+
+export class NetworkChoice {
+  source = $state<'present' | 'builtin' | 'generate' | 'file'>('present')
+  private picked = $state.raw<CatalogueEntry>()
+  generator = $state.raw<Generator>()
+  values = $state.raw<Record<string, unknown>>({})
+
+  constructor(private readonly offers: Offers) {
+    this.generate(offers.generators[0])
+  }
+
+  /** The network of the present run, if that is built in. */
+  readonly presentEntry = $derived.by(() => {
+    const topology = run.scenario?.topology
+    return this.offers.networks.find(({ name }) => topology?.kind === 'builtin' && name === topology.name)
+  })
+  /** The built-in network that is selected. */
+  readonly entry = $derived(
+    this.source === 'builtin' ? this.picked : this.source === 'present' ? this.presentEntry : undefined,
+  )
+  private readonly firstRange = $derived.by(() => {
+    const own = this.source === 'present' ? (run.scenario?.topology['range_m'] as number | null) : null
+    return own ?? this.entry?.range_m ?? null
+  })
+  /** Of a built-in network whose links follow from a range. */
+  range = $derived(this.firstRange)
+  readonly file = $derived.by(
+    () => upload.network && new FileNetwork(upload.network, upload.file, this.offers),
+  )
+
+  readonly isChanged = $derived(this.source !== 'present' || this.range !== this.firstRange)
+
+  /** A run on the new network; null if the network stays, or if its settings are incomplete. */
+  readonly scenario = $derived.by((): Scenario | null => {
+    const { entry, generator, values, range } = this
+    if (!this.isChanged) return null
+    if (this.source === 'file') return this.file?.scenario ?? null
+    if (entry) {
+      if (entry.range_m !== null && checkNumber(RADIO_RANGE, range) !== null) return null
+      const ranged = entry.range_m === null ? {} : { range_m: range }
+      return onNewNetwork({ kind: 'builtin', name: entry.name, ...ranged }, entry.title, entry.nodes)
+    }
+    if (!generator || !allValid(generator.fields, values)) return null
+    const topology = topologyOf(generator, values)
+    return onNewNetwork(topology, generator.title, nodesOf(topology))
+  })
+
+  /** What the user has to do before a run can start; empty: nothing. */
+  get lack(): string {
+    if (this.scenario || (!this.isChanged && run.scenario)) return ''
+    if (!this.isChanged) return 'Choose a network'
+    return this.source === 'file' && !this.file ? 'Choose a file' : 'Correct the settings'
+  }
+
+  /** 0: unknown. */
+  get nodes(): number {
+    if (!this.isChanged) return run.world.n - (run.world.removed?.size ?? 0)
+    const clients = this.source === 'generate' ? Number(this.values['clients'] ?? 0) : 0
+    return this.entry?.nodes ?? (this.scenario ? nodesOf(this.scenario.topology) + clients : 0)
+  }
+
+  choose(entry: CatalogueEntry): void {
+    this.picked = entry
+    this.source = entry === this.presentEntry ? 'present' : 'builtin'
+  }
+
+  generate(generator: Generator | undefined): void {
+    this.generator = generator
+    this.values = generator?.settings ?? {}
+  }
+}

@@ -1,0 +1,33 @@
+/** What the server offers for each section of the set-up panel. */
+import { radioModels } from '../run/radios'
+import type { Catalogue } from '../run/suited'
+import { api } from '../wire/api'
+import type { CatalogueEntry } from '../wire/messages.gen'
+import { fieldsOf, resolve, variants } from '../wire/schema'
+import type { SchemaField, Variant } from '../wire/schema'
+import { generatorsOf } from './network/generators'
+import type { Generator } from './network/generators'
+
+export interface Offers extends Catalogue {
+  networks: readonly CatalogueEntry[]
+  generators: readonly Generator[]
+  traffic: readonly SchemaField[]
+  mobilities: readonly Variant[]
+}
+
+/** Raises ApiError. */
+export async function loadOffers(): Promise<Offers> {
+  const [protocols, networks, schema] = await Promise.all([
+    api.protocols(),
+    api.networks(),
+    api.schema('scenario'),
+  ])
+  return {
+    protocols,
+    networks,
+    models: radioModels(schema),
+    generators: generatorsOf(schema),
+    traffic: fieldsOf(resolve(schema, 'Workload')),
+    mobilities: variants(schema, schema.properties?.['mobility']),
+  }
+}

@@ -1,0 +1,110 @@
+<!-- The parameters of the selected protocol by layer, each with what the server says about it. -->
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { run } from '../../run/run.svelte'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import NumberField from '../../ui/NumberField.svelte'
+  import Warning from '../../ui/Warning.svelte'
+  import { capitalise, warningText } from '../../util/format'
+  import type { Param } from '../../wire/messages.gen'
+  import type { Draft } from '../draft.svelte'
+  import Fold from '../Fold.svelte'
+  import { isNumeric } from './protocolChoice.svelte'
+
+  let { draft }: { draft: Draft } = $props()
+  const choice = $derived(draft.protocol)
+  const { chosen, clash } = $derived(choice)
+
+  const groups = $derived(
+    [{ name: '', title: '' }, ...chosen.layers]
+      .map(({ name, title }) => ({ title, params: chosen.params.filter(({ layer }) => layer === name) }))
+      .filter(({ params }) => params.length),
+  )
+  const changed = $derived(
+    chosen.params.filter((p) => (choice.valueOf(p) ?? '') !== (p.default ?? '')).length,
+  )
+  const clashes = (p: Param): boolean => clash?.path === `protocol.params.${p.name}`
+  /** An error must not hide in the folded form. */
+  let open = $state(untrack(() => choice.lack !== ''))
+  $effect(() => void (clash && (open = true)))
+</script>
+
+{#snippet other(p: Param, value: unknown)}
+  <div class="field">
+    <label for="param-{p.name}">{p.title}</label>
+    {#if p.kind === 'choice'}
+      <select
+        id="param-{p.name}"
+        class="input"
+        value={String(value)}
+        onchange={(e) => choice.set(p, e.currentTarget.value)}
+      >
+        {#each p.choices as option (option.value)}
+          <option value={option.value}>{option.value.replaceAll('-', ' ')}</option>
+        {/each}
+      </select>
+      <span class="help">{capitalise(p.choices.find((c) => c.value === value)?.title ?? '')}. {p.help}</span>
+    {:else}
+      <input
+        id="param-{p.name}"
+        class="input"
+        list="nodes-for-{p.name}"
+        value={String(value ?? '')}
+        placeholder="chosen automatically"
+        autocomplete="off"
+        onchange={(e) => choice.set(p, e.currentTarget.value.trim())}
+      />
+      <datalist id="nodes-for-{p.name}">
+        {#each draft.fresh ? [] : run.world.ids.slice(0, 500) as id (id)}
+          <option value={id}>{run.name(id)}</option>
+        {/each}
+      </datalist>
+      <span class="help">{p.help}</span>
+    {/if}
+  </div>
+{/snippet}
+
+<Fold title="Parameters" note={changed ? `${changed} not at the default` : ''} bind:open>
+  {#if clash && !chosen.params.some(clashes)}<ErrorMessage problem={clash} />{/if}
+  {#each groups as { title, params }, k (k)}
+    <fieldset class="stack">
+      {#if title}<legend>{title}</legend>{/if}
+      {#each params as p (p.name)}
+        {#if isNumeric(p)}
+          <NumberField
+            id="param-{p.name}"
+            label={p.title}
+            unit={[p.unit, p.symbol].filter(Boolean).join(', ')}
+            lo={p.lo}
+            hi={p.hi}
+            integer={p.kind === 'int'}
+            help="{p.help} {p.lo} to {p.hi}."
+            bind:value={() => choice.valueOf(p) as number | null, (value) => choice.set(p, value)}
+          />
+        {:else}
+          {@render other(p, choice.valueOf(p))}
+        {/if}
+        {#if clash && clashes(p)}<ErrorMessage problem={clash} />{/if}
+        {#each choice.cautions.filter((caution) => caution.params[0] === p.name) as { text } (text)}
+          <Warning text={warningText(text, chosen.params)} />
+        {/each}
+      {/each}
+    </fieldset>
+  {:else}
+    <p class="about">{chosen.title} has no parameters.</p>
+  {/each}
+</Fold>
+
+<style>
+  fieldset {
+    min-width: 0;
+    padding: 0;
+    border: 0;
+  }
+  legend {
+    padding: 4px 0 8px;
+    font-size: var(--t0);
+    font-weight: 600;
+    color: var(--ink-3);
+  }
+</style>

@@ -1,0 +1,112 @@
+<!-- What the messages travel through: the presets, every setting, and what the protocol changes along with the radio. -->
+<script lang="ts">
+  import { edited, longestLink, powerFor, presetOf, presetsOf } from '../../run/radios'
+  import type { Radio } from '../../run/radios'
+  import { run } from '../../run/run.svelte'
+  import SchemaForm from '../../ui/SchemaForm.svelte'
+  import { debounce } from '../../util/debounce'
+  import { plural } from '../../util/format'
+  import { api } from '../../wire/api'
+  import type { Draft } from '../draft.svelte'
+  import Fold from '../Fold.svelte'
+  import { marksOf } from '../marks.svelte'
+  import Section from '../Section.svelte'
+  import type { Starter } from '../starter.svelte'
+  import Companions from './Companions.svelte'
+  import { nearestPreset } from './nearestPreset'
+
+  let { draft, starter }: { draft: Draft; starter: Starter } = $props()
+  const { radio } = $derived(draft)
+  const { models } = $derived(draft.offers)
+  const marks = marksOf(() => draft, 'radio')
+
+  /** Choosing a preset folds the settings, which brings the changes of the protocol into view. */
+  let showsSettings = $state(true)
+
+  const entries = $derived(
+    presetsOf(models).map((preset) => {
+      const isChosen = preset.title === radio.preset?.title
+      const isPresent = preset.title === nearestPreset(radio.before, models)?.title
+      const compares = starter.canCompare && (!isChosen || radio.isChanged)
+      return {
+        title: preset.title,
+        note: marks.current.radios[preset.radio.kind] && !isPresent ? 'unavailable' : '',
+        isChosen,
+        choose: () => {
+          if (isPresent) radio.reset()
+          else radio.take(preset.radio, true)
+          showsSettings = !radio.isChanged
+        },
+        compare: compares ? () => void starter.compareRadio(preset) : undefined,
+      }
+    }),
+  )
+
+  const verdict = $derived(starter.preflight.verdict)
+  /** The radio with the power that the server proposes. */
+  const fitted = $derived((verdict?.change['radio'] as Radio | undefined) ?? radio.radio)
+  const values = $derived(
+    fitted === radio.radio ? radio.values : { ...radio.values, tx_dbm: fitted['tx_dbm'] },
+  )
+  const isPreset = $derived(presetOf(radio.radio, models) !== undefined)
+
+  /** A radio that makes its own links replaces those of the network, which are up to so many metres long. */
+  const reach = $derived(
+    draft.fresh || radio.modelOf(radio.before.kind)?.schema.needs_metres ? 0 : longestLink(run.world),
+  )
+  /** What the settings amount to, in the server's words. */
+  let summary = $state('')
+  /** With this power, the radio would make about the same links. */
+  let power = $state<number | null>(null)
+  $effect(() => {
+    const [asked, all] = [fitted, values]
+    if (radio.lack) return
+    return debounce(async (signal) => {
+      const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
+      if (signal.aborted) return
+      summary = answer?.summary ?? ''
+      power = answer?.range_m && !draft.fitsPower ? powerFor(all, answer.range_m, reach) : null
+    })
+  })
+</script>
+
+<Section label="Radios" groups={[['', entries]]} isIncomplete={!draft.choice}>
+  <div>
+    <h2 class="heading">{radio.preset?.title}</h2>
+    <p class="about">{isPreset ? radio.preset?.summary : radio.model?.about}</p>
+  </div>
+  {#if summary && !verdict?.problem}
+    <p class="help">
+      {summary}
+      {#if power !== null}
+        The links of this network are up to {Number(reach.toPrecision(2)).toLocaleString('en-GB')} m long.
+        <button type="button" class="link" onclick={() => radio.edit({ ...values, tx_dbm: power })}>
+          Send with {power} dBm to reach as far
+        </button>
+      {/if}
+    </p>
+  {/if}
+  <div>
+    <Fold title="Settings" note={plural(radio.fields.length, 'value')} bind:open={showsSettings}>
+      <div class="field">
+        <label for="radio-kind">Kind</label>
+        <select
+          id="radio-kind"
+          class="input"
+          value={radio.kind}
+          onchange={(e) => radio.take({ kind: e.currentTarget.value }, false)}
+        >
+          {#each models as { name, title } (name)}<option value={name}>{title}</option>{/each}
+        </select>
+      </div>
+      <SchemaForm
+        fields={radio.fields}
+        bind:values={() => values, (after) => radio.edit(edited(radio.model, values, after))}
+        id="radio"
+      />
+    </Fold>
+    {#if draft.protocol.companions.length && !marks.current.radios[radio.kind]}
+      <Companions protocol={draft.protocol} />
+    {/if}
+  </div>
+</Section>

@@ -1,0 +1,15 @@
+import { presetOf, presetsOf } from '../../run/radios'
+import type { Radio, RadioPreset } from '../../run/radios'
+import type { Variant } from '../../wire/schema'
+
+/** The kind of a preset, and its settings that are chosen from a list, such as the medium access. */
+const choicesOf = ({ radio }: RadioPreset): [string, unknown][] =>
+  Object.entries(radio).filter(([, value]) => typeof value === 'string')
+
+/** The preset that a radio is, else the most specific preset whose choices the radio shares. */
+export function nearestPreset(radio: Radio, models: readonly Variant[]): RadioPreset | undefined {
+  const related = presetsOf(models).filter((preset) =>
+    choicesOf(preset).every(([name, value]) => radio[name] === value),
+  )
+  return presetOf(radio, models) ?? related.toSorted((a, b) => choicesOf(b).length - choicesOf(a).length)[0]
+}

@@ -1,0 +1,54 @@
+/** The radio of the next run. It is the radio of `base` until the user chooses or edits one. */
+import { radioOf } from '../../run/radios'
+import type { Radio } from '../../run/radios'
+import type { Scenario } from '../../run/scenario'
+import { allValid, changed, fieldsWith, valuesOf } from '../../wire/schema'
+import type { Variant } from '../../wire/schema'
+import { nearestPreset } from './nearestPreset'
+
+type Values = Record<string, unknown>
+
+export class RadioChoice {
+  private picked = $state.raw<{ kind: string; values: Values; isPreset: boolean } | null>(null)
+
+  constructor(
+    private readonly models: readonly Variant[],
+    private readonly base: () => Scenario | null,
+  ) {}
+
+  readonly before = $derived.by(() => radioOf(this.base()))
+  readonly kind = $derived(this.picked?.kind ?? this.before.kind)
+  readonly model = $derived(this.modelOf(this.kind))
+  readonly values = $derived(this.picked?.values ?? this.valuesOf(this.before))
+  readonly fields = $derived(fieldsWith(this.model, this.values))
+  readonly radio = $derived<Radio>({ kind: this.kind, ...changed(this.fields, this.values) })
+  /** The entry of the list that stands for the radio, also if its settings differ from those of the preset. */
+  readonly preset = $derived.by(() => nearestPreset(this.radio, this.models))
+  readonly isChanged = $derived(
+    this.kind !== this.before.kind ||
+      JSON.stringify(this.values) !== JSON.stringify(this.valuesOf(this.before)),
+  )
+  readonly lack = $derived(allValid(this.fields, this.values) ? '' : 'Correct the settings')
+  /** The settings were edited by hand, so the server must not adapt the transmit power to the network. */
+  readonly isEdited = $derived(this.picked?.isPreset === false)
+
+  modelOf(kind: string): Variant | undefined {
+    return this.models.find(({ name }) => name === kind)
+  }
+
+  private valuesOf(radio: Radio): Values {
+    return valuesOf(fieldsWith(this.modelOf(radio.kind), radio), radio)
+  }
+
+  take(radio: Radio, isPreset: boolean): void {
+    this.picked = { kind: radio.kind, values: this.valuesOf(radio), isPreset }
+  }
+
+  edit(values: Values): void {
+    this.picked = { kind: this.kind, values, isPreset: false }
+  }
+
+  reset(): void {
+    this.picked = null
+  }
+}

@@ -1,0 +1,78 @@
+/** The sentence in the header that says what is simulated: "PSVR on Fig. 5 with an ideal radio". */
+import { radioOf } from '../run/radios'
+import type { Radio } from '../run/radios'
+import type { Scenario } from '../run/scenario'
+import type { Described } from '../state/titles'
+import { capitalise, plural } from '../util/format'
+
+export interface Sentence {
+  protocol: string
+  /** What follows the protocol in brackets; empty for a protocol as it comes. */
+  variant: string
+  network: string
+  radio: string
+}
+
+/** Built-in networks that are not called by their capitalised names. */
+const BUILT_IN = new Map([
+  ['psvr-fig5', 'Fig. 5'],
+  ['psvr-fig4', 'Fig. 4'],
+  ['mesh-17', 'a small mesh'],
+  ['iotlab-lille', 'IoT-LAB Lille'],
+  ['iotlab-grenoble', 'IoT-LAB Grenoble'],
+])
+
+const GENERATED = new Map([
+  ['geometric', 'a random network'],
+  ['gnp', 'a random network'],
+  ['grid', 'a grid'],
+  ['line', 'a line'],
+  ['ring', 'a circle'],
+  ['star', 'a star'],
+  ['zones', 'a grid of zones'],
+])
+
+/** A name such as that of a file. Longer names are titles of runs, which do not continue the sentence. */
+const ONE_WORD = /^\S{1,24}$/
+
+export function networkPhrase({ topology, name = '' }: Scenario, nodes: number): string {
+  if (topology.kind === 'builtin') return BUILT_IN.get(topology.name ?? '') ?? capitalise(topology.name ?? '')
+  return GENERATED.get(topology.kind) ?? (ONE_WORD.test(name) ? name : plural(nodes, 'node'))
+}
+
+export function radioPhrase({ kind, loss, order = 'fifo', mac }: Radio): string {
+  if (kind === 'measured') return 'measured link losses'
+  if (mac === 'ieee802.15.4') return 'an IEEE 802.15.4 radio'
+  if (kind === 'log-distance') return 'a simple CSMA radio'
+  if (kind !== 'ideal') return `the ${kind} radio`
+  if (order !== 'fifo') return 'an unfair scheduler'
+  return loss ? `${Number((100 * Number(loss)).toPrecision(3))}\u00a0% loss` : 'an ideal radio'
+}
+
+/** The first parameter with choices names the variant, unless it has its default. */
+function variantOf({ protocol, scenario }: Described): string {
+  const param = protocol?.params.find(({ kind }) => kind === 'choice')
+  const value = param && scenario?.protocol.params?.[param.name]
+  if (!param || value === undefined || value === param.default) return ''
+  return param.name === 'rule' ? `${String(value)} rule` : `${param.title.toLowerCase()}: ${String(value)}`
+}
+
+const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)]
+
+/** `runs`: the run, followed by those that are compared with it. null: no run is known yet. */
+export function sentenceOf(runs: readonly Described[], nodes: number, isEdited: boolean): Sentence | null {
+  const known = runs.filter(({ protocol, scenario }) => protocol && scenario)
+  const [first] = known
+  if (!first?.scenario) return null
+  const titles = distinct(known.map(({ protocol }) => protocol?.title))
+  const radios = distinct(known.map(({ scenario }) => JSON.stringify(radioOf(scenario))))
+  const phrases = distinct(known.map(({ scenario }) => radioPhrase(radioOf(scenario))))
+  const differsInParams = known.length > 1 && titles.length === 1 && radios.length === 1
+  const variant = differsInParams ? `${known.length} variants` : known.length > 1 ? '' : variantOf(first)
+  return {
+    protocol: titles.length > 2 ? `${titles.length} protocols` : titles.join(' and '),
+    variant: isEdited ? (titles.length > 1 ? 'with your code' : 'your code') : variant,
+    network: networkPhrase(first.scenario, nodes),
+    radio: phrases.length > 1 ? `${radios.length} radios` : phrases.join(),
+  }
+}

@@ -1,0 +1,140 @@
+/** Starts the run of a draft, or adds a compared run to it. */
+import { fits } from '../run/commands'
+import { radioOf } from '../run/radios'
+import type { RadioPreset } from '../run/radios'
+import type { Scenario, Variant } from '../run/scenario'
+import { session } from '../run/session.svelte'
+import { withTopology } from '../state/nextScenario'
+import { opening } from '../state/open.svelte'
+import { ui } from '../state/openPanels.svelte'
+import { sweepPage } from '../state/sweepPage.svelte'
+import { asProblem } from '../wire/api'
+import type { Problem, Protocol } from '../wire/messages.gen'
+import type { Draft } from './draft.svelte'
+import { Preflight, verdictOn, wayOutOf } from './preflight.svelte'
+import type { Verdict } from './preflight.svelte'
+import { noticeOf } from './summary'
+import type { Notice } from './summary'
+
+/** Beside the run itself. */
+const MOST_COMPARED = 3
+
+/** A run that is to be compared with the run `main`. */
+interface Rival {
+  title: string
+  section: 'protocol' | 'radio'
+  main: Scenario
+  protocol: Protocol
+  variant: Variant
+  /** It is the selected entry of its list, so the change of its section goes into the compared run. */
+  isChosen: boolean
+  fitsPower: boolean
+}
+
+const comparedWith = ({ title }: Rival): Notice => ({ title: `New run, compared with ${title}`, text: '' })
+
+/** Create it while a component initialises. */
+export class Starter {
+  readonly preflight: Preflight
+  problem = $state.raw<Problem | null>(null)
+  /** Why a compared run cannot be added. */
+  refusal = $state.raw<{ rival: Rival; verdict: Verdict } | null>(null)
+
+  constructor(private readonly draft: Draft) {
+    // Looking at the panel costs the server no check.
+    this.preflight = new Preflight(() => (draft.changed.length ? draft.choice : null))
+    const key = $derived(JSON.stringify(draft.choice))
+    $effect(() => {
+      void key
+      this.problem = this.refusal = null
+    })
+  }
+
+  get canCompare(): boolean {
+    const isFull = !this.draft.fresh && session.compared.length >= MOST_COMPARED
+    return session.owner && !sweepPage.sweep && !isFull
+  }
+
+  /** Starts the run unless the server objects. */
+  async start(): Promise<void> {
+    const { choice } = this.draft
+    const notice = noticeOf(this.draft)
+    const scenario = choice && (await this.preflight.confirm(choice))
+    if (scenario) await this.begin(scenario, notice)
+  }
+
+  async takeWayOut(verdict: Verdict): Promise<void> {
+    this.preflight.start.drop()
+    const fixed = wayOutOf(verdict, this.draft.offers)
+    if (this.refusal) return this.beginBoth(fixed, this.refusal.rival)
+    const title = verdict.way_out?.label.replace(/^Start( a new run)?/, 'New run') ?? ''
+    return this.begin(fixed, { title, text: '' })
+  }
+
+  async compareProtocol(protocol: Protocol): Promise<void> {
+    const { name, title } = protocol
+    const isChosen = name === this.draft.protocol.chosen.name
+    const main = this.draft.scenario(isChosen ? 'protocol' : null)
+    if (!main) return
+    const variant = { protocol: { name, params: this.draft.protocol.rivalOf(main, protocol) } }
+    const { fitsPower } = this.draft
+    await this.compare({ title, section: 'protocol', main, protocol, variant, isChosen, fitsPower })
+  }
+
+  async compareRadio({ title, radio: preset }: RadioPreset): Promise<void> {
+    const isChosen = title === this.draft.radio.preset?.title
+    const main = this.draft.scenario(isChosen ? 'radio' : null)
+    if (!main) return
+    const radio = isChosen ? this.draft.radio.radio : preset
+    const protocol = this.draft.protocol.chosen
+    const variant = { radio, protocol: { name: protocol.name, params: this.draft.protocol.paramsOn(radio) } }
+    const fitsPower = !isChosen || this.draft.fitsPower
+    await this.compare({ title, section: 'radio', main, protocol, variant, isChosen, fitsPower })
+  }
+
+  /** The present run goes on beside the new one, unless the draft has other changes, which need a new run. */
+  private async compare(rival: Rival): Promise<void> {
+    const { section, main, variant, fitsPower } = rival
+    const { changed, repeats, fresh } = this.draft
+    this.problem = this.refusal = null
+    const events = (main.events ?? []).filter((event) => fits(event, rival.protocol))
+    const scenario = { ...main, ...variant, events, compare: [] }
+    const verdict = await this.preflight.start.after((isWanted) =>
+      verdictOn({ scenario, chosen: section, fit_power: fitsPower }, isWanted),
+    )
+    if (!verdict) return
+    if (verdict.problem) return void (this.refusal = { rival, verdict })
+    const earlier = fresh ? [] : session.compared.map((other) => other.variant)
+    const compare = [...earlier, section === 'radio' ? { ...variant, ...verdict.change } : variant]
+    if (!repeats || changed.some((other) => other !== section || !rival.isChosen))
+      return this.begin(
+        { ...main, ...(section === 'protocol' && verdict.change), compare },
+        comparedWith(rival),
+      )
+    const outcome = await session.compare(compare)
+    if (outcome.ok) ui.setup = null
+    else this.problem = outcome.problem
+  }
+
+  /** Starts both runs under the conditions that the way out has found for the compared run. */
+  private beginBoth(fixed: Scenario, rival: Rival): Promise<void> {
+    const { main, section } = rival
+    const keepsNetwork = fixed.topology === main.topology
+    const isPresent = main.protocol.name === this.draft.protocol.before.name
+    const elsewhere = isPresent ? withTopology(fixed.topology, '').protocol : { name: main.protocol.name }
+    const own = { protocol: keepsNetwork ? main.protocol : elsewhere }
+    const radios = section === 'radio' ? [{ radio: radioOf(main) }, { radio: radioOf(fixed) }] : []
+    const compare = [{ protocol: fixed.protocol, ...radios[1] }]
+    return this.begin({ ...fixed, ...own, ...radios[0], compare }, comparedWith(rival))
+  }
+
+  private async begin(scenario: Scenario, notice: Notice | null): Promise<void> {
+    this.problem = null
+    try {
+      await opening.begin(scenario, notice)
+      ui.setup = null
+    } catch (error) {
+      this.problem = asProblem(error)
+    }
+  }
+}

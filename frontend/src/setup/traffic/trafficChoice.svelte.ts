@@ -1,0 +1,54 @@
+/** The automatic traffic of the next run. It is the traffic of `base` until the user changes it. */
+import { TRAFFIC_S } from '../../run/scenario'
+import type { Scenario } from '../../run/scenario'
+import { allValid, changed, valuesOf } from '../../wire/schema'
+import type { SchemaField } from '../../wire/schema'
+
+type Values = Record<string, unknown>
+
+/** More traffic than the defaults of a document give, for an hour. */
+const lively = (nodes: number): Values => ({
+  publishers: Math.max(1, Math.min(4, nodes >> 2)),
+  subscribers: { share: 0.2 },
+  rate_per_s: 0.2,
+  start_s: 15,
+  end_s: TRAFFIC_S,
+})
+
+export class TrafficChoice {
+  /** null: as in the base. */
+  switched = $state<boolean | null>(null)
+  private edited = $state.raw<Values | null>(null)
+
+  constructor(
+    readonly fields: readonly SchemaField[],
+    private readonly base: () => Scenario | null,
+    private readonly nodes: () => number,
+  ) {}
+
+  private readonly before = $derived.by(() => (this.base()?.['workload'] ?? null) as Values | null)
+  readonly isAutomatic = $derived(this.switched ?? this.before !== null)
+  readonly values = $derived.by(
+    () => this.edited ?? valuesOf(this.fields, this.before ?? lively(this.nodes())),
+  )
+  readonly isChanged = $derived(
+    this.isAutomatic ? this.before === null || this.edited !== null : this.before !== null,
+  )
+  readonly lack = $derived.by(() =>
+    this.change['workload'] && !allValid(this.fields, this.values) ? 'Correct the settings' : '',
+  )
+
+  get change(): Partial<Scenario> {
+    if (!this.isChanged) return {}
+    if (!this.isAutomatic) return { workload: null }
+    const unasked = Object.entries(this.before ?? {}).filter(([name]) => !(name in this.values))
+    const workload = { ...Object.fromEntries(unasked), ...changed(this.fields, this.values) }
+    const end_s = Number(workload['end_s'] ?? 0)
+    return { workload, ...(end_s > (this.base()?.duration_s ?? 0) ? { duration_s: end_s } : {}) }
+  }
+
+  edit(values: Values): void {
+    this.switched = true
+    this.edited = values
+  }
+}

@@ -1,0 +1,22 @@
+/** The three views between which the header leads. */
+import { ui } from './openPanels.svelte'
+import { sweepPage } from './sweepPage.svelte'
+
+export const VIEWS = ['Learn', 'Play', 'Code'] as const
+export type ViewName = (typeof VIEWS)[number]
+
+/** null: a sweep is shown. */
+export function currentView(): ViewName | null {
+  if (sweepPage.sweep) return null
+  return ui.source ? 'Code' : ui.lesson ? 'Learn' : 'Play'
+}
+
+/** The code opens beside a lesson, so Learn first leads back to that lesson, and then to the list. */
+export function showView(view: ViewName): void {
+  const isLessonInFront = currentView() === 'Learn' && ui.why === null
+  sweepPage.leave()
+  ui.why = null
+  if ((view === 'Code') !== (ui.source !== null)) ui.toggleSource()
+  if (view === 'Play' || (view === 'Code' && ui.lesson === 'all')) ui.lesson = null
+  else if (view === 'Learn' && (isLessonInFront || !ui.lesson)) ui.lesson = 'all'
+}
