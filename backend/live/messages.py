@@ -385,6 +385,16 @@ class Flooded(Outgoing):
     reason: str = Field(description="when the protocol does that")
 
 
+class SpecialNode(Outgoing):
+    """A node at which the subscriptions and publications of a channel or filter meet."""
+
+    node: str = Field(description="its id")
+    role: str = Field(description='what the protocol calls it, such as "broker"')
+    of: str = Field(
+        description="the channel or filter in words, or the number of filters if there are several"
+    )
+
+
 class Travel(Outgoing):
     """What messages between any two nodes cost, in messages."""
 
@@ -453,6 +463,7 @@ class RunState(Outgoing):
     repair: Recovery = Field(description="deprecated: the same as `recovery`")
     outlook: Outlook | None = Field(None, description="null: no layer is judged")
     flooded: Flooded | None = Field(None, description="null: the latest publication was not")
+    special: list[SpecialNode] = Field([], description="the nodes that a hash has given a role")
     measuring: bool = Field(
         False, description="nodes are still finding out which links are good enough to use"
     )

@@ -1568,6 +1568,8 @@ export interface RunState {
   outlook: Outlook | null;
   /** null: the latest publication was not */
   flooded: Flooded | null;
+  /** the nodes that a hash has given a role */
+  special: SpecialNode[];
   /** nodes are still finding out which links are good enough to use */
   measuring: boolean;
   /** links are chosen by their measured quality, and not by a handshake alone */
@@ -1709,6 +1711,16 @@ export interface SourceLine {
   text: string;
   /** in this step */
   ran: boolean;
+}
+
+/** A node at which the subscriptions and publications of a channel or filter meet. */
+export interface SpecialNode {
+  /** its id */
+  node: string;
+  /** what the protocol calls it, such as "broker" */
+  role: string;
+  /** the channel or filter in words, or the number of filters if there are several */
+  of: string;
 }
 
 /** How fast virtual time passes. */

@@ -1,0 +1,49 @@
+"""The special nodes that the map marks are the nodes at which the running protocol has its subscriptions."""
+
+import pytest
+
+from backend.live.roles import special_nodes
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+SUBSCRIBER = "r1-2"
+
+
+def played(protocol: str, *events: dict[str, object]) -> Run:
+    subscribe = {"t": 1, "do": "subscribe", "node": SUBSCRIBER, "channel": "news"}
+    document = {
+        "version": 1,
+        "topology": {"kind": "zones", "Z": 3},
+        "protocol": {"name": protocol, "params": {"copies": 0} if protocol == "hash" else {}},
+        "events": [subscribe, *events],
+        "duration_s": 100,
+    }
+    run = Run(load_scenario(document))
+    run.advance(100)
+    return run
+
+
+def keepers(run: Run, layer: str) -> set[str]:
+    """The working nodes that have a record of the subscription."""
+    who, wanted = getattr(run.simulation.state(), layer).who, run.network.index(SUBSCRIBER)
+    return {
+        node for v, node in enumerate(run.network.ids) if run.simulation.sim.alive[v] and wanted in who[v]
+    }
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("protocol", "role"), [("hash", "broker"), ("rb", "rendezvous")])
+def test_the_special_node_keeps_the_subscription_and_is_replaced_when_it_fails(
+    protocol: str, role: str
+) -> None:
+    run = played(protocol)
+    [first] = special_nodes(run)
+    assert (first.role, first.of) == (role, "news")
+    assert keepers(run, role) == {first.node}
+    run = played(protocol, {"t": 10, "do": "fail-node", "node": first.node})
+    [second] = special_nodes(run)
+    assert keepers(run, role) == {second.node} != {first.node}
+
+
+def test_a_protocol_without_a_hash_has_no_special_nodes() -> None:
+    assert special_nodes(played("flooding")) == []
