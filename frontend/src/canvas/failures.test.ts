@@ -27,6 +27,8 @@ beforeEach(() => void vi.stubGlobal('Path2D', Object))
 interface Stroke {
   points: Point[]
   dashed: boolean
+  /** The pale band of a selected or hovered link. */
+  isBand: boolean
   /** Width × opacity × contrast to the paper, halved for dashes. */
   strength: number
 }
@@ -62,7 +64,8 @@ class Recorder extends SvgContext {
       Math.sqrt(luminance(this.strokeStyle)) - Math.sqrt(luminance(this.theme.color.paper)),
     )
     const strength = this.lineWidth * this.globalAlpha * contrast * (dashed ? 0.5 : 1)
-    this.strokes.push({ points: this.points, dashed, strength })
+    const isBand = this.strokeStyle === this.theme.color.focus && this.globalAlpha < 0.5
+    this.strokes.push({ points: this.points, dashed, isBand, strength })
   }
   override measureText(text: string): TextMetrics {
     return { width: 7 * text.length } as TextMetrics
@@ -183,10 +186,11 @@ describe.each(Object.entries(PICTURES))('in the %s', (_, picture) => {
           })
           expect(curvesOf(link)).not.toEqual([])
           for (const curve of curvesOf(link)) {
-            const strokes = ctx.through(curve, 0.33, 0.67)
+            const strokes = ctx.through(curve, 0.33, 0.67).filter(({ isBand }) => !isBand)
             expect(strokes.map(({ dashed }) => dashed)).toEqual([true])
             expect(strokes[0]!.strength).toBeLessThan(weakest)
-            if (name === 'cut') expect(ctx.through(curve, 0.5).some(({ dashed }) => !dashed)).toBe(true)
+            if (name === 'cut')
+              expect(ctx.through(curve, 0.5).some(({ dashed, isBand }) => !dashed && !isBand)).toBe(true)
           }
         }
     })

@@ -1,8 +1,8 @@
 /**
  * How failed and highlighted links look, in every picture.
  *
- * A failed link is a pale dashed line with a sign in its middle. Nothing else is drawn along it, neither a trail nor the
- * band of a selection, so that it never looks stronger than a working link.
+ * A failed link is a pale dashed line with a sign in its middle. No trail is drawn along it, so that it never looks
+ * stronger than a working link.
  */
 import { FLAG, LINK, type State, type World } from '../run/model'
 import { along, trace, type Curve } from './overlay/curve'
@@ -113,13 +113,14 @@ export function paintFailureSigns(
     const to = world.from[link]! + world.to[link]! - from
     const heading = +isBlocked(scene, to, from) - +isBlocked(scene, from, to)
     ctx.fillStyle = theme.color.paper
-    ctx.strokeStyle = theme.color.ink
-    ctx.lineWidth = link === focus.link ? 2.4 : 1.4
+    ctx.strokeStyle = theme.color.focus
+    ctx.lineWidth = link === focus.link ? 2 : 1.2
     ctx.beginPath()
     ctx.arc(x, y, highlighted ? size + 4 : size, 0, 2 * Math.PI)
     ctx.fill()
     if (highlighted) ctx.stroke()
     const arm = size * 0.55
+    ctx.strokeStyle = theme.color.ink
     ctx.lineWidth = Math.max(1.5, size * 0.26)
     ctx.beginPath()
     for (const side of [-arm, arm]) {
@@ -136,19 +137,20 @@ export function paintFailureSigns(
   }
 }
 
-/** A band along a working link that is selected or hovered. */
+/** A pale band along a link that is selected or hovered. `r` is the radius of named nodes; 0: they are symbols. */
 export function paintBand(
   ctx: CanvasRenderingContext2D,
-  scene: Network & { theme: Theme },
-  { link, curve }: DrawnLink,
+  scene: { theme: Theme },
+  { curve }: DrawnLink,
   selected: boolean,
+  r: number,
 ): void {
-  if (hasFailed(scene, link)) return
   ctx.save()
-  ctx.lineCap = 'round'
+  ctx.lineCap = r ? 'butt' : 'round'
   ctx.strokeStyle = scene.theme.color.focus
-  ctx.globalAlpha = selected ? 0.45 : 0.28
-  ctx.lineWidth = selected ? 11 : 9
+  // Among the many lines of a large network, the band must be stronger to be found.
+  ctx.globalAlpha = (selected ? 0.14 : 0.09) * (r ? 1 : 2) * (scene.theme.dark ? 1.6 : 1)
+  ctx.lineWidth = r ? 7 + 0.4 * r : 11
   ctx.beginPath()
   trace(ctx, curve)
   ctx.stroke()

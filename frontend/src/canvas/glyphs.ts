@@ -8,7 +8,7 @@ import type { Token } from './theme'
 /** One stroke of a symbol. Hatched fills are amber on soft amber. */
 export interface Part {
   d: string
-  fill?: Token | 'dot' | 'hatch'
+  fill?: Token | 'dot' | 'sub-soft' | 'hatch'
   stroke?: Token
   width?: number
   dash?: readonly number[]
@@ -61,7 +61,6 @@ export function glyph(name: Glyph, r: number): Part[] {
           stroke: 'ink',
           width: Math.min(2.2, 1 + r * 0.3),
         },
-        { d: shape.circle(r * 0.55), fill: 'paper', stroke: 'ink', width: w },
       ]
     case 'root-subscriber':
       return [glyph('root', r)[0]!, { d: shape.circle(r), fill: 'ink' }]
@@ -108,8 +107,13 @@ export function glyph(name: Glyph, r: number): Part[] {
       ]
     case 'missed':
       return [
-        { d: shape.circle(r * 2.1), stroke: 'wrong-ink', width: 1.6, dash: [3, 2.4] },
+        { d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong-ink', width: 1.6, dash: [3, 2.4] },
         { d: shape.circle(r * 1.1), fill: 'ink' },
+      ]
+    case 'special':
+      return [
+        { d: shape.hexagon(r * 2.3), fill: 'sub-soft', stroke: 'sub', width: 1.3 },
+        ...glyph('forwards', r),
       ]
     case 'duplicates':
       return [
@@ -163,6 +167,8 @@ export function glyph(name: Glyph, r: number): Part[] {
       return [{ d: shape.line(r), stroke: 'chord', width: 1.2 }]
     case 'earlier':
       return [{ d: shape.line(r), stroke: 'pub', width: 0.7 }]
+    case 'step':
+      return [{ d: shape.line(r), stroke: 'pub', width: 1.6, dash: [1, 3.5] }]
     case 'excluded':
       return [{ d: shape.line(r), stroke: 'excl', width: 1.4, dash: [1, 4] }]
     case 'dead':
@@ -233,6 +239,7 @@ export const ICON: Partial<Record<Glyph, number>> = {
   learning: 3.1,
   learned: 3.1,
   missed: 3,
+  special: 3.1,
   duplicates: 2.9,
   failed: 2.6,
   corrupted: 3.1,
@@ -263,7 +270,7 @@ const SINK: Partial<Record<Glyph, number>> = { wrong: 0.8, 'wrong-subscriber': 0
  * Decorative by default: the text beside it says what it is.
  */
 export function glyphSvg(name: Glyph, size = 16): string {
-  const wide = ['tree', 'shortcut', 'excluded', 'dead', 'oneway', 'quality'].includes(name)
+  const wide = ['tree', 'shortcut', 'step', 'excluded', 'dead', 'oneway', 'quality'].includes(name)
   const half = wide ? 10 : 8
   const id = `hatch-${++hatches}`
   const parts = glyph(name, ICON[name] ?? (wide ? 9 : 7))
@@ -278,7 +285,12 @@ export function glyphSvg(name: Glyph, size = 16): string {
 
 let hatches = 0
 
-const token = (ink: Token | 'dot'): string => (ink === 'dot' ? 'var(--dot, var(--tri))' : `var(--${ink})`)
+/** The colours that the page has no custom property for. */
+const DERIVED: Partial<Record<string, string>> = {
+  dot: 'var(--dot, var(--tri))',
+  'sub-soft': 'color-mix(in srgb, var(--sub) 16%, var(--paper))',
+}
+const token = (ink: string): string => DERIVED[ink] ?? `var(--${ink})`
 
 function partSvg(p: Part, hatchId: string): string {
   const fill = p.fill === 'hatch' ? `url(#${hatchId})` : p.fill ? token(p.fill) : 'none'

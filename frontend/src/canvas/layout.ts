@@ -6,6 +6,8 @@ import { type Box } from '../util/box'
 const GLIDE = 420
 /** The longest time between two frames that a node takes to get from one place to the next, ms. */
 const LONGEST = 1000
+/** In larger networks the distance between the closest nodes is estimated. */
+const MEASURED = 300
 
 export class Layout {
   x = new Float32Array(0)
@@ -14,6 +16,8 @@ export class Layout {
   grown = new Float32Array(0)
   /** Typical distance between neighbouring nodes, in world units. */
   spacing = 1
+  /** The distance to the nearest node that nearly all nodes keep, in world units. */
+  closest = 1
   box: Box = { left: 0, top: 0, right: 1, bottom: 1 }
   private from: { x: Float32Array; y: Float32Array; grown: Float32Array } | null = null
   private to: Places = this
@@ -114,5 +118,16 @@ export class Layout {
     }
     this.box = box
     this.spacing = Math.sqrt(((box.right - box.left) * (box.bottom - box.top)) / Math.max(1, world.n))
+    this.closest = world.n > MEASURED ? 0.35 * this.spacing : closestOf(world)
   }
+}
+
+/** In a larger network a few nodes may overlap, because one close pair should not make all nodes small. */
+function closestOf({ x, y, n }: World): number {
+  const nearest = x.map((_, v) => {
+    let least = Infinity
+    for (let w = 0; w < n; w++) if (w !== v) least = Math.min(least, Math.hypot(x[v]! - x[w]!, y[v]! - y[w]!))
+    return least
+  })
+  return nearest.sort()[Math.floor(n / 24)] ?? 1
 }

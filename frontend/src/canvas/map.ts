@@ -5,6 +5,7 @@
 import type { Places, World } from '../run/model'
 import type { Box } from '../util/box'
 import { neighbourInDirection } from './direction'
+import { fingerprint } from './fingerprint'
 import type { GestureTarget } from './gestures'
 import { Grid } from './grid'
 import type { MessageSprites } from './messageSprites'
@@ -18,7 +19,7 @@ import { pressKey } from './map/keyboard'
 import { drawnLink } from './map/links'
 import { Painter, type Moment } from './map/painter'
 import { centremost, pickAt } from './map/pick'
-import { createScene, project, reach, type Scene, type TintPainter } from './map/scene'
+import { createScene, haloOf, project, reachOf, type Scene, type TintPainter } from './map/scene'
 import { Viewpoint } from './map/viewpoint'
 import type { Anchor, Direction, Hit, Padding, Point, Spot, TopologyOptions, Via } from './types'
 
@@ -50,7 +51,6 @@ export class TopologyView extends Picture {
       () => this.stage.reducedMotion,
       options.onMove,
     )
-    this.view.fixed = options.fixed ?? false
     this.painter = new Painter(this.stage.surface)
     this.sprites = this.painter.messageSprites
     this.setTheme()
@@ -67,6 +67,7 @@ export class TopologyView extends Picture {
   setTheme(): void {
     this.theme = readTheme(this.stage.theme)
     if (this.scene) this.scene.theme = this.theme
+    this.view.enlarge(this.theme.scale)
     this.painter.everything()
   }
 
@@ -122,7 +123,7 @@ export class TopologyView extends Picture {
   protected anchorOfNode(node: number): Anchor | null {
     const { scene } = this
     if (!scene || !Number.isFinite(scene.sx[node])) return null
-    return { x: scene.sx[node]!, y: scene.sy[node]!, r: reach(scene.look[node]!, scene.r) }
+    return { x: scene.sx[node]!, y: scene.sy[node]!, r: haloOf(scene, node) }
   }
 
   curvesOf(link: number): Curve[] {
@@ -132,11 +133,11 @@ export class TopologyView extends Picture {
   spots(): Spot[] {
     const { scene } = this
     if (!scene) return []
-    return Array.from(scene.look, (look, node) => ({
+    return Array.from(scene.look, (_, node) => ({
       node,
       x: scene.sx[node]!,
       y: scene.sy[node]!,
-      r: reach(look, scene.r) - 2,
+      r: reachOf(scene, node) - 2,
     })).filter(({ x }) => !Number.isNaN(x))
   }
 
@@ -172,14 +173,15 @@ export class TopologyView extends Picture {
     if (!scene) return
     if (gliding || panned) project(scene)
     if (panned) this.options.onCamera?.()
-    this.point(now, this.options)
+    this.point(this.options)
     this.moment = {
       scene,
       paths,
       flights: this.flights,
       kinds: this.kinds,
       now,
-      speed,
+      speed: this.paceOf(speed),
+      labelOf: (slot) => this.labelOf(slot, now, speed),
       wall,
       moved: gliding || panned,
       glided: gliding,
@@ -206,15 +208,17 @@ export class TopologyView extends Picture {
     const fresh = this.scene === null
     const scene = (this.scene ??= createScene(world, state, view.camera, view.layout, this.theme))
     scene.quiet = this.quiet
+    scene.marked = this.marked
+    const print = fingerprint(state)
     if (state.places && state.places !== this.places) {
       this.places = state.places
       this.grid = new Grid(state.places.x, state.places.y, world.n)
       view.follow(state.places, fresh)
     }
-    if (fresh || state.version !== this.seen.state) absorbState(scene, state, paths, changes)
+    if (fresh || print !== this.seen.state) absorbState(scene, state, paths, changes)
     else if (paths.version !== this.seen.paths) absorbLooks(scene, paths, changes)
     if (paths.version !== this.seen.paths) painter.retrace()
-    this.seen = { state: state.version, paths: paths.version }
+    this.seen = { state: print, paths: paths.version }
     if (fresh) {
       project(scene)
       painter.everything()

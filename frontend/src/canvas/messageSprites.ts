@@ -5,9 +5,11 @@
  * when there are many.
  */
 import type { MessageKind } from '../run/model'
+import type { Box } from '../util/box'
 import { lossShape } from './glyphs'
 import { type Loss } from '../run/symbols'
 import { paint } from './paint'
+import { Pills, type Labelled, type PillRoom } from './pills'
 import { shape } from './shapes'
 import type { Theme } from './theme'
 import type { Anchor } from './types'
@@ -18,6 +20,34 @@ type Shape = MessageKind['shape']
 const FEW = 120
 /** No more lost structure messages than this are drawn at once. */
 const MOST_STRUCTURE_BURSTS = 24
+
+/** Up to so many messages carry their types. */
+const MOST_PILLS = 36
+/** The radius of the ring around a highlighted message, px. */
+const RING = 15
+
+export interface DrawnMessage extends Anchor {
+  slot: number
+  pill: Box | undefined
+}
+
+/** The half length of an arrowhead, and the half width of other messages, beside named nodes of radius `r`, px. */
+export const sizesBeside = (r: number): [number, number] => [5 + 0.46 * r, 2.2 + 0.24 * r]
+
+/** The font of the pills, and their distance from their messages, beside named nodes of radius `r`; 0: beside symbols. */
+export const pillsBeside = (r: number, { scale }: Theme): Pick<PillRoom, 'font' | 'gap'> => ({
+  font: Math.round((r > 18 ? 12 : r && r < 12 ? 10 : 11) * scale),
+  gap: r ? 5 + 0.3 * r : 9,
+})
+
+/**
+ * The share of a line at which a message is drawn that has made `u` of its hop. Between named nodes of radius `r`, it
+ * travels from rim to rim, so that it never covers a name.
+ */
+export function betweenRims(u: number, length: number, r: number): number {
+  const rim = r && Math.min(0.45, (r + sizesBeside(r)[0]) / length)
+  return rim + u * (1 - 2 * rim)
+}
 
 interface Burst {
   x: number
@@ -31,8 +61,9 @@ interface Burst {
 export class MessageSprites {
   private readonly sprites: Record<Shape, number[]> = { publication: [], subscription: [], structure: [] }
   private bursts: Burst[] = []
-  /** x, y and slot in `Flights` of each message. */
+  /** x, y, angle and slot in `Flights` of each message. */
   private readonly places: number[] = []
+  private readonly pills = new Pills()
   count = 0
 
   /** @param crowd above this number, squares are filled */
@@ -47,39 +78,56 @@ export class MessageSprites {
   /** `size`: 1 in flight, then smaller as it shrinks into its node. */
   add(of: Shape, x: number, y: number, angle: number, size: number, slot = -1): void {
     this.sprites[of].push(x, y, angle, size)
-    this.places.push(x, y, slot)
+    this.places.push(x, y, angle, slot)
     this.count++
   }
 
-  /** The slot of the message nearest to a point, within `reach` px; -1: none. */
+  /** The slot of the message whose pill is at a point, or else of the nearest message within `reach` px; -1: none. */
   at(x: number, y: number, reach = 9): number {
-    const { places } = this
-    let best = -1
-    for (let i = 0; i < places.length; i += 3) {
-      const distance = Math.hypot(places[i]! - x, places[i + 1]! - y)
-      if (distance < reach) [best, reach] = [places[i + 2]!, distance]
-    }
+    let best = this.pills.at(x, y)
+    if (best >= 0) return best
+    each(this.places, (px, py, _, slot) => {
+      const distance = Math.hypot(px - x, py - y)
+      if (distance < reach) [best, reach] = [slot, distance]
+    })
     return best
   }
 
-  /** The messages that are drawn. */
-  all(): (Anchor & { slot: number })[] {
-    const { places } = this
-    return Array.from({ length: places.length / 3 }, (_, i) => ({
-      x: places[3 * i]!,
-      y: places[3 * i + 1]!,
-      r: 12,
-      slot: places[3 * i + 2]!,
-    }))
+  /** The messages that are drawn, each with its pill if it has one. */
+  all(): DrawnMessage[] {
+    const found: DrawnMessage[] = []
+    each(this.places, (x, y, _, slot) =>
+      found.push({ x, y, r: RING + 2, slot, pill: this.pills.boxOf(slot) }),
+    )
+    return found
   }
 
   /** Paints a ring around the message in a slot, if that message is drawn. */
-  highlight(ctx: CanvasRenderingContext2D, theme: Theme, slot: number): void {
-    const { places } = this
-    if (slot < 0) return
-    for (let i = 0; i < places.length; i += 3)
-      if (places[i + 2] === slot)
-        paint(ctx, [{ d: shape.circle(15), stroke: 'focus', width: 2.4 }], theme, places[i]!, places[i + 1]!)
+  highlight(ctx: CanvasRenderingContext2D, theme: Theme, wanted: number): void {
+    if (wanted < 0) return
+    each(this.places, (x, y, _, slot) => {
+      if (slot === wanted) paint(ctx, [{ d: shape.circle(RING), stroke: 'focus', width: 2.4 }], theme, x, y)
+    })
+  }
+
+  /** Writes the types of `all` messages, or only of the publications, unless there are too many to read. */
+  label(
+    ctx: CanvasRenderingContext2D,
+    theme: Theme,
+    kindOf: (slot: number) => MessageKind | undefined,
+    all: boolean,
+    room: PillRoom,
+  ): void {
+    const messages: Labelled[] = []
+    const everyKind = all && this.places.length <= 4 * MOST_PILLS
+    const publications = this.sprites.publication.length / 4
+    if (everyKind || (publications > 0 && publications <= MOST_PILLS / (all ? 1 : 3)))
+      each(this.places, (x, y, angle, slot) => {
+        const kind = kindOf(slot)
+        if (kind && (everyKind || kind.shape === 'publication')) messages.push({ x, y, angle, slot, kind })
+      })
+    this.pills.place(messages, room)
+    this.pills.paint(ctx, theme, room.font)
   }
 
   /** Adds a lost message that came along `angle`; `u`: progress of its burst, 0 … 1. */
@@ -96,7 +144,9 @@ export class MessageSprites {
     const few = this.count <= FEW
     const subscriptions = this.sprites.subscription
     if (few) {
-      chevrons(ctx, theme, subscriptions, half)
+      // A large chevron interrupts its link, so that it stands out from the link.
+      if (half > 4.5) chevrons(ctx, theme.color.paper, subscriptions, half, 3.5)
+      chevrons(ctx, theme.color.sub, subscriptions, half)
       const pub = [{ d: shape.arrow(arrow), fill: 'pub', stroke: 'paper', width: 1.6 }] as const
       each(this.sprites.publication, (x, y, angle, size) => paint(ctx, pub, theme, x, y, angle, size))
     } else {
@@ -131,10 +181,16 @@ function ticks(ctx: CanvasRenderingContext2D, theme: Theme, list: readonly numbe
 }
 
 /** Subscriptions: open arrowheads. A ring would look like a node. */
-function chevrons(ctx: CanvasRenderingContext2D, theme: Theme, list: readonly number[], half: number): void {
+function chevrons(
+  ctx: CanvasRenderingContext2D,
+  color: string,
+  list: readonly number[],
+  half: number,
+  wider = 0,
+): void {
   if (!list.length) return
-  ctx.strokeStyle = theme.color.sub
-  ctx.lineWidth = Math.max(1.6, half * 0.45)
+  ctx.strokeStyle = color
+  ctx.lineWidth = Math.max(1.6, half * 0.42) + wider
   ctx.lineCap = 'round'
   ctx.lineJoin = 'round'
   ctx.beginPath()

@@ -4,16 +4,17 @@ import { FLAG, type State, type World } from '../run/model'
 import { Camera, zoomed, type Frame } from './camera'
 import { neighbourInDirection } from './direction'
 import type { DrawnLink } from './failures'
+import { fingerprint } from './fingerprint'
 import { Layer } from './layer'
 import { pressKey } from './map/keyboard'
-import { MessageSprites } from './messageSprites'
+import { MessageSprites, pillsBeside } from './messageSprites'
 import type { Curve } from './overlay/curve'
 import type { Drawing, Overlay, Seat } from './overlay/drawing'
 import { Figure } from './overlay/figure'
 import { paintGround, paintLive } from './overlay/painter'
 import { paintParts, ROW, type OtherPart, type PlacedPiece } from './overlay/parts'
 import { partsOf, type Part } from './overlay/positions'
-import { paintMessages, type Moment } from './overlay/traffic'
+import { collectMessages, messageSizes, type Moment } from './overlay/traffic'
 import { Picture } from './picture'
 import { Surface } from './surface'
 import { readTheme } from './theme'
@@ -22,6 +23,8 @@ import type { Anchor, Direction, Hit, PictureOptions, Point, Spot, Via } from '.
 /** Free space at the edges, px. */
 const PADDING = 10
 const CLOSEST = 24
+/** Each further component needs so much of the picture's shorter side, px. */
+const CELL = 100
 const WHOLE: Frame = { scale: 1, x: 0, y: 0 }
 
 export interface OverlayOptions extends PictureOptions {
@@ -35,7 +38,7 @@ export class OverlayView extends Picture {
   figure: Figure | null = null
   /** What the canvas still shows between a new world and its first figure. */
   private former: Figure | null = null
-  /** The other components of a partitioned network. */
+  /** The components of a partitioned network that the figure has no room for. */
   private others: OtherPart[] = []
   private hops: DrawnLink[] = []
   private pieces: PlacedPiece[] = []
@@ -55,6 +58,8 @@ export class OverlayView extends Picture {
   private stale = { drawing: true, ground: true, live: true }
   protected seen = { state: -1, paths: -1 }
   private painted = 0
+  /** The version of the state whose messages are in `sprites`. */
+  private collected = -1
 
   constructor(
     host: HTMLElement,
@@ -104,7 +109,7 @@ export class OverlayView extends Picture {
   /** Sets whether the nodes are still choosing their links. */
   setConnecting(connecting: boolean): void {
     this.connecting = connecting
-    this.stale.ground = true
+    this.stale.drawing = true
   }
 
   protected refocus(): void {
@@ -139,7 +144,6 @@ export class OverlayView extends Picture {
 
   /** Zooms and pans, but not beyond the edges of the structure. */
   private look({ scale, x, y }: Frame): void {
-    if (this.options.fixed) return
     const within = (offset: number, size: number): number => Math.min(0, Math.max(size * (1 - scale), offset))
     const { width, height } = this.size
     this.zoom = scale < 1.001 ? WHOLE : { scale, x: within(x, width), y: within(y, height) }
@@ -160,14 +164,13 @@ export class OverlayView extends Picture {
 
   protected anchorOfNode(node: number): Anchor | null {
     const at = this.screenOf(node)
-    return at && { ...at, r: this.figure!.marks.radius + 2 }
+    return at && { ...at, r: this.figure!.marks.halo }
   }
 
   curvesOf(link: number): Curve[] {
     const { figure } = this
     if (!figure || link >= figure.scene.world.m) return []
-    const ways = [...figure.failed.filter((way) => way.link === link), ...figure.waysOf(link)]
-    return [...ways.map((way) => figure.drawn(way)), ...this.hops]
+    return [...figure.waysOf(link).map((way) => figure.drawn(way)), ...this.hops]
       .filter((line) => line.link === link)
       .map(({ curve }) => curve)
   }
@@ -197,7 +200,7 @@ export class OverlayView extends Picture {
     this.absorb(this.world, this.state, width, height)
     const { figure } = this
     if (!figure) return
-    this.point(now, this.options)
+    this.point(this.options)
     const wall = performance.now()
     if (this.stale.ground && wall - this.painted > this.ground.cost * 5) {
       this.ground.repaint(this.camera, (ctx) => this.drawGround(ctx, figure))
@@ -205,16 +208,25 @@ export class OverlayView extends Picture {
       this.stale.ground = false
       this.stale.live = true
     }
-    const busy =
-      figure.ends !== undefined &&
-      flights !== null &&
-      now !== this.moment.now &&
-      (flights.size > 0 || flights.losses.size > 0 || sprites.count > 0)
-    this.moment = { now, speed, reducedMotion: this.stage.reducedMotion }
-    if (!this.stale.live && !busy && paths.version === this.seen.paths) return
+    const changed = this.stale.live || paths.version !== this.seen.paths
+    const before = this.moment.now
+    this.moment = { now, speed: this.paceOf(speed), reducedMotion: this.stage.reducedMotion }
+    // A command changes the messages of a paused run without moving its time.
+    if (!changed && now === before && this.state.version === this.collected) return
+    const drawn = sprites.count
+    this.collect(figure)
+    const growing = figure.ends !== undefined && !(before > paths.lastArrival)
+    // Without a graphics card, the browser spends more on showing a changed canvas than the page does on painting it.
+    if (!changed && !growing && !drawn && !sprites.count) return
     this.live.repaint(this.camera, (ctx) => this.drawLive(ctx, figure))
     this.stale.live = false
     this.seen.paths = paths.version
+  }
+
+  private collect(figure: Figure): void {
+    const { flights, sprites, kinds, paths, moment } = this
+    this.collected = figure.scene.state.version
+    if (flights && figure.ends) collectMessages(figure, sprites, flights, kinds, paths.longest, moment)
   }
 
   draw(ctx: CanvasRenderingContext2D): void {
@@ -222,29 +234,36 @@ export class OverlayView extends Picture {
     if (!this.figure && world && state) this.absorb(world, state, size.width, size.height)
     const figure = this.figure ?? this.former
     if (!figure) return
+    this.collect(figure)
     this.drawGround(ctx, figure)
     this.drawLive(ctx, figure)
   }
 
-  /** The component of the selected node or link, or else the largest component. */
-  private partToShow({ from, to }: World, state: State): number {
+  /** The largest components, as many as the structure can show, but always with that of the selected node or link. */
+  private partsToShow({ from, to }: World, state: State, width: number, height: number): number[] {
     const { node, link } = this.focus
     const chosen = (link < 0 ? [node] : [from[link]!, to[link]!]).map((v) => state.part[v])
-    return (this.parts.find(({ part }) => chosen.includes(part)) ?? this.parts[0])?.part ?? 0
+    const room = this.connecting ? 1 : Math.floor(Math.min(width, height) / CELL)
+    const most = Math.max(1, Math.min(room, this.overlay.mostParts ?? 1))
+    const shown = this.parts.slice(0, most).map(({ part }) => part)
+    const wanted = this.parts.find(({ part }) => chosen.includes(part))?.part
+    if (wanted !== undefined && !shown.includes(wanted)) shown[shown.length - 1] = wanted
+    return shown.length ? shown : [0]
   }
 
   private absorb(world: World, state: State, width: number, height: number): void {
     if (state.flags.length !== world.n || state.link.length !== world.m) return
-    const changed = state.version !== this.seen.state || this.stale.drawing
+    const print = this.overlay.timed ? state.version : fingerprint(state)
+    const changed = print !== this.seen.state || this.stale.drawing
     if (changed) this.parts = this.overlay.whole ? [] : partsOf(state)
-    const part = this.partToShow(world, state)
-    if (!changed && part === this.figure?.scene.part) return
-    this.seen.state = state.version
+    const parts = this.partsToShow(world, state, width, height)
+    if (!changed && parts.join() === this.figure?.scene.parts.join()) return
+    this.seen.state = print
     // A low picture has no room for the row of the other components.
-    const split = this.parts.length > 1 && height > 5 * ROW
+    const split = this.parts.length > parts.length && height > 5 * ROW
     const others = new Map<number, OtherPart>()
     for (const one of split ? this.parts : [])
-      if (one.part !== part) others.set(one.part, { root: one.root, names: [] })
+      if (!parts.includes(one.part)) others.set(one.part, { root: one.root, names: [] })
     world.names.forEach((name, v) => {
       if (state.flags[v]! & FLAG.alive) others.get(state.part[v]!)?.names.push(name)
     })
@@ -254,8 +273,10 @@ export class OverlayView extends Picture {
       world,
       state,
       theme: this.theme,
-      part,
-      nodes: [...world.ids.keys()].filter((v) => state.part[v] === part && state.flags[v]! & FLAG.alive),
+      parts,
+      nodes: [...world.ids.keys()].filter(
+        (v) => parts.includes(state.part[v]!) && state.flags[v]! & FLAG.alive,
+      ),
       history: this.options.history ?? new Attachments(),
       wrongMask: this.wrongMask,
       box: {
@@ -278,11 +299,17 @@ export class OverlayView extends Picture {
   }
 
   private drawLive(ctx: CanvasRenderingContext2D, figure: Figure): void {
-    const { paths, flights, sprites, moment, focus } = this
-    this.hops = paintLive(ctx, figure, paths, focus, moment)
+    const { paths, flights, sprites, moment, focus, theme } = this
+    const { hops, taken } = paintLive(ctx, figure, paths, focus, moment, this.marked)
+    this.hops = hops
     if (!flights || !figure.ends) return
-    paintMessages(ctx, figure, sprites, flights, this.kinds, paths.longest, moment)
-    sprites.highlight(ctx, this.theme, focus.message ?? -1)
+    sprites.paint(ctx, theme, ...messageSizes(figure))
+    sprites.label(ctx, theme, (slot) => this.labelOf(slot, moment.now, moment.speed), figure.marks.named, {
+      bounds: { left: 2, top: 2, right: this.size.width - 2, bottom: this.size.height - 2 },
+      taken: [...taken, ...(figure.drawing.texts ?? [])],
+      ...pillsBeside(figure.namedRadius, theme),
+    })
+    sprites.highlight(ctx, theme, focus.message ?? -1)
   }
 
   private key(e: KeyboardEvent): boolean {

@@ -1,21 +1,22 @@
 /** What the pictures of a network and of an overlay share: the columns they read, and the paths of publications. */
-import type { Flights, MessageKind, State, World } from '../run/model'
+import { endsAt, type Flights, type MessageKind, type State, type World } from '../run/model'
 import { linkBetween } from './failures'
 import type { Focus } from './map/names'
-import type { MessageSprites } from './messageSprites'
+import type { DrawnMessage, MessageSprites } from './messageSprites'
+import { UNMARKED, type Marked } from './named'
 import { along, apart, distanceToCurve, type Curve } from './overlay/curve'
 import { Paths } from './paths'
 import type { Surface } from './surface'
 import { readTheme } from './theme'
 import type { Anchor, Hit, PictureOptions, Point, Pointed, Spot, Via } from './types'
 
-/** The run counts as playing for so long after its time has last moved, ms. */
-const STILL_AFTER = 250
+/** A pill that is shown for less time on the wall cannot be read, s. */
+const READABLE_S = 0.2
 
 export abstract class Picture {
   protected abstract readonly stage: Surface
-  /** Version of the state that was read last; -1: none. */
-  protected abstract seen: { state: number }
+  /** The fingerprint of the state and the version of the paths that were read last; -1: none. */
+  protected abstract seen: { state: number; paths: number }
   protected abstract readonly sprites: MessageSprites
   readonly paths = new Paths()
   protected theme = readTheme(null)
@@ -24,11 +25,10 @@ export abstract class Picture {
   flights: Flights | null = null
   kinds: readonly MessageKind[] = []
   protected selected: Pointed | null = null
-  /** The subscribers that are marked because they missed a publication. */
-  protected missed: ReadonlySet<number> = new Set()
+  marked = UNMARKED
   /** Where the user last clicked. */
   protected clicked: Point | null = null
-  private time = { now: NaN, movedAt: -Infinity }
+  private playing = true
   /** Where the pointer has moved to since the last frame; null: away. */
   protected pointer: Point | null | undefined
   private hovered: Pointed | null = null
@@ -97,9 +97,43 @@ export abstract class Picture {
     this.refocus()
   }
 
+  setPlaying(playing: boolean): void {
+    if (playing !== this.playing) this.refocus()
+    this.playing = playing
+  }
+
+  /** At a high speed, messages and flashes linger so that they can be seen. A paused picture shows only its moment. */
+  protected paceOf(speed: number): number {
+    return this.playing ? speed : Math.min(1, speed)
+  }
+
+  /** The kind of a message that deserves a pill. A message that has arrived, or that would only flash by, does not. */
+  protected labelOf(slot: number, now: number, speed: number): MessageKind | undefined {
+    const { flights } = this
+    if (!flights) return undefined
+    const [kind, flight] = [this.kinds[flights.kind[slot]!], flights.flight[slot]!]
+    if (now > flights.start[slot]! + flight && !endsAt(flights, slot, now)) return undefined
+    // The pill of a publication travels on from hop to hop.
+    return !this.playing || flight / speed >= READABLE_S / (kind?.shape === 'publication' ? 4 : 1)
+      ? kind
+      : undefined
+  }
+
   /** Marks the subscribers that missed a publication. */
   setMissed(nodes: Iterable<number>): void {
-    this.missed = new Set(nodes)
+    this.mark({ ...this.marked, missed: new Set(nodes) })
+  }
+
+  /** Marks the special nodes of the protocol, and writes their roles beside them. */
+  setRoles(roles: Iterable<readonly [number, string]>): void {
+    this.mark({ ...this.marked, roles: new Map(roles) })
+  }
+
+  private mark(marked: Marked): void {
+    const keyOf = ({ missed, roles }: Marked): string => JSON.stringify([[...missed], [...roles]])
+    if (keyOf(marked) === keyOf(this.marked)) return
+    this.marked = marked
+    this.seen.paths = -1
     this.refocus()
   }
 
@@ -125,7 +159,7 @@ export abstract class Picture {
   }
 
   /** The messages that are drawn now, each with its slot in `Flights`. */
-  messages(): (Anchor & { slot: number })[] {
+  messages(): DrawnMessage[] {
     return this.sprites.all()
   }
 
@@ -140,8 +174,7 @@ export abstract class Picture {
     if (message < 0 || !flights || !world) return hit
     const onSymbol = (spot: Spot): boolean => apart(spot, at) <= spot.r
     if (hit && 'node' in hit && this.spots().some(onSymbol)) return hit
-    const plays = performance.now() - this.time.movedAt < STILL_AFTER
-    if (plays && this.pick(at.x, at.y, 'mouse')) return hit
+    if (this.playing && this.pick(at.x, at.y, 'mouse')) return hit
     const link = linkBetween(world, flights.from[message]!, flights.to[message]!)
     return link < 0 ? { node: flights.to[message]!, message } : { link, message }
   }
@@ -155,7 +188,8 @@ export abstract class Picture {
     const { selected, hovered } = this
     return {
       node: selected && 'node' in selected ? selected.node : -1,
-      link: selected && 'link' in selected ? selected.link : -1,
+      // A selected message is highlighted instead of the link that it crosses.
+      link: selected && 'link' in selected && selected.message === undefined ? selected.link : -1,
       hoveredNode: hovered && 'node' in hovered ? hovered.node : -1,
       hoveredLink: hovered && 'link' in hovered ? hovered.link : -1,
       message: hovered?.message ?? selected?.message ?? -1,
@@ -165,9 +199,8 @@ export abstract class Picture {
   }
 
   /** Finds what the pointer is on, once a frame. */
-  protected point(now: number, { onHover }: PictureOptions): void {
+  protected point({ onHover }: PictureOptions): void {
     const { pointer } = this
-    if (now !== this.time.now) this.time = { now, movedAt: performance.now() }
     if (pointer === undefined) return
     this.pointer = undefined
     const hit = pointer && this.pointedAt(pointer)

@@ -8,6 +8,8 @@ export const shape = {
   square: (r: number): string => `M${n(-r)} ${n(-r)}h${n(2 * r)}v${n(2 * r)}h${n(-2 * r)}z`,
   triangle: (t: number): string => `M0 ${n(-t)}L${n(t)} ${n(t * 0.78)}H${n(-t)}z`,
   diamond: (r: number): string => `M0 ${n(-r)}L${n(r)} 0L0 ${n(r)}L${n(-r)} 0z`,
+  hexagon: (r: number): string =>
+    `M${n(r)} 0L${n(r / 2)} ${n(r * 0.87)}H${n(-r / 2)}L${n(-r)} 0L${n(-r / 2)} ${n(-r * 0.87)}H${n(r / 2)}z`,
   bolt: (r: number): string =>
     `M${n(r * 0.13)} ${n(-r * 0.62)}L${n(-r * 0.2)} ${n(r * 0.04)}H${n(r * 0.2)}L${n(-r * 0.13)} ${n(r * 0.62)}`,
   /** Points along +x, its point at s. */

@@ -29,7 +29,7 @@ const LIGHT = {
 
 export type Token = keyof typeof LIGHT
 /** A colour by its meaning; the last five are computed from the others. */
-export type Ink = Token | 'twig' | 'path' | 'dot' | 'spoke' | 'link'
+export type Ink = Token | 'twig' | 'path' | 'dot' | 'sub-soft' | 'link'
 
 export interface Theme {
   dark: boolean
@@ -56,7 +56,7 @@ export function readTheme(element: Element | null): Theme {
   // The dot of a wrong subscriber; in the dark theme a dark dot would look like a hole.
   color.dot = dark ? color.ink : color.tri
   color.link = mix(color.chord, color.paper, dark ? 0.3 : 0.36)
-  color.spoke = mix(color.chord, color.paper, dark ? 0.12 : 0)
+  color['sub-soft'] = mix(color.sub, color.paper, 0.84)
   const scale = Number(read('scale', '1'))
   return { dark, sans: read('sans', 'system-ui, sans-serif'), scale, color, version: ++versions }
 }

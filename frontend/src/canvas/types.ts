@@ -40,8 +40,6 @@ export interface PictureOptions {
   onPick?: (hit: Pointed | null, at: Point, via: Via) => void
   /** An arrow key asks for another node. */
   onStep?: (node: number) => void
-  /** The user cannot zoom or pan, as in a small picture beside the main stage. */
-  fixed?: boolean
   /** The visible section moved. */
   onCamera?: () => void
 }

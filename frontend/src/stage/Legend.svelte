@@ -5,6 +5,7 @@
   import type { Run } from '../run/run.svelte'
   import type { Glyph } from '../run/symbols'
   import { comparison } from '../state/comparison.svelte'
+  import { panes } from '../structure/panes.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
   const hasDelivered = ({ publications }: Run): boolean =>
@@ -27,6 +28,11 @@
     ],
     ['broker', 'broker', (shown) => shown.builds('brokers')],
     ['root', 'root', (shown) => shown.builds('tree')],
+    [
+      'step',
+      'a step between two positions of one node',
+      (shown) => shown.builds('ring') && panes.shown !== 'network' && shown.publications.length,
+    ],
     ['tree', 'tree link', (shown) => shown.builds('tree')],
     ['quality', 'link quality', ({ world }) => world.quality],
   ]

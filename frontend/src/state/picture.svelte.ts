@@ -117,6 +117,12 @@ export function followPage(view: () => Picture | undefined, shown: () => Run): v
     void shown().world
     view()?.name(ui.pointed.map((id) => shown().indexOf(id)))
   })
+  $effect(() => {
+    const { state, world } = shown()
+    const special = world.n ? (state?.special ?? []) : []
+    view()?.setRoles(special.map(({ node, role, of }) => [shown().indexOf(node), `${role} for ${of}`]))
+  })
+  $effect(() => view()?.setPlaying(run.state?.playing ?? false))
   $effect(() => view()?.setKinds(shownKinds(shown())))
   $effect(() => view()?.paths.showOlder(introduction.chapter === null))
   $effect(() => view()?.setPublication(run.shownPublication))

@@ -38,7 +38,8 @@ export function paintBadges(ctx: CanvasRenderingContext2D, scene: Scene, v: numb
   if (!badge) return
   const { theme, r } = scene
   const [x, y] = [scene.sx[v]!, scene.sy[v]!]
-  if (badge & WRONG_BADGE)
+  // A named node has this mark as one of its traits.
+  if (badge & WRONG_BADGE && !scene.font)
     paint(ctx, glyph('wrong', Math.max(2, r * 0.36)), theme, x + r * 1.15, y - r * 1.15)
   const kept = badge >> 1
   if (!kept) return
@@ -48,7 +49,7 @@ export function paintBadges(ctx: CanvasRenderingContext2D, scene: Scene, v: numb
   ctx.textBaseline = 'middle'
   const text = String(kept)
   const width = text.length * size * 0.6 + 7
-  const [left, middle] = [x + r * 0.8, y + r * 1.2]
+  const [left, middle] = scene.font ? [x + r * 0.55, y + r * 0.9] : [x + r * 0.8, y + r * 1.2]
   ctx.fillStyle = theme.color.pub
   ctx.strokeStyle = theme.color.paper
   ctx.lineWidth = 1.5

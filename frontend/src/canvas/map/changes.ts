@@ -1,5 +1,6 @@
 /** Finds the looks, links and regions that have changed since the last painting. */
 import { FLAG, LINK, type State } from '../../run/model'
+import { TRAIT, traitsOf } from '../named'
 import type { Paths } from '../paths'
 import { badgeOf, WRONG_BADGE } from './badges'
 import { healingRegion, LinkKind, linkKind, subtreeSizes } from '../tree'
@@ -45,7 +46,7 @@ export function absorbState(scene: Scene, state: State, paths: Paths, changes: C
 
 /** Updates only the looks, after a delivery or a new publication. */
 export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void {
-  const { state, look, subtree, world, badge, serves } = scene
+  const { state, look, subtree, world, badge, serves, traits } = scene
   const hasClients = state.broker.some((b, v) => b !== v && state.flags[v]! & FLAG.alive)
   // Nodes that move are often wrong: a mark beside their symbol says so.
   const drawn = scene.walks ? ~FLAG.anyWrong : ~0
@@ -57,24 +58,28 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
     if (state.flags[v]! & FLAG.root) claims.set(state.part[v]!, (claims.get(state.part[v]!) ?? 0) + 1)
   for (let v = 0; v < world.n; v++) {
     serves[v] = hasClients && state.broker[v] === v ? 1 : 0
-    const is = lookOf(state.flags[v]! & drawn & shown, {
+    const standing = {
       root: (state.flags[v]! & FLAG.root) !== 0 && (v === world.root || claims.get(state.part[v]!) === 1),
       publisher: v === publisher,
       delivered: !scene.quiet && delivered.has(v),
       inner: subtree[v]! > 1,
       broker: serves[v] === 1,
-    })
+    }
+    const is = lookOf(state.flags[v]! & drawn & shown, standing)
+    const own = traitsOf(state.flags[v]! & (scene.walks ? ~0 : shown), v, standing, scene.marked)
     // The publisher's symbol takes the place of the triangle, so the publisher gets the small mark too.
     const hidesWrong = is === LOOK.publisher && (state.flags[v]! & shown & FLAG.anyWrong) !== 0
     const marks = scene.walks ? badgeOf(state, v) : hidesWrong ? WRONG_BADGE : 0
-    if (marks !== badge[v]) changes.nodes.push(v)
-    badge[v] = marks
     const was = look[v]!
-    if (is === was) continue
-    if (is === LOOK.failed) scene.failed.unshift(v)
-    else if (was === LOOK.failed) scene.failed = scene.failed.filter((f) => f !== v)
+    if (is === was && marks === badge[v] && own === traits[v]) continue
+    // Captions and their places depend on these traits.
+    const captioned = TRAIT.missed | TRAIT.special | (scene.font ? TRAIT.subscriber | TRAIT.root : 0)
+    if ((own ^ traits[v]!) & captioned || (is !== was && Math.max(is, was) >= LOOK.root)) changes.names = true
+    if (is === LOOK.failed && was !== is) scene.failed.unshift(v)
+    else if (was === LOOK.failed && was !== is) scene.failed = scene.failed.filter((f) => f !== v)
+    badge[v] = marks
+    traits[v] = own
     look[v] = is
     changes.nodes.push(v)
-    if (is >= LOOK.root || was >= LOOK.root) changes.names = true
   }
 }

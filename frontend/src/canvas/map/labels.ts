@@ -3,15 +3,16 @@ import type { Box } from '../../util/box'
 import type { Grid } from '../grid'
 import type { Hop } from '../paths'
 import { isVector } from '../paint'
+import { TRAIT } from '../named'
+import { overlap } from '../room'
 import type { Canvas2D, Ink, Theme } from '../theme'
 import type { Name } from './names'
-import { reach, widestReach, type Scene } from './scene'
+import { haloOf, reachOf, widestReach, type Scene } from './scene'
 
 /** Space (px) between a name and the edge of the picture. */
 const EDGE = 8
 /** In a crowd, a name moves away from its node by one of these distances (px) if it then covers no node. */
 const FAR = [16, 32, 52, 76, 104, 136, 172, 220, 280]
-const FAR_IF_OPTIONAL = 32
 const DIRECTIONS = 24
 /** A name keeps its place unless another place costs this much less. */
 const KEEP = 7
@@ -36,6 +37,7 @@ export class Labels {
     this.places.clear()
   }
 
+  /** Returns the room that the texts have taken. */
   paint(
     ctx: CanvasRenderingContext2D,
     scene: Scene,
@@ -43,8 +45,8 @@ export class Labels {
     grid: Grid,
     path: readonly Hop[],
     choose: boolean,
-  ): void {
-    const taken: Box[] = []
+  ): Box[] {
+    const taken = keptFree(scene)
     // The sign of a failed node is larger than the node.
     choose ||= scene.failed[0] !== this.lastFailed
     this.lastFailed = scene.failed[0]
@@ -52,13 +54,13 @@ export class Labels {
       const x = scene.sx[label.node]!
       const y = scene.sy[label.node]!
       if (x < -20 || y < -20 || x > scene.camera.width + 20 || y > scene.camera.height + 20) continue
-      const name = scene.world.names[label.node] ?? ''
+      const { name, ink } = label
       const font = `${label.weight} ${label.size}px ${scene.theme.sans}`
-      const plain = `400 ${label.size}px ${scene.theme.sans}`
+      const plain = `${ink === 'ink-2' || (ink === 'pub' && !name) ? 400 : 600} ${label.size}px ${scene.theme.sans}`
       ctx.font = font
       const nameWidth = ctx.measureText(name).width
       ctx.font = plain
-      const caption = label.caption ? ` ${label.caption}` : ''
+      const caption = name && label.caption ? ` ${label.caption}` : label.caption
       const width = nameWidth + (caption ? ctx.measureText(caption).width : 0)
       let place = this.places.get(label.node)
       // A name that has gained a caption, or has reached the edge, would be pushed back over its node.
@@ -67,14 +69,16 @@ export class Labels {
       if (!place || choose || place.width !== width || isPushed)
         place = { ...this.choose(scene, label, width, taken, grid, path, place), width }
       this.places.set(label.node, place)
-      if (place.covers && label.optional) continue
+      // Among symbols, the publisher matters more than the plain nodes that its name covers.
+      if (place.covers && label.optional && (scene.font || ink !== 'pub')) continue
       const box = inside(boxOf(x, y, place, width, label.size), scene.camera.width)
       taken.push(box)
       if (place.far) paintLeader(ctx, scene, label.node, box)
       const base = y + place.dy
-      write(ctx, scene, name, box.left, base, font, 'ink')
-      if (caption) write(ctx, scene, caption, box.left + nameWidth, base, plain, 'ink-2')
+      if (name) write(ctx, scene, name, box.left, base, font, ink === 'ink-2' ? 'ink' : ink)
+      if (caption) write(ctx, scene, caption, box.left + nameWidth, base, plain, ink)
     }
+    return taken
   }
 
   private choose(
@@ -89,17 +93,20 @@ export class Labels {
     const { sx, sy, camera } = scene
     const x = sx[label.node]!
     const y = sy[label.node]!
-    const gap = reach(scene.look[label.node]!, scene.r) + (label.size > 12 ? 8 : 4)
+    const haloed = scene.font > 0 || scene.traits[label.node]! & (TRAIT.missed | TRAIT.special)
+    const gap = haloed
+      ? haloOf(scene, label.node) + 3
+      : reachOf(scene, label.node) + (label.size > 12 ? 8 : 4)
     const { from, to } = scene.world
     const links = [...from.keys()]
       .filter((k) => from[k] === label.node || to[k] === label.node)
       .map((k) => ({ from: from[k]!, to: to[k]! }))
-    const margin = widestReach(scene.r)
+    const margin = scene.font ? scene.r + 2 : widestReach(scene.r)
     let best: Place = { dx: gap, dy: 4, align: 'left' }
     let least = Infinity
-    for (const place of candidates(gap)) {
+    for (const place of candidates(gap, scene.font > 0)) {
       let cost = place.far ? 10 + place.far / 8 : 0
-      if (cost - KEEP >= least || (label.optional && (place.far ?? 0) > FAR_IF_OPTIONAL)) break
+      if (cost - KEEP >= least || (label.optional && place.far)) break
       const wanted = boxOf(x, y, place, width, label.size)
       const box = inside(wanted, camera.width)
       if (box.left !== wanted.left) cost += 8
@@ -109,7 +116,7 @@ export class Labels {
       const b = camera.worldAt(box.right + margin, box.bottom + margin)
       grid.within(a.x, a.y, b.x, b.y, (i) => {
         const away = Math.max(box.left - sx[i]!, sx[i]! - box.right, box.top - sy[i]!, sy[i]! - box.bottom)
-        const space = i === label.node ? away : away - reach(scene.look[i]!, scene.r) + HALO
+        const space = i === label.node ? away : away - reachOf(scene, i) + HALO
         if (Math.min(away, space) < 0) covered += i === label.node ? 5 : 1
         else if (space < HALO && i !== label.node) cost += 6
       })
@@ -128,10 +135,19 @@ export class Labels {
   }
 }
 
-/** The places for a name, the nearest first. */
-function candidates(gap: number): Place[] {
+/** The room below the marks of missed subscribers, where the page writes what they missed. */
+function keptFree(scene: Scene): Box[] {
+  return [...scene.marked.missed].slice(0, 12).map((v) => {
+    const [x, top] = [scene.sx[v]!, scene.sy[v]! + haloOf(scene, v)]
+    return { left: x - 62, right: x + 62, top, bottom: top + 32 }
+  })
+}
+
+/** The places for a name, the nearest first. The captions of named nodes stand `below` them if they can. */
+function candidates(gap: number, below: boolean): Place[] {
   const near = gap * 0.7
   return [
+    ...(below ? [{ dx: 0, dy: gap + 10, align: 'center' } as const] : []),
     { dx: gap, dy: 4, align: 'left' },
     { dx: -gap, dy: 4, align: 'right' },
     { dx: 0, dy: -gap, align: 'center' },
@@ -158,7 +174,7 @@ function paintLeader(ctx: CanvasRenderingContext2D, scene: Scene, node: number, 
   const [left, right] = [box.left - HALO, box.right + HALO]
   const dx = Math.max(left, Math.min(right, x)) - x
   const dy = Math.max(box.top, Math.min(box.bottom, y)) - y
-  const start = Math.min(1, (reach(scene.look[node]!, scene.r) - 2) / Math.hypot(dx, dy))
+  const start = Math.min(1, (reachOf(scene, node) - 2) / Math.hypot(dx, dy))
   ctx.beginPath()
   ctx.moveTo(x + start * dx, y + start * dy)
   ctx.lineTo(x + dx, y + dy)
@@ -182,13 +198,10 @@ function inside(box: Box, width: number): Box {
   return { ...box, left: box.left + by, right: box.right + by }
 }
 
-const overlap = (a: Box, b: Box): boolean =>
-  a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top
-
 function crosses({ sx, sy }: Scene, hop: Pick<Hop, 'from' | 'to'>, box: Box): boolean {
   const [x0, y0] = [sx[hop.from]!, sy[hop.from]!]
   const [dx, dy] = [sx[hop.to]! - x0, sy[hop.to]! - y0]
-  for (let u = 0; u <= 1; u += 0.1) {
+  for (let u = 0; u <= 1; u += 0.04) {
     const [x, y] = [x0 + dx * u, y0 + dy * u]
     if (x > box.left && x < box.right && y > box.top && y < box.bottom) return true
   }
@@ -250,7 +263,7 @@ function write(
   ctx.drawImage(w.image, left, top, w.image.width / ratio, w.image.height / ratio)
 }
 
-/** Rings around the hovered and the selected node; the outer blue one where the keyboard is. */
+/** Rings around the hovered and the selected node, and a second ring while the picture has the keyboard focus. */
 export function paintRings(
   ctx: CanvasRenderingContext2D,
   scene: Scene,
@@ -258,7 +271,7 @@ export function paintRings(
   selected: number,
   focused: boolean,
 ): void {
-  const { sx, sy, theme, look, r } = scene
+  const { sx, sy, theme } = scene
   const ring = (v: number, radius: number, color: string, width: number): void => {
     ctx.strokeStyle = color
     ctx.lineWidth = width
@@ -266,14 +279,10 @@ export function paintRings(
     ctx.arc(sx[v]!, sy[v]!, radius, 0, 2 * Math.PI)
     ctx.stroke()
   }
-  const around = (v: number): number => Math.max(r + 3.5, reach(look[v]!, r))
-  if (hovered >= 0 && hovered !== selected) {
-    ring(hovered, around(hovered) + 1.5, theme.color.paper, 3.4)
-    ring(hovered, around(hovered) + 1.5, theme.color.ink, 1.6)
-  }
-  if (selected >= 0) {
-    ring(selected, around(selected) + 3, theme.color.paper, 5)
-    ring(selected, around(selected) + 3, theme.color.ink, 2.4)
-    if (focused) ring(selected, around(selected) + 7, theme.color.focus, 2)
-  }
+  if (hovered >= 0 && hovered !== selected) ring(hovered, haloOf(scene, hovered), theme.color.focus, 1.4)
+  if (selected < 0) return
+  const radius = haloOf(scene, selected) + (scene.traits[selected]! & (TRAIT.missed | TRAIT.special) ? 4 : 0)
+  if (!scene.font) ring(selected, radius, theme.color.paper, 5)
+  ring(selected, radius, theme.color.focus, 2.4)
+  if (focused) ring(selected, radius + 4, theme.color.ink, 1.4)
 }

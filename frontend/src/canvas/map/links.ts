@@ -1,10 +1,10 @@
-/** Paints the links: tree links as wide as their subtrees are large, others in grey by quality. */
+/** Paints the links: tree links dark, and between symbols wider for larger subtrees; other links in grey by quality. */
 import type { World } from '../../run/model'
 import { paintBand, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
 import { along, straight } from '../overlay/curve'
 import { LinkKind } from '../tree'
 import type { Focus } from './names'
-import { reach, type Scene } from './scene'
+import { reachOf, type Scene } from './scene'
 
 interface Bounds {
   left: number
@@ -19,7 +19,7 @@ const DASHES = 4000
 /** Width of the tree link above a subtree of `size` of `n` nodes, for plain nodes of radius `r`, px. */
 export function treeWidth(size: number, n: number, r = 4): number {
   const shrink = Math.min(1, 14.5 / Math.sqrt(n))
-  return (0.7 + 0.36 * (Math.sqrt(size) - 0.6) * shrink) * Math.min(2.6, Math.max(0.8, r / 4))
+  return (0.72 + 0.15 * (Math.sqrt(size) - 0.6) * shrink) * Math.min(2.6, Math.max(0.8, r / 4))
 }
 
 /** Levels of link quality that the eye can tell apart. */
@@ -74,11 +74,11 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
     for (let l = 1; l <= LEVELS; l++) strokeAll(which, color.link, qualityWidth(l / LEVELS, r), [], l)
   }
 
-  const thin = fancy ? Math.max(0.8, pixel, r / 7) : pixel
+  const thin = scene.font ? 0.7 + r / 24 : fancy ? Math.max(0.7, pixel / 1.4, r / 7) : pixel
   ctx.lineCap = 'round'
   if (!scene.walks) {
     strokeAll(LinkKind.excluded, color.excl, fancy ? 1 : pixel, [1, 4])
-    ctx.globalAlpha = fancy ? 0.7 : 0.5
+    ctx.globalAlpha = scene.font ? 1 : 0.5
     strokeByQuality(LinkKind.shortcut, thin)
   }
   // The grey of good tree links is wider than their dark line.
@@ -97,7 +97,8 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
     if (kind[k] !== LinkKind.tree) continue
     const child = state.parent[from[k]!] === to[k]! ? from[k]! : to[k]!
     const size = subtree[child]!
-    const bucket = size === 1 || scene.quiet ? 0 : Math.max(1, Math.round(treeWidth(size, n, r) * 4))
+    const width = scene.font ? 1.1 + r / 13 : size === 1 || scene.quiet ? 0 : treeWidth(size, n, r)
+    const bucket = Math.ceil(width * 4)
     const list = buckets.get(bucket)
     if (list) list.push(k)
     else buckets.set(bucket, [k])
@@ -116,18 +117,22 @@ export function drawnLink({ world, sx, sy }: Scene, link: number): DrawnLink {
   return { link, from, curve: straight({ x: sx[from]!, y: sy[from]! }, { x: sx[to]!, y: sy[to]! }) }
 }
 
+/** The radius of the sign on a failed link, px. */
+export const signSize = ({ r, font }: Scene): number =>
+  font ? 4 + 0.28 * r : Math.max(3, Math.min(11, 2 + r))
+
 /** What lies above trails: the bands of the selected and the hovered link, and the signs of failed links. */
 export function paintLinkMarks(ctx: CanvasRenderingContext2D, scene: Scene, focus: Focus): void {
-  const { world, look, r } = scene
+  const { world, r } = scene
   for (const k of new Set([focus.hoveredLink, focus.link])) {
     if (k < 0) continue
     // The band ends before the symbols of its nodes.
     const { curve, ...link } = drawnLink(scene, k)
     const length = Math.hypot(curve.b.x - curve.a.x, curve.b.y - curve.a.y)
-    const share = (v: number): number => Math.min(0.35, (reach(look[v]!, r) + 4) / length)
+    const share = (v: number): number => Math.min(0.35, (reachOf(scene, v) + (scene.font ? 0 : 4)) / length)
     const inner = straight(along(curve, share(link.from)), along(curve, 1 - share(world.to[k]!)))
-    paintBand(ctx, scene, { ...link, curve: inner }, k === focus.link)
+    paintBand(ctx, scene, { ...link, curve: inner }, k === focus.link, scene.font ? r : 0)
   }
   const failed = scene.failedLinks.map((k) => drawnLink(scene, k))
-  paintFailureSigns(ctx, scene, failed, Math.max(3, Math.min(11, 2 + r)), focus)
+  paintFailureSigns(ctx, scene, failed, signSize(scene), focus)
 }

@@ -1,10 +1,15 @@
-/** Which nodes are named: the selected and hovered one, the root, the publisher, and those that failed. */
-import { isRoot, LOOK, showsAllNames, type Scene } from './scene'
+/** What is written beside the nodes: the roles of special nodes, and the names that do not fit inside their nodes. */
+import { emWidth, TRAIT } from '../named'
+import type { Ink } from '../theme'
+import { fitsInside, isRoot, showsAllNames, type Scene } from './scene'
 
 export interface Name {
   node: number
-  /** Ordinary text after the name: "root", "failed". */
+  /** Empty if the name is written inside the node. */
+  name: string
+  /** The node's role, such as "root" or "failed", and the colour in which it is written. */
   caption: string
+  ink: Ink
   size: number
   weight: number
   /** The node's symbol says the same, so the name is left out where it has no room near the node. */
@@ -29,22 +34,27 @@ const NARROW = 480
 /** Up to so many nodes are named however small the map is: captions speak of them. */
 const FEW = 12
 
+/** More special nodes than this are marked, but their roles are written only when they are pointed at. */
+const MOST_ROLES = 6
+
 export function namesToShow(scene: Scene, focus: Focus): Name[] {
-  const { look, world, r, camera, failed } = scene
+  const { look, world, r, camera, failed, font, marked } = scene
   const names = new Map<number, Name>()
   const add = (node: number, size = 12, weight = 600, optional = false): void => {
-    if (node < 0 || names.has(node)) return
-    const caption = captionOf(scene, node, focus)
-    if (caption || !namedInside(scene, node))
-      names.set(node, { node, caption, size: size * scene.theme.scale, weight, optional })
+    if (node < 0 || node >= world.n || names.has(node)) return
+    const { caption, ink } = captionOf(scene, node, focus)
+    const name = namedInside(scene, node) ? '' : (world.names[node] ?? '')
+    const px = (font ? captionSize(r) : size) * scene.theme.scale
+    if (caption || name) names.set(node, { node, name, caption, ink, size: px, weight, optional })
   }
   add(focus.node, 13, 700)
-  for (const v of focus.pointed ?? []) if (v < world.n) add(v, 13, 700)
+  for (const v of focus.pointed ?? []) add(v, 13, 700)
   add(focus.hoveredNode)
   for (const link of [focus.link, focus.hoveredLink])
     if (link >= 0) for (const ends of [world.from, world.to]) add(ends[link]!)
   for (const v of failed.slice(0, 5)) add(v, 12, 700)
-  if (camera.width >= NARROW) {
+  if (marked.roles.size <= MOST_ROLES) for (const v of marked.roles.keys()) add(v, 13)
+  if (camera.width >= NARROW || font) {
     const optional = world.n > FEW
     let roots = 0
     for (let v = 0; v < world.n && roots < 4; v++)
@@ -52,20 +62,33 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
         add(v, 12, 600, optional)
         roots++
       }
-    add(focus.publisher, 12, 600, optional)
+    add(focus.publisher, 13, 650, optional)
   }
-  if (world.n <= FEW || showsAllNames(world.n, r)) for (let v = 0; v < world.n; v++) add(v, 12, 500)
+  if (world.n <= FEW || showsAllNames(world.n, r))
+    for (let v = 0; v < world.n; v++) add(v, 12, 500, namedInside(scene, v))
   return [...names.values()]
 }
 
-function captionOf({ look }: Scene, node: number, focus: Focus): string {
-  if (look[node] === LOOK.failed) return 'failed'
-  if (isRoot(look[node]!)) return node === focus.publisher ? 'root, publishes' : 'root'
-  return node === focus.publisher ? 'publishes' : ''
+/** The size of the captions beside named nodes of radius `r`, px. */
+export const captionSize = (r: number): number => (r > 20 ? 14 : r > 16 ? 13 : 12)
+
+function captionOf(
+  { traits, marked, world, font }: Scene,
+  v: number,
+  focus: Focus,
+): Pick<Name, 'caption' | 'ink'> {
+  const own = traits[v]!
+  if (own & TRAIT.failed) return { caption: 'failed', ink: 'ink-2' }
+  const role = marked.roles.get(v)
+  const words = [role, own & TRAIT.root && 'root', v === focus.publisher && 'publishes'].filter(Boolean)
+  // The page writes below a subscriber that it missed a publication.
+  const subscribes = font && world.n <= FEW && own & TRAIT.subscriber && !(own & TRAIT.missed)
+  return {
+    caption: words.join(', ') || (subscribes ? 'subscriber' : ''),
+    ink: role ? 'sub' : v === focus.publisher ? 'pub' : 'ink-2',
+  }
 }
 
-/** Whether a node's name fits into its circle. */
-export function namedInside({ world, look, r }: Scene, v: number): boolean {
-  const plain = look[v]! <= LOOK.brokerSubscriber || look[v] === LOOK.delivered
-  return plain && r >= 8.5 && (world.names[v]?.length ?? 9) <= (r >= 10 ? 3 : 2)
-}
+/** Whether a node's name is written inside the node. */
+export const namedInside = ({ world, font, r }: Scene, v: number): boolean =>
+  font > 0 && fitsInside(emWidth(world.names[v] ?? ''), r)

@@ -1,10 +1,11 @@
-/** Paints the nodes from cached sprites. After a change, repaints only the nodes concerned. */
+/** Paints the nodes: with their names, or as symbols from cached sprites. After a change, repaints only the nodes concerned. */
 import { isVector, paint } from '../paint'
 import type { Grid } from '../grid'
+import { haloRadius, paintHalos, paintNamed, TRAIT } from '../named'
 import { brokerColor, type Ink, type Theme } from '../theme'
 import { paintBadges, paintBroker } from './badges'
 import { namedInside } from './names'
-import { DOTS, LOOK, LOOKS, partsOf, reach, type Scene } from './scene'
+import { DOTS, haloOf, LOOK, LOOKS, partsOf, reach, widestReach, type Scene } from './scene'
 
 interface Sprite {
   /** A bitmap, since the browser would copy a canvas at every use. */
@@ -59,19 +60,24 @@ export function paintNodes(
   which: readonly number[] | null,
   snap: boolean,
 ): void {
-  const { world, look, sx, sy } = scene
+  const { world, look, sx, sy, traits } = scene
+  const haloed: number[] = []
   for (const list of order) list.length = 0
   const take = (v: number): void => {
     const x = sx[v]!
     const y = sy[v]!
-    if (x > bounds.left - 20 && x < bounds.right + 20 && y > bounds.top - 20 && y < bounds.bottom + 20)
-      order[look[v]!]!.push(v)
+    if (!(x > bounds.left - 40 && x < bounds.right + 40 && y > bounds.top - 40 && y < bounds.bottom + 40))
+      return
+    order[look[v]!]!.push(v)
+    if (!scene.font && traits[v]! & (TRAIT.missed | TRAIT.special)) haloed.push(v)
   }
   if (which) which.forEach(take)
   else for (let v = 0; v < world.n; v++) take(v)
+  for (const v of haloed) paintHalos(ctx, scene.theme, { x: sx[v]!, y: sy[v]! }, traits[v]!, haloOf(scene, v))
   order.forEach((list, l) => {
     if (!list.length) return
-    if (scene.r < DOTS && DOT_INK[l]) paintDots(ctx, scene, list, DOT_INK[l])
+    if (scene.font) paintNamedNodes(ctx, scene, list)
+    else if (scene.r < DOTS && DOT_INK[l]) paintDots(ctx, scene, list, DOT_INK[l])
     else paintGlyphs(ctx, scene, list, l, snap)
   })
 }
@@ -112,7 +118,6 @@ function paintGlyphs(
     if (grown < 1)
       ctx.drawImage(s.image, x + s.half * (1 - grown), y + s.half * (1 - grown), side * grown, side * grown)
     else ctx.drawImage(scene.serves[v] ? sprite(look, r, theme, ratio, v).image : s.image, x, y, side, side)
-    if (namedInside(scene, v)) paintInside(ctx, scene, v, look)
     if (scene.badge[v]) paintBadges(ctx, scene, v)
   }
 }
@@ -134,33 +139,21 @@ function drawGlyphs(
       paintBroker(ctx, theme, look, r, brokerColor(theme, v), 0)
       ctx.restore()
     }
-    if (namedInside(scene, v)) paintInside(ctx, scene, v, look)
     if (badge[v]) paintBadges(ctx, scene, v)
   }
 }
 
-/** In a small network the name fits into the circle. */
-function paintInside(
-  ctx: CanvasRenderingContext2D,
-  { theme, world, sx, sy, r }: Scene,
-  v: number,
-  look: number,
-): void {
-  ctx.font = `650 ${Math.round(r * 1.08)}px ${theme.sans}`
-  ctx.textAlign = 'center'
-  ctx.textBaseline = 'middle'
-  const filled = look === LOOK.subscriber || look === LOOK.brokerSubscriber || look === LOOK.delivered
-  ctx.fillStyle = filled ? theme.color.paper : theme.color.ink
-  ctx.fillText(world.names[v]!, sx[v]!, sy[v]! + r * 0.06)
-}
-
-/** Paints the name in a node again on a small disc, so that messages at the node do not hide the name. */
-export function paintNameOnTop(ctx: CanvasRenderingContext2D, scene: Scene, v: number): void {
-  ctx.fillStyle = scene.theme.color.paper
-  ctx.beginPath()
-  ctx.arc(scene.sx[v]!, scene.sy[v]!, scene.r * 0.7, 0, 2 * Math.PI)
-  ctx.fill()
-  paintInside(ctx, scene, v, LOOK.inner)
+function paintNamedNodes(ctx: CanvasRenderingContext2D, scene: Scene, list: number[]): void {
+  const { theme, world, sx, sy, traits, serves, layout, badge } = scene
+  for (const v of list) {
+    const grown = layout.grown[v] ?? 1
+    const r = scene.r * grown
+    const name = grown === 1 && namedInside(scene, v) ? world.names[v]! : ''
+    const broker = serves[v] ? brokerColor(theme, v) : undefined
+    const size = { r, half: r, font: Math.min(scene.font, 1.2 * r) }
+    paintNamed(ctx, theme, { x: sx[v]!, y: sy[v]! }, size, name, traits[v]!, broker)
+    if (badge[v]) paintBadges(ctx, scene, v)
+  }
 }
 
 /** Repaints only around `changed`: clears their squares and paints every node that touches them. */
@@ -172,7 +165,7 @@ export function repaintNodes(
   changed: readonly number[],
 ): void {
   const { camera, sx, sy, r } = scene
-  const most = Math.ceil(reach(LOOK.failed, r) + 2)
+  const most = Math.ceil(1.1 * (scene.font ? haloRadius(r) : widestReach(r) + 2.5) + 2)
   const [kx, ky] = [camera.scale * camera.ax, camera.scale * camera.ay]
   const touched = new Set<number>()
   ctx.save()

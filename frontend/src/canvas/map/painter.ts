@@ -3,6 +3,7 @@
  * paths; the tint; the healing wave; nodes; messages, selections and names.
  */
 import type { Flights, MessageKind } from '../../run/model'
+import type { Box } from '../../util/box'
 import type { Grid } from '../grid'
 import { MessageSprites } from '../messageSprites'
 import { Layer } from '../layer'
@@ -17,9 +18,10 @@ import { paintLinkMarks, paintLinks } from './links'
 import { namesToShow, type Focus } from './names'
 import { paintNodes, repaintNodes } from './nodes'
 import type { Scene, TintPainter } from './scene'
-import { paintMessages, paintTrails } from './traffic'
+import { collectMessages, messageSizes, paintTrails } from './traffic'
 import type { Walking } from './walking'
 import { paintWave, waveState } from './wave'
+import { namedBoxes, paintWords, shortcutWord } from './words'
 
 const OVERSCAN = 64
 /** Milliseconds that a link takes at least. Browsers paint later, so most of that cannot be measured. */
@@ -30,6 +32,8 @@ export interface Moment {
   paths: Paths
   flights: Flights | null
   kinds: readonly MessageKind[]
+  /** The kind of the message in a slot, if that message should carry its type. */
+  labelOf: (slot: number) => MessageKind | undefined
   /** Virtual time, virtual seconds per second, and the clock on the wall (ms). */
   now: number
   speed: number
@@ -62,6 +66,8 @@ export class Painter {
   private walking: Walking | null | undefined
   readonly messageSprites = new MessageSprites()
   private stale = { ground: true, fade: false, nodes: true, trails: true, top: true, places: true }
+  /** Where the word "shortcut" stands. */
+  private word: Box | undefined
   private changed: number[] = []
   private tint: TintPainter | null = null
   private tintStale = true
@@ -152,7 +158,8 @@ export class Painter {
     ctx.fillStyle = scene.theme.color.paper
     ctx.fillRect(left, top, right - left, bottom - top)
     if (scene.walks) this.walking?.paint(ctx, scene)
-    else paintHealingRegion(ctx, scene)
+    // Named nodes are few and large, so their badges need no region to be found.
+    else if (!scene.font) paintHealingRegion(ctx, scene)
     paintLinks(ctx, scene, bounds)
     paintAccess(ctx, scene)
   }
@@ -204,36 +211,31 @@ export class Painter {
     const { scene, flights, now } = m
     const { stale, messageSprites, top } = this
     if (m.focused !== this.last.focused) stale.top = true
+    const changed = stale.top || m.moved || (stale.places && m.settled)
     // A command changes the messages of a paused run without moving its time.
-    const busy =
-      (now !== this.last.now || scene.state.version !== this.last.version) &&
-      flights !== null &&
-      (flights.size > 0 || flights.losses.size > 0 || messageSprites.count > 0)
-    if (!busy && !stale.top && !m.moved && !(stale.places && m.settled)) return
-    top.repaint(scene.camera, (ctx) => this.drawTop(ctx, m, stale.places && m.settled))
+    if (!changed && now === this.last.now && scene.state.version === this.last.version) return
+    const before = messageSprites.count
+    if (flights)
+      collectMessages(scene, messageSprites, flights, m.kinds, now, m.speed, m.paths.longest, m.reducedMotion)
+    // Without a graphics card, the browser spends more on showing a changed canvas than the page does on painting it.
+    if (!changed && !before && !messageSprites.count) return
+    top.repaint(scene.camera, (ctx) => this.drawTop(ctx, m, stale.places && m.settled, changed))
     stale.top = false
     stale.places = m.moved || (stale.places && !m.settled)
   }
 
-  private drawTop(ctx: CanvasRenderingContext2D, m: Moment, choosePlaces: boolean): void {
-    const { scene, flights, paths, focus } = m
+  private drawTop(ctx: CanvasRenderingContext2D, m: Moment, choosePlaces = false, changed = false): void {
+    const { scene, paths, focus } = m
+    const { messageSprites } = this
     paintLinkMarks(ctx, scene, focus)
-    if (flights)
-      paintMessages(
-        ctx,
-        scene,
-        this.messageSprites,
-        flights,
-        m.kinds,
-        m.now,
-        m.speed,
-        paths.longest,
-        m.reducedMotion,
-      )
-    this.messageSprites.highlight(ctx, scene.theme, focus.message ?? -1)
-    if (m.carried) paintCarried(ctx, scene, m.carried)
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
-    this.labels.paint(ctx, scene, namesToShow(scene, focus), m.grid, paths.path, choosePlaces)
+    messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
+    if (m.carried) paintCarried(ctx, scene, m.carried)
+    const names = this.labels.paint(ctx, scene, namesToShow(scene, focus), m.grid, paths.path, choosePlaces)
+    const taken = [...names, ...namedBoxes(scene)]
+    if (changed) this.word = shortcutWord(scene, taken)
+    paintWords(ctx, m, messageSprites, this.word, taken)
+    messageSprites.highlight(ctx, scene.theme, focus.message ?? -1)
   }
 
   /** Paints everything on another context, such as that of a file. */
@@ -246,7 +248,7 @@ export class Painter {
     const { tint } = waveState(scene, now, speed)
     if (tint >= 0) paintWave(ctx, scene, now, speed, tint, reducedMotion)
     paintNodes(ctx, scene, bounds, null, false)
-    this.drawTop(ctx, m, false)
+    this.drawTop(ctx, m)
   }
 
   /** Chooses new places for names, in another network. */

@@ -9,10 +9,10 @@ import type { Scene } from './scene'
 export function pickAt(scene: Scene, grid: Grid, x: number, y: number, via: Via): Hit | null {
   const { camera } = scene
   const at = camera.worldAt(x, y)
-  const reach = via === 'touch' ? 22 : Math.max(9, scene.r + 5)
+  const reach = Math.max(via === 'touch' ? 22 : 9, scene.r + 5)
   const node = grid.nearest(at.x, at.y, reach, camera.scale * camera.ax, camera.scale * camera.ay)
   if (node >= 0 && !scene.world.removed?.has(node)) return { node }
-  const link = nearestLink(scene, x, y, via === 'touch' ? 14 : 5)
+  const link = nearestLink(scene, x, y, via === 'touch' ? 14 : scene.font ? 8 : 5)
   return link >= 0 ? { link } : null
 }
 

@@ -2,13 +2,14 @@ import { describe, expect, it, vi } from 'vitest'
 import { createState, FLAG, LINK, type World } from '../../run/model'
 import { Camera } from '../camera'
 import { Layout } from '../layout'
+import { emWidth, TRAIT } from '../named'
 import { Paths } from '../paths'
 import { readTheme } from '../theme'
 import { clustered } from './healingRegion'
 import { absorbState, noChanges } from './changes'
 import { treeWidth } from './links'
 import { namesToShow } from './names'
-import { createScene, LOOK, lookOf, nodeRadius, type Scene } from './scene'
+import { createScene, LOOK, lookOf, nodeRadius, nodeSize, type Scene } from './scene'
 import { worldOf } from '../../run/worldFixture'
 
 describe('how a node looks', () => {
@@ -39,7 +40,7 @@ describe('sizes', () => {
     const sizes = [2, 6, 14, 41, 80, 230, 2000].map(nodeRadius)
     expect([...sizes].sort((a, b) => a - b)).toEqual(sizes)
     expect(nodeRadius(41)).toBeCloseTo(3.9, 1)
-    expect(nodeRadius(100_000)).toBe(18)
+    expect(nodeRadius(100_000)).toBe(10)
     expect(nodeRadius(0.1)).toBe(1.1)
   })
 
@@ -159,5 +160,50 @@ describe('names', () => {
     scene.camera.width = 390
     expect(namesToShow(scene, { ...focus, publisher: 5 })).toEqual([])
     expect(namesToShow(scene, { ...focus, pointed: [7] }).map(({ node }) => node)).toEqual([7])
+  })
+})
+
+describe('nodes with names', () => {
+  const focus = { node: -1, link: -1, hoveredNode: -1, hoveredLink: -1, publisher: -1 }
+  function sizeOf(names: string[], scale: number) {
+    const world = worldOf(names, [], {
+      x: Float32Array.from(names, (_, v) => v),
+      y: new Float32Array(names.length),
+    })
+    const layout = new Layout()
+    layout.setWorld(world, 0, false)
+    return nodeSize(world, layout, scale)
+  }
+
+  it.each([45, 80, 200])('hold names such as n10 and n13, and do not touch, %i px apart', (apart) => {
+    const { r, font } = sizeOf(['n1', 'n9', 'n10', 'n13', 'n20'], apart)
+    expect(font).toBeGreaterThanOrEqual(9)
+    expect(emWidth('n20') * font).toBeLessThan(1.8 * r)
+    expect(2 * r).toBeLessThan(apart)
+  })
+
+  it('give way to symbols where the nodes are too close or most names too long', () => {
+    expect(sizeOf(['a', 'b', 'c'], 15).font).toBe(0)
+    expect(sizeOf(['Main library', 'Sports centre', 'c'], 200).font).toBe(0)
+    expect(sizeOf(['Main library', 'b', 'c', 'd', 'e'], 200).font).toBeGreaterThan(14)
+  })
+
+  it('keep every trait, and have their roles as captions', () => {
+    const { scene, state } = line(4)
+    Object.assign(scene, {
+      r: 24,
+      font: 10,
+      marked: { missed: new Set([3]), roles: new Map([[1, 'broker for news']]) },
+    })
+    state.flags[0]! |= FLAG.root | FLAG.subscriber | FLAG.wrong(0)
+    for (const v of [2, 3]) state.flags[v]! |= FLAG.subscriber
+    absorbState(scene, state, new Paths(), noChanges())
+    expect(scene.traits[0]).toBe(TRAIT.root | TRAIT.subscriber | TRAIT.wrong)
+    expect(scene.traits[3]).toBe(TRAIT.subscriber | TRAIT.missed)
+    expect(namesToShow(scene, focus).map(({ node, name, caption }) => [node, name, caption])).toEqual([
+      [1, '', 'broker for news'],
+      [0, '', 'root'],
+      [2, '', 'subscriber'],
+    ])
   })
 })

@@ -4,6 +4,7 @@ import type { Camera } from '../camera'
 import { glyph } from '../glyphs'
 import { type Glyph } from '../../run/symbols'
 import type { Layout } from '../layout'
+import { emWidth, fontIn, haloRadius, SMALLEST_FONT, UNMARKED, type Marked, type Standing } from '../named'
 import type { Theme } from '../theme'
 
 export interface Scene {
@@ -14,11 +15,16 @@ export interface Scene {
   theme: Theme
   /** Radius of a plain node, px. */
   r: number
+  /** Size of the names inside the nodes, px; 0: the nodes are too small for names, and are drawn as symbols. */
+  font: number
   /** Screen position of every node. */
   sx: Float32Array
   sy: Float32Array
   /** How each node is drawn: an index into LOOKS. */
   look: Uint8Array
+  /** The TRAIT bits of each node. */
+  traits: Uint16Array
+  marked: Marked
   /** Nodes in each node's subtree. */
   subtree: Int32Array
   /** LinkKind of every link. */
@@ -55,9 +61,12 @@ export function createScene(world: World, state: State, camera: Camera, layout: 
     layout,
     theme,
     r: 3,
+    font: 0,
     sx: new Float32Array(n),
     sy: new Float32Array(n),
     look: new Uint8Array(n),
+    traits: new Uint16Array(n),
+    marked: UNMARKED,
     subtree: new Int32Array(n),
     kind: new Uint8Array(m),
     home: state.home.slice(),
@@ -81,10 +90,54 @@ export function project(scene: Scene): void {
   }
   // Nothing is drawn or found at a place that is no number.
   for (const v of world.removed ?? []) sx[v] = sy[v] = NaN
-  const r = nodeRadius(layout.spacing * camera.scale * Math.sqrt(camera.ax * camera.ay))
-  // Names of nodes that move are easier to follow inside the nodes.
-  scene.r = scene.walks && showsAllNames(world.n, r) ? Math.max(r, 10) : r
+  Object.assign(
+    scene,
+    nodeSize(world, layout, camera.scale * Math.sqrt(camera.ax * camera.ay), scene.theme.scale),
+  )
 }
+
+const widths = new WeakMap<World, number[]>()
+
+/**
+ * The radius of the nodes at `scale` px per world unit, and the font of the names inside them. The nodes are named if
+ * there is room for nearly all names. Otherwise they are small symbols, and the font is 0.
+ */
+export function nodeSize(
+  world: World,
+  layout: Layout,
+  scale: number,
+  enlarged = 1,
+): Pick<Scene, 'r' | 'font'> {
+  const spacing = layout.spacing * scale
+  const symbols = { r: nodeRadius(spacing), font: 0 }
+  // Mobile nodes come arbitrarily close to each other, and their names are easier to follow inside them.
+  const r = world.corners?.length
+    ? +showsAllNames(world.n, symbols.r) * Math.max(11, Math.min(15, 0.7 * spacing ** 0.59))
+    : Math.min(
+        24 * enlarged,
+        enlarged * Math.max(spacing, layout.closest * scale) ** 0.59,
+        0.38 * layout.closest * scale,
+      )
+  if (r < (world.n > 60 ? 12 : 9)) return symbols
+  if (!widths.has(world))
+    widths.set(
+      world,
+      world.names.map(emWidth).toSorted((a, b) => a - b),
+    )
+  const all = widths.get(world)!
+  const last = all.findLastIndex((em) => fitsInside(em, r))
+  return last < 0 || last + 1 < 0.8 * all.length ? symbols : { r, font: fontIn(r, all[last]!) }
+}
+
+/** Whether a name of this width, in em, can be read inside a node of radius `r`. */
+export const fitsInside = (em: number, r: number): boolean => em * SMALLEST_FONT <= 1.7 * r
+
+/** How far the mark of a node reaches from its centre, px, without its halos. */
+export const reachOf = ({ font, r, look }: Scene, v: number): number => (font ? r + 2 : reach(look[v]!, r))
+
+/** The radius of the halo around a node that is selected, missed or special, px. */
+export const haloOf = (scene: Scene, v: number): number =>
+  scene.font ? haloRadius(scene.r) : Math.max(scene.r + 5, reachOf(scene, v) + 2.5)
 
 interface Look {
   glyph: Glyph
@@ -137,18 +190,6 @@ export const LOOK = {
 
 export const isRoot = (look: number): boolean => look >= LOOK.root && look <= LOOK.rootPublisher
 
-/** The role of a node, besides its flags. */
-export interface Standing {
-  /** The only root of its part. */
-  root: boolean
-  publisher: boolean
-  delivered: boolean
-  /** Has children in the tree. */
-  inner: boolean
-  /** Serves others as their broker. */
-  broker?: boolean
-}
-
 /** The look of a node, by its most important property. */
 export function lookOf(flags: number, { root, publisher, delivered, inner, broker }: Standing): number {
   if (!(flags & FLAG.alive)) return LOOK.failed
@@ -172,7 +213,7 @@ export const showsAllNames = (n: number, r: number): boolean => n <= 40 && r >= 
 /** Radius of a plain node for a typical distance between neighbours (both px): glyphs grow more slowly than space. */
 export function nodeRadius(spacing: number): number {
   const raw = spacing * 0.095
-  if (raw > 4.6) return Math.min(18, 4.6 * (raw / 4.6) ** 0.7)
+  if (raw > 4.6) return Math.min(10, 4.6 * (raw / 4.6) ** 0.7)
   return Math.max(raw, Math.min(2.3, spacing * 0.16), 1.1)
 }
 

@@ -1,6 +1,6 @@
 /** A number of each node as a coloured disc around it. Its symbol stays as it is, on a ground of its own. */
 import { mix } from '../theme'
-import { DOTS, LOOK, reach, type Scene } from './scene'
+import { DOTS, LOOK, reachOf, type Scene } from './scene'
 
 /** More stands out more from the paper. Lightness alone tells the order, so the scales suit colour-blind readers. */
 const STOPS = {
@@ -28,14 +28,15 @@ export const middleOf = (top: number): number => top / 4
 /** Paints `values`, by node. A higher value has a wider disc, which lies on top. */
 export function paintTint(
   ctx: CanvasRenderingContext2D,
-  { theme, world, look, sx, sy, r }: Scene,
+  scene: Scene,
   values: readonly number[],
   top: number,
 ): void {
+  const { theme, world, look, sx, sy, r } = scene
   // A removed node is at no place, and one that has just joined has no value yet.
   const nodes = [...values.keys()].filter((v) => v < world.n && !Number.isNaN(sx[v]))
-  const band = r < DOTS ? r : r * 0.3 + 2
-  const core = (v: number): number => (r < DOTS && look[v]! <= LOOK.inner ? r : reach(look[v]!, r) - 1.5)
+  const band = r < DOTS ? r : Math.min(6, r * 0.3 + 2)
+  const core = (v: number): number => (r < DOTS && look[v]! <= LOOK.inner ? r : reachOf(scene, v) - 1.5)
   const discs = (list: readonly number[], color: string, beyond: number): void => {
     ctx.fillStyle = color
     for (const v of list) {

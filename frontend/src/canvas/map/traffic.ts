@@ -1,11 +1,9 @@
 /** Trails of publications, and the messages in flight on top of the nodes. */
 import type { Flights, MessageKind } from '../../run/model'
 import { intactHops } from '../failures'
-import type { MessageSprites } from '../messageSprites'
+import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
 import { LOSSES } from '../../run/symbols'
 import { drawnAt, LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
-import { namedInside } from './names'
-import { paintNameOnTop } from './nodes'
 import { DOTS, type Scene } from './scene'
 
 /** Paints the path of the current publication thick, older ones thin. */
@@ -18,11 +16,11 @@ export function paintTrails(
 ): void {
   const { theme, r } = scene
   if (scene.quiet) return
-  const size = Math.min(1.7, Math.max(0.55, r / 3.9))
+  const size = scene.font ? 0.6 + r / 30 : Math.min(1.4, Math.max(0.55, r / 3.9))
   ctx.lineCap = 'round'
   ctx.lineJoin = 'round'
-  // Nodes that move have long been elsewhere.
-  for (const list of scene.walks ? [] : paths.older) {
+  // Mobile nodes have long been elsewhere, and between named nodes a thin path would only stripe the links.
+  for (const list of scene.walks || scene.font ? [] : paths.older) {
     ctx.strokeStyle = theme.color.path
     ctx.lineWidth = 1.1 * size
     strokeHops(ctx, scene, list, now, reducedMotion, new Set())
@@ -31,7 +29,7 @@ export function paintTrails(
   if (!path.length) return
   const seen = new Set<number>()
   ctx.strokeStyle = theme.color.paper
-  ctx.lineWidth = 3.2 * size + 3.6
+  ctx.lineWidth = 3.2 * size + 2
   strokeHops(ctx, scene, path, now, reducedMotion, seen)
   seen.clear()
   ctx.strokeStyle = theme.color.pub
@@ -64,15 +62,22 @@ function strokeHops(
       seen.add(key)
     }
     const [x, y] = [sx[hop.from]!, sy[hop.from]!]
+    const [dx, dy] = [sx[hop.to]! - x, sy[hop.to]! - y]
+    if (u < 1 && scene.font) u = betweenRims(u, Math.hypot(dx, dy), scene.r)
     ctx.moveTo(x, y)
-    ctx.lineTo(x + (sx[hop.to]! - x) * u, y + (sy[hop.to]! - y) * u)
+    ctx.lineTo(x + dx * u, y + dy * u)
   }
   ctx.stroke()
 }
 
-/** Paints the messages in flight, and losses beside the intended receiver. */
-export function paintMessages(
-  ctx: CanvasRenderingContext2D,
+/** The half length of an arrowhead, and the half width of other messages, px. */
+export const messageSizes = ({ r, font }: Scene): [number, number] =>
+  font
+    ? sizesBeside(r)
+    : [Math.max(4.2, Math.min(14, 2.7 * r)), r < DOTS ? r : Math.max(2.2, Math.min(6, 0.85 * r))]
+
+/** Puts the messages in flight into `messageSprites`, and losses beside the intended receiver. */
+export function collectMessages(
   scene: Scene,
   messageSprites: MessageSprites,
   flights: Flights,
@@ -82,11 +87,10 @@ export function paintMessages(
   longest: number,
   reducedMotion: boolean,
 ): void {
-  const { sx, sy, theme, world, r } = scene
-  // Messages keep to the right, so that opposite ones do not overlap.
-  const lane = Math.max(1.5, Math.min(4, r * 0.75))
-  const arrow = Math.max(4.2, Math.min(14, 2.35 * r))
-  const covered = new Set<number>()
+  const { sx, sy, world, r, font } = scene
+  // Small messages keep to the right, so that opposite ones do not overlap.
+  const lane = font ? 0 : Math.max(1.5, Math.min(4, r * 0.75))
+  const [arrow] = messageSizes(scene)
   messageSprites.clear()
   visitFlights(flights, now, speed, longest, kinds, (k, u, strength) => {
     const a = flights.from[k]!
@@ -96,13 +100,10 @@ export function paintMessages(
     const angle = Math.atan2(dy, dx)
     const of = kinds[flights.kind[k]!]?.shape ?? 'structure'
     const aside = of === 'publication' ? 0 : lane
-    const along = drawnAt(u, reducedMotion)
+    const along = betweenRims(drawnAt(u, reducedMotion), Math.hypot(dx, dy), font && r)
     const x = sx[a]! + dx * along - Math.sin(angle) * aside
     const y = sy[a]! + dy * along + Math.cos(angle) * aside
     messageSprites.add(of, x, y, angle, strength, k)
-    const near = along < 0.5 ? a : b
-    if (namedInside(scene, near) && Math.hypot(x - sx[near]!, y - sy[near]!) < r / 2 + arrow)
-      covered.add(near)
   })
   const { losses } = flights
   visitLosses(losses, now, speed, (k, u) => {
@@ -121,6 +122,4 @@ export function paintMessages(
       u,
     )
   })
-  messageSprites.paint(ctx, theme, arrow, r < DOTS ? r : Math.max(2.2, Math.min(6, 0.85 * r)))
-  for (const v of covered) paintNameOnTop(ctx, scene, v)
 }

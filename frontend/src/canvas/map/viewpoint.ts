@@ -2,9 +2,10 @@
 import { Camera, fitFrame } from '../camera'
 import type { Box } from '../../util/box'
 import { Layout } from '../layout'
+import { haloRadius } from '../named'
 import type { Size } from '../surface'
 import type { Padding, Point } from '../types'
-import { nodeRadius, widestReach } from './scene'
+import { nodeSize, widestReach } from './scene'
 import type { Places, World } from '../../run/model'
 
 /** Time without movement after which a gesture is over, ms. */
@@ -20,11 +21,12 @@ export class Viewpoint {
   readonly layout = new Layout()
   /** A drag or pinch is under way. */
   grabbing = false
-  /** The user cannot move the camera. */
-  fixed = false
   private touched = false
   /** What somebody else has chosen to see, while that is shown; null: everything is. */
   private followed: Box | null = null
+  private world: World | null = null
+  /** Names are so many times larger, as for a projector. */
+  private enlarged = 1
   private movedAt = 0
   private seen = -1
 
@@ -56,6 +58,7 @@ export class Viewpoint {
   }
 
   setWorld(world: World, first: boolean): void {
+    this.world = world
     const glide = !first && world.n <= GLIDING && !this.reducedMotion()
     this.layout.setWorld(world, performance.now(), glide)
     if (!this.touched) this.refit(glide ? GLIDE : 0)
@@ -101,21 +104,18 @@ export class Viewpoint {
   }
 
   pan(dx: number, dy: number): void {
-    if (this.fixed) return
     this.touch()
     this.camera.pan(dx, dy)
   }
 
   /** Zooms at once, for wheel and pinch. */
   zoomAt(x: number, y: number, factor: number): void {
-    if (this.fixed) return
     this.touch()
     this.camera.zoomAt(x, y, factor)
   }
 
   /** Zooms smoothly, for buttons and keys. */
   zoomAround(x: number, y: number, factor: number): void {
-    if (this.fixed) return
     this.touch()
     this.camera.zoomAt(x, y, factor, performance.now(), this.lasts(180))
   }
@@ -142,9 +142,25 @@ export class Viewpoint {
   private roomForGlyphs(): Padding {
     const { camera, layout, padding } = this
     const { scale, ax, ay } = fitFrame(layout.box, camera.width, camera.height, padding)
-    const least = widestReach(nodeRadius(layout.spacing * scale * Math.sqrt(ax * ay)))
-    const side = (name: keyof Padding): number => Math.max(padding[name], least)
-    return { top: side('top'), right: side('right'), bottom: side('bottom'), left: side('left') }
+    if (!this.world) return padding
+    const { r, font } = nodeSize(this.world, layout, scale * Math.sqrt(ax * ay), this.enlarged)
+    // A named node has a caption below it, which is wider than the node.
+    const side = (name: keyof Padding, caption: number): number =>
+      Math.max(padding[name], font ? haloRadius(r) + caption * Math.min(1, r / 20) : widestReach(r))
+    return {
+      top: side('top', 6),
+      right: side('right', 26),
+      bottom: side('bottom', 34),
+      left: side('left', 26),
+    }
+  }
+
+  /** Makes names and named nodes `scale` times as large. */
+  enlarge(scale: number): void {
+    if (scale === this.enlarged) return
+    this.enlarged = scale
+    this.camera.version++
+    if (!this.touched) this.refit(0)
   }
 
   private refit(lasts: number): void {

@@ -20,16 +20,17 @@ test.each([1, 8])('a wrong routing table is marked without a wave, at a node rad
 test.each([1, 8])('only a node that is correct in every layer is green, at a node radius of %d', (r) => {
   const fills = (wrong: number, now: number, other: number): string[] => {
     const filled: string[] = []
-    const fill = (): void => void filled.push(ctx.fillStyle)
+    const fill = (): void => void filled.push(String(ctx.fillStyle))
     let arcs = 0
-    const ctx = {
+    const ctx: Record<string, unknown> = {
       fillStyle: '',
+      strokeStyle: '',
       beginPath: () => (arcs = 0),
       arc: () => arcs++,
       fill: () => arcs && fill(),
       fillRect: fill,
       moveTo() {},
-      stroke() {},
+      stroke: () => arcs && ctx.strokeStyle === 'amber' && filled.push('amber'),
     }
     const healing = { place: FLAG.wrong(0), learned: FLAG.wrong(1), since: 1, learnedAt: [5, other] }
     const scene = {

@@ -1,10 +1,11 @@
 /**
- * The healing wave, below the nodes: an amber halo around each node that is wrong in some layer. A node that has become
+ * The healing wave, below the nodes: a thin amber circle around each node that waits for an update. A node that has become
  * correct gets a green flash and then a tint, darker the longer it took. Where nodes are only dots, squares replace both.
  */
 import { FLAG } from '../../run/model'
 import { isBlocked } from '../failures'
-import { DOTS, reach, type Scene } from './scene'
+import { waitRadius } from '../named'
+import { DOTS, reachOf, type Scene } from './scene'
 
 /** Virtual s; and at high speeds at least so many seconds on the wall. */
 const FLASH_S = 0.9
@@ -39,9 +40,9 @@ export function paintWave(
   tint: number,
   reducedMotion: boolean,
 ): void {
-  const { state, look, sx, sy, theme, r } = scene
+  const { state, sx, sy, theme, r, font } = scene
   const { healing, flags } = state
-  const around = (v: number): number => Math.max(r * 2, reach(look[v]!, r) + 0.5)
+  const around = (v: number): number => (font ? waitRadius(r) : Math.max(r * 2, reachOf(scene, v) + 0.5))
   const lasts = FLASH_S * Math.max(1, speed)
   paintNews(ctx, scene)
   const nodes = visibleNodes(scene)
@@ -61,12 +62,9 @@ export function paintWave(
     ctx.arc(sx[v]!, sy[v]!, radius, 0, 2 * Math.PI)
   }
   ctx.fillStyle = ctx.strokeStyle = theme.color.wrong
-  ctx.lineWidth = 1
+  ctx.lineWidth = font ? 1.3 : 1
   ctx.beginPath()
   for (const v of waiting) disc(v, around(v))
-  ctx.globalAlpha = 0.28
-  ctx.fill()
-  ctx.globalAlpha = theme.dark ? 0.65 : 0.75
   ctx.stroke()
   for (const v of correct) {
     const at = healing.learnedAt[v]!
@@ -75,7 +73,7 @@ export function paintWave(
     if (age < 0) continue
     if (age < 1) {
       const u = reducedMotion ? 0 : age
-      const radius = around(v) + r * 2.2 * u
+      const radius = around(v) + Math.min(14, r * 2.2) * u
       ctx.fillStyle = ctx.strokeStyle = theme.color.legit
       ctx.globalAlpha = 0.34 * (1 - u)
       ctx.beginPath()

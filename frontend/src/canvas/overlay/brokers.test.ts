@@ -18,7 +18,7 @@ function drawn(clients: number): Drawing {
   const world = worldOf(ids, [])
   const box = { left: 0, top: 10, right: 400, bottom: 252 }
   const nodes = [...ids.keys()]
-  return BROKERS.draw({ world, state, theme: readTheme(null), part: 0, nodes, history, wrongMask: 0, box })
+  return BROKERS.draw({ world, state, theme: readTheme(null), parts: [0], nodes, history, wrongMask: 0, box })
 }
 
 it('has a row for each client, from the top', () => {

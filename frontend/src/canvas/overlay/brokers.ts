@@ -5,7 +5,7 @@ import { brokerColor, type Theme } from '../theme'
 import type { Drawing, Overlay, Scene, Seat } from './drawing'
 import { HEIGHT, widthOfNames } from './nodes'
 
-export const BROKERS: Overlay = { whole: true, draw }
+export const BROKERS: Overlay = { whole: true, timed: true, draw }
 
 /** The time that is shown, s. */
 const SPAN = 120
@@ -18,7 +18,7 @@ const DOTS = 6
 /** In a narrower picture the key has two lines, px. */
 const KEY_WIDTH = 350
 /** Rows are not higher, and have names and dots of their own only if they are not lower, px. */
-const HIGHEST = 34
+const HIGHEST = 52
 const LOWEST = 12
 
 /** The times that are shown. */

@@ -16,8 +16,10 @@ export const CHORD: Overlay = { ends: 'peers', draw }
 function draw(scene: Scene): Drawing {
   const { state, nodes, theme, wrongMask, box } = scene
   const order = nodes.toSorted((a, b) => state.place[a]! - state.place[b]!)
-  const names = widthOfNames(scene)
   const half = Math.min(box.right - box.left, box.bottom - box.top) / 2
+  // Few peers on a large circle get more room each, and so larger marks.
+  const spare = Math.max(1, Math.min(2.8, (3.4 * half) / (order.length * widthOfNames(scene)), half / 70))
+  const [names, height] = [spare * widthOfNames(scene), spare * HEIGHT]
   // Long names are not written, and must not use up the circle.
   const fits = names < half
   const g = new Circle(
@@ -31,7 +33,7 @@ function draw(scene: Scene): Drawing {
   // Side by side names need their width, one above the other their height.
   const forNames = (turn: number): number => {
     const [dx, dy] = [Math.abs(Math.sin(g.angle(turn))), Math.abs(Math.cos(g.angle(turn)))]
-    return Math.min(names / dx, HEIGHT / dy) / around
+    return Math.min(names / dx, height / dy) / around
   }
   const named = fits && order.reduce((sum, _, i) => sum + forNames(i / order.length), 0) < 0.9
   const dot = Math.min(DOT / around, 0.9 / order.length)
@@ -54,7 +56,7 @@ function draw(scene: Scene): Drawing {
   }
   return {
     seats,
-    room: named ? { width: names, height: HEIGHT } : { width: DOT, height: DOT },
+    room: named ? { width: names, height } : { width: DOT, height: DOT },
     order,
     curve,
     paintGround(ctx) {

@@ -5,6 +5,9 @@ import type { Curve } from './curve'
 /** Longer arcs, in radians, are no longer close to a quadratic curve: such ways lead through the circle. */
 const LONGEST_ARC = 1.8
 
+/** A ring with up to so many positions is small: each of its positions and links can be followed by eye. */
+export const FEW_POSITIONS = 64
+
 export class Circle {
   constructor(
     readonly cx: number,
@@ -30,7 +33,9 @@ export class Circle {
   /** A curve between two positions, drawn towards the centre. */
   chord(p: number, q: number): Curve {
     const [a, b] = [this.at(p), this.at(q)]
-    const pull = 0.32 * Math.min(1, Math.hypot(a.x - b.x, a.y - b.y) / this.radius)
+    const span = Math.hypot(a.x - b.x, a.y - b.y) / this.radius
+    // Among many positions, a short chord must bend far enough to stand out from the circle.
+    const pull = this.length > FEW_POSITIONS ? Math.min(0.62, 0.03 + 0.8 * span) : 0.32 * Math.min(1, span)
     const [x, y] = [(a.x + b.x) / 2, (a.y + b.y) / 2]
     return { a, b, c: { x: x + (this.cx - x) * pull, y: y + (this.cy - y) * pull } }
   }
@@ -39,6 +44,14 @@ export class Circle {
   step(p: number): Curve {
     const c = this.at(p + 0.5, this.radius * (2 - Math.cos(Math.PI / this.length)))
     return { a: this.at(p), b: this.at(p + 1), c }
+  }
+
+  /** The way between any two positions: along the circle if they are adjacent, and otherwise a chord. */
+  between(p: number, q: number): Curve {
+    if (q === (p + 1) % this.length) return this.step(p)
+    if (p !== (q + 1) % this.length) return this.chord(p, q)
+    const { a, b, c } = this.step(q)
+    return { a: b, b: a, c }
   }
 
   /** The way between two positions that follow each other: along the circle. */

@@ -2,6 +2,7 @@
 import type { Attachments } from '../../run/attachments'
 import type { State, World } from '../../run/model'
 import type { Box } from '../../util/box'
+import type { Marked } from '../named'
 import type { Theme } from '../theme'
 import type { Point } from '../types'
 import type { Curve } from './curve'
@@ -10,8 +11,8 @@ export interface Scene {
   world: World
   state: State
   theme: Theme
-  /** The connected part of the network that is shown, and its working nodes. */
-  part: number
+  /** The components of the network that are shown, the largest first, and their working nodes. */
+  parts: readonly number[]
   nodes: readonly number[]
   /** Who has been with which broker. */
   history: Attachments
@@ -39,15 +40,37 @@ export interface Focus {
   /** Of the publication that is shown; -1: none. */
   publisher: number
   delivered: ReadonlySet<number>
+  marked: Marked
 }
 
 export interface Label extends Point {
   text: string
 }
 
+/** The seats of one virtual ring: `length` seats from `start` on, in the order of their positions. */
+export interface Lap {
+  part: number
+  start: number
+  length: number
+  centre: Point
+}
+
+export const lapOf = (laps: readonly Lap[] | undefined, seat: number): Lap | undefined =>
+  laps?.find(({ start, length }) => seat >= start && seat < start + length)
+
+/** The seat of the next position on the same ring; -1: the seat is on no ring. */
+export function seatAfter(laps: readonly Lap[] | undefined, seat: number): number {
+  const lap = lapOf(laps, seat)
+  return lap ? lap.start + ((seat - lap.start + 1) % lap.length) : -1
+}
+
 export interface Drawing {
   /** By node, or by position if nodes have several. */
   seats: readonly (Seat | undefined)[]
+  /** The virtual rings that the seats form, one for each component. */
+  laps?: readonly Lap[]
+  /** Where the ground has texts, which other texts must not cover. */
+  texts?: readonly Box[]
   /** The size of the structure in words. */
   size?: string
   /** The room at each seat, px. */
@@ -62,14 +85,14 @@ export interface Drawing {
   seatsOfLink?(link: number): readonly [number, number] | undefined
   /** Seats for nodes that the structure does not contain, such as failed nodes, away from `avoid`; default: a row below it. */
   aside?(nodes: readonly number[], avoid: readonly Point[]): Seat[]
-  /** Lines and areas below the nodes. The `signs` of failed links are painted later, and must not cover a text. */
-  paintGround(ctx: CanvasRenderingContext2D, signs?: readonly Point[]): void
+  /** Lines and areas below the nodes. */
+  paintGround(ctx: CanvasRenderingContext2D): void
   /** Lines and areas that belong to some nodes. */
   paintFocus?(ctx: CanvasRenderingContext2D, focus: Focus): void
   /** The way between two seats; default: straight. */
   curve?(from: number, to: number): Curve
-  /** The seats between which to draw a message to a neighbour that names no positions; undefined: none. */
-  seatsOf?(from: number, to: number): readonly [number, number] | undefined
+  /** The positions between which to draw a message to a neighbour that names no positions; undefined: none. */
+  stepOf?(from: number, to: number): readonly [number, number] | undefined
   /** The seat at a point; default: the nearest one. */
   seatAt?(at: Point): number
   /** What is written at the seats of a node; default: its name. */
@@ -79,6 +102,10 @@ export interface Drawing {
 export interface Overlay {
   /** It shows all parts of a split network at once. */
   whole?: boolean
+  /** It shows up to so many components side by side; default: one. */
+  mostParts?: number
+  /** It changes with the time, even while the state stays the same. */
+  timed?: boolean
   /** What messages go between: positions, peers that may be several hops apart, or neighbours. Default: none are drawn. */
   ends?: 'positions' | 'peers' | 'neighbours'
   draw(scene: Scene): Drawing

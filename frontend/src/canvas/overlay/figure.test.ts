@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest'
 import { FLAG, LINK } from '../../run/model'
+import { UNMARKED } from '../named'
 import { SvgContext } from '../svg'
 import type { Point } from '../types'
-import { along, distanceToCurve } from './curve'
+import { along, apart, distanceToCurve } from './curve'
 import { Figure } from './figure'
-import { paintGround } from './painter'
 import { RING } from './ring'
 import { DAMAGES, example, failNode, sceneOf } from './ringFixture'
 import { TREE } from './tree'
@@ -101,30 +101,6 @@ it.each([6, 17, 40])('a link of a ring of %i nodes stays in its place when it is
     }
 })
 
-it.each([17, 40])('the sign of a cut link covers no text in the middle of a ring of %i nodes', (n) => {
-  vi.stubGlobal('Path2D', Object)
-  const outcomes = new Set<boolean>()
-  for (let k = 0; k < example(n).world.m; k++) {
-    const made = example(n)
-    made.state.link[k] = 0
-    made.state.healing.since = 1
-    made.state.flags[1]! |= FLAG.anyWrong
-    const figure = new Figure(RING, sceneOf(made, 700, 300))
-    const ctx = new SvgContext(700, 300)
-    const texts: Point[] = []
-    ctx.measureText = () => ({ width: 10 }) as TextMetrics
-    ctx.fillText = (text, x, y) => void (text.includes('its number') && texts.push({ x, y }))
-    paintGround(ctx as unknown as CanvasRenderingContext2D, figure)
-    const signs = figure.failed.map(({ from, to }) => along(figure.curve(from, to), 0.5))
-    for (const text of texts)
-      expect(signs.filter(({ x, y }) => Math.abs(x - text.x) < 60 && Math.abs(y - text.y + 15) < 25)).toEqual(
-        [],
-      )
-    outcomes.add(texts.length > 0)
-  }
-  expect(outcomes).toEqual(new Set([true, false]))
-})
-
 it.each(SIZES.slice(0, 2))(
   'the label of a failed node covers no name on a ring of %i × %i px',
   (width, height) => {
@@ -138,11 +114,12 @@ it.each(SIZES.slice(0, 2))(
         const ctx = new SvgContext(width, height)
         const labels: Point[] = []
         ctx.measureText = () => ({ width: 48 }) as TextMetrics
-        ctx.fillText = (text, x, y) => void (text.endsWith(' failed') && labels.push({ x, y }))
+        ctx.fillText = (text, x, y) => void (text.endsWith('failed') && labels.push({ x, y }))
         marks.paint(ctx as unknown as CanvasRenderingContext2D, {
           node: -1,
           publisher: -1,
           delivered: new Set(),
+          marked: UNMARKED,
         })
         expect(labels).toHaveLength(1)
         const { x, y } = labels[0]!
@@ -172,4 +149,62 @@ it.each([6, 9, 12, 17])('no node inside a ring of %i nodes stands on a shortcut'
     for (const { from, to } of figure.links)
       expect(distanceToCurve(figure.curve(from, to), inside[0]!)).toBeGreaterThan(figure.marks.radius)
   }
+})
+
+describe('a partitioned network', () => {
+  /** Cuts the tree link above a node and all other links out of its subtree. */
+  function split(n: number, top: number) {
+    const made = example(n)
+    const { world, state } = made
+    for (let v = top; v < n; v++) state.part[v] = +(v === top || state.part[state.parent[v]!] === 1)
+    world.from.forEach((v, k) => (state.link[k]! &= state.part[v] === state.part[world.to[k]!] ? ~0 : 0))
+    return made
+  }
+  const cases = [6, 17, 90].flatMap((n) => [1, 2, 3, n - 1].map((top) => [n, top] as const))
+
+  it.each(cases)('of %i nodes, cut above node %i, has two rings side by side', (n, top) => {
+    const made = split(n, top)
+    const { world, state } = made
+    for (const [width, height] of [
+      [680, 640],
+      [390, 300],
+      [340, 640],
+    ] as const) {
+      const scene = { ...sceneOf(made, width, height), parts: [0, 1], nodes: [...world.ids.keys()] }
+      const { seats, drawing, failed, marks } = new Figure(RING, scene)
+      const drawn = seats.filter((seat) => seat !== undefined)
+      expect(new Set(drawn.map(({ node }) => node)).size).toBe(n)
+      const radii = drawing.laps!.map(({ part, centre }) => {
+        const own = drawn.filter(({ node }) => state.part[node] === part).map((seat) => apart(seat, centre))
+        expect(Math.max(...own) - Math.min(...own)).toBeLessThan(0.01)
+        return own[0]!
+      })
+      const [first, second] = drawing.laps!
+      expect(apart(first!.centre, second!.centre)).toBeGreaterThan(radii[0]! + radii[1]! + 2 * marks.radius)
+      for (const { x, y } of drawn)
+        expect(Math.min(x, y, width - x, height - y)).toBeGreaterThan(marks.radius)
+      const cut = [...state.link.keys()].filter((k) => !state.link[k])
+      expect(new Set(failed.map(({ link }) => link))).toEqual(new Set(cut))
+    }
+  })
+})
+
+it('a ring without names marks each subscriber once, and a click on the mark selects the subscriber', () => {
+  vi.stubGlobal('Path2D', Object)
+  const made = example(200)
+  const subscribers = [1, 2, 3, 50, 199]
+  for (const v of subscribers) made.state.flags[v]! |= FLAG.subscriber
+  expect(made.walk.filter((v) => subscribers.includes(v)).length).toBeGreaterThan(10)
+  const figure = new Figure(RING, sceneOf(made, 680, 640))
+  const ctx = new SvgContext(680, 640)
+  const discs: Point[] = []
+  ctx.fill = () => {
+    if (ctx.fillStyle === figure.scene.theme.color.ink) discs.push({ x: ctx.matrix[4], y: ctx.matrix[5] })
+  }
+  const focus = { node: -1, publisher: -1, delivered: new Set<number>(), marked: UNMARKED }
+  figure.marks.paint(ctx as unknown as CanvasRenderingContext2D, focus)
+  expect(discs).toHaveLength(subscribers.length)
+  expect(discs.map(({ x, y }) => figure.pick({ x: x + 1, y: y + 1 }, 'mouse')?.hit)).toEqual(
+    expect.arrayContaining(subscribers.map((node) => ({ node }))),
+  )
 })

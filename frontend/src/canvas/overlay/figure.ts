@@ -5,16 +5,15 @@
 import { hasFailed, isAlive, isCut, type DrawnLink } from '../failures'
 import { LinkKind, linkKind } from '../tree'
 import type { Hit, Point, Via } from '../types'
+import { FEW_POSITIONS } from './circle'
 import { along, apart, distanceToCurve, straight, type Curve } from './curve'
 import type { Drawing, Overlay, Scene, Seat, SeatLink } from './drawing'
 import { Marks, scaleOf } from './nodes'
 
 /** Height of the row of nodes below a structure that has no place for them, px. */
-const ROW = 44
+const ROW = 64
 /** Up to so many working nodes that wait for a seat are shown aside. */
 const MOST_WAITING = 12
-/** Up to so many positions, a ring also shows the links between positions that do not fit together yet. */
-const MOST_UNORDERED = 64
 /** How far from a seat and from a link the pointer may be, px. */
 const REACH = { mouse: [18, 5], touch: [28, 14], keyboard: [0, 0] } as const
 
@@ -53,11 +52,16 @@ export class Figure {
     this.seat(drawing.aside?.(absent, signs) ?? rowBelow(scene, absent))
     for (const k of others) this.failed.push(...this.usual(k))
     this.loose = this.ends === 'positions' ? this.looseLinks() : []
-    this.marks = new Marks(scene, drawing, this.seats)
+    this.marks = new Marks(scene, drawing, this.seats, (node) => this.seatsOf(node))
   }
 
+  get namedRadius(): number {
+    return this.marks.namedRadius
+  }
+
+  /** A small ring also shows the links between positions that do not fit together yet. */
   private looseLinks(): SeatLink[] {
-    const { world, state, part } = this.scene
+    const { world, state, parts } = this.scene
     const { length } = this.drawing.seats
     const listed = new Set(this.links.map(({ link }) => link))
     const isUsed = (k: number): boolean => {
@@ -67,7 +71,7 @@ export class Figure {
     const isAside = (v: number): boolean => (this.seatsOf(v)[0] ?? -1) >= length
     const isWanted = (k: number): boolean => {
       const [a, b] = [world.from[k]!, world.to[k]!]
-      return state.part[a] === part && (length <= MOST_UNORDERED || isAside(a) || isAside(b))
+      return parts.includes(state.part[a]!) && (length <= FEW_POSITIONS || isAside(a) || isAside(b))
     }
     return [...world.from.keys()]
       .filter((k) => !listed.has(k) && isWanted(k) && isUsed(k))
@@ -95,10 +99,10 @@ export class Figure {
     return { link, from: this.seats[from]!.node, curve: this.curve(from, to) }
   }
 
-  /** Where a working link is drawn, or would be if the structure used it. */
+  /** Where a link is drawn, or would be if the structure used it. */
   waysOf(link: number): SeatLink[] {
     if (link < 0) return []
-    const ways = this.links.filter((way) => way.link === link)
+    const ways = [this.links, this.failed].flatMap((list) => list.filter((way) => way.link === link))
     return ways.length ? ways : this.usual(link)
   }
 
@@ -139,6 +143,7 @@ export class Figure {
     ): number => ways[nearest(ways, distance, reach)]?.link ?? -1
     let seat = nearest(seats, (s) => (s && !isAlive(scene.state, s.node) ? toSeat(s) : Infinity), 8)
     let k = seat < 0 ? link(this.failed, toSign, this.sign + 2) : -1
+    if (k < 0 && seat < 0) seat = marks.symbolAt(at)
     if (k < 0 && seat < 0) seat = nearest(seats, toSeat, marks.radius + linkReach / 2)
     if (k < 0 && seat < 0) {
       const lines = [...this.links, ...this.loose, ...this.failed].map((way) => this.drawn(way))
@@ -153,7 +158,7 @@ export class Figure {
 
 /** The nodes to show that have no seat: failed nodes, the ends of cut links, and a few that wait for a seat. */
 function absentFrom(scene: Scene, { seats, aside }: Drawing): number[] {
-  const { world, state, part } = scene
+  const { world, state, parts } = scene
   const seated = new Set(seats.map((seat) => seat?.node))
   const waiting = aside ? scene.nodes.filter((v) => !seated.has(v)) : []
   const wanted = new Set(waiting.length > MOST_WAITING ? [] : waiting)
@@ -161,7 +166,7 @@ function absentFrom(scene: Scene, { seats, aside }: Drawing): number[] {
   for (let k = 0; k < world.m; k++) {
     if (!isCut(scene, k)) continue
     const ends = [world.from[k]!, world.to[k]!]
-    if (ends.some((v) => state.part[v] === part)) for (const v of ends) wanted.add(v)
+    if (ends.some((v) => parts.includes(state.part[v]!))) for (const v of ends) wanted.add(v)
   }
   return [...wanted].filter((v) => !seated.has(v) && !world.removed?.has(v)).sort((a, b) => a - b)
 }
@@ -172,7 +177,7 @@ function rowBelow({ box }: Scene, nodes: readonly number[]): Seat[] {
   return nodes.map((node, i) => ({
     node,
     x: middle + (i + 0.5 - nodes.length / 2) * pitch,
-    y: box.bottom - 12,
+    y: box.bottom - 22,
   }))
 }
 

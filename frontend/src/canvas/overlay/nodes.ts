@@ -1,21 +1,36 @@
 /** Paints the nodes of a structure: with their names where there is room, else with the symbols of the network. */
 import { FLAG } from '../../run/model'
+import type { Box } from '../../util/box'
 import { isAlive } from '../failures'
-import { glyph } from '../glyphs'
-import { isRoot, LOOK, lookOf, partsOf } from '../map/scene'
+import { isRoot, LOOK, lookOf, partsOf, reach } from '../map/scene'
+import {
+  emWidth,
+  fontIn,
+  haloRadius,
+  outline,
+  paintHalos,
+  paintNamed,
+  TRAIT,
+  traitsOf,
+  waits,
+  type MarkSize,
+} from '../named'
 import { paint } from '../paint'
+import { boxAround } from '../room'
 import type { Ink } from '../theme'
 import type { Point } from '../types'
 import { apart } from './apart'
 import type { Drawing, Focus, Label, Scene, Seat } from './drawing'
 
-/** The height of a mark with a name, and the width of one of its letters, px. */
+/** Half the height of the smallest mark with a name, the font of that name, and the gap between marks, px. */
 const HALF = 9
-const LETTER = 6.6
+const FONT = 10
 const GAP = 3
 export const HEIGHT = 2 * HALF + GAP
-/** Below this radius only special nodes are drawn, as dots. */
+/** Below this radius only special nodes are drawn. */
 const SMALL = 2
+/** More special nodes than this are drawn as dots. */
+const MOST_SYMBOLS = 80
 const DOTS: Partial<Record<number, Ink>> = {
   [LOOK.subscriber]: 'ink',
   [LOOK.wrong]: 'wrong',
@@ -36,13 +51,15 @@ export function scaleOf({ box, theme }: Scene): number {
 }
 
 /** The width of a shortcut, px. */
-export const thinLine = (scene: Scene): number => (scene.nodes.length > 40 ? 0.8 : scaleOf(scene))
+export const thinLine = (scene: Scene): number =>
+  scene.nodes.length > 40 ? 0.8 : 0.5 + 0.55 * scaleOf(scene)
 
 /** Writes a label in the current font, with a halo, and moves it sideways into the box if necessary. */
 export function writeLabel(
   ctx: CanvasRenderingContext2D,
   { theme, box }: Scene,
   { text, x, y }: Label,
+  ink: Ink = 'ink',
 ): void {
   const half = ctx.measureText(text).width / 2
   const inside = Math.max(box.left + half, Math.min(box.right - half, x))
@@ -51,48 +68,89 @@ export function writeLabel(
   ctx.lineJoin = 'round'
   ctx.lineWidth = 4
   ctx.strokeStyle = theme.color.paper
-  ctx.fillStyle = theme.color.ink
+  ctx.fillStyle = theme.color[ink]
   ctx.strokeText(text, inside, y)
   ctx.fillText(text, inside, y)
 }
 
+const widest = new WeakMap<Scene['nodes'], number>()
+
+/** The width of the widest name, in em. */
+function widestName({ world, nodes }: Scene): number {
+  if (!widest.has(nodes))
+    widest.set(
+      nodes,
+      nodes.reduce((most, v) => Math.max(most, emWidth(world.names[v]!)), 0.5),
+    )
+  return widest.get(nodes)!
+}
+
 /** The room that marks with names need side by side, px. */
-export function widthOfNames({ world, nodes }: Scene): number {
-  const longest = Math.max(1, ...nodes.map((v) => world.names[v]!.length))
-  return Math.max(2 * HALF, longest * LETTER + 8) + GAP
-}
+export const widthOfNames = (scene: Scene): number => Math.max(2 * HALF, widestName(scene) * FONT + 7) + GAP
 
-/** How much the marks with names are enlarged; 0: there is no room for them. */
-function magnification(scene: Scene, { width, height }: Drawing['room']): number {
+/** The size of the marks with names; null: there is no room for them. */
+export function markSize(scene: Scene, { width, height }: Drawing['room']): MarkSize | null {
+  const { box, theme } = scene
   const spare = Math.min(width / widthOfNames(scene), height / HEIGHT)
-  return spare < 1 ? 0 : Math.max(1, Math.min(scaleOf(scene), 0.62 * spare))
+  if (spare < 1) return null
+  const side = Math.min(box.right - box.left, box.bottom - box.top)
+  const largest = theme.scale * Math.min(2.35, (side / 155) ** 0.59)
+  const r = HALF * Math.max(1, Math.min(largest, 0.62 * spare))
+  const font = Math.max(FONT, 0.55 * r, fontIn(r, widestName(scene)))
+  return { r, font, half: Math.max(r, (widestName(scene) * font) / 2 + 3.5) }
 }
 
-/** Half the width of the marks with names; 0: there is no room for them. */
-export const halfWidth = (scene: Scene, room: Drawing['room']): number =>
-  (magnification(scene, room) * (widthOfNames(scene) - GAP)) / 2
+/** How the node at one seat is drawn. */
+interface Mark {
+  at: number
+  seat: Seat
+  look: number
+  traits: number
+}
 
 export class Marks {
   /** The radius of a mark, or half the height of a mark with a name, px. */
   readonly radius: number
-  private readonly half: number
-  private readonly k: number
+  private readonly size: MarkSize | null
+  /** The radius of a plain symbol, and of the symbols that stand out from a crowd, px. */
   private readonly r: number
+  private readonly large: number
+  /** The marks that are drawn, and the publication that they were chosen for. */
+  private chosen: { key: string; marked: Focus['marked'] | null; marks: Mark[] } = {
+    key: '',
+    marked: null,
+    marks: [],
+  }
 
-  /** `seats`: those of the drawing, followed by those of the nodes that stand aside. */
+  /** `seats`: those of the drawing, followed by those of the nodes that stand aside. `seatsOf`: the seats of a node. */
   constructor(
     private readonly scene: Scene,
     private readonly drawing: Drawing,
     private readonly seats: Drawing['seats'],
+    private readonly seatsOf: (node: number) => readonly number[],
   ) {
-    this.half = halfWidth(scene, drawing.room)
-    this.k = magnification(scene, drawing.room)
+    this.size = markSize(scene, drawing.room)
     this.r = Math.min(5, drawing.room.width / 5, drawing.room.height / 5)
-    this.radius = this.named ? HALF * this.k : Math.max(3, this.r)
+    this.large = Math.max(this.r, (drawing.laps ? 2.2 : 1.4) * scaleOf(scene))
+    this.radius = this.size?.r ?? Math.max(3, this.r)
   }
 
   get named(): boolean {
-    return this.half > 0
+    return this.size !== null
+  }
+
+  private get half(): number {
+    return this.size?.half ?? 0
+  }
+
+  /** The radius of the marks with names; 0: the nodes are symbols. */
+  get namedRadius(): number {
+    return this.size?.r ?? 0
+  }
+
+  /** The radius of the halo around a node that is selected, missed or special, px. */
+  get halo(): number {
+    return this.size ? haloRadius(this.size.r) : 2 * this.large + 3
   }
 
   /** From the middle line of a mark to a point, px. */
@@ -100,59 +158,133 @@ export class Marks {
     return Math.hypot(Math.max(0, Math.abs(at.x - x) - Math.max(0, this.half - this.radius)), at.y - y)
   }
 
-  /** Paints all marks. Failed nodes come last, so that their neighbours on a crowded ring do not cover them. */
-  paint(ctx: CanvasRenderingContext2D, focus: Focus): void {
-    const { state, world, theme } = this.scene
-    const labelled = new Map<number, Seat>()
-    for (const alive of [true, false])
-      this.seats.forEach((seat, at) => {
-        if (!seat || isAlive(state, seat.node) !== alive) return
-        this.paintSeat(ctx, at, seat, focus)
-        const aside = at >= this.drawing.seats.length
-        if ((!alive || (aside && !this.named)) && !labelled.has(seat.node)) labelled.set(seat.node, seat)
-      })
-    if (labelled.size > MOST_LABELS) return
-    ctx.font = `600 ${Math.min(12 * theme.scale, 11 * scaleOf(this.scene))}px ${theme.sans}`
-    const wanted = [...labelled].map(([node, seat]) => {
-      const text = world.names[node] + (isAlive(state, node) ? '' : ' failed')
+  /** The seat of the topmost symbol that stands out from a crowd at a point; -1: none. It covers the seats beside it. */
+  symbolAt(at: Point): number {
+    const { marks } = this.chosen
+    const covers = ({ seat, look }: Mark): boolean =>
+      look > LOOK.inner && this.distance(seat, at) < reach(look, this.large) - 2
+    if (this.named || marks.length > MOST_SYMBOLS + (this.r < SMALL ? 0 : this.seats.length)) return -1
+    return (
+      marks.filter(covers).toSorted((a, b) => this.distance(a.seat, at) - this.distance(b.seat, at))[0]?.at ??
+      -1
+    )
+  }
+
+  /** A ring without names marks each node once, at its first position. The other positions of the node look plain. */
+  private markOf(at: number, seat: Seat, { publisher, delivered, marked }: Focus): Mark {
+    const { state } = this.scene
+    const { node } = seat
+    const alive = isAlive(state, node)
+    if (alive && !this.named && this.seatsOf(node)[0] !== at) return { at, seat, look: LOOK.inner, traits: 0 }
+    const shown = this.drawing.showsWrong ? 0 : this.named ? state.healing.place : FLAG.anyWrong
+    const flags = state.flags[node]! & (~FLAG.anyWrong | shown) & ~FLAG.publisher
+    const standing = {
+      root: (flags & FLAG.root) !== 0,
+      publisher: node === publisher,
+      delivered: delivered.has(node),
+      inner: true,
+    }
+    const waiting = alive && !this.drawing.showsWrong && waits(state, node) ? TRAIT.waits : 0
+    return {
+      at,
+      seat,
+      look: lookOf(flags, standing),
+      traits: traitsOf(flags, node, standing, marked) | waiting,
+    }
+  }
+
+  /** The marks in the order of painting. A ring of thousands of positions has only a few, which rarely change. */
+  private marksFor(focus: Focus): Mark[] {
+    const key = [focus.publisher, ...focus.delivered].join()
+    if (key === this.chosen.key && focus.marked === this.chosen.marked) return this.chosen.marks
+    const marks: Mark[] = []
+    const all = this.named || this.r >= SMALL
+    this.seats.forEach((seat, at) => {
+      const mark = seat && this.markOf(at, seat, focus)
+      if (!mark) return
+      const standsOut = mark.look > LOOK.inner || mark.traits & (TRAIT.missed | TRAIT.special)
+      if (all || standsOut || at >= this.drawing.seats.length) marks.push(mark)
+    })
+    this.chosen = { key, marked: focus.marked, marks: marks.sort((a, b) => a.look - b.look) }
+    return marks
+  }
+
+  /** Paints all marks and their labels, and returns the room that names and labels have taken. */
+  paint(ctx: CanvasRenderingContext2D, focus: Focus): Box[] {
+    const { theme } = this.scene
+    const marks = this.marksFor(focus)
+    const dots = !this.named && this.r < SMALL && marks.length > MOST_SYMBOLS
+    for (const mark of marks) this.paintMark(ctx, mark, dots)
+    const taken = this.named ? marks.map(({ seat }) => boxAround(seat, this.half + 1, this.radius + 1)) : []
+    const labelled = new Map<number, { seat: Seat; text: string; ink: Ink }>()
+    for (const mark of marks) {
+      const caption = labelled.has(mark.seat.node) ? undefined : this.captionOf(mark, focus)
+      if (caption) labelled.set(mark.seat.node, { seat: mark.seat, ...caption })
+    }
+    if (labelled.size > MOST_LABELS) return taken
+    ctx.font = `600 ${Math.min(13 * theme.scale, 11 * scaleOf(this.scene))}px ${theme.sans}`
+    const wanted = [...labelled.values()].map(({ seat, text, ink }) => {
       const { width } = ctx.measureText(text)
       const usual = this.beside(seat, text)
       const label = this.clearOfNames(seat, usual, width)
-      return { ...label, otherY: label.y === seat.y ? usual.y : 2 * seat.y - label.y, width }
+      return { ...label, ink, otherY: label.y === seat.y ? usual.y : 2 * seat.y - label.y, width }
     })
-    for (const label of apart(wanted, 13 * theme.scale)) writeLabel(ctx, this.scene, label)
+    for (const label of apart(wanted, 13 * theme.scale)) {
+      writeLabel(ctx, this.scene, label, label.ink)
+      taken.push(boxAround(label, label.width / 2, 8 * theme.scale))
+    }
+    return taken
+  }
+
+  private captionOf({ at, seat, traits }: Mark, { marked }: Focus): { text: string; ink: Ink } | undefined {
+    if (
+      !this.named &&
+      !(traits & (TRAIT.failed | TRAIT.special | TRAIT.publisher)) &&
+      at < this.drawing.seats.length
+    )
+      return undefined
+    const name = this.named ? '' : `${this.scene.world.names[seat.node]} `
+    if (traits & TRAIT.failed) return { text: `${name}failed`, ink: 'ink' }
+    if (traits & TRAIT.special) return { text: name + marked.roles.get(seat.node), ink: 'sub' }
+    if (this.named) return undefined
+    return traits & TRAIT.publisher
+      ? { text: `${name}publishes`, ink: 'pub' }
+      : { text: name.trim(), ink: 'ink' }
   }
 
   /** Paints the mark of the seat `at` where `seat` is. */
   paintSeat(ctx: CanvasRenderingContext2D, at: number, seat: Seat, focus: Focus): void {
-    const { state, wrongMask, theme } = this.scene
-    if (!isAlive(state, seat.node))
-      return paint(ctx, glyph('failed', this.radius / 2.7), theme, seat.x, seat.y)
-    const flags = state.flags[seat.node]! & (~FLAG.anyWrong | (this.drawing.showsWrong ? 0 : wrongMask))
-    const isFirst = (): boolean => this.seats.findIndex((other) => other?.node === seat.node) === at
-    const standing = {
-      // With several seats, the root's symbol stands at the first.
-      root: (flags & FLAG.root) !== 0 && (this.named || !this.drawing.aside || isFirst()),
-      publisher: seat.node === focus.publisher,
-      delivered: focus.delivered.has(seat.node),
-      inner: true,
+    const dots = !this.named && this.r < SMALL && this.chosen.marks.length > MOST_SYMBOLS
+    this.paintMark(ctx, this.markOf(at, seat, focus), dots)
+  }
+
+  private paintMark(ctx: CanvasRenderingContext2D, { at, seat, look, traits }: Mark, dots: boolean): void {
+    const { theme, world } = this.scene
+    if (this.size) return paintNamed(ctx, theme, seat, this.size, world.names[seat.node]!, traits)
+    paintHalos(ctx, theme, seat, traits, this.halo)
+    const ink = DOTS[look]
+    if (dots && ink && look !== LOOK.publisher) {
+      ctx.fillStyle = theme.color[ink]
+      ctx.fillRect(seat.x - 2.5, seat.y - 2.5, 5, 5)
+      return
     }
-    if (this.named) return this.paintName(ctx, seat, flags, standing)
-    const r = at < this.drawing.seats.length ? this.r : 4
-    this.paintSymbol(ctx, seat, lookOf(flags & ~FLAG.publisher, standing), r)
+    const standsOut = look > LOOK.inner || traits & TRAIT.special || at >= this.drawing.seats.length
+    // While a tree grows, every node is a root.
+    const r = standsOut && !(dots && isRoot(look)) ? this.large : this.r
+    if (r >= SMALL || standsOut) paint(ctx, partsOf(look, Math.max(SMALL, r)), theme, seat.x, seat.y)
   }
 
   /** A label above or below a seat, on the side of the picture's middle. */
   beside({ x, y }: Seat, text: string): Label {
     const { box, theme } = this.scene
-    const away = Math.max(8, this.radius) + 6 + 7 * theme.scale
+    const away = this.halo + 2 + 7 * theme.scale
     return { text, x, y: y + (2 * y < box.top + box.bottom ? away : -away) }
   }
 
   /** Moves a label that would cover the name in another mark sideways, towards the picture's middle. */
   private clearOfNames(seat: Seat, label: Label, width: number): Label {
     const { box, theme } = this.scene
-    const away = this.radius + 8 + width / 2
+    const away = this.halo + 2 + width / 2
     const x = seat.x + (2 * seat.x < box.left + box.right ? away : -away)
     const isClear = (at: Point): boolean =>
       this.seats.every(
@@ -162,64 +294,16 @@ export class Marks {
           Math.abs(other.x - at.x) >= this.half + width / 2 ||
           Math.abs(other.y - at.y) >= this.radius + 6 * theme.scale,
       )
-    return (this.named && [label, { ...label, x, y: seat.y }, { ...label, x }].find(isClear)) || label
+    return this.named
+      ? ([label, { ...label, x, y: seat.y }, { ...label, x }].find(isClear) ?? label)
+      : this.drawing.laps && Math.abs(2 * seat.x - box.left - box.right) > 0.6 * (box.right - box.left)
+        ? { ...label, x, y: seat.y }
+        : label
   }
 
-  /** A ring around a seat. */
-  outline(ctx: CanvasRenderingContext2D, seat: Seat, by: number): void {
-    const alive = isAlive(this.scene.state, seat.node)
-    ctx.beginPath()
-    if (this.named && alive) ctx.roundRect(...this.boxOf(seat, by), this.radius + by)
-    else ctx.arc(seat.x, seat.y, Math.max(alive ? 0 : 6, this.radius) + by, 0, 2 * Math.PI)
-  }
-
-  private boxOf({ x, y }: Seat, by = 0): [number, number, number, number] {
-    return [x - this.half - by, y - this.radius - by, 2 * (this.half + by), 2 * (this.radius + by)]
-  }
-
-  private paintName(
-    ctx: CanvasRenderingContext2D,
-    seat: Seat,
-    flags: number,
-    { root, publisher, delivered }: { root: boolean; publisher: boolean; delivered: boolean },
-  ): void {
-    const { theme, world } = this.scene
-    const { color } = theme
-    const wrong = (flags & FLAG.anyWrong) !== 0
-    const filled = delivered || (flags & FLAG.subscriber) !== 0
-    ctx.fillStyle = color[delivered ? 'pub' : filled ? 'ink' : wrong ? 'wrong-soft' : 'paper']
-    ctx.strokeStyle = color[delivered || publisher ? 'pub' : wrong ? 'wrong-ink' : 'ink']
-    ctx.lineWidth = (root || publisher ? 2.2 : 1.2) * Math.sqrt(this.k)
-    ctx.beginPath()
-    ctx.roundRect(...this.boxOf(seat), root ? 2 : this.radius)
-    ctx.fill()
-    ctx.stroke()
-    ctx.fillStyle = color[filled ? 'paper' : 'ink']
-    ctx.font = `550 ${11 * this.k}px ${theme.sans}`
-    ctx.textAlign = 'center'
-    ctx.textBaseline = 'middle'
-    ctx.fillText(world.names[seat.node]!, seat.x, seat.y + 0.5)
-    if (wrong)
-      paint(
-        ctx,
-        glyph('wrong', 1.4 + 1.2 * this.k),
-        theme,
-        seat.x + this.half - 2 * this.k,
-        seat.y - this.radius + 2 * this.k,
-      )
-  }
-
-  private paintSymbol(ctx: CanvasRenderingContext2D, { x, y }: Seat, look: number, r: number): void {
-    const { theme } = this.scene
-    if (r >= SMALL || isRoot(look)) return paint(ctx, partsOf(look, Math.max(SMALL, r)), theme, x, y)
-    const ink = DOTS[look]
-    if (!ink) return
-    ctx.fillStyle = theme.color[ink]
-    ctx.strokeStyle = theme.color.paper
-    ctx.lineWidth = 1
-    ctx.beginPath()
-    ctx.arc(x, y, 2 + scaleOf(this.scene), 0, 2 * Math.PI)
-    ctx.fill()
-    ctx.stroke()
+  /** Begins a path around a seat. */
+  outline(ctx: CanvasRenderingContext2D, seat: Seat, isFirst: boolean): void {
+    if (this.size) outline(ctx, seat, this.halo, this.size.half - this.size.r)
+    else outline(ctx, seat, isFirst ? this.halo : this.radius + 2)
   }
 }

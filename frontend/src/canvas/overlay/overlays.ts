@@ -19,9 +19,9 @@ export const OVERLAYS: Readonly<Record<string, Structure>> = {
   ring: {
     title: 'Virtual ring',
     caption:
-      'A walk around the spanning tree gives a node one position for each visit. Links outside the tree are shortcuts across the ring. Amber: wrong position.',
+      'A walk around the spanning tree gives a node one position for each visit. Links outside the tree are shortcuts across the ring. A dotted line is a step between two positions of one node.',
     partitioned:
-      'Each partition has its own ring. A node of another partition is drawn inside this ring only if a cut link leads to it. Click a partition below to see its ring.',
+      'Each partition has its own ring. The largest rings stand side by side, and a line below them lists the other partitions.',
     load: async () => RING,
   },
   zones: {

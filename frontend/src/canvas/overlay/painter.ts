@@ -1,19 +1,20 @@
 /** Paints a structure: its ground, which changes with the state, and above it the paths, nodes and highlights. */
+import type { Box } from '../../util/box'
 import { isAlive, paintBand, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
 import type { Focus } from '../map/names'
+import { UNMARKED } from '../named'
 import type { Paths } from '../paths'
 import { LinkKind, linkKind } from '../tree'
 import { apart } from './apart'
 import { along, trace } from './curve'
 import type { Figure } from './figure'
 import { thinLine, writeLabel } from './nodes'
-import { paintRoutes, routesOf, type Moment } from './traffic'
+import { paintRoute, routeOf, type Moment } from './traffic'
 
 export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
   paintLoose(ctx, figure)
   const failed = figure.failed.map((way) => figure.drawn(way))
-  const signs = failed.map(({ curve }) => along(curve, 0.5))
-  figure.drawing.paintGround(ctx, signs)
+  figure.drawing.paintGround(ctx)
   paintFailedLines(ctx, figure.scene.theme, failed, thinLine(figure.scene))
 }
 
@@ -29,20 +30,21 @@ function paintLoose(ctx: CanvasRenderingContext2D, figure: Figure): void {
   }
 }
 
-/** Returns the hops of the routes that it has drawn, so that they can be picked. */
+/** Returns the hops of the route, so that they can be picked, and the room that names have taken. */
 export function paintLive(
   ctx: CanvasRenderingContext2D,
   figure: Figure,
   paths: Paths,
   focus: Focus,
   moment: Moment,
-): DrawnLink[] {
+  marked = UNMARKED,
+): { hops: DrawnLink[]; taken: Box[] } {
   const { node, link, hoveredNode, hoveredLink, pointed = [] } = focus
   const { publisher, delivered } = paths
-  const marked = { node: hoveredNode >= 0 ? hoveredNode : node, publisher, delivered }
-  figure.drawing.paintFocus?.(ctx, marked)
-  const routes = routesOf(figure, paths, moment)
-  const hops = routes.flat().filter((hop) => hop.link >= 0)
+  const shown = { node: hoveredNode >= 0 ? hoveredNode : node, publisher, delivered, marked }
+  figure.drawing.paintFocus?.(ctx, shown)
+  const route = routeOf(figure, paths, moment)
+  const hops = route.ways.filter((hop) => hop.link >= 0)
   for (const k of new Set([hoveredLink, link])) {
     const lines = [
       ...figure.waysOf(k).map((way) => figure.drawn(way)),
@@ -50,15 +52,16 @@ export function paintLive(
     ]
     // A route may follow a line that is drawn anyway, which must not get a second band.
     const byMiddle = new Map(lines.map((line) => [middleOf(line), line]))
-    for (const line of byMiddle.values()) paintBand(ctx, figure.scene, line, k === link)
+    for (const line of byMiddle.values())
+      paintBand(ctx, figure.scene, line, k === link, figure.marks.namedRadius)
   }
-  paintRoutes(ctx, figure, routes)
-  figure.marks.paint(ctx, marked)
+  paintRoute(ctx, figure, route)
+  const taken = figure.marks.paint(ctx, shown)
   const failed = figure.failed.map((way) => figure.drawn(way))
   paintFailureSigns(ctx, figure.scene, failed, figure.sign, focus)
   for (const v of new Set([hoveredNode, ...pointed, node]))
-    paintOutlines(ctx, figure, v, v === node ? 2.6 : 1.6)
-  return hops
+    paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4)
+  return { hops, taken }
 }
 
 function middleOf({ curve }: DrawnLink): string {
@@ -84,10 +87,10 @@ function paintOutlines(ctx: CanvasRenderingContext2D, figure: Figure, node: numb
     ctx.stroke()
     ctx.globalAlpha = 1
   }
-  ctx.strokeStyle = color.ink
+  ctx.strokeStyle = color.focus
   ctx.lineWidth = width
   for (const seat of seats) {
-    marks.outline(ctx, seat, 3.5)
+    marks.outline(ctx, seat, seat === first)
     ctx.stroke()
   }
   // These seats have their names already.

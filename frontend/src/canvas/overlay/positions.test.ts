@@ -44,7 +44,7 @@ describe('the ring', () => {
     const ring = ringOf(example(), 0)
     expect(ring.length).toBe(10)
     expect([...ring.owner].map((v) => IDS[v]).join('')).toBe(TOUR.join(''))
-    expect([ring.placed, ring.members, ring.deepest]).toEqual([6, 6, 3])
+    expect([ring.placed, ring.members]).toEqual([6, 6])
   })
 
   it('is unfinished while nodes lack positions', () => {

@@ -14,7 +14,6 @@ export interface Ring {
   /** Living nodes of this part, and how many of them have a position. */
   members: number
   placed: number
-  deepest: number
 }
 
 export interface Part {
@@ -39,14 +38,12 @@ export function partsOf(state: State): Part[] {
 }
 
 export function ringOf(state: State, part: number, wrongMask = FLAG.anyWrong): Ring {
-  const { flags, pos, posStart, ringLength, depth } = state
+  const { flags, pos, posStart, ringLength } = state
   const nodes: number[] = []
   let furthest = 0
-  let deepest = 0
   for (let v = 0; v < flags.length; v++) {
     if (state.part[v] !== part || !(flags[v]! & FLAG.alive)) continue
     nodes.push(v)
-    deepest = Math.max(deepest, depth[v]!)
     for (let i = posStart[v]!; i < posStart[v + 1]!; i++) furthest = Math.max(furthest, pos[i]! + 1)
   }
   // A corrupted node may believe anything: a ring visits each node at most twice per link of its tree.
@@ -64,7 +61,7 @@ export function ringOf(state: State, part: number, wrongMask = FLAG.anyWrong): R
   // long, so that it is seen to fill up.
   const due = Math.max(counted, 2 * (nodes.length - 1))
   if (seats.placed < nodes.length && due > counted) seats = seat(state, nodes, due, wrongMask)
-  return { ...seats, part, length: seats.owner.length, believed, members: nodes.length, deepest }
+  return { ...seats, part, length: seats.owner.length, believed, members: nodes.length }
 }
 
 /** The size of the ring in words, with the size that it will have once it is correct. */

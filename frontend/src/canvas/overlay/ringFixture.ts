@@ -86,7 +86,7 @@ export const sceneOf = (
   world,
   state,
   theme,
-  part: 0,
+  parts: [0],
   nodes: [...world.ids.keys()].filter((v) => state.part[v] === 0),
   history: new Attachments(),
   wrongMask: FLAG.anyWrong,

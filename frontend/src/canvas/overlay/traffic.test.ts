@@ -3,11 +3,11 @@ import { createFlights, pushFlight, pushLoss, type MessageKind } from '../../run
 import type { MessageSprites } from '../messageSprites'
 import { Paths } from '../paths'
 import type { Point } from '../types'
-import { along } from './curve'
+import { along, apart } from './curve'
 import { Figure } from './figure'
 import { RING } from './ring'
 import { DAMAGES, example, sceneOf } from './ringFixture'
-import { paintMessages, routesOf } from './traffic'
+import { collectMessages, routeOf } from './traffic'
 
 const KINDS: MessageKind[] = [{ name: 'PUB', shape: 'publication' }]
 const at = (now: number) => ({ now, speed: 1, reducedMotion: false })
@@ -27,7 +27,7 @@ function* everyHop(damage: string) {
         const [flights, paths] = [createFlights(4), new Paths()]
         pushFlight(flights, 1, 1, from, to, pair % 12, Math.floor(pair / 12), 1, 0)
         paths.read(flights, KINDS, 9)
-        yield { figure, flights, link, from, to, hops: routesOf(figure, paths, at(9)).flat() }
+        yield { figure, flights, link, from, to, hops: routeOf(figure, paths, at(9)).ways }
       }
 }
 
@@ -55,19 +55,22 @@ describe('a hop on the ring', () => {
     },
   )
 
-  it('starts at its sender, and arrives or is lost at its receiver', () => {
+  it('starts beside its sender, and arrives or is lost beside its receiver, without covering their names', () => {
     for (const { figure, flights, from, to } of everyHop('correct')) {
       const seen: (number | undefined)[] = []
+      const beside = (point: Point): void => {
+        const [seat] = figure.seats.toSorted((a, b) => apart(a!, point) - apart(b!, point))
+        expect(apart(seat!, point)).toBeGreaterThan(figure.marks.radius)
+        seen.push(seat!.node)
+      }
       const sprites = {
         clear: () => undefined,
-        paint: () => undefined,
-        add: (_: string, x: number, y: number) => seen.push(nodeAt(figure, { x, y })),
-        burst: (_: string, _loss: string, x: number, y: number) =>
-          seen.push(nodeAt(figure, { x, y: y + 14 })),
+        add: (_: string, x: number, y: number) => beside({ x, y }),
+        burst: (_: string, _loss: string, x: number, y: number) => beside({ x, y }),
       } as unknown as MessageSprites
-      for (const now of [1, 2]) paintMessages(null as never, figure, sprites, flights, KINDS, 1, at(now))
+      for (const now of [1, 2]) collectMessages(figure, sprites, flights, KINDS, 1, at(now))
       pushLoss(flights, 2, from, to, 0, 0)
-      paintMessages(null as never, figure, sprites, flights, KINDS, 1, at(2))
+      collectMessages(figure, sprites, flights, KINDS, 1, at(2))
       expect(seen).toEqual([from, to, to])
     }
   })
@@ -75,5 +78,41 @@ describe('a hop on the ring', () => {
   it('selects its link when it is clicked', () => {
     for (const { figure, link, hops } of everyHop('correct'))
       expect(figure.pick(along(hops[0]!.curve, 0.4), 'mouse', hops)?.hit).toEqual({ link })
+  })
+})
+
+describe('the route of a publication', () => {
+  /** The publication follows the tree from a leaf. Each node passes it on from the position before the next node's. */
+  function flood(n: number) {
+    const made = example(n)
+    const { walk } = made
+    const figure = new Figure(RING, sceneOf(made, 700, 640))
+    const [flights, paths] = [createFlights(n), new Paths()]
+    const reached = [n - 1]
+    for (const from of reached)
+      walk.forEach((v, p) => {
+        const q = (p + 1) % walk.length
+        if (v !== from || reached.includes(walk[q]!)) return
+        pushFlight(flights, reached.push(walk[q]!), 1, from, walk[q]!, p, q, 1, 0)
+        paths.deliver(walk[q]!, 1)
+      })
+    paths.read(flights, KINDS, 999)
+    return { figure, ...routeOf(figure, paths, at(999)) }
+  }
+
+  it.each([6, 17, 200])('stays in one piece on a ring of %i nodes', (n) => {
+    const { figure, ways, steps } = flood(n)
+    expect(ways).toHaveLength(n - 1)
+    expect(steps).not.toEqual([])
+    for (const { a, b } of steps) expect(nodeAt(figure, a)).toBe(nodeAt(figure, b))
+    const lines = [...ways.map(({ curve }) => curve), ...steps]
+    const joined = [lines[0]!.a]
+    const isJoined = (point: Point): boolean => joined.some((other) => apart(other, point) < 0.01)
+    for (const point of joined)
+      for (const { a, b } of lines) if (apart(a, point) < 0.01 && !isJoined(b)) joined.push(b)
+    expect(lines.filter(({ b }) => !isJoined(b))).toEqual([])
+    // Without names, a subscriber is marked only at its first position.
+    if (!figure.marks.named)
+      for (let v = 0; v < n; v++) expect(isJoined(figure.seats[figure.seatsOf(v)[0]!]!)).toBe(true)
   })
 })

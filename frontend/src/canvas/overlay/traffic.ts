@@ -2,16 +2,18 @@
 import type { Flights, MessageKind, World } from '../../run/model'
 import { LOSSES } from '../../run/symbols'
 import { intactHops, linkBetween, type DrawnLink } from '../failures'
-import type { MessageSprites } from '../messageSprites'
+import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
 import { drawnAt, LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
-import { along, trace, type Curve } from './curve'
-import type { Drawing, Overlay, Scene, SeatLink } from './drawing'
-import { scaleOf } from './nodes'
+import { along, apart, trace, type Curve } from './curve'
+import { seatAfter, type Drawing, type Overlay, type Scene, type SeatLink } from './drawing'
+import { scaleOf, thinLine } from './nodes'
 
 export interface Picture {
   ends: Overlay['ends']
   scene: Scene
-  drawing: Pick<Drawing, 'seats' | 'seatsOf'>
+  drawing: Pick<Drawing, 'seats' | 'stepOf' | 'laps'>
+  /** The radius of the marks with names; 0: the nodes are symbols. */
+  namedRadius: number
   /** The seats of the drawing, followed by the seats of the nodes that stand aside. */
   seats: Drawing['seats']
   loose: readonly SeatLink[]
@@ -30,26 +32,39 @@ export interface Moment {
 interface Way extends DrawnLink {
   /** How much of it the message has made, 0 … 1. */
   u: number
-  /** The same for all hops between the same seats. */
-  key: string
+  /** The seats at its ends. */
+  seats: readonly [number, number]
+}
+
+/** The route of a publication. On a ring, `steps` join the position at which it reached a node to those it left from. */
+export interface Route {
+  ways: Way[]
+  steps: Curve[]
 }
 
 type Ends = Pick<Hop, 'from' | 'to' | 'fromPos' | 'toPos'>
 
+/** The seat of a position on the ring of a node's component; -1: none. */
+function seatOf({ drawing, scene }: Picture, node: number, position: number): number {
+  const lap = drawing.laps?.find(({ part }) => part === scene.state.part[node])
+  return lap && position >= 0 && position < lap.length ? lap.start + position : -1
+}
+
 /**
- * The positions between which a hop is drawn. After a renumbering, the positions in its message may belong to other nodes.
+ * The seats between which a hop is drawn. After a renumbering, the positions in its message may belong to other nodes.
  * The hop then follows its link as the ring shows it now: as a loose link, a step around the ring, or a shortcut.
  */
 function positionsOf(picture: Picture, { from, to, fromPos, toPos }: Ends): [number, number] {
-  const { seats } = picture.drawing
-  if (fromPos < 0 || toPos < 0 || (seats[fromPos]?.node === from && seats[toPos]?.node === to))
-    return [fromPos, toPos]
+  const { seats, laps } = picture.drawing
+  if (fromPos < 0 || toPos < 0) return [-1, -1]
+  const [a, b] = [seatOf(picture, from, fromPos), seatOf(picture, to, toPos)]
+  if (seats[a]?.node === from && seats[b]?.node === to) return [a, b]
   const link = linkBetween(picture.scene.world, from, to)
   const loose = picture.loose.find((way) => way.link === link)
   if (loose) return picture.seats[loose.from]?.node === from ? [loose.from, loose.to] : [loose.to, loose.from]
   const own = picture.seatsOf(from)
-  const step = own.find((p) => seats[(p + 1) % seats.length]?.node === to)
-  return step === undefined ? [own[0] ?? -1, picture.seatsOf(to)[0] ?? -1] : [step, (step + 1) % seats.length]
+  const step = own.find((p) => seats[seatAfter(laps, p)]?.node === to)
+  return step === undefined ? [own[0] ?? -1, picture.seatsOf(to)[0] ?? -1] : [step, seatAfter(laps, step)]
 }
 
 /** The way of a message that has made `u` of its present hop; null: it is not between seats. */
@@ -63,13 +78,13 @@ function wayOf(picture: Picture, hop: Ends, u: number): Way | null {
         : [hop.from, hop.to]
   const { seats } = ends === 'positions' ? picture : drawing
   const [a, b] = [seats[from], seats[to]]
-  if (!a || !b || from === to || scene.state.part[hop.to] !== scene.part) return null
+  if (!a || !b || from === to || !scene.parts.includes(scene.state.part[hop.to]!)) return null
   return {
     link: linkBetween(scene.world, a.node, b.node),
     from: a.node,
     curve: picture.curve(from, to),
     u: ends === 'peers' ? progress(scene.world, from, to, { from: hop.from, to: hop.to, u }) : u,
-    key: `${from},${to}`,
+    seats: [from, to],
   }
 }
 
@@ -89,23 +104,78 @@ export function progress(
 
 /** Up to so many ways have arrowheads, if they are longer than this, px. */
 const FEW = 40
-const SHORT = 24
+const SHORT = 36
 
-/** The routes of the earlier publications, followed by the route of the current publication. */
-export const routesOf = (picture: Picture, paths: Paths, moment: Moment): Way[][] =>
-  picture.ends ? [...paths.older, paths.path].map((hops) => waysOf(picture, hops, moment)) : []
+/** The route of the current publication so far. */
+export function routeOf(picture: Picture, paths: Paths, moment: Moment): Route {
+  const ways = picture.ends ? waysOf(picture, paths.path, moment) : []
+  return { ways, steps: picture.ends === 'positions' ? stepsOf(picture, ways, paths.delivered) : [] }
+}
 
-export function paintRoutes(ctx: CanvasRenderingContext2D, picture: Picture, routes: readonly Way[][]): void {
-  const { color } = picture.scene.theme
+/**
+ * A node may pass a publication on from any of its positions, so the hops alone would fall into pieces. Without names, a
+ * node is marked only at its first position, so the route also begins there, and leads there if the node is a subscriber.
+ */
+function stepsOf(picture: Picture, ways: readonly Way[], delivered: ReadonlySet<number>): Curve[] {
+  const steps: Curve[] = []
+  const reached = new Set<number>()
+  /** The seat at which the publication last arrived, by node. */
+  const arrived = new Map<number, number>()
+  const markOf = (node: number): number | undefined =>
+    picture.namedRadius ? undefined : picture.seatsOf(node)[0]
+  const step = (from: number | undefined, to: number | undefined): void => {
+    if (to === undefined || reached.has(to)) return
+    reached.add(to)
+    if (from !== undefined && from !== to) steps.push(picture.curve(from, to))
+  }
+  for (const { from: sender, seats, u } of ways) {
+    step(arrived.get(sender) ?? markOf(sender), seats[0])
+    if (u < 1) continue
+    reached.add(seats[1])
+    arrived.set(picture.seats[seats[1]]!.node, seats[1])
+  }
+  for (const [node, seat] of arrived) if (delivered.has(node)) step(seat, markOf(node))
+  return steps
+}
+
+/** The share of a way at which its message is drawn. */
+const headOf = ({ namedRadius }: Picture, { curve, u }: Way): number =>
+  betweenRims(u, apart(curve.a, curve.b), namedRadius)
+
+export function paintRoute(ctx: CanvasRenderingContext2D, picture: Picture, { ways, steps }: Route): void {
+  if (!ways.length) return
+  const { scene, namedRadius } = picture
+  const width = namedRadius ? 1.9 + namedRadius / 8 : 1.2 + 0.9 * scaleOf(scene)
+  // A message may take a way on which the structure has no line, such as a shortcut from another position.
+  const { laps } = picture.drawing
   ctx.lineCap = 'round'
-  for (const older of routes.slice(0, -1)) strokePath(ctx, older, color.path, 1.1)
-  const ways = routes.at(-1) ?? []
-  strokePath(ctx, ways, color.pub, 1.4 + scaleOf(picture.scene))
+  ctx.strokeStyle = scene.theme.color.chord
+  ctx.lineWidth = thinLine(scene)
+  ctx.beginPath()
+  for (const {
+    curve,
+    u,
+    seats: [p, q],
+  } of picture.ends === 'neighbours' ? [] : ways)
+    if (u < 1 && seatAfter(laps, p) !== q && seatAfter(laps, q) !== p) trace(ctx, curve)
+  ctx.stroke()
+  ctx.strokeStyle = ctx.fillStyle = scene.theme.color.pub
+  ctx.lineWidth = width
+  ctx.beginPath()
+  for (const way of ways) trace(ctx, way.curve, way.u < 1 ? headOf(picture, way) : 1)
+  ctx.stroke()
+  ctx.lineWidth = 0.55 * width
+  // Many dotted lines take long to paint, and look like thin solid lines anyway.
+  if (steps.length <= 2 * FEW) ctx.setLineDash([0.55 * width, 1.3 * width])
+  else [ctx.lineWidth, ctx.strokeStyle] = [0.8, scene.theme.color.path]
+  ctx.lineCap = 'butt'
+  ctx.beginPath()
+  for (const curve of steps) trace(ctx, curve)
+  ctx.stroke()
+  ctx.setLineDash([])
   if (ways.length > FEW) return
-  ctx.fillStyle = color.pub
   for (const { curve, u } of ways)
-    if (u === 1 && Math.hypot(curve.b.x - curve.a.x, curve.b.y - curve.a.y) > SHORT)
-      paintHead(ctx, curve, 2.5 + 2.5 * scaleOf(picture.scene))
+    if (u === 1 && apart(curve.a, curve.b) > SHORT + 2 * namedRadius) paintHead(ctx, curve, 1.7 * width)
 }
 
 /** The ways that a publication has taken so far, each once. */
@@ -117,23 +187,10 @@ function waysOf(picture: Picture, hops: readonly Hop[], { now, reducedMotion }: 
     u = drawnAt(u, reducedMotion)
     if (hop.lost) u = Math.min(u, LOST_AT)
     const way = wayOf(picture, hop, u)
-    if (way && way.u >= (ways.get(way.key)?.u ?? 0)) ways.set(way.key, way)
+    const key = way?.seats.join() ?? ''
+    if (way && way.u >= (ways.get(key)?.u ?? 0)) ways.set(key, way)
   }
   return [...ways.values()]
-}
-
-/** Solid as far as the message has come, the rest of its way pale. */
-function strokePath(ctx: CanvasRenderingContext2D, ways: readonly Way[], color: string, width: number): void {
-  ctx.strokeStyle = color
-  ctx.lineWidth = width
-  ctx.beginPath()
-  for (const { curve, u } of ways) trace(ctx, curve, u)
-  ctx.stroke()
-  ctx.globalAlpha = 0.3
-  ctx.beginPath()
-  for (const { curve, u } of ways) if (u < 1) trace(ctx, curve)
-  ctx.stroke()
-  ctx.globalAlpha = 1
 }
 
 /** An arrowhead in the middle of a way. */
@@ -147,8 +204,12 @@ function paintHead(ctx: CanvasRenderingContext2D, curve: Curve, size: number): v
   ctx.fill()
 }
 
-export function paintMessages(
-  ctx: CanvasRenderingContext2D,
+/** The half length of an arrowhead, and the half width of other messages, px. */
+export const messageSizes = ({ namedRadius, scene }: Picture): [number, number] =>
+  namedRadius ? sizesBeside(namedRadius) : [4 + 3.5 * scaleOf(scene), 2.4 * scaleOf(scene)]
+
+/** Puts the messages in flight and the recent losses into `sprites`. */
+export function collectMessages(
   picture: Picture,
   sprites: MessageSprites,
   flights: Flights,
@@ -160,6 +221,7 @@ export function paintMessages(
   const shapeOf = (kind: number): MessageKind['shape'] => kinds[kind]?.shape ?? 'structure'
   sprites.clear()
   visitFlights(flights, now, speed, longest, kinds, (k, u, strength) => {
+    if (kinds[flights.kind[k]!]?.hidden) return
     const hop = {
       from: flights.from[k]!,
       to: flights.to[k]!,
@@ -167,23 +229,22 @@ export function paintMessages(
       toPos: flights.toPos[k]!,
     }
     const overTree = hop.toPos < 0 && shapeOf(flights.kind[k]!) === 'subscription'
-    const seats = overTree ? drawing.seatsOf?.(hop.from, hop.to) : undefined
+    const seats = overTree ? drawing.stepOf?.(hop.from, hop.to) : undefined
     if (seats) [hop.fromPos, hop.toPos] = seats
     const way = wayOf(picture, hop, drawnAt(u, reducedMotion))
-    if (!way || kinds[flights.kind[k]!]?.hidden) return
-    const at = along(way.curve, way.u)
+    if (!way) return
+    const at = along(way.curve, headOf(picture, way))
     sprites.add(shapeOf(flights.kind[k]!), at.x, at.y, at.angle, strength, k)
   })
   const { losses } = flights
   visitLosses(losses, now, speed, (k, u) => {
     const of = shapeOf(losses.kind[k]!)
     const node = losses.node[k]!
-    if (of === 'structure' || scene.state.part[node] !== scene.part) return
+    if (of === 'structure' || !scene.parts.includes(scene.state.part[node]!)) return
     // At the intended position, else wherever the node stands.
-    const intended = ends === 'positions' ? drawing.seats[losses.pos[k]!] : undefined
+    const intended = ends === 'positions' ? drawing.seats[seatOf(picture, node, losses.pos[k]!)] : undefined
     const at = intended?.node === node ? intended : picture.seats[picture.seatsOf(node)[0] ?? -1]
-    if (at) sprites.burst(of, LOSSES[losses.reason[k]!] ?? 'loss', at.x, at.y - 14, 0, u)
+    if (at)
+      sprites.burst(of, LOSSES[losses.reason[k]!] ?? 'loss', at.x, at.y - 14 - picture.namedRadius, 0, u)
   })
-  const scale = scaleOf(scene)
-  sprites.paint(ctx, scene.theme, 4 + 4 * scale, 3 * scale)
 }

@@ -1,21 +1,22 @@
 /** Paints one frame of the swap with the painters of both pictures, so that its first and last frames look like them. */
 import { isAlive, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
 import type { TopologyView } from '../map'
-import { drawnLink, paintLinks } from '../map/links'
+import { drawnLink, paintLinks, signSize } from '../map/links'
 import { paintNodes } from '../map/nodes'
 import type { Scene } from '../map/scene'
-import { paintMessages as paintMapMessages } from '../map/traffic'
+import { collectMessages as collectOnMap, messageSizes as sizesOnMap } from '../map/traffic'
 import { MessageSprites } from '../messageSprites'
 import type { OverlayView } from '../overlay'
+import { FEW_POSITIONS } from '../overlay/circle'
 import { trace } from '../overlay/curve'
-import type { SeatLink } from '../overlay/drawing'
+import { lapOf, seatAfter, type SeatLink } from '../overlay/drawing'
 import type { Figure } from '../overlay/figure'
 import { thinLine } from '../overlay/nodes'
-import { MOST_POSITIONS, ringLine } from '../overlay/ring'
-import { paintMessages, paintRoutes, routesOf, type Moment } from '../overlay/traffic'
+import { ringLine } from '../overlay/ringGround'
+import { collectMessages, messageSizes, paintRoute, routeOf, type Moment } from '../overlay/traffic'
 import { mix as mixColours } from '../theme'
-import type { Point } from '../types'
-import { clamp, mix, morph, PHASES, type Morph } from './morph'
+import { clamp, mix, PHASES, type Morph } from './morph'
+import { morphRings } from './rings'
 
 /** The height of the caption's strip, px. Smaller pictures have no caption. */
 const STRIP = 34
@@ -46,28 +47,28 @@ export interface Frame {
 const hasCaption = ({ width, height }: { width: number; height: number }): boolean =>
   width >= CAPTIONED.width && height >= CAPTIONED.height
 
-const centreOf = ({ scene: { box } }: Figure): Point => ({
-  x: (box.left + box.right) / 2,
-  y: (box.top + box.bottom) / 2,
-})
-
 /** The frame at progress `t`; null: one of the pictures has not been laid out yet. */
 export function frameOf(map: TopologyView, ring: OverlayView, t: number): Frame | null {
   const [{ scene }, { figure }] = [map, ring]
   const { width, height } = map.size
-  if (!scene || !figure || figure.scene.world !== scene.world || !width || scene.camera.width !== width)
+  if (
+    !scene ||
+    !figure?.drawing.laps ||
+    figure.scene.world !== scene.world ||
+    !width ||
+    scene.camera.width !== width
+  )
     return null
   if (ring.size.width !== width || ring.size.height !== height) return null
   const top = hasCaption(map.size) ? STRIP * scene.theme.scale : 0
-  const shape = morph(
+  const shape = morphRings(
     {
       map: { x: scene.sx, y: scene.sy, r: scene.r },
       seats: figure.seats,
-      length: figure.drawing.seats.length,
       curve: (from, to) => figure.curve(from, to),
-      centre: centreOf(figure),
       box: { left: 0, top, right: width, bottom: height },
     },
+    figure.drawing.laps,
     t,
   )
   return { map, ring, scene, figure, shape, t }
@@ -78,23 +79,23 @@ export function paintFrame(ctx: CanvasRenderingContext2D, frame: Frame, moment: 
   const { paths, flights, kinds } = ring
   paintMap(ctx, frame, moment)
   paintWalk(ctx, frame)
-  const { seats, seatsOf } = figure.drawing
-  const drawing = {
-    seats: shape.seats.slice(0, seats.length),
-    ...(seatsOf && { seatsOf }),
-  }
+  const drawing = { ...figure.drawing, seats: shape.seats.slice(0, figure.drawing.seats.length) }
   const picture = {
     ends: figure.ends,
     scene: figure.scene,
     drawing,
+    namedRadius: figure.namedRadius * markScale(frame),
     seats: shape.seats,
     loose: figure.loose,
     curve: shape.curve,
     seatsOf: (v: number) => figure.seatsOf(v),
   }
-  paintRoutes(ctx, picture, routesOf(picture, paths, moment))
+  paintRoute(ctx, picture, routeOf(picture, paths, moment))
   paintPositions(ctx, frame)
-  if (flights) paintMessages(ctx, picture, sprites, flights, kinds, paths.longest, moment)
+  if (flights) {
+    collectMessages(picture, sprites, flights, kinds, paths.longest, moment)
+    sprites.paint(ctx, figure.scene.theme, ...messageSizes(picture))
+  }
   paintCaption(ctx, frame)
 }
 
@@ -120,22 +121,24 @@ function paintMap(ctx: CanvasRenderingContext2D, frame: Frame, { now, speed }: M
   const bounds = { left: 0, top: 0, right: width, bottom: height }
   paintLinks(ctx, scene, bounds)
   const failed = scene.failedLinks.map((k) => drawnLink(scene, k))
-  paintFailureSigns(ctx, scene, failed, 2 + Math.min(9, scene.r), { link: -1, hoveredLink: -1 })
+  paintFailureSigns(ctx, scene, failed, signSize(scene), { link: -1, hoveredLink: -1 })
   paintNodes(ctx, scene, bounds, null, false)
   // The messages that the ring shows travel on the walk. The other messages fade with the map.
-  const small = figure.drawing.seats.length <= MOST_POSITIONS
+  const small = figure.drawing.seats.length <= FEW_POSITIONS
   const kinds = map.kinds.map((kind) =>
     kind.shape === 'publication' || (kind.shape === 'subscription' && small)
       ? { ...kind, hidden: true }
       : kind,
   )
-  if (map.flights)
-    paintMapMessages(ctx, scene, sprites, map.flights, kinds, now, speed, map.paths.longest, false)
+  if (map.flights) {
+    collectOnMap(scene, sprites, map.flights, kinds, now, speed, map.paths.longest, false)
+    sprites.paint(ctx, scene.theme, ...sizesOnMap(scene))
+  }
   veil(1 - strength)
 }
 
 const walkColour = ({ scene: { theme }, shape }: Frame): string =>
-  mixColours(theme.color.focus, theme.color.ink, shape.opened ** 2)
+  mixColours(theme.color.focus, theme.color.tree, shape.opened ** 2)
 
 function failedLinks({ figure, shape }: Frame): DrawnLink[] {
   return figure.failed.map((way) => ({ ...figure.drawn(way), curve: shape.curve(way.from, way.to) }))
@@ -146,8 +149,7 @@ function paintWalk(ctx: CanvasRenderingContext2D, frame: Frame): void {
   const { figure, shape } = frame
   const { scene, drawing } = figure
   const { color } = scene.theme
-  const { length } = drawing.seats
-  const isStep = ({ from, to }: SeatLink): boolean => to === (from + 1) % length
+  const isStep = ({ from, to }: SeatLink): boolean => to === seatAfter(drawing.laps, from)
   const working = figure.links
   ctx.lineCap = ctx.lineJoin = 'round'
   ctx.strokeStyle = color.chord
@@ -163,19 +165,29 @@ function paintWalk(ctx: CanvasRenderingContext2D, frame: Frame): void {
   ctx.lineWidth = mix(figure.marks.named ? 2.4 : 1.2, ringLine(scene), shape.opened)
   ctx.beginPath()
   for (const { from, to } of working.filter(isStep)) {
-    const taken = clamp(shape.walked * length - from)
+    const { start, length } = lapOf(drawing.laps, from)!
+    const taken = clamp(shape.walked * length - (from - start))
     if (taken > 0) trace(ctx, shape.curve(from, to), taken)
   }
   ctx.stroke()
 }
+
+/** Beside the tree, the marks of the positions are smaller than the nodes that they come from. */
+const markScale = ({ figure: { marks }, shape }: Frame): number =>
+  mix(marks.named ? Math.min(1, Math.max(9, 0.68 * shape.map.r) / marks.radius) : 1, 1, shape.opened)
 
 /** The positions grow out of their nodes. A small ring has its numbers from the start. */
 function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
   const { ring, figure, shape } = frame
   const { marks, scene, drawing } = figure
   const { color, sans } = scene.theme
-  const focus = { node: -1, publisher: ring.paths.publisher, delivered: ring.paths.delivered }
-  const size = mix(marks.named ? Math.min(1, (0.95 * shape.map.r) / marks.radius) : 1, 1, shape.opened)
+  const focus = {
+    node: -1,
+    publisher: ring.paths.publisher,
+    delivered: ring.paths.delivered,
+    marked: ring.marked,
+  }
+  const size = markScale(frame)
   if (!marks.named) {
     // A crowded ring has no marks for plain positions, so they are dots only on their way there.
     const r = Math.min(2.2, shape.map.r * 0.6) * (1 - shape.opened ** 4)
@@ -203,16 +215,16 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'
   ctx.fillStyle = mixColours(color.focus, color['ink-3'], shape.opened)
-  const centre = centreOf(figure)
   const numbered = marks.named && drawing.seats.length <= 40 ? drawing.seats.length : 0
   shape.seats.slice(0, numbered).forEach((seat, at) => {
-    if (!seat) return
+    const { centre, start, length } = lapOf(drawing.laps, at)!
+    if (!seat || length < 2) return
     // A number points away from its node at first, and then away from the centre of the ring.
     const dx = mix(seat.x - shape.map.x[seat.node]!, seat.x - centre.x, clamp(4 * shape.opened))
     const dy = mix(seat.y - shape.map.y[seat.node]!, seat.y - centre.y, clamp(4 * shape.opened))
-    const out = (marks.radius * size + 13 * scene.theme.scale) / (Math.hypot(dx, dy) || 1)
+    const out = (marks.halo * size + 6 * scene.theme.scale) / (Math.hypot(dx, dy) || 1)
     ctx.globalAlpha = shape.split[at]!
-    ctx.fillText(String(at), seat.x + dx * out, seat.y + dy * out)
+    ctx.fillText(String(at - start), seat.x + dx * out, seat.y + dy * out)
   })
   ctx.globalAlpha = 1
 }

@@ -1,0 +1,132 @@
+/** Paints what lies below the nodes of one virtual ring: its shortcuts, its circle and its numbers. */
+import { FLAG } from '../../run/model'
+import type { Box } from '../../util/box'
+import { hasFailed } from '../failures'
+import { emWidth, waits, type MarkSize } from '../named'
+import { boxAround } from '../room'
+import { FEW_POSITIONS, type Circle } from './circle'
+import { trace } from './curve'
+import type { Label, Scene, SeatLink } from './drawing'
+import { scaleOf, thinLine } from './nodes'
+import { tickStep, type Ring } from './positions'
+import { rimOf } from './ringLayout'
+
+export interface DrawnRing {
+  ring: Ring
+  g: Circle
+  /** The node at each position, including failed nodes; -1: none. */
+  owner: Int32Array
+  /** The seat of position 0. */
+  start: number
+  /** What is written below the ring. */
+  title: string
+  /** Between positions: the links along the circle, the shortcuts that are drawn, and all shortcuts. */
+  steps: SeatLink[]
+  chords: SeatLink[]
+  all: SeatLink[]
+}
+
+/** The width of the ring's line, px. */
+export const ringLine = (scene: Scene): number =>
+  (scene.nodes.length > 40 ? 1 : 1.4) * (1 + 0.5 * scaleOf(scene))
+
+export function paintRing(
+  ctx: CanvasRenderingContext2D,
+  scene: Scene,
+  ring: DrawnRing,
+  named: boolean,
+): void {
+  const { g, chords } = ring
+  if (!g.radius) return
+  ctx.lineCap = 'butt'
+  ctx.strokeStyle = scene.theme.color.chord
+  ctx.lineWidth = thinLine(scene)
+  ctx.globalAlpha = named ? 1 : 0.7
+  ctx.beginPath()
+  for (const { from, to } of chords) trace(ctx, g.between(from, to))
+  ctx.stroke()
+  ctx.globalAlpha = 1
+  if (!named) paintWrong(ctx, scene, ring)
+  paintCircle(ctx, scene, ring)
+}
+
+/** Adds an arc for each run of positions that pass a test. The arc of position p goes from p + shift to p + shift + 1. */
+function traceArcs(
+  ctx: CanvasRenderingContext2D,
+  g: Circle,
+  passes: (p: number) => boolean,
+  shift = 0,
+): void {
+  ctx.beginPath()
+  for (let p = 0; p < Math.max(1, g.length); p++) {
+    if (!passes(p)) continue
+    const [start, from] = [g.at(p + shift), g.angle(p + shift)]
+    while (p + 1 < g.length && passes(p + 1)) p++
+    ctx.moveTo(start.x, start.y)
+    ctx.arc(g.cx, g.cy, g.radius, from, g.angle(p + 1 + shift))
+  }
+}
+
+/** Without room for badges, the circle has an amber band: strong where nodes are wrong, and pale where they only wait. */
+function paintWrong(ctx: CanvasRenderingContext2D, { state, theme }: Scene, { g, owner }: DrawnRing): void {
+  ctx.strokeStyle = theme.color.wrong
+  ctx.lineWidth = Math.min(10, 3 + g.radius / 36)
+  for (const waiting of [true, false]) {
+    const passes = (p: number): boolean => {
+      const v = owner[p] ?? -1
+      return v >= 0 && (state.flags[v]! & FLAG.anyWrong) !== 0 && waits(state, v) === waiting
+    }
+    ctx.globalAlpha = waiting ? 0.3 : 1
+    traceArcs(ctx, g, passes, -0.5)
+    ctx.stroke()
+  }
+}
+
+/** The circle: solid where a working link joins successive positions, and dotted where no link joins them. */
+function paintCircle(ctx: CanvasRenderingContext2D, scene: Scene, { g, steps }: DrawnRing): void {
+  const { color } = scene.theme
+  const linked = new Set(steps.map(({ from }) => from))
+  ctx.lineWidth = 1.6
+  ctx.strokeStyle = color['line-2']
+  ctx.setLineDash([2, 4])
+  traceArcs(ctx, g, (p) => !linked.has(p))
+  ctx.stroke()
+  ctx.setLineDash([])
+  ctx.lineWidth = ringLine(scene)
+  ctx.lineCap = 'round'
+  ctx.strokeStyle = color.tree
+  const working = new Set(steps.filter(({ link }) => !hasFailed(scene, link)).map(({ from }) => from))
+  // Messages follow the curves of the steps, which differ visibly from arcs only on a small ring.
+  if (g.length > FEW_POSITIONS) traceArcs(ctx, g, (p) => working.has(p))
+  else {
+    ctx.beginPath()
+    for (const from of working) trace(ctx, g.step(from))
+  }
+  ctx.stroke()
+}
+
+/** The numbers around a ring, and its title. */
+export function textsOf(
+  { g, title }: DrawnRing,
+  font: number,
+  mark: MarkSize | null,
+): (Label & { box: Box })[] {
+  if (!font) return []
+  const labels: Label[] = []
+  const outside = g.radius + rimOf(mark) + 2
+  const step = mark && g.pitch > 2 * font ? 1 : tickStep(g.length)
+  // On a small circle without names, the numbers would run into each other.
+  const every = step * g.pitch < 1.5 * font ? g.length : step
+  for (let p = 0; p < g.length && g.radius; p += every) {
+    // The last number must not run into the 0.
+    if (p > 0 && g.length - p < step * 0.4) continue
+    const flat = Math.abs(Math.cos(g.angle(p)))
+    const half = (font * (flat * emWidth(String(p)) + (1 - flat) * 0.8)) / 2
+    labels.push({ text: String(p), ...g.at(p, outside + half) })
+  }
+  if (title) labels.push({ text: title, x: g.cx, y: g.cy + outside + (g.radius ? 2 : 0.8) * font })
+  return labels.map((label) => ({
+    ...label,
+    box: boxAround(label, (font * emWidth(label.text)) / 2, font / 2),
+  }))
+}

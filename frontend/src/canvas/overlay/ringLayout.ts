@@ -1,0 +1,58 @@
+/** Where the virtual rings lie in their picture, and how large they are. */
+import type { Box } from '../../util/box'
+import { haloRadius, type MarkSize } from '../named'
+import { Circle } from './circle'
+import type { Drawing, Scene } from './drawing'
+import { markSize } from './nodes'
+
+/** A picture that is smaller has no room for numbers, px. */
+const NUMBERED = 160
+
+/** The font of the positions' numbers, px; 0: none are written. */
+export function fontOf({ box, theme }: Scene): number {
+  const side = Math.min(box.right - box.left, box.bottom - box.top)
+  return side < NUMBERED ? 0 : Math.round((side > 520 ? 13 : side > 400 ? 12 : 11) * theme.scale)
+}
+
+/** A box for each ring. The largest ring comes first, and the other rings share a column beside it or a row below it. */
+export function cellsOf(box: Box, rings: readonly { members: number }[]): Box[] {
+  const [first, second] = rings.map(({ members }) => Math.sqrt(members - 0.8))
+  if (first === undefined || second === undefined) return [box]
+  const share = Math.min(0.76, first / (first + second))
+  const beside = box.right - box.left > 0.8 * (box.bottom - box.top)
+  const [low, high, from, to] = beside
+    ? (['left', 'right', 'top', 'bottom'] as const)
+    : (['top', 'bottom', 'left', 'right'] as const)
+  const border = box[low] + share * (box[high] - box[low])
+  const each = (box[to] - box[from]) / (rings.length - 1)
+  return rings.map((_, i) =>
+    i
+      ? { ...box, [low]: border + 4, [from]: box[from] + (i - 1) * each, [to]: box[from] + i * each }
+      : { ...box, [high]: border - 4 },
+  )
+}
+
+/** The straight distance between successive positions is the room that each has. */
+export function roomOn({ radius, length }: Circle): Drawing['room'] {
+  const side = length < 2 ? Infinity : 2 * radius * Math.sin(Math.PI / length)
+  return { width: side, height: side }
+}
+
+/** How far a position's mark and halo reach beyond the circle, px. */
+export const rimOf = (mark: MarkSize | null): number =>
+  mark ? haloRadius(mark.r) - 2 + mark.half - mark.r : 9
+
+/** The largest circle whose marks and numbers stay inside a cell. With `titled`, it leaves room for a line below. */
+export function circleIn(scene: Scene, cell: Box, length: number, titled: boolean): Circle {
+  const font = fontOf(scene)
+  const { left, top, right } = cell
+  const bottom = cell.bottom - (titled ? 1.8 * font : 0)
+  const circle = (radius: number): Circle =>
+    new Circle((left + right) / 2, (top + bottom) / 2, length < 2 && titled ? 0 : Math.max(4, radius), length)
+  // Above and below the circle a number needs its height, and beside the circle its width.
+  const wide = 0.62 * font * String(length - 1).length
+  const outer = Math.min((right - left) / 2 - wide, (bottom - top) / 2 - font) - (font && 3)
+  // The marks grow with the circle, and the circle must shrink to leave room for the marks.
+  const mark = markSize(scene, roomOn(circle(outer - rimOf(markSize(scene, roomOn(circle(outer)))))))
+  return circle(outer - rimOf(mark ?? markSize(scene, roomOn(circle(outer - rimOf(null))))))
+}
