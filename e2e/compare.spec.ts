@@ -60,7 +60,7 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
   const difference = page.getByTestId('first-difference')
   await expect(difference).toContainText('First difference.', { timeout: 30_000 })
   await page.keyboard.press('Escape') // shows no longer the link
-  await expect(page.getByTestId('figures')).toContainText('Messages per publication')
+  await expect(page.getByTestId('figures')).toContainText('Transmissions per publication')
   await difference.getByRole('button', { name: 'Go there' }).click()
   await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)
   await expect
@@ -117,7 +117,7 @@ test('each compared run tells why, and what its nodes know @slow', async ({ page
   await page.setViewportSize({ width: 700, height: 1000 })
   await expect(page.getByRole('button', { name: 'Share' })).toBeInViewport({ ratio: 1 })
   await page.getByRole('button', { name: 'More', exact: true }).click()
-  await expect(page.getByTestId('figures')).toContainText('Messages per publication')
+  await expect(page.getByTestId('figures')).toContainText('Transmissions per publication')
   await page.getByRole('button', { name: 'Radio', exact: true }).click()
   await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 1 })
 })

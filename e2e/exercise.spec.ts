@@ -12,9 +12,9 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await panel.getByRole('button', { name: 'Write flooding' }).click()
   const code = page.getByTestId('editor').locator('.cm-content')
   await expect(code).toContainText('Flooding on a network without cycles')
-  await expect(panel).not.toContainText('must pass the news on')
+  await expect(panel).not.toContainText('must pass the publication on')
   await panel.getByRole('button', { name: 'Show a hint' }).click()
-  await expect(panel).toContainText('must pass the news on')
+  await expect(panel).toContainText('must pass the publication on')
 
   const check = page.getByRole('region', { name: 'Check' })
   const start = check.getByRole('button', { name: 'Check' })

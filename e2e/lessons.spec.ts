@@ -68,20 +68,23 @@ test.describe('lessons', () => {
     await panel.getByRole('button', { name: 'Publish and subscribe' }).click()
     await panel.getByRole('button', { name: /^Step 4/ }).click()
     const challenge = panel.getByTestId('challenge')
-    await expect(challenge).toContainText("The lesson's solution: 7 sends")
+    await expect(challenge).toContainText("The lesson's solution: 7 transmissions")
     await challenge.getByRole('button', { name: 'Run it' }).click()
     await speed(page, 1)
     await clickNode(page, 'K')
     await menuItem(page, 'Publish')
-    await expect(challenge).toContainText('Solved with 7 sends.', { timeout: 30_000 })
+    await expect(challenge).toContainText('Solved with 7 transmissions.', { timeout: 30_000 })
     await challenge.getByRole('button', { name: 'Share the result' }).click()
     const url = await page.getByTestId('result-url').inputValue()
 
     const other = await context.newPage()
     await other.goto(url)
-    await expect(other.getByTestId('challenge')).toContainText('To beat: 7 sends, as shared with you', {
-      timeout: 30_000,
-    })
+    await expect(other.getByTestId('challenge')).toContainText(
+      'To beat: 7 transmissions, as shared with you',
+      {
+        timeout: 30_000,
+      },
+    )
   })
 
   test('on a phone, a failing attempt is refused and can be tried again @slow', async ({ page }) => {
@@ -100,12 +103,12 @@ test.describe('lessons', () => {
       await publish.click()
     }
     await publishAt('F')
-    await expect(challenge).toContainText('Not solved. It took 8 sends. The goal is fewer than 8.', {
+    await expect(challenge).toContainText('Not solved. It took 8 transmissions. The goal is fewer than 8.', {
       timeout: 30_000,
     })
     await expect(challenge).not.toContainText('Your best')
     await challenge.getByRole('button', { name: 'Try again' }).click()
     await publishAt('K')
-    await expect(challenge).toContainText('Solved with 7 sends.', { timeout: 30_000 })
+    await expect(challenge).toContainText('Solved with 7 transmissions.', { timeout: 30_000 })
   })
 })

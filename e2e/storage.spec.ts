@@ -40,7 +40,7 @@ test('a challenge is solved, and a run is played, broken and shared @static @slo
   await speed(page, 1)
   await clickNode(page, 'K')
   await menuItem(page, 'Publish')
-  await expect(challenge).toContainText('Solved with 7 sends', { timeout: 30_000 })
+  await expect(challenge).toContainText('Solved with 7 transmissions', { timeout: 30_000 })
 
   await followLink(page, MESH)
   await expect(challenge).toBeHidden()

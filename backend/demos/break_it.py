@@ -11,8 +11,8 @@ def _overwrite(t: float, node: str, layer: str, field: str, value: int) -> Part:
 BREAK_IT = dict([
     written(
         "psvr", "Old entries mislead",
-        "The link between a and c fails at 34 s, and the ring gets new numbers. Routing entries still name the old "
-        "numbers, and g misses publications until the entries are corrected.",
+        "The link between a and c fails at 34 s, and the ring gets new positions. Routing entries still name the old "
+        "positions, and g misses publications until the entries are corrected.",
         LOOP, [*subscribe(1, "g"), *publish(31, "h", 3, 16), cut(34, "a", "c")],
         from_s=30, delay_s=0.2, root="r",
     ),

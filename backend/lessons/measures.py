@@ -161,7 +161,7 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
         lambda now: sum(len(p.out_of_reach - p.delivered.keys()) for p in now.run.publications),
     ),
     "messages": ("messages of the latest publication", lambda now: now.latest.messages),
-    "sends": ("the same as `messages`, under the name that the web UI uses", lambda now: now.latest.messages),
+    "sends": ("the same as `messages`; the web UI calls them transmissions", lambda now: now.latest.messages),
     "duplicates": ("duplicate deliveries of the latest publication", lambda now: now.latest.duplicates),
     "deliveries": (
         "how often it was delivered in all",
@@ -307,6 +307,7 @@ def quantity(name: str, value: float, words: Callable[[str, Value], str] = figur
     """The value of a measure with its unit."""
     word, _, of = name.partition(" ")
     units = {"sent": f"{of} messages", "lacks": "publications", "did": f"{of} commands"}
+    units["sends"] = "transmissions"
     unit = "s" if name in SECONDS else units.get(word, name).removesuffix("s" if value == 1 else "")
     return f"{words(name, value)} {unit}"
 

@@ -71,8 +71,8 @@ const MEASURED: readonly Measured[] = [
   },
   {
     key: 'publication',
-    label: 'Messages per publication',
-    help: 'The average number of messages that all nodes together send for one publication.',
+    label: 'Transmissions per publication',
+    help: 'The average number of transmissions that all nodes together need for one publication.',
     better: 'less',
     value: (f) => f.messages_per_publication,
     state: ofPublications,

@@ -93,7 +93,7 @@ def test_duplicates_are_refused_with_their_final_number():
 def test_the_way_without_a_detour_is_as_long_as_the_challenge_says():
     player = lessons.played("shortcuts")
     sends = published_at(player, "A")[0].publications[-1].messages
-    assert f"takes {sends} sends" in player.steps[-1].before[0]
+    assert f"takes {sends} transmissions" in player.steps[-1].before[0]
 
 
 def test_a_subscriber_has_missed_it_when_no_copy_is_left_however_slow_the_radio():
