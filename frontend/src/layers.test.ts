@@ -12,7 +12,7 @@ const ORDER = [
   ['ui'],
   ['structure', 'radioUse', 'playback', 'commands', 'share', 'setup', 'draw', 'sweep', 'compare'],
   ['sandbox', 'code', 'why', 'lessons', 'hall', 'guide', 'cards', 'inspector'],
-  ['stage', 'shell'],
+  ['stage', 'palette', 'shell'],
 ].flat()
 
 const sources = import.meta.glob<string>('./**/*.{ts,svelte}', {

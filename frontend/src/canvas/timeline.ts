@@ -1,14 +1,16 @@
 /**
- * The timeline: lanes for events and layers, and an overview of the complete run.
+ * The timeline: marks of events above the layers. As a compact trace it has a thin bar for each layer. Opened, it has a
+ * lane for each layer, and can be zoomed.
  *
  * Dragging on the lanes shows another moment of the run; dragging on the overview moves what the lanes show.
  */
-import type { Curves, Mark } from '../run/model'
+import type { Curves } from '../run/model'
 import type { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { clock } from '../util/format'
 import { Camera } from './camera'
 import { Layer } from './layer'
-import { timelineGeometry } from './timeline/geometry'
+import { paintBars } from './timeline/bars'
+import type { TimelineGeometry } from './timeline/geometry'
 import { peakIn } from './timeline/humps'
 import {
   paintAxis,
@@ -22,13 +24,24 @@ import {
 } from './timeline/lanes'
 import { listenTimeline } from './timeline/input'
 import { TimeWindow, type Grip } from './timeline/timeWindow'
-import { paintMarks, type Cluster } from './timeline/marks'
+import { inPaintOrder, paintMarks, type Cluster, type EventMark } from './timeline/marks'
 import { Bins, paintOverview } from './timeline/overview'
 import { readTheme } from './theme'
-import type { Point, TimelineGeometry, TimelineOptions } from './types'
+import type { Point } from './types'
 
-/** Room for the playhead above the lanes. */
-const OVERSCAN = 16
+export interface TimelineOptions {
+  /** The user has clicked a mark. */
+  onMark: (mark: EventMark) => void
+  /** The user asks for another moment; null: for the present. Without it, dragging moves the visible window. */
+  onSeek: ((t: number | null) => void) | undefined
+  /** Called with each painting: whether the whole run is in sight, and whether the user has zoomed or moved the window. */
+  onWindow: (showsAll: boolean, moved: boolean) => void
+  /** The overview has another width in px, or shows more or fewer virtual seconds. */
+  onOverview: (width: number, seconds: number) => void
+}
+
+/** Room for the playhead and for marks at the edges. */
+const OVERSCAN = 10
 /** So near to the latest moment the pointer means the present, px. */
 const STICKY = 5
 const PATIENCE_MS = 2000
@@ -43,7 +56,7 @@ export class TimelineView {
   private readonly bins = new Bins()
   private theme = readTheme(null)
   private curves: Curves | null = null
-  private marks: readonly Mark[] = []
+  private marks: readonly EventMark[] = []
   private deliveryRatio: DeliveryRatio | null = null
   private width = 0
   private height = 0
@@ -51,13 +64,14 @@ export class TimelineView {
   private scale: number[] = []
   private clusters: Cluster[] = []
   private pointer: Point | null = null
-  private hovered: Mark | null = null
+  private hovered: EventMark | null = null
   private grip: Grip | null = null
   private stale = true
   private painted = NaN
   /** How far the run is, while a moment of its past is shown. */
   private present: number | null = null
   private measuredAt = 0
+  private unjudged: readonly boolean[] = []
   /** What the overview showed last. */
   private length = 0
   private paintedWidth = 0
@@ -67,17 +81,15 @@ export class TimelineView {
 
   constructor(
     private readonly host: HTMLElement,
-    private readonly options: TimelineOptions = {},
+    private geometry: TimelineGeometry,
+    private readonly options: TimelineOptions,
   ) {
-    this.timeWindow = new TimeWindow((w, follows) => {
-      this.stale = true
-      options.onWindow?.(w.from, w.to, follows)
-    })
+    this.timeWindow = new TimeWindow(() => (this.stale = true))
     this.surface = document.createElement('div')
     Object.assign(this.surface.style, {
       position: 'absolute',
       inset: '0',
-      outlineOffset: '4px',
+      outlineOffset: '-2px',
     })
     this.surface.tabIndex = 0
     this.surface.role = 'slider'
@@ -99,7 +111,7 @@ export class TimelineView {
     this.stale = true
   }
 
-  setMarks(marks: readonly Mark[]): void {
+  setMarks(marks: readonly EventMark[]): void {
     this.marks = marks
     this.stale = true
   }
@@ -133,14 +145,22 @@ export class TimelineView {
     this.stale = true
   }
 
-  geometry(): TimelineGeometry {
-    const { laneHeight = 30, phone = false, delivery = false } = this.options
-    return timelineGeometry(this.curves?.layers.length ?? 4, laneHeight, phone, delivery)
+  /** The compact trace has no overview, so closing the timeline also undoes the zoom. */
+  setGeometry(geometry: TimelineGeometry): void {
+    if (!geometry.open) this.timeWindow.reset()
+    this.geometry = geometry
+    this.measure()
   }
 
-  /** Returns to now, and follows it. */
-  follow(): void {
-    this.timeWindow.follow()
+  /** Sets the lanes in which nothing is checked. */
+  setUnjudged(lanes: readonly boolean[]): void {
+    this.unjudged = lanes
+    this.stale = true
+  }
+
+  /** Undoes all zooming and moving. */
+  reset(): void {
+    this.timeWindow.reset()
   }
 
   /** Where a virtual time is drawn, px from the left of the host. */
@@ -168,6 +188,7 @@ export class TimelineView {
     this.stale = false
     this.painted = at
     this.describe(at)
+    this.options.onWindow(timeWindow.showsAll, timeWindow.moved)
   }
 
   /** Says the moment to screen readers, as a slider. */
@@ -187,7 +208,7 @@ export class TimelineView {
   /** Also called on input: the observer reports a timeline that was hidden only with the next frame. */
   private measure(): void {
     this.width = Math.round(this.surface.clientWidth)
-    this.height = Math.round(this.surface.clientHeight)
+    this.height = this.geometry.height
     this.stale = true
   }
 
@@ -199,7 +220,10 @@ export class TimelineView {
   }
 
   private rescaling(curves: Curves): boolean {
-    return curves.layers.some((_, i) => Math.abs((this.scale[i] ?? 0) / this.peak(curves, i) - 1) >= 0.02)
+    return (
+      this.geometry.open &&
+      curves.layers.some((_, i) => Math.abs((this.scale[i] ?? 0) / this.peak(curves, i) - 1) >= 0.02)
+    )
   }
 
   /** Scales lanes to the visible peak; smoothly when the peak has left the window. */
@@ -212,11 +236,10 @@ export class TimelineView {
   }
 
   private paint(ctx: CanvasRenderingContext2D, curves: Curves, at: number): void {
-    const geometry = this.geometry()
-    const { theme, width, scale, timeWindow, marks, deliveryRatio } = this
+    const { geometry, theme, width, scale, timeWindow, marks, deliveryRatio } = this
     const { window, now, length } = timeWindow
     if (length !== this.length || width !== this.paintedWidth) {
-      this.options.onOverview?.(width, length)
+      this.options.onOverview(width, length)
       this.length = length
       this.paintedWidth = width
     }
@@ -231,18 +254,20 @@ export class TimelineView {
       scale,
       deliveryRatio,
       measuredAt: this.measuredAt,
+      unjudged: this.unjudged,
     }
     ctx.save()
     ctx.beginPath()
     ctx.rect(0, -OVERSCAN, width + 2, this.height + 2 * OVERSCAN)
     ctx.clip()
     paintAxis(ctx, scene)
-    paintLayers(ctx, scene)
+    if (geometry.open) paintLayers(ctx, scene)
+    else paintBars(ctx, scene)
     paintDelivery(ctx, scene)
+    ctx.restore()
     this.clusters = paintMarks(ctx, scene, marks, this.hovered)
     paintLater(ctx, scene)
     if (this.pointer && !this.grip && this.inLanes(this.pointer)) paintReading(ctx, scene, this.pointer.x)
-    ctx.restore()
     paintPlayhead(ctx, scene)
     const lane = geometry.overview
     if (!lane) return
@@ -251,22 +276,25 @@ export class TimelineView {
   }
 
   private inLanes({ y }: Point): boolean {
-    const { layers, delivery } = this.geometry()
-    const last = delivery ?? layers.at(-1)
-    return last !== undefined && y >= layers[0]!.top && y < last.top + last.height
+    return y >= this.geometry.top && y < this.geometry.bottom
   }
 
   private inOverview({ y }: Point): boolean {
-    const lane = this.geometry().overview
+    const lane = this.geometry.overview
     return lane !== null && y >= lane.top
   }
 
-  private markAt({ x, y }: Point): Mark | null {
-    const lane = this.geometry().events
-    if (!lane || y >= lane.top + lane.height) return null
-    const found = this.clusters.find((c) => x > c.x - 9 && x < c.end + 9)?.marks ?? []
-    const distance = (mark: Mark): number => Math.abs(this.xOf(mark.t) - x)
-    return found.reduce<Mark | null>(
+  private markAt({ x, y }: Point): EventMark | null {
+    const lane = this.geometry.events
+    if (y >= lane.top + lane.height) return null
+    const beside = (c: Cluster): number => Math.max(c.x - x, x - c.end, 0)
+    // Of overlapping symbols, the one that is painted on top wins a tie.
+    const near = inPaintOrder(this.clusters)
+      .filter((c) => beside(c) < 9)
+      .toReversed()
+    const found = near.toSorted((a, b) => beside(a) - beside(b))[0]?.marks ?? []
+    const distance = (mark: EventMark): number => Math.abs(this.xOf(mark.t) - x)
+    return found.reduce<EventMark | null>(
       (best, mark) => (best && distance(best) <= distance(mark) ? best : mark),
       null,
     )
@@ -286,11 +314,11 @@ export class TimelineView {
       drag: (at) => {
         this.pointer = null
         if (this.grip?.what === 'moment') this.seek(at.x)
-        else if (this.grip) timeWindow.drag(this.grip, at.x, this.width)
+        else if (this.grip && this.geometry.open) timeWindow.drag(this.grip, at.x, this.width)
       },
       release: (at, click) => {
         const mark = click ? this.markAt(at) : null
-        if (mark) this.options.onMark?.(mark)
+        if (mark) this.options.onMark(mark)
         this.grip = null
         this.released = performance.now()
         this.stale = true
@@ -302,13 +330,15 @@ export class TimelineView {
         this.stale = true
       },
       wheel: (x, sideways, factor) => {
+        if (!this.geometry.open) return false
         this.measure()
         const { from, to } = timeWindow.window
         const at = timeWindow.follows ? timeWindow.now : from + (x / this.width) * (to - from)
         if (sideways) timeWindow.shift((sideways / this.width) * (to - from))
         else timeWindow.zoom(at, factor)
+        return true
       },
-      key: (key, shift) => this.seekByKey(key, shift ? 10 : 1) || timeWindow.key(key),
+      key: (key, shift) => this.seekByKey(key, shift ? 10 : 1) || (this.geometry.open && timeWindow.key(key)),
     })
   }
 
@@ -336,7 +366,7 @@ export class TimelineView {
 
   private cursorAt(at: Point): string {
     if (this.hovered) return 'pointer'
-    if (!this.inOverview(at)) return ''
+    if (!this.inOverview(at)) return this.options.onSeek ? 'ew-resize' : ''
     return this.timeWindow.edgeAt(at.x, this.width) ? 'ew-resize' : 'grab'
   }
 }

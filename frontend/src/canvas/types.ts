@@ -1,5 +1,4 @@
 /** Types of the pictures. Coordinates are CSS pixels inside the picture's host. */
-import type { Mark } from '../run/model'
 
 export interface Point {
   x: number
@@ -53,39 +52,3 @@ export interface TopologyOptions extends PictureOptions {
 }
 
 export type Direction = 'left' | 'right' | 'up' | 'down'
-
-/** A lane of the timeline: where it lies, and where its flat line is drawn (all from the top of the host). */
-export interface Lane {
-  top: number
-  height: number
-  base: number
-}
-
-export interface TimelineGeometry {
-  /** null on a phone. */
-  events: Lane | null
-  layers: Lane[]
-  /** Of the share of subscribers reached; null: the protocol publishes nothing. */
-  delivery: Lane | null
-  /** The row of tick labels. */
-  axis: Lane | null
-  overview: Lane | null
-  height: number
-}
-
-export interface TimelineOptions {
-  /** 30, 26 or 25 px. */
-  laneHeight?: number
-  /** A lane for the share of subscribers reached. */
-  delivery?: boolean
-  /** Without events, axis and overview. */
-  phone?: boolean
-  /** Clicked on a mark of the events lane. */
-  onMark?: (mark: Mark) => void
-  /** The user asks for another moment; null: for the present. Without it, dragging moves the visible window. */
-  onSeek?: ((t: number | null) => void) | undefined
-  /** The visible window moved; `following` is false while it does not go along with the run. */
-  onWindow?: (from: number, to: number, following: boolean) => void
-  /** The overview has another width in px, or shows more or fewer virtual seconds. */
-  onOverview?: (width: number, seconds: number) => void
-}

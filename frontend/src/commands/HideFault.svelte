@@ -38,8 +38,7 @@
   }
 </script>
 
-<div class="faults" {@attach (box) => box.querySelector('button')?.focus()}>
-  <b>Hide a fault</b>
+<div class="faults">
   {#each choices as [title, fault, where] (title)}
     {#if where.length === (fault === 'one-way-link' ? 2 : 1) && fits({ do: 'plant', fault }, run.protocol)}
       <button class="outline" onclick={() => hide(fault, where)}>{title}</button>

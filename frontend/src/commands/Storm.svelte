@@ -1,6 +1,5 @@
 <!-- A storm of faults drawn from a seed: how strong, how long, and again the same. -->
 <script lang="ts">
-  import { tick } from 'svelte'
   import { act } from './actions'
   import { api, asProblem } from '../wire/api'
   import { SEED } from '../util/numberRange'
@@ -18,7 +17,6 @@
 
   let { onstart }: { onstart: () => void } = $props()
 
-  let form = $state<HTMLElement>()
   const ALWAYS: readonly string[] = ['t', 'duration_s', 'seed']
   let fields = $state.raw<SchemaField[]>([])
   let values = $state.raw<Record<string, unknown>>({})
@@ -31,8 +29,6 @@
       fields = fieldsOf(resolve(await api.schema('event'), 'Storm')).filter(({ name }) => name !== 't')
       values = valuesOf(fields, { duration_s: 20, seed: dice() })
       choose('rough')
-      await tick()
-      form?.scrollIntoView({ block: 'nearest' })
     } catch (error) {
       problem = asProblem(error)
     }
@@ -55,12 +51,13 @@
 
   async function start(): Promise<void> {
     if (invalid) return
+    const storm = changed(fields, values)
     onstart()
-    await act({ do: 'storm', ...changed(fields, values) })
+    await act({ do: 'storm', ...storm })
   }
 </script>
 
-<form class="storm" bind:this={form} onsubmit={submit(start)}>
+<form class="storm" onsubmit={submit(start)}>
   {#if problem}<ErrorMessage {problem} />{/if}
   <div class="seg" role="group" aria-label="Intensity">
     {#each INTENSITIES as [name, title] (name)}
@@ -125,8 +122,7 @@
 <style>
   .storm {
     display: grid;
-    gap: 8px;
-    padding: 4px 0 6px;
+    gap: 10px;
   }
   .pair {
     display: grid;

@@ -92,7 +92,7 @@
                 <dt>Only here</dt>
                 <dd>{inWords(branch.only_here)}</dd>
                 {#if branch.expected}
-                  <dt>Its last message</dt>
+                  <dt>Its last publication</dt>
                   <dd>reached {reached(branch)}</dd>
                 {/if}
               </dl>
@@ -113,7 +113,6 @@
 <style>
   .branches {
     position: relative;
-    margin: 0 var(--s4) 0 calc(20px + var(--label)); /* as the lanes */
   }
   svg {
     position: absolute;
@@ -174,9 +173,6 @@
     margin: 0;
   }
   @media (max-width: 640px) {
-    .branches {
-      margin: 0 14px;
-    }
     svg {
       display: none;
     }

@@ -1,4 +1,4 @@
-<!-- Opens the list of the messages in flight. -->
+<!-- The code view's button for the list of the messages in flight. -->
 <script lang="ts">
   import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -7,23 +7,9 @@
 <button
   class="ghost"
   aria-label="Messages in flight"
-  aria-pressed={ui.flight}
+  aria-pressed={ui.drawer === 'flight'}
   title="Deliver, hold or drop the messages in flight (H)"
-  onclick={() => (ui.flight = !ui.flight)}
+  onclick={() => ui.toggleDrawer('flight')}
 >
-  <Icon name="traffic" /><span>In flight</span>
+  <Icon name="traffic" />In flight
 </button>
-
-<style>
-  /* Beside a lesson, in the past and on a phone, the row has room only for the icon. */
-  @media (max-width: 1439px) {
-    :global(:is(.learning .transport, .strip)) span {
-      display: none;
-    }
-  }
-  @media (max-width: 640px) {
-    :global(.transport) span {
-      display: none;
-    }
-  }
-</style>

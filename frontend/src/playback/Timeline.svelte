@@ -1,455 +1,280 @@
-<!-- The playback buttons, and events and layers on one time axis. -->
+<!-- The row of time controls with the compact trace of the layers. One button opens it into the full timeline. -->
 <script lang="ts">
-  import { onMount } from 'svelte'
-  import { SPEEDS, redo, undo, undoes, untilText } from '../state/timeActions'
-  import { TimelineView } from '../canvas/timeline'
-  import type { TimelineGeometry } from '../canvas/types'
-  import { durationText, clock, count, plural, percentOf, times } from '../util/format'
-  import { onTick } from '../state/animationLoop'
-  import { exposeTimes } from '../state/hook'
-  import { introduction } from '../state/introduction.svelte'
-  import { media } from '../util/media.svelte'
-  import { ui } from '../state/openPanels.svelte'
-  import { WINDOW_S, type DeliveryCounts } from '../run/measures/deliveryRatio'
-  import { countsFrom } from '../run/measures/stopwatch'
-  import type { Mark } from '../run/model'
+  import type { Snippet } from 'svelte'
+  import { timelineGeometry, type Screen } from '../canvas/timeline/geometry'
   import { run } from '../run/run.svelte'
-  import { session, type Lane } from '../run/session.svelte'
-  import { theme } from '../util/theme.svelte'
-  import Icon from '../ui/Icon.svelte'
-  import Branches from './Branches.svelte'
-  import FlightButton from './FlightButton.svelte'
+  import { session } from '../run/session.svelte'
+  import { comparison } from '../state/comparison.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
-  import JumpMenu from './JumpMenu.svelte'
-  import PastStrip from './PastStrip.svelte'
-  import SkipBack from './SkipBack.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
+  import { plural } from '../util/format'
+  import { media } from '../util/media.svelte'
+  import { layerStatus } from './layerStatus'
+  import Trace from './Trace.svelte'
+  import Transport from './Transport.svelte'
 
-  const UNDO = {
-    command: 'Back to the moment before the latest action (U)',
-    run: 'Back to the run before this one (U)',
-  }
+  /** `children` stand at the end of a phone's second row. */
+  let { children }: { children?: Snippet } = $props()
 
-  let host = $state.raw<HTMLElement>()
-  let face = $state.raw<HTMLElement>()
-  let view = $state.raw<TimelineView>()
-  let following = $state(true)
-  let geometry = $state.raw<TimelineGeometry>()
-  /** The scale of the overview. */
+  let trace = $state<ReturnType<typeof Trace>>()
+  let [showsAll, moved] = $state([true, false])
   let overview = $state.raw({ width: 0, seconds: 1 })
 
-  const laneHeight = $derived(media.phone ? 25 : media.low ? 22 : 26)
-  const playing = $derived(run.state?.playing ?? false)
-  const ended = $derived(run.state?.ended ?? false)
-  const disabled = $derived(!session.owner || !run.live || run.state === null)
-  const undoable = $derived(session.owner ? undoes() : null)
-  const why = $derived(
-    !run.welcomed
-      ? 'Not connected yet'
-      : !session.owner
-        ? 'Only the person who started this run can do that'
-        : !run.live
-          ? 'The server does not answer'
-          : 'This run has reached its time limit',
+  const open = $derived(ui.timelineOpen)
+  const screen = $derived<Screen>(media.phone ? 'phone' : media.flat ? 'flat' : media.low ? 'low' : 'wide')
+  const compares = $derived(session.lanes !== null)
+  const branches = $derived(session.branches.others.length)
+  /** The wrong variables of each lane; null: a compared run has no judges. */
+  const wrong = $derived(
+    compares
+      ? comparison.runs.map(({ summary }) =>
+          summary?.layers.length ? summary.layers.reduce((sum, layer) => sum + layer.wrong, 0) : null,
+        )
+      : (run.summary?.layers.map((layer) => layer.wrong) ?? []),
   )
-  const slow = $derived(
-    run.state !== null &&
-      run.state.playing &&
-      run.state.achieved > 0 &&
-      run.state.achieved < run.state.speed * 0.8 &&
-      run.state.replaying === null,
-  )
-  // A node that uses no link yet is correct by itself, which deserves no tick.
-  const layers = $derived<Lane[]>(
-    session.lanes?.labels() ??
-      (run.summary?.layers ?? []).map((layer) =>
-        layer.sign === 'ok' && run.headline?.topic === 'measuring'
-          ? { ...layer, sign: 'unchecked' as const, since: null }
-          : layer,
-      ),
-  )
-  const delivers = $derived(run.offers('publish') && !session.lanes)
-  const someOutOfReach = $derived(
-    run.publications.some((p) => p.out_of_reach.length && p.t > (run.summary?.t ?? 0) - WINDOW_S),
-  )
-  const qualifier = ({ onItsWay, kept }: DeliveryCounts): string =>
-    kept ? `, ${count(kept)} kept` : someOutOfReach ? ' in reach' : onItsWay ? ' so far' : ''
-  // While a network starts, commands are no faults to recover from.
-  const recovery = $derived(run.summary?.stopwatch.start && !session.lanes ? run.state?.recovery : null)
+  // The summary changes ten times a second. These primitives keep the canvas from being set up as often.
+  const layers = $derived(wrong.length)
+  const unjudgedKey = $derived(wrong.map((k) => Number(k === null)).join(''))
+  const unjudged = $derived([...unjudgedKey].map((flag) => flag === '1'))
+  const delivery = $derived(run.offers('publish') && !compares)
+  const hasOverview = $derived(open && (!showsAll || branches > 0))
+  const geometry = $derived(timelineGeometry({ screen, open, layers, delivery, overview: hasOverview }))
 
-  // Another height or number of lanes needs a new timeline.
-  $effect(() => {
-    if (!host) return
-    const { lanes } = session
-    const seeks = session.owner && !run.real
-    const made = new TimelineView(host, {
-      laneHeight,
-      phone: media.phone,
-      delivery: delivers,
-      onMark: (mark) => {
-        if (mark.symbol === 'pub' && !run.real) ui.why = run.measures.deliveryRatio.numberAt(mark.t)
-        if (ui.why !== null) return
-        if (mark.node >= 0) run.select({ node: mark.node })
-        if (seeks) session.seek(mark.t)
+  const status = $derived(
+    layerStatus(
+      run.summary && {
+        wrong: wrong.filter((k) => k !== null),
+        compares,
+        checked: run.summary.checked && run.summary.t >= (run.state?.measured_at ?? 0),
+        stopwatch: run.summary.stopwatch,
+        outlook: run.state?.outlook?.state,
+        hunting: run.hunting,
       },
-      onSeek: seeks ? (t) => session.seek(t) : undefined,
-      onWindow: (_from, _to, follows) => (following = follows),
-      onOverview: (width, seconds) => (overview = { width, seconds }),
-    })
-    const stopViewing = run.addViewer({
-      history: () => {
-        made.setCurves(lanes?.curves ?? run.model.curves)
-        made.setDelivery(run.measures.deliveryRatio)
-        geometry = made.geometry()
-      },
-      marks: () => made.setMarks(marks()),
-    })
-    geometry = made.geometry()
-    const stopTicking = onTick((now) => made.frame(now))
-    view = made
-    const { left } = host.getBoundingClientRect()
-    const stopExposing = exposeTimes((t) => left + made.xOf(t))
-    return () => {
-      stopExposing()
-      stopTicking()
-      stopViewing()
-      made.destroy()
-      view = undefined
-    }
-  })
-
-  /** What was done, and where compared runs first differ. */
-  const marks = (): Mark[] =>
-    session.difference
-      ? [...run.measures.marks, session.difference].toSorted((a, b) => a.t - b.t)
-      : run.measures.marks
-  $effect(() => view?.setMarks(marks()))
-  $effect(() => view?.setPresent(run.state?.present ?? null))
-  $effect(() => view?.setMeasuredAt(run.state?.measured_at ?? 0))
-  /** Branches may have gone further than this one. */
-  $effect(() => view?.setFurthest(Math.max(0, ...session.branches.others.map((branch) => branch.t))))
-
-  $effect(() => {
-    void theme.name
-    view?.setTheme()
-  })
-
-  /** The time on the clock, cut to tenths. While the run goes on, the layers' news is slightly ahead of it. */
-  let shownTime = $state(0)
-  onMount(() =>
-    onTick((now) => {
-      shownTime = Math.floor(Math.round(now * 1000) / 100) / 10
-      const text = clock(now)
-      if (face && face.textContent !== text) face.textContent = text
-    }),
+    ),
   )
-
-  /** How long a layer took to recover, if that counts from the stopwatch's start; otherwise since when it is correct. */
-  function took(layer: number, since: number): string {
-    const [seconds, rounds] = [recovery?.seconds[layer], recovery?.rounds[layer]]
-    if (!seconds || typeof rounds !== 'number' || !countsFrom(run.summary?.stopwatch, recovery?.t))
-      return `${media.narrow ? '' : 'since '}${clock(since, 0)}`
-    if (media.narrow || introduction.chapter) return durationText(seconds)
-    return `${durationText(seconds)}, ${plural(rounds, 'round')}`
-  }
-
-  function wellSince(layer: number, since: number): string {
-    const seconds = recovery?.seconds[layer]
-    if (!recovery || !seconds) return `All correct since ${clock(since, 1)}`
-    const cause = recovery.t > 0 ? `the latest change, at ${clock(recovery.t, 1)}` : 'the start'
-    return `All correct ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after ${cause}; since ${clock(since, 1)}. A round is one turn for every node.`
-  }
-
-  /** The offered speed that is nearest to the present one. */
-  const near = $derived(
-    SPEEDS.toSorted((a, b) => Math.abs(Math.log(a / speed)) - Math.abs(Math.log(b / speed)))[0] ?? 1,
-  )
-  const speed = $derived(run.state?.speed ?? 1)
+  const remark = $derived.by(() => {
+    const { viewers = 1, followers = 0 } = run.state ?? {}
+    if (viewers < 2) return branches && !open ? plural(branches, 'other branch', 'other branches') : ''
+    return plural(viewers, 'viewer') + (session.owner && followers ? `, ${followers} following your map` : '')
+  })
+  const legend = $derived.by(() => {
+    if (compares) return 'Amber counts the wrong variables of a run.'
+    if (!layers) return 'No layer of this protocol is checked.'
+    return `Amber counts a layer’s wrong variables.${layers > 1 ? ' Each layer builds on the one above.' : ''}`
+  })
 </script>
 
-<footer class="timeline" aria-label="Timeline">
-  {#if run.looksBack}
-    <PastStrip />
-  {:else}
-    <div class="transport" role="toolbar" aria-label="Time">
-      <span class="now" bind:this={face} data-testid="clock">00:00.000</span>
-      {#if !run.real}
-        <SkipBack refusal={disabled ? why : ''} />
-        <button
-          class="play"
-          aria-label={playing ? 'Pause' : 'Play'}
-          title={disabled || ended ? why : playing ? 'Pause (Space)' : 'Play (Space)'}
-          disabled={disabled || ended}
-          onclick={() => session.toggle()}
-        >
-          <Icon name={playing ? 'pause' : 'play'} />
-        </button>
-        <label class="quiet speed" title={disabled ? why : 'Simulated seconds per second'}>
-          <span class="aloud">Speed</span>
-          <select value={near} {disabled} onchange={(e) => session.speed(Number(e.currentTarget.value))}>
-            {#each SPEEDS as value (value)}<option {value}>{times(value)}</option>{/each}
-          </select>
-          <Icon name="chevron" small />
-        </label>
-        {#if slow}
-          <span class="help desk" title="This network is too large for the chosen speed">
-            reaches {times(run.state?.achieved ?? 0)}
-          </span>
-        {/if}
-        {#if !disabled}<span class="desk"><JumpMenu /></span>{/if}
-        {#if run.state?.until && (playing || run.state.until.what !== 'time')}
-          <span class="help" role="status">
-            {playing ? 'Runs until' : 'Paused:'}
-            {untilText(run.state.until)}
-          </span>
-        {/if}
-        {#if undoable}
-          <button
-            class="ghost desk"
-            {disabled}
-            title={disabled ? why : UNDO[undoable]}
-            onclick={() => void undo()}
-          >
-            <Icon name="undo" />Undo
-          </button>
-        {/if}
-        {#if run.state?.redoable}
-          <button
-            class="ghost desk"
-            {disabled}
-            title="Redo what you undid (Shift U)"
-            onclick={() => void redo()}
-          >
-            <Icon name="redo" />Redo
-          </button>
-        {/if}
-      {/if}
-      <span class="grow"></span>
-      {#if run.state && !playing}<FlightButton />{/if}
-      {#if !following}
-        <button class="ghost" onclick={() => view?.follow()}>Follow the run</button>
-      {/if}
-      {#if run.state && run.state.viewers > 1}
-        <span class="help desk">
-          {plural(run.state.viewers, 'viewer')}{#if session.owner && run.state.followers}, {run.state
-              .followers} following your map{/if}
-        </span>
+<footer class={['timeline', screen, open && 'open']} aria-label="Timeline">
+  <div class="grid">
+    <div class="controls"><Transport /></div>
+    <div class="trace">
+      <Trace
+        bind:this={trace}
+        {geometry}
+        {unjudged}
+        onwindow={(all, isMoved) => ([showsAll, moved] = [all, isMoved])}
+        onoverview={(width, seconds) => (overview = { width, seconds })}
+      />
+      {#if open && branches}
+        {#await import('./Branches.svelte') then { default: Branches }}<Branches
+            {overview}
+          />{:catch}<NotLoaded />{/await}
       {/if}
     </div>
-  {/if}
-  <div class="lanes" style:height="{geometry?.height ?? 0}px">
-    {#if geometry}
-      {#if geometry.events}
-        <span class="cap" style:top="{geometry.events.top}px" style:height="{geometry.events.height}px">
-          events
-        </span>
-      {/if}
-      <ul aria-label="Layers">
-        {#each layers as layer, i (layer.name)}
-          {const lane = $derived(geometry.layers[i])}
-          {#if lane}
-            <li
-              class={['lab', layer.sign === 'ok' && 'good']}
-              data-layer={layer.name}
-              style:top="{lane.top}px"
-              style:height="{lane.height}px"
-            >
-              {#if layer.meaning}
-                <span class="sign" role="img" aria-label={layer.meaning} title={layer.meaning}>
-                  <GlyphIcon name={layer.sign} size={15} />
-                </span>
-              {:else}<GlyphIcon name={layer.sign} size={15} />{/if}
-              <b>{layer.title}</b>
-              {#if layer.wrong > 0}
-                <span class="cnt">{count(layer.wrong)}</span>{#if !media.narrow}<span class="since">
-                    wrong
-                  </span>{/if}
-              {:else if layer.since !== null}
-                {const since = $derived(Math.min(layer.since, shownTime))}
-                <span class="since" title={wellSince(i, since)} data-testid="stabilised">
-                  {took(i, since)}
-                </span>
-              {/if}
-            </li>
-          {/if}
-        {/each}
-      </ul>
-      {#if geometry.delivery}
-        <div
-          class="lab"
-          style:top="{geometry.delivery.top}px"
-          style:height="{geometry.delivery.height}px"
-          title="Share of the subscribers in reach that got the publications of the last minute. It can still rise while deliveries are on the way or kept for later"
-          data-testid="delivery"
-        >
-          <GlyphIcon name="delivered" size={15} />
-          <b>Delivery</b>
-          {#if typeof run.delivery === 'object'}
-            <span class="share">
-              {percentOf(run.delivery.reached, run.delivery.expected)}
-            </span>{#if !media.narrow}<span class="since">
-                of {count(run.delivery.expected)}{qualifier(run.delivery)}
-              </span>{/if}
-          {:else}<span class="since">{run.delivery}</span>{/if}
-        </div>
-      {/if}
-      {#if geometry.overview}
-        <span class="cap" style:top="{geometry.overview.top}px" style:height="{geometry.overview.height}px">
-          whole run
-        </span>
-      {/if}
+    {#if open}
+      <div class="labels">
+        {#await import('./LaneLabels.svelte') then { default: LaneLabels }}
+          <LaneLabels {geometry} {unjudged} />
+        {:catch}<NotLoaded />{/await}
+      </div>
     {/if}
-    <div class="plot" bind:this={host}></div>
+    <div class="end">
+      <button
+        class="layers"
+        aria-expanded={open}
+        title={open ? 'Close the timeline' : 'Open the timeline'}
+        data-testid="layers"
+        onclick={() => (ui.timelineOpen = !open)}
+      >
+        <span class="glyph"><GlyphIcon name={status.glyph} size={15} /></span>
+        <span class="brief">Layers<span class="aloud">:</span></span>
+        <span class="status">{status.text}</span>
+        <Icon name="chevron" small />
+      </button>
+      {#if remark}<span class="remark">{remark}</span>{/if}
+      {#if media.phone}{@render children?.()}{/if}
+    </div>
+    {#if open && !media.phone}
+      <div class="about">
+        {#if moved}<button class="link" onclick={() => trace?.reset()}>Reset the zoom</button>{/if}
+        {#if layers + Number(delivery) > 2 && !media.flat}
+          <p>{legend}</p>
+          {#if !moved && screen === 'wide' && layers > 3}
+            <p>{session.owner && !run.real ? 'Drag to go back in time, and scroll' : 'Scroll'} to zoom.</p>
+          {/if}
+        {:else if !moved && !media.flat}<p>{layers ? 'Amber counts wrong variables.' : legend}</p>{/if}
+      </div>
+    {/if}
   </div>
-  {#if view && geometry}<Branches {overview} />{/if}
 </footer>
 
 <style>
   .timeline {
-    background: var(--panel);
-    border-top: 1px solid var(--line);
+    --row: 69px;
     position: relative;
     z-index: 4;
+    container-type: inline-size;
+    background: var(--panel);
+    border-top: 1px solid var(--line);
     /* A canvas keeps its old width until its next frame. */
     overflow-x: clip;
   }
-  /* The canvas reaches beyond the lanes for the playhead. Buttons and labels lie above it. */
-  .timeline :global([role='toolbar'] > *),
-  .cap,
-  .lab {
+  .open {
+    --row: 55px;
+  }
+  .flat,
+  .phone {
+    --row: 47px;
+  }
+  .grid {
+    display: grid;
+    grid-template: var(--row) auto / 256px minmax(0, 1fr) 166px;
+    column-gap: 19px;
+    padding: 0 24px 0 15px;
+  }
+  .controls {
+    grid-area: 1 / 1;
     z-index: 1;
   }
-  .timeline :global([role='toolbar'] > :has([role='dialog'])) {
-    z-index: 20;
+  .trace {
+    grid-area: 1 / 2 / 3;
   }
-  .transport {
+  .labels {
+    grid-area: 1 / 1 / 3;
+    position: relative;
+    margin-left: 7px;
+  }
+  .end {
+    grid-area: 1 / 3;
+    position: relative;
     display: flex;
     align-items: center;
-    gap: 4px;
-    height: 48px;
-    padding: 0 var(--s4);
   }
-  .now {
-    font-size: var(--t3);
-    font-weight: 650;
-    letter-spacing: -0.01em;
-    min-width: 104px;
-    margin-right: 6px;
-  }
-  .play {
-    width: 36px;
-    height: 36px;
-    border-radius: 50%;
-    background: var(--ink);
-    color: var(--paper);
-    display: grid;
-    place-items: center;
-    margin: 0 4px;
-    flex: none;
-  }
-  .play:hover:enabled {
-    background: var(--ink-2);
-  }
-  .play:disabled {
-    background: var(--line-2);
-    color: var(--panel);
-  }
-  .speed {
+  .layers {
+    display: flex;
+    align-items: center;
+    gap: 7px;
+    width: 100%;
     height: 34px;
-    border-radius: var(--r1);
-    color: var(--ink-2);
+    padding: 0 10px 0 11px;
+    border: 1px solid var(--line-2);
     font-weight: 500;
+    white-space: nowrap;
   }
-  .speed:hover {
+  .layers:hover,
+  .open .layers {
     background: var(--sunk);
   }
-  .lanes {
-    position: relative;
-    margin: 0 var(--s4) 8px 20px;
+  .layers > :global(.ic) {
+    margin-left: auto;
+    rotate: 180deg;
   }
-  .cap,
-  .lab {
+  .open .layers > :global(.ic) {
+    rotate: none;
+  }
+  .brief {
+    display: none;
+  }
+  .remark {
     position: absolute;
-    left: 0;
-    width: var(--label);
-    padding-right: 14px;
-    display: flex;
-    align-items: center;
-    white-space: nowrap;
-  }
-  .cap {
-    justify-content: flex-end;
-    font-size: var(--t0);
-    color: var(--ink-3);
-    font-weight: 500;
-  }
-  .lab {
-    display: grid;
-    grid-template-columns: 20px 1fr auto auto;
-    gap: 6px;
-  }
-  .lab b {
-    font-weight: 550;
-    white-space: normal;
-    line-height: 0.92;
-  }
-  .sign {
-    display: flex;
-  }
-  .cnt {
-    font-weight: 650;
-    color: var(--wrong-ink);
-  }
-  .share {
-    font-weight: 650;
-    color: var(--pub);
-  }
-  .since {
-    white-space: nowrap;
-    color: var(--ink-3);
-    font-size: var(--t0);
-  }
-  .good .since {
-    color: var(--legit);
-  }
-  .plot {
-    position: absolute;
-    left: var(--label);
     right: 0;
-    top: 0;
-    bottom: 0;
-    clip-path: inset(-16px -16px -6px);
+    top: calc(50% + 20px);
+    font-size: var(--t-1);
+    line-height: 1;
+    color: var(--ink-3);
+    white-space: nowrap;
   }
-  @media (max-width: 1320px) {
-    .transport {
-      height: 44px;
-    }
+  /* The lanes decide the height, so this column adds none. */
+  .about {
+    grid-area: 2 / 3;
+    contain: size;
+    display: grid;
+    align-content: start;
+    justify-items: start;
+    gap: 9px;
+    font-size: var(--t0);
+    color: var(--ink-3);
   }
-  @media (max-width: 640px) {
-    .transport {
-      height: 56px;
-      padding: 0 12px;
+  .about > :first-child {
+    margin-top: 6px;
+  }
+  .flat .remark {
+    display: none;
+  }
+  /* Beside a lesson and on a phone, the button has a short label. Screen readers still get the status. */
+  @container (max-width: 780px) {
+    .grid {
+      grid-template-columns: 246px minmax(0, 1fr) 108px;
+      column-gap: 12px;
+      padding: 0 14px 0 8px;
     }
-    .play {
-      width: 44px;
-      height: 44px;
+    .layers {
+      gap: 5px;
+      padding: 0 8px;
     }
-    .now {
-      margin-left: auto;
-      margin-right: 0;
-      order: 9;
-      min-width: 0;
+    .brief {
+      display: inline;
     }
-    .desk,
-    .grow {
+    .status {
+      position: absolute;
+      width: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+    .about p {
       display: none;
     }
-    .lanes {
-      margin: 0 16px 6px 14px;
+  }
+  .phone .grid {
+    grid-template: auto var(--row) / auto minmax(0, 1fr);
+    column-gap: 0;
+    padding: 0 6px 2px 7px;
+  }
+  .phone :is(.trace, .labels) {
+    grid-area: 1 / 1 / 2 / 3;
+    margin: 0 10px 0 9px;
+  }
+  .phone .labels {
+    pointer-events: none;
+  }
+  .phone .controls {
+    grid-area: 2 / 1;
+  }
+  .phone .end {
+    grid-area: 2 / 2;
+    justify-content: flex-end;
+  }
+  .phone .layers {
+    flex: none;
+    width: auto;
+    height: 44px;
+    padding: 0 6px;
+    border: 0;
+    color: var(--ink-2);
+  }
+  .phone :is(.glyph, .remark) {
+    display: none;
+  }
+  /* The smallest phones have room for the arrow only. */
+  @container (max-width: 374px) {
+    .brief {
+      position: absolute;
+      clip-path: inset(50%);
     }
-    .lab {
-      grid-template-columns: 18px 1fr auto;
-      gap: 4px;
-      padding-right: 8px;
+    .phone .layers {
+      padding: 0 10px;
     }
   }
 </style>

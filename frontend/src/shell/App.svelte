@@ -10,12 +10,12 @@
     loadDraw,
     loadDrawer,
     loadLessons,
+    loadPalette,
     loadSweep,
     loadWhy,
     preloadActions,
   } from './laterPanels'
-  import { press } from '../commands/actions'
-  import { pressTime } from '../state/timeActions'
+  import { isPaletteKey, pressKey } from '../palette/keys'
   import { media } from '../util/media.svelte'
   import { notices } from '../state/notices.svelte'
   import { opening } from '../state/open.svelte'
@@ -23,11 +23,10 @@
   import { session } from '../run/session.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
   import { takeEditedRun } from '../state/editedRun'
-  import { inPage } from '../wire/connection'
-  import { ui, WATCH_CODE } from '../state/openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { startNavigation, tabTitle } from '../state/navigation.svelte'
   import { picked } from '../state/picked.svelte'
-  import { panes } from '../structure/panes.svelte'
+  import PaneSwitch from '../structure/PaneSwitch.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Stage from '../stage/Stage.svelte'
   import Timeline from '../playback/Timeline.svelte'
@@ -117,72 +116,17 @@
   function key(e: KeyboardEvent): void {
     if (e.altKey || e.defaultPrevented) return
     if (e.key === 'Escape') return escape()
-    if (typing(e.target)) return
+    if (typing(e.target) && !isPaletteKey(e)) return
     const button =
       e.target instanceof HTMLElement && e.target.closest<HTMLElement>('button, a, [role=menuitem]')
     if (button && (e.key === 'Enter' || (e.key === ' ' && !clicked))) return
     if (button && e.key === ' ') button.blur()
-    // While a sweep or an answer is shown, keys do not change the hidden run.
-    const done = session.owner && !run.real && !sweepPage.sweep && ui.why === null && pressTime(e)
-    if (done || (!e.ctrlKey && !e.metaKey && handle(e.key))) e.preventDefault()
-  }
-
-  /** Handles a key; false: it has no meaning here. */
-  function handle(pressed: string): boolean {
-    if (run.real && /^[vhw]$/i.test(pressed)) return false
-    switch (pressed) {
-      case '?':
-        ui.keys = !ui.keys
-        return true
-      case 'i':
-      case 'I':
-        ui.openDrawer(
-          comparison.inspected.selection ? 'selection' : ui.showsDrawer && ui.drawer ? ui.drawer : 'events',
-        )
-        return true
-      case '/':
-        ui.palette = !introduction.chapter
-        return true
-      case 'o':
-      case 'O':
-        return !sweepPage.sweep && ui.why === null && panes.next()
-      case 't':
-      case 'T':
-        ui.present(!ui.presenting)
-        return true
-      case 'v':
-      case 'V':
-        if (sweepPage.sweep) return false
-        ui.toggleSource()
-        return true
-      case 'h':
-      case 'H':
-        if (sweepPage.sweep) return false
-        ui.toggleDrawer('flight')
-        return true
-      case 'q':
-      case 'Q':
-        if (inPage || run.edited) return false
-        ui.code = ui.code ? null : WATCH_CODE
-        return true
-      case 'a':
-      case 'A':
-        if (inPage || run.edited || embedding || !session.owner) return false
-        ui.asking = !ui.asking
-        return true
-      case 'w':
-      case 'W':
-        if (inPage || embedding || (run.edited && !sweepPage.sweep)) return false
-        if (sweepPage.sweep) sweepPage.leave()
-        else sweepPage.open(null)
-        return true
-    }
-    if (!session.owner || sweepPage.sweep || ui.why !== null) return false
-    return press(pressed.toLowerCase(), comparison.inspected)
+    if (pressKey(e)) e.preventDefault()
   }
 
   function escape(): void {
-    if (ui.code) ui.code = null
+    if (ui.palette) ui.closePalette()
+    else if (ui.code) ui.code = null
     else if (ui.placing) ui.placing = null
     else if (ui.asking) ui.asking = false
     else if (ui.keys) ui.keys = false
@@ -300,10 +244,17 @@
       {/if}
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
     </main>
-    {#if hasTimeRow}<Timeline />{/if}
+    {#if hasTimeRow}<Timeline><PaneSwitch brief /></Timeline>{/if}
+  {/if}
+  {#if ui.palette}
+    {#await loadPalette() then { default: Palette }}
+      <Palette />
+    {:catch}
+      <NotLoaded />
+    {/await}
   {/if}
   {#if ui.keys}
-    {#await import('./Keys.svelte') then { default: Keys }}
+    {#await import('../palette/Keys.svelte') then { default: Keys }}
       <Keys />
     {:catch}
       <NotLoaded />

@@ -1,14 +1,15 @@
-<!-- The button Help. Its panel is loaded when somebody opens it. -->
+<!-- The button that opens the palette at its page Help. -->
 <script lang="ts">
   import { ui } from '../state/openPanels.svelte'
-  import DocsLink from '../ui/DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
-  import Popover from '../ui/Popover.svelte'
 </script>
 
-<Popover label="Help" bind:open={ui.help} align="right" width={440} buttonClass="icon" buttonLabel="Help">
-  {#snippet button()}<Icon name="help" />{/snippet}
-  <h2 class="heading">Help</h2>
-  <DocsLink />
-  {#await import('./HelpTopics.svelte') then { default: HelpTopics }}<HelpTopics />{/await}
-</Popover>
+<button
+  class="icon"
+  aria-label="Help"
+  title="Help"
+  aria-haspopup="dialog"
+  onclick={() => ui.openPalette('help')}
+>
+  <Icon name="help" />
+</button>

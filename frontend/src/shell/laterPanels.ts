@@ -2,13 +2,11 @@
 
 /** Loads the actions before the first click needs them, so that they also open while the server is unreachable. */
 export function preloadActions(): void {
-  const loading = [
-    import('../cards/SelectionCard.svelte'),
-    loadDrawer(),
-    import('../commands/NetworkActions.svelte'),
-  ]
+  const loading = [import('../cards/SelectionCard.svelte'), loadDrawer(), loadPalette()]
   void Promise.allSettled(loading)
 }
+
+export const loadPalette = () => import('../palette/Palette.svelte')
 
 export const loadWhy = () => import('../why/Why.svelte')
 

@@ -1,9 +1,8 @@
-<!-- All symbols of the pictures, which other messages to show, and the tint. -->
+<!-- All symbols of the pictures, and which other messages to show. -->
 <script lang="ts">
   import type { Glyph } from '../run/symbols'
   import { lossReasons } from '../run/measures/losses'
   import { comparison } from '../state/comparison.svelte'
-  import TintChoice from '../radioUse/TintChoice.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
   const shown = $derived(comparison.inspected)
@@ -90,8 +89,6 @@
 </script>
 
 <div class="all">
-  <h2>Tint the nodes by</h2>
-  <TintChoice />
   {#each known as [title, list] (title)}
     <h2>{title}</h2>
     <ul>

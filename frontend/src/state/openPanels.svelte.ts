@@ -9,6 +9,8 @@ export type Placing = { do: CommandName; node: number | null } | null
 export type Pane = 'network' | 'both' | 'overlay'
 /** The tabs of the drawer. `metrics` compares several runs. */
 export type DrawerTab = 'selection' | 'flight' | 'events' | 'totals' | 'metrics'
+/** The forms and texts that the palette shows in place of its list. */
+export type PalettePage = 'loss' | 'storm' | 'subscribe' | 'channel' | 'hide-fault' | 'symbols' | 'help'
 /** Which lesson to open, and from which step on (1 is the first). `result`: a link with a result to beat. */
 export interface LessonAsked {
   name: string
@@ -36,7 +38,6 @@ class Ui {
   /** A key has picked a node or link, so its actions take the focus. */
   focusActions = $state(false)
   keys = $state(false)
-  help = $state(false)
   /** The user's choice; null: the usual pictures. structure/panes.svelte.ts derives what is shown. */
   pane = $state<Pane | null>(null)
   /** null: the drawer is closed. */
@@ -44,6 +45,8 @@ class Ui {
   /** The drawer was opened by a key or by a button that has disappeared, so it takes the focus. */
   focusDrawer = $state(false)
   palette = $state(false)
+  /** null: the palette lists its commands. */
+  palettePage = $state<PalettePage | null>(null)
   /** The timeline has a lane for each layer, instead of one row. */
   timelineOpen = $state(false)
   tab = $state<Tab>('run')
@@ -56,7 +59,6 @@ class Ui {
   code = $state.raw<Code | null>(null)
   /** The Code view; null: it is closed. */
   source = $state.raw<SourceAsked | null>(null)
-  finding = $state(false)
   /** The publication whose story is told instead of the run. */
   why = $state<number | null>(null)
   /** For a projector: large type, and only what can be read from the back row. */
@@ -69,6 +71,16 @@ class Ui {
   pointed = $state.raw<readonly string[]>([])
   /** The presenter writes a question to the hall. */
   asking = $state(false)
+
+  openPalette(page: PalettePage | null = null): void {
+    this.palettePage = page
+    this.palette = true
+  }
+
+  closePalette(): void {
+    this.palette = false
+    this.palettePage = null
+  }
 
   present(on: boolean): void {
     if (on === this.presenting) return

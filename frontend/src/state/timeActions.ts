@@ -1,26 +1,25 @@
-/** Everything that leads through time, each with its key: the time line, the list of keys and the keyboard read this. */
-import { momentText } from '../util/format'
+/** The actions that lead through time. `palette/timeCommands.ts` gives them their labels and keys. */
+import { capitalise, momentText } from '../util/format'
+import { comparison } from './comparison.svelte'
 import { notices } from './notices.svelte'
 import { opening } from './open.svelte'
 import type { Target } from '../run/past'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import type { Until } from '../wire/messages.gen'
+import type { Find, Until } from '../wire/messages.gen'
 
 export const SPEEDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100]
 /** For "Replay slowly". */
 const SLOW = 0.2
 
-export interface TimeAction {
-  title: string
-  /** Keys that do it: the first as it is shown, each with "Shift+" or "Ctrl+" before it where that is held. */
-  keys: readonly [string, ...string[]]
-  run: () => unknown
-  /** Place in the menu "Jump to"; none: it has a button of its own, or no need of one. */
-  group?: 'back' | 'on'
+/** Why this viewer cannot control the run; empty: the viewer can. */
+export function controlRefusal(): string {
+  if (!run.welcomed) return 'The run is not connected yet'
+  if (!session.owner) return 'Only the person who started this run can do that'
+  return run.live ? '' : 'The server does not answer'
 }
 
-function faster(step: number): void {
+export function faster(step: number): void {
   const now = run.state?.speed ?? 1
   const at = SPEEDS.findIndex((speed) => speed >= now * 0.99)
   session.speed(SPEEDS[Math.max(0, Math.min(SPEEDS.length - 1, at + step))] ?? 1)
@@ -32,7 +31,7 @@ const NAMES: Record<Target, string> = {
   miss: 'missed delivery',
 }
 
-function jump(target: Target, way: -1 | 1): void {
+export function jump(target: Target, way: -1 | 1): void {
   if (!session.jump(target, way))
     notices.show(`There is no ${way < 0 ? 'earlier' : 'later'} ${NAMES[target]}`)
 }
@@ -69,35 +68,52 @@ export function replayFrom(t: number): void {
   })
 }
 
-export const TIME_ACTIONS: readonly TimeAction[] = [
-  { title: 'play, pause', keys: ['Space'], run: () => session.toggle() },
-  { title: 'slower', keys: ['['], run: () => faster(-1) },
-  { title: 'faster', keys: [']'], run: () => faster(1) },
-  { title: '10 seconds back', keys: ['J'], run: () => session.skip(-10) },
-  { title: '10 seconds forward, up to now', keys: ['L'], run: () => session.skip(10) },
-  { title: 'back to now', keys: ['N'], run: () => session.seek(null) },
-  { title: 'continue from here', keys: ['B'], run: fork },
-  { title: 'undo', keys: ['U', 'Ctrl+Z'], run: undo },
-  { title: 'redo', keys: ['Shift+U', 'Ctrl+Shift+Z', 'Ctrl+Y'], run: redo },
-  { title: 'the start', keys: ['Shift+Home'], run: () => session.seek(0), group: 'back' },
-  { title: 'previous fault', keys: ['Shift+1'], run: () => jump('fault', -1), group: 'back' },
-  { title: 'previous publication', keys: ['Shift+2'], run: () => jump('publication', -1), group: 'back' },
-  { title: 'previous missed delivery', keys: ['Shift+3'], run: () => jump('miss', -1), group: 'back' },
-  { title: 'one second back', keys: ['Shift+J'], run: () => session.step('second', true), group: 'back' },
-  { title: 'one round back', keys: ['Shift+,'], run: () => session.step('round', true), group: 'back' },
-  { title: 'one event back', keys: ['Shift+.'], run: () => session.step('event', true), group: 'back' },
-  { title: 'next fault', keys: ['1'], run: () => jump('fault', 1), group: 'on' },
-  { title: 'next publication', keys: ['2'], run: () => jump('publication', 1), group: 'on' },
-  { title: 'next missed delivery', keys: ['3'], run: () => jump('miss', 1), group: 'on' },
-  { title: 'one second forward', keys: ['Shift+L'], run: () => session.step('second'), group: 'on' },
-  {
-    title: 'one round forward: every timer fires',
-    keys: [','],
-    run: () => session.step('round'),
-    group: 'on',
-  },
-  { title: 'one event forward', keys: ['.'], run: () => session.step('event'), group: 'on' },
-]
+type Sought = Pick<Find, 'sends' | 'node'>
+
+/** The messages that the pictures draw. A protocol without publications and subscriptions steps over all its messages. */
+function drawnMessages(): Sought {
+  const { protocol, shownMessages } = comparison.inspected
+  const all = protocol?.messages.filter(({ shape }) => shape !== 'local') ?? []
+  const drawn = all.filter(({ name, shape }) => shape !== 'structure' || shownMessages.includes(name))
+  return { sends: (drawn.length ? drawn : all).map(({ name }) => name) }
+}
+
+let sought = drawnMessages
+/** The steps that are asked for and not yet shown, in order. true is a step back. */
+const waitingSteps: boolean[] = []
+/** A key that is held down must not keep the server searching long after its release. */
+const MOST_WAITING = 5
+
+/** Lets `stepMessage` look for other messages, until the returned function is called. */
+export function stepOver(messages: () => Sought): () => void {
+  sought = messages
+  return () => {
+    if (sought === messages) sought = drawnMessages
+  }
+}
+
+/** Pauses right after the next or the previous message is sent. Presses during a search are carried out after it. */
+export function stepMessage(back: boolean): void {
+  if (waitingSteps.length < MOST_WAITING && waitingSteps.push(back) === 1)
+    void takeSteps().finally(() => (waitingSteps.length = 0))
+}
+
+async function takeSteps(): Promise<void> {
+  if (session.otherCode && !(await session.otherCode.load())) return
+  for (let back = waitingSteps[0]; back !== undefined; back = waitingSteps[0]) {
+    // oxlint-disable-next-line no-await-in-loop -- each search begins where the last one has ended
+    const outcome = await session.find({
+      ...sought(),
+      back,
+      run: comparison.runs.indexOf(comparison.inspected),
+    })
+    if (!outcome.ok) {
+      const reason = outcome.problem.message.replace('no event matches', 'no such message is sent')
+      return notices.show(`There is no ${back ? 'earlier' : 'later'} message`, `${capitalise(reason)}.`)
+    }
+    waitingSteps.shift()
+  }
+}
 
 /** What a run can play until. */
 export function untilChoices(): Until[] {
@@ -113,25 +129,6 @@ export function untilChoices(): Until[] {
 export function untilText({ what, name, t }: Pick<Until, 'what' | 'name' | 't'>): string {
   if (what === 'time') return momentText(t ?? 0)
   if (what === 'miss') return 'a delivery is missed'
-  if (what === 'receive') return `${run.name(name ?? '')} gets a message`
+  if (what === 'receive') return `${run.name(name ?? '')} gets a publication`
   return `${run.summary?.layers.find((layer) => layer.name === name)?.title ?? name} breaks`
-}
-
-/** Keys by their places: keyboards differ in what Shift makes of them. */
-const PLACES: Readonly<Record<string, string>> = { Period: '.', Comma: ',' }
-
-/** The name of what is pressed, as in `keys`. */
-export function keyOf(e: Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey'>): string {
-  const place = PLACES[e.code] ?? /^Digit(\d)$/.exec(e.code)?.[1]
-  const character = e.key === ' ' ? 'Space' : e.key.length === 1 ? e.key.toUpperCase() : e.key
-  const key = (e.shiftKey && place) || character
-  return `${e.ctrlKey || e.metaKey ? 'Ctrl+' : ''}${e.shiftKey ? 'Shift+' : ''}${key}`
-}
-
-/** Does what is pressed; false: it has no meaning here. */
-export function pressTime(e: KeyboardEvent): boolean {
-  const pressed = keyOf(e)
-  const action = TIME_ACTIONS.find(({ keys }) => keys.includes(pressed))
-  void action?.run()
-  return action !== undefined
 }

@@ -1,30 +1,106 @@
 /** Positions of the lanes, and of times along them. */
-import type { Lane, TimelineGeometry } from '../types'
 
-const AXIS = 18
+/** A lane of the timeline: where it lies, and where its line or its symbols are drawn, in px from the top. */
+export interface Lane {
+  top: number
+  height: number
+  base: number
+}
+
+/** `low` is a laptop or projector with little height, and `flat` is a phone on its side. */
+export type Screen = 'wide' | 'low' | 'flat' | 'phone'
+
+export interface TimelineParts {
+  screen: Screen
+  /** Each layer has a lane with a curve. Otherwise the timeline is a compact trace, with a thin bar for each layer. */
+  open: boolean
+  layers: number
+  /** Whether the opened timeline has a lane for deliveries, and an overview of the whole run. */
+  delivery: boolean
+  overview: boolean
+}
+
+export interface TimelineGeometry {
+  open: boolean
+  events: Lane
+  /** Whether the marks have labels. */
+  labelled: boolean
+  layers: Lane[]
+  delivery: Lane | null
+  /** The upper and lower edge of the layers and the deliveries. */
+  top: number
+  bottom: number
+  /** The height of the highest curve. */
+  rise: number
+  /** The row of tick labels. */
+  axis: Lane | null
+  overview: Lane | null
+  height: number
+}
+
+/** The heights in px of the marks, of all bars together, and of the rest below them. */
+const TRACE: Record<Screen, [events: number, bars: number, rest: number]> = {
+  wide: [30, 24, 15],
+  low: [30, 24, 15],
+  flat: [21, 18, 8],
+  phone: [18, 12, 6],
+}
+/** The heights in px of the marks, of one lane, and of its highest curve. On a phone, a lane has its label above the curve. */
+const OPENED: Record<Screen, [events: number, lane: number, rise: number]> = {
+  wide: [55, 28, 21],
+  low: [55, 23, 17],
+  flat: [47, 18, 12],
+  phone: [20, 35, 13],
+}
+const AXIS = 22
 const OVERVIEW = 34
 
-/** The lanes of a timeline with so many layers, from the top: events, layers, deliveries, ticks, the whole run. */
-export function timelineGeometry(
-  layers: number,
-  lane: number,
-  phone = false,
-  delivers = false,
-): TimelineGeometry {
-  let top = 0
-  const take = (height: number, base: number): Lane => {
-    const made = { top, height, base: top + base }
-    top += height
-    return made
+/** The lanes of a timeline, from the top: events, layers, deliveries, ticks and the whole run. */
+export const timelineGeometry = (parts: TimelineParts): TimelineGeometry =>
+  parts.open ? openedGeometry(parts) : traceGeometry(parts)
+
+/** The trace has the same height for any number of layers. Without layers, one bar shows how far the run is. */
+function traceGeometry({ screen, layers }: TimelineParts): TimelineGeometry {
+  const [top, room, rest] = TRACE[screen]
+  const bars = Math.max(1, layers)
+  const pitch = Math.min(8, room / bars)
+  const first = top + Math.floor((room - bars * pitch) / 2)
+  const height = pitch < 4 ? pitch * 0.7 : pitch - 1.5
+  const hasAxis = screen === 'wide' || screen === 'low'
+  return {
+    open: false,
+    events: { top: 0, height: top - 2, base: Math.round(top * 0.55) },
+    labelled: screen !== 'phone',
+    layers: Array.from({ length: bars }, (_, i) => ({
+      top: first + i * pitch,
+      height,
+      base: first + i * pitch + height,
+    })),
+    delivery: null,
+    top,
+    bottom: top + room,
+    rise: height,
+    axis: hasAxis ? { top: top + room, height: rest, base: top + room + 11 } : null,
+    overview: null,
+    height: top + room + rest,
   }
-  const events = phone ? null : take(lane, lane / 2)
-  const lanes = Array.from({ length: layers }, () => take(lane, lane - 4))
-  // The delivery ratio needs more height than a count.
-  const tall = phone ? lane : lane + 8
-  const delivery = delivers ? take(tall, tall - 4) : null
-  const axis = phone ? null : take(AXIS, 13)
-  const overview = phone ? null : take(OVERVIEW, 24)
-  return { events, layers: lanes, delivery, axis, overview, height: top }
+}
+
+function openedGeometry(parts: TimelineParts): TimelineGeometry {
+  const [top, lane, rise] = OPENED[parts.screen]
+  let y = 0
+  const take = (height: number, base: number): Lane => {
+    y += height
+    return { top: y - height, height, base: y - height + base }
+  }
+  const events = take(top, Math.round(top / 2))
+  const layers = Array.from({ length: parts.layers }, () => take(lane, lane - 4))
+  const delivery = parts.delivery ? take(lane, lane - 2) : null
+  const bottom = y
+  const axis = take(AXIS, 15)
+  const overview = parts.overview ? take(OVERVIEW, 24) : null
+  const labelled = parts.screen !== 'phone'
+  return { open: true, events, labelled, layers, delivery, top, bottom, rise, axis, overview, height: y }
 }
 
 export interface Window {
@@ -33,9 +109,9 @@ export interface Window {
 }
 
 /** How much of the visible window lies ahead of now. */
-const AHEAD = 0.1
+export const AHEAD = 0.07
 
-/** The window that follows now, with now at nine tenths of it. */
+/** The window that follows now, with a little of the future. */
 export function following(now: number, span: number): Window {
   const to = Math.max(span, now + span * AHEAD)
   return { from: to - span, to }

@@ -10,8 +10,8 @@ export interface TimelineTarget {
   release(at: Point, click: boolean): void
   /** null: the pointer left. Fingers do not hover. */
   point(at: Point | null): void
-  /** `sideways` in px; `factor`: scale of the window around x. */
-  wheel(x: number, sideways: number, factor: number): void
+  /** `sideways` in px; `factor`: scale of the window around x. false: the wheel has no meaning here. */
+  wheel(x: number, sideways: number, factor: number): boolean
   key(key: string, shift: boolean): boolean
 }
 
@@ -49,11 +49,13 @@ export function listenTimeline(surface: HTMLElement, target: TimelineTarget): vo
   surface.addEventListener(
     'wheel',
     (e) => {
-      e.preventDefault()
       const unit = e.deltaMode === WheelEvent.DOM_DELTA_LINE ? 16 : 1
       const [dx, dy] = e.shiftKey ? [e.deltaX || e.deltaY, 0] : [e.deltaX, e.deltaY]
-      if (!e.ctrlKey && Math.abs(dx) >= Math.abs(dy)) target.wheel(place(e).x, dx * unit, 1)
-      else target.wheel(place(e).x, 0, Math.exp(Math.max(-240, Math.min(240, dy * unit)) * 0.0018))
+      const used =
+        !e.ctrlKey && Math.abs(dx) >= Math.abs(dy)
+          ? target.wheel(place(e).x, dx * unit, 1)
+          : target.wheel(place(e).x, 0, Math.exp(Math.max(-240, Math.min(240, dy * unit)) * 0.0018))
+      if (used) e.preventDefault()
     },
     { passive: false },
   )

@@ -1,10 +1,9 @@
 /** Paints the lanes of the layers: a flat line while correct, a hatched curve while wrong. */
-import { count, percentOf } from '../../util/format'
+import { percentOf, secondsText } from '../../util/format'
 import type { Curves } from '../../run/model'
 import type { DeliveryRatio, DeliveryCounts } from '../../run/measures/deliveryRatio'
 import { fade, hatch, type Theme } from '../theme'
-import type { TimelineGeometry } from '../types'
-import { tickLabel, tickSeconds, type Window } from './geometry'
+import { tickLabel, tickSeconds, type TimelineGeometry, type Window } from './geometry'
 import { humps, valueAt, type Hump } from './humps'
 
 export interface LaneScene {
@@ -19,6 +18,8 @@ export interface LaneScene {
   at: number
   /** Until this time the nodes measure their links, and no layer is called correct. */
   measuredAt: number
+  /** By lane: whether nothing is checked there, as in a compared run without judges. */
+  unjudged: readonly boolean[]
   /** Count that fills each lane. */
   scale: readonly number[]
   deliveryRatio: DeliveryRatio | null
@@ -27,21 +28,11 @@ export interface LaneScene {
 export const timeToX = ({ window, width }: Pick<LaneScene, 'window' | 'width'>, t: number): number =>
   ((t - window.from) / (window.to - window.from)) * width
 
-const top = (g: TimelineGeometry): number => g.layers[0]?.top ?? 0
-const bottom = (g: TimelineGeometry): number => {
-  const last = g.delivery ?? g.layers[g.layers.length - 1]
-  return last ? last.top + last.height : 0
-}
-
-/** The future, hatched, and the time axis. */
+/** The ticks of the time axis. The opened timeline also has a grid. */
 export function paintAxis(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   const { geometry: g, theme, window: w, width } = s
-  const ahead = Math.max(0, timeToX(s, s.now))
-  if (ahead < width) {
-    ctx.fillStyle = hatch(ctx, theme.color.line, null, 1, 6)
-    ctx.fillRect(ahead, 0, width - ahead, bottom(g))
-  }
-  const step = tickSeconds(w.to - w.from, width)
+  const step = tickSeconds(w.to - w.from, width, g.open ? 84 : Math.min(150, width / 4))
+  const playhead = timeToX(s, s.at)
   ctx.strokeStyle = theme.color.line
   ctx.fillStyle = theme.color['ink-3']
   ctx.font = `11px ${theme.sans}`
@@ -51,12 +42,14 @@ export function paintAxis(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   ctx.beginPath()
   for (let t = Math.ceil(w.from / step) * step; t <= w.to; t += step) {
     const x = Math.round(timeToX(s, t)) + 0.5
-    ctx.moveTo(x, top(g))
-    ctx.lineTo(x, bottom(g))
-    // Leave out numbers that the edge would cut off.
-    if (g.axis && x > 12 && x < width - 14) ctx.fillText(tickLabel(t, step), x, g.axis.base)
+    if (x < 12) continue
+    ctx.moveTo(x, g.top - 6)
+    ctx.lineTo(x, g.bottom)
+    // Leave out numbers that the edge would cut off, or that the playhead would cover.
+    if (g.axis && x < width - 14 && Math.abs(x - playhead) > 19)
+      ctx.fillText(tickLabel(t, step), x, g.axis.base)
   }
-  ctx.stroke()
+  if (g.open) ctx.stroke()
 }
 
 export function paintLayers(ctx: CanvasRenderingContext2D, s: LaneScene): void {
@@ -66,16 +59,19 @@ export function paintLayers(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   // Samples may be ahead of the time shown.
   ctx.save()
   ctx.beginPath()
-  ctx.rect(0, 0, timeToX(s, end) + 0.5, bottom(g))
+  ctx.rect(0, 0, timeToX(s, end) + 0.5, g.bottom)
   ctx.clip()
   g.layers.forEach((lane, layer) => {
     const wrong = c.wrong[layer]
-    if (!wrong || !c.size) return
+    if (!wrong || !c.size || s.unjudged[layer]) return
     const stretches = humps(c.t, wrong, c.size, w.from, end, resolution)
     paintLine(ctx, s, lane.base, stretches, end)
     const most = Math.sqrt(Math.max(1, s.scale[layer] ?? 1))
-    const height = (peak: number): number => lane.base - (Math.sqrt(peak) / most) * (lane.height - 8)
-    stretches.forEach((hump) => paintHump(ctx, s, hump, lane.base, height, end))
+    const height = (peak: number): number => lane.base - (Math.sqrt(peak) / most) * g.rise
+    stretches.forEach((hump, i) => {
+      paintHump(ctx, s, hump, lane.base, height, end)
+      if (!hump.open) paintHealed(ctx, s, layer, hump, stretches[i + 1])
+    })
   })
   ctx.restore()
 }
@@ -130,45 +126,40 @@ function paintHump(
   ctx.fillStyle = hatch(ctx, theme.color.wrong, theme.color['wrong-soft'], 2, 5)
   ctx.fill()
   ctx.strokeStyle = theme.color['wrong-ink']
-  ctx.lineWidth = 1.3
+  ctx.lineWidth = 1
   ctx.lineJoin = 'round'
   ctx.stroke()
-  if (!s.geometry.events || right - left < 3) return
-  ctx.font = `11px ${theme.sans}`
+}
+
+/** Says when a layer became correct, if the text fits before the next hump. */
+function paintHealed(
+  ctx: CanvasRenderingContext2D,
+  s: LaneScene,
+  layer: number,
+  hump: Hump,
+  next: Hump | undefined,
+): void {
+  const sampled = hump.t.at(-1)!
+  // The history of a long run has few samples, but the latest time is known exactly.
+  const t = Math.max(s.measuredAt, Math.min(sampled, s.curves.since[layer] ?? Infinity))
+  const text = `correct at ${secondsText(t)}`
+  const x = timeToX(s, Math.max(t, sampled)) + 7
+  const limit = Math.min(s.width, timeToX(s, next?.t[0] ?? s.now))
+  ctx.font = `12px ${s.theme.sans}`
+  if (x < 0 || x + ctx.measureText(text).width + 6 > limit) return
+  ctx.textAlign = 'left'
   ctx.textBaseline = 'alphabetic'
-  ctx.textAlign = 'right'
-  ctx.lineWidth = 3
-  ctx.strokeStyle = theme.color.panel
-  const text = count(hump.peak)
-  // Before the hump; a hump that began out of sight has its number on it.
-  const x =
-    left > ctx.measureText(text).width + 8 ? left - 7 : Math.max(left, 0) + ctx.measureText(text).width + 5
-  if (x >= left) {
-    const { width } = ctx.measureText(text)
-    ctx.fillStyle = theme.color.panel
-    ctx.fillRect(x - width - 2, base - 15, width + 4, 12)
-  }
-  ctx.fillStyle = x < left ? theme.color['ink-3'] : theme.color.ink
-  ctx.strokeText(text, x, base - 5)
-  ctx.fillText(text, x, base - 5)
+  ctx.fillStyle = s.theme.color.legit
+  ctx.fillText(text, x, s.geometry.layers[layer]!.base - 5)
 }
 
 /** The delivery ratio over time. */
 export function paintDelivery(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   const { geometry: g, theme, window: w, width, deliveryRatio } = s
   const lane = g.delivery
-  if (!lane) return
-  const full = lane.top + 7
+  if (!lane || !deliveryRatio?.size) return
+  const full = lane.base - g.rise + 2
   const end = Math.min(width, Math.max(0, timeToX(s, s.now)))
-  ctx.strokeStyle = theme.color['line-2']
-  ctx.lineWidth = 1
-  ctx.setLineDash([2, 3])
-  ctx.beginPath()
-  ctx.moveTo(0, full - 0.5)
-  ctx.lineTo(end, full - 0.5)
-  ctx.stroke()
-  ctx.setLineDash([])
-  if (!deliveryRatio?.size) return
   const times = Array.from({ length: Math.ceil(end) + 1 }, (_, x) =>
     Math.min(s.now, w.from + (x / width) * (w.to - w.from)),
   )
@@ -199,31 +190,24 @@ export function paintLater(ctx: CanvasRenderingContext2D, s: LaneScene): void {
   const to = Math.min(s.width, timeToX(s, s.now))
   if (s.at >= s.now || to <= from) return
   ctx.fillStyle = fade(s.theme.color.panel, 0.62)
-  ctx.fillRect(from, 0, to - from + 1, bottom(s.geometry))
+  ctx.fillRect(from, 0, to - from + 1, s.geometry.bottom)
 }
 
 export function paintPlayhead(ctx: CanvasRenderingContext2D, s: LaneScene): void {
+  const { geometry: g } = s
   const x = timeToX(s, s.at)
   if (x < -1 || x > s.width + 1) return
+  const knob = g.bottom + (g.axis ? 3 : 0)
   ctx.strokeStyle = ctx.fillStyle = s.theme.color.ink
-  ctx.lineWidth = 1.6
+  ctx.lineWidth = 2
+  ctx.lineCap = 'butt'
   ctx.beginPath()
-  ctx.moveTo(x, -4)
-  ctx.lineTo(x, bottom(s.geometry))
+  ctx.moveTo(x, g.top - (g.open && g.labelled ? 14 : 4))
+  ctx.lineTo(x, knob)
   ctx.stroke()
   ctx.beginPath()
-  ctx.arc(x, -4, s.at < s.now ? 7 : 5.5, 0, 2 * Math.PI)
+  ctx.arc(x, knob, 5, 0, 2 * Math.PI)
   ctx.fill()
-  if (s.at >= s.now) return
-  ctx.strokeStyle = s.theme.color.panel
-  ctx.lineWidth = 1.4
-  ctx.stroke() // the strip above is as dark
-  ctx.beginPath()
-  for (const side of [-2, 2]) {
-    ctx.moveTo(x + side, -7)
-    ctx.lineTo(x + side, -1)
-  }
-  ctx.stroke()
 }
 
 /** Under the pointer: the time, and how much was wrong then. */
@@ -234,8 +218,8 @@ export function paintReading(ctx: CanvasRenderingContext2D, s: LaneScene, x: num
   ctx.strokeStyle = theme.color['line-2']
   ctx.lineWidth = 1
   ctx.beginPath()
-  ctx.moveTo(Math.round(x) + 0.5, top(g))
-  ctx.lineTo(Math.round(x) + 0.5, bottom(g))
+  ctx.moveTo(Math.round(x) + 0.5, g.top)
+  ctx.lineTo(Math.round(x) + 0.5, g.bottom)
   ctx.stroke()
   const right = x < Math.min(width, timeToX(s, s.now)) - 68
   ctx.textAlign = right ? 'left' : 'right'
@@ -251,7 +235,7 @@ export function paintReading(ctx: CanvasRenderingContext2D, s: LaneScene, x: num
   }
   g.layers.forEach((lane, layer) => {
     const value = c.wrong[layer] ? valueAt(c.t, c.wrong[layer], c.size, t) : null
-    if (value) write(`${value} wrong`, lane.base - 6, theme.color['wrong-ink'])
+    if (value && g.open) write(`${value} wrong`, lane.base - 6, theme.color['wrong-ink'])
   })
   const got = s.deliveryRatio?.at(t)
   if (g.delivery && got) write(percentOf(got.reached, got.expected), g.delivery.base - 6, theme.color.pub)
@@ -261,7 +245,7 @@ export function paintReading(ctx: CanvasRenderingContext2D, s: LaneScene, x: num
     const half = ctx.measureText(text).width / 2 + 5
     const at = Math.min(width - half, Math.max(half, x))
     ctx.fillStyle = theme.color.panel
-    ctx.fillRect(at - half, g.axis.top + 1, 2 * half, 16)
+    ctx.fillRect(at - half, g.axis.base - 10, 2 * half, 13)
     ctx.fillStyle = theme.color.ink
     ctx.fillText(text, at, g.axis.base)
   }

@@ -5,9 +5,14 @@ import { paint } from '../paint'
 import { hatch, type Theme } from '../theme'
 import { timeToX, type LaneScene } from './lanes'
 
+/** A mark on the timeline, with the number of its publication if it stands for one. */
+export interface EventMark extends Mark {
+  publication?: number
+}
+
 /** Marks with the same symbol that would overlap. */
 export interface Cluster {
-  marks: Mark[]
+  marks: EventMark[]
   x: number
   /** Position of the last mark. */
   end: number
@@ -22,24 +27,25 @@ const MANY: Record<Mark['effect'], string> = {
 }
 
 /** Symbols here are a little smaller than icons. */
-const SCALE = 0.88
+const SCALE = 0.95
 
-const isRoutine = (mark: Mark | undefined): boolean => mark?.effect === 'change' || mark?.effect === 'none'
+/** The distance at which two symbols touch, px. */
+const APART = 15
+/** Only the latest publications are labelled, because a run may have hundreds. */
+const LABELLED_PUBLICATIONS = 2
+
+const isRoutine = (mark: Mark | undefined): boolean =>
+  mark?.effect === 'change' || (mark?.effect === 'none' && mark.symbol !== 'missed')
 
 /** Groups ascending marks by symbol and place; in the order of their first mark. */
-export function cluster(
-  marks: readonly Mark[],
-  toX: (t: number) => number,
-  width: number,
-  apart = 13,
-): Cluster[] {
+export function cluster(marks: readonly EventMark[], toX: (t: number) => number, width: number): Cluster[] {
   const out: Cluster[] = []
   const latest = new Map<Mark['symbol'], Cluster>()
   for (const mark of marks) {
     const x = toX(mark.t)
     if (x < -8 || x > width + 8) continue
     const open = latest.get(mark.symbol)
-    if (open && x - open.end < apart) {
+    if (open && x - open.end < APART) {
       open.marks.push(mark)
       open.end = x
       continue
@@ -51,13 +57,25 @@ export function cluster(
   return out
 }
 
+/** Moves a missed publication beside the fault just before it, which it would otherwise hide. */
+export function stepAside(clusters: readonly Cluster[]): void {
+  let before = -Infinity
+  for (const c of clusters) {
+    if (c.marks[0]?.symbol === 'missed' && c.x - before < APART) {
+      c.x = before + APART
+      c.end = Math.max(c.end, c.x)
+    } else if (c.marks[0]?.effect === 'fault') before = c.x
+  }
+}
+
 /** Faults and repairs come last, so that a routine symbol at the same moment does not cover them. */
 export const inPaintOrder = (clusters: readonly Cluster[]): Cluster[] =>
   clusters.toSorted((a, b) => Number(isRoutine(b.marks[0])) - Number(isRoutine(a.marks[0])))
 
 export function labelOf(c: Cluster): string {
   const [first] = c.marks
-  return c.marks.length === 1 && first ? first.label : `${c.marks.length} ${MANY[first?.effect ?? 'change']}`
+  if (c.marks.length === 1 && first) return first.label
+  return `${c.marks.length} ${first?.symbol === 'missed' ? 'publications missed' : MANY[first?.effect ?? 'change']}`
 }
 
 /** A label's place beside its symbol, or none. */
@@ -70,82 +88,64 @@ interface Placed {
 export function paintMarks(
   ctx: CanvasRenderingContext2D,
   s: LaneScene,
-  marks: readonly Mark[],
+  marks: readonly EventMark[],
   hovered: Mark | null,
 ): Cluster[] {
-  const lane = s.geometry.events
-  if (!lane) return []
-  const { theme, width } = s
-  const y = lane.base
-  const now = Math.min(width, timeToX(s, s.now))
-  ctx.strokeStyle = theme.color.line
-  ctx.lineWidth = 1
-  ctx.beginPath()
-  ctx.moveTo(0, y)
-  ctx.lineTo(Math.max(0, now), y)
-  ctx.stroke()
+  const y = s.geometry.events.base
+  const now = Math.min(s.width, timeToX(s, s.now))
   for (const mark of marks) paintSpan(ctx, s, mark, y, now)
-  const clusters = cluster(marks, (t) => timeToX(s, t), width)
-  for (const c of inPaintOrder(clusters)) paintSymbol(ctx, theme, c, y)
-  const taken: Placed[] = clusters.map((c) => ({ left: c.x - 9, right: c.end + 9 }))
-  const isHovered = (c: Cluster): boolean => hovered !== null && c.marks.includes(hovered)
-  // Label the hovered mark first, then the latest, then faults and repairs.
-  const newest = clusters.reduce<Cluster | null>((best, c) => (best && best.end >= c.end ? best : c), null)
-  const weight = (c: Cluster): number => (isHovered(c) ? 3 : c === newest ? 2 : isRoutine(c.marks[0]) ? 0 : 1)
-  const order = clusters.map((_, i) => i).reverse()
-  order.sort((a, b) => weight(clusters[b]!) - weight(clusters[a]!))
-  order.forEach((i) => {
-    const c = clusters[i]!
-    const text = labelOf(c)
-    const strong = isHovered(c) || c === newest
-    if (!text || (!strong && c.marks[0]!.effect === 'none')) return
-    ctx.font = `${strong ? 600 : 400} 12px ${theme.sans}`
-    const w = ctx.measureText(text).width
-    // A fault's name may cover a routine symbol; nothing else may be covered.
-    const free = (left: number, right: number): boolean =>
-      left >= 0 &&
-      right <= width &&
-      !taken.some(
-        (t, j) =>
-          j !== i &&
-          left < t.right &&
-          right > t.left &&
-          !(weight(c) === 1 && clusters[j] && weight(clusters[j]) === 0),
-      )
-    const right = { left: c.end + 10, right: c.end + 10 + w }
-    const left = { left: c.x - 10 - w, right: c.x - 10 }
-    // Prefer the left side; the future stays empty.
-    const place = [left, right].find((p) => free(p.left - 2, p.right + 2) && p.right < Math.max(now - 4, c.x))
-    if (!place && !isHovered(c)) return
-    write(
-      ctx,
-      theme,
-      text,
-      (place ?? (c.end + 10 + w < width ? right : left)).left,
-      y + 4,
-      strong,
-      c.marks[0]!.effect,
-    )
-    if (place) taken.push(place)
-  })
+  const clusters = cluster(marks, (t) => timeToX(s, t), s.width)
+  stepAside(clusters)
+  for (const c of inPaintOrder(clusters)) paintSymbol(ctx, s.theme, c, y)
+  if (s.geometry.labelled) paintLabels(ctx, s, clusters, hovered)
   return clusters
 }
 
-function write(
+/** Labels the mark under the pointer, the latest fault or repair, and then the other marks as far as there is room. */
+function paintLabels(
   ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  text: string,
-  x: number,
-  y: number,
-  strong: boolean,
-  effect: Mark['effect'],
+  { theme, width, geometry }: LaneScene,
+  clusters: readonly Cluster[],
+  hovered: Mark | null,
 ): void {
+  const y = geometry.events.base
+  const latest = clusters.findLast(({ marks: [m] }) => m?.effect === 'fault' || m?.effect === 'repair')
+  const unlabelled = new Set(
+    clusters.filter((c) => c.marks[0]?.symbol === 'pub').slice(0, -LABELLED_PUBLICATIONS),
+  )
+  const pointed = clusters.find((c) => hovered && c.marks.includes(hovered))
+  const weight = (c: Cluster): number => (c === latest ? 2 : isRoutine(c.marks[0]) ? 0 : 1)
+  const labels: Placed[] = []
+  const write = (c: Cluster, forced: boolean): void => {
+    const [text, strong] = [labelOf(c), forced || c === latest]
+    ctx.font = `${strong ? 600 : 400} 12px ${theme.sans}`
+    const w = ctx.measureText(text).width
+    const sides = [c.x - 11 - w, c.end + 11].map((left) => ({ left, right: left + w }))
+    const inside = sides.filter(({ left, right }) => left >= 0 && right <= width)
+    const isFree = ({ left, right }: Placed, mayCoverRoutine: boolean): boolean =>
+      !labels.some((other) => left < other.right + 12 && right > other.left - 12) &&
+      !clusters.some(
+        (other) =>
+          other !== c &&
+          left < other.end + 14 &&
+          right > other.x - 14 &&
+          !(mayCoverRoutine && weight(other) === 0),
+      )
+    const place =
+      inside.find((side) => isFree(side, false)) ??
+      inside.find((side) => forced || (strong && isFree(side, true)))
+    if (!text || !place) return
+    labels.push(place)
+    ctx.fillStyle = theme.color.panel
+    ctx.fillRect(place.left - 4, y - 8, w + 7, 16)
+    ctx.fillStyle = theme.color[strong ? 'ink' : 'ink-3']
+    ctx.fillText(text, place.left, y + 4)
+  }
   ctx.textAlign = 'left'
   ctx.textBaseline = 'alphabetic'
-  ctx.fillStyle = theme.color.panel
-  ctx.fillRect(x - 2, y - 12, ctx.measureText(text).width + 4, 16)
-  ctx.fillStyle = strong ? theme.color[effect === 'none' ? 'pub' : 'ink'] : theme.color['ink-2']
-  ctx.fillText(text, x, y)
+  if (pointed) write(pointed, true)
+  for (const c of clusters.toReversed().toSorted((a, b) => weight(b) - weight(a)))
+    if (c !== pointed && !unlabelled.has(c)) write(c, false)
 }
 
 /** A hatched bar for the duration of a command, up to now. */
@@ -165,16 +165,18 @@ function paintSpan(ctx: CanvasRenderingContext2D, s: LaneScene, mark: Mark, y: n
 function paintSymbol(ctx: CanvasRenderingContext2D, theme: Theme, c: Cluster, y: number): void {
   const name = c.marks[0]!.symbol
   ctx.fillStyle = theme.color.panel
-  ctx.fillRect(c.x - 8, y - 8, c.end - c.x + 16, 16)
+  ctx.beginPath()
+  ctx.roundRect(c.x - 7, y - 7, c.end - c.x + 14, 14, 7)
+  ctx.fill()
   const parts = glyph(name, (ICON[name] ?? 7) * SCALE)
   paint(ctx, parts, theme, c.x, y)
-  if (c.end - c.x < 14) return
+  if (c.end - c.x < APART) return
   // A cluster is drawn as its first and last mark with a bar between.
   ctx.strokeStyle = theme.color['line-2']
   ctx.lineWidth = 2
   ctx.beginPath()
-  ctx.moveTo(c.x + 9, y)
-  ctx.lineTo(c.end - 9, y)
+  ctx.moveTo(c.x + 7, y)
+  ctx.lineTo(c.end - 7, y)
   ctx.stroke()
   paint(ctx, parts, theme, c.end, y)
 }

@@ -3,8 +3,7 @@ import type { Curves, Mark } from '../../run/model'
 import { glyph } from '../glyphs'
 import { paint } from '../paint'
 import type { Theme } from '../theme'
-import type { Lane } from '../types'
-import { tickLabel, type Window } from './geometry'
+import { tickLabel, type Lane, type Window } from './geometry'
 
 /** Largest count of wrong variables, all layers together, for every pixel of the overview. */
 export class Bins {

@@ -1,8 +1,10 @@
-/** The interval that the lanes show. It follows now until the user moves it. */
-import { clampWindow, following, runLength, stretched, type Window } from './geometry'
+/** The interval that the lanes show. It grows with the run and then follows it, until the user zooms or moves it. */
+import { AHEAD, clampWindow, following, runLength, stretched, type Window } from './geometry'
 
 /** Seconds that a new timeline shows. */
-const SPAN = 33
+const SPAN = 36
+/** The window stops growing at this many seconds, because a repair would otherwise be too narrow to see. */
+const GROWN = 300
 const SHORTEST = 1
 const LONGEST = 3600
 /** Tolerance for dragging an edge of the window, px. */
@@ -21,9 +23,34 @@ export class TimeWindow {
   now = 0
   /** How far any branch of the run has gone. */
   furthest = 0
-  private span = SPAN
+  /** The seconds that the user has zoomed to; null: the window grows with the run. */
+  private zoomed: number | null = null
 
-  constructor(private readonly changed: (window: Window, follows: boolean) => void) {}
+  constructor(private readonly changed: () => void) {}
+
+  private get grown(): number {
+    return Math.min(GROWN, Math.max(SPAN, this.now / (1 - AHEAD)))
+  }
+
+  private get span(): number {
+    return this.zoomed ?? this.grown
+  }
+
+  /** Whether the whole run is in sight. */
+  get showsAll(): boolean {
+    return this.window.from < 1e-6 && this.window.to >= this.now
+  }
+
+  /** Whether the user has zoomed or moved the window. */
+  get moved(): boolean {
+    return this.zoomed !== null || !this.follows
+  }
+
+  /** Undoes all zooming and moving. */
+  reset(): void {
+    this.zoomed = null
+    this.follow()
+  }
 
   /** Seconds that the overview shows. */
   get length(): number {
@@ -44,11 +71,14 @@ export class TimeWindow {
   /** Moves the window; a window near now follows it. */
   look(w: Window): void {
     const span = w.to - w.from
+    const resizes = Math.abs(span - (this.window.to - this.window.from)) > 1e-6
+    if (!resizes && !this.moved && this.showsAll) return
     const inside = clampWindow(w, Math.max(this.length, this.now + span * 0.1), SHORTEST)
     if (inside.to - inside.from > LONGEST) return
+    if (resizes) this.zoomed = inside.to - inside.from
     const ahead = inside.to - this.now
     const near = ahead >= 0 && inside.from <= this.now && ahead <= (inside.to - inside.from) * 0.12
-    this.set(inside, near && this.now > this.span)
+    this.set(inside, near && this.now > inside.to - inside.from)
   }
 
   /** Moves the window so that it shows time t. */
@@ -62,12 +92,15 @@ export class TimeWindow {
     this.look({ from: from + seconds, to: to + seconds })
   }
 
-  /** Scales the window by `factor` around `at`, or around now while following. */
+  /** Scales the window by `factor` around `at`, or around now while following. Zooming out ends at the whole run. */
   zoom(at: number, factor: number): void {
     const to = stretched(this.window, at, factor)
-    if (!this.follows) this.look(to)
+    const span = Math.min(LONGEST, Math.max(SHORTEST, to.to - to.from))
+    const whole = Math.max(SPAN, this.now / (1 - AHEAD))
+    if (span >= whole && whole <= GROWN) this.reset()
+    else if (!this.follows) this.look(to)
     else {
-      this.span = Math.min(LONGEST, Math.max(SHORTEST, to.to - to.from))
+      this.zoomed = Math.min(span, whole)
       this.follow()
     }
   }
@@ -134,7 +167,6 @@ export class TimeWindow {
     const same = w.from === this.window.from && w.to === this.window.to && follows === this.follows
     this.window = w
     this.follows = follows
-    this.span = w.to - w.from
-    if (!same) this.changed(w, follows)
+    if (!same) this.changed()
   }
 }

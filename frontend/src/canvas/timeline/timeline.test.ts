@@ -16,33 +16,38 @@ import { cluster, labelOf } from './marks'
 import { Bins } from './overview'
 
 describe('lanes', () => {
+  const parts = { screen: 'wide', open: true, layers: 4, delivery: true, overview: true } as const
+
   it('stand below each other without gaps', () => {
-    const g = timelineGeometry(4, 30)
-    const rows = [g.events!, ...g.layers, g.axis!, g.overview!]
+    const g = timelineGeometry(parts)
+    const rows = [g.events, ...g.layers, g.delivery!, g.axis!, g.overview!]
     rows.slice(1).forEach((row, i) => expect(row.top).toBe(rows[i]!.top + rows[i]!.height))
-    expect(g.height).toBe(5 * 30 + 18 + 34)
-    expect(g.layers[0]).toEqual({ top: 30, height: 30, base: 56 })
-    expect(g.delivery).toBeNull()
+    expect(g.height).toBe(g.overview!.top + g.overview!.height)
   })
 
-  it('have one for deliveries below the layers', () => {
-    const g = timelineGeometry(4, 30, false, true)
-    expect(g.delivery).toEqual({ top: 150, height: 38, base: 184 })
-    expect(g.axis?.top).toBe(188)
+  it('have deliveries and an overview only on request', () => {
+    const g = timelineGeometry({ ...parts, delivery: false, overview: false })
+    expect([g.delivery, g.overview]).toEqual([null, null])
   })
 
-  it('are only the layers on a phone', () => {
-    const g = timelineGeometry(3, 25, true)
-    expect([g.events, g.axis, g.overview, g.height]).toEqual([null, null, null, 75])
+  it.each(['wide', 'flat', 'phone'] as const)('fit into a trace of one height on a %s screen', (screen) => {
+    const traces = [0, 1, 4, 8].map((layers) => timelineGeometry({ ...parts, screen, open: false, layers }))
+    expect(new Set(traces.map((g) => g.height)).size).toBe(1)
+    expect(traces.map((g) => g.layers.length)).toEqual([1, 1, 4, 8])
+    for (const { layers, top, bottom } of traces)
+      layers.forEach((bar, i) => {
+        expect(bar.top).toBeGreaterThanOrEqual(layers[i - 1]?.base ?? top)
+        expect(bar.base).toBeLessThanOrEqual(bottom)
+      })
   })
 })
 
 describe('the window', () => {
-  it('starts at 0 and then follows with a tenth of future', () => {
+  it('starts at 0 and then follows with a little of the future', () => {
     expect(following(5, 30)).toEqual({ from: 0, to: 30 })
     const w = following(100, 30)
     expect(w.to - w.from).toBe(30)
-    expect(w.to - 100).toBeCloseTo(3)
+    expect(w.to - 100).toBeCloseTo(2.1)
   })
 
   it('stays inside the run', () => {
@@ -60,12 +65,34 @@ describe('the window', () => {
 describe('looking', () => {
   const at = (now: number): { l: TimeWindow; told: boolean[] } => {
     const told: boolean[] = []
-    const l = new TimeWindow((_, follows) => told.push(follows))
+    const l: TimeWindow = new TimeWindow(() => told.push(l.follows))
     l.furthest = 180 // the overview shows 200 s
     l.advance(now)
+    l.zoom(now, 33 / (l.window.to - l.window.from))
     told.length = 0
     return { l, told }
   }
+
+  it('shows the whole run for some minutes, and then its latest part', () => {
+    const l = new TimeWindow(() => undefined)
+    for (const now of [0, 33.5, 100, 270]) {
+      l.advance(now)
+      l.shift(5)
+      expect([l.showsAll, l.moved]).toEqual([true, false])
+    }
+    l.advance(1000)
+    expect([l.showsAll, l.moved]).toEqual([false, false])
+    expect(l.window.to - l.window.from).toBeCloseTo(300)
+  })
+
+  it('from afar ends at the whole run, which then grows again', () => {
+    const { l } = at(100)
+    l.shift(-30)
+    expect([l.showsAll, l.moved]).toEqual([false, true])
+    l.zoom(50, 10)
+    l.advance(200)
+    expect([l.showsAll, l.moved]).toEqual([true, false])
+  })
 
   it('elsewhere stops following, and says so once', () => {
     const { l, told } = at(100)
@@ -90,7 +117,7 @@ describe('looking', () => {
     l.zoom(100, 0.5)
     expect(l.follows).toBe(true)
     expect(l.window.to - l.window.from).toBeCloseTo(16.5)
-    expect((100 - l.window.from) / 16.5).toBeCloseTo(0.9)
+    expect((100 - l.window.from) / 16.5).toBeCloseTo(0.93)
   })
 
   it('the brush is dragged by its middle and its edges', () => {

@@ -1,0 +1,40 @@
+/** The row of time controls, and the timeline that it opens into. */
+import type { Locator, Page } from '@playwright/test'
+import { expect } from './fixtures.ts'
+
+export const timeButton = (
+  page: Page,
+  name: 'Play' | 'Pause' | 'One message back' | 'One message forward',
+): Locator => page.getByRole('toolbar', { name: 'Time' }).getByRole('button', { name, exact: true })
+
+/** Presses Play. It does not wait for a playing run, because the run may pause again at once. */
+export const play = (page: Page): Promise<void> => timeButton(page, 'Play').click()
+
+/** Presses Pause, and waits until the run is paused. */
+export async function pause(page: Page): Promise<void> {
+  await timeButton(page, 'Pause').click()
+  await page.waitForFunction(() => !window.ringcast.playing)
+}
+
+/** The clock, whose text is like "33.5 s". */
+export const clock = (page: Page): Locator => page.getByTestId('clock')
+
+export const slider = (page: Page): Locator => page.getByRole('slider', { name: 'Moment shown' })
+
+/** The button that opens the timeline, whose text is like "4 layers healing". */
+export const layersButton = (page: Page): Locator => page.getByTestId('layers')
+
+/** Opens the full timeline, which has the layers' labels, the deliveries and the branches, and returns it. */
+export async function openTimeline(page: Page): Promise<Locator> {
+  if ((await layersButton(page).getAttribute('aria-expanded')) === 'false') await layersButton(page).click()
+  await expect(page.getByRole('list', { name: 'Layers' })).toBeAttached()
+  return page.getByRole('contentinfo', { name: 'Timeline' })
+}
+
+/** Clicks the mark of the event or publication at this virtual time. The run must be paused, or the mark would move. */
+export async function clickMark(page: Page, t: number): Promise<void> {
+  await slider(page).hover()
+  const { x, y } = (await slider(page).boundingBox())!
+  const left = await page.evaluate((time) => window.ringcast.timeX(time), t)
+  await page.mouse.click(left ?? x, y + 14)
+}

@@ -1,0 +1,53 @@
+<!-- Subscribes some nodes, which are chosen at random. -->
+<script lang="ts">
+  import { run } from '../run/run.svelte'
+  import { submit } from '../util/forms'
+  import { subscribeSome } from './actions'
+  import ChannelChoice from './ChannelChoice.svelte'
+
+  let { ondone }: { ondone: () => void } = $props()
+
+  const id = $props.id()
+  let k = $state(Math.min(8, run.world.n))
+  const valid = $derived(Number.isInteger(k) && k >= 1 && k <= run.world.n)
+
+  function subscribe(): void {
+    if (!valid) return
+    void subscribeSome(k)
+    ondone()
+  }
+</script>
+
+<!-- The choice of a channel has a form of its own, and forms cannot be nested. -->
+<div class="line">
+  <form {id} class="line" onsubmit={submit(subscribe)}>
+    Subscribe
+    <input
+      class="input"
+      type="number"
+      min="1"
+      max={run.world.n}
+      step="1"
+      aria-label="How many nodes"
+      bind:value={k}
+    />
+    random nodes to
+  </form>
+  <ChannelChoice />
+  <button class="solid" form={id} disabled={!valid}>Subscribe</button>
+</div>
+
+<style>
+  .line {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+    align-items: center;
+  }
+  .input {
+    width: 72px;
+  }
+  .solid {
+    margin-left: auto;
+  }
+</style>

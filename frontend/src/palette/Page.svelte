@@ -1,0 +1,65 @@
+<!-- A form or a text inside the palette. -->
+<script lang="ts" module>
+  import type { PalettePage } from '../state/openPanels.svelte'
+
+  export const TITLES: Record<PalettePage, string> = {
+    loss: 'Lose messages for a while',
+    storm: 'Start a fault storm',
+    subscribe: 'Subscribe nodes at random',
+    channel: 'Choose what to publish and subscribe to',
+    'hide-fault': 'Hide a fault',
+    symbols: 'Symbols',
+    help: 'Help',
+  }
+</script>
+
+<script lang="ts">
+  import ChannelChoice from '../commands/ChannelChoice.svelte'
+  import HideFault from '../commands/HideFault.svelte'
+  import LossField from '../commands/LossField.svelte'
+  import Storm from '../commands/Storm.svelte'
+  import SubscribeSome from '../commands/SubscribeSome.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
+
+  let { page, ondone }: { page: PalettePage; ondone: () => void } = $props()
+
+  /** A form begins at its first field. A text begins at its top, so that the arrow keys scroll it. */
+  function takeFocus(box: HTMLElement): void {
+    const field = box.querySelector('input') ?? box.querySelector<HTMLElement>('select, button')
+    ;(field ?? box).focus()
+    if (field instanceof HTMLInputElement) field.select()
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
+<div class="body scroll" role="group" aria-label={TITLES[page]} tabindex="0" {@attach takeFocus}>
+  {#if page === 'loss'}
+    <LossField {ondone} />
+    <p class="help">
+      This applies to every link. Leave the duration empty to keep the loss, and set 0 % to end it.
+    </p>
+  {:else if page === 'subscribe'}<SubscribeSome {ondone} />
+  {:else if page === 'channel'}
+    <div class="row"><ChannelChoice /><button class="solid" onclick={ondone}>Done</button></div>
+    <p class="help">Publishing, subscribing and the routing tables use this choice.</p>
+  {:else if page === 'hide-fault'}<HideFault {ondone} />
+  {:else if page === 'storm'}
+    <Storm onstart={ondone} />
+  {:else}
+    {#await page === 'help' ? import('./HelpTopics.svelte') : import('../stage/Symbols.svelte') then { default: Text }}
+      <Text />
+    {:catch}<NotLoaded />{/await}
+  {/if}
+</div>
+
+<style>
+  .body {
+    padding: 16px 18px;
+    outline-offset: -5px;
+    outline-width: 1px;
+    border-radius: var(--r3);
+  }
+  .help {
+    margin-top: 10px;
+  }
+</style>

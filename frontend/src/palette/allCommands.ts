@@ -1,0 +1,201 @@
+/** All commands of the palette: those of the other files, and the ones that look at the run or lead to another place. */
+import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
+import { TINTS, type Tint } from '../run/tints'
+import { comparison } from '../state/comparison.svelte'
+import { showPublishedPsvr } from '../state/demos'
+import { opening } from '../state/open.svelte'
+import { ui, type DrawerTab, type Pane, type Setup } from '../state/openPanels.svelte'
+import { sweepPage } from '../state/sweepPage.svelte'
+import { controlRefusal, untilChoices, untilText } from '../state/timeActions'
+import { zoomIn, zoomOut, zoomToFit } from '../state/zoom'
+import { panes } from '../structure/panes.svelte'
+import { embedding, showsPanel } from '../util/embedding'
+import { theme } from '../util/theme.svelte'
+import { group, type Command, type Entry } from './command'
+import { networkCommands } from './networkCommands'
+import { BACK, FORWARD, showsRun, timeCommands } from './timeCommands'
+import { CLASS, HELP, LOOK, PLACES, viewCommands } from './viewCommands'
+
+const [TINT, UNTIL] = ['Colour the nodes', 'Play until']
+
+const pane = ([which, name]: [Pane, string]): Entry => ({
+  label: which === 'both' ? 'Show both pictures' : `Show the ${name.toLowerCase()}`,
+  icon: 'net',
+  words: `pane view ${which === 'overlay' ? 'structure virtual unfold' : ''} ${which}`,
+  does: () => (ui.pane = which),
+})
+const tab = (label: string, which: DrawerTab, words: string): Entry => ({
+  label,
+  icon: 'list',
+  words: `drawer inspector ${words}`,
+  does: () => ui.openDrawer(which),
+})
+const section = (label: string, which: Setup, icon: NonNullable<Entry['icon']>, words: string): Entry => ({
+  label,
+  icon,
+  words: `setup settings conditions ${words}`,
+  does: () => (ui.setup = which),
+})
+
+function lookCommands(): Command[] {
+  if (!showsRun()) return []
+  return [
+    ...group(LOOK, [
+      {
+        label: 'Colour the nodes by bytes, air time or energy…',
+        icon: 'eye',
+        words: 'tint color heat map',
+        featured: true,
+        does: [TINT],
+      },
+      !run.real && {
+        label: 'Jump to, or play until…',
+        icon: 'step',
+        words: 'time',
+        refusal: controlRefusal(),
+        featured: true,
+        does: [BACK, FORWARD, UNTIL],
+      },
+      showsPanel('timeline') && {
+        label: ui.timelineOpen ? 'Close the timeline' : 'Open the timeline',
+        icon: 'sweep',
+        words: 'layers delivery ratio branches whole run healing',
+        does: () => (ui.timelineOpen = !ui.timelineOpen),
+      },
+      tab('Events', 'events', 'log history'),
+      tab('Totals', 'totals', 'messages counts statistics digest transmissions'),
+      comparison.compares && tab('Metrics', 'metrics', 'comparison results'),
+      ...panes.options.map(pane),
+      { label: 'Zoom in', icon: 'plus', words: 'larger', does: zoomIn },
+      { label: 'Zoom out', icon: 'minus', words: 'smaller', does: zoomOut },
+      { label: 'Show everything', icon: 'fit', words: 'fit reset zoom', does: zoomToFit },
+    ]),
+    ...group(
+      TINT,
+      [
+        ...(Object.keys(TINTS) as Tint[]).map((tint) => ({
+          label: `Colour by ${TINTS[tint].label.toLowerCase()}`,
+          does: () => (ui.tint = tint),
+        })),
+        {
+          label: 'Remove the colours',
+          idle: ui.tint ? '' : 'The nodes have none',
+          does: () => (ui.tint = null),
+        },
+      ],
+      { icon: 'eye', words: 'tint color heat map' },
+    ),
+  ]
+}
+
+function untilCommands(): Command[] {
+  if (run.real || !showsRun()) return []
+  return group(
+    UNTIL,
+    untilChoices().map((until) => ({
+      label: `Play until ${untilText(until)}`,
+      does: () => session.withShownCode(() => session.playUntil(until.what, until.name)),
+    })),
+    { icon: 'play', words: 'run breakpoint', refusal: controlRefusal() },
+  )
+}
+
+/** The destinations of the header. An embedded run and a testbed have none of them. */
+function placeCommands(): Command[] {
+  if (embedding || run.real || sweepPage.sweep) return []
+  const ownerOnly = session.owner ? '' : controlRefusal()
+  return [
+    ...group('Set up the run', [
+      section('Choose a network', 'network', 'net', 'topology generate open a file upload import'),
+      section('Choose a protocol', 'protocol', 'list', 'parameters algorithm show me break it'),
+      section('Choose a radio', 'radio', 'radio', 'delay wifi lora model'),
+      run.offers('publish') && section('Set the traffic', 'traffic', 'traffic', 'workload automatic rate'),
+      section('Set the movement', 'mobility', 'move', 'mobility mobile'),
+      section('Set the seed', 'seed', 'dice', 'random'),
+      {
+        ...section('Compare with another run', 'protocol', 'plus', 'protocols side by side'),
+        refusal: ownerOnly,
+      },
+      comparison.compares && {
+        label: 'End the comparison',
+        icon: 'close',
+        refusal: ownerOnly,
+        does: () => session.compare([]),
+      },
+      { label: 'Draw a new network', icon: 'plus', words: 'editor create', does: () => (ui.drawing = 'new') },
+    ]),
+    ...group(PLACES, [
+      ui.why !== null && {
+        label: 'Back to the run',
+        icon: 'undo',
+        featured: true,
+        does: () => (ui.why = null),
+      },
+      {
+        label: 'Learn',
+        icon: 'book',
+        words: 'lessons exercises examples tutorial',
+        does: () => (ui.lesson = 'all'),
+      },
+      {
+        label: 'Share',
+        icon: 'share',
+        words: 'link picture screenshot embed cite download export save take it with you',
+        does: () => (ui.share = true),
+      },
+      {
+        label: 'See PSVR as published',
+        icon: 'play',
+        words: 'small example demo paper',
+        does: showPublishedPsvr,
+      },
+      {
+        label: 'Show the introduction',
+        icon: 'play',
+        words: 'tour welcome again',
+        does: () => opening.introduce(),
+      },
+    ]),
+  ]
+}
+
+function helpCommands(): Command[] {
+  const isDark = theme.name === 'dark'
+  return group(HELP, [
+    !sweepPage.sweep && {
+      label: 'Symbols…',
+      icon: 'info',
+      words: 'all symbols legend also show beacons losses',
+      does: 'symbols',
+    },
+    {
+      label: 'Help…',
+      icon: 'help',
+      words: 'documentation manual about glossary terms papers licence version',
+      does: 'help',
+    },
+    {
+      label: isDark ? 'Light theme' : 'Dark theme',
+      icon: isDark ? 'sun' : 'moon',
+      words: 'switch dark light mode night appearance',
+      does: () => theme.toggle(),
+    },
+  ])
+}
+
+/** Every command that makes sense now, group by group. */
+export function allCommands(): Command[] {
+  const all = [
+    ...networkCommands(),
+    ...viewCommands(),
+    ...lookCommands(),
+    ...timeCommands(),
+    ...untilCommands(),
+    ...placeCommands(),
+    ...helpCommands(),
+  ]
+  const last = [PLACES, CLASS, HELP]
+  const order = [...new Set([...all.map((one) => one.group).filter((name) => !last.includes(name)), ...last])]
+  return all.toSorted((a, b) => order.indexOf(a.group) - order.indexOf(b.group))
+}

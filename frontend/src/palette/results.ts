@@ -1,0 +1,55 @@
+/** What the palette lists for a text: the commands, nodes and links that fit, under their headings. */
+import { tick } from 'svelte'
+import { LINK } from '../run/model'
+import type { Selection } from '../run/run.svelte'
+import { comparison } from '../state/comparison.svelte'
+import { glyphOf, roleOf, titleOf } from '../state/node'
+import { ui } from '../state/openPanels.svelte'
+import { sweepPage } from '../state/sweepPage.svelte'
+import { count } from '../util/format'
+import { group, type Command } from './command'
+import { findCommands, findPlaces } from './search'
+
+const MOST = 6
+
+async function show(selection: Selection): Promise<void> {
+  ui.why = null
+  comparison.select(selection)
+  await tick()
+  // The keys continue from what was found, and Space pauses instead of opening the palette again.
+  const picture = [...document.querySelectorAll<HTMLElement>('main [data-picture]')].find((one) =>
+    one.checkVisibility(),
+  )
+  picture?.focus({ preventScroll: true })
+}
+
+const heading = (title: string, found: readonly number[]): string =>
+  found.length > MOST ? `${title} (the first ${MOST} of ${count(found.length)})` : title
+
+export function resultsFor(text: string, commands: readonly Command[]): Command[] {
+  const matches = findCommands(commands, text)
+  if (sweepPage.sweep) return matches
+  const shown = comparison.inspected
+  const found = findPlaces(shown.world, text)
+  const present = found.nodes.filter((v) => !shown.world.removed?.has(v))
+  const inReach = found.links.filter((k) => !((shown.model.state.link[k] ?? 0) & LINK.away))
+  const nodes = group(
+    heading('Nodes', present),
+    present.slice(0, MOST).map((node) => ({
+      label: titleOf({ node }, shown),
+      glyph: glyphOf(node, shown),
+      hint: roleOf(node, shown),
+      does: () => show({ node }),
+    })),
+  )
+  const links = group(
+    heading('Links', inReach),
+    inReach.slice(0, MOST).map((link) => ({
+      label: titleOf({ link }, shown),
+      icon: 'minus',
+      does: () => show({ link }),
+    })),
+  )
+  if (found.exact === 'link') return [...links, ...nodes, ...matches]
+  return found.exact ? [...nodes, ...links, ...matches] : [...matches, ...nodes, ...links]
+}

@@ -1,0 +1,145 @@
+<!-- The names and present values of the lanes of the opened timeline. -->
+<script lang="ts">
+  import type { Lane as Place, TimelineGeometry } from '../canvas/timeline/geometry'
+  import { WINDOW_S, type DeliveryCounts } from '../run/measures/deliveryRatio'
+  import { countsFrom } from '../run/measures/stopwatch'
+  import { run } from '../run/run.svelte'
+  import { session, type Lane } from '../run/session.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import { clock, count, durationText, percentOf, plural, secondsText } from '../util/format'
+
+  let { geometry, unjudged }: { geometry: TimelineGeometry; unjudged: readonly boolean[] } = $props()
+
+  // A node that uses no link yet is correct by itself, which deserves no tick.
+  const layers = $derived<Lane[]>(
+    session.lanes?.labels() ??
+      (run.summary?.layers ?? []).map((layer) =>
+        layer.sign === 'ok' && run.state?.measuring && (run.summary?.parts.length ?? 0) > 1
+          ? { ...layer, sign: 'unchecked' as const, since: null }
+          : layer,
+      ),
+  )
+  const someOutOfReach = $derived(
+    run.publications.some((p) => p.out_of_reach.length && p.t > (run.summary?.t ?? 0) - WINDOW_S),
+  )
+  const qualifier = ({ onItsWay, kept }: DeliveryCounts): string =>
+    kept ? `, ${count(kept)} kept` : someOutOfReach ? ' in reach' : onItsWay ? ' so far' : ' arrived'
+  // While a network starts, commands are no faults to recover from.
+  const recovery = $derived(run.summary?.stopwatch.start && !session.lanes ? run.state?.recovery : null)
+
+  /** How long a layer took to recover, if that counts from the stopwatch's start; otherwise since when it is correct. */
+  function took(layer: number, since: number): string {
+    const [seconds, rounds] = [recovery?.seconds[layer], recovery?.rounds[layer]]
+    if (!seconds || typeof rounds !== 'number' || !countsFrom(run.summary?.stopwatch, recovery?.t))
+      return `since ${secondsText(since)}`
+    return `${durationText(seconds)}, ${plural(rounds, 'round')}`
+  }
+
+  function wellSince(layer: number, since: number): string {
+    const seconds = recovery?.seconds[layer]
+    if (!recovery || !seconds) return `All correct since ${clock(since, 1)}`
+    const cause = recovery.t > 0 ? `the latest change, at ${clock(recovery.t, 1)}` : 'the start'
+    return `All correct ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after ${cause}; since ${clock(since, 1)}. A round is one turn for every node.`
+  }
+
+  const placed = ({ top, height }: Place): string => `top: ${top}px; height: ${height}px`
+</script>
+
+<ul aria-label="Layers">
+  {#each layers as layer, i (layer.name)}
+    {const lane = $derived(geometry.layers[i])}
+    {#if lane}
+      <li class="label" data-layer={layer.name} style={placed(lane)}>
+        <span role={layer.meaning ? 'img' : null} aria-label={layer.meaning} title={layer.meaning}>
+          <GlyphIcon name={layer.sign === 'bad' ? 'wrong' : layer.sign} />
+        </span>
+        <b title={layer.title}>{layer.title}</b>
+        {#if unjudged[i]}<span class="value">not checked</span>
+        {:else if layer.wrong > 0}<span class="value wrong"><b>{count(layer.wrong)}</b> wrong</span>
+        {:else if layer.since !== null}
+          <!-- The judges' samples are slightly ahead of the moment shown. -->
+          {const since = $derived(Math.min(layer.since, run.summary?.t ?? 0))}
+          <span
+            class={['value', layer.sign === 'ok' && 'good']}
+            title={wellSince(i, since)}
+            data-testid="stabilised"
+          >
+            {took(i, since)}
+          </span>
+        {/if}
+      </li>
+    {/if}
+  {/each}
+</ul>
+{#if geometry.delivery}
+  <div
+    class="label"
+    style={placed(geometry.delivery)}
+    title="The deliveries of the last minute to subscribers in reach. Their share can still rise while deliveries are on the way or kept for later."
+    data-testid="delivery"
+  >
+    <GlyphIcon name="delivered" />
+    <b>Delivery</b>
+    {#if typeof run.delivery === 'object'}
+      {const { reached, expected } = $derived(run.delivery)}
+      <span class="value share">
+        <b>{expected < 100 ? `${reached} of ${expected}` : percentOf(reached, expected)}</b>{qualifier(
+          run.delivery,
+        )}
+      </span>
+    {:else}<span class="value">{run.delivery}</span>{/if}
+  </div>
+{/if}
+{#if geometry.overview}<span class="label whole" style={placed(geometry.overview)}>Whole run</span>{/if}
+
+<style>
+  .label {
+    position: absolute;
+    inset-inline: 0;
+    display: flex;
+    align-items: center;
+    gap: 9px;
+    white-space: nowrap;
+  }
+  b {
+    font-weight: 600;
+  }
+  .label > b {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .value,
+  .whole {
+    font-size: var(--t0);
+    color: var(--ink-3);
+  }
+  .whole {
+    justify-content: flex-end;
+  }
+  .wrong,
+  .share {
+    font-size: inherit;
+    color: var(--wrong-ink);
+  }
+  .share {
+    color: var(--pub);
+  }
+  .good {
+    color: var(--legit);
+  }
+  /* A phone has the label above the curve. */
+  @media (max-width: 640px) {
+    .label {
+      max-height: 19px;
+      font-size: var(--t0);
+      gap: 6px;
+    }
+    .label > b {
+      flex: 0 1 auto;
+    }
+    .whole {
+      display: none;
+    }
+  }
+</style>

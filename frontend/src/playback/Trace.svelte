@@ -1,0 +1,113 @@
+<!-- The canvas of the timeline, which is also the slider of the moment shown. -->
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { TimelineView } from '../canvas/timeline'
+  import type { TimelineGeometry } from '../canvas/timeline/geometry'
+  import type { EventMark } from '../canvas/timeline/marks'
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import { onTick } from '../state/animationLoop'
+  import { comparison } from '../state/comparison.svelte'
+  import { exposeTimes } from '../state/hook'
+  import { ui } from '../state/openPanels.svelte'
+  import { theme } from '../util/theme.svelte'
+  import { eventMarks } from './eventMarks'
+
+  interface Props {
+    geometry: TimelineGeometry
+    /** By lane: whether nothing is checked there. */
+    unjudged: readonly boolean[]
+    onwindow: (showsAll: boolean, moved: boolean) => void
+    onoverview: (width: number, seconds: number) => void
+  }
+  let { geometry, unjudged, onwindow, onoverview }: Props = $props()
+
+  let host = $state.raw<HTMLElement>()
+  let view = $state.raw<TimelineView>()
+  const seeks = $derived(session.owner && !run.real)
+
+  export const reset = (): void => view?.reset()
+
+  function open({ publication, node, t }: EventMark): void {
+    if (publication !== undefined && !run.real) {
+      comparison.inspect(run)
+      ui.why = publication
+      return
+    }
+    if (node >= 0) run.select({ node })
+    if (seeks) session.seek(t)
+  }
+
+  /** The commands, the publications, and where compared runs first differ. */
+  function marks(): EventMark[] {
+    const publishers = new Map(run.publications.map(({ number, node }) => [number, run.name(node)]))
+    const { marks: commands, deliveryRatio } = run.measures
+    const all = session.difference ? [...commands, session.difference] : commands
+    return eventMarks(all, deliveryRatio, (number) => publishers.get(number))
+  }
+
+  $effect(() => {
+    const element = host
+    if (!element) return
+    const { lanes } = session
+    const made = new TimelineView(
+      element,
+      untrack(() => geometry),
+      {
+        onMark: open,
+        onSeek: seeks ? (t) => session.seek(t) : undefined,
+        onWindow: onwindow,
+        onOverview: onoverview,
+      },
+    )
+    const stops = [
+      run.addViewer({
+        history: () => {
+          made.setCurves(lanes?.curves ?? run.model.curves)
+          made.setDelivery(run.measures.deliveryRatio)
+          made.setMarks(marks())
+        },
+        marks: () => made.setMarks(marks()),
+      }),
+      onTick((now) => made.frame(now)),
+      exposeTimes((t) => element.getBoundingClientRect().left + made.xOf(t)),
+    ]
+    view = made
+    return () => {
+      for (const stop of stops) stop()
+      made.destroy()
+      view = undefined
+    }
+  })
+
+  /** Changes when a publication is added or missed. The deliveries are not reactive, but the summary follows them. */
+  const outcomes = $derived.by(() => {
+    void run.summary
+    const { t, missed } = run.measures.deliveryRatio.misses()
+    return `${t.at(-1)} ${missed.reduce((sum, k) => sum + k, t.length)}`
+  })
+  $effect(() => {
+    void [outcomes, session.difference]
+    view?.setMarks(untrack(marks))
+  })
+  const present = $derived(run.state?.present ?? null)
+  const measuredAt = $derived(run.state?.measured_at ?? 0)
+  $effect(() => view?.setGeometry(geometry))
+  $effect(() => view?.setUnjudged(unjudged))
+  $effect(() => view?.setPresent(present))
+  $effect(() => view?.setMeasuredAt(measuredAt))
+  /** Branches may have gone further than this one. */
+  $effect(() => view?.setFurthest(Math.max(0, ...session.branches.others.map((branch) => branch.t))))
+  $effect(() => {
+    void theme.name
+    view?.setTheme()
+  })
+</script>
+
+<div class="plot" style:height="{geometry.height}px" bind:this={host}></div>
+
+<style>
+  .plot {
+    position: relative;
+  }
+</style>

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest'
+import { DeliveryRatio } from '../run/measures/deliveryRatio'
+import type { Mark } from '../run/model'
+import { eventMarks } from './eventMarks'
+
+const arrived = { t: 0, hops: 1 } as never
+
+it('marks each publication once, and tells apart two of one moment of which one was missed', () => {
+  const ratio = new DeliveryRatio()
+  const note = (
+    number: number,
+    t: number,
+    delivered: Record<string, never>,
+    on_its_way: string[] = [],
+  ): void => ratio.note({ number, t, expected: ['a'], delivered, on_its_way, kept: [] })
+  note(7, 10, { a: arrived })
+  note(8, 20, { a: arrived })
+  note(9, 20, {})
+  note(10, 30, {}, ['a'])
+  const commands: Mark[] = [
+    { t: 10, symbol: 'pub', effect: 'none', label: 'd publishes', node: 3 },
+    { t: 15, symbol: 'cross', effect: 'fault', label: 'e fails', node: 4 },
+  ]
+  const marks = eventMarks(commands, ratio, (number) => (number === 10 ? 'r' : undefined))
+  expect(marks.map(({ t, symbol, label, publication }) => [t, symbol, label, publication])).toEqual([
+    [10, 'pub', 'd publishes', 7],
+    [15, 'cross', 'e fails', undefined],
+    [20, 'pub', 'a publication', 8],
+    [20, 'missed', '1 subscriber missed it', 9],
+    [30, 'pub', 'r publishes', 10],
+  ])
+})

@@ -1,0 +1,31 @@
+/** The marks of the timeline: the commands, the publications, and which publications somebody missed. */
+import type { EventMark } from '../canvas/timeline/marks'
+import type { DeliveryRatio } from '../run/measures/deliveryRatio'
+import type { Mark } from '../run/model'
+import { plural } from '../util/format'
+
+/**
+ * Adds the publications to the marks of the commands. A workload publishes without a command, so its publications get
+ * marks of their own. `publisherOf` names the node of a publication, if that is still known.
+ */
+export function eventMarks(
+  commands: readonly Mark[],
+  ratio: DeliveryRatio,
+  publisherOf: (publication: number) => string | undefined,
+): EventMark[] {
+  const { t: times, missed } = ratio.misses()
+  const first = ratio.numberAt(times[0] ?? NaN) ?? 0
+  const byCommand = new Map(commands.filter(({ symbol }) => symbol === 'pub').map((mark) => [mark.t, mark]))
+  const publications = times.map((t, i): EventMark => {
+    const [publication, misses] = [first + i, missed[i] ?? 0]
+    const publisher = publisherOf(publication)
+    const label = publisher ? `${publisher} publishes` : (byCommand.get(t)?.label ?? 'a publication')
+    const mark = { t, effect: 'none', node: byCommand.get(t)?.node ?? -1, publication } as const
+    return misses
+      ? { ...mark, symbol: 'missed', label: `${plural(misses, 'subscriber')} missed it` }
+      : { ...mark, symbol: 'pub', label }
+  })
+  const published = new Set(times)
+  const others = commands.filter(({ symbol, t }) => symbol !== 'pub' || !published.has(t))
+  return [...others, ...publications].toSorted((a, b) => a.t - b.t)
+}
