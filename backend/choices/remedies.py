@@ -10,7 +10,7 @@ from engine.networks.random_networks import Geometric, range_for_degree
 from engine.radios.ideal import IdealRadio
 from engine.radios.radio import Radio
 from engine.registry import protocol
-from engine.scenario.proposal import PROTOCOL
+from engine.scenario.proposal import DURATION_S, PROTOCOL, proposed_workload
 from engine.scenario.scenario import Scenario
 
 NODES, MEAN_DEGREE = 40, 8
@@ -123,8 +123,12 @@ def _for_mobility(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> R
 
 
 def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = True) -> Remedy:
-    """A small network that suits the radio and the mobility. Whatever names a node of the old network is dropped."""
-    own = {p.name for p in protocol(scenario.protocol.name).all_params() if p.kind == "node" or p.size}
+    """A small network that suits the radio and the mobility, with sample traffic.
+
+    Whatever names a node of the old network is dropped.
+    """
+    spec = protocol(scenario.protocol.name)
+    own = {p.name for p in spec.all_params() if p.kind == "node" or p.size}
     params = {name: value for name, value in scenario.protocol.params.items() if name not in own}
     fresh: dict[str, Any] = {
         "protocol": {"name": scenario.protocol.name, "params": params},
@@ -134,7 +138,11 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
         "compare": [],
         "mobility": {"kind": "static"},
     }
-    without = " without automatic traffic" if scenario.workload else ""
+    if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
+        fresh["workload"] = proposed_workload(NODES).model_dump(mode="json", exclude_defaults=True)
+        fresh["duration_s"] = max(scenario.duration_s, DURATION_S)
+    traffic = " with sample traffic" if fresh["workload"] else " without automatic traffic"
+    replaced = traffic if scenario.workload else ""
     mobility = scenario.mobility.model_dump(mode="json")
     if keeps_mobility and "width_m" in mobility:
         side_m = min(mobility["width_m"], mobility["height_m"])
@@ -142,10 +150,10 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
             mobility if not isinstance(mobility["nodes"], list) else {**mobility, "nodes": "*"}
         )
     elif scenario.radio.needs_quality:
-        phrase = f"a new run on the {MEASURED_NETWORK['name']}{without}"
+        phrase = f"a new run on the {MEASURED_NETWORK['name']}{replaced}"
         return Remedy(reason, phrase, fresh | MEASURED_NETWORK)
     else:
         side_m = ceil(MARGIN * (scenario.radio.range_m() or 100.0) / range_for_degree(NODES, MEAN_DEGREE))
     topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE, "side_m": side_m}
-    phrase = f"a new run on a random network{without}"
+    phrase = f"a new run on a random network{replaced}"
     return Remedy(reason, phrase, fresh | {"name": Geometric.title, "topology": topology})
