@@ -27,6 +27,7 @@ interface Ringcast {
   readonly session: string
   readonly live: boolean
   readonly playing: boolean
+  readonly hurrying: boolean
   readonly protocol: string | null
   readonly radio: string
   readonly commands: string[]
