@@ -42,6 +42,8 @@
       onkeydown={(e) => {
         if (e.key !== 'Escape') return
         e.stopPropagation()
+        e.preventDefault() // or it would close the palette
+        draft = ''
         naming = false
       }}
       onblur={name}

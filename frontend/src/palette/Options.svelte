@@ -15,7 +15,14 @@
   const groups = $derived([...new Set(commands.map(({ group }) => group))])
 </script>
 
-<div class="list scroll" role="listbox" aria-label="Actions" tabindex="-1" {id}>
+<div
+  class="list scroll"
+  role="listbox"
+  aria-label="Actions"
+  tabindex="-1"
+  {id}
+  onmousedown={(e) => e.preventDefault()}
+>
   {#each groups as title (title)}
     <div role="group" aria-label={title}>
       <div class="title" aria-hidden="true">{title}</div>
@@ -33,7 +40,6 @@
             aria-selected={i === active}
             aria-disabled={obstacle !== ''}
             onpointermove={() => (active = i)}
-            onmousedown={(e) => e.preventDefault()}
             onclick={() => onchoose(command)}
           >
             <span class="symbol">

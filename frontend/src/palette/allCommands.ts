@@ -3,11 +3,11 @@ import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { TINTS, type Tint } from '../run/tints'
 import { comparison } from '../state/comparison.svelte'
-import { showPublishedPsvr } from '../state/demos'
-import { opening } from '../state/open.svelte'
+import { showIntroduction, showPublishedPsvr } from '../state/demos'
 import { ui, type DrawerTab, type Pane, type Setup } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { controlRefusal, untilChoices, untilText } from '../state/timeActions'
+import { currentView, showView } from '../state/views'
 import { zoomIn, zoomOut, zoomToFit } from '../state/zoom'
 import { panes } from '../structure/panes.svelte'
 import { embedding, showsPanel } from '../util/embedding'
@@ -18,6 +18,12 @@ import { BACK, FORWARD, showsRun, timeCommands } from './timeCommands'
 import { CLASS, HELP, LOOK, PLACES, viewCommands } from './viewCommands'
 
 const [TINT, UNTIL] = ['Colour the nodes', 'Play until']
+
+/** Present mode has no header, so it ends before a panel of the header opens. */
+const withHeader = (open: () => unknown) => (): void => {
+  ui.present(false)
+  open()
+}
 
 const pane = ([which, name]: [Pane, string]): Entry => ({
   label: which === 'both' ? 'Show both pictures' : `Show the ${name.toLowerCase()}`,
@@ -35,7 +41,7 @@ const section = (label: string, which: Setup, icon: NonNullable<Entry['icon']>, 
   label,
   icon,
   words: `setup settings conditions ${words}`,
-  does: () => (ui.setup = which),
+  does: withHeader(() => (ui.setup = which)),
 })
 
 function lookCommands(): Command[] {
@@ -57,12 +63,13 @@ function lookCommands(): Command[] {
         featured: true,
         does: [BACK, FORWARD, UNTIL],
       },
-      showsPanel('timeline') && {
-        label: ui.timelineOpen ? 'Close the timeline' : 'Open the timeline',
-        icon: 'sweep',
-        words: 'layers delivery ratio branches whole run healing',
-        does: () => (ui.timelineOpen = !ui.timelineOpen),
-      },
+      showsPanel('timeline') &&
+        !ui.presenting && {
+          label: ui.timelineOpen ? 'Close the timeline' : 'Open the timeline',
+          icon: 'sweep',
+          words: 'layers delivery ratio branches whole run healing',
+          does: () => (ui.timelineOpen = !ui.timelineOpen),
+        },
       tab('Events', 'events', 'log history'),
       tab('Totals', 'totals', 'messages counts statistics digest transmissions'),
       comparison.compares && tab('Metrics', 'metrics', 'comparison results'),
@@ -103,7 +110,22 @@ function untilCommands(): Command[] {
 
 /** The destinations of the header. An embedded run and a testbed have none of them. */
 function placeCommands(): Command[] {
-  if (embedding || run.real || sweepPage.sweep) return []
+  if (embedding || run.real) return []
+  const views = group(PLACES, [
+    {
+      label: 'Learn',
+      icon: 'book',
+      words: 'lessons exercises examples tutorial',
+      does: withHeader(() => showView('Learn')),
+    },
+    (currentView() === 'Learn' || currentView() === 'Code') && {
+      label: 'Back to the playground',
+      icon: 'undo',
+      words: 'play view leave close lesson',
+      does: () => showView('Play'),
+    },
+  ])
+  if (sweepPage.sweep) return views
   const ownerOnly = session.owner ? '' : controlRefusal()
   return [
     ...group('Set up the run', [
@@ -125,6 +147,7 @@ function placeCommands(): Command[] {
       },
       { label: 'Draw a new network', icon: 'plus', words: 'editor create', does: () => (ui.drawing = 'new') },
     ]),
+    ...views,
     ...group(PLACES, [
       ui.why !== null && {
         label: 'Back to the run',
@@ -133,16 +156,10 @@ function placeCommands(): Command[] {
         does: () => (ui.why = null),
       },
       {
-        label: 'Learn',
-        icon: 'book',
-        words: 'lessons exercises examples tutorial',
-        does: () => (ui.lesson = 'all'),
-      },
-      {
         label: 'Share',
         icon: 'share',
         words: 'link picture screenshot embed cite download export save take it with you',
-        does: () => (ui.share = true),
+        does: withHeader(() => (ui.share = true)),
       },
       {
         label: 'See PSVR as published',
@@ -154,7 +171,7 @@ function placeCommands(): Command[] {
         label: 'Show the introduction',
         icon: 'play',
         words: 'tour welcome again',
-        does: () => opening.introduce(),
+        does: showIntroduction,
       },
     ]),
   ]

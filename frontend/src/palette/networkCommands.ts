@@ -151,7 +151,10 @@ export function networkCommands(): Command[] {
               label: 'Make nodes mobile',
               glyph: 'move',
               words: 'act movement mobility walk',
-              does: () => (ui.setup = 'mobility'),
+              does: () => {
+                ui.present(false)
+                ui.setup = 'mobility'
+              },
             },
       ],
       shared,

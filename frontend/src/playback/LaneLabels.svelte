@@ -14,7 +14,7 @@
   const layers = $derived<Lane[]>(
     session.lanes?.labels() ??
       (run.summary?.layers ?? []).map((layer) =>
-        layer.sign === 'ok' && run.state?.measuring && (run.summary?.parts.length ?? 0) > 1
+        layer.sign === 'ok' && run.headline?.topic === 'measuring'
           ? { ...layer, sign: 'unchecked' as const, since: null }
           : layer,
       ),

@@ -19,8 +19,7 @@ export interface LessonAsked {
   /** Back or Forward has led here, so the step continues with the run that it was left with. */
   returns?: boolean
 }
-export type Tab = 'run' | 'events' | 'more'
-export type Setup = 'network' | 'protocol' | 'radio' | 'traffic' | 'mobility' | 'seed' | 'compare'
+export type Setup = 'network' | 'protocol' | 'radio' | 'traffic' | 'mobility' | 'seed'
 
 /** An address that is shown as a QR code; `url` null: the one to watch the run live. */
 export type Code = { url: string | null; title: string }
@@ -49,7 +48,6 @@ class Ui {
   palettePage = $state<PalettePage | null>(null)
   /** The timeline has a lane for each layer, instead of one row. */
   timelineOpen = $state(false)
-  tab = $state<Tab>('run')
   /** What the nodes of the maps are tinted by. */
   tint = $state<Tint | null>(null)
   setup = $state<Setup | null>(null)
@@ -115,7 +113,6 @@ class Ui {
     // Code that the drawer hides comes back.
     if (this.source && this.showsDrawer) this.drawer = null
     else this.source = this.source ? null : {}
-    this.tab = 'run'
   }
 
   place(placing: Placing): void {
