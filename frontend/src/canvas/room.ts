@@ -36,6 +36,14 @@ export const isFree = (box: Box, bounds: Box, taken: readonly Box[]): boolean =>
   box.bottom <= bounds.bottom &&
   !taken.some((other) => overlap(box, other))
 
+/** Whether no line runs through a text. */
+export function isClear(box: Box, lines: readonly Curve[]): boolean {
+  const { x, y } = middleOf(box)
+  const points = [-0.4, -0.2, 0, 0.2, 0.4].map((u) => ({ x: x + u * (box.right - box.left), y }))
+  const least = 0.75 * (box.bottom - box.top)
+  return lines.every((line) => points.every((point) => distanceToCurve(line, point) > least))
+}
+
 const WORD = 'shortcut'
 /** A picture with more shortcuts is too crowded for the word. */
 const MOST_SHORTCUTS = 12
@@ -49,16 +57,11 @@ export function placeShortcutWord(
   taken: readonly Box[],
 ): Box | undefined {
   const width = 0.92 * emWidth(WORD) * font
-  const isClear = (box: Box): boolean => {
-    const { x, y } = middleOf(box)
-    const points = [-0.4, -0.2, 0, 0.2, 0.4].map((u) => ({ x: x + u * width, y }))
-    return lines.every((line) => points.every((point) => distanceToCurve(line, point) > 0.75 * font))
-  }
   for (const curve of shortcuts.length > MOST_SHORTCUTS ? [] : shortcuts)
     for (const u of [0.3, 0.7, 0.5])
       for (const gap of [-9, 9]) {
         const box = boxBeside(along(curve, u), gap, width, font)
-        if (isFree(box, bounds, taken) && isClear(box)) return box
+        if (isFree(box, bounds, taken) && isClear(box, lines)) return box
       }
   return undefined
 }

@@ -51,7 +51,7 @@ export function readTheme(element: Element | null): Theme {
   const color = {} as Record<Ink, string>
   for (const [token, value] of Object.entries(LIGHT)) color[token as Token] = read(token, value)
   const dark = luminance(color.paper) < 0.3
-  color.twig = mix(color.tree, color.paper, dark ? 0.42 : 0.34)
+  color.twig = mix(color.tree, color.paper, dark ? 0.36 : 0.22)
   color.path = mix(color.pub, color.paper, 0.45)
   // The dot of a wrong subscriber; in the dark theme a dark dot would look like a hole.
   color.dot = dark ? color.ink : color.tri

@@ -19,7 +19,7 @@ const DASHES = 4000
 /** Width of the tree link above a subtree of `size` of `n` nodes, for plain nodes of radius `r`, px. */
 export function treeWidth(size: number, n: number, r = 4): number {
   const shrink = Math.min(1, 14.5 / Math.sqrt(n))
-  return (0.72 + 0.15 * (Math.sqrt(size) - 0.6) * shrink) * Math.min(2.6, Math.max(0.8, r / 4))
+  return (0.9 + 0.14 * (Math.sqrt(size) - 0.6) * shrink) * Math.min(2.6, Math.max(0.8, r / 4))
 }
 
 /** Levels of link quality that the eye can tell apart. */
@@ -71,14 +71,15 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
   const strokeByQuality = (which: number, plain: number): void => {
     if (!level) return strokeAll(which, color.chord, plain, [])
     strokeAll(which, color.chord, plain, [], 0)
-    for (let l = 1; l <= LEVELS; l++) strokeAll(which, color.link, qualityWidth(l / LEVELS, r), [], l)
+    for (let l = 1; l <= LEVELS; l++)
+      strokeAll(which, color.link, qualityWidth(l / LEVELS, r) * (scene.font ? 1.2 : 0.6), [], l)
   }
 
   const thin = scene.font ? 0.7 + r / 24 : fancy ? Math.max(0.7, pixel / 1.4, r / 7) : pixel
   ctx.lineCap = 'round'
   if (!scene.walks) {
     strokeAll(LinkKind.excluded, color.excl, fancy ? 1 : pixel, [1, 4])
-    ctx.globalAlpha = scene.font ? 1 : 0.5
+    ctx.globalAlpha = scene.font ? 1 : fancy ? 0.65 : 0.5
     strokeByQuality(LinkKind.shortcut, thin)
   }
   // The grey of good tree links is wider than their dark line.

@@ -21,7 +21,7 @@ import type { Scene, TintPainter } from './scene'
 import { collectMessages, messageSizes, paintTrails } from './traffic'
 import type { Walking } from './walking'
 import { paintWave, waveState } from './wave'
-import { namedBoxes, paintWords, shortcutWord } from './words'
+import { nodeBoxes, paintWords, shortcutWord } from './words'
 
 const OVERSCAN = 64
 /** Milliseconds that a link takes at least. Browsers paint later, so most of that cannot be measured. */
@@ -232,7 +232,7 @@ export class Painter {
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
     if (m.carried) paintCarried(ctx, scene, m.carried)
     const names = this.labels.paint(ctx, scene, namesToShow(scene, focus), m.grid, paths.path, choosePlaces)
-    const taken = [...names, ...namedBoxes(scene)]
+    const taken = [...names, ...nodeBoxes(scene)]
     if (changed) this.word = shortcutWord(scene, taken)
     paintWords(ctx, m, messageSprites, this.word, taken)
     messageSprites.highlight(ctx, scene.theme, focus.message ?? -1)

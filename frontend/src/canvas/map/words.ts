@@ -6,7 +6,7 @@ import { boxAround, paintShortcutWord, placeShortcutWord } from '../room'
 import { LinkKind } from '../tree'
 import { drawnLink } from './links'
 import { captionSize } from './names'
-import type { Scene } from './scene'
+import { LOOK, type Scene } from './scene'
 
 /** A network with more links is too crowded for the word "shortcut". */
 const MOST_LINKS = 40
@@ -18,14 +18,17 @@ const boundsOf = ({ camera }: Scene): Box => ({
   bottom: camera.height - 2,
 })
 
-/** The named nodes that can be seen. */
-export function namedBoxes({ sx, sy, r, font, camera }: Scene): Box[] {
+/** In a larger network, a pill cannot avoid the symbols of all special nodes. */
+const MOST_NODES = 2000
+
+/** The nodes in sight that no text may cover: all named nodes, or the symbols that stand out. */
+export function nodeBoxes({ sx, sy, r, font, look, camera }: Scene): Box[] {
   const boxes: Box[] = []
-  if (font)
+  if (font || sx.length <= MOST_NODES)
     sx.forEach((x, v) => {
       const y = sy[v]!
-      if (x > -r && y > -r && x < camera.width + r && y < camera.height + r)
-        boxes.push(boxAround({ x, y }, r + 1))
+      const inSight = x > -r && y > -r && x < camera.width + r && y < camera.height + r
+      if (inSight && (font || look[v]! > LOOK.inner)) boxes.push(boxAround({ x, y }, font ? r + 1 : 2 * r))
     })
   return boxes
 }

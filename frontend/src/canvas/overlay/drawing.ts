@@ -71,6 +71,8 @@ export interface Drawing {
   laps?: readonly Lap[]
   /** Where the ground has texts, which other texts must not cover. */
   texts?: readonly Box[]
+  /** Where the word "shortcut" stands, unless a route crosses that place. */
+  shortcutWord?: Box | undefined
   /** The size of the structure in words. */
   size?: string
   /** The room at each seat, px. */

@@ -160,7 +160,8 @@ export class Figure {
 function absentFrom(scene: Scene, { seats, aside }: Drawing): number[] {
   const { world, state, parts } = scene
   const seated = new Set(seats.map((seat) => seat?.node))
-  const waiting = aside ? scene.nodes.filter((v) => !seated.has(v)) : []
+  // On a large ring, a few waiting nodes would only clutter the picture.
+  const waiting = aside && seats.length <= FEW_POSITIONS ? scene.nodes.filter((v) => !seated.has(v)) : []
   const wanted = new Set(waiting.length > MOST_WAITING ? [] : waiting)
   for (let v = 0; v < world.n; v++) if (!isAlive(state, v)) wanted.add(v)
   for (let k = 0; k < world.m; k++) {

@@ -20,7 +20,7 @@ import { boxAround } from '../room'
 import type { Ink } from '../theme'
 import type { Point } from '../types'
 import { apart } from './apart'
-import type { Drawing, Focus, Label, Scene, Seat } from './drawing'
+import { lapOf, type Drawing, type Focus, type Label, type Scene, type Seat } from './drawing'
 
 /** Half the height of the smallest mark with a name, the font of that name, and the gap between marks, px. */
 const HALF = 9
@@ -31,6 +31,7 @@ export const HEIGHT = 2 * HALF + GAP
 const SMALL = 2
 /** More special nodes than this are drawn as dots. */
 const MOST_SYMBOLS = 80
+const SHORT_RING = 16
 const DOTS: Partial<Record<number, Ink>> = {
   [LOOK.subscriber]: 'ink',
   [LOOK.wrong]: 'wrong',
@@ -170,6 +171,12 @@ export class Marks {
     )
   }
 
+  /** Whether a seat stands aside, or belongs to a short ring beside a crowded ring. */
+  private hasRoom(at: number): boolean {
+    const { seats, laps } = this.drawing
+    return at >= seats.length || (this.r < SMALL && (lapOf(laps, at)?.length ?? Infinity) <= SHORT_RING)
+  }
+
   /** A ring without names marks each node once, at its first position. The other positions of the node look plain. */
   private markOf(at: number, seat: Seat, { publisher, delivered, marked }: Focus): Mark {
     const { state } = this.scene
@@ -203,7 +210,7 @@ export class Marks {
       const mark = seat && this.markOf(at, seat, focus)
       if (!mark) return
       const standsOut = mark.look > LOOK.inner || mark.traits & (TRAIT.missed | TRAIT.special)
-      if (all || standsOut || at >= this.drawing.seats.length) marks.push(mark)
+      if (all || standsOut || this.hasRoom(at)) marks.push(mark)
     })
     this.chosen = { key, marked: focus.marked, marks: marks.sort((a, b) => a.look - b.look) }
     return marks
@@ -216,6 +223,8 @@ export class Marks {
     const dots = !this.named && this.r < SMALL && marks.length > MOST_SYMBOLS
     for (const mark of marks) this.paintMark(ctx, mark, dots)
     const taken = this.named ? marks.map(({ seat }) => boxAround(seat, this.half + 1, this.radius + 1)) : []
+    if (!this.named && marks.length <= MOST_SYMBOLS)
+      for (const { seat, look } of marks) if (look > LOOK.inner) taken.push(boxAround(seat, 1.5 * this.large))
     const labelled = new Map<number, { seat: Seat; text: string; ink: Ink }>()
     for (const mark of marks) {
       const caption = labelled.has(mark.seat.node) ? undefined : this.captionOf(mark, focus)
@@ -268,7 +277,7 @@ export class Marks {
       ctx.fillRect(seat.x - 2.5, seat.y - 2.5, 5, 5)
       return
     }
-    const standsOut = look > LOOK.inner || traits & TRAIT.special || at >= this.drawing.seats.length
+    const standsOut = look > LOOK.inner || traits & TRAIT.special || this.hasRoom(at)
     // While a tree grows, every node is a root.
     const r = standsOut && !(dots && isRoot(look)) ? this.large : this.r
     if (r >= SMALL || standsOut) paint(ctx, partsOf(look, Math.max(SMALL, r)), theme, seat.x, seat.y)

@@ -4,6 +4,7 @@ import { isAlive, paintBand, paintFailedLines, paintFailureSigns, type DrawnLink
 import type { Focus } from '../map/names'
 import { UNMARKED } from '../named'
 import type { Paths } from '../paths'
+import { isClear, paintShortcutWord } from '../room'
 import { LinkKind, linkKind } from '../tree'
 import { apart } from './apart'
 import { along, trace } from './curve'
@@ -55,6 +56,9 @@ export function paintLive(
     for (const line of byMiddle.values())
       paintBand(ctx, figure.scene, line, k === link, figure.marks.namedRadius)
   }
+  const word = figure.drawing.shortcutWord
+  if (word && isClear(word, [...route.ways.map(({ curve }) => curve), ...route.steps]))
+    paintShortcutWord(ctx, figure.scene.theme, word)
   paintRoute(ctx, figure, route)
   const taken = figure.marks.paint(ctx, shown)
   const failed = figure.failed.map((way) => figure.drawn(way))

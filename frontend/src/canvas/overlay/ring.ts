@@ -2,7 +2,7 @@
 import type { Box } from '../../util/box'
 import { plural } from '../../util/format'
 import { isAlive, linkBetween } from '../failures'
-import { boxAround, paintShortcutWord, placeShortcutWord } from '../room'
+import { boxAround, placeShortcutWord } from '../room'
 import { LinkKind, linkKind } from '../tree'
 import type { Point } from '../types'
 import { Circle, FEW_POSITIONS } from './circle'
@@ -86,6 +86,7 @@ function draw(scene: Scene): Drawing {
       ? plural(new Set(state.part.filter((part) => part >= 0)).size, 'partition')
       : sizeOf(found[0]!),
     texts: word ? [...taken, word] : taken,
+    shortcutWord: word,
     showsWrong: !mark,
     order: [...seats.keys()],
     links: [...steps, ...chords],
@@ -108,7 +109,6 @@ function draw(scene: Scene): Drawing {
       ctx.textAlign = 'center'
       ctx.textBaseline = 'middle'
       for (const { text, x, y } of texts) ctx.fillText(text, x, y)
-      if (word) paintShortcutWord(ctx, theme, word)
     },
     paintFocus(ctx, { node }) {
       const one = ringWith(node)

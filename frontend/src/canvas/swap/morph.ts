@@ -139,7 +139,7 @@ function framed({ map, box }: Ends, u: number): { map: Morph['map']; gap: number
     Math.min(1, ...axes.map(({ from, to, span }) => Math.max((to - from) / 2, to - from - 2 * margin) / span))
   const radiusAt = (scale: number): number => Math.max(Math.min(map.r, 2.5), map.r * scale ** 0.8)
   const whole = radiusAt(scaleWithin(0))
-  const gap = Math.max(4, Math.min(3 * whole - 7, 1.7 * whole + 7))
+  const gap = Math.max(4, Math.min(3 * whole - 7, 1.5 * whole + 5))
   const margin = 1.7 * gap
   const scale = scaleWithin(margin)
   const [x, y] = axes.map(({ of, from, to, low, span }) => {

@@ -174,7 +174,7 @@ function paintWalk(ctx: CanvasRenderingContext2D, frame: Frame): void {
 
 /** Beside the tree, the marks of the positions are smaller than the nodes that they come from. */
 const markScale = ({ figure: { marks }, shape }: Frame): number =>
-  mix(marks.named ? Math.min(1, Math.max(9, 0.68 * shape.map.r) / marks.radius) : 1, 1, shape.opened)
+  mix(marks.named ? Math.min(1, Math.max(9, 0.62 * shape.map.r) / marks.radius) : 1, 1, shape.opened)
 
 /** The positions grow out of their nodes. A small ring has its numbers from the start. */
 function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
