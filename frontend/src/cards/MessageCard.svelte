@@ -115,7 +115,9 @@
   {#snippet text()}
     {#if row?.message.fields.length}
       <span class="mono">
-        {row.message.fields.map((field) => `${field.name}\u00a0${field.value}`).join(' · ')}
+        {row.message.fields
+          .map((field) => `${field.name} ${field.value}`.replaceAll(' ', '\u00a0'))
+          .join(' · ')}
       </span>
     {:else if row}It has no fields.{:else}{found ?? 'Loading its fields…'}{/if}
   {/snippet}

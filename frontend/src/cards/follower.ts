@@ -64,7 +64,7 @@ export class Follower {
     const { x, y, r } = found.anchor ?? { x: 0, y: 0, r: 0 }
     const subject = { x: box.left + x, y: box.top + y, r }
     if (isHeld && placed) {
-      card.style.top = `${placed.buttonsAt - buttons}px`
+      card.style.top = `${Math.min(placed.buttonsAt - buttons, innerHeight - MARGIN - card.offsetHeight)}px`
       return
     }
 

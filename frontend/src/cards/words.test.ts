@@ -26,6 +26,7 @@ function triangle(protocol: object = RING, events: ScenarioEvent[] = []): Descri
     kinds: [{ name: 'PUB', shape: 'publication' }],
     log: [],
     hunting: false,
+    state: null,
   }
 }
 

@@ -6,7 +6,7 @@ import type { Run } from '../run/run.svelte'
 import { andList, count, durationText, plural } from '../util/format'
 import { failedAt, lostPublications } from './failures'
 
-export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting'>
+export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'>
 
 /** `note` stands beside the title. */
 export interface Words {
@@ -65,6 +65,12 @@ function kindOf(v: number, shown: Described): string {
   return home.some((router, w) => router !== w) ? 'a router' : ''
 }
 
+/** "the broker for news"; empty: the protocol gives the node no special role. */
+function roleOf(v: number, { state, model }: Described): string {
+  const found = state?.special.find(({ node }) => node === model.world.ids[v])
+  return found ? `the ${found.role} for ${found.of}` : ''
+}
+
 function placeOf(v: number, shown: Described): string {
   const { pos, posStart, parent } = shown.model.state
   const own = builds(shown, 'ring') ? [...pos.subarray(posStart[v], posStart[v + 1])] : []
@@ -78,7 +84,7 @@ function placeOf(v: number, shown: Described): string {
   )
 }
 
-/** "subscribes to news", "has published" or "forwards"; empty: none of these describes the node. */
+/** "subscribes to news", "publishes" or "forwards"; empty: none of these describes the node. */
 function activityOf(v: number, shown: Described): string {
   const { world, state } = shown.model
   if (has(shown, v, FLAG.subscriber)) {
@@ -86,7 +92,7 @@ function activityOf(v: number, shown: Described): string {
     if (shown.protocol?.by_content || !channels.length) return 'subscribes'
     return `subscribes to ${channels.length > 1 ? plural(channels.length, 'channel') : channels[0]}`
   }
-  if (has(shown, v, FLAG.publisher)) return 'has published'
+  if (has(shown, v, FLAG.publisher)) return 'publishes'
   return publishes(shown) && !kindOf(v, shown).startsWith('a client') ? 'forwards' : ''
 }
 
@@ -101,7 +107,10 @@ export function nodeWords(v: number, shown: Described): Words {
   const [activity, neighbours] = [activityOf(v, shown), neighboursText(v, shown)]
   const isAlone = neighbours === 'no neighbours'
   const does = activity && !(isAlone && activity === 'forwards') ? `${activity}, and ` : ''
-  return { note: kindOf(v, shown) || placeOf(v, shown), sentence: `It ${does}has ${neighbours}.` }
+  return {
+    note: roleOf(v, shown) || kindOf(v, shown) || placeOf(v, shown),
+    sentence: `It ${does}has ${neighbours}.`,
+  }
 }
 
 /** The drawer's headline about a node, and the most important sentence about its state. */
@@ -109,7 +118,7 @@ export function nodeHeadline(v: number, shown: Described): { headline: string; s
   const node = `Node ${nameOf(shown, v)}`
   if (!has(shown, v, FLAG.alive))
     return { headline: `${node} is switched off`, sentence: nodeWords(v, shown).sentence }
-  const [kind, activity] = [kindOf(v, shown), activityOf(v, shown)]
+  const [kind, activity] = [roleOf(v, shown) || kindOf(v, shown), activityOf(v, shown)]
   const plain = kind ? `is ${kind}` : activity && !shown.protocol?.by_content ? 'only forwards' : 'works'
   const headline = `${node} ${activity && activity !== 'forwards' ? activity : plain}`
   const stale = staleNeighbours(v, shown).map((w) => nameOf(shown, w))

@@ -24,25 +24,39 @@
   function verdictOf({ name, wrong }: LayerFacts): { glyph: Glyph; text: string } | null {
     const k = judged.indexOf(name)
     if (!up || k < 0 || (shown.hunting && !wrong)) return null
-    if (!wrong) return { glyph: 'ok', text: 'correct' }
-    const glyph = shown.model.state.healing.place & FLAG.wrong(k) ? 'bad' : 'learning'
+    if (!wrong) {
+      const isFounded = facts.layers.every((layer) => judged.indexOf(layer.name) > k || !layer.wrong)
+      return isFounded
+        ? { glyph: 'ok', text: 'correct' }
+        : { glyph: 'unchecked', text: 'depends on a wrong layer' }
+    }
+    const glyph = shown.model.state.healing.place & FLAG.wrong(k) ? 'wrong' : 'learning'
     return { glyph, text: `${plural(wrong, 'variable')} wrong` }
-  }
-
-  /** The value in pieces. A piece is marked if it names a neighbour that the node can no longer hear. */
-  function piecesOf({ label, value }: Fact): { text: string; isStale: boolean }[] {
-    return value.split(/(, | and )/).map((text, i) => ({
-      text,
-      isStale: (label === 'Children' || (label === 'Parent' && i === 0)) && stale.includes(text),
-    }))
   }
 
   const inLowerCase = (label: string): string =>
     label.replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase())
+
+  /** A fact as words around a value: "parent r", "3 routing entries". The count of the neighbours becomes their names. */
+  function phraseOf(layer: string, { label, value }: Fact): { before: string; value: string; after: string } {
+    if (layer === 'neighbourhood' && label === 'Neighbours' && up && neighbours.length) {
+      const canBeFull = Number(value.split(' ').at(-1)) < shown.world.n
+      return { before: '', value: neighbours.join(', '), after: canBeFull ? `(${value})` : '' }
+    }
+    const isCount = /^\d+$/.test(value) && value !== '1' && /^\w+ \w+ies$/.test(label)
+    return { before: isCount ? '' : inLowerCase(label), value, after: isCount ? inLowerCase(label) : '' }
+  }
+
+  /** Whether the i-th piece of a value names a neighbour that the node can no longer hear. */
+  const isStale = (label: string, piece: string, i: number): boolean =>
+    (label === 'Neighbours' || label === 'Children' || (label === 'Parent' && i === 0)) &&
+    stale.includes(piece)
 </script>
 
-{#snippet value(fact: Fact)}
-  {#each piecesOf(fact) as { text, isStale }, i (i)}{#if isStale}<mark>{text}</mark>{:else}{text}{/if}{/each}
+{#snippet marked(label: string, value: string)}
+  {#each value.split(/(, | and )/) as piece, i (i)}<span class={{ stale: isStale(label, piece, i) }}>
+      {piece}
+    </span>{/each}
 {/snippet}
 
 <dl>
@@ -59,23 +73,19 @@
     <dd>
       {#each layer.facts as fact (fact.label)}
         {const key = $derived(`${layer.name}/${fact.label}`)}
-        {const lists = $derived(key === 'neighbourhood/Neighbours' && up && neighbours.length > 0)}
+        {const { before, value, after } = $derived(phraseOf(layer.name, fact))}
         <p title={fact.help}>
-          {#if lists}
-            {#each neighbours as name, i (i)}{i ? ', ' : ''}{#if stale.includes(name)}<mark>
-                  {name}
-                </mark>{:else}{name}{/if}{/each}
-          {:else}<span class="mute">{inLowerCase(fact.label)}</span>{/if}
-          {#if shown.real}<span class={{ mute: lists }}>{@render value(fact)}</span>{:else}
+          <span class="mute">{before}</span>
+          {#if shown.real}{@render marked(fact.label, value)}{:else}
             <button
-              class={{ mute: lists }}
               aria-expanded={asked === key}
-              aria-label="{fact.label} {fact.value}: who set this?"
+              aria-label="{fact.label} {value}: who set this?"
               onclick={() => (asked = asked === key ? '' : key)}
             >
-              {#if lists}({fact.value}){:else}{@render value(fact)}{/if}
+              {@render marked(fact.label, value)}
             </button>
           {/if}
+          <span class="mute">{after}</span>
         </p>
       {/each}
     </dd>
@@ -117,7 +127,7 @@
     text-decoration: underline dotted var(--ink-3);
     text-underline-offset: 3px;
   }
-  mark {
+  .stale {
     padding: 1px 4px;
     border-radius: 4px;
     background: var(--wrong-soft);

@@ -99,7 +99,7 @@
     min-width: 0;
     min-height: 0;
     background: var(--panel);
-    box-shadow: -1px 0 var(--line);
+    border-left: 1px solid var(--line);
     container: drawer / inline-size;
   }
   .top {

@@ -22,7 +22,7 @@
 >
   {#if !alive}<GlyphIcon name="cross" />{:else if name.length <= 4}{name}{/if}
   {#if alive && flags & FLAG.anyWrong & shown.model.state.healing.place}
-    <i><GlyphIcon name="bad" size={15} /></i>
+    <i><GlyphIcon name="wrong" size={15} /></i>
   {/if}
 </span>
 

@@ -80,8 +80,9 @@
   <p>No entries.</p>
 {/if}
 <p class="help">
-  {#if wrong}<span class="stale">Wrong</span>: not correct yet.{/if}
-  {table.note}
+  {#if wrong}<span class="stale">Amber</span> entries are not correct yet.{/if}
+  <!-- The choice above the table names the channel. -->
+  {table.note.replace(`Channel ${run.defaultChannel()}. `, '')}
   {#if table.rows.length && !run.real}Click an entry to see who set it.{/if}
 </p>
 
@@ -129,8 +130,12 @@
   }
   tr.bad td.v .value,
   .stale {
+    margin-inline: -3px 0;
+    padding: 1px 3px;
+    border-radius: 4px;
+    background: var(--wrong-soft);
     color: var(--wrong-ink);
-    text-decoration: underline wavy var(--wrong) 1px;
+    text-decoration: underline dotted;
     text-underline-offset: 3px;
   }
   td:has(.age) {

@@ -33,8 +33,8 @@
 
   const verb = matchMedia('(hover: none)').matches ? 'Tap' : 'Click'
   const acts = $derived(session.owner && !run.hunting)
-  /** The introduction and a poll say what a click does. */
-  const explains = $derived(!introduction.chapter && !session.poll && !ui.presenting)
+  /** The introduction, a poll and a phone's row for the card say what a click does. */
+  const explains = $derived(!introduction.chapter && !session.poll && !ui.presenting && !media.phone)
   const size = $derived(shown.summary ? plural(shown.world.n - (shown.world.removed?.size ?? 0), 'node') : '')
   const hint = $derived(`${verb} a node, link or message to ${acts ? 'fail or ' : ''}inspect it.`)
   const brief = $derived(`${verb} a node or link to ${acts ? 'fail' : 'inspect'} it.`)

@@ -5,6 +5,7 @@
   import { session } from '../../run/session.svelte'
   import { comparison } from '../../state/comparison.svelte'
   import { ui } from '../../state/openPanels.svelte'
+  import { stepOver } from '../../state/timeActions'
   import Icon from '../../ui/Icon.svelte'
   import { count, plural } from '../../util/format'
   import type { MessageInFlight } from '../../wire/messages.gen'
@@ -17,6 +18,7 @@
   const PAGE = 50
 
   flightList.follow()
+  $effect(() => stepOver(() => flightList.sought))
   onDestroy(() => (flightList.pointed = ''))
 
   const { kinds, filter, note, selected } = $derived(flightList)
@@ -107,7 +109,10 @@
       </label>
     {/if}
     {#if playing}
-      <p class="empty">The messages are listed while the run is paused.</p>
+      <p class="empty">
+        The messages are listed while the run is paused.
+        {#if controls}<button class="link" onclick={() => session.pause()}>Pause it</button>{/if}
+      </p>
     {:else if typeof flightList.list === 'string'}
       <p class="empty" role="alert">The messages cannot be listed: {flightList.list}.</p>
     {:else if list?.shared_medium}
@@ -132,7 +137,7 @@
       {#if !rows.length}
         <p class="empty">
           No {hidden ? 'such ' : ''}message is in flight.
-          {#if controls}Press <b>Next message</b> to pause when a node sends a message{run.offers('publish')
+          {#if controls}Step forward to the next message{run.offers('publish')
               ? ', or select a node and publish'
               : ''}.{/if}
         </p>
@@ -159,35 +164,8 @@
     {/if}
   </div>
   <p class={['status', note?.isError && 'error']} role="status">{note?.text || remark}</p>
-  {#if controls}
+  {#if mayAct}
     <div class="foot">
-      <button
-        class="icon"
-        aria-label={playing ? 'Pause the run' : 'Resume the run'}
-        title="{playing ? 'Pause' : 'Resume'} the run (Space)"
-        disabled={run.state?.ended}
-        onclick={() => session.toggle()}
-      >
-        <Icon name={playing ? 'pause' : 'play'} />
-      </button>
-      <button
-        class="outline"
-        title="Pause right after the next message of the chosen kind is sent"
-        disabled={run.state?.ended || list?.shared_medium}
-        aria-busy={flightList.busy}
-        onclick={() => void flightList.next()}
-      >
-        Next message
-      </button>
-      <button
-        class="icon"
-        aria-label="Undo the latest action"
-        title="Undo the latest action (U)"
-        disabled={!run.state?.undoable}
-        onclick={() => void flightList.undo()}
-      >
-        <Icon name="undo" />
-      </button>
       <label class="quiet hold">
         <span class="aloud">How long Hold delays a message</span>
         <select bind:value={flightList.holdS}>
@@ -270,11 +248,5 @@
   }
   .error {
     color: var(--wrong-ink);
-  }
-  .foot .icon:disabled {
-    color: var(--line-2);
-  }
-  .foot .outline {
-    height: 2.4em;
   }
 </style>

@@ -7,31 +7,43 @@
   import { onTick } from '../../state/animationLoop'
   import { pictures } from '../../state/hook'
   import type { MessageInFlight } from '../../wire/messages.gen'
-  import { progressOf } from './rows'
+  import { slotOf } from './rows'
 
   let { row, shown }: { row: MessageInFlight; shown: Run } = $props()
 
-  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches
   const [from, to] = $derived([shown.indexOf(row.sender), shown.indexOf(row.receiver)] as const)
   const kind = $derived(shown.kinds.findIndex(({ name }) => name === row.message.name))
 
-  /** `at`: the message. `isDrawn`: the map has a symbol there. */
-  let place = $state.raw<{ box: DOMRect; a: Point; b: Point; at: Point; isDrawn: boolean } | null>(null)
+  /** `at`: the message. `isDrawn`: the map has a symbol there. `isNamed`: it also writes the type. */
+  let place = $state.raw<{
+    box: DOMRect
+    a: Point
+    b: Point
+    at: Point
+    isDrawn: boolean
+    isNamed: boolean
+  } | null>(null)
 
-  function locate(now: number): typeof place {
+  function locate(): typeof place {
     for (const [view, of] of pictures) {
       if (of !== shown || !(view instanceof TopologyView) || from < 0 || to < 0) continue
       const [box, a, b] = [view.element.getBoundingClientRect(), view.screenOf(from), view.screenOf(to)]
       if (!box.width || Number.isNaN(a.x + b.x)) continue
-      const progress = progressOf(shown.model.flights, { from, to, kind, due: row.due }, now)
-      const u = isStill ? 0.5 : (progress ?? 0.5)
-      const at = { x: a.x + (b.x - a.x) * u, y: a.y + (b.y - a.y) * u }
-      return { box, a, b, at, isDrawn: progress !== null && !view.kinds[kind]?.hidden }
+      const slot = slotOf(shown.model.flights, { from, to, kind, due: row.due })
+      const drawn = view.messages().find((message) => message.slot === slot)
+      return {
+        box,
+        a,
+        b,
+        at: drawn ?? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 },
+        isDrawn: drawn !== undefined,
+        isNamed: Boolean(drawn?.pill),
+      }
     }
     return null
   }
 
-  $effect(() => onTick((now) => (place = locate(now))))
+  $effect(() => onTick(() => (place = locate())))
 
   // The ring and the other structures highlight the link.
   $effect(() => {
@@ -43,7 +55,7 @@
 </script>
 
 {#if place}
-  {const { box, a, b, at, isDrawn } = $derived(place)}
+  {const { box, a, b, at, isDrawn, isNamed } = $derived(place)}
   {const angle = $derived((Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI)}
   <svg
     style:left="{box.left}px"
@@ -58,7 +70,9 @@
       <circle class="ring" r="17" />
       <path d="M20 -8 32 0 20 8z" transform="rotate({angle})" />
       {#if !isDrawn}<circle class="dot" r="4.5" />{/if}
-      <text y={at.y < 50 || (angle < -45 && angle > -135) ? 38 : -26}>{row.message.name}</text>
+      {#if !isNamed}<text y={at.y < 50 || (angle < -45 && angle > -135) ? 38 : -26}>
+          {row.message.name}
+        </text>{/if}
     </g>
   </svg>
 {/if}

@@ -116,29 +116,9 @@ class FlightList {
     return outcome.ok
   }
 
-  async undo(): Promise<void> {
-    const outcome = await session.go('undo')
-    this.say(outcome.ok ? '' : `${capitalise(outcome.problem.message)}.`, !outcome.ok)
-  }
-
-  /** Pauses right after the next message that the filter lets through is sent. */
-  async next(): Promise<void> {
-    if (this.busy) return
-    this.busy = true
-    try {
-      if (session.otherCode && !(await session.otherCode.load())) return
-      if (this.chosen === 'held') this.chosen = 'all'
-      const outcome = await session.find({
-        sends: namesOf(this.filter, this.kinds),
-        node: this.node,
-        run: comparison.runs.indexOf(comparison.inspected),
-      })
-      if (outcome.ok) return this.say('')
-      const problem = outcome.problem.message.replace('no event matches', 'no such message is sent')
-      this.say(`${capitalise(problem)}.`, true)
-    } finally {
-      this.busy = false
-    }
+  /** The messages that a step of the time controls stops at: those that the filter lets through. */
+  get sought(): { sends: string[]; node: string | null } {
+    return { sends: namesOf(this.filter, this.kinds), node: this.node }
   }
 
   /** Repeats the run with the code in the editor, and finds the message there. If that fails, the user has been told. */

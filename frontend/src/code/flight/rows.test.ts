@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createFlights, pushFlight, reschedule } from '../../run/model'
 import type { MessageInFlight } from '../../wire/messages.gen'
-import { arrivalText, commandFor, counterpart, keyOf, namesOf, progressOf, queryOf } from './rows'
+import { arrivalText, commandFor, counterpart, keyOf, namesOf, queryOf, slotOf } from './rows'
 
 const KINDS = [
   { name: 'HELLO', shape: 'structure' },
@@ -61,14 +61,14 @@ describe('the list of messages in flight', () => {
     expect(arrivalText(due, 10)).toBe(text)
   })
 
-  it('finds each of two messages on one link where the map draws it, also after a delay', () => {
+  it('finds each of two messages on one link, also after a delay', () => {
     const flights = createFlights(8)
     pushFlight(flights, 10, 1, 0, 1, -1, -1, -1, 1)
     pushFlight(flights, 10.25, 1, 0, 1, -1, -1, -1, 1)
     const hop = { from: 0, to: 1, kind: 1 }
-    expect([11, 11.25].map((due) => progressOf(flights, { ...hop, due }, 10.5))).toEqual([0.5, 0.25])
+    expect([11, 11.25].map((due) => slotOf(flights, { ...hop, due }))).toEqual([0, 1])
     reschedule(flights, { ...hop, publication: -1 }, 11, 14)
-    expect([11, 14].map((due) => progressOf(flights, { ...hop, due }, 10.5))).toEqual([null, 0.125])
-    expect(progressOf(flights, { ...hop, kind: 0, due: 14 }, 10.5)).toBeNull()
+    expect([11, 14].map((due) => slotOf(flights, { ...hop, due }))).toEqual([-1, 0])
+    expect(slotOf(flights, { ...hop, kind: 0, due: 14 })).toBe(-1)
   })
 })

@@ -74,11 +74,3 @@ export function slotOf(flights: Flights, hop: Hop): number {
   }
   return -1
 }
-
-/** How far along its hop the map draws a message, from 0 to 1; null: the map has not been sent this message. */
-export function progressOf(flights: Flights, hop: Hop, now: number): number | null {
-  const k = slotOf(flights, hop)
-  if (k < 0) return null
-  const [start, duration] = [flights.start[k]!, flights.flight[k]!]
-  return duration > 0 ? Math.min(1, Math.max(0, (now - start) / duration)) : 1
-}
