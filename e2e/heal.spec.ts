@@ -1,4 +1,4 @@
-import { expectHealed } from './headline.ts'
+import { expectHealed } from './story.ts'
 import { test } from './fixtures.ts'
 import {
   clickNode,

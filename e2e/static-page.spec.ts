@@ -1,6 +1,6 @@
 /** The page that needs no server, as one file from the disk. */
 import type { Page } from '@playwright/test'
-import { expectHealed } from './headline.ts'
+import { expectHealed } from './story.ts'
 import { test } from './fixtures.ts'
 import {
   clickNode,

@@ -141,7 +141,8 @@ function findProblems(): string[] {
     const box = { left, top, right, bottom }
     const kind = element.matches(CONTROLS) ? 'control' : paints(element) ? 'surface' : null
     if (kind && hasArea(box)) parts.push({ element, box, kind, name: nameOf(element) })
-    if (!element.matches('textarea')) parts.push(...linesOf(element))
+    // The story line shortens a long note, and then has a button that shows all of it.
+    if (!element.closest('textarea, [data-clamped]:has(+ button)')) parts.push(...linesOf(element))
     if (element instanceof HTMLSelectElement && isShortened(element))
       problems.add(`${nameOf(element)} is cut off by its own width`)
   }

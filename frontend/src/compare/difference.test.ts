@@ -49,7 +49,7 @@ describe('the first difference', () => {
   test('says nothing of a run whose layers nobody judges', () => {
     const b = observed('B', [0, 0, 0, 0])
     const runs = [observed('A', [9, 0, 0, 5]), { ...b, curves: { ...b.curves, wrong: [] } }]
-    expect([firstDifference(runs), sameSoFar(runs)]).toEqual([null, 'Nothing to compare yet.'])
+    expect([firstDifference(runs), sameSoFar(runs)]).toEqual([null, 'There is nothing to compare yet.'])
   })
 
   test('is not a subscription that is merely spreading', () => {

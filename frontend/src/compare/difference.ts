@@ -45,7 +45,7 @@ export function sameSoFar(runs: readonly Observed[]): string {
       `in how many subscribers got the first ${ended > 1 ? plural(ended, 'publication') : 'publication'}`,
     runs.every((run) => judged([run]).length && changes(run).length) && 'in correctness after the start-up',
   ].filter(Boolean)
-  return what.length ? `No difference yet ${what.join(', or ')}.` : 'Nothing to compare yet.'
+  return what.length ? `They agree ${what.join(', and ')}.` : 'There is nothing to compare yet.'
 }
 
 /** A run without judged layers is neither correct nor wrong. */

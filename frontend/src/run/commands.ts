@@ -50,7 +50,7 @@ function nodesInWords(nodes: NodeChoice | NodesByRole, name: Name): string {
 }
 
 /** A field's value as a sentence has it; null: none, or all there are. */
-function valueOf(event: ScenarioEvent, field: string, name: Name): string | null {
+export function valueOf(event: ScenarioEvent, field: string, name: Name): string | null {
   const value = event[field as keyof ScenarioEvent]
   if (value === undefined || value === null) return null
   switch (field) {

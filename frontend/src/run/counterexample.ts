@@ -26,7 +26,7 @@ export function failureText(
   t: number,
 ): string {
   if (!isCounterexample(scenario)) return ''
-  if (verdict === undefined) return 'testing whether this code fails here'
+  if (verdict === undefined) return 'the checker is testing whether this code fails here'
   if (!verdict?.fails) return ''
   return `this code ${hasShown(verdict, t) ? 'fails' : 'will fail'} at ${durationText(verdict.t)}`
 }

@@ -24,7 +24,7 @@ import { PendingCommands, type Outcome } from './pendingCommands'
 import { PresenterMap } from './presenterMap.svelte'
 import { ReplayClock } from './replay'
 import { run, type TrackAddress } from './run.svelte'
-import type { ScenarioEvent, Variant } from './scenario'
+import { asScenario, type ScenarioEvent, type Variant } from './scenario'
 
 /** What stands beside a lane of the time line. */
 export type Lane = Omit<Summary['layers'][number], 'sign'> & { sign: Glyph; meaning?: string }
@@ -64,6 +64,10 @@ class Session {
   poll = $state.raw<Poll | null>(null)
   /** The run was changed, so it is no longer the one of its link. */
   diverged = $state(false)
+  /** The events of the document from this index on are known to be commands of the owner. */
+  firstOwn = $state(0)
+  /** How many commands of this page have taken effect. */
+  commandsGiven = $state(0)
   /**
    * Set while the editor shows other code than the run executes. `run` starts the scenario again with that code. `load`
    * repeats the run with it up to the moment shown, and returns false if that fails.
@@ -159,8 +163,10 @@ class Session {
   }
 
   /** Applies a scenario event at the current virtual time. `seq`: of the message in flight that it is meant for. */
-  command(event: ScenarioEvent, seq: number | null = null): Promise<Outcome> {
-    return this.ask((ref) => ({ type: 'command', ref, event: { ...event }, seq }))
+  async command(event: ScenarioEvent, seq: number | null = null): Promise<Outcome> {
+    const outcome = await this.ask((ref) => ({ type: 'command', ref, event: { ...event }, seq }))
+    if (outcome.ok) this.commandsGiven++
+    return outcome
   }
 
   /** Leads to another branch of the run: see docs/wire.md. */
@@ -198,6 +204,11 @@ class Session {
     this.poll = null
     this.presenterMap.connected(again)
     this.diverged = message.run.undoable > 0
+    // After a fork, which makes another branch, one of the steps that undo can take is no command.
+    const { changed, undoable } = message.run
+    const given = changed ? Math.max(1, undoable - (message.branches.id > 1 ? 1 : 0)) : 0
+    const first = (asScenario(message.scenario).events?.length ?? 0) - given
+    this.firstOwn = again ? Math.min(this.firstOwn, first) : first
     this.branches = message.branches
     this.compared = message.compared
     this.seeking.forget()
@@ -223,7 +234,9 @@ class Session {
         this.compared = message.runs
         return
       case 'event':
-        if (message.by === 'owner' && message.index !== null) this.diverged = true
+        if (message.by !== 'owner' || message.index === null) return
+        this.diverged = true
+        this.firstOwn = Math.min(this.firstOwn, message.index)
         return
       case 'pointed':
         this.spotlight = message.x === null || message.y === null ? null : { x: message.x, y: message.y }

@@ -8,6 +8,9 @@
   let { view }: { view: Picture } = $props()
 </script>
 
+{#await import('../story/MissedMarks.svelte') then { default: MissedMarks }}<MissedMarks
+    {view}
+  />{:catch}{/await}
 {#if ui.presenting || session.spotlight}
   {#await import('./Spotlight.svelte') then { default: Spotlight }}<Spotlight {view} />{/await}
 {/if}

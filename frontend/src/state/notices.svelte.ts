@@ -26,7 +26,7 @@ class Notices {
     this.add({ title, problem, text: '', action: null })
   }
 
-  /** A notice hides the status sentences on small screens. It is `brief` unless its button is the only way to the action. */
+  /** A notice hides the state of the layers in the story line. It is `brief` unless its button is the only way to the action. */
   show(title: string, text = '', action: Notice['action'] = null, brief = !action): void {
     const id = this.add({ title, problem: null, text, action })
     setTimeout(() => this.dismiss(id), brief ? SHOWN_MS : OFFER_MS)

@@ -1,5 +1,6 @@
+<!-- The story line fills the size container `story`. Its script loads while the first run opens. -->
 <script lang="ts">
-  import Stopwatch from '../stage/Stopwatch.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
 </script>
 
-<Stopwatch />
+{#await import('./Story.svelte') then { default: Story }}<Story />{:catch}<NotLoaded />{/await}

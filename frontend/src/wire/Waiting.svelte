@@ -39,6 +39,19 @@
   .message {
     position: relative;
     z-index: 40;
-    font-variant-numeric: tabular-nums;
+    display: flex;
+    gap: 4px 12px;
+    align-items: center;
+    padding: 5px 8px 5px 22px;
+    background: var(--panel);
+    box-shadow: 0 -1px var(--line);
+    color: var(--ink-2);
+  }
+  b {
+    color: var(--ink);
+    font-weight: 650;
+  }
+  button {
+    flex: none;
   }
 </style>

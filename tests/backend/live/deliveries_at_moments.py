@@ -1,6 +1,6 @@
 """Prints what the server tells of publications at random moments, and the finished runs' reports, for all protocols.
 
-frontend/src/guide/trueOfDeliveries.slow.test.ts reads it. DELIVERY_SEEDS: how many scenarios a protocol.
+frontend/src/story/trueOfDeliveries.slow.test.ts reads it. DELIVERY_SEEDS: how many scenarios a protocol.
 """
 
 import json

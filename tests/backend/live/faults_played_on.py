@@ -1,6 +1,6 @@
 """Every protocol after every kind of fault: what the page gets at some moments, and whether the run heals in the end.
 
-`python -m tests.backend.live.faults_played_on [SEED]` prints them as JSON for frontend/src/guide/healing.slow.test.ts.
+`python -m tests.backend.live.faults_played_on [SEED]` prints them as JSON for frontend/src/story/healing.slow.test.ts.
 """
 
 import json
@@ -82,8 +82,9 @@ def moment(run):
     outlook = outlook_of(run, run)
     return {
         "t": run.now,
+        "ids": run.network.ids,
         "columns": views.node_columns(run.simulation),
-        "outlook": outlook and outlook.model_dump(),
+        "state": {"outlook": outlook and outlook.model_dump()},
     }
 
 

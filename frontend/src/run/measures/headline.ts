@@ -1,6 +1,6 @@
 /**
- * The headline: the one statement about a run that matters most now. The stopwatch, the sentences beside the map and the
- * marks of a comparison all show its result, so they cannot contradict each other.
+ * The headline: the state of a run that matters most now, in a word. The story line, the timeline and the heads of compared
+ * runs all build on it, so they cannot contradict each other.
  */
 import { clock, count, durationText, plural } from '../../util/format'
 import type { Outlook, Publication, RunState, Verdict } from '../../wire/messages.gen'
@@ -19,7 +19,7 @@ export interface Facts {
   replaying: number | null
   /** Why the run cannot continue; empty: it can. */
   stopped: string
-  /** The sends of a publication that is being forwarded without end; 0: there is no such publication. */
+  /** The transmissions of a publication that is being forwarded without end; 0: there is no such publication. */
   storm: number
   measuring: boolean
   /** Links are chosen by their measured quality, and not by a handshake alone. */
@@ -31,7 +31,7 @@ export interface Facts {
   delivery: DeliveryCounts | string
   /** Missed deliveries of the last minute, which lower the Delivery lane. */
   missed: number
-  /** Missed and duplicate deliveries of the latest publication. Its sentence stays on the screen at any age. */
+  /** Missed and duplicate deliveries of the latest publication. They count at any age. */
   missedLatest: number
   duplicates: number
   /** When the protocol fails in this counterexample; empty: it does not, or the scenario is no counterexample. */
@@ -47,7 +47,7 @@ export interface Headline {
   word: string
   detail: string
   glyph: Glyph
-  /** The large number, which `word` or `detail` names. Without it, the stopwatch's time is shown. */
+  /** The number that `word` or `detail` names. */
   figure?: { value: string; unit: string }
 }
 type Statement = Omit<Headline, 'topic'>
@@ -82,7 +82,7 @@ const RULES = {
       'Message storm',
       failure
         ? 'one publication is sent again and again'
-        : `one publication has caused ${count(storm)} sends so far`,
+        : `one publication has caused ${count(storm)} transmissions so far`,
       'bad',
     ),
   empty: ({ summary }) => !summary.alive && plain('No node works', 'switch a node on to continue', 'failed'),
@@ -126,7 +126,7 @@ const RULES = {
       Math.max(f.missed, f.missedLatest),
       'Delivery missed',
       'Deliveries missed',
-      `${f.missed ? 'in the last minute' : 'by the last message'}${split(f) || settled(f)}`,
+      `${f.missed ? 'in the last minute' : 'of the latest publication'}${split(f) || settled(f)}`,
       'missed',
     ),
   duplicates: (f) =>
@@ -135,7 +135,7 @@ const RULES = {
       f.duplicates,
       'Duplicate delivery',
       'Duplicate deliveries',
-      `of the last message${settled(f)}`,
+      `of the latest publication${settled(f)}`,
       'duplicates',
     ),
   failure: ({ failure }) => failure !== '' && plain('Counterexample', failure, 'bad'),
@@ -180,7 +180,7 @@ export function headlineText({ word, detail, figure }: Headline): string {
 
 const isUnjudged = ({ summary }: Facts): boolean => summary.stopwatch.phase === 'unjudged'
 
-const isWrong = (f: Facts): boolean =>
+export const isWrong = (f: Facts): boolean =>
   !isUnjudged(f) && (f.summary.stopwatch.phase !== 'legitimate' || f.summary.wrong > 0)
 
 /** On a radio that loses messages, the state may never become correct, so the start explains little. */
@@ -189,7 +189,7 @@ const startsWithLoss = ({ summary, outlook }: Facts): boolean =>
 const LONGEST_LOSSY_START_S = 60
 
 /** Only a promise makes it "Healing" or "Updating". */
-function wordWhileWrong(f: Facts): string {
+export function wordWhileWrong(f: Facts): string {
   const { stopwatch, lost, checked } = f.summary
   const [state, fault] = [f.outlook?.state, stopwatch.cause?.effect === 'fault']
   if (state === 'overdue') return 'Still wrong'
@@ -245,7 +245,7 @@ const since = (f: Facts): string => `since ${causeOf(f)}`
 const split = ({ summary: { parts }, hunting }: Facts): string =>
   parts.length > 1 && !hunting ? `; the network has ${count(parts.length)} partitions` : ''
 
-/** Keeps the time to heal on the screen while another number is the large one. */
+/** Keeps the time to heal in the headline while that has another number. */
 function settled(f: Facts): string {
   const { cause, start, stop } = f.summary.stopwatch
   return cause && stop !== null && !f.summary.judgedUpTo

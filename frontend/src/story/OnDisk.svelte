@@ -5,6 +5,9 @@
   import { notices } from '../state/notices.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import Note from './Note.svelte'
+
+  let dismissed = $state('')
 
   $effect(() => {
     const t = session.setBack
@@ -14,11 +17,9 @@
   })
 </script>
 
-{#if run.live && run.state?.saved === false}
-  <div class="message" role="alert" data-testid="unsaved">
-    <p class="text">
-      <b>This run is not being saved.</b> The server’s disk is full. You can continue, and keep a copy with
-      <i>Share</i>.
-    </p>
-  </div>
+{#if run.live && run.state?.saved === false && dismissed !== run.session}
+  <Note glyph="bad" role="alert" data-testid="unsaved" ondismiss={() => (dismissed = run.session)}>
+    <b class="amber">This run is not being saved.</b> The server’s disk is full. You can continue, and keep a
+    copy with <i>Share</i>.
+  </Note>
 {/if}

@@ -5,7 +5,10 @@ import { DeliveryRatio, WINDOW_S } from '../run/measures/deliveryRatio'
 import { question, rowText } from '../why/waterfall'
 import { printedBy } from '../util/pythonFixture'
 import type { CompletionLine, Publication, Reached, Why } from '../wire/messages.gen'
-import { publicationSentence } from './publicationSentence'
+import { missedBy } from './misses'
+import { publicationClause, publicationDetails } from './publication'
+import { faultsOfText } from './sceneFixture'
+import { plainText, sentence } from './words'
 
 type Reported = Pick<
   Publication,
@@ -37,19 +40,30 @@ type Facts = ReturnType<typeof factsOf>
 
 /** Every wording with a claim, and when it is true. The first that fits reads its part of a text. */
 const CLAIMS: [RegExp, (f: Facts, a: number, b: number) => boolean][] = [
+  [/has reached (\d+) of (\d+) subscriber/, (f, a, b) => a === f.had && b === f.due],
+  [/reached all (\d+) subscribers/, (f, a) => a === f.had && a === f.due],
+  [/reached both subscribers/, (f) => f.had === 2 && f.due === 2],
+  [/reached its only subscriber/, (f) => f.had === 1 && f.due === 1],
+  [/(\d+) of (\d+) subscribers have missed/, (f, a, b) => a <= f.lost && b === f.due],
+  [/(\d+) of (\d+) subscribers missed/, (f, a, b) => a === f.lost && b === f.due],
+  [/All (\d+) subscribers missed/, (f, a) => a === f.lost && a === f.due],
+  [/(\d+) duplicate deliver\w+ so far/, (f, a) => a <= f.duplicates],
   [/reached (\d+) of (\d+) so far/, (f, a, b) => a === f.had && b === f.due],
   [/reached (\d+) of (\d+)/, (f, a, b) => a === f.got && b === f.due],
   [/reached all (\d+) after [\d.]+ s/, (f, a) => a === f.got && a === f.due],
   [/also reached (\d+) other/, (f, a) => a <= f.all - f.got],
   [/How it reached (\d+) node/, (f, a) => f.had === f.due && a >= f.due && a <= f.all],
-  [/(\d+) duplicates? among (\d+) sends? so far/, (f, a, b) => a <= f.duplicates && b <= f.messages],
-  [/(\d+) messages?, (\d+) duplicates? so far/, (f, a, b) => a <= f.messages && b <= f.duplicates],
-  [/(\d+) (?:send|message)s? so far/, (f, a) => a <= f.messages],
-  [/(\d+) (?:send|message)s?/, (f, a) => a === f.messages],
+  [
+    /(\d+) duplicate deliver\w+ among (\d+) transmissions? so far/,
+    (f, a, b) => a <= f.duplicates && b <= f.messages,
+  ],
+  [
+    /(\d+) (?:message|transmission)s?, (\d+) duplicates? so far/,
+    (f, a, b) => a <= f.messages && b <= f.duplicates,
+  ],
+  [/(\d+) (?:send|message|transmission)s? so far/, (f, a) => a <= f.messages],
+  [/(\d+) (?:send|message|transmission)s?/, (f, a) => a === f.messages],
   [/(\d+) duplicates?/, (f, a) => a === f.duplicates],
-  [/delivered (?:about )?(\d+) times so far/, (f, a) => f.duplicates >= a - 1],
-  [/delivered (?:about )?(\d+) times/, (f, a) => Math.abs((f.all + f.duplicates) / f.all - a) <= 0.5],
-  [/more than once/, (f) => f.duplicates > 0],
   [/Why did (\d+) of (\d+) miss it/, (f, a, b) => a === f.lost && b === f.due],
   [/(\d+) of (\d+) missed it so far/, (f, a, b) => a <= f.lost && b === f.due],
   [/(\d+) subscribers? missed it/, (f, a) => a <= f.lost],
@@ -57,9 +71,8 @@ const CLAIMS: [RegExp, (f: Facts, a: number, b: number) => boolean][] = [
   [/kept for (\d+) subscribers? out of reach/, (f, a) => a <= f.out_of_reach.length],
   [/(?:on its way to|kept for) (\d+) of (\d+)/, (f, a, b) => a <= f.due - f.had && b === f.due],
   [/(?:on its way to|kept for) (\d+)/, (f, a) => a <= f.due - f.had],
-  [/(\d+) subscribers? may still get it/, (f, a) => a <= f.due - f.had],
-  [/Nobody (?:had )?subscribed/, (f) => f.due + f.out_of_reach.length === 0],
-  [/No subscriber was in reach/, (f) => f.due === 0 && f.out_of_reach.length > 0],
+  [/Nobody (?:had )?subscribed|had no subscriber\./, (f) => f.due + f.out_of_reach.length === 0],
+  [/No subscriber was in reach|had no subscriber in reach/, (f) => f.due === 0 && f.out_of_reach.length > 0],
 ]
 
 /** A number that no claim reads counts as false, so a new wording needs a claim. */
@@ -73,12 +86,17 @@ function isTrue(text: string, facts: Facts): boolean {
   return !/\d/.test(rest)
 }
 
+/** The names of the nodes are numbers, which would be taken for claims. */
+const sentencesOf = (p: Publication): string[] => [
+  plainText(sentence(publicationClause(p, () => 'x'))),
+  ...publicationDetails(p, () => false),
+]
+
 /** What the page says at a moment, each with the id of its publication. */
 function* said({ publications, completions, answers }: Moment): Generator<[string, string]> {
   for (const p of publications) {
-    const { text, more = '', glyph } = publicationSentence(p)
-    yield [p.id, `${text} ${more}`]
-    if (glyph === 'missed') yield [p.id, '1 subscriber missed it']
+    for (const text of sentencesOf(p)) yield [p.id, text]
+    yield [p.id, `${missedBy(p).length} subscribers missed it`]
     const [entry] = folded([{ kind: 'delivery', t: p.t, node: 0, publication: p.id }], [p])
     yield [p.id, `${entry?.text}, ${entry?.cost}`]
   }
@@ -102,6 +120,13 @@ function contradictions({ title, moments, report }: Case, told = (moment: Moment
 
 it.each(cases)('says nothing that the report contradicts: $title', (one) => {
   expect(contradictions(one)).toEqual([])
+})
+
+it('tells every publication in grammatical sentences', () => {
+  const told = cases.flatMap(({ moments }) =>
+    moments.flatMap(({ publications }) => publications.flatMap(sentencesOf)),
+  )
+  expect([...new Set(told)].flatMap(faultsOfText)).toEqual([])
 })
 
 it('counts no delivery as lost that the report has', () => {
@@ -128,7 +153,14 @@ it('counts no delivery as lost that the report has', () => {
 
 it('has met final and pending wordings', () => {
   const texts = cases.flatMap(({ moments }) => moments.flatMap((moment) => [...said(moment)])).join('\n')
-  for (const words of ['Last message reached', 'sends so far', 'kept for', 'Why did', 'still on its way'])
+  for (const words of [
+    'subscribers with',
+    'has reached',
+    'missed the publication',
+    'kept for',
+    'Why did',
+    'still on its way',
+  ])
     expect(texts).toContain(words)
 })
 

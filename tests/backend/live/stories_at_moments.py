@@ -1,11 +1,12 @@
 """What the page gets at moments of real runs, and what is true then according to the document and the final report.
 
-`python -m tests.backend.live.headlines_at_moments` prints them as JSON for frontend/src/guide/trueHeadline.slow.test.ts.
+`python -m tests.backend.live.stories_at_moments` prints them as JSON for frontend/src/story/trueStory.slow.test.ts.
 """
 
 import json
 import sys
 
+from backend import examples
 from backend.demos.counterexamples import stored
 from backend.live import history, run_messages
 from backend.live.explanations import outlook_of
@@ -15,6 +16,8 @@ from engine.run import views
 from engine.run.link_measurement import is_measuring, measured_at, required_quality
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.why.answer import why
+from engine.run.why.plain import as_plain
 from engine.scenario.scenario import load_scenario
 
 LINKS = [list(pair) for pair in ("ab", "bc", "cd", "de", "ea", "be", "df")]
@@ -31,6 +34,8 @@ EVENTS = [
     {"t": 190, "do": "unsubscribe", "node": "f", "channel": "x"},
 ]
 """The second publication is lost, and f is isolated for a while."""
+EXAMPLE_S = 24
+"""How much of an example is looked at, from the moment at which it opens."""
 
 
 def documents():
@@ -52,16 +57,40 @@ def documents():
     )
     found = (stored(spec, promise) for spec in BUILT_IN.values() for promise in Promise)
     yield "counterexample", next(one for one in found if one and one.failure.kind == "missed").document()
+    fig5 = {**examples.scenario("psvr-fig5"), "duration_s": 70}
+    cut = {"t": 31.5, "do": "fail-link", "link": ["e", "c"]}
+    yield "cut", {**fig5, "events": [*fig5["events"], cut]}
+    jam = {"t": 31, "do": "loss-burst", "loss": 1, "duration_s": 2, "link": ["r", "e"]}
+    yield "cut and loss", {**fig5, "events": [*fig5["events"], jam, {**cut, "link": ["c", "d"]}]}
 
 
-def case(title, document):
+def cases():
+    for title, document in documents():
+        yield case(title, document, range(int(document["duration_s"])))
+    for name in examples.ORDER:
+        start = int(examples.from_s(name))
+        document = {**examples.scenario(name), "duration_s": start + EXAMPLE_S}
+        yield case(f"example {name}", document, range(start, start + EXAMPLE_S, 2))
+
+
+def answers(run):
+    """The explanation of the first missed publication, with its number."""
+    missed = [p for p in run.publications if p.missing()][:1]
+    return [
+        (p.number, as_plain(why(lambda _: Run(run.scenario, trace="none", judged=False), p, run.now)))
+        for p in missed
+    ]
+
+
+def case(title, document, seconds):
     run, moments = Run(load_scenario({"version": 1, **document}), drawn=False), []
-    for k in range(int(run.scenario.duration_s)):
+    for k in seconds:
         run.advance(k + 0.25)
         outlook = outlook_of(run, run)
         moments.append(
             {
                 "t": run.now,
+                "ids": list(run.network.ids),
                 "columns": views.node_columns(run.simulation),
                 "state": {
                     "outlook": outlook and outlook.model_dump(),
@@ -73,6 +102,7 @@ def case(title, document):
                 "reached": history.reached(run).model_dump(),
             }
         )
+    report = [{**p, "sends": []} for p in run_report(run)["publications"]]
     return {
         "title": title,
         "scenario": document,
@@ -80,9 +110,11 @@ def case(title, document):
         "layers": run.layers,
         "samples": run.samples,
         "moments": moments,
-        "lost": [p["t"] for p in run_report(run)["publications"] if set(p["expected"]) - set(p["delivered"])],
+        "lost": [p["t"] for p in report if set(p["expected"]) - set(p["delivered"])],
+        "report": report,
+        "answers": answers(run) if title.startswith("cut") else [],
     }
 
 
 if __name__ == "__main__":
-    json.dump([case(*one) for one in documents()], sys.stdout)
+    json.dump(list(cases()), sys.stdout)

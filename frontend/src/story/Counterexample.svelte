@@ -5,10 +5,10 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { SPEEDS } from '../state/timeActions'
-  import Icon from '../ui/Icon.svelte'
   import { whenTrue } from '../util/whenTrue.svelte'
   import { json, part, patiently } from '../wire/api'
   import type { Verdict, VerdictAnswer } from '../wire/messages.gen'
+  import Note from './Note.svelte'
 
   /** The longest time that the way to the failure takes on the screen, and how much of the run *Again* repeats. */
   const [WATCH_S, AGAIN_S] = [4, 3]
@@ -64,33 +64,29 @@
     else if (now > found.t) session.seek(found.t)
   }
 
+  function show(found: Verdict): void {
+    if (session.otherCode) session.start()
+    else if (isShown) again(found)
+    else runTo(found, run.state?.t ?? 0)
+  }
+
   onMount(() => void explain())
 </script>
 
 {#if verdict && !run.changed && !dismissed}
-  <div class="message whole" role="status" data-testid="verdict">
-    <p class="text">
-      <b>{verdict.should}</b>
-      {#if isShown}<span class={verdict.fails ? 'fails' : 'good'}>{verdict.happened}</span>{/if}
-    </p>
-    {#if session.owner && !run.state?.playing}
-      {#if isShown}
-        <button class="outline" onclick={() => (session.otherCode ? session.start() : again(verdict))}>
-          <Icon name="back" />Again
-        </button>
-      {:else}
-        <button
-          class="outline"
-          onclick={() => (session.otherCode ? session.start() : runTo(verdict, run.state?.t ?? 0))}
-        >
-          Show me
-        </button>
+  <Note
+    glyph={!isShown ? 'info' : verdict.fails ? 'bad' : 'ok'}
+    data-testid="verdict"
+    ondismiss={() => (dismissed = true)}
+  >
+    <b>{verdict.should}</b>
+    {#if isShown}<span class={verdict.fails ? 'fails' : 'good'}>{verdict.happened}</span>{/if}
+    {#snippet actions()}
+      {#if session.owner && !run.state?.playing}
+        <button class="link offer" onclick={() => show(verdict)}>{isShown ? 'Again' : 'Show me'}</button>
       {/if}
-    {/if}
-    <button class="icon" aria-label="Dismiss" title="Dismiss" onclick={() => (dismissed = true)}>
-      <Icon name="close" small />
-    </button>
-  </div>
+    {/snippet}
+  </Note>
 {/if}
 
 <style>

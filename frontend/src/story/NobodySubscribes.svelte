@@ -4,7 +4,7 @@
   import { plural } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import Icon from '../ui/Icon.svelte'
+  import Note from './Note.svelte'
 
   let dismissed = $state('')
   const k = $derived(Math.min(16, Math.max(1, Math.floor(run.world.n / 3))))
@@ -15,26 +15,21 @@
       run.live &&
       run.summary !== null &&
       run.summary.subscribers === 0 &&
+      // The healing after a fault matters more.
+      run.summary.stopwatch.phase !== 'healing' &&
       !run.events.some((event) => event.do === 'subscribe' && (event.t ?? 0) >= (run.summary?.t ?? 0)) &&
       dismissed !== run.session,
   )
 </script>
 
 {#if empty}
-  <aside class="message" aria-label="No subscribers">
-    <div class="text">
-      <h2>No subscribers yet.</h2>
-      Nobody would receive a publication {run.protocol?.by_content ? 'about' : 'on'} “{run.defaultChannel()}”.
-    </div>
-    <button class="solid" onclick={() => void subscribeSome(k)}>Subscribe {plural(k, 'random node')}</button>
-    <button class="icon" aria-label="Not now" title="Not now" onclick={() => (dismissed = run.session)}>
-      <Icon name="close" small />
-    </button>
-  </aside>
+  <Note role="group" aria-label="No subscribers" ondismiss={() => (dismissed = run.session)}>
+    Nobody would receive a publication {run.protocol?.by_content ? 'about' : 'on'} “{run.defaultChannel()}”
+    yet.
+    {#snippet actions()}
+      <button class="link offer" onclick={() => void subscribeSome(k)}>
+        Subscribe {plural(k, 'random node')}
+      </button>
+    {/snippet}
+  </Note>
 {/if}
-
-<style>
-  h2 {
-    display: inline;
-  }
-</style>

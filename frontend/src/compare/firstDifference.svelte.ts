@@ -1,22 +1,32 @@
-<!-- Where the compared runs first differ, in words, with a mark on the time line and the way there. -->
-<script lang="ts">
-  import { onMount, untrack } from 'svelte'
-  import { andList } from '../util/format'
-  import { causeOf } from '../run/measures/history'
-  import { run, type Run } from '../run/run.svelte'
-  import { session } from '../run/session.svelte'
-  import { comparison } from '../state/comparison.svelte'
-  import { firstDifference, sameSoFar } from './difference'
+/** Follows where the compared runs first differ, and marks that on the timeline. */
+import { onMount, untrack } from 'svelte'
+import { causeOf } from '../run/measures/history'
+import { run, type Run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
+import { comparison } from '../state/comparison.svelte'
+import { andList } from '../util/format'
+import { firstDifference, sameSoFar } from './difference'
 
-  const EVERY_S = 1
-  /** Shortly before it, so that one sees it come. */
-  const BEFORE_S = 1
+const EVERY_S = 1
 
+/** How compared runs differ. */
+export interface Comparing {
+  /** When they first differ; null: they do not, or not all runs have got far enough. */
+  t: number | null
+  /** The runs that are behind, in words; empty: none. */
+  behind: string
+  /** The difference, or what has been compared, as sentences. */
+  text: string
+}
+
+/** null: there is only one run. Called while a component is set up. */
+export function watchDifference(): () => Comparing | null {
   /** Curves and deliveries are not reactive: look again after this many seconds of the run, and whenever it jumps. */
   const moment = $derived(Math.floor(run.present / EVERY_S))
   /** After a jump, a track's history arrives later than its time. */
   let histories = $state(0)
   $effect(() => {
+    if (!comparison.compares) return
     const stops = comparison.runs.map((one) => one.addViewer({ history: () => void histories++ }))
     return () => stops.forEach((stop) => stop())
   })
@@ -53,7 +63,7 @@
   })
   const until = $derived(Math.min(...comparison.runs.map(({ present }) => present)))
   const difference = $derived(
-    waiting
+    waiting || !comparison.compares
       ? null
       : firstDifference(
           observed,
@@ -71,37 +81,13 @@
     }
   })
   onMount(() => () => (session.difference = null))
-</script>
 
-<p class="difference" data-testid="first-difference">
-  {#if difference}
-    <span><b>First difference.</b> {difference.text}</span>
-    {#if session.owner}
-      <button class="outline" onclick={() => session.seek(Math.max(0, difference.t - BEFORE_S))}>
-        Go there
-      </button>
-    {/if}
-  {:else if waiting}
-    <span>Waiting for {behind.every(Boolean) ? andList(behind) : 'the other runs'} to catch up…</span>
-  {:else}
-    <span class="mute">{sameSoFar(observed)}</span>
-  {/if}
-</p>
-
-<style>
-  .difference {
-    display: flex;
-    align-items: center;
-    gap: 12px;
-    min-width: 0;
-    color: var(--ink-2);
-    text-wrap: pretty;
-  }
-  b {
-    color: var(--ink);
-    font-weight: 650;
-  }
-  .outline {
-    flex: none;
-  }
-</style>
+  const comparing = $derived.by((): Comparing | null => {
+    if (!comparison.compares) return null
+    if (!waiting)
+      return { t: difference?.t ?? null, behind: '', text: difference?.text ?? sameSoFar(observed) }
+    const names = behind.every(Boolean) ? andList(behind) : 'the other runs'
+    return { t: null, behind: names, text: 'Runs are compared only up to a time that all have reached.' }
+  })
+  return () => comparing
+}

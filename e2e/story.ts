@@ -1,0 +1,47 @@
+/** The story line above the pictures. */
+import type { Locator, Page } from '@playwright/test'
+import { expect } from './fixtures.ts'
+
+/** Both lines. `data-phase` is the phase of the stopwatch, and `data-topic` is the topic of the headline. */
+export const story = (page: Page): Locator => page.getByTestId('story')
+
+/** The main sentence, without its link. A short name reads "node a" in it. */
+export const sentence = (page: Page): Locator => page.getByTestId('sentence')
+
+/** The state of the layers. It is hidden while a notice is shown, but keeps its text. */
+export const status = (page: Page): Locator => page.getByTestId('status')
+
+const button = (page: Page, name: string): Locator => story(page).getByRole('button', { name, exact: true })
+
+export const undo = (page: Page): Promise<void> => button(page, 'Undo').click()
+export const backToNow = (page: Page): Promise<void> => button(page, 'Back to now').click()
+
+/** The link to the explanation of a publication: *Why?* after a miss, else *Its route*. */
+export const whyLink = (page: Page): Locator =>
+  story(page).getByRole('button', { name: /^(Why\?|Its route)$/ })
+
+/** The buttons on the map beside the subscribers that have missed a publication. */
+export const missedMarks = (page: Page): Locator => page.getByTestId('missed')
+
+/** After a fault has healed: all nodes are correct, and the line names the missed deliveries and the nodes that are cut off. */
+export async function expectHealed(page: Page): Promise<void> {
+  await expect(async () => {
+    const { hasMissed, isSplit, text } = await page.evaluate(() => {
+      const view = window.ringcast
+      const { expected = 0, reached: arrived = 0, onItsWay = 0, kept = 0 } = view.delivery ?? {}
+      const [alive, { links }] = [new Set(view.nodes().filter((id) => view.node(id)?.alive)), view]
+      const reached = new Set([...alive].slice(0, 1))
+      for (const id of reached)
+        for (const link of links)
+          if (link.includes(id)) for (const end of link) if (alive.has(end)) reached.add(end)
+      return {
+        hasMissed: arrived + onItsWay + kept < expected,
+        isSplit: reached.size < alive.size,
+        text: document.querySelector('[data-testid=story]')?.textContent ?? '',
+      }
+    })
+    expect(text).toMatch(/nodes are correct|The tree now uses/)
+    if (hasMissed) expect(text).toContain('missed')
+    expect(/isolated|has \d+ partitions/.test(text), text).toBe(isSplit)
+  }).toPass({ timeout: 10_000 })
+}

@@ -1,0 +1,152 @@
+<!-- Marks the subscribers that have missed a publication. On the map, a button beside a mark opens the explanation. -->
+<script lang="ts">
+  import { TopologyView } from '../canvas/map'
+  import type { Picture } from '../canvas/picture'
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import { onTick } from '../state/animationLoop'
+  import { comparison } from '../state/comparison.svelte'
+  import { pictures } from '../state/hook'
+  import { introduction } from '../state/introduction.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { media } from '../util/media.svelte'
+  import { missedSubscribers, type Missed } from './misses'
+  import { boxBeside, boxOf, freeSide, type Box } from './placeMark'
+
+  let { view }: { view: Picture } = $props()
+
+  /** More buttons would hide the network. The other subscribers have only their halo. */
+  const MOST_BUTTONS = 3
+  /** So many subscribers are tried, because a crowded node has no room for a button. */
+  const MOST_TRIED = 12
+  const ARRANGE_MS = 300
+  /** The room that the middle of a link needs for a click or a cross, px. */
+  const LINK_R = 10
+  const MOST_LINKS = 100
+
+  const shown = $derived(pictures.get(view) ?? run)
+  const second = $derived(Math.floor(shown.summary?.t ?? 0))
+  /** The stopwatch forgets the end of the start-up at the first fault. */
+  let started = { session: '', t: 0 }
+  const startedAt = $derived.by(() => {
+    const watch = shown.summary?.stopwatch
+    if (watch && !watch.start) started = { session: shown.session, t: watch.stop ?? 0 }
+    return started.session === shown.session ? started.t : 0
+  })
+  const missed = $derived(
+    missedSubscribers(
+      run.hurrying || introduction.chapter ? [] : shown.publications,
+      second,
+      startedAt,
+    ).filter(({ id }) => !shown.world.removed?.has(shown.indexOf(id))),
+  )
+  const nodes = $derived(missed.map(({ id }) => shown.indexOf(id)).join())
+  // While a click on the map means something else, nothing may be in its way.
+  const hasButtons = $derived(
+    view instanceof TopologyView && nodes !== '' && !shown.real && !ui.placing && !session.poll,
+  )
+
+  $effect(() => {
+    const picture = view
+    picture.setMissed(nodes ? nodes.split(',').map(Number) : [])
+    return () => picture.setMissed([])
+  })
+
+  const labelOf = ({ count }: Missed): string => `missed ${count}${media.phone ? '' : ' · Why?'}`
+  function sizeOf(mark: Missed): { width: number; height: number } {
+    const scale = ui.presenting ? 1.4 : 1
+    return { width: Math.round((labelOf(mark).length * 6.7 + 18) * scale), height: 25 * scale }
+  }
+
+  let sides = new Map<string, number>()
+  let buttons = $state.raw<(Missed & Box)[]>([])
+
+  function obstacles(): Box[] {
+    const origin = view.element.getBoundingClientRect()
+    const controls = view.element.closest('section')?.querySelectorAll('button:not(.missed)') ?? []
+    const links =
+      shown.world.m > MOST_LINKS ? [] : Array.from(shown.world.from, (_, link) => view.anchorOf({ link }))
+    return [
+      ...view.spots().map(boxOf),
+      ...links.flatMap((at) => (at ? [boxOf({ ...at, r: LINK_R })] : [])),
+      ...Array.from(controls, (control) => {
+        const { x, y, width, height } = control.getBoundingClientRect()
+        return { x: x - origin.x, y: y - origin.y, width, height }
+      }),
+    ]
+  }
+
+  /** A button keeps its side for as long as that is free. */
+  function arrange(): void {
+    const [before, taken] = [sides, obstacles()]
+    const tried = missed.toSorted((a, b) => Number(before.has(b.id)) - Number(before.has(a.id)))
+    sides = new Map()
+    for (const mark of tried.slice(0, MOST_TRIED)) {
+      const node = view.anchorOf({ node: shown.indexOf(mark.id) })
+      const side = node ? freeSide(node, sizeOf(mark), view.size, taken, before.get(mark.id)) : -1
+      if (!node || side < 0) continue
+      taken.push(boxBeside(node, side, sizeOf(mark), view.size))
+      if (sides.set(mark.id, side).size === MOST_BUTTONS) return
+    }
+  }
+
+  $effect(() => {
+    if (!hasButtons) return
+    let arrangedAt = -Infinity
+    const stop = onTick(() => {
+      if (performance.now() - arrangedAt > ARRANGE_MS) {
+        arrange()
+        arrangedAt = performance.now()
+      }
+      const placed = [...sides].flatMap(([id, side]) => {
+        const mark = missed.find((one) => one.id === id)
+        const node = view.anchorOf({ node: shown.indexOf(id) })
+        return mark && node ? [{ ...mark, ...boxBeside(node, side, sizeOf(mark), view.size) }] : []
+      })
+      if (JSON.stringify(placed) !== JSON.stringify(buttons)) buttons = placed
+    })
+    return () => {
+      stop()
+      buttons = []
+    }
+  })
+
+  function explain({ publication }: Missed): void {
+    comparison.inspect(shown)
+    ui.why = publication
+  }
+</script>
+
+{#each buttons as mark (mark.id)}
+  <button
+    class="missed"
+    style:translate="{Math.round(mark.x)}px {Math.round(mark.y)}px"
+    style:width="{mark.width}px"
+    style:height="{mark.height}px"
+    style:font-size="{mark.height / 2}px"
+    aria-label="Node {shown.name(mark.id)} missed {mark.count} · Why?"
+    data-testid="missed"
+    onclick={() => explain(mark)}
+  >
+    {labelOf(mark)}
+  </button>
+{/each}
+
+<style>
+  button {
+    position: absolute;
+    top: 0;
+    left: 0;
+    z-index: 3;
+    border: 1px solid var(--wrong-ink);
+    border-radius: 1em;
+    background: var(--wrong-soft);
+    color: var(--wrong-ink);
+    font-weight: 620;
+    line-height: 1;
+    white-space: nowrap;
+  }
+  button:hover {
+    background: var(--panel);
+  }
+</style>

@@ -1,0 +1,113 @@
+<!-- What the second line of the story says. Text that does not fit, and the details, are behind the button *More*. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import type { HTMLAttributes } from 'svelte/elements'
+  import type { Glyph } from '../run/symbols'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { onReflow } from './fit'
+  import Panel from './Panel.svelte'
+
+  interface Props extends HTMLAttributes<HTMLDivElement> {
+    glyph?: Glyph | 'branch' | 'info'
+    details?: readonly string[]
+    /** The children show more of themselves in the panel. */
+    expands?: boolean
+    children: Snippet
+    actions?: Snippet
+    ondismiss?: () => void
+  }
+  let {
+    glyph = 'info',
+    details = [],
+    expands = false,
+    children,
+    actions,
+    ondismiss,
+    ...rest
+  }: Props = $props()
+
+  let clamped = $state(false)
+  let open = $state(false)
+  const measure = (text: HTMLElement): (() => void) =>
+    onReflow(text, text, () => (clamped = text.scrollHeight > text.clientHeight + 3))
+</script>
+
+<div class="note" {...rest}>
+  <span class="sign">
+    {#if glyph === 'branch' || glyph === 'info'}<Icon name={glyph === 'info' ? glyph : 'fork'} />
+    {:else}<GlyphIcon name={glyph} size={15} />{/if}
+  </span>
+  <div class="text" data-clamped={clamped || null} {@attach measure}>{@render children()}</div>
+  {#if clamped || expands || details.length || open}
+    <Panel label="More about the run" bind:open>
+      {#snippet button()}More{/snippet}
+      <div>{@render children()}</div>
+      {#each details as detail, k (k)}<p>{detail}</p>{/each}
+    </Panel>
+  {/if}
+  {@render actions?.()}
+  {#if ondismiss}
+    <button class="dismiss" aria-label="Dismiss" title="Dismiss" onclick={ondismiss}>
+      <Icon name="close" small />
+    </button>
+  {/if}
+</div>
+
+<style>
+  .note {
+    display: flex;
+    align-items: flex-start;
+    gap: inherit;
+    min-width: 0;
+  }
+  .sign {
+    display: grid;
+    place-items: center;
+    flex: none;
+    width: 1.1em;
+    height: 1lh;
+    margin-right: -2px;
+  }
+  .sign :global(svg) {
+    width: 1.05em;
+    height: 1.05em;
+  }
+  .text {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines);
+    line-clamp: var(--lines);
+    min-width: 0;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+  }
+  .note :global(b) {
+    color: var(--ink);
+    font-weight: 620;
+  }
+  .note :global(b.amber) {
+    color: var(--wrong-ink);
+  }
+  /* In the line, an error is running text. The panel shows it as a block, with its details. */
+  .text :global(:is(.problem, .problem p)) {
+    display: inline;
+    padding: 0;
+    border: 0;
+    background: none;
+  }
+  .text :global(.problem details) {
+    display: none;
+  }
+  .dismiss {
+    display: grid;
+    place-items: center;
+    flex: none;
+    width: 24px;
+    height: 24px;
+    margin: calc(0.5lh - 12px) 0;
+  }
+  .dismiss:hover {
+    background: var(--sunk);
+  }
+</style>

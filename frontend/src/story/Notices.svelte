@@ -1,0 +1,55 @@
+<!-- The hint for placing a node, and the latest notice. -->
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import { notices, type Notice } from '../state/notices.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import Note from './Note.svelte'
+
+  /** What a command has done matters more than the notices before it. Of those, only a button remains. */
+  const beforeCommand = $derived(session.commandsGiven && untrack(() => notices.list.at(-1)?.id ?? 0))
+  const notice = $derived(notices.list.findLast(({ id, ofRun }) => ofRun || id > beforeCommand))
+  const offer = $derived(notices.list.findLast(({ action }) => action))
+  const placed = $derived(run.world.names[ui.placing?.node ?? -1])
+
+  const closed = (title: string): string => (/[.!?…:]$/.test(title) ? title : `${title}.`)
+
+  function accept({ id, action }: Notice): void {
+    notices.dismiss(id)
+    action?.run()
+  }
+</script>
+
+{#if ui.placing}
+  <Note glyph="move" data-testid="placing">
+    <b>
+      {#if ui.placing.do === 'attach'}Click the new router of {placed}.
+      {:else if ui.placing.do === 'add-link'}Click the node to link with {placed}.
+      {:else if placed !== undefined}Click where {placed} should go.
+      {:else}Click where the new node should be.{/if}
+    </b>
+    {#if placed === undefined}
+      It is linked to {run.world.z ? 'all nodes in range' : 'the three nodes nearest to it'}.
+    {/if}
+    {#snippet actions()}<button class="link" onclick={() => (ui.placing = null)}>Cancel</button>{/snippet}
+  </Note>
+{:else if notice}
+  {const { id, title, text, problem, action, ofRun } = $derived(notice)}
+  <Note
+    glyph={problem || ofRun ? 'bad' : 'info'}
+    expands={Boolean(problem?.path)}
+    data-testid="notice"
+    ondismiss={() => notices.dismiss(id)}
+  >
+    <b class={{ amber: problem }}>{closed(title)}</b>
+    {text}
+    {#if problem}<ErrorMessage {problem} />{/if}
+    {#snippet actions()}
+      {#if action}<button class="link offer" onclick={() => accept(notice)}>{action.label}</button>{/if}
+    {/snippet}
+  </Note>
+{:else if offer}
+  <button class="link offer" onclick={() => accept(offer)}>{offer.action?.label}</button>
+{/if}

@@ -1,0 +1,43 @@
+<!-- Shown while the connection is lost or refused, with the reason and the time of the next try. -->
+<script lang="ts">
+  import { capitalise } from '../util/format'
+  import { run } from '../run/run.svelte'
+  import Note from './Note.svelte'
+
+  let now = $state(Date.now())
+  const waiting = $derived(run.link.state === 'waiting' ? run.link : null)
+
+  $effect(() => {
+    if (!waiting) return
+    const timer = setInterval(() => (now = Date.now()), 250)
+    return () => clearInterval(timer)
+  })
+  const left = $derived(waiting ? Math.max(0, Math.ceil((waiting.at - now) / 1000)) : 0)
+</script>
+
+{#if run.outage}
+  <Note glyph="dead" data-testid="reconnecting">
+    <b>{run.welcomed ? 'Reconnecting. Your run is saved.' : 'Waiting to connect.'}</b>
+    {#if run.outage.reason}{capitalise(run.outage.reason)}.{/if}
+    {#if run.welcomed}You can still look around, and act again when the server is back.
+    {:else}The run opens as soon as the server accepts the connection.{/if}
+    {#snippet actions()}
+      <button class="link offer" onclick={() => run.retry()}>Try now</button>
+      <span class="mute" aria-hidden="true">{waiting ? `next try in ${left} s` : 'trying…'}</span>
+    {/snippet}
+  </Note>
+{/if}
+
+<style>
+  /* The width is fixed, so that the countdown does not move the button. */
+  span {
+    flex: none;
+    width: 8.5em;
+    white-space: nowrap;
+  }
+  @container story (max-width: 480px) {
+    span {
+      display: none;
+    }
+  }
+</style>

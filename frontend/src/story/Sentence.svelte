@@ -1,0 +1,48 @@
+<!-- Words in which short names of nodes look like the nodes on the map. -->
+<script lang="ts">
+  import { FLAG } from '../run/model'
+  import { run } from '../run/run.svelte'
+  import type { Words } from './words'
+
+  let { words }: { words: Words } = $props()
+
+  /** Only a small network has names inside its nodes. */
+  const [MOST_NODES, MOST_LETTERS] = [40, 2]
+
+  function roleOf(id: string): string[] {
+    const flags = run.model.state.flags[run.indexOf(id)] ?? 0
+    return [flags & FLAG.subscriber ? 'subscriber' : '', flags & FLAG.root ? 'root' : '']
+  }
+</script>
+
+{#each words as part, k (k)}
+  {#if typeof part === 'string'}{part}{:else if run.world.n <= MOST_NODES && part.name.length <= MOST_LETTERS}<span
+      class="aloud"
+    >
+      {part.noun}
+    </span><span class={['node', roleOf(part.id)]}>{part.name}</span>{:else}{part.noun}{part.name}{/if}
+{/each}
+
+<style>
+  .node {
+    display: inline-block;
+    width: 1.72em;
+    margin: -0.3em 0.06em;
+    border: 1.5px solid var(--ink);
+    border-radius: 50%;
+    background: var(--panel);
+    font-size: 0.68em;
+    line-height: calc(1.72em - 3px);
+    letter-spacing: 0;
+    text-align: center;
+    white-space: nowrap;
+    vertical-align: 0.08em;
+  }
+  .root {
+    border-radius: 3px;
+  }
+  .subscriber {
+    background: var(--ink);
+    color: var(--paper);
+  }
+</style>

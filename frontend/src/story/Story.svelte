@@ -1,0 +1,215 @@
+<!--
+  The story line: one sentence about the run, and a second line with the state of the layers. Notices and hints take the
+  place of that state while they last, so the row never changes its height.
+-->
+<script lang="ts">
+  import { isCounterexample } from '../run/counterexample'
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import { comparison } from '../state/comparison.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { undo, undoes } from '../state/timeActions'
+  import { embedding } from '../util/embedding'
+  import Announcer from './Announcer.svelte'
+  import Counterexample from './Counterexample.svelte'
+  import { fitSentence } from './fit'
+  import NobodySubscribes from './NobodySubscribes.svelte'
+  import Note from './Note.svelte'
+  import Notices from './Notices.svelte'
+  import OnDisk from './OnDisk.svelte'
+  import Reconnecting from './Reconnecting.svelte'
+  import type { Link, Story } from './scene'
+  import Sentence from './Sentence.svelte'
+  import SharedMoment from './SharedMoment.svelte'
+  import Warnings from './Warnings.svelte'
+  import { watchStory } from './watch.svelte'
+
+  /** How long the words stay as they are while the pointer rests on one of their buttons. */
+  const AIM_MS = 2000
+  /** A difference is shown from shortly before it, so that one sees it come, virtual s. */
+  const BEFORE_S = 1
+
+  const latest = watchStory()
+  /** Changing words would move a button away from under the pointer. */
+  let held = $state.raw<Story | null>(null)
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const story = $derived(held ?? latest())
+  const hasVerdict = $derived(run.welcomed && !run.real && isCounterexample(run.scenario))
+
+  function release(): void {
+    clearTimeout(timer)
+    held = null
+  }
+
+  function aim({ target, movementX, movementY }: PointerEvent): void {
+    if (!movementX && !movementY) return
+    if (!(target instanceof Element) || !target.closest('button')) return release()
+    held ??= latest()
+    clearTimeout(timer)
+    timer = setTimeout(release, AIM_MS)
+  }
+
+  function follow(link: Link | undefined): void {
+    if (!link) return
+    if ('publication' in link) {
+      comparison.inspect(run)
+      ui.why = link.publication
+    } else session.seek('t' in link ? link.t - BEFORE_S : null)
+  }
+</script>
+
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
+<div
+  class={['story-line', ui.presenting && 'large']}
+  role="group"
+  aria-label="What happened"
+  data-testid="story"
+  data-phase={run.summary?.stopwatch.phase ?? ''}
+  data-topic={run.headline?.topic}
+  onpointermove={aim}
+  onpointerleave={release}
+  onclick={release}
+>
+  <p class="main" data-testid={story?.main.key === 'past' ? 'moment' : null} {@attach fitSentence}>
+    {#if story}
+      <span data-testid="sentence"><Sentence words={story.main.words} /></span>
+      {#if story.main.link}
+        <button onclick={() => follow(story.main.link)}>{story.main.link.label}</button>
+      {/if}
+    {:else if run.outage}The server has not accepted the connection yet.{/if}
+  </p>
+  <div class="second">
+    <!-- Only the first note is visible. -->
+    <div class="notes" role="status" aria-atomic="false">
+      <Reconnecting />
+      <Notices />
+      <OnDisk />
+      {#if hasVerdict}{#key run.session}<Counterexample />{/key}
+      {:else if !embedding || session.moment?.question}<SharedMoment />{/if}
+      {#if ui.lesson === null && !run.looksBack}<NobodySubscribes />{/if}
+    </div>
+    {#if story}
+      {const { glyph, lead, text, details, link } = $derived(story.status)}
+      <Note {glyph} {details} data-testid={comparison.compares ? 'first-difference' : 'status'}>
+        {#if lead}<b class="amber">{lead}</b>{/if}
+        {text}
+        {#snippet actions()}
+          {#if link}<button class="link" onclick={() => follow(link)}>{link.label}</button>{/if}
+        {/snippet}
+      </Note>
+    {/if}
+    {#if session.owner && run.live && !run.real && undoes() === 'command'}
+      <button class="link" title="Undo your last action (U)" onclick={() => void undo()}>Undo</button>
+    {/if}
+    <Warnings announces={!hasVerdict} />
+  </div>
+</div>
+<Announcer told={latest()?.main} />
+
+<style>
+  .story-line {
+    --sentence: 22px;
+    --least-lines: 2;
+    --lines: 2;
+    height: 100%;
+    min-width: 0;
+    padding-top: 13px;
+    font-size: 14px;
+    line-height: 20px;
+    color: var(--ink-2);
+  }
+  .main {
+    position: relative;
+    min-height: 1lh;
+    padding-bottom: 3px;
+    font-size: var(--sentence);
+    font-weight: 620;
+    line-height: 1.25;
+    letter-spacing: -0.015em;
+    color: var(--ink);
+    overflow-wrap: anywhere;
+  }
+  .main button {
+    color: var(--sub);
+    font-weight: 600;
+    white-space: nowrap;
+    text-decoration: underline 1.5px;
+    text-underline-offset: 0.16em;
+  }
+  .main button:hover {
+    color: var(--ink);
+  }
+  .second {
+    display: flex;
+    align-items: flex-start;
+    gap: 9px;
+  }
+  .notes {
+    display: flex;
+    gap: inherit;
+    min-width: 0;
+  }
+  /* A button without a note follows the state. */
+  .notes:not(:has(:global(.note))) {
+    flex: none;
+    order: 1;
+  }
+  .notes:has(:global(.note)) > :global(.offer),
+  .notes > :global(.note ~ .note),
+  .notes:has(:global(.note)) + :global(.note) {
+    display: none;
+  }
+  /* The padding makes a target of 24 px. */
+  .second :global(.link) {
+    flex: none;
+    min-width: 24px;
+    margin-block: -3px;
+    padding-block: 3px;
+  }
+  .second :global(.offer) {
+    color: var(--sub);
+    font-weight: 600;
+  }
+  @container story (max-width: 700px) {
+    .story-line {
+      --sentence: 18px;
+      --least-lines: 1;
+      padding-top: 7px;
+      font-size: 13px;
+      line-height: 17px;
+    }
+  }
+  @container story (max-width: 480px) {
+    .story-line {
+      --sentence: 17px;
+      padding-top: 4px;
+      font-size: 12px;
+      line-height: 16px;
+    }
+    .second {
+      gap: 7px;
+    }
+    .second :global(.link) {
+      margin-block: -4px;
+      padding-block: 4px;
+    }
+    .second :global(.offer) {
+      max-width: 8em;
+    }
+  }
+  @container story (max-height: 60px) {
+    .story-line {
+      --sentence: 17px;
+      --least-lines: 1;
+      padding-top: 4px;
+      font-size: 12px;
+      line-height: 15px;
+    }
+  }
+  .story-line.large {
+    --sentence: var(--t4);
+    --least-lines: 1;
+    font-size: var(--t1);
+    line-height: calc(1.3 * var(--t1));
+  }
+</style>

@@ -1,0 +1,70 @@
+/** Asks the server *Why?* in the background. A replay is expensive, so this happens rarely and gives up quietly. */
+import { untrack } from 'svelte'
+import { SvelteMap } from 'svelte/reactivity'
+import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
+import { part } from '../wire/api'
+import { request } from '../wire/connection'
+import type { Why } from '../wire/messages.gen'
+import { missedBy } from './misses'
+
+/** In a larger network the replay would slow the run down. */
+const MOST_NODES = 500
+const KEPT = 8
+const SETTLE_MS = 150
+/** The least time between two questions. It is longer than the rate limit of a server needs. */
+const APART_MS = 4000
+/** Watchers ask one after the other, and after the owner, so that the server answers them from its cache. */
+const PER_VIEWER_MS = 60
+
+/** Does not wait for a busy server, and shows no error. */
+async function fetchWhy(id: string, number: number): Promise<Why | null> {
+  const path = `/api/sessions/${part(id)}/publications/${number}/why?background`
+  return request(path, {})
+    .then((response) => (response.ok ? (response.json() as Promise<Why>) : null))
+    .catch(() => null)
+}
+
+/** The answers so far, by publication. `wanted` is the publication to ask about. Called while a component is set up. */
+export function askWhy(wanted: () => number | undefined): ReadonlyMap<number, Why> {
+  const answers = new SvelteMap<number, Why>()
+  const asked = new Set<string>()
+  let askedAt = -Infinity
+  /** On another branch, the same number is another publication. */
+  const branch = $derived(`${run.session} ${session.branches.id}`)
+  const canAsk = $derived(
+    run.live && !run.real && !run.looksBack && run.state?.replaying === null && run.world.n <= MOST_NODES,
+  )
+  /** An answer covers only the subscribers that had missed the publication when it was given. */
+  const question = $derived.by(() => {
+    const p = run.publications.find(({ number }) => number === wanted())
+    return p && canAsk ? `${p.number} ${missedBy(p).length}` : ''
+  })
+
+  $effect.pre(() => {
+    void branch
+    untrack(() => answers.clear())
+    asked.clear()
+  })
+  $effect(() => {
+    const [key, of] = [question, branch]
+    if (!key || asked.has(key)) return
+    const turn = untrack(() =>
+      session.owner ? 0 : 1000 + Math.random() * PER_VIEWER_MS * (run.state?.viewers ?? 1),
+    )
+    const timer = setTimeout(
+      async () => {
+        asked.add(key)
+        askedAt = performance.now()
+        const number = parseInt(key)
+        const answer = await fetchWhy(run.session, number)
+        if (!answer || of !== branch) return
+        answers.set(number, answer)
+        for (const old of [...answers.keys()].slice(0, -KEPT)) answers.delete(old)
+      },
+      Math.max(SETTLE_MS, askedAt + APART_MS - performance.now()) + turn,
+    )
+    return () => clearTimeout(timer)
+  })
+  return answers
+}

@@ -1,0 +1,142 @@
+/** What was done to a run, by the user or by its scenario, as clauses in the past tense. */
+import { effectOf, valueOf } from '../run/commands'
+import type { Effect } from '../run/model'
+import type { CommandName, ScenarioEvent } from '../run/scenario'
+import { inWords } from '../run/topics'
+import { plural } from '../util/format'
+import { nodeList, nodeWords, say, type Name, type Words } from './words'
+
+/** A command, or several that were given together, such as sixteen subscriptions. */
+export interface Deed {
+  /** The times of its first and its last command. */
+  from: number
+  t: number
+  /** The viewer gave it. */
+  own: boolean
+  effect: Effect
+  events: readonly [ScenarioEvent, ...ScenarioEvent[]]
+}
+
+/** What follows "you", and the clause for a command of the scenario. A part in [brackets] needs all its fields. */
+const CLAUSES: Record<CommandName, readonly [own: string, scripted: string]> = {
+  'fail-node': ['switched off {who}', '{who} failed'],
+  'restore-node': ['switched {who} on again', '{who} came back'],
+  corrupt: [
+    'corrupted [the variable “{field}” in ][the {layer} layer of ]{who}',
+    'a fault corrupted [the variable “{field}” in ][the {layer} layer of ]{who}',
+  ],
+  subscribe: ['subscribed {who}[ to “{topic}”]', '{who} subscribed[ to “{topic}”]'],
+  unsubscribe: ['unsubscribed {who}[ from “{topic}”]', '{who} unsubscribed[ from “{topic}”]'],
+  publish: ['published from {who}', '{who} published'],
+  'move-node': ['moved {who}', '{who} moved'],
+  attach: ['attached {who} to {to}', '{who} moved to {to}'],
+  'add-node': ['added {who}', '{who} joined the network'],
+  'add-link': ['added {theLink}', '{theLink} appeared'],
+  'remove-node': ['removed {who}', '{who} left the network'],
+  'fail-link': ['cut {link}', '{theLink} failed'],
+  'restore-link': ['restored {link}', '{theLink} came back'],
+  'remove-link': ['removed {theLink}', '{theLink} disappeared'],
+  partition: ['partitioned the network', 'the network was partitioned'],
+  'restore-all': ['restored all links', 'all links were restored'],
+  'set-loss': ['set the loss[ on {link}] to {loss}', 'the loss[ on {link}] was set to {loss}'],
+  'loss-burst': [
+    'started a burst of {loss} loss[ on {link}][ at {who}]',
+    'a burst of {loss} loss began[ on {link}][ at {who}]',
+  ],
+  'corrupt-messages': [
+    'corrupted [{share} of ]the messages in flight',
+    'a fault corrupted [{share} of ]the messages in flight',
+  ],
+  inject: ['injected a made-up {message} at {to}', 'a made-up {message} arrived at {to}'],
+  'deliver-message': ['delivered {theMessage} early', '{theMessage} was delivered early'],
+  'delay-message': ['delayed {theMessage} by {by_s}', '{theMessage} was delayed by {by_s}'],
+  'drop-message': ['dropped {theMessage}', '{theMessage} was dropped'],
+  'set-timer': ['set the {timer} timer of {who}', 'the {timer} timer of {who} was set'],
+  halt: ['stopped all mobile nodes', 'all mobile nodes stopped'],
+  go: ['let the mobile nodes move again', 'the mobile nodes began to move again'],
+  storm: ['started a fault storm[ at {who}]', 'a fault storm began[ at {who}]'],
+  plant: ['hid a fault', 'a fault was hidden'],
+  guess: ['made a guess', 'a guess was made'],
+  note: ['added a note', 'a note was added'],
+  'loss-burst-over': ['ended a loss burst', 'a loss burst ended'],
+  'change-links': ['changed the links', 'the links changed'],
+}
+
+/** The commands of one click arrive within this time, virtual s. */
+const TOGETHER_S = 0.5
+const MOST_NAMED = 2
+
+/** Whether two commands differ only in the node or link that they are about. */
+function areAlike(a: ScenarioEvent, b: ScenarioEvent): boolean {
+  const target = a.link ? 'link' : a.id ? 'id' : 'node'
+  const rest = (event: ScenarioEvent): string => JSON.stringify({ ...event, t: 0, x: 0, y: 0, [target]: 0 })
+  const isSingle = (event: ScenarioEvent): boolean => event[target] !== undefined && event.node !== '*'
+  return a.do === b.do && isSingle(a) && isSingle(b) && rest(a) === rest(b)
+}
+
+/** The commands that change anything, in the order of time. The viewer gave those from the index `firstOwn` on. */
+export function deedsOf(events: readonly ScenarioEvent[], firstOwn: number): Deed[] {
+  const deeds: (Deed & { events: ScenarioEvent[] })[] = []
+  const changes = events
+    .map((event, index) => ({ event, t: event.t ?? 0, own: index >= firstOwn, effect: effectOf(event) }))
+    .filter(({ effect }) => effect !== 'none')
+    .toSorted((a, b) => a.t - b.t)
+  for (const { event, t, own, effect } of changes) {
+    const last = deeds.at(-1)
+    if (last?.own === own && t - last.from <= (own ? TOGETHER_S : 0) && areAlike(last.events[0], event)) {
+      last.events.push(event)
+      last.t = t
+    } else deeds.push({ from: t, t, own, effect, events: [event] })
+  }
+  return deeds
+}
+
+function whoOf({ events }: Deed, name: Name): string | Words | null {
+  const [first] = events
+  if (first.node === '*') return 'every node'
+  const listed = Array.isArray(first.nodes) ? first.nodes : events.flatMap(({ node, id }) => node ?? id ?? [])
+  const ids = [...new Set(listed)]
+  if (ids.length) return ids.length > MOST_NAMED ? plural(ids.length, 'node') : nodeList(ids, name)
+  if (typeof first.nodes === 'number') return plural(first.nodes, 'node')
+  return valueOf(first, 'nodes', name)
+}
+
+export const linkText = (ends: readonly string[], name: Name, oneway = false): string =>
+  ends.map(name).join(oneway ? '→' : '–')
+
+function fieldOf(deed: Deed, field: string, name: Name): string | Words | null {
+  const [event] = deed.events
+  switch (field) {
+    case 'who':
+      return whoOf(deed, name)
+    case 'link':
+    case 'theLink': {
+      if (!event.link) return null
+      const links = new Set(deed.events.map(({ link = [] }) => linkText(link, name, event.oneway)))
+      if (links.size > 1) return plural(links.size, 'link')
+      // "You cut 2–3" would read as a range of numbers.
+      const needsNoun = field === 'theLink' || /^\d+$/.test(name(event.link[0]))
+      return `${needsNoun ? 'the link ' : ''}${[...links].join()}`
+    }
+    case 'to':
+      return nodeWords(event.to ?? '', name)
+    case 'theMessage': {
+      const [from, to] = [nodeWords(event.from ?? '', name), nodeWords(event.to ?? '', name)]
+      return say`the ${event.message ?? 'message'} from ${from} to ${to}`
+    }
+    case 'topic':
+      return inWords(event) || null
+    default:
+      return valueOf(event, field, name)
+  }
+}
+
+/** "you cut e–c", or "the link e–c failed". */
+export function clauseOf(deed: Deed, name: Name): Words {
+  const [own, scripted] = CLAUSES[deed.events[0].do]
+  return (deed.own ? `you ${own}` : scripted).split(/\[|\]/).flatMap((section, k) => {
+    const parts = section.split(/\{|\}/).map((part, i) => (i % 2 ? fieldOf(deed, part, name) : part))
+    const isOptional = k % 2 === 1
+    return isOptional && parts.includes(null) ? [] : parts.flatMap((part) => part ?? 'some nodes')
+  })
+}

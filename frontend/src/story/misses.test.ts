@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest'
+import type { Publication } from '../wire/messages.gen'
+import { missedSubscribers } from './misses'
+import { boxBeside, boxOf, freeSide } from './placeMark'
+
+const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>
+  ({
+    number,
+    t,
+    expected: ['a', 'b'],
+    delivered: Object.fromEntries(got.map((id) => [id, {}])),
+    on_its_way,
+    kept: [] as string[],
+  }) as Publication
+
+it('marks each subscriber with its count of misses and its latest miss', () => {
+  const publications = [published(1, 10, []), published(2, 20, ['a']), published(3, 30, [], ['a', 'b'])]
+  expect(missedSubscribers(publications, 30)).toEqual([
+    { id: 'b', count: 2, publication: 2 },
+    { id: 'a', count: 1, publication: 1 },
+  ])
+})
+
+it('keeps a mark for a minute, and then until a later publication has arrived', () => {
+  const publications = [published(1, 10, []), published(2, 20, ['a'], ['b'])]
+  const marked = (t: number): string[] => missedSubscribers(publications, t).map(({ id }) => id)
+  expect([marked(69), marked(70), marked(500)]).toEqual([['a', 'b'], ['b'], ['b']])
+  expect(missedSubscribers(publications, 21, 15).map(({ id }) => id)).toEqual(['b'])
+})
+
+it('puts a label below its node, or where it covers nothing, and leaves it there', () => {
+  const [node, size, picture] = [
+    { x: 100, y: 100, r: 10 },
+    { width: 80, height: 20 },
+    { width: 300, height: 200 },
+  ]
+  const placed = (taken: { x: number; y: number; r: number }[], present = -1) =>
+    boxBeside(node, freeSide(node, size, picture, taken.map(boxOf), present), size, picture)
+  expect(placed([node])).toMatchObject({ x: 60, y: 114 })
+  expect(placed([node, { x: 110, y: 125, r: 5 }])).toMatchObject({ x: 60, y: 66 })
+  expect(placed([node], 1)).toMatchObject({ x: 60, y: 66 })
+  expect(freeSide(node, size, picture, [boxOf({ ...node, r: 60 })])).toBe(-1)
+  expect(freeSide({ ...node, x: -30 }, size, picture, [])).toBe(-1)
+})

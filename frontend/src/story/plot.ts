@@ -1,0 +1,182 @@
+/**
+ * Chooses what a run that is under way is about.
+ *
+ * Theory of operation. A run has a few kinds of turning point: a deed, the healing after it, a publication of the viewer's,
+ * and a missed publication. The latest turning point is told. Of several misses in a row the first is told, so that the
+ * sentence stays while they go on. Other publications are routine. They are told only when the latest turning point is over
+ * and has been on the screen for a while.
+ */
+import { WINDOW_S } from '../run/measures/deliveryRatio'
+import { isWrong } from '../run/measures/headline'
+import { outcomeOf } from '../run/measures/outcome'
+import type { Summary } from '../run/measures/summary'
+import { count, elapsedTime, momentText, plural } from '../util/format'
+import type { Publication } from '../wire/messages.gen'
+import { canBeCause, causeOfMiss } from './cause'
+import { clauseOf, type Deed } from './deeds'
+import { missedBy } from './misses'
+import { publicationClause } from './publication'
+import type { Scene, Told } from './scene'
+import { say, sentence } from './words'
+
+/** How long a turning point outlasts routine publications, in seconds on the screen. */
+const READ_S = { own: 20, scripted: 2 }
+/** A publication that is so much older than a deed may have been in flight then, virtual s. */
+const IN_FLIGHT_S = 30
+/** On a radio that loses messages, a state that has been correct for less than this may be a pause in the healing. */
+const CALM_S = 10
+
+export const seconds = (s: number): string => Object.values(elapsedTime(s)).join(' ')
+
+/** When the start-up ended, if nothing has gone wrong since; otherwise 0. */
+export const startedAt = ({ stopwatch }: Summary): number => (stopwatch.start ? 0 : (stopwatch.stop ?? 0))
+
+/** An own command may arrive before the frame that shows its time. */
+const nowOf = ({ facts, playback, deeds }: Scene): number =>
+  playback.present === null
+    ? Math.max(facts.summary.t, deeds.findLast(({ own }) => own)?.t ?? 0)
+    : facts.summary.t + 1e-6
+
+/** The latest deed. What the scenario does to set a run up is part of the start-up. */
+export function latestDeed(scene: Scene): Deed | undefined {
+  if (scene.facts.hunting) return undefined
+  const now = nowOf(scene)
+  const isSetUp = ({ own, t, events }: Deed): boolean =>
+    !own && (t <= 0 || (events[0].do.endsWith('subscribe') && !scene.facts.summary.stopwatch.start))
+  return scene.deeds.findLast((deed) => deed.t <= now && !isSetUp(deed))
+}
+
+/** A storm or a loss burst that has not ended yet. */
+export function lastingDeed(scene: Scene): { deed: Deed; end: number } | undefined {
+  const now = nowOf(scene)
+  const endOf = ({ t, events }: Deed): number => t + (events[0].duration_s ?? 0)
+  const deed = scene.facts.hunting
+    ? undefined
+    : scene.deeds.findLast((one) => one.t <= now && now < endOf(one))
+  return deed && { deed, end: endOf(deed) }
+}
+
+function ofPublication(scene: Scene, p: Publication): Told {
+  const own = p.number === scene.ownPublication
+  const { missed, onItsWay } = outcomeOf(p)
+  const isNews = own || missed > 0
+  return {
+    words: sentence(publicationClause(p, scene.name, own)),
+    link: scene.explains ? { label: missed ? 'Why?' : 'Its route', publication: p.number } : undefined,
+    key: isNews ? `publication ${p.number} ${missed ? 'missed' : onItsWay > 0}` : '',
+    missed,
+    about: p,
+  }
+}
+
+/** Says "so" only if the server's explanation names the deed. Otherwise the deed and the miss are two statements. */
+function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
+  const told = ofPublication(scene, p)
+  if (!deed) return told
+  const { name, deeds } = scene
+  const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), deeds, nowOf(scene))
+  const miss = publicationClause(p, name, p.number === scene.ownPublication)
+  if (cause) return { ...told, words: sentence(say`${clauseOf(cause, name)}, so ${miss}`) }
+  const isRelated = deed.t <= p.t && (p.t - deed.t < WINDOW_S || isWrong(scene.facts))
+  return {
+    ...told,
+    words: isRelated ? say`${sentence(clauseOf(deed, name))} ${told.words}` : told.words,
+    asks: canBeCause(deed) ? p.number : undefined,
+  }
+}
+
+/** When the layers became correct after the latest deed, and the sentence about that. */
+function healing(scene: Scene, latest: Deed | undefined): { at: number; told: Told } | null {
+  const { summary, outlook, hunting, measuring } = scene.facts
+  const { cause, stop, more } = summary.stopwatch
+  if (!cause || stop === null || stop < (latest?.t ?? 0) || isWrong(scene.facts)) return null
+  if (hunting || measuring || lastingDeed(scene)) return null
+  if (outlook?.state === 'lossy' && summary.t - stop < CALM_S) return null
+  const first = scene.deeds.find(({ from, t }) => from <= cause.t && cause.t <= t)
+  const changes = more + 2 - (first?.events.length ?? 1)
+  const parts = summary.parts.length
+  const outcome = summary.judgedUpTo
+    ? 'the checked layers were correct'
+    : cause.effect !== 'fault'
+      ? 'all nodes were up to date'
+      : `${parts > 2 ? `all ${count(parts)} partitions` : parts > 1 ? 'both partitions' : 'the network'} healed`
+  // The viewer's last deed matters more than the command with which the stopwatch began.
+  const deed = latest && (latest.own || !first) && latest.t >= summary.stopwatch.start ? latest : first
+  const after = deed
+    ? clauseOf(deed, scene.name)
+    : `the ${cause.effect === 'fault' ? 'fault' : 'change'} at ${momentText(cause.t)}`
+  const among = deed === first && changes > 1 ? `, the first of ${count(changes)} changes` : ''
+  const took = seconds(stop - (deed?.from ?? cause.t))
+  return {
+    at: stop,
+    told: { words: sentence(say`${outcome} ${took} after ${after}${among}`), key: `healed ${cause.t}` },
+  }
+}
+
+/** The misses that followed the time `since`. */
+function missesSince(scene: Scene, since: number, deed: Deed | undefined): Told | null {
+  const { publications, facts } = scene
+  const missed = publications.filter((p) => p.t >= since && missedBy(p).length)
+  const [first, last] = [missed[0], missed.at(-1)]
+  const isRecent = ({ t }: Publication): boolean => facts.summary.t - t < WINDOW_S
+  if (!first || !last || !(isRecent(last) || last === publications.at(-1))) return null
+  const followsTurn =
+    first.t - since < WINDOW_S && (deed !== undefined || first.number === scene.ownPublication)
+  if (followsTurn && isRecent(first)) return ofMiss(scene, first, deed)
+  if (facts.missed <= missedBy(last).length) return ofMiss(scene, last, deed)
+  return {
+    words: sentence(
+      `subscribers missed ${plural(facts.missed, 'delivery', 'deliveries')} in the last minute`,
+    ),
+    link: ofPublication(scene, last).link,
+    key: 'misses',
+    missed: facts.missed,
+  }
+}
+
+/** A deed, with the loss of a publication that was in flight then. */
+function ofDeed(scene: Scene, deed: Deed): Told {
+  const told = { words: sentence(clauseOf(deed, scene.name)), key: `deed ${deed.from} ${deed.events[0].do}` }
+  const p = scene.publications.findLast(
+    (one) => one.t <= deed.t && deed.t - one.t < IN_FLIGHT_S && missedBy(one).length > 0,
+  )
+  if (!p || !canBeCause(deed)) return told
+  const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), [deed], Infinity)
+  return cause ? ofMiss(scene, p, deed) : { ...told, asks: p.number }
+}
+
+/** null: nothing has happened yet. */
+export function plotOf(scene: Scene): Told | null {
+  const { publications, facts, playback } = scene
+  const deed = latestDeed(scene)
+  const healed = healing(scene, deed)
+  let turn = healed ?? (deed && { at: deed.t, told: ofDeed(scene, deed) })
+  // Publications from this time on follow the turning point.
+  let since = turn?.at ?? startedAt(facts.summary)
+  let own = deed?.own ?? false
+
+  const mine = publications.find(({ number }) => number === scene.ownPublication)
+  if (mine && mine.t >= (deed?.t ?? 0)) {
+    const { missed, onItsWay } = outcomeOf(mine)
+    const at = Object.values(mine.delivered).reduce((last, { t }) => Math.max(last, t), mine.t)
+    // The damage that a deed has done stays in view until this publication has an outcome.
+    const waits = onItsWay > 0 && !missed && isWrong(facts) && missesSince(scene, since, deed) !== null
+    if (!waits && (onItsWay > 0 || at >= (turn?.at ?? 0))) {
+      turn = { at, told: missed ? ofMiss(scene, mine, deed) : ofPublication(scene, mine) }
+      since = mine.t
+      own = true
+    }
+  }
+
+  const isRecentMiss = turn?.told.missed && facts.summary.t - turn.at < WINDOW_S
+  const misses = isRecentMiss ? null : missesSince(scene, since, deed)
+  if (misses) return misses
+
+  const routine = publications.find(({ number }) => number === scene.followed) ?? publications.at(-1)
+  if (!routine || !turn) return routine ? ofPublication(scene, routine) : (turn?.told ?? null)
+  const isDamaged = isWrong(facts) && facts.summary.stopwatch.cause?.effect === 'fault'
+  const isOver = !isRecentMiss && !(deed && turn.at === deed.t && (isDamaged || lastingDeed(scene)))
+  const hasBeenRead = routine.t - turn.at > READ_S[own ? 'own' : 'scripted'] * Math.max(1, playback.speed)
+  const isNews = routine.duplicates > 0 && routine.t > turn.at
+  return (isOver && hasBeenRead) || isNews ? ofPublication(scene, routine) : turn.told
+}

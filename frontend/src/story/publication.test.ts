@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest'
+import type { Publication } from '../wire/messages.gen'
+import { publicationClause, publicationDetails } from './publication'
+import { plainText } from './words'
+
+describe('a publication', () => {
+  const published = (got: number, of: number, more: Partial<Publication> = {}): Publication => ({
+    type: 'publication',
+    id: 'p5',
+    number: 5,
+    t: 60,
+    node: 'R6',
+    channel: 'c',
+    data: null,
+    expected: Array.from({ length: of }, (_, v) => `n${v}`),
+    out_of_reach: [],
+    delivered: Object.fromEntries(Array.from({ length: got }, (_, v) => [`n${v}`, { t: 61, hops: 2 }])),
+    duplicates: 0,
+    messages: 38,
+    done: got === of,
+    on_its_way: [],
+    kept: [],
+    final: true,
+    ...more,
+  })
+
+  const told = (p: Publication): string =>
+    plainText(publicationClause(p, (id) => id)).replace('the publication from R6', 'it')
+  const details = (p: Publication, ...failed: string[]): string[] =>
+    publicationDetails(p, (id) => failed.includes(id))
+
+  it.each([
+    [published(0, 1, { on_its_way: ['n0'], final: false }), 'it is on its way'],
+    [published(13, 14, { on_its_way: ['n13'], final: false }), 'it has reached 13 of 14 subscribers'],
+    [published(14, 14, { final: false }), 'it has reached all 14 subscribers'],
+    [published(14, 14), 'it reached all 14 subscribers with 38 transmissions'],
+    [published(1, 1, { delivered: { n0: { t: 61, hops: null } } }), 'it has reached its only subscriber'],
+    [published(12, 14), 'n12 and n13 missed it'],
+    [published(9, 14), '5 of 14 subscribers missed it'],
+    [published(9, 14, { on_its_way: ['n9'], final: false }), '4 of 14 subscribers have missed it'],
+    [published(0, 3), 'all 3 subscribers missed it'],
+    [published(0, 1, { kept: ['n0'], final: false }), 'it is kept for 1 subscriber'],
+    [published(3, 3, { duplicates: 36 }), 'it caused 36 duplicate deliveries'],
+    [published(3, 3, { duplicates: 1, final: false }), 'it has caused 1 duplicate delivery so far'],
+    [published(0, 0), 'it had no subscriber'],
+    [published(0, 0, { out_of_reach: ['a'] }), 'it had no subscriber in reach'],
+  ])('is told by its outcome (%#)', (p, text) => expect(told(p)).toBe(text))
+
+  it('names the subscribers that failed while it was on its way', () => {
+    const p = published(1, 3, { on_its_way: ['n1', 'n2', 'x'], final: false })
+    expect(details(p, 'n0', 'x')).toEqual([])
+    expect(details(p, 'n1', 'n2')).toEqual(['2 subscribers failed before the publication arrived.'])
+  })
+
+  it('tells what is kept from what is missed', () => {
+    const p = published(1, 3, { kept: ['n1'], final: false })
+    expect([told(p), ...details(p)]).toEqual(['n2 missed it', 'The publication is kept for 1 subscriber.'])
+  })
+
+  it('counts the subscribers that were out of reach apart', () => {
+    const p = published(2, 1, { out_of_reach: ['n1'] })
+    expect([told(p), ...details(p)]).toEqual([
+      'it reached its only subscriber in reach with 38 transmissions',
+      '1 subscriber was out of reach of the publication.',
+      'The publication also reached 1 other node.',
+    ])
+    expect(details(published(0, 0, { out_of_reach: ['a'], kept: ['a'] }))).toEqual([
+      'The publication is kept for 1 subscriber out of reach.',
+    ])
+  })
+})

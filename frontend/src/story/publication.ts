@@ -1,0 +1,58 @@
+/** What has become of a publication. A count that may still grow is in the present perfect, or says "so far". */
+import { isTraced, outcomeOf, soFar } from '../run/measures/outcome'
+import { count, plural } from '../util/format'
+import type { Publication } from '../wire/messages.gen'
+import { missedBy } from './misses'
+import { nodeList, nodeWords, say, type Name, type Words } from './words'
+
+const MOST_NAMED = 2
+
+const subscribers = (k: number): string => plural(k, 'subscriber')
+const transmissions = (p: Publication): string => plural(p.messages, 'transmission')
+
+const everySubscriber = (k: number): string =>
+  k === 1 ? 'its only subscriber' : k === 2 ? 'both subscribers' : `all ${subscribers(k)}`
+
+/** A clause. `own`: the viewer has published it. */
+export function publicationClause(p: Publication, name: Name, own = false): Words {
+  const it = say`${own ? 'your' : 'the'} publication from ${nodeWords(p.node, name)}`
+  const { expected, arrived, onItsWay, kept } = outcomeOf(p)
+  const missed = missedBy(p)
+  const inReach = p.out_of_reach.length ? ' in reach' : ''
+  if (missed.length > MOST_NAMED) {
+    const who =
+      missed.length < expected ? `${count(missed.length)} of ${count(expected)}` : `all ${count(expected)}`
+    return say`${who} subscribers ${onItsWay + kept ? 'have ' : ''}missed ${it}`
+  }
+  if (missed.length) return say`${nodeList(missed, name)} missed ${it}`
+  if (p.duplicates) {
+    const duplicates = plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')
+    return say`${it} ${p.final ? 'caused' : 'has caused'} ${soFar(duplicates, p.final)}`
+  }
+  if (!expected) return say`${it} had no subscriber${inReach}`
+  if (arrived === expected)
+    return p.final && isTraced(p)
+      ? say`${it} reached ${everySubscriber(expected)}${inReach} with ${transmissions(p)}`
+      : say`${it} has reached ${everySubscriber(expected)}${inReach}`
+  if (arrived) return say`${it} has reached ${count(arrived)} of ${subscribers(expected)}${inReach}`
+  return onItsWay ? say`${it} is on its way` : say`${it} is kept for ${subscribers(kept)}`
+}
+
+/** What the clause leaves out, as sentences. `hasFailed` tells whether a node is switched off now. */
+export function publicationDetails(p: Publication, hasFailed: (id: string) => boolean): string[] {
+  const { arrived, kept } = outcomeOf(p)
+  const failed = outcomeOf({ ...p, on_its_way: p.on_its_way.filter(hasFailed) }).onItsWay
+  const [others, waiting] = [Object.keys(p.delivered).length - arrived, p.kept.length - kept]
+  const away = p.out_of_reach.length
+  const duplicates = plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')
+  return [
+    failed && `${subscribers(failed)} failed before the publication arrived.`,
+    kept && `The publication is kept for ${subscribers(kept)}.`,
+    away > waiting && `${subscribers(away)} ${away === 1 ? 'was' : 'were'} out of reach of the publication.`,
+    waiting && `The publication is kept for ${subscribers(waiting)} out of reach.`,
+    others && `The publication also reached ${plural(others, 'other node')}.`,
+    p.duplicates &&
+      isTraced(p) &&
+      `${soFar(`The publication has caused ${duplicates} among ${transmissions(p)}`, p.final)}.`,
+  ].filter((text) => typeof text === 'string')
+}

@@ -1,0 +1,192 @@
+/** The second line of the story: the state of the layers, and whether the protocol promises to correct them. */
+import { isWrong, wordWhileWrong } from '../run/measures/headline'
+import type { Part, Summary } from '../run/measures/summary'
+import { andList, count, momentText, plural } from '../util/format'
+import { linkText } from './deeds'
+import { missedBy } from './misses'
+import { lastingDeed, latestDeed, seconds, startedAt } from './plot'
+import { publicationDetails } from './publication'
+import type { Scene, Status, Told } from './scene'
+
+type State = Pick<Status, 'glyph' | 'text'> & Partial<Pick<Status, 'lead' | 'details'>>
+
+const DOUBTS = {
+  unpromised: 'This protocol does not promise to repair that.',
+  lossy: 'The radio loses messages, so the state may stay wrong.',
+  overdue: 'This takes longer than it should.',
+}
+const MOST_NAMED = 2
+const MOST_PARTITIONS = 3
+
+const have = (k: number): string => (k === 1 ? 'has' : 'have')
+const are = (k: number): string => (k === 1 ? 'is' : 'are')
+const nodesHave = (k: number): string => `${plural(k, 'node')} ${have(k)}`
+const joined = (...sentences: (string | false)[]): string => sentences.filter(Boolean).join(' ')
+const builds = ({ protocol }: Scene, overlay: string): boolean => protocol.overlays[overlay] !== undefined
+/** A tree of brokers with clients does not span the network. */
+const hasTree = (scene: Scene): boolean => builds(scene, 'tree') && !builds(scene, 'brokers')
+
+/** Wrong nodes need not know that they are, so this does not say what they do about it. */
+function whoIsWrong(scene: Scene): string {
+  const { summary: s, outlook } = scene.facts
+  const isStarting = s.stopwatch.phase === 'growing'
+  if (!s.wrong) return ''
+  if (scene.topic === 'spreading')
+    return `${nodesHave(s.wrong)} yet to learn of the ${s.stopwatch.cause?.spreads?.toLowerCase()}.`
+  if (isStarting && hasTree(scene) && s.joined < s.alive) {
+    const root = s.parts.length > 1 ? 'a root' : 'the root'
+    return `${count(s.joined)} of ${plural(s.alive, 'node')} ${have(s.joined)} found ${root}.`
+  }
+  // Only after a change of links were the wrong values right before.
+  const k = scene.unaware.length
+  if (k && !isStarting && builds(scene, 'neighbourhood') && outlook?.damage.join() === 'links') {
+    const names = andList(scene.unaware.map(scene.name))
+    const who = k > MOST_NAMED ? plural(k, 'node') : `${k > 1 ? 'Nodes' : 'Node'} ${names}`
+    const isCut = !s.stopwatch.more && latestDeed(scene)?.events[0].do === 'fail-link'
+    return `${who} ${have(k)} not noticed the ${isCut ? 'cut' : 'change'} yet.`
+  }
+  if (s.lost) return `${nodesHave(s.lost)} ${isStarting ? 'an incomplete' : 'a wrong'} view of the network.`
+  if (builds(scene, 'ring') && s.learning)
+    return `${nodesHave(s.learning)} yet to learn the ${isStarting ? '' : 'new '}positions on the ring.`
+  const wrong = s.layers.filter((layer) => layer.wrong > 0)
+  const inRoutes = scene.protocol.services.includes('subscribe') && !s.judgedUpTo
+  if (inRoutes && wrong.every((layer) => layer === s.layers.at(-1)))
+    return `${nodesHave(s.wrong)} ${isStarting ? 'incomplete' : 'wrong'} routes.`
+  const where = wrong.length ? ` in the layer${wrong.length > 1 ? 's' : ''} ` : ''
+  return `${nodesHave(s.wrong)} wrong values${where}${andList(wrong.map(({ title }) => title))}.`
+}
+
+function whileWrong(scene: Scene): State {
+  const { summary: s, outlook } = scene.facts
+  const word = scene.topic === 'spreading' ? 'Updating' : wordWhileWrong(scene.facts)
+  const lead = `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(s.t - s.stopwatch.start)}.`
+  const isBuilding = s.stopwatch.phase === 'growing' && s.lost > 0 && outlook?.state !== 'overdue'
+  const doubt = outlook && outlook.state !== 'promised' && !isBuilding && s.wrong > 0 && DOUBTS[outlook.state]
+  return {
+    glyph: 'bad',
+    lead,
+    text: joined(whoIsWrong(scene), doubt ?? false),
+    details: doubt && outlook.reason ? [outlook.reason] : [],
+  }
+}
+
+function whileCorrect(scene: Scene, main: Told): State {
+  const { summary: s, outlook } = scene.facts
+  // Only the headline decides whether the state deserves a tick.
+  const glyph = scene.topic === 'correct' ? 'ok' : 'forwards'
+  if (s.judgedUpTo)
+    return {
+      glyph: 'unchecked',
+      text: `The layer ${s.judgedUpTo} is correct, and the layers above it are not checked.`,
+    }
+  const working = scene.failed ? 'working ' : ''
+  const all = s.alive > 2 ? `All ${count(s.alive)} ${working}nodes` : `Both ${working}nodes`
+  const correct = `${s.alive === 1 ? `The only ${working}node` : all} ${are(s.alive)} correct.`
+  if (!main.key.startsWith('healed')) return { glyph, text: correct }
+  const links = scene.newTreeLinks.map((ends) => linkText(ends, scene.name))
+  const isLucky = outlook?.state === 'unpromised' && s.stopwatch.cause?.effect === 'fault'
+  const luck = s.stopwatch.more
+    ? 'Further commands followed the fault. This protocol does not promise to heal by itself.'
+    : 'It has healed, although this protocol does not promise that.'
+  const isBrief = links.length > 0 && links.length <= MOST_NAMED && hasTree(scene)
+  return { glyph, text: joined(isBrief ? `The tree now uses ${andList(links)}.` : correct, isLucky && luck) }
+}
+
+function stateOf(scene: Scene, main: Told): State {
+  const { summary: s, hunting, moving, byQuality, delivery } = scene.facts
+  if (hunting)
+    return { glyph: 'unchecked', text: 'The state of the nodes is hidden until the fault is found.' }
+  if (!s.alive) return { glyph: 'failed', text: 'Switch a node on to continue.' }
+  if (scene.topic === 'measuring') {
+    const k = s.parts[0]?.size ?? 0
+    const rule = byQuality ? 'enough messages have arrived over it' : 'both ends have heard each other'
+    return {
+      glyph: 'unchecked',
+      text: `${count(k)} of ${plural(s.alive, 'node')} ${are(k)} connected so far. A link is used only after ${rule}.`,
+    }
+  }
+  if (s.stopwatch.phase === 'unjudged') {
+    const why = moving
+      ? 'The layers are not checked while nodes move.'
+      : 'The layers of this protocol are not checked.'
+    if (typeof delivery === 'string') return { glyph: 'unchecked', text: why }
+    const { reached, expected } = delivery
+    const share = `${count(reached)} of ${plural(expected, 'delivery', 'deliveries')} of the last minute`
+    return { glyph: 'unchecked', text: `${why} ${share} ${have(reached)} arrived.` }
+  }
+  if (!s.checked || (scene.awaitsCheck && !isWrong(scene.facts)))
+    return { glyph: 'unchecked', text: 'The layers are checked as soon as the run plays.' }
+  return isWrong(scene.facts) ? whileWrong(scene) : whileCorrect(scene, main)
+}
+
+function partitionText({ size, wrong, since }: Part): string {
+  if (size === 1) return 'One partition is a single node.'
+  const state = wrong
+    ? `has ${plural(wrong, 'wrong node')}`
+    : since === null
+      ? 'is correct'
+      : `has been correct since ${momentText(since)}`
+  return `A partition of ${plural(size, 'node')} ${state}.`
+}
+
+function partitionsOf({ parts, stopwatch, checked }: Summary): Pick<Status, 'text' | 'details'> {
+  if (parts.length < 2) return { text: '', details: [] }
+  const isolated = parts.filter(({ size }) => size === 1).length
+  const largest = parts.toSorted((a, b) => b.size - a.size).slice(0, MOST_PARTITIONS)
+  const rest = parts.length - largest.length
+  if (isolated >= parts.length - 1)
+    return { text: `${plural(isolated, 'node')} ${are(isolated)} isolated.`, details: [] }
+  return {
+    text: `The network has ${count(parts.length)} partitions.`,
+    details:
+      checked && stopwatch.phase !== 'unjudged'
+        ? [
+            ...largest.map(partitionText),
+            ...(rest ? [`There ${are(rest)} ${plural(rest, 'more partition')}.`] : []),
+          ]
+        : [],
+  }
+}
+
+/** Names assumed routing and fallback floods. */
+function routingOf({ routing: { flooded, travel }, facts, publications }: Scene): string[] {
+  const isIdealised =
+    facts.outlook?.damage.includes('links') && Object.values(travel).some(({ underlay }) => underlay > 0)
+  return [
+    isIdealised &&
+      'Routing is idealised, so detours are instant. A real network needs time and messages to find them.',
+    flooded &&
+      flooded.publication === publications.at(-1)?.number &&
+      `The latest publication was flooded. ${flooded.reason}`,
+  ].filter((text) => typeof text === 'string')
+}
+
+/** `main` is the sentence above, which this line does not repeat. */
+export function statusOf(scene: Scene, main: Told): Status {
+  const { summary, hunting, missed, ended } = scene.facts
+  const { glyph, lead = '', text, details = [] } = stateOf(scene, main)
+  // The partitions would give a hidden fault away, and while links are measured they are no news.
+  const partitions = hunting || scene.topic === 'measuring' ? null : partitionsOf(summary)
+  const lasting = lastingDeed(scene)
+  const tellsMisses = missed > (main.missed ?? 0) && summary.stopwatch.phase !== 'unjudged'
+  const lastMiss = scene.publications.findLast((p) => missedBy(p).length)
+  const when = lastMiss && lastMiss.t < startedAt(summary) ? 'during the start-up' : 'in the last minute'
+  return {
+    glyph: tellsMisses && glyph === 'forwards' ? 'missed' : glyph,
+    lead,
+    text: joined(
+      ended && 'The run has reached its time limit.',
+      text,
+      partitions?.text ?? false,
+      lasting !== undefined &&
+        `The ${lasting.deed.events[0].do === 'storm' ? 'storm' : 'burst'} lasts until ${momentText(lasting.end)}.`,
+      tellsMisses && `${plural(missed, 'delivery was', 'deliveries were')} missed ${when}.`,
+    ),
+    details: [
+      ...details,
+      ...(partitions?.details ?? []),
+      ...(main.about ? publicationDetails(main.about, scene.hasFailed) : []),
+      ...routingOf(scene),
+    ],
+  }
+}

@@ -1,0 +1,290 @@
+import { describe, expect, it } from 'vitest'
+import { COMMANDS } from '../run/commands'
+import type { Facts } from '../run/measures/headline'
+import { quietFacts } from '../run/measures/headlineFixture'
+import type { Reading } from '../run/measures/stopwatch'
+import type { Summary } from '../run/measures/summary'
+import type { CommandName, ScenarioEvent } from '../run/scenario'
+import type { Outlook, Publication, Why } from '../wire/messages.gen'
+import { clauseOf, deedsOf } from './deeds'
+import type { Scene } from './scene'
+import { faultsOf, faultsOfText, mainText, sceneWith, statusText } from './sceneFixture'
+import { tell } from './tell'
+import { plainText, sentence } from './words'
+
+const CUT: ScenarioEvent = { do: 'fail-link', t: 31.5, link: ['e', 'c'] }
+const cause = { t: 31.5, subject: 'e – c', past: 'failed', effect: 'fault' } as const
+const STARTED: Reading = { phase: 'legitimate', cause: null, more: 0, start: 0, stop: 23 }
+const HEALING: Reading = { phase: 'healing', cause, more: 0, start: 31.5, stop: null }
+const HEALED: Reading = { ...HEALING, phase: 'legitimate', stop: 53.9 }
+const PROMISED: Outlook = { state: 'promised', reason: '', damage: ['links'] }
+
+function factsAt(t: number, stopwatch: Reading, more: Partial<Facts> = {}, of: Partial<Summary> = {}): Facts {
+  const wrong = stopwatch.stop === null ? 2 : 0
+  const counts = { alive: 6, joined: 6, subscribers: 2, clients: 0, links: 6, learned: 0, learning: 0 }
+  const parts = [{ size: 6, wrong, since: null }]
+  const summary = {
+    ...counts,
+    t,
+    wrong,
+    lost: wrong,
+    checked: true,
+    layers: [],
+    parts,
+    stopwatch,
+    version: 1,
+  }
+  return { ...quietFacts({ ...summary, ...of }, PROMISED), ...more }
+}
+
+const published = (number: number, t: number, node: string, got: string[], more = {}): Publication => ({
+  type: 'publication',
+  id: `p${number}`,
+  number,
+  t,
+  node,
+  channel: 'news',
+  data: null,
+  expected: ['a', 'b'],
+  out_of_reach: [],
+  delivered: Object.fromEntries(got.map((id) => [id, { t: t + 1, hops: 2 }])),
+  duplicates: 0,
+  messages: 3,
+  done: got.length === 2,
+  on_its_way: [],
+  kept: [],
+  final: true,
+  ...more,
+})
+const [WHOLE, MISSED] = [published(1, 24, 'd', ['a', 'b']), published(2, 32, 'r', ['b'])]
+
+const lostAt = (sender: string, receiver: string, outcome: string, t = 32): Map<number, Why> => {
+  const rows = [{ node: 'a', state: 'missed', kind: 'lost', way: [0], about: [sender, receiver] }]
+  return new Map([[2, { t, rows, hops: [{ sender, receiver, outcome, start: 0.4, end: 0.8 }] } as Why]])
+}
+
+const afterCut = (more: Partial<Scene> = {}, facts = factsAt(33.5, HEALING, { missed: 1 })): Scene =>
+  sceneWith(facts, { deeds: deedsOf([CUT], 0), publications: [WHOLE, MISSED], unaware: ['e', 'c'], ...more })
+const said = (scene: Scene): string => mainText(tell(scene))
+
+describe('a missed publication', () => {
+  it('follows from the cut only when the explanation says so', () => {
+    const story = tell(afterCut({ answers: lostAt('e', 'c', 'dead-link') }))
+    expect(mainText(story)).toBe('You cut e–c, so node a missed the publication from node r.')
+    expect(statusText(story)).toBe('Healing for 2.0 s. Nodes e and c have not noticed the cut yet.')
+    expect(story.main).toMatchObject({ link: { label: 'Why?', publication: 2 } })
+    expect(story.main.asks).toBeUndefined()
+  })
+
+  it.each([
+    ['there is no explanation', new Map()],
+    ['the radio lost it on that link', lostAt('e', 'c', 'loss')],
+    ['it was lost on another link', lostAt('e', 'd', 'dead-link')],
+  ])('is a statement of its own if %s', (_, answers) => {
+    const story = tell(afterCut({ answers }))
+    expect(mainText(story)).toBe('You cut e–c. Node a missed the publication from node r.')
+    expect(story.main.asks).toBe(2)
+  })
+
+  it('is not blamed on the cut if that explains only some of the subscribers', () => {
+    const publications = [published(2, 32, 'r', [])]
+    expect(said(afterCut({ publications, answers: lostAt('e', 'c', 'dead-link') }))).toBe(
+      'You cut e–c. Node a and node b missed the publication from node r.',
+    )
+  })
+
+  it('names the earlier of two cuts if that was the cause', () => {
+    const deeds = deedsOf(
+      [
+        { ...CUT, t: 29 },
+        { ...CUT, link: ['d', 'b'] },
+      ],
+      0,
+    )
+    expect(said(afterCut({ deeds, answers: lostAt('c', 'e', 'dead-link') }))).toMatch(/^You cut e–c, so/)
+  })
+
+  it('follows from a message that was dropped in flight', () => {
+    const deeds = deedsOf([{ do: 'drop-message', t: 32.5, message: 'PUB', from: 'e', to: 'c' }], 0)
+    const scene = afterCut({ deeds }, factsAt(33, STARTED, { missed: 1 }))
+    expect(tell(scene).main.asks).toBe(2)
+    expect(said({ ...scene, answers: lostAt('e', 'c', 'command') })).toBe(
+      'You dropped the PUB from node e to node c, so node a missed the publication from node r.',
+    )
+  })
+
+  it('stays while later publications travel, arrive or are missed too', () => {
+    const travelling = published(3, 33.3, 'd', [], { on_its_way: ['a', 'b'], final: false })
+    const later = [published(3, 33, 'd', ['a', 'b']), published(3, 33, 'd', ['a'])]
+    for (const more of [
+      { publications: [MISSED, travelling], ownPublication: 3 },
+      ...later.map((p) => ({ publications: [MISSED, p] })),
+    ])
+      expect(said(afterCut(more))).toBe('You cut e–c. Node a missed the publication from node r.')
+  })
+
+  it('gives way to the outcome of the viewer’s own publication, and is still counted', () => {
+    const story = tell(
+      afterCut({ publications: [MISSED, published(3, 32.4, 'd', ['a', 'b'])], ownPublication: 3 }),
+    )
+    expect(mainText(story)).toBe(
+      'Your publication from node d reached both subscribers with 3 transmissions.',
+    )
+    expect(story.status.text).toContain('1 delivery was missed in the last minute.')
+  })
+})
+
+it('tells the healing, and lets only much later publications replace it', () => {
+  const at = (t: number, speed = 1): Scene =>
+    afterCut(
+      {
+        publications: [published(3, t - 2, 'd', ['a', 'b'])],
+        newTreeLinks: [['c', 'd']],
+        playback: { playing: true, speed, present: null },
+      },
+      factsAt(t, HEALED),
+    )
+  expect(said(at(60))).toBe('The network healed 22.4 s after you cut e–c.')
+  expect(tell(at(60)).status).toMatchObject({ glyph: 'ok', text: 'The tree now uses c–d.' })
+  expect(said(at(100, 10))).toBe(said(at(60)))
+  expect(said(at(100))).toBe('The publication from node d reached both subscribers with 3 transmissions.')
+  expect(tell(at(100))).toMatchObject({ main: { key: '' }, status: { text: 'All 6 nodes are correct.' } })
+})
+
+it('says "you" only of the viewer’s own commands', () => {
+  expect(said(afterCut({ deeds: deedsOf([CUT], 1), publications: [] }))).toBe('The link e–c failed.')
+  const playback = { playing: false, speed: 1, present: 43.5 }
+  expect(tell(afterCut({ playback })).main).toMatchObject({ link: { label: 'Back to now' } })
+  expect(said(afterCut({ playback }))).toBe('You are 10 s in the past.')
+  const watched = tell(afterCut({ playback, owner: false, deeds: deedsOf([CUT], Infinity) }))
+  expect(`${mainText(watched)} ${statusText(watched)}`).not.toMatch(/you|branch/i)
+})
+
+it('gives nothing away about a hidden fault', () => {
+  const deeds = deedsOf([{ do: 'plant', t: 31.5, fault: 'one-way-link', where: ['e', 'c'] }, CUT], 0)
+  const parts = [4, 2].map((size) => ({ size, wrong: 1, since: null }))
+  for (const watch of [HEALING, HEALED])
+    for (const publications of [[], [MISSED]]) {
+      const facts = factsAt(60, watch, { hunting: true }, { parts })
+      const story = tell(afterCut({ deeds, publications, answers: lostAt('e', 'c', 'dead-link') }, facts))
+      expect(`${mainText(story)} ${statusText(story)}`).not.toMatch(/\b[ec]\b|cut|partition|heal|, so/i)
+      expect(story.main.asks).toBeUndefined()
+    }
+})
+
+it('keeps the partitions, the reason of the outlook and the routing within reach', () => {
+  const parts = [
+    { size: 4, wrong: 2, since: null },
+    { size: 2, wrong: 0, since: 32 },
+  ]
+  const outlook: Outlook = { state: 'unpromised', reason: 'Nothing renews a route.', damage: ['links'] }
+  const routing = {
+    flooded: { publication: 2, reason: 'It had no route.' },
+    travel: { PUB: { underlay: 3 } },
+  } as unknown as Scene['routing']
+  const { status } = tell(afterCut({ routing }, factsAt(33.5, HEALING, { outlook, missed: 1 }, { parts })))
+  expect(status.lead).toBe('Damaged for 2.0 s.')
+  expect(status.text).toContain('does not promise to repair that. The network has 2 partitions.')
+  expect(status.details).toEqual([
+    'Nothing renews a route.',
+    'A partition of 4 nodes has 2 wrong nodes.',
+    'A partition of 2 nodes has been correct since 0:32.',
+    expect.stringContaining('Routing is idealised'),
+    'The latest publication was flooded. It had no route.',
+  ])
+})
+
+describe('a command', () => {
+  const FIELDS: Omit<ScenarioEvent, 'do'> = {
+    node: 'a',
+    id: 'g',
+    link: ['e', 'c'],
+    channel: 'news',
+    layer: 'tree',
+    loss: 0.3,
+    share: 0.5,
+    from: 'a',
+    to: '7',
+    message: 'SUB',
+    by_s: 1,
+    timer: 'hello',
+  }
+  const clause = (events: ScenarioEvent[], firstOwn: number): string =>
+    deedsOf(events, firstOwn)
+      .map((deed) => plainText(sentence(clauseOf(deed, (id) => id))))
+      .join(' ')
+
+  it.each((Object.keys(COMMANDS) as CommandName[]).filter((name) => COMMANDS[name].effect !== 'none'))(
+    '%s is a sentence, whoever gave it',
+    (name) => {
+      const fields = Object.entries(FIELDS).filter(([field]) => COMMANDS[name].fields.includes(field))
+      const event = { do: name, t: 5, ...Object.fromEntries(fields) }
+      const [own, scripted] = [clause([event], 0), clause([event], 1)]
+      expect([own, scripted].flatMap(faultsOfText)).toEqual([])
+      expect([own.startsWith('You '), /you/i.test(scripted)]).toEqual([true, false])
+    },
+  )
+
+  it('is told together with the other commands of its click', () => {
+    const events = ['a', 'b', 'c'].map(
+      (node, k) => ({ do: 'subscribe', t: 5 + k / 10, node, channel: 'x' }) as const,
+    )
+    expect(clause(events, 0)).toBe('You subscribed 3 nodes to “x”.')
+    expect(clause(events.slice(0, 2), 1)).toBe('Node a subscribed to “x”. You subscribed node b to “x”.')
+  })
+})
+
+it('is grammatical in every state of a run', () => {
+  const watches = [
+    STARTED,
+    HEALING,
+    HEALED,
+    ...(['growing', 'unjudged'] as const).map((phase) => ({ ...STARTED, phase, stop: null })),
+  ]
+  const troubles: Partial<Facts>[] = [
+    {},
+    { replaying: 80 },
+    { stopped: 'a message storm was stopped' },
+    { storm: 5000 },
+    { measuring: true },
+    { moving: true, delivery: { publications: 1, expected: 2, reached: 1, onItsWay: 0, kept: 0 } },
+    { missed: 3 },
+    { failure: 'this code will fail at 90 s' },
+    { failure: 'the checker is testing whether this code fails here' },
+    { hunting: true },
+    { ended: true },
+    ...(['unpromised', 'lossy', 'overdue'] as const).map((state) => ({ outlook: { ...PROMISED, state } })),
+  ]
+  const views: Partial<Scene>[] = [
+    {},
+    { deeds: [], publications: [] },
+    { deeds: [], publications: [], playback: { playing: false, speed: 1, present: null } },
+    { unaware: ['e'], failed: 1, publications: [WHOLE] },
+    { playback: { playing: false, speed: 1, present: 700 } },
+    { disconnected: true },
+    { playback: { playing: true, speed: 1, present: null, hurrying: 20 } },
+    { comparing: { t: 32, behind: '', text: 'The publication at 0:32 reached 1 of 2 with A.' } },
+    { comparing: { t: null, behind: 'B', text: 'There is nothing to compare yet.' } },
+  ]
+  const faults = new Set<string>()
+  for (const watch of watches)
+    for (const trouble of troubles)
+      for (const sizes of [[], [1], [2], [6], [5, 1], [3, 3], [2, 2, 1, 1]])
+        for (const judgedUpTo of [undefined, 'Tree']) {
+          const parts = sizes.map((size) => ({ size, wrong: 0, since: null }))
+          const alive = sizes.reduce((a, b) => a + b, 0)
+          const facts = factsAt(60, watch, trouble, { parts, alive, joined: Math.min(alive, 1), judgedUpTo })
+          for (const view of views)
+            for (const fault of faultsOf(tell(afterCut(view, facts)))) faults.add(fault)
+        }
+  expect([...faults]).toEqual([])
+})
+
+it.each([
+  '100 % Nodes move of recent deliveries to subscribers in reach arrived',
+  'All correct after the start.',
+  '1 nodes have wrong routes.',
+  '2 nodes has wrong routes.',
+  'You cut undefined.',
+  'You cut e–c. a missed it.',
+])('the check of grammar refuses “%s”', (text) => expect(faultsOfText(text)).not.toEqual([]))

@@ -1,0 +1,127 @@
+/** The story of a run: one sentence about what the user last did or what went wrong, and a line about the layers. */
+import type { Comparing } from '../compare/firstDifference.svelte'
+import { isWrong } from '../run/measures/headline'
+import { capitalise, count, momentText } from '../util/format'
+import { clauseOf } from './deeds'
+import { latestDeed, plotOf, seconds } from './plot'
+import type { Scene, Status, Story, Told } from './scene'
+import { statusOf } from './status'
+import { plainText, say, sentence } from './words'
+
+const told = (key: string, clause: string): Told => ({ key, words: sentence(clause) })
+const noted = (glyph: Status['glyph'], text: string): Status => ({ glyph, lead: '', text, details: [] })
+const asSentence = (text: string): string => capitalise(text) + (/[.!?…]$/.test(text) ? '' : '.')
+
+/** What there is to say while nothing has happened. */
+function beginning({ facts, topic, playback, protocol }: Scene): Told {
+  const { summary, byQuality, moving, ended } = facts
+  const { phase, stop, start } = summary.stopwatch
+  if (ended) return told('ended', 'the run has ended')
+  if (!playback.playing && summary.t === 0) return told('paused', 'the run is paused at its start')
+  if (topic === 'measuring')
+    return told(
+      topic,
+      `the nodes are ${byQuality ? 'measuring their links' : 'looking for their neighbours'}`,
+    )
+  if (phase === 'growing')
+    return told(
+      phase,
+      playback.playing ? 'the network is starting up' : 'the run is paused during the start-up',
+    )
+  if (isWrong(facts)) return told('errors', `errors appeared at ${momentText(start)}`)
+  if (moving) return told('moving', 'nodes are moving, and nothing has been published yet')
+  if (protocol.services.includes('publish')) return told('ready', 'nothing has been published yet')
+  if (stop !== null && !start)
+    return told('ready', `the network finished its start-up after ${seconds(stop)}`)
+  return told('ready', playback.playing ? 'the network is running' : 'the run is paused')
+}
+
+/** The sentence about the moment shown. */
+function mainOf(scene: Scene): Told {
+  const { storm, failure, summary, hunting } = scene.facts
+  if (storm)
+    return told(
+      'storm',
+      // A counterexample states the count at its failure, and pauses just before it.
+      failure
+        ? 'one publication is sent again and again'
+        : `one publication has caused a message storm, with ${count(storm)} transmissions so far`,
+    )
+  if (!summary.alive) return told('empty', 'all nodes are switched off')
+  const plot = plotOf(scene)
+  if (failure && !plot?.missed && !plot?.about?.duplicates) return told(failure, failure)
+  if (hunting && !plot) return told('hunting', 'a fault is hidden in the network')
+  return plot ?? beginning(scene)
+}
+
+function inThePast(scene: Scene, present: number): Story {
+  const { owner, facts } = scene
+  const ago = present - facts.summary.t
+  const span = ago < 0.05 ? 'a moment' : seconds(ago).replace('.0 ', ' ')
+  const then = mainOf(scene)
+  const state = statusOf(scene, then)
+  const hint = owner ? 'An action here starts a new branch, and keeps the old one.' : ''
+  const isEventful = Boolean(then.missed) || isWrong(facts)
+  const text = [then.missed ? plainText(then.words) : state.text, hint].join(' ').trim()
+  return {
+    main: {
+      ...told('past', owner ? `you are ${span} in the past` : `this moment lies ${span} in the past`),
+      link: owner ? { label: 'Back to now' } : undefined,
+    },
+    status: isEventful
+      ? { ...state, text, link: then.missed ? then.link : undefined }
+      : owner
+        ? { ...state, glyph: 'branch', text: `${hint} ${state.text}`, link: then.link }
+        : { ...state, link: then.link },
+  }
+}
+
+function compared(scene: Scene, { t, behind, text }: Comparing): Story {
+  const deed = latestDeed(scene)
+  const result = behind
+    ? `the comparison is waiting for ${behind} to catch up`
+    : t === null
+      ? 'the runs show no difference so far'
+      : `the runs first differ at ${momentText(t)}`
+  return {
+    main: {
+      key: `compared ${deed?.from} ${t}`,
+      words: deed?.own ? say`${sentence(clauseOf(deed, scene.name))} ${sentence(result)}` : sentence(result),
+      link: t !== null && scene.owner ? { label: 'Go there', t } : undefined,
+    },
+    status: noted(t === null ? 'unchecked' : 'differs', text),
+  }
+}
+
+export function tell(scene: Scene): Story {
+  const { facts, playback, comparing } = scene
+  if (scene.disconnected)
+    return {
+      main: told('disconnected', 'the connection to the server is lost'),
+      status: noted('dead', 'The pictures show the last state that arrived.'),
+    }
+  // Every seek replays a little, so the past comes first and stays while the user drags through it.
+  if (playback.present !== null) {
+    const past = inThePast(scene, playback.present)
+    return comparing?.text ? { ...past, status: compared(scene, comparing).status } : past
+  }
+  if (facts.replaying !== null)
+    return {
+      main: told('', `the run is being simulated up to ${momentText(facts.replaying)}`),
+      status: noted('unchecked', `It has reached ${momentText(facts.summary.t)}.`),
+    }
+  if (playback.hurrying && !facts.stopped) {
+    const main = told('hurrying', 'the run is hurrying through its start-up')
+    return { main, status: statusOf(scene, { ...main, missed: Infinity }) }
+  }
+  if (facts.stopped) {
+    const isStorm = facts.stopped.includes('message storm')
+    return {
+      main: told('stopped', isStorm ? 'a message storm has stopped the run' : 'the run has stopped'),
+      status: noted('bad', asSentence(facts.stopped)),
+    }
+  }
+  if (comparing) return compared(scene, comparing)
+  const main = mainOf(scene)
+  return { main, status: statusOf(scene, main) }
+}

@@ -1,0 +1,129 @@
+/** The story at moments of real runs and of all examples, against their documents and their final reports. */
+import { describe, expect, it } from 'vitest'
+import { headlineOf } from '../run/measures/headline'
+import { count } from '../util/format'
+import { printedBy } from '../util/pythonFixture'
+import type { Publication, Why } from '../wire/messages.gen'
+import { faultsOf, mainText, sceneAt, type Moment, type Recorded } from './sceneFixture'
+import { tell } from './tell'
+
+interface Case extends Recorded {
+  title: string
+  moments: Moment[]
+  /** The times of the publications that some subscriber never got. */
+  lost: number[]
+  report: Publication[]
+  answers: [number, Why][]
+}
+
+const cases = printedBy('tests.backend.live.stories_at_moments') as Case[]
+
+function pageAt(one: Case, moment: Moment) {
+  const scene = { ...sceneAt(one, moment), answers: new Map(one.answers) }
+  const [story, { delivery }] = [tell(scene), scene.facts]
+  const lane = typeof delivery === 'string' ? null : delivery
+  const missedInLane = lane ? lane.expected - lane.reached - lane.onItsWay - lane.kept : 0
+  const main = mainText(story)
+  const showsMiss = main.includes('missed') || missedInLane > 0
+  return {
+    t: moment.t,
+    ...headlineOf(scene.facts),
+    story,
+    main,
+    showsMiss,
+    ticked: story.status.glyph === 'ok',
+  }
+}
+
+const seen = new Map(cases.map((one) => [one.title, one.moments.map((moment) => pageAt(one, moment))]))
+const wordsOf = (title: string, from: number, to: number): string[] => [
+  ...new Set(seen.get(title)!.flatMap(({ t, word }) => (t > from && t < to ? [word] : []))),
+]
+
+describe.each(cases)('$title', ({ title, lost, report }) => {
+  it('is grammatical, and never says "you" of the scenario', () => {
+    expect([...new Set(seen.get(title)!.flatMap(({ story }) => faultsOf(story)))]).toEqual([])
+    expect(seen.get(title)!.filter(({ main }) => /\byou/i.test(main))).toEqual([])
+  })
+
+  it('agrees with the report', () => {
+    for (const { t, main, story } of seen.get(title)!) {
+      const end = report.find(({ id }) => id === story.main.about?.id)
+      const missed = end?.expected.filter((id) => !end.delivered[id]) ?? []
+      const had = end?.expected.filter((id) => (end.delivered[id]?.t ?? Infinity) <= t + 1e-9).length
+      const holds = (wording: RegExp, claim: (...found: string[]) => boolean): void => {
+        const found = wording.exec(main)?.slice(1).filter(Boolean)
+        if (found) expect(end !== undefined && claim(...found), `at ${t} s: ${main}`).toBe(true)
+      }
+      holds(/publication from (?:node )?([^\s,.]+)/, (node) => node === end?.node)
+      holds(/(?:([^\s,]+) and (?:node )?)?([^\s,]+)(?<!subscribers|have) missed the/, (...ids) =>
+        ids.every((id) => missed.includes(id)),
+      )
+      holds(/(\d+)(?: of \d+)? subscribers (?:have )?missed the/, (k) => Number(k) <= missed.length)
+      holds(/reached (\d+) of (\d+)/, (k, n) => Number(k) === had && Number(n) === end?.expected.length)
+      holds(/reached (its only|both|all)/, () => had === end?.expected.length)
+      holds(/subscribers?(?: in reach)? with ([\d,]+) transmission/, (k) => k === count(end?.messages ?? -1))
+      holds(/caused ([\d,]+) duplicate deliver\w+\./, (k) => k === count(end?.duplicates ?? -1))
+    }
+  })
+
+  it('has no tick beside a miss', () => {
+    for (const { t, topic, showsMiss, ticked } of seen.get(title)!) {
+      const isMissed = showsMiss || lost.some((at) => t > at + 1 && t < at + 60)
+      expect([t, ticked, isMissed && topic === 'correct']).toEqual([t, topic === 'correct', false])
+    }
+  })
+})
+
+describe.each(['psvr', 'psvr2', 'flooding', 'shen'])('%s', (title) => {
+  // The top layer of flooding has no judge.
+  const calm = title === 'flooding' ? 'Neighbourhood correct' : 'All correct'
+  it('follows the document', () => {
+    expect(wordsOf(title, 44, 49)).toEqual([calm])
+    expect(wordsOf(title, 90, 110)).toEqual(['Delivery missed'])
+    expect(wordsOf(title, 110, 120)).toEqual([calm])
+    expect(wordsOf(title, 120, 150)).not.toContain(calm)
+    expect(wordsOf(title, 148, 150)).toEqual(['Isolated node'])
+    expect(wordsOf(title, 185, 190)).toEqual([calm])
+  })
+})
+
+it.each(['psvr', 'psvr2', 'shen'])(
+  '%s says that a subscription or an unsubscription is spreading',
+  (title) => {
+    expect(wordsOf(title, 30, 44)).toEqual(['Subscription spreading', 'All correct'])
+    expect(wordsOf(title, 190, 191)).toEqual(['Unsubscription spreading'])
+  },
+)
+
+it('says that links are measured, and never calls a connected network split meanwhile', () => {
+  const words = wordsOf('quality', 0, 60)
+  expect([words[0], words.at(-1)]).toEqual(['Measuring links', 'All correct'])
+  expect(seen.get('quality')!.findLast(({ t }) => t < 60)?.detail).toBe('after the start')
+  expect(wordsOf('quality', 0, 22)).toEqual(['Measuring links'])
+  expect(words.filter((word) => /Isolated|Partitions/.test(word))).toEqual([])
+})
+
+it('is never green in a failing run of the checker', () => {
+  const words = wordsOf('counterexample', 0, Infinity)
+  expect(words).toContain('Counterexample')
+  expect(words).not.toContain('All correct')
+})
+
+it('tells the cut of the link e–c in Fig. 5, its consequence and the healing', () => {
+  const told = [...new Set(seen.get('cut')!.map(({ main }) => main.replace(/[\d.]+ s/, 'N s')))]
+  expect(told).toEqual(
+    expect.arrayContaining([
+      'The network is starting up.',
+      'The publication from node d reached both subscribers with 3 transmissions.',
+      'The link e–c failed, so node a missed the publication from node r.',
+      'The network healed N s after the link e–c failed.',
+    ]),
+  )
+})
+
+it('does not blame a fault for a publication that the radio lost', () => {
+  const told = seen.get('cut and loss')!.map(({ main }) => main)
+  expect(told.join()).toMatch(/The link c–d failed\. Node a and node b missed/)
+  expect(told.join()).not.toContain(', so ')
+})

@@ -1,0 +1,107 @@
+/** Collects the scene of the story from the live run. */
+import { untrack } from 'svelte'
+import { watchDifference } from '../compare/firstDifference.svelte'
+import { FLAG } from '../run/model'
+import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
+import { askWhy } from './answers.svelte'
+import { deedsOf } from './deeds'
+import type { Story } from './scene'
+import { tell } from './tell'
+
+/** How long the outcome of a routine publication stays, and how long one that never arrives can keep the line. */
+const [READ_MS, LONGEST_MS] = [3000, 10_000]
+
+/** The publication to tell, which later publications replace only after it could be read. */
+function followPublications(): () => number | null {
+  let followed = $state<number | null>(null)
+  let [since, travelledAt] = [0, 0]
+  $effect.pre(() => {
+    const [latest, now] = [run.publications.at(-1)?.number ?? null, performance.now()]
+    const told = run.publications.find(({ number }) => number === followed)
+    if (told?.on_its_way.length) travelledAt = now
+    if (latest === followed) return
+    const follow = (): void => {
+      followed = latest
+      since = travelledAt = performance.now()
+    }
+    const left = told && run.state?.playing ? Math.min(travelledAt + READ_MS, since + LONGEST_MS) - now : 0
+    if (left <= 0) return follow()
+    const timer = setTimeout(follow, left)
+    return () => clearTimeout(timer)
+  })
+  return () => run.shownPublication ?? followed
+}
+
+/** The links that the latest healing has added to the tree, if the tree before it was seen. */
+function followTree(): () => string[][] {
+  let added = $state.raw<string[][]>([])
+  let before: { of: string; start: number; parent: Int32Array } | null = null
+  const moment = $derived(`${run.session} ${run.state?.jumps}`)
+  const stop = $derived(run.summary?.wrong ? null : (run.summary?.stopwatch.stop ?? null))
+  $effect.pre(() => {
+    if (stop === null) return
+    const of = moment
+    untrack(() => {
+      const [{ parent, flags }, { ids }] = [run.model.state, run.world]
+      const start = run.summary?.stopwatch.start ?? 0
+      const known = before?.of === of ? before : null
+      const old = known?.start === start ? null : known?.parent
+      if (old)
+        added = ids.flatMap((id, v) => {
+          const up = parent[v] ?? -1
+          const isNew = up >= 0 && up !== v && old[v] !== up && old[up] !== v
+          return isNew && (flags[v] ?? 0) & FLAG.alive ? [[id, ids[up] ?? '']] : []
+        })
+      else if (!known || known.parent.some((up, v) => up !== parent[v])) added = []
+      before = { of, start, parent: parent.slice() }
+    })
+  })
+  return () => added
+}
+
+function workingNodesWith(flag: number): string[] {
+  const { flags } = run.model.state
+  return run.world.ids.filter((_, v) => ((flags[v] ?? 0) & (flag | FLAG.alive)) === (flag | FLAG.alive))
+}
+
+/** The story of the run; null: no run has opened yet. Called while a component is set up. */
+export function watchStory(): () => Story | null {
+  const [followed, newTreeLinks, comparing] = [followPublications(), followTree(), watchDifference()]
+  const answers = askWhy(() => story?.main.asks)
+  const firstOwn = $derived(session.owner ? session.firstOwn : Infinity)
+  const deeds = $derived(deedsOf(run.events, firstOwn))
+  const published = $derived(run.events.slice(firstOwn).findLast((event) => event.do === 'publish'))
+
+  const story: Story | null = $derived.by(() => {
+    const { facts, headline, state, protocol, publications, world } = run
+    if (!facts || !headline || !state || !protocol) return null
+    const { summary } = facts
+    const own = publications.findLast(
+      ({ node, t }) => node === published?.node && Math.abs(t - (published.t ?? 0)) < 1e-3,
+    )
+    return tell({
+      facts: run.changed ? { ...facts, failure: '' } : facts,
+      topic: headline.topic,
+      protocol,
+      name: (id) => run.name(id),
+      deeds,
+      publications,
+      ownPublication: own?.number ?? null,
+      followed: followed(),
+      answers,
+      explains: !run.real,
+      owner: session.owner,
+      playback: state,
+      routing: state,
+      failed: world.n - (world.removed?.size ?? 0) - summary.alive,
+      hasFailed: (id) => !((run.model.state.flags[run.indexOf(id)] ?? FLAG.alive) & FLAG.alive),
+      awaitsCheck: !state.playing && state.recovery.seconds.every((s) => s === null),
+      unaware: summary.lost ? workingNodesWith(FLAG.wrong(0)) : [],
+      newTreeLinks: newTreeLinks(),
+      disconnected: run.outage !== null || run.link.state === 'closed',
+      comparing: comparing(),
+    })
+  })
+  return () => story
+}
