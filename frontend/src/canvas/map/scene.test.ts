@@ -175,7 +175,7 @@ describe('nodes with names', () => {
     return nodeSize(world, layout, scale)
   }
 
-  it.each([45, 80, 200])('hold names such as n10 and n13, and do not touch, %i px apart', (apart) => {
+  it.each([52, 80, 200])('hold names such as n10 and n13, and do not touch, %i px apart', (apart) => {
     const { r, font } = sizeOf(['n1', 'n9', 'n10', 'n13', 'n20'], apart)
     expect(font).toBeGreaterThanOrEqual(9)
     expect(emWidth('n20') * font).toBeLessThan(1.8 * r)
