@@ -4,18 +4,27 @@ import { test } from './fixtures.ts'
 import {
   clickBetween,
   clickNode,
+  conditions,
   cutLink,
+  drawer,
   expect,
   grown,
   live,
+  newRun,
+  openCondition,
   openMesh,
   openSession,
   rested,
+  showDetails,
   showView,
   speed,
   until,
   watcherOf,
 } from './page.ts'
+import { compareWith, entry, fromMenu, openParameters } from './setup.ts'
+import { showPane } from './stage.ts'
+import { sentence, story } from './story.ts'
+import { pause, play } from './time.ts'
 
 interface Report {
   end_s: number
@@ -41,10 +50,10 @@ const longestLink = (page: Page): Promise<readonly [string, string]> =>
 test('compare two protocols and fail a link in both', async ({ page, context }) => {
   await openMesh(page)
   await grown(page)
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
-  await page.getByRole('button', { name: /^Flooding/ }).click()
+  await compareWith(page, 'Flooding')
   const maps = page.getByTestId('comparison')
   await expect(maps.getByRole('heading')).toHaveText(['PSVR', 'Flooding'])
+  await expect(conditions(page)).toContainText('PSVR and Flooding on a small mesh')
 
   // A click on the second map acts on both.
   await rested(page)
@@ -57,11 +66,10 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
 
   // One heals sooner than the other; that can be looked at.
   await speed(page, 10)
-  const difference = page.getByTestId('first-difference')
-  await expect(difference).toContainText('First difference.', { timeout: 30_000 })
+  await expect(sentence(page)).toContainText('The runs first differ', { timeout: 30_000 })
   await page.keyboard.press('Escape') // shows no longer the link
   await expect(page.getByTestId('figures')).toContainText('Transmissions per publication')
-  await difference.getByRole('button', { name: 'Go there' }).click()
+  await story(page).getByRole('button', { name: 'Go there' }).click()
   await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)
   await expect
     .poll(async () => (await report(page, '.1')).end_s)
@@ -95,8 +103,7 @@ test('each compared run tells why, and what its nodes know @slow', async ({ page
   await speed(page, 20)
   await until(page, () => window.ringcast.t > 25)
   await speed(page, 1)
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
-  await page.getByRole('button', { name: /^Flooding/ }).click()
+  await compareWith(page, 'Flooding')
   for (const [title, hop] of [
     ['Flooding', /→ [A-Q]\s*Sent by the rule on_pub(lish)?\s*$/],
     ['PSVR', /In the table of/],
@@ -108,7 +115,7 @@ test('each compared run tells why, and what its nodes know @slow', async ({ page
   }
 
   await clickNode(page, 'G')
-  const inspector = page.getByLabel('Inspector')
+  const inspector = await showDetails(page)
   await expect(inspector.getByRole('row').nth(1)).toBeInViewport()
   await inspector.getByRole('button', { name: 'Flooding' }).click()
   await expect(inspector).toContainText('Publications seen')
@@ -116,10 +123,44 @@ test('each compared run tells why, and what its nodes know @slow', async ({ page
   // A tablet has room for the top bar and its panels, and shows the figures.
   await page.setViewportSize({ width: 700, height: 1000 })
   await expect(page.getByRole('button', { name: 'Share' })).toBeInViewport({ ratio: 1 })
-  await page.getByRole('button', { name: 'More', exact: true }).click()
+  await fromMenu(page, 'Metrics')
   await expect(page.getByTestId('figures')).toContainText('Transmissions per publication')
-  await page.getByRole('button', { name: 'Radio', exact: true }).click()
-  await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 1 })
+  await expect(await openCondition(page, 'Radio')).toBeInViewport({ ratio: 1 })
+})
+
+test('the plus compares parameters and radios, and loses no other change @slow', async ({ page }) => {
+  await openSession(page, { ...TWO_TRACKS, protocol: { name: 'psvr' }, compare: [] })
+  const plus = (title: string) => page.getByRole('button', { name: `Compare with ${title}`, exact: true })
+  const titles = page.getByTestId('compared').getByRole('heading')
+  const first = await page.evaluate(() => window.ringcast.session)
+
+  await test.step('other parameters join the present run', async () => {
+    const panel = await openParameters(page)
+    await expect(plus('PSVR')).toHaveCount(0)
+    await panel.getByLabel('Forwarding rule').selectOption('as-printed')
+    await plus('PSVR').click()
+    await expect(titles).toHaveText([/rule corrected/, /rule as-printed/])
+    expect(await page.evaluate(() => window.ringcast.session)).toBe(first)
+    await page.getByRole('button', { name: 'End comparison' }).click()
+    await expect(titles).toHaveCount(0)
+  })
+
+  await test.step('with another network, both runs start anew', async () => {
+    await openCondition(page, 'Network')
+    await entry(page, 'PSVR Fig. 4').click()
+    await newRun(page, () => compareWith(page, 'Shen'))
+    await expect(conditions(page)).toContainText('PSVR and Shen on Fig. 4')
+    await page.getByRole('button', { name: 'End comparison' }).click()
+    await expect(titles).toHaveCount(0)
+  })
+
+  await test.step('a radio that does not suit the network has a way out', async () => {
+    const panel = await openCondition(page, 'Radio')
+    await plus('Unit disk').click()
+    await expect(panel.getByRole('alert')).toContainText(/Unit disk cannot be compared here.*in metres/s)
+    await newRun(page, () => panel.getByRole('button', { name: /random network.*and compare$/ }).click())
+    await expect(conditions(page)).toContainText('PSVR on a random network with 2 radios')
+  })
 })
 
 /** Flooding has no ring, no table and no SUB. Only the second run has the link A – C. */
@@ -145,22 +186,24 @@ const TWO_TRACKS = {
 
 test('the second run has its own ring, events, messages and inspector @slow', async ({ page }) => {
   await openSession(page, TWO_TRACKS)
-  await page.getByRole('button', { name: 'Play' }).click()
+  await play(page)
   await speed(page, 20)
   await until(page, () => window.ringcast.t > 32)
-  await page.getByRole('button', { name: 'Pause' }).click()
-  const inspector = page.getByLabel('Inspector')
-  await expect(inspector.getByRole('button', { name: 'Virtual ring' })).toHaveCount(0)
+  await pause(page)
+  const inspector = drawer(page)
+  await showPane(page, 'both')
+  await expect(page.getByRole('application', { name: /^Virtual ring/ })).toHaveCount(1)
 
   // A tree of three nodes has a ring of 2 · (3 − 1) positions.
   await clickBetween(page, ['C', 'C'], 'Network with PSVR')
+  await showDetails(page)
   await expect(inspector.getByRole('button', { name: 'PSVR', pressed: true })).toBeVisible()
-  await expect(inspector.getByRole('region', { name: 'Virtual ring of PSVR' })).toContainText('4 positions')
+  await expect(page.getByRole('region', { name: 'Virtual ring of PSVR' })).toContainText('4 positions')
   await expect(inspector.getByRole('table')).toBeVisible()
   await page.keyboard.press('Escape')
 
   // The publication takes one hop here, and two with flooding.
-  await showView(page, 'Messages')
+  await showView(page, 'Totals')
   await expect(inspector.getByTestId('sent').filter({ hasText: 'SUB' })).toHaveCount(1)
   await expect(inspector.getByRole('button', { name: /^p1/ })).toContainText('1.0 hops')
   await inspector.getByRole('button', { name: 'Flooding' }).click()
@@ -168,9 +211,9 @@ test('the second run has its own ring, events, messages and inspector @slow', as
 
   // A link that only the second run has.
   await clickBetween(page, ['A', 'C'], 'Network with PSVR')
-  await expect(inspector.getByRole('heading', { name: 'A – C' })).toBeVisible()
-  await expect(inspector).toContainText('tree link')
-  await inspector.getByRole('button', { name: 'Deselect' }).click()
+  await showDetails(page)
+  await expect(inspector.getByRole('heading', { name: 'Link A–C' })).toBeVisible()
+  await expect(inspector).toContainText(/tree link/i)
 
   await showView(page, 'Events')
   await expect(page.getByTestId('log')).toContainText('Ring')
@@ -183,9 +226,9 @@ test('the second run has its own ring, events, messages and inspector @slow', as
   // A watcher on a phone; then before the publication.
   const watcher = await watcherOf(page)
   await watcher.setViewportSize({ width: 390, height: 844 })
-  await watcher.getByRole('button', { name: 'Show ring' }).click()
+  await showPane(watcher, 'overlay')
   await expect(watcher.getByRole('application', { name: 'Virtual ring of PSVR' })).toBeVisible()
-  await watcher.getByRole('button', { name: 'Events' }).click()
+  await fromMenu(watcher, 'Events')
   const log = watcher.getByTestId('log')
   await expect(log).toContainText('p1')
   await expect(log).not.toContainText('Ring')
@@ -209,9 +252,10 @@ const FOUR_TRACKS = {
 
 test('four runs fit the table, the projector and a phone @slow', async ({ page }) => {
   await openSession(page, FOUR_TRACKS)
+  await showView(page, 'Metrics')
   const columns = page.getByTestId('figures').getByRole('columnheader')
   await expect(columns.nth(3)).toBeInViewport({ ratio: 1 })
-  await page.getByRole('button', { name: 'Play' }).click()
+  await play(page)
   await page.keyboard.press('t')
   await expect(page.getByTestId('present-strip').locator('span')).toHaveText([
     /^Flooding/,
@@ -235,11 +279,11 @@ test.describe(() => {
     await openSession(page, FOUR_TRACKS, ownServer.url)
     await page.getByRole('button', { name: 'Stop comparing with PSVR' }).click()
     await expect(page.getByTestId('compared')).toHaveCount(3)
-    await showView(page, 'Messages')
+    await showView(page, 'Totals')
     await page.getByRole('button', { name: 'Shen', exact: true }).click()
     await ownServer.restart()
     await live(page)
-    await page.getByRole('button', { name: 'Play' }).click()
+    await play(page)
     await expect(page.getByTestId('events')).toHaveText(/Shen: [1-9][\d,]{2,} events/)
     await expect(page.getByRole('button', { name: 'Shen', exact: true, pressed: true })).toBeVisible()
   })

@@ -2,7 +2,19 @@ import { readFileSync } from 'node:fs'
 import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
-import { expect, live, newRun, openMesh, openNetworks, openSession, speed, until } from './page.ts'
+import {
+  conditions,
+  expect,
+  live,
+  newRun,
+  openMesh,
+  openNetworks,
+  openSession,
+  speed,
+  until,
+} from './page.ts'
+import { openSweepPage } from './setup.ts'
+import { pause } from './time.ts'
 import { type Point, swipe } from './touch.ts'
 
 const FIG5 = JSON.parse(
@@ -69,7 +81,7 @@ test(
     await until(page, () =>
       window.ringcast.publications.some((p) => p.expected > 0 && p.delivered === p.expected),
     )
-    await page.getByRole('button', { name: 'Pause' }).click()
+    await pause(page)
 
     await page.getByRole('button', { name: 'Share' }).click()
     const url = await page.getByTestId('share-url').inputValue()
@@ -92,7 +104,7 @@ test(
     expect(await linksOfRun(page)).toEqual(FIG5_LINKS)
 
     if (withoutServer) return // sweeps need one
-    await page.getByRole('button', { name: 'Sweep', exact: true }).click()
+    await openSweepPage(page)
     await page.getByRole('button', { name: 'Set up your own' }).click()
     await page.getByRole('searchbox', { name: 'Search parameters' }).fill('loss')
     await page.getByRole('button', { name: /^Loss/ }).first().click()
@@ -121,11 +133,11 @@ test('a network is drawn by keys alone, outlasts Escape and a reload, and gets n
   }
   const tabTo = async (target: Locator, key = 'Tab'): Promise<void> => {
     await expect(target).toBeVisible()
-    for (let k = 0; k < 40 && !(await target.evaluate((it) => it === document.activeElement)); k++)
+    for (let k = 0; k < 60 && !(await target.evaluate((it) => it === document.activeElement)); k++)
       await press(key)
     await expect(target).toBeFocused()
   }
-  const picker = page.getByRole('button', { name: /nodes$/ }).first()
+  const picker = conditions(page)
   const open = async (): Promise<void> => {
     await tabTo(picker)
     await press('Enter')
@@ -179,7 +191,7 @@ test.describe('on a phone', () => {
 
   test('a finger draws, moves, renames and deletes @slow', async ({ page }) => {
     await openMesh(page)
-    await page.getByRole('button', { name: /mesh/i }).first().tap()
+    await conditions(page).tap()
     await page.getByRole('button', { name: 'New network' }).tap()
     await expect(text(page)).toHaveValue('')
     const [a, b, c, aside] = [

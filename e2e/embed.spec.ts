@@ -25,6 +25,7 @@ test('the code shows the same moment in a slide, with the chosen panels @slow', 
   const version = /page\/[\d.]+html/
   expect(pinned).toMatch(version)
   await page.getByRole('checkbox', { name: 'Timeline' }).check()
+  await page.getByRole('checkbox', { name: /events/i }).check()
   const onServer = (await page.getByTestId('embed-code').inputValue()).replace(version, '')
   const digest = await page.evaluate(() => window.ringcast.digest)
 
@@ -38,5 +39,10 @@ test('the code shows the same moment in a slide, with the chosen panels @slow', 
     await frame.waitForFunction((before) => window.ringcast.digest !== before, digest)
     await frame.getByRole('button', { name: 'Start again' }).click()
     await frame.waitForFunction((wanted) => window.ringcast.digest === wanted, digest)
+    const events = frame.getByRole('button', { name: 'Events and totals' })
+    await expect(events).toHaveCount(i)
+    if (!i) continue
+    await events.click()
+    await expect(frame.getByRole('tab', { name: 'Events', selected: true })).toBeVisible()
   }
 })

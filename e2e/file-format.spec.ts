@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { expect, openCondition, openMesh, openNetworks } from './page.ts'
+import { expect, openCondition, openMesh, openNetworks, setupPanel } from './page.ts'
+import { startButton, startRun } from './setup.ts'
 
 test.use({ expectedErrors: [/422/] })
 
@@ -12,7 +13,7 @@ async function openFile(page: Page, name: string, text: string): Promise<Locator
   await openNetworks(page)
   await page.getByRole('button', { name: 'Open a file' }).click()
   await page.getByTestId('file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
-  return page.getByRole('dialog', { name: 'Choose a network' })
+  return setupPanel(page)
 }
 
 test('an unclear file shows its first lines, and a choice of the format settles it @slow', async ({
@@ -31,7 +32,7 @@ test('an unclear file shows its first lines, and a choice of the format settles 
   await expect(panel).toContainText('Its nodes move for 9 seconds')
   await panel.getByRole('combobox', { name: 'Format' }).selectOption('gml')
   await expect(panel.getByRole('alert')).toBeVisible()
-  await expect(panel.getByRole('button', { name: 'Start' })).toHaveCount(0)
+  await expect(startButton(page)).toBeDisabled()
 })
 
 test('an ambiguous table offers its readings, and each shows its network @slow', async ({ page }) => {
@@ -76,8 +77,7 @@ test('the columns of a table can be named @slow', async ({ page }) => {
   await panel.getByRole('button', { name: 'Read with these columns' }).click()
   await expect(panel.getByRole('spinbutton', { name: 'Radio range' })).toBeVisible()
   await expect(panel.getByTestId('read-as')).toContainText('x = Ost, id = Ding, y = Nord, 3 rows')
-  await panel.getByRole('button', { name: 'Start' }).click()
-  await page.waitForFunction(() => window.ringcast.live && window.ringcast.nodes().includes('barn'))
+  await startRun(page)
   expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['barn', 'well', 'gate'])
 })
 

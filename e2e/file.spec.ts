@@ -1,5 +1,6 @@
 import { test } from './fixtures.ts'
-import { conditions, expect, openMesh, openNetworks, until } from './page.ts'
+import { conditions, expect, newRun, openMesh, openNetworks, setupPanel, until } from './page.ts'
+import { startRun } from './setup.ts'
 
 test.use({ expectedErrors: [/422|413/] })
 
@@ -41,7 +42,7 @@ test('a wrong file is answered with what is wrong, and the run is untouched @slo
     await page
       .getByTestId('file')
       .setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) })
-    const panel = page.getByRole('dialog', { name: 'Choose a network' })
+    const panel = setupPanel(page)
     await expect(panel).toContainText(`${name} cannot be opened`)
     await expect(panel.getByRole('alert')).toContainText(says)
     await expect(panel.getByRole('alert')).toContainText('Allowed')
@@ -52,10 +53,9 @@ test('a wrong file is answered with what is wrong, and the run is untouched @slo
 })
 
 test('a file is shown before its run starts, with notes, subscribers and traffic', async ({ page }) => {
-  const before = await page.evaluate(() => window.ringcast.session)
   const buffer = Buffer.from('a b\nb c\nc d\nd a\nb d\nd b\nc c\n')
   await page.getByTestId('file').setInputFiles({ name: 'square.edges', mimeType: 'text/plain', buffer })
-  const panel = page.getByRole('dialog', { name: 'Choose a network' })
+  const panel = setupPanel(page)
   await expect(panel).toContainText('4 nodes, 5 links')
   const notes = panel.getByRole('list', { name: 'Notes on this file' })
   await expect(notes.getByRole('listitem')).toHaveText([
@@ -64,8 +64,7 @@ test('a file is shown before its run starts, with notes, subscribers and traffic
   ])
   await expect(panel.getByRole('spinbutton', { name: 'Subscribers' })).toHaveValue('2')
   await panel.getByRole('spinbutton', { name: 'Subscribers' }).fill('3')
-  await panel.getByRole('button', { name: 'Start' }).click()
-  await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
+  await startRun(page)
   expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['a', 'b', 'c', 'd'])
   await until(
     page,
@@ -74,37 +73,63 @@ test('a file is shown before its run starts, with notes, subscribers and traffic
 })
 
 test('a movement file gives nodes that move, and its range can be changed first @slow', async ({ page }) => {
-  const before = await page.evaluate(() => window.ringcast.session)
   const buffer = Buffer.from('0 0 0 30 50 0\n0 10 0 30 10 40\n0 20 0 30 60 0\n')
   await page.getByTestId('file').setInputFiles({ name: 'walk.movements', mimeType: 'text/plain', buffer })
-  const panel = page.getByRole('dialog', { name: 'Choose a network' })
+  const panel = setupPanel(page)
   await expect(panel).toContainText('This is a movement file, BonnMotion')
   await expect(panel).toContainText('Its nodes move for 30 seconds')
   await expect(panel).toContainText('3 nodes, 2 links')
   await panel.getByRole('spinbutton', { name: 'Radio range' }).fill('25')
   await expect(panel).toContainText('3 nodes, 3 links')
-  await panel.getByRole('button', { name: 'Start' }).click()
-  await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
+  await startRun(page)
   await expect(conditions(page)).toContainText('nodes move')
 })
 
 test('a map with qualities loses what was measured, one click away @slow', async ({ page }) => {
-  const before = await page.evaluate(() => window.ringcast.session)
   const links = [
     { source: 'a', target: 'b', source_tq: 0.4, target_tq: 0.9 },
     { source: 'b', target: 'c', source_tq: 1, target_tq: 1 },
   ]
   const buffer = Buffer.from(JSON.stringify({ nodes: ['a', 'b', 'c', 'offline'], links }))
   await page.getByTestId('file').setInputFiles({ name: 'map.json', mimeType: 'text/plain', buffer })
-  const panel = page.getByRole('dialog', { name: 'Choose a network' })
+  const panel = setupPanel(page)
   await expect(panel).toContainText(
     '1 link delivers less than half of the messages in at least one direction',
   )
   await panel.getByRole('checkbox', { name: 'Only the largest partition, 3 nodes' }).check()
   await panel.getByRole('checkbox', { name: /Use measured link loss/ }).check()
-  await panel.getByRole('button', { name: 'Start' }).click()
-  await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
+  await startRun(page)
   expect(await page.evaluate(() => window.ringcast.radio)).toBe('measured')
   expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['a', 'b', 'c'])
   await until(page, () => (window.ringcast.dropped['loss'] ?? 0) > 0)
+})
+
+test('a file that is dropped on the page opens, as a network or as a run @slow', async ({ page }) => {
+  const drop = async (name: string, text: string): Promise<void> => {
+    const dataTransfer = await page.evaluateHandle(
+      (file) => {
+        const data = new DataTransfer()
+        data.items.add(new File([file.text], file.name))
+        return data
+      },
+      { name, text },
+    )
+    await page.getByRole('main').dispatchEvent('drop', { dataTransfer })
+  }
+  await page.keyboard.press('Escape')
+  await expect(setupPanel(page)).toBeHidden()
+  await drop('path.edges', 'a b\nb c\n')
+  await expect(page.getByTestId('network-facts')).toContainText('3 nodes, 2 links')
+  await startRun(page)
+  await expect(conditions(page)).toContainText('PSVR on path with an ideal radio')
+
+  const scenario = {
+    version: 1,
+    topology: { kind: 'line', n: 4 },
+    protocol: { name: 'shen' },
+    duration_s: 60,
+  }
+  await newRun(page, () => drop('line.json', JSON.stringify(scenario)))
+  await expect(conditions(page)).toContainText('Shen on a line')
+  await expect(setupPanel(page)).toBeHidden()
 })

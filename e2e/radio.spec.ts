@@ -1,5 +1,6 @@
 import { test } from './fixtures.ts'
 import {
+  clickBetween,
   conditions,
   expect,
   live,
@@ -9,10 +10,16 @@ import {
   openNetworks,
   openScenario,
   openSession,
+  rested,
+  setupPanel,
+  showDetails,
   showView,
   speed,
   until,
 } from './page.ts'
+import { runCommand } from './palette.ts'
+import { entry, openParameters, startRun } from './setup.ts'
+import { pause } from './time.ts'
 
 const MOTES = {
   version: 1,
@@ -45,17 +52,18 @@ test('IEEE 802.15.4 has a way out on Leipzig, and keeps a generated network conn
   await openSession(page, leipzig)
   const panel = await openCondition(page, 'Radio')
   const standard = panel.getByRole('button', { name: /^IEEE 802.15.4(?! at)/ })
-  await expect(standard).toContainText(/unavailable.*no positions in metres/s)
+  await expect(standard).toContainText('unavailable')
   await standard.click()
+  await expect(panel.getByRole('alert')).toContainText('no positions in metres')
   await newRun(page, () => panel.getByRole('button', { name: 'Start a new run on a random network' }).click())
   await expect(conditions(page)).toContainText('IEEE 802.15.4')
 
   await openNetworks(page)
-  const networks = page.getByRole('dialog', { name: 'Choose a network' })
+  const networks = setupPanel(page)
   await networks.getByRole('button', { name: 'Generate' }).click()
   await expect(networks).toContainText(/Nodes send with \d+ dBm instead of 0 dBm/)
-  await newRun(page, () => networks.getByRole('button', { name: 'Start' }).click())
-  await expect(conditions(page)).toContainText(/IEEE 802.15.4 at \d+ dBm/)
+  await startRun(page)
+  await expect(conditions(page)).toContainText('on a random network with an IEEE 802.15.4 radio')
   const reached = await page.evaluate(() => {
     const seen = new Set(['0'])
     for (const v of seen)
@@ -65,15 +73,17 @@ test('IEEE 802.15.4 has a way out on Leipzig, and keeps a generated network conn
   expect(reached).toBe(100)
 
   await openCondition(page, 'Radio')
+  await expect(entry(page, 'IEEE 802.15.4')).toHaveAttribute('aria-pressed', 'true')
+  await expect(panel.getByLabel(/^Transmit power/)).toHaveValue(/^[1-9]/)
   await panel.getByLabel(/^Transmit power/).fill('0')
   await expect(panel.getByTestId('caution')).toContainText(/about \d+ partitions; the largest has \d+ of 100/)
   await expect(panel.getByRole('button', { name: /^Start with more power \(\d+ dBm\)/ })).toBeVisible()
   await page.keyboard.press('Escape')
 
   await openNetworks(page)
-  await networks.getByRole('button', { name: 'Networks', exact: true }).click()
-  const mesh = networks.getByRole('group', { name: '17-node mesh' })
-  await newRun(page, () => mesh.getByRole('button', { name: 'Start with the ideal radio' }).click())
+  await expect(entry(page, '17-node mesh')).toContainText('unavailable')
+  await entry(page, '17-node mesh').click()
+  await newRun(page, () => networks.getByRole('button', { name: 'Start with the ideal radio' }).click())
   expect(await page.evaluate(() => [window.ringcast.radio, window.ringcast.nodes().length])).toEqual([
     'ideal',
     17,
@@ -97,17 +107,16 @@ test('a real radio brings its parameters along, loses messages for a reason, and
 
   await speed(page, 10)
   await until(page, () => (window.ringcast.dropped['fading'] ?? 0) > 0 && window.ringcast.bursts > 0)
-  await showView(page, 'Messages')
+  await showView(page, 'Totals')
   await expect(page.getByRole('list', { name: 'Lost' })).toContainText('too weak')
 
-  await page.getByRole('button', { name: /^PSVR/ }).click()
-  const protocol = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
+  const protocol = await openParameters(page)
   await expect(protocol.getByLabel(/^Hello period/)).toHaveValue('2')
   await expect(protocol.getByLabel(/^Quality to begin/)).toHaveValue('0.95')
   await expect(protocol.getByLabel(/^Lease(?! per)/)).toHaveValue('10')
   await page.keyboard.press('Escape')
 
-  await page.getByRole('button', { name: 'Undo', exact: true }).click()
+  await runCommand(page, 'Undo')
   await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session === id, ideal)
   expect(await page.evaluate(() => window.ringcast.radio)).toBe('ideal')
   await until(page, () => window.ringcast.playing)
@@ -117,7 +126,6 @@ test('settings are those of the schema, and numbers out of range are named @slow
   await openMesh(page)
   await openScenario(page, MOTES)
   const panel = await openCondition(page, 'Radio')
-  // What is no preset shows its settings.
   await panel.getByLabel('Kind').selectOption('unit-disk')
   const start = panel.getByRole('button', { name: 'Start a new run' })
   await panel.getByLabel(/^Retries/).fill('1.5')
@@ -125,7 +133,7 @@ test('settings are those of the schema, and numbers out of range are named @slow
   await expect(start).toBeDisabled()
   await panel.getByLabel(/^Retries/).fill('1')
   await newRun(page, () => start.click())
-  await expect(conditions(page)).toContainText('Unit disk')
+  await expect(conditions(page)).toContainText('with the unit-disk radio')
   await openCondition(page, 'Radio')
   await expect(panel.getByLabel(/^Retries/)).toHaveValue('1')
 })
@@ -153,38 +161,25 @@ test('the standard hides the settings that it fixes, and has its own defaults @s
 test('a link tells how good it is both ways, where that is known @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
-  // The picture may still be settling: look for the link anew until a click meets it.
-  await expect(async () => {
-    const middle = await page.evaluate(() => {
-      const at = (id: string) => window.ringcast.node(id)?.screen
-      const apart = (a: { x: number; y: number }, b: { x: number; y: number }): number =>
-        Math.hypot(a.x - b.x, a.y - b.y)
-      for (const [a, b] of window.ringcast.links) {
-        const [p, q] = [at(a), at(b)]
-        if (!p || !q || apart(p, q) < 50) continue
-        const m = { x: (p.x + q.x) / 2, y: (p.y + q.y) / 2 }
-        const free = window.ringcast.nodes().every((id) => apart(at(id) ?? { x: -99, y: -99 }, m) > 16)
-        const above = document.elementFromPoint(m.x, m.y)
-        if (free && above?.closest('[data-picture=network]')) return m
-      }
-      return null
-    })
-    await page.mouse.click(middle?.x ?? 0, middle?.y ?? 0)
-    await expect(page.getByTestId('quality')).toHaveText(/^\s*(\d+ %|–) there, (\d+ %|–) back\s*$/, {
-      timeout: 2000,
-    })
-  }).toPass({ timeout: 60_000 })
+  await pause(page)
+  await rested(page)
+  const ends = await page.evaluate(() => {
+    const [link] = window.ringcast.links.filter(([a, b]) => window.ringcast.linkPoint(a, b))
+    return link!
+  })
+  await clickBetween(page, ends)
+  await showDetails(page)
+  await expect(page.getByTestId('quality')).toHaveText(/^\s*(\d+ %|–) there, (\d+ %|–) back\s*$/)
 })
 
-test('a radio that is chosen but not started is not dropped silently @slow', async ({ page }) => {
-  await page.goto('/')
-  await live(page)
-  const panel = await openCondition(page, 'Radio')
-  await panel.getByRole('button', { name: 'Traffic', exact: true }).click()
-  await expect(panel.getByRole('heading', { name: 'Automatic traffic' })).toBeVisible()
-  await expect(panel).not.toContainText('was not applied')
-  await panel.getByRole('button', { name: 'Radio', exact: true }).click()
-  await panel.getByRole('list', { name: 'Presets' }).getByRole('button').nth(1).click()
-  await panel.getByRole('button', { name: 'Traffic', exact: true }).click()
-  await expect(panel).toContainText('Your choice under Radio was not applied.')
+test('a radio that is chosen but not started is kept while another section is open @slow', async ({
+  page,
+}) => {
+  await openMesh(page)
+  await openCondition(page, 'Radio')
+  await entry(page, 'Unfair scheduler').click()
+  const panel = await openCondition(page, 'Traffic')
+  await expect(panel.getByRole('button', { name: /^Radio/ })).toContainText(/changed\s*Unfair scheduler/)
+  await startRun(page)
+  await expect(conditions(page)).toContainText('with an unfair scheduler')
 })

@@ -1,3 +1,5 @@
+import type { Page } from '@playwright/test'
+import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
 import {
   clickNode,
@@ -8,8 +10,26 @@ import {
   openMesh,
   openNetworks,
   openScenario,
+  setupPanel,
   until,
 } from './page.ts'
+import { runCommand } from './palette.ts'
+import {
+  chooseProtocol,
+  entry,
+  goTo,
+  openExample,
+  openLearn,
+  openParameters,
+  openSweepPage,
+  seePsvr,
+  selectProtocol,
+  startButton,
+  startRun,
+  viewLink,
+} from './setup.ts'
+import { pause } from './time.ts'
+import { expectUncovered } from './uncovered.ts'
 
 test.use({ expectedErrors: [/422/] })
 
@@ -18,40 +38,32 @@ test.beforeEach(({ page }) => openMesh(page))
 test('a protocol is set up from what it declares, and numbers out of range are named @slow', async ({
   page,
 }) => {
-  const before = await page.evaluate(() => window.ringcast.session)
-  await page.getByRole('button', { name: /^PSVR/ }).click()
-  const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
-  await panel.getByText(/^Parameters/).click()
-  const start = panel.getByRole('button', { name: 'Start a new run' })
+  const panel = await openParameters(page)
   const lease = panel.getByLabel(/^Lease(?! per)/)
   await lease.fill('100000')
   await expect(panel).toContainText(/allowed: 0.2 to/)
-  await expect(start).toBeDisabled()
+  await expect(startButton(page)).toBeDisabled()
+  await openCondition(page, 'Seed')
+  await expect(panel).toContainText('Correct the parameters under Protocol.')
+  await panel.getByRole('button', { name: 'Protocol', exact: true }).click()
   await lease.fill('3')
   await panel.getByLabel('Forwarding rule').selectOption('as-printed')
-  await start.click()
-  await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
-  await expect(page.getByRole('button', { name: /^PSVR/ })).toContainText('as-printed')
-  await page.getByRole('button', { name: /^PSVR/ }).click()
-  await panel.getByText(/^Parameters/).click()
+  await startRun(page)
+  await expect(conditions(page)).toContainText('PSVR (as-printed rule) on a small mesh with an ideal radio')
+  await openParameters(page)
   await expect(panel.getByLabel(/^Lease(?! per)/)).toHaveValue('3')
 })
 
 test('another protocol keeps the chosen root @slow', async ({ page }) => {
-  await newRun(page, () => page.getByRole('button', { name: 'See PSVR' }).click())
-  await page.getByRole('button', { name: /^PSVR corrected/ }).click()
-  const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
-  await panel.getByLabel('Protocol').selectOption('psvr2')
-  await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())
+  await seePsvr(page)
+  await chooseProtocol(page, 'PSVR 2')
   await until(page, () => window.ringcast.node('a')?.depth === 3)
   expect(await page.evaluate(() => window.ringcast.node('r')?.root)).toBe(true)
 })
 
 test('what only the server can know is refused where it was asked for @slow', async ({ page }) => {
   const before = await page.evaluate(() => window.ringcast.session)
-  await page.getByRole('button', { name: /^PSVR/ }).click()
-  const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
-  await panel.getByText(/^Parameters/).click()
+  const panel = await openParameters(page)
   await panel.getByLabel('Root').fill('nobody')
   await panel.getByLabel('Root').blur()
   await expect(panel.getByRole('alert')).toContainText('nobody')
@@ -62,36 +74,30 @@ test('what only the server can know is refused where it was asked for @slow', as
 })
 
 test('networks are generated, or taken from the catalogue with a range @slow', async ({ page }) => {
-  const picker = page.getByRole('button', { name: /nodes$/ }).first()
-  const panel = page.getByRole('dialog', { name: 'Choose a network' })
-  let before = await page.evaluate(() => window.ringcast.session)
-  await picker.click()
-  await panel.getByRole('button', { name: 'Generate' }).click()
+  const panel = await openCondition(page, 'Network')
+  await entry(page, 'Generate').click()
   await panel.getByLabel('Kind').selectOption('grid')
   await panel.getByLabel('Rows').fill('4')
   await panel.getByLabel('Columns').fill('5')
-  await panel.getByRole('button', { name: 'Start' }).click()
-  await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
+  await startRun(page)
   expect(await page.evaluate(() => window.ringcast.nodes().length)).toBe(20)
-  await expect(page.getByRole('heading', { name: 'No subscribers yet' })).toBeVisible()
 
-  before = await page.evaluate(() => window.ringcast.session)
-  await picker.click()
-  await panel.getByRole('button', { name: 'Networks', exact: true }).click()
-  await panel.getByRole('button', { name: /Lille/ }).click()
+  await openCondition(page, 'Radio')
+  await expect(entry(page, 'Ideal')).toHaveAttribute('aria-pressed', 'true')
+  await openCondition(page, 'Network')
+  await entry(page, 'IoT-LAB Lille').click()
   await panel.getByLabel('Radio range').fill('5')
-  await panel.getByRole('button', { name: 'Start' }).click()
-  await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
-  await expect(picker).toContainText('IoT-LAB Lille')
+  await startRun(page)
+  await expect(conditions(page)).toContainText('IoT-LAB Lille')
   await until(page, () => window.ringcast.nodes().length > 200)
+  await openNetworks(page)
+  await expect(panel.getByLabel('Radio range')).toHaveValue('5')
 })
 
 test('another seed plays the same commands again @slow', async ({ page }) => {
-  const before = await page.evaluate(() => window.ringcast.session)
   const panel = await openCondition(page, 'Seed')
-  await panel.getByLabel('Seed').fill('1234')
-  await panel.getByRole('button', { name: 'Start a new run' }).click()
-  await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
+  await panel.getByRole('spinbutton', { name: 'Seed' }).fill('1234')
+  await startRun(page)
   await expect(conditions(page)).toContainText('seed 1234')
   await until(page, () => window.ringcast.nodes().some((id) => window.ringcast.node(id)?.subscriber))
 })
@@ -105,8 +111,7 @@ test('a node that is added where links follow from a range is linked to those in
     protocol: { name: 'psvr' },
     duration_s: 60,
   })
-  await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await page.getByRole('button', { name: 'Add a node' }).click()
+  await runCommand(page, 'Add a node')
   await expect(page.getByText('all nodes in range')).toBeVisible()
   await clickNode(page, await page.evaluate(() => window.ringcast.nodes()[100] ?? ''))
   await until(page, () => window.ringcast.nodes().length === 235)
@@ -123,7 +128,7 @@ test('a start that waits for its check can be cancelled, and starts only once @s
   page.on('request', (request) => {
     if (request.url().endsWith('/api/sessions')) created.push(request.postData() ?? '')
   })
-  const panel = page.getByRole('dialog', { name: 'Choose a network' })
+  const panel = setupPanel(page)
   const nodes = panel.getByLabel(/^Nodes/)
   const generateLine = async (): Promise<void> => {
     await openNetworks(page)
@@ -135,7 +140,7 @@ test('a start that waits for its check can be cancelled, and starts only once @s
   await expect.poll(() => checks.length).toBe(1)
   // A large network is not checked while the form is edited, so its button does not wait.
   await nodes.fill('600')
-  await panel.getByRole('button', { name: 'Start', exact: true }).click()
+  await startButton(page).click()
   await expect(panel.getByRole('button', { name: 'Starting…' })).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(panel).toBeHidden()
@@ -149,4 +154,96 @@ test('a start that waits for its check can be cancelled, and starts only once @s
   await newRun(page, () => checks[1]!.answer())
   expect(created).toHaveLength(1)
   expect(await page.evaluate(() => window.ringcast.nodes().length)).toBe(5)
+})
+
+/** The document of the run, as the server has it. */
+async function scenarioOf(page: Page): Promise<object> {
+  const id = await page.evaluate(() => window.ringcast.session)
+  return (await (await page.request.get(`/api/sessions/${id}/scenario`)).json()) as object
+}
+
+test('the changes of all sections go into one run @slow', async ({ page }) => {
+  await pause(page)
+  const panel = await selectProtocol(page, 'Flooding')
+  await openCondition(page, 'Radio')
+  await panel.getByLabel(/^Loss/).fill('0.1')
+  await openCondition(page, 'Traffic')
+  await entry(page, 'Automatic').click()
+  await panel.getByLabel('Publishers', { exact: true }).fill('2')
+  await openCondition(page, 'Seed')
+  await panel.getByRole('button', { name: 'Take the next seed' }).click()
+  await openCondition(page, 'Network')
+  await entry(page, 'PSVR Fig. 4').click()
+  await expect(panel.getByRole('group', { name: 'Sections' }).locator('b')).toHaveText([
+    /^Fig. 4, 11\snodes$/,
+    'Flooding',
+    'Ideal',
+    'Automatic',
+    'None',
+    '2',
+  ])
+
+  await test.step('the editor, which would lose them, asks first', async () => {
+    await entry(page, 'New network').click()
+    await expect(panel.getByRole('alert')).toContainText('under Protocol, Radio, Traffic and Seed')
+  })
+
+  await startRun(page)
+  await expect(conditions(page)).toContainText(/Flooding\s+on Fig. 4\s+with 10\s% loss/)
+  expect(await scenarioOf(page)).toMatchObject({
+    topology: { name: 'psvr-fig4' },
+    protocol: { name: 'flooding' },
+    radio: { kind: 'ideal', loss: 0.1 },
+    workload: { publishers: 2 },
+    seed: 2,
+  })
+})
+
+test('recorded paths move the nodes of the present network @slow', async ({ page }) => {
+  const topology = { kind: 'geometric', n: 2, range_m: 50, side_m: 20 }
+  await openScenario(page, { version: 1, topology, protocol: { name: 'flooding' }, duration_s: 60 })
+  const panel = await openCondition(page, 'Movement')
+  await entry(page, 'Recorded paths').click()
+  const buffer = Buffer.from('0 0 0 30 50 0\n0 10 0 30 10 40\n')
+  await page.getByTestId('movements').setInputFiles({ name: 'two.movements', mimeType: 'text/plain', buffer })
+  await expect(panel.getByRole('checkbox', { name: /^Move the nodes of this network/ })).toBeChecked()
+  await startRun(page)
+  expect(await scenarioOf(page)).toMatchObject({ topology, mobility: { kind: 'trace' } })
+})
+
+test('the panel is usable on a projector and on a phone @slow', async ({ page }) => {
+  await pause(page)
+  await runCommand(page, 'Choose a radio…')
+  await expect(setupPanel(page).getByRole('button', { name: /^Radio/, pressed: true })).toBeFocused()
+  await selectProtocol(page, 'Hash')
+  await expect(startButton(page)).toBeEnabled()
+  await expectUncovered(page, 'the protocols', [
+    [1024, 768],
+    [844, 390],
+    [390, 844],
+  ])
+  await checkInBothThemes(page, 'the set-up panel')
+  await page.keyboard.press('Escape')
+  await expect(conditions(page)).toBeFocused()
+})
+
+test('the header leads to the examples, the demos and the prepared sweeps @slow', async ({ page }) => {
+  await openExample(page, 'Three messages for two subscribers')
+  await expect(conditions(page)).toContainText('PSVR on Fig. 5 with an ideal radio')
+  await expect(viewLink(page, 'Play')).toHaveAttribute('aria-current', 'page')
+
+  const learn = await openLearn(page)
+  await expect(viewLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
+  const { length } = (await (await page.request.get('/api/protocols')).json()) as object[]
+  await expect(learn.getByRole('button', { name: /^Break it/ })).toHaveCount(length)
+  await newRun(page, () => learn.getByRole('button', { name: 'Show me: Flooding' }).click())
+  await expect(conditions(page)).toContainText(/^\s*Flooding/)
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  await openSweepPage(page)
+  await page.getByRole('button', { name: /^All protocols on 64 nodes/ }).click()
+  await expect(page.getByRole('main', { name: 'Sweep' })).toContainText('Prepared sweep')
+  await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeVisible()
+  await goTo(page, 'Play')
+  await expect(page.getByRole('application', { name: 'Network', exact: true })).toBeVisible()
 })

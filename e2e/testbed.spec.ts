@@ -5,6 +5,8 @@ import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect, test } from './fixtures.ts'
 import { clickNode, legitimate, live, menuItem } from './page.ts'
+import { palette, searchField } from './palette.ts'
+import { openTimeline } from './time.ts'
 
 const ROOT = resolve(import.meta.dirname, '..')
 const SCENARIO = {
@@ -39,12 +41,17 @@ test('a click kills a process of a testbed, and nothing offers a replay @slow', 
     await live(page)
     await expect(page.getByTestId('real-time')).toContainText(/Real time\s+4 processes/)
     await legitimate(page)
-    await expect(page.getByTestId('delivery')).toContainText('%')
+    await openTimeline(page)
+    await expect(page.getByTestId('delivery')).toContainText(/\d+ of \d+ arrived|%/)
     await clickNode(page, '1')
     await menuItem(page, /Switch off/)
     await expect(page.getByTestId('real-time')).toContainText('3 processes')
     const replays = /^(Pause|Play|Undo|Jump|Share|Compare|Why\?|Its route)/
     await expect(page.getByRole('button', { name: replays })).toHaveCount(0)
+    await page.getByRole('button', { name: 'Actions and search' }).click()
+    await searchField(page).fill('Events')
+    await palette(page).getByRole('option', { name: 'Events', exact: true }).click()
+    await expect(page.getByTestId('log')).toContainText(/fail/i)
     await page.goto('about:blank')
   } finally {
     testbed.kill()

@@ -1,5 +1,6 @@
 import { test } from './fixtures.ts'
-import { expect, newRun, openMesh, openNetworks } from './page.ts'
+import { expect, openMesh, openNetworks } from './page.ts'
+import { startRun } from './setup.ts'
 
 const row = (time: string, a: number, b: number, channel: number, pdr: number): string =>
   [`${a},${b}`, `${b},${a}`].map((ends) => `2024-03-01T${time},${ends},${channel},-80,${pdr},100\n`).join('')
@@ -26,8 +27,6 @@ test('a K7 trace is opened on a chosen channel, and a link disappears from the m
   await expect(page.getByTestId('trace-changes')).toContainText('Start later or raise the speed')
   await page.getByLabel('Start in the trace').fill('7198')
   await expect(page.getByTestId('trace-changes')).toContainText('have 1 change.')
-  await newRun(page, () =>
-    page.getByRole('dialog').getByRole('button', { name: 'Start', exact: true }).click(),
-  )
+  await startRun(page)
   await expect.poll(() => page.evaluate(() => window.ringcast.links.join(' '))).toBe('0,1 1,2')
 })
