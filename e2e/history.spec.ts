@@ -2,10 +2,14 @@
 import { writeFile } from 'node:fs/promises'
 import { pathToFileURL } from 'node:url'
 import type { Locator, Page } from '@playwright/test'
+import { isRecorded } from './address.ts'
 import { withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, live, newRun, openMesh, openNetworks, switchOff } from './page.ts'
 import { openScenario, until, watcherOf } from './page.ts'
+import { openLearn, openSweepPage } from './setup.ts'
+import { missedMarks } from './story.ts'
+import { pause } from './time.ts'
 
 const line = (name: string) => ({
   version: 1,
@@ -40,8 +44,8 @@ const go = (page: Page, by: number): Promise<unknown> =>
 /** Switches a node off and pauses. Returns a check that the same run is shown at the same moment. */
 async function leaveWithFault(page: Page, id: string): Promise<() => Promise<unknown>> {
   await switchOff(page, id)
-  await button(page, 'Pause').click()
-  await until(page, () => !window.ringcast.playing)
+  await pause(page)
+  await isRecorded(page)
   const t = await page.evaluate(() => window.ringcast.t)
   return () =>
     page.waitForFunction(
@@ -86,8 +90,7 @@ test('a run whose session the server has deleted is replayed @slow', async ({ pa
   await openMesh(page)
   const isAsLeft = await leaveWithFault(page, 'K')
   const first = await sessionOf(page)
-  await openScenario(page, line('Second'))
-  await until(page, () => /"link":"s/.test(sessionStorage.getItem('ringcast.visited') ?? ''))
+  await Promise.all([page.waitForResponse('**/link?stay=true'), openScenario(page, line('Second'))])
   await newRun(page, () => server.endSessions())
   await page.goBack()
   await isAsLeft()
@@ -97,7 +100,7 @@ test('a run whose session the server has deleted is replayed @slow', async ({ pa
 
 test('Forward returns to the draft of a sweep @slow', async ({ page }) => {
   await openMesh(page)
-  await button(page, 'Sweep').click()
+  await openSweepPage(page)
   await page.getByRole('button', { name: 'Set up your own sweep' }).click()
   const seeds = page.locator('#sweep-seeds')
   await seeds.fill('7')
@@ -136,10 +139,7 @@ test(
     await openScenario(page, line('First'))
     const isAsLeft = await leaveWithFault(page, '1')
     await openScenario(page, line('Second'))
-    await until(page, () => {
-      const kept = JSON.parse(sessionStorage.getItem('ringcast.visited') ?? '[]') as { link: string }[]
-      return Boolean(kept.at(-2)?.link)
-    })
+    await expect(page).toHaveURL(/#s1\./)
     await page.reload()
     await live(page)
     await page.goBack()
@@ -164,7 +164,7 @@ test.describe('a newcomer', () => {
     const code = page.getByTestId('editor').locator('.cm-content')
     const marks = {
       introduction: button(page, 'Skip introduction'),
-      lessons: lessons.getByRole('heading', { name: 'Lessons', exact: true }),
+      lessons: lessons.getByRole('heading', { name: 'Learn', exact: true }),
       step1: lessons.getByRole('group', { name: 'Step 1' }),
       step2: lessons.getByRole('group', { name: 'Step 2' }),
       exercise: lessons.getByRole('group', { name: 'Exercise' }),
@@ -189,13 +189,15 @@ test.describe('a newcomer', () => {
     /** Notes the place that the latest action has led to, which must have added exactly one entry. */
     async function arrive(title: RegExp, wanted: Mark[], more?: () => Promise<unknown>): Promise<void> {
       await showsOnly(wanted)
-      const url = page.url()
+      // A run that plays gets a later link whenever it is shown again. address.spec.ts checks those links.
+      const address = (): string => page.url().replace(/#s1\..*/, '')
+      const url = address()
       const check = async (): Promise<void> => {
         await showsOnly(wanted)
         await live(page)
         await expect(page).toHaveTitle(title)
         await more?.()
-        expect([page.url(), await entries(page)]).toEqual([url, before + places.length])
+        expect([address(), await entries(page)]).toEqual([url, before + places.length])
       }
       places.push({ name: `${places.length + 1}. ${title.source}`, check })
       await check()
@@ -207,17 +209,18 @@ test.describe('a newcomer', () => {
 
     const before = await entries(page)
     await page.goto(ownServer.url)
-    await arrive(/^Introduction/, ['introduction'], () => expect(button(page, /router off/)).toBeEnabled())
+    await arrive(/^Introduction/, ['introduction'], () =>
+      expect(button(page, 'Switch this node off')).toBeEnabled(),
+    )
     await marks.introduction.click()
     await arrive(/^(?!Introduction).+ — Ringcast/, [], await sameRun())
     await openScenario(page, line('A line'))
     await until(page, () => window.ringcast.t > 3)
     const isAsLeft = await leaveWithFault(page, '1')
     await arrive(/^A line/, [], isAsLeft)
-    await button(page, 'Deselect').click()
-    await button(page, /^(Why\?|Its route)$/).click()
+    await missedMarks(page).first().click()
     await arrive(/^Why\? — A line/, ['why'], isAsLeft)
-    await button(page, 'Sweep').click()
+    await openSweepPage(page)
     await arrive(/^New sweep/, ['sweep'], isAsLeft)
     await marks.sweep.locator('button.entry').first().click()
     await page.getByRole('combobox', { name: 'Measure' }).selectOption('stabilised_s.pubsub')
@@ -232,15 +235,15 @@ test.describe('a newcomer', () => {
     await arrive(/^Network editor/, ['drawing'])
     await page.keyboard.press('Escape')
     await arrive(/^(?!Network editor)/, [], await sameRun())
-    await button(page, 'Lessons').click()
-    await arrive(/^Lessons/, ['lessons'], await sameRun())
-    await lessons.getByRole('button', { name: 'Publish and subscribe' }).click()
+    await openLearn(page)
+    await arrive(/^Learn/, ['lessons'], await sameRun())
+    await lessons.locator('ol').getByRole('button', { name: 'Publish and subscribe' }).click()
     await arrive(/^Publish and subscribe, step 1/, ['step1'])
     await lessons.getByRole('button', { name: /^Step 2/ }).click()
     await arrive(/^Publish and subscribe, step 2/, ['step2'])
     await lessons.getByRole('button', { name: /^Lesson 1 of/ }).click()
-    await arrive(/^Lessons/, ['lessons'])
-    await lessons.getByRole('button', { name: 'Write flooding' }).click()
+    await arrive(/^Learn/, ['lessons'])
+    await lessons.locator('ol').getByRole('button', { name: 'Write flooding' }).click()
     await code.click()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText('# mine\n')

@@ -32,11 +32,20 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
 }) => {
   await ownServer.addReleasedSweep()
   await ownServer.up()
+  await page.clock.install()
   await page.goto(`${ownServer.url}/sweep/${ID}`)
   const note = page.getByTestId('other-engine')
   await expect(note).toContainText('from engine 2.0.1 or older')
   await expect(note).toContainText('old definition of the delivery ratio')
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
+
+  await test.step('the warning about 127.0.0.1 waits until somebody copies the link', async () => {
+    const copy = page.getByRole('button', { name: 'Copy: Link to this sweep' })
+    await expect(copy).toBeVisible()
+    await expect(page.getByText('Only this computer')).toBeHidden()
+    await copy.click()
+    await expect(page.getByText('Only this computer')).toBeVisible()
+  })
 
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('stabilised_s.pubsub')
   await expect(page.getByTestId('finding')).toContainText('3 of 6 runs did not heal')
@@ -46,7 +55,9 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   await page.getByText('Engine 2.0.1 or older measured this dot').waitFor()
   await live(page)
 
-  await page.goBack()
+  // A notice that went away by itself would be gone after this.
+  await page.clock.fastForward('01:00')
+  await page.getByRole('button', { name: 'Back to the sweep' }).click()
   await note.getByRole('button', { name: 'Run again' }).click()
   await expect(page).toHaveURL(new RegExp(`/sweep/${ID}-`))
   await expect(page.getByTestId('sweep-done')).toHaveText('0 of 6 runs')

@@ -6,6 +6,7 @@ import { PYTHON_MS, openEditor, pythonReady, writeCode } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, followLink, live, newRun, openScenario, openSession, until } from './page.ts'
 import { patch, runsIdentically } from './releasedPatch.ts'
+import { timeButton } from './time.ts'
 
 const MARKUP = '<img src=x id=planted>'
 const GRID = {
@@ -178,7 +179,7 @@ test('edited code reaches neither tokens, storage nor the server @firefox @slow'
       }
       await play(page, forging({ type: 'led', session: 'elsewhere' }, problem))
       const [address, before] = [page.url(), await stored(page)]
-      await page.getByRole('button', { name: 'Pause' }).click()
+      await timeButton(page, 'Pause').click()
       await expect(
         page
           .getByText(/forged <img/i)
@@ -199,7 +200,7 @@ test('edited code reaches neither tokens, storage nor the server @firefox @slow'
 
     await test.step('a malformed message ends the code, and the page goes back', async () => {
       await play(page, forging({ type: 'world', ids: 7 }))
-      await page.getByRole('button', { name: 'Pause' }).click()
+      await timeButton(page, 'Pause').click()
       await expect(python(page)).toContainText('something that it cannot read')
       await shows(page, original)
       await expect(page.locator('iframe')).toHaveCount(0)

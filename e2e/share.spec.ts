@@ -10,12 +10,16 @@ import {
   live,
   menuItem,
   openMesh,
+  openCondition,
   openNetworks,
   openSession,
   serveClass,
+  setupPanel,
   switchOff,
   until,
 } from './page.ts'
+import { startRun } from './setup.ts'
+import { pause, timeButton } from './time.ts'
 
 test('a shared moment opens shortly before it, with a question, and is the identical run until somebody acts @firefox', async ({
   page,
@@ -26,8 +30,7 @@ test('a shared moment opens shortly before it, with a question, and is the ident
   await grown(page)
   const victim = await clickable(page)
   await switchOff(page, victim)
-  await page.getByRole('button', { name: 'Pause' }).click()
-  await until(page, () => !window.ringcast.playing)
+  await pause(page)
 
   const moment = await page.evaluate(() => window.ringcast.t)
   await page.getByRole('button', { name: 'Share' }).click()
@@ -40,13 +43,20 @@ test('a shared moment opens shortly before it, with a question, and is the ident
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(url)
 
   const friend = await context.newPage()
+  const played = new Promise((resolve) => {
+    friend.on('websocket', (socket) =>
+      socket.on('framereceived', ({ payload }) => {
+        const state = typeof payload === 'string' && (JSON.parse(payload) as { t: number; playing?: boolean })
+        if (state && state.playing && state.t < moment) resolve(state)
+      }),
+    )
+  })
   await friend.goto(url)
+  await played
   await live(friend)
-  await until(friend, () => !window.ringcast.replaying)
-  expect(await friend.evaluate(() => window.ringcast.playing)).toBe(true)
   await expect(friend.getByTestId('shared-moment')).toContainText('Who notices first?')
-  await until(friend, () => window.ringcast.verified !== null)
-  expect(await friend.evaluate(() => window.ringcast.t)).toBeGreaterThanOrEqual(moment)
+  await until(friend, () => window.ringcast.verified !== null && !window.ringcast.playing)
+  expect(await friend.evaluate(() => window.ringcast.t)).toBeCloseTo(moment, 2)
   await expect(friend.getByTestId('identical')).toBeVisible()
   expect(friend.url()).toBe(url)
   expect(await friend.evaluate((id) => window.ringcast.node(id)?.alive, victim)).toBe(false)
@@ -59,7 +69,7 @@ test('a shared moment opens shortly before it, with a question, and is the ident
   await menuItem(friend, 'Switch on')
   await friend.waitForFunction((id) => window.ringcast.node(id)?.alive === true, victim)
   await expect(friend.getByTestId('identical')).toBeHidden()
-  expect(new URL(friend.url()).hash).toBe('')
+  await expect(friend).toHaveURL(({ hash }) => hash.startsWith('#s1.') && !url.includes(hash.split('&')[0]!))
 })
 
 test('a shared moment opens on a phone @slow', async ({ page, browser, baseURL }) => {
@@ -85,6 +95,7 @@ test('a shared moment opens on a phone @slow', async ({ page, browser, baseURL }
   const moment = phone.getByTestId('shared-moment')
   await expect(moment).toContainText('Who is the root?')
   await expect(moment).toBeInViewport({ ratio: 1 })
+  expect(await phone.evaluate(() => window.ringcast.playing), 'a run that played plays on').toBe(true)
   await moment.getByRole('button', { name: 'Dismiss' }).tap()
   await expect(moment).toBeHidden()
   await phone.getByRole('button', { name: 'Share' }).tap()
@@ -124,8 +135,8 @@ test('what is opened before the run waits for it, and says that only this comput
     await route.continue({ postData: { example: 'psvr-fig5' } })
   })
   await page.goto('/')
-  await page.getByRole('button', { name: /^Conditions/ }).click()
-  await expect(page.getByRole('dialog', { name: 'Conditions' })).toContainText('Waiting for the run')
+  await openCondition(page, 'Radio')
+  await expect(setupPanel(page)).toContainText('Waiting for the run')
   await page.getByRole('button', { name: 'Share' }).click()
   const panel = page.getByRole('dialog', { name: 'Share this moment' })
   await expect(panel).toContainText('Waiting for the run')
@@ -185,10 +196,11 @@ test('a watcher sees the run, cannot act on it, can fork it, and comes back @slo
   await live(watcher)
   expect(await watcher.evaluate(() => window.ringcast.session)).toBe(session)
   await expect(watcher.getByText('You are watching')).toBeVisible()
-  await expect(watcher.getByRole('button', { name: /^(Pause|Play)$/ })).toBeDisabled()
+  const playButton = timeButton(watcher, 'Pause').or(timeButton(watcher, 'Play'))
+  await expect(playButton).toBeDisabled()
   await watcher.getByRole('button', { name: 'Make my own copy' }).click()
   await watcher.waitForFunction((id) => window.ringcast.session !== id && window.ringcast.live, session)
-  await expect(watcher.getByRole('button', { name: /^(Pause|Play)$/ })).toBeEnabled()
+  await expect(playButton).toBeEnabled()
   await watcher.reload()
   await watcher.getByRole('button', { name: 'Back to watching' }).click()
   await watcher.waitForFunction((id) => window.ringcast.session === id && window.ringcast.live, session)
@@ -200,7 +212,6 @@ test('a long link can be shortened, and opens the same run @slow', async ({ page
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await serveClass(page, server.lanUrl)
   await openMesh(page)
-  const before = await page.evaluate(() => window.ringcast.session)
   // A network of its own makes a long link: a circle of 400 with unguessable names.
   const names = Array.from({ length: 400 }, (_, i) => `${(i * 7919) % 104_729}-${(i * 6101) % 15_485_863}`)
   const list = names.map((name, i) => `${name} ${names[(i + 1) % names.length] ?? ''}`).join('\n')
@@ -209,10 +220,8 @@ test('a long link can be shortened, and opens the same run @slow', async ({ page
   await page
     .getByTestId('file')
     .setInputFiles({ name: 'circle.edges', mimeType: 'text/plain', buffer: Buffer.from(list) })
-  await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click()
-  await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
-  await page.getByRole('button', { name: 'Pause' }).click()
-  await until(page, () => !window.ringcast.playing)
+  await startRun(page)
+  await pause(page)
 
   await page.getByRole('button', { name: 'Share' }).click()
   const panel = page.getByRole('dialog', { name: 'Share this moment' })

@@ -12,6 +12,8 @@ import {
   switchOff,
   watcherOf,
 } from './page.ts'
+import { openLesson } from './setup.ts'
+import { play } from './time.ts'
 
 function denyStorage(): void {
   const denied = {
@@ -32,8 +34,7 @@ test('a challenge is solved, and a run is played, broken and shared @static @slo
   await live(page)
   await expect(page.evaluate(() => localStorage.length)).rejects.toThrow('denied')
 
-  await page.getByRole('button', { name: 'Lessons', exact: true }).click()
-  await page.getByRole('button', { name: 'Publish and subscribe' }).click()
+  await openLesson(page, 'Publish and subscribe')
   await page.getByRole('button', { name: /^Step 4/ }).click()
   const challenge = page.getByTestId('challenge')
   await challenge.getByRole('button', { name: 'Run it' }).click()
@@ -44,7 +45,7 @@ test('a challenge is solved, and a run is played, broken and shared @static @slo
 
   await followLink(page, MESH)
   await expect(challenge).toBeHidden()
-  await page.getByRole('button', { name: 'Play' }).click()
+  await play(page)
   await switchOff(page, 'K')
   await page.getByRole('button', { name: 'Share' }).click()
   await expect(page.getByTestId('share-url')).toHaveValue(/^http/)

@@ -1,7 +1,18 @@
 import type { Page } from '@playwright/test'
 import { test as base } from './fixtures.ts'
-import { conditions, expect, live, newRun, openNetworks, openScenario, speed, until } from './page.ts'
+import {
+  conditions,
+  expect,
+  live,
+  newRun,
+  openNetworks,
+  openScenario,
+  setupPanel,
+  speed,
+  until,
+} from './page.ts'
 import { Server } from './server.ts'
+import { startRun } from './setup.ts'
 import { expectUncovered } from './uncovered.ts'
 
 /** Spark takes its time to start: once for all of these tests, on a server that no other test waits for. */
@@ -179,10 +190,10 @@ test.describe('a sweep', () => {
     await page.getByRole('button', { name: 'Open a file' }).click()
     const buffer = Buffer.from('a b\nb c\nc d\nd e\ne f\nf a\nb e\n')
     await page.getByTestId('file').setInputFiles({ name: 'mine.edges', mimeType: 'text/plain', buffer })
-    const panel = page.getByRole('dialog', { name: 'Choose a network' })
+    const panel = setupPanel(page)
     await panel.getByRole('spinbutton', { name: 'Subscribers' }).fill('0')
     await panel.getByRole('spinbutton', { name: 'Publishers' }).fill('0')
-    await newRun(page, () => panel.getByRole('button', { name: 'Start' }).click())
+    await startRun(page)
 
     await page.getByRole('button', { name: 'Sweep' }).click()
     await page.getByRole('button', { name: 'Set up your own' }).click()
@@ -296,6 +307,6 @@ test.describe('a sweep that is not there', () => {
     await expect(obstacle.getByRole('alert')).not.toBeEmpty()
     await page.getByRole('button', { name: 'Back to the run' }).click()
     await live(page)
-    await expect(page).toHaveURL(/\/$/)
+    await expect(page).toHaveURL(/\/#s1\./)
   })
 })

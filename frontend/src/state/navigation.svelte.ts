@@ -115,7 +115,7 @@ function pointToShare(): void {
     if (hasSaid || !place.link || place.from || place.lesson || place.sweep || !isTooLong(place, base)) return
     hasSaid = true
     untrack(() =>
-      notices.show(
+      notices.warn(
         'This run is too large for the address bar',
         'Reloading and Back still work. To send the run to somebody, use Share.',
       ),
@@ -132,7 +132,7 @@ export function tabTitle(): string {
       : ui.why !== null
         ? ['Why?', name]
         : ui.lesson
-          ? [ui.lesson === 'all' ? 'Lessons' : ui.lessonTitle || name]
+          ? [ui.lesson === 'all' ? 'Learn' : ui.lessonTitle || name]
           : [introduction.chapter ? 'Introduction' : name]
   return [...parts, 'Ringcast'].filter(Boolean).join(' — ')
 }
