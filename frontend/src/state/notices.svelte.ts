@@ -1,8 +1,12 @@
 /** Short messages about errors and changes. */
+import { untrack } from 'svelte'
+import { session } from '../run/session.svelte'
 import type { Problem } from '../wire/messages.gen'
 
 export interface Notice {
   id: number
+  /** How many commands the user had given when it appeared. */
+  commands: number
   title: string
   problem: Problem | null
   text: string
@@ -68,9 +72,10 @@ class Notices {
     this.list = this.list.filter((notice) => notice.id !== id)
   }
 
-  private add(notice: Omit<Notice, 'id'>): number {
+  private add(notice: Omit<Notice, 'id' | 'commands'>): number {
     const id = ++this.last
-    this.list = [...this.list.filter((n) => n.title !== notice.title), { ...notice, id }].slice(-MAX_NOTICES)
+    const added = { ...notice, id, commands: untrack(() => session.commandsGiven) }
+    this.list = [...this.list.filter((n) => n.title !== notice.title), added].slice(-MAX_NOTICES)
     return id
   }
 }

@@ -1,6 +1,5 @@
 <!-- The hint for placing a node, and the latest notice. -->
 <script lang="ts">
-  import { untrack } from 'svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { notices, type Notice } from '../state/notices.svelte'
@@ -9,8 +8,9 @@
   import Note from './Note.svelte'
 
   /** What a command has done matters more than the notices before it. Of those, only a button remains. */
-  const beforeCommand = $derived(session.commandsGiven && untrack(() => notices.list.at(-1)?.id ?? 0))
-  const notice = $derived(notices.list.findLast(({ id, ofRun }) => ofRun || id > beforeCommand))
+  const notice = $derived(
+    notices.list.findLast(({ commands, ofRun }) => ofRun || commands === session.commandsGiven),
+  )
   const offer = $derived(notices.list.findLast(({ action }) => action))
   const placed = $derived(run.world.names[ui.placing?.node ?? -1])
 

@@ -113,7 +113,7 @@
     --lines: 2;
     height: 100%;
     min-width: 0;
-    padding-top: 13px;
+    padding-top: 12px;
     font-size: 14px;
     line-height: 20px;
     color: var(--ink-2);
@@ -121,7 +121,7 @@
   .main {
     position: relative;
     min-height: 1lh;
-    padding-bottom: 3px;
+    padding-bottom: 0.18em;
     font-size: var(--sentence);
     font-weight: 620;
     line-height: 1.25;
@@ -182,7 +182,7 @@
   @container story (max-width: 480px) {
     .story-line {
       --sentence: 17px;
-      padding-top: 4px;
+      padding-top: 8px;
       font-size: 12px;
       line-height: 16px;
     }

@@ -1,4 +1,11 @@
 <!-- The warnings about the run. Each is shown once as a notice, and stays behind a button. -->
+<script lang="ts" module>
+  // The row is mounted again after *Why?* or a sweep, which must not repeat the warnings.
+  let said = new Set<string>()
+  let saidIn = ''
+  let shown = { id: 0, keys: [] as string[] }
+</script>
+
 <script lang="ts">
   import { untrack } from 'svelte'
   import { run } from '../run/run.svelte'
@@ -18,9 +25,6 @@
 
   // The count of an overflow keeps rising, which does not make its warning a new warning.
   const keyOf = (text: string): string => text.replace(/too small (once|[\d,]+ times)/, '')
-  let said = new Set<string>()
-  let saidIn = ''
-  let shown = { id: 0, keys: [] as string[] }
   $effect(() => {
     // Until a run is welcomed, the warnings are those of the previous run.
     if (!run.welcomed || !announces) return

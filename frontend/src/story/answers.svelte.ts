@@ -17,6 +17,12 @@ const APART_MS = 4000
 /** Watchers ask one after the other, and after the owner, so that the server answers them from its cache. */
 const PER_VIEWER_MS = 60
 
+// These outlive the story line, which makes way for the page *Why?*.
+const answers = new SvelteMap<number, Why>()
+const asked = new Set<string>()
+let askedAt = -Infinity
+let askedOn = ''
+
 /** Does not wait for a busy server, and shows no error. */
 async function fetchWhy(id: string, number: number): Promise<Why | null> {
   const path = `/api/sessions/${part(id)}/publications/${number}/why?background`
@@ -27,9 +33,6 @@ async function fetchWhy(id: string, number: number): Promise<Why | null> {
 
 /** The answers so far, by publication. `wanted` is the publication to ask about. Called while a component is set up. */
 export function askWhy(wanted: () => number | undefined): ReadonlyMap<number, Why> {
-  const answers = new SvelteMap<number, Why>()
-  const asked = new Set<string>()
-  let askedAt = -Infinity
   /** On another branch, the same number is another publication. */
   const branch = $derived(`${run.session} ${session.branches.id}`)
   const canAsk = $derived(
@@ -42,7 +45,8 @@ export function askWhy(wanted: () => number | undefined): ReadonlyMap<number, Wh
   })
 
   $effect.pre(() => {
-    void branch
+    if (askedOn === branch) return
+    askedOn = branch
     untrack(() => answers.clear())
     asked.clear()
   })
@@ -58,7 +62,7 @@ export function askWhy(wanted: () => number | undefined): ReadonlyMap<number, Wh
         askedAt = performance.now()
         const number = parseInt(key)
         const answer = await fetchWhy(run.session, number)
-        if (!answer || of !== branch) return
+        if (!answer || of !== askedOn) return
         answers.set(number, answer)
         for (const old of [...answers.keys()].slice(0, -KEPT)) answers.delete(old)
       },

@@ -63,7 +63,7 @@ function whileWrong(scene: Scene): State {
   const isBuilding = s.stopwatch.phase === 'growing' && s.lost > 0 && outlook?.state !== 'overdue'
   const doubt = outlook && outlook.state !== 'promised' && !isBuilding && s.wrong > 0 && DOUBTS[outlook.state]
   return {
-    glyph: 'bad',
+    glyph: 'wrong',
     lead,
     text: joined(whoIsWrong(scene), doubt ?? false),
     details: doubt && outlook.reason ? [outlook.reason] : [],
