@@ -98,7 +98,7 @@
         {/snippet}
       </Note>
     {/if}
-    {#if session.owner && run.live && !run.real && undoes() === 'command'}
+    {#if session.owner && run.live && !run.real && !run.looksBack && undoes() === 'command'}
       <button class="link" title="Undo your last action (U)" onclick={() => void undo()}>Undo</button>
     {/if}
     <Warnings announces={!hasVerdict} />
@@ -142,7 +142,7 @@
   .second {
     display: flex;
     align-items: flex-start;
-    gap: 9px;
+    gap: 0.7em;
   }
   .notes {
     display: flex;
@@ -185,9 +185,6 @@
       padding-top: 8px;
       font-size: 12px;
       line-height: 16px;
-    }
-    .second {
-      gap: 7px;
     }
     .second :global(.link) {
       margin-block: -4px;

@@ -45,7 +45,11 @@ function whoIsWrong(scene: Scene): string {
     const isCut = !s.stopwatch.more && latestDeed(scene)?.events[0].do === 'fail-link'
     return `${who} ${have(k)} not noticed the ${isCut ? 'cut' : 'change'} yet.`
   }
-  if (s.lost) return `${nodesHave(s.lost)} ${isStarting ? 'an incomplete' : 'a wrong'} view of the network.`
+  if (s.lost) {
+    const rest = s.wrong - s.lost
+    const others = rest ? `, and ${count(rest)} more ${have(rest)} wrong values` : ''
+    return `${nodesHave(s.lost)} ${isStarting ? 'an incomplete' : 'a wrong'} view of the network${others}.`
+  }
   if (builds(scene, 'ring') && s.learning)
     return `${nodesHave(s.learning)} yet to learn the ${isStarting ? '' : 'new '}positions on the ring.`
   const wrong = s.layers.filter((layer) => layer.wrong > 0)

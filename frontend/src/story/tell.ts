@@ -50,7 +50,9 @@ function mainOf(scene: Scene): Told {
   if (!summary.alive) return told('empty', 'all nodes are switched off')
   const plot = plotOf(scene)
   if (failure && !plot?.missed && !plot?.about?.duplicates) return told(failure, failure)
-  if (hunting && !plot) return told('hunting', 'a fault is hidden in the network')
+  const hiddenAt = hunting ? (scene.deeds.findLast(({ events }) => events[0].do === 'plant')?.t ?? 0) : null
+  if (hiddenAt !== null && (!plot || (scene.publications.at(-1)?.t ?? 0) < hiddenAt))
+    return told('hunting', 'a fault is hidden in the network')
   return plot ?? beginning(scene)
 }
 
@@ -60,20 +62,18 @@ function inThePast(scene: Scene, present: number): Story {
   const span = ago < 0.05 ? 'a moment' : seconds(ago).replace('.0 ', ' ')
   const then = mainOf(scene)
   const state = statusOf(scene, then)
-  const hint = owner ? 'An action here starts a new branch, and keeps the old one.' : ''
-  const isEventful = Boolean(then.missed) || isWrong(facts)
-  const text = [then.missed ? plainText(then.words) : state.text, hint].join(' ').trim()
-  return {
-    main: {
-      ...told('past', owner ? `you are ${span} in the past` : `this moment lies ${span} in the past`),
-      link: owner ? { label: 'Back to now' } : undefined,
-    },
-    status: isEventful
-      ? { ...state, text, link: then.missed ? then.link : undefined }
-      : owner
-        ? { ...state, glyph: 'branch', text: `${hint} ${state.text}`, link: then.link }
-        : { ...state, link: then.link },
+  const hint = owner ? ['An action here starts a new branch, and keeps the old one.'] : []
+  const main: Told = {
+    ...told('past', owner ? `you are ${span} in the past` : `this moment lies ${span} in the past`),
+    link: owner ? { label: 'Back to now' } : undefined,
   }
+  if (then.missed) {
+    const details = [state.text, ...state.details, ...hint]
+    return { main, status: { ...state, text: plainText(then.words), link: then.link, details } }
+  }
+  const glyph = owner && !state.lead ? 'branch' : state.glyph
+  const text = (state.lead ? [state.text, ...hint] : [...hint, state.text]).join(' ').trim()
+  return { main, status: { ...state, glyph, text, link: then.link } }
 }
 
 function compared(scene: Scene, { t, behind, text }: Comparing): Story {
