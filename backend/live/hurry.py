@@ -12,9 +12,11 @@ from engine.run.link_measurement import measured_at
 from engine.run.run import Run
 
 SETTLE_S = 60.0
-"""The longest wait for correct layers, in virtual seconds after the nodes have measured their links."""
+"""The longest wait for correct layers, in virtual seconds."""
+AFTER_MEASURING_S = 30.0
+"""Nodes that first measure their links get at least so long after that."""
 AHEAD_S = 30.0
-"""The run hurries on to a command that is due at most so long after that."""
+"""The run hurries on to a command that is due at most so long after the longest wait."""
 LEAD_S = 0.5
 """The usual speed returns so long before that command."""
 SPEEDS = ((0.0, 10.0), (10.0, 25.0), (30.0, 50.0), (80.0, 100.0))
@@ -35,7 +37,7 @@ class Hurry:
     def limit(self, run: Run) -> float | None:
         """The virtual time up to which the run may hurry before it asks again; None: the hurry is over."""
         measured = measured_at(run)
-        settled = measured + SETTLE_S
+        settled = max(SETTLE_S, measured + AFTER_MEASURING_S)
         # While nodes move, the layers may never be correct.
         is_correct = run.scenario.mobility.moves or (run.now > 0 and None not in run.since)
         self._has_started |= run.now >= (measured if is_correct else settled)
