@@ -43,11 +43,11 @@ test('a shared moment opens shortly before it, with a question, and is the ident
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(url)
 
   const friend = await context.newPage()
-  const played = new Promise((resolve) => {
+  const played = new Promise((done) => {
     friend.on('websocket', (socket) =>
       socket.on('framereceived', ({ payload }) => {
         const state = typeof payload === 'string' && (JSON.parse(payload) as { t: number; playing?: boolean })
-        if (state && state.playing && state.t < moment) resolve(state)
+        if (state && state.playing && state.t < moment) done(state)
       }),
     )
   })
