@@ -213,7 +213,7 @@ test('recorded paths move the nodes of the present network @slow', async ({ page
 
 test('the panel is usable on a projector and on a phone @slow', async ({ page }) => {
   await pause(page)
-  await runCommand(page, 'Choose a radio…')
+  await runCommand(page, 'Choose a radio')
   await expect(setupPanel(page).getByRole('button', { name: /^Radio/, pressed: true })).toBeFocused()
   await selectProtocol(page, 'Hash')
   await expect(startButton(page)).toBeEnabled()
