@@ -10,6 +10,7 @@ import {
   rested,
   speed,
   until,
+  showDetails,
   showView,
 } from './page.ts'
 
@@ -22,10 +23,10 @@ test('a client subscribes by attributes and changes its router @slow', async ({ 
   await live(page)
   await openScenario(page, scenario)
   await clickNode(page, 'c0')
-  const menu = page.getByTestId('node-menu')
-  await menu.getByLabel('Content').selectOption('Other attributes…')
-  await menu.getByLabel(/^Attributes/).fill('room 3, temp 10–16')
-  await menu.getByLabel(/^Attributes/).press('Enter')
+  const details = await showDetails(page)
+  await details.getByLabel('Content').selectOption('Other attributes…')
+  await details.getByLabel(/^Attributes/).fill('room 3, temp 10–16')
+  await details.getByLabel(/^Attributes/).press('Enter')
   await menuItem(page, 'Subscribe')
   await until(page, () => window.ringcast.node('c0')?.subscriber === true)
 
@@ -42,6 +43,6 @@ test('a client subscribes by attributes and changes its router @slow', async ({ 
 
   await speed(page, 20)
   await until(page, () => window.ringcast.publications.length === 3, 60_000)
-  await showView(page, 'Messages')
+  await showView(page, 'Totals')
   await expect(page.getByTestId('sent').filter({ hasText: 'PUB' })).toHaveText(/PUB\s*\d+\s*\d+\s*\d+/)
 })

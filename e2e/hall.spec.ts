@@ -2,6 +2,9 @@
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { clickNode, expect, grown, live, newRun, node, openMesh, until, watcherOf } from './page.ts'
+import { openForm } from './palette.ts'
+import { openLesson } from './setup.ts'
+import { status, story } from './story.ts'
 
 const poll = (page: Page): Locator => page.getByRole('complementary', { name: 'Question for the audience' })
 
@@ -35,8 +38,7 @@ test('the class comes along into a lesson, and predicts @slow', async ({ page })
   await openMesh(page)
   const student = await watcherOf(page)
   await expect(page.getByText('1 following your map')).toBeVisible()
-  await page.getByRole('button', { name: 'Lessons', exact: true }).click()
-  await newRun(page, () => page.getByRole('button', { name: 'Healing from garbage' }).click())
+  await newRun(page, async () => void (await openLesson(page, 'Healing from garbage')))
   await page.getByRole('button', { name: 'Ask the audience' }).click()
   await student.getByRole('button', { name: 'about 15 seconds' }).click()
   await expect(poll(page)).toContainText('1 of 1 have answered')
@@ -50,10 +52,10 @@ test('a student finds the fault that a link hides @slow', async ({ page, context
   await openMesh(page)
   await grown(page)
   await clickNode(page, 'G')
-  await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await page.getByRole('button', { name: 'Hide a fault' }).click()
+  await openForm(page, 'Hide a fault')
   await page.getByRole('button', { name: 'A node is silent' }).click()
-  await expect(page.getByTestId('stopwatch')).toContainText('a fault was hidden')
+  await expect(status(page)).toContainText('hidden until the fault is found')
+  await expect(story(page)).not.toContainText(/node G|Healing|isolated|partitions/i)
   await page.getByRole('button', { name: 'Share' }).click()
 
   const student = await context.newPage()

@@ -1,4 +1,3 @@
-import { expectHealed } from './story.ts'
 import { test } from './fixtures.ts'
 import {
   clickNode,
@@ -13,19 +12,24 @@ import {
   switchOff,
   until,
 } from './page.ts'
+import { runCommand } from './palette.ts'
+import { expectHealed, sentence, status, story, undo } from './story.ts'
+import { pause, play } from './time.ts'
 
 test(
-  'a router killed on the canvas turns layers wrong, and they heal @slow',
+  'a node switched off on the canvas turns layers wrong, and they heal @slow',
   { tag: '@static' },
   async ({ page }) => {
     await page.goto('/')
     await grown(page)
+    await pause(page)
     const victim = await clickable(page)
     await switchOff(page, victim)
     await until(page, () => window.ringcast.layers.some((layer) => layer.wrong > 0))
-    await expect(page.getByTestId('stopwatch')).toContainText('Healing')
-    await expect(page.getByTestId('stopwatch')).toContainText('failed')
+    await expect(status(page)).toContainText('Healing')
+    await expect(sentence(page)).toContainText('You switched off')
     await speed(page, 10)
+    await play(page)
     await legitimate(page)
     await expectHealed(page)
     expect((await node(page, victim)).alive).toBe(false)
@@ -46,29 +50,32 @@ test('a fault is undone, corruption is survived, and partitions are judged separ
   await test.step('undo takes the fault back', async () => {
     const victim = await clickable(page)
     await switchOff(page, victim)
-    await page.getByRole('button', { name: 'Undo' }).click()
+    await undo(page)
     await page.waitForFunction((id) => window.ringcast.node(id)?.alive === true, victim)
-    await page.keyboard.press('Escape') // the inspector lists partitions only while nothing is selected
   })
 
   await test.step('corrupting everything is survived', async () => {
     await legitimate(page)
-    await page.getByRole('button', { name: 'Act', exact: true }).click()
-    await page.getByRole('button', { name: 'Corrupt every variable' }).click()
+    await pause(page)
+    await runCommand(page, 'Corrupt every variable')
     await until(page, () => window.ringcast.layers.every((layer) => layer.wrong > 0))
-    await expect(page.getByTestId('stopwatch')).toContainText('every node was corrupted')
+    await expect(sentence(page)).toContainText('You corrupted every node.')
     await speed(page, 20)
+    await play(page)
     await legitimate(page)
   })
 
   await test.step('a cut network is judged part by part', async () => {
-    await speed(page, 1)
-    await page.getByRole('button', { name: 'Act', exact: true }).click()
-    await page.getByRole('button', { name: 'Partition the network' }).click()
-    const parts = page.getByRole('list', { name: 'Partitions of the network' })
-    await expect(parts.getByRole('listitem').first()).toBeVisible()
-    await page.getByRole('button', { name: 'Act', exact: true }).click()
-    await page.getByRole('button', { name: 'Restore everything that failed' }).click()
-    await expect(parts).toBeHidden()
+    await pause(page)
+    await runCommand(page, 'Partition the network')
+    await expect(status(page)).toContainText(/The network has \d+ partitions/)
+    await story(page).getByRole('button', { name: 'More' }).click()
+    const more = page.getByRole('dialog', { name: 'More about the run' })
+    await expect(more).toContainText(/A partition of \d+ nodes has \d+ wrong node/)
+    await page.keyboard.press('Escape')
+    await expect(more).toBeHidden()
+    await runCommand(page, 'Restore everything that failed')
+    await expect(sentence(page)).toContainText('you restored all links', { ignoreCase: true })
+    await expect(status(page)).not.toContainText('partitions')
   })
 })

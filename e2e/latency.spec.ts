@@ -1,6 +1,6 @@
 import { test } from './fixtures.ts'
 import { MEASURING } from './measuring.ts'
-import { clickNode, clickable, expect, grown } from './page.ts'
+import { clickNode, clickable, expect, grown, menuItem } from './page.ts'
 
 const CLICKS = MEASURING ? 50 : 6
 const ALLOWED_MS = 150
@@ -46,9 +46,8 @@ test('a click is visible in the picture @slow', async ({ page }) => {
     )
   }, victim)
 
-  const inspector = page.getByLabel('Inspector')
   for (let i = 0; i < CLICKS; i++) {
-    await inspector.getByRole('menuitem', { name: i % 2 ? 'Switch on' : 'Switch off', exact: true }).click()
+    await menuItem(page, i % 2 ? 'Switch on' : 'Switch off')
     await page.waitForFunction(
       (n) => (window as unknown as { clickTimes: number[] }).clickTimes.length > n,
       i,

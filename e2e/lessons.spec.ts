@@ -6,6 +6,7 @@ import { test } from './fixtures.ts'
 import { LONG } from './long.ts'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
 import { clickNode, expect, live, menuItem, node, rested, speed } from './page.ts'
+import { openLesson } from './setup.ts'
 
 const FOLDER = resolve(import.meta.dirname, '../backend/lessons')
 const NAMES = readdirSync(FOLDER)
@@ -63,9 +64,7 @@ test.describe('lessons', () => {
   test('a student solves a challenge, and shares the result', async ({ page, context }) => {
     await page.goto('/')
     await live(page)
-    await page.getByRole('button', { name: 'Lessons', exact: true }).click()
-    const panel = page.getByRole('complementary', { name: 'Lessons' })
-    await panel.getByRole('button', { name: 'Publish and subscribe' }).click()
+    const panel = await openLesson(page, 'Publish and subscribe')
     await panel.getByRole('button', { name: /^Step 4/ }).click()
     const challenge = panel.getByTestId('challenge')
     await expect(challenge).toContainText("The lesson's solution: 7 transmissions")

@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from './fixtures.ts'
 import { expect, live, openMesh } from './page.ts'
+import { openSweepPage } from './setup.ts'
 
 test.use({ expectedErrors: [/status of (403|429|503)/] })
 
@@ -59,7 +60,7 @@ test('the page asks once for the key for sweeps @slow', async ({ page, ownServer
   const addresses: string[] = []
   page.on('request', (request) => addresses.push(request.url()))
   await openMesh(page, ownServer.url)
-  await page.getByRole('button', { name: 'Sweep' }).click()
+  await openSweepPage(page)
   await expect(page.getByText('need a key from its operator')).toBeVisible()
   await page.getByRole('button', { name: 'Set up your own' }).click()
   await page.getByRole('button', { name: /^Lease s\b/ }).click()

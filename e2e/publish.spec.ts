@@ -11,42 +11,46 @@ import {
   speed,
   until,
 } from './page.ts'
+import { sentence } from './story.ts'
 
 test('subscribe, publish, delivered', { tag: ['@static', '@firefox'] }, async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await speed(page, 10)
 
-  const listener = await clickable(page)
-  await clickNode(page, listener)
+  const subscriber = await clickable(page)
+  await clickNode(page, subscriber)
   await menuItem(page, 'Subscribe')
-  await page.waitForFunction((id) => window.ringcast.node(id)?.subscriber === true, listener)
+  await page.waitForFunction((id) => window.ringcast.node(id)?.subscriber === true, subscriber)
   await legitimate(page)
 
+  // The scenario's own publication comes first, so that no later publication replaces the sentence.
+  await until(page, () => window.ringcast.publications.length > 0)
   await speed(page, 1)
-  const speaker = await clickable(page, [listener])
-  await clickNode(page, speaker)
+  const publisher = await clickable(page, [subscriber])
+  await clickNode(page, publisher)
   await menuItem(page, 'Publish')
   // Not the latest one: the scenario publishes too.
   await page.waitForFunction((who) => {
     const own = window.ringcast.publications.findLast((p) => p.node === who)
     return own !== undefined && own.delivered === own.expected
-  }, speaker)
+  }, publisher)
   const latest = await page.evaluate(
     (who) => window.ringcast.publications.findLast((p) => p.node === who),
-    speaker,
+    publisher,
   )
   expect(latest?.expected).toBeGreaterThan(1)
   expect(latest?.duplicates).toBe(0)
-  await page.keyboard.press('Escape')
-  await expect(page.getByLabel('Inspector')).toContainText(`${latest?.expected} of ${latest?.expected}`)
+  await expect(sentence(page)).toContainText(
+    `Your publication from node ${publisher} reached all ${latest?.expected} subscribers`,
+  )
 
-  await test.step('the list of messages has the five latest publications, the newest first', async () => {
-    await clickNode(page, speaker)
+  await test.step('the totals list the five latest publications, the newest first', async () => {
+    await clickNode(page, publisher)
     for (let k = 0; k < 6; k++) await page.keyboard.press('p')
     await until(page, () => window.ringcast.publications.length > 6)
     await page.keyboard.press('Escape')
-    await showView(page, 'Messages')
+    await showView(page, 'Totals')
     const listed = page.getByTitle('Show its route').locator('b')
     await expect(async () => {
       const all = await page.evaluate(() => window.ringcast.publications.map(({ id }) => id))

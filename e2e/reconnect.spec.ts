@@ -1,5 +1,6 @@
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, grown, live, openMesh, switchOff, until } from './page.ts'
+import { card, clickNode, clickable, expect, grown, live, openMesh, switchOff, until } from './page.ts'
+import { sentence } from './story.ts'
 
 test.use({ expectedErrors: [/WebSocket|ERR_CONNECTION|Failed to load resource/] })
 
@@ -14,13 +15,18 @@ test('the run goes on after the server restarts @slow', async ({ page, ownServer
   await ownServer.down()
   const away = page.getByTestId('reconnecting')
   await expect(away).toContainText('Reconnecting. Your run is saved.')
+  await expect(sentence(page)).toHaveText('The connection to the server is lost.')
   // The past stays usable: a node can be looked at.
+  await page.keyboard.press('Escape')
   await clickNode(page, victim)
-  await expect(page.getByLabel('Inspector').getByRole('heading', { level: 2 })).toBeVisible()
+  await expect(card(page)).toContainText(`Node ${victim}`)
   await page.keyboard.press('Escape')
 
   await ownServer.up()
-  await away.getByRole('button', { name: 'Try now' }).click()
+  // The page also tries again by itself, which removes the button.
+  await expect(async () => {
+    if (await away.isVisible()) await away.getByRole('button', { name: 'Try now' }).click({ timeout: 2_000 })
+  }).toPass()
   await live(page)
   await expect(away).toBeHidden()
   expect(await page.evaluate(() => window.ringcast.session)).toBe(session)

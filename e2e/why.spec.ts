@@ -1,6 +1,8 @@
 /** Why was this one missed? */
 import { test } from './fixtures.ts'
-import { clickNode, expect, openSession, rested, speed, until } from './page.ts'
+import { clickNode, expect, openSession, rested, showDetails, speed, until } from './page.ts'
+import { whyLink } from './story.ts'
+import { clickMark, pause, play, timeButton } from './time.ts'
 
 const LINE = {
   version: 1,
@@ -18,11 +20,12 @@ const LINE = {
 
 test('why one subscriber missed a publication, and the way to another', async ({ page }) => {
   await openSession(page, LINE)
-  await page.getByRole('button', { name: 'Play' }).click()
+  await play(page)
   await speed(page, 10)
   await until(page, () => window.ringcast.t > 24)
-  await page.getByRole('button', { name: 'Pause' }).click()
-  await page.getByRole('button', { name: 'Why?' }).click()
+  await pause(page)
+  await expect(whyLink(page)).toHaveText('Why?')
+  await whyLink(page).click()
 
   const answer = page.getByTestId('why')
   await expect(answer.getByRole('heading')).toHaveText('Why did 1 of 2 miss it?')
@@ -56,19 +59,18 @@ test('why one subscriber missed a publication, and the way to another', async ({
   await rested(page)
 
   // Its mark on the timeline asks the same.
-  const timeline = await page.getByRole('slider', { name: 'Moment shown' }).boundingBox()
-  const x = await page.evaluate(() => window.ringcast.timeX(22))
-  await page.mouse.click((x ?? 0) - 5, (timeline?.y ?? 0) + 13)
+  await clickMark(page, 22)
   await expect(answer.getByRole('heading')).toHaveText('Why did 1 of 2 miss it?')
 })
 
 test('who set a fact and a routing entry of a node @slow', async ({ page }) => {
   await openSession(page, { ...LINE, events: LINE.events.slice(0, 3) })
-  await page.getByRole('button', { name: 'Play' }).click()
+  await play(page)
   await speed(page, 10)
   await until(page, () => window.ringcast.t > 22)
-  await page.getByRole('button', { name: 'Pause' }).click()
+  await pause(page)
   await clickNode(page, '2')
+  await showDetails(page)
   const origin = page.getByTestId('origin')
   await page.getByRole('button', { name: '1, distance 2: who set this?' }).click()
   await expect(origin).toHaveText(
@@ -86,10 +88,11 @@ test.describe('on a phone', () => {
 
   test('why this one was missed, and the message that was lost @slow', async ({ page }) => {
     await openSession(page, { ...LINE, duration_s: 24 })
-    await page.getByRole('button', { name: 'Play' }).tap()
+    await timeButton(page, 'Play').tap()
     await speed(page, 10)
     await until(page, () => window.ringcast.t > 23, 60_000)
-    await page.getByRole('button', { name: 'Why?' }).tap()
+    await expect(whyLink(page)).toHaveText('Why?')
+    await whyLink(page).tap()
     await expect(page.getByLabel('Subscribers that missed it')).toContainText(
       'Node 2 sent it to node 3. The link had failed.',
     )

@@ -1,0 +1,100 @@
+/** The story line, and the marks of the subscribers that missed a publication. */
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import { checkInBothThemes } from './axe.ts'
+import { test } from './fixtures.ts'
+import { clickNode, cutLink, expect, live, openSession, watcherOf } from './page.ts'
+import { runCommand } from './palette.ts'
+import { backToNow, missedMarks, sentence, status, story, undo, whyLink } from './story.ts'
+import { expectUncovered } from './uncovered.ts'
+
+const { scenario } = JSON.parse(
+  readFileSync(new URL('../backend/examples/psvr-fig5.json', import.meta.url), 'utf8'),
+) as { scenario: object }
+
+const CONSEQUENCE = 'so node a missed the publication from node r.'
+
+/** Steps a paused run forward, second by second. */
+async function stepTo(page: Page, end: number): Promise<void> {
+  for (let t = Math.round(await page.evaluate(() => window.ringcast.t)); t < end; t++) {
+    await page.keyboard.press('Shift+L')
+    await page.waitForFunction((before) => window.ringcast.t > before + 0.5, t)
+  }
+}
+
+test('a cut, its consequence and the healing stay in view @slow', async ({ page }) => {
+  await openSession(page, scenario)
+  await expect(sentence(page)).toHaveText('The run is paused at its start.')
+  const map = page.getByRole('application', { name: 'Network', exact: true })
+  const place = await map.boundingBox()
+
+  await test.step('a publication that reaches everybody is told, but not read aloud', async () => {
+    await stepTo(page, 31)
+    await expect(sentence(page)).toHaveText(
+      'The publication from node d reached both subscribers with 3 transmissions.',
+    )
+    await expect(status(page)).toHaveText('All 6 nodes are correct.')
+    await expect(whyLink(page)).toHaveText('Its route')
+    await expect(page.getByTestId('story-aloud')).not.toContainText('reached')
+  })
+
+  await test.step('the cut is named as the cause, whatever is selected', async () => {
+    await cutLink(page, ['e', 'c'])
+    await expect(status(page)).toContainText('Nodes e and c have not noticed the cut yet.')
+    await stepTo(page, 34)
+    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
+    await expect(page.getByTestId('story-aloud')).toContainText('node a missed', { ignoreCase: true })
+    await clickNode(page, 'b')
+    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
+    await page.keyboard.press('Escape')
+    expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
+    await expect(missedMarks(page)).toHaveAccessibleName('Node a missed 1 · Why?')
+    await checkInBothThemes(page, 'the story line')
+    await expectUncovered(page, 'the story line')
+  })
+
+  await test.step('the mark opens the explanation', async () => {
+    await missedMarks(page).click()
+    await expect(page.getByTestId('why')).toContainText('The link had failed.')
+    await page.keyboard.press('Escape')
+    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
+  })
+
+  await test.step('only the owner has cut the link, also after a reload', async () => {
+    const watcher = await watcherOf(page)
+    await expect(sentence(watcher)).toHaveText(`The link e–c failed, ${CONSEQUENCE}`)
+    await expect(story(watcher).getByRole('button', { name: 'Undo' })).toHaveCount(0)
+    await watcher.close()
+    await page.reload()
+    await live(page)
+    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
+  })
+
+  await test.step('before the miss, nobody is marked', async () => {
+    await runCommand(page, '10 s back')
+    await expect(sentence(page)).toHaveText('You are 10 s in the past.')
+    await expect(missedMarks(page)).toHaveCount(0)
+    await backToNow(page)
+    await expect(missedMarks(page)).toHaveCount(1)
+  })
+
+  await test.step('a notice takes the second line until it is dismissed', async () => {
+    await page.mouse.move(0, 0)
+    await page.keyboard.press('Shift+U')
+    const notice = page.getByTestId('notice')
+    await expect(notice).toContainText('Nothing was redone.')
+    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
+    expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
+    await notice.getByRole('button', { name: 'Dismiss' }).click()
+    await expect(status(page)).toBeVisible()
+  })
+
+  await test.step('the healing is told, and undo takes the whole story back', async () => {
+    await stepTo(page, 58)
+    await expect(sentence(page)).toHaveText(/^The network healed 2\d\.\d s after you cut e–c\.$/)
+    await expect(status(page)).toContainText('The tree now uses c–d.')
+    await undo(page)
+    await expect(sentence(page)).toContainText('reached both subscribers')
+    await expect(missedMarks(page)).toHaveCount(0)
+  })
+})
