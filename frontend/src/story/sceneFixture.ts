@@ -101,6 +101,7 @@ const FAULTS: Record<string, RegExp> = {
     /\b(0|[2-9]|\d\d+) (node|link|subscriber|delivery|partition|transmission|change)\b/,
   'has a verb that disagrees':
     /^1 (of \d+ )?\w+ (have|are|were)\b|^(All )?([02-9]|\d\d+) (of \d+ )?\w+ (has|is|was)\b/,
+  'has a singular before two names': /\bnode \S+ and \S+ (missed|failed|subscribed)/i,
   'repeats a word': /\b([a-z]+) \1\b/i,
   'uses another name for a term': /\b(sends|report|router|last message)\b/,
 }

@@ -89,7 +89,7 @@ describe('a missed publication', () => {
   it('is not blamed on the cut if that explains only some of the subscribers', () => {
     const publications = [published(2, 32, 'r', [])]
     expect(said(afterCut({ publications, answers: lostAt('e', 'c', 'dead-link') }))).toBe(
-      'You cut e–c. Node a and node b missed the publication from node r.',
+      'You cut e–c. Nodes a and b missed the publication from node r.',
     )
   })
 

@@ -56,7 +56,7 @@ describe.each(cases)('$title', ({ title, lost, report }) => {
         if (found) expect(end !== undefined && claim(...found), `at ${t} s: ${main}`).toBe(true)
       }
       holds(/publication from (?:node )?([^\s,.]+)/, (node) => node === end?.node)
-      holds(/(?:([^\s,]+) and (?:node )?)?([^\s,]+)(?<!subscribers|have) missed the/, (...ids) =>
+      holds(/(?:([^\s,]+) and )?([^\s,]+)(?<!subscribers|have) missed the/, (...ids) =>
         ids.every((id) => missed.includes(id)),
       )
       holds(/(\d+)(?: of \d+)? subscribers (?:have )?missed the/, (k) => Number(k) <= missed.length)
@@ -124,6 +124,6 @@ it('tells the cut of the link e–c in Fig. 5, its consequence and the healing',
 
 it('does not blame a fault for a publication that the radio lost', () => {
   const told = seen.get('cut and loss')!.map(({ main }) => main)
-  expect(told.join()).toMatch(/The link c–d failed\. Node a and node b missed/)
+  expect(told.join()).toMatch(/The link c–d failed\. Nodes a and b missed/)
   expect(told.join()).not.toContain(', so ')
 })

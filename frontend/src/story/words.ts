@@ -6,6 +6,8 @@ export interface NamedNode {
   name: string
   /** The noun that is said before the name, such as "Node "; empty: the name is clear without it. */
   noun: string
+  /** It is the first of several nodes, which share its noun. */
+  leads?: boolean
 }
 export type Words = readonly (string | NamedNode)[]
 
@@ -13,14 +15,19 @@ export type Words = readonly (string | NamedNode)[]
 export type Name = (id: string) => string
 
 /** A single letter could be read as an article, and a number as a count or a position. */
-export function nodeWords(id: string, nameOf: Name): Words {
-  const name = nameOf(id)
-  return [{ id, name, noun: /^(.|\d+)$/u.test(name) ? 'node ' : '' }]
-}
+const needsNoun = (name: string): boolean => /^(.|\d+)$/u.test(name)
 
-/** "a", or "a and b". */
-export const nodeList = (ids: readonly string[], name: Name): Words =>
-  ids.flatMap((id, k) => [k ? (k < ids.length - 1 ? ', ' : ' and ') : '', ...nodeWords(id, name)])
+export const nodeWords = (id: string, name: Name): Words => nodeList([id], name)
+
+/** "node a", "nodes a and b", or "R6 and R9". */
+export function nodeList(ids: readonly string[], name: Name): Words {
+  const leads = ids.length > 1
+  const noun = ids.map(name).some(needsNoun) ? (leads ? 'nodes ' : 'node ') : ''
+  return ids.flatMap((id, k): Words => {
+    const node = { id, name: name(id) }
+    return k ? [k < ids.length - 1 ? ', ' : ' and ', { ...node, noun: '' }] : [{ ...node, noun, leads }]
+  })
+}
 
 /** A template whose values may be words. */
 export const say = (texts: TemplateStringsArray, ...values: (string | Words)[]): Words =>
@@ -29,7 +36,11 @@ export const say = (texts: TemplateStringsArray, ...values: (string | Words)[]):
 /** Begins with a capital and ends with a full stop. A name keeps its case, so it gets a noun before it. */
 export function sentence(clause: string | Words): Words {
   const [first = '', ...rest] = say`${clause}`
-  return [typeof first === 'string' ? capitalise(first) : { ...first, noun: 'Node ' }, ...rest, '.']
+  return [
+    typeof first === 'string' ? capitalise(first) : { ...first, noun: first.leads ? 'Nodes ' : 'Node ' },
+    ...rest,
+    '.',
+  ]
 }
 
 export const plainText = (words: Words): string =>
