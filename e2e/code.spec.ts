@@ -6,6 +6,8 @@ import { checkInBothThemes } from './axe.ts'
 import { withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, openSession, speed, until } from './page.ts'
+import { goTo, viewLink } from './setup.ts'
+import { pause, play } from './time.ts'
 
 /** An id that would be an element, if it were not shown as text. */
 const MIDDLE = '<i>m</i>'
@@ -66,7 +68,7 @@ test('read the rules, step through them, and find the one that sent a hop @slow'
   await page.setViewportSize({ width: 1440, height: 900 })
   await openSession(page, LINE)
   const [view, marks] = [viewOf(page), marksOf(page)]
-  await page.getByRole('button', { name: 'Code', exact: true }).click()
+  await goTo(page, 'Code')
 
   await view.getByLabel('Go to a rule').selectOption({ label: 'on_pub' })
   const head = view.locator('.cm-line', { hasText: 'def on_pub(' })
@@ -124,14 +126,14 @@ test('read the rules, step through them, and find the one that sent a hop @slow'
 
   await page.keyboard.press('n')
   await until(page, () => window.ringcast.present === null)
-  await page.getByRole('button', { name: 'Play' }).click()
+  await play(page)
   await expect(view.getByTestId('step').getByRole('status')).toHaveText('Step to see which lines run.')
   await expect(marks).toHaveCount(0)
   await until(page, () => window.ringcast.t > 6)
-  await page.getByRole('button', { name: 'Pause' }).click()
+  await pause(page)
   await view.getByRole('button', { name: 'Close the code' }).press('Enter')
   await expect(view).toHaveCount(0)
-  await expect(page.getByRole('button', { name: 'Code', exact: true })).toBeFocused()
+  await expect(viewLink(page, 'Code')).toBeFocused()
 
   await page.getByRole('button', { name: 'Its route' }).click()
   await page.getByRole('button', { name: 'Sent by the rule on_pub', exact: true }).click()
@@ -196,7 +198,7 @@ test.describe('on a phone', () => {
 
   test('one reads and steps, and long lines wrap @slow', async ({ page }) => {
     await openSession(page, LINE)
-    await page.getByRole('navigation', { name: 'Sections' }).getByRole('button', { name: 'Code' }).tap()
+    await goTo(page, 'Code')
     await stepTo(page, `Node ${MIDDLE} got PUB from a.`)
     await expect(marksOf(page).filter({ hasText: 'if is_known' })).toBeInViewport()
     await expect(page.locator('[data-picture=network]')).toBeInViewport()

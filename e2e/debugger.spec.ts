@@ -3,6 +3,8 @@ import type { Locator, Page } from '@playwright/test'
 import { PYTHON_MS, openEditor, pythonReady } from './editor.ts'
 import { test } from './fixtures.ts'
 import { clickNode, expect, followLink, live, menuItem, newRun, openSession, until } from './page.ts'
+import { goTo, seePsvr } from './setup.ts'
+import { story } from './story.ts'
 
 const SEND = 'net.unicast(v, j, Pub(p, goal, new_ep'
 const LINE = {
@@ -44,8 +46,8 @@ test('the line that sends the first PUB is two clicks from See PSVR, and breakpo
 }) => {
   await page.goto('/')
   await live(page)
-  await newRun(page, () => button(page, 'See PSVR').click())
-  await button(page, 'Code').click()
+  await seePsvr(page)
+  await goTo(page, 'Code')
   await expect(line(page, 'def on_pub(')).toBeInViewport()
   await button(page, 'First PUB').click()
   await expect(said(page)).toHaveText(/^Node d got the command/)
@@ -85,7 +87,7 @@ test('the line that sends the first PUB is two clicks from See PSVR, and breakpo
 
 test('a dropped message runs no rule, and Undo returns to the latest rule @slow', async ({ page }) => {
   await openSession(page, { ...LINE, radio: { kind: 'ideal', delay_s: 0.5 } })
-  await button(page, 'Code').click()
+  await goTo(page, 'Code')
   await button(page, 'First PUB').click()
   await expect(said(page)).toHaveText(/^Node 0 got the command/)
   await button(page, 'Messages in flight').first().click()
@@ -107,7 +109,7 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
     'Node 2 has not delivered it to its application by 8 s.',
   )
   await expect(page.getByTestId('failing-node')).toBeVisible()
-  await expect(page.getByTestId('stopwatch')).not.toContainText('All correct')
+  await expect(story(page)).not.toHaveAttribute('data-topic', 'correct')
   await until(page, () => !window.ringcast.playing && window.ringcast.t === 8)
 
   await clickNode(page, '2')

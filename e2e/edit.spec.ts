@@ -1,5 +1,17 @@
 import { test } from './fixtures.ts'
-import { expect, node, openSession, until } from './page.ts'
+import {
+  card,
+  clickBetween,
+  clickNode,
+  closeDrawer,
+  conditions,
+  expect,
+  menuItem,
+  node,
+  openSession,
+  rested,
+  until,
+} from './page.ts'
 import type { Page } from '@playwright/test'
 
 /** Five nodes in a row, linked by their range. */
@@ -22,6 +34,7 @@ const links = (page: Page): Promise<string[]> =>
 const ROW = ['a–b', 'b–c', 'c–d', 'd–e']
 
 async function at(page: Page, id: string): Promise<{ x: number; y: number }> {
+  await rested(page)
   const { screen } = await node(page, id)
   if (!screen) throw new Error(`${id} is not drawn`)
   return screen
@@ -38,20 +51,19 @@ test('links are added and removed by pointer and keys, and undone, where they fo
   await openSession(page, MOTES)
   expect(await links(page)).toEqual(ROW)
 
-  const [a, e] = [await at(page, 'a'), await at(page, 'e')]
-  await page.mouse.click(a.x, a.y)
-  await page.getByRole('menuitem', { name: 'Link' }).click()
+  await clickNode(page, 'a')
+  await menuItem(page, 'Link')
   await expect(page.getByText('Click the node to link with a.')).toBeVisible()
-  await page.mouse.click(e.x, e.y)
+  await clickNode(page, 'e')
   await expect.poll(() => links(page)).toEqual(['a–b', 'a–e', 'b–c', 'c–d', 'd–e'])
 
-  const between = await middle(page, 'b', 'c')
-  await page.mouse.click(between.x, between.y)
-  await page.getByRole('menuitem', { name: 'Remove' }).click()
+  await closeDrawer(page)
+  await clickBetween(page, ['b', 'c'])
+  await menuItem(page, 'Remove')
   await expect.poll(() => links(page)).toEqual(['a–b', 'a–e', 'c–d', 'd–e'])
 
   // By keys: K, then on to the other end with arrows, then Enter.
-  await page.mouse.click(a.x, a.y)
+  await clickNode(page, 'a')
   await page.keyboard.press('k')
   await page.getByRole('application', { name: 'Network' }).focus()
   await page.keyboard.press('ArrowRight')
@@ -72,7 +84,8 @@ test('a removed node is gone until that is undone @slow', async ({ page }) => {
   await page.keyboard.press('Delete')
   await expect.poll(() => links(page)).toEqual(['c–d', 'd–e'])
   expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['a', 'c', 'd', 'e'])
-  await expect(page.getByRole('button', { name: /4 nodes$/ })).toBeVisible()
+  await expect(conditions(page)).toHaveText(/4 nodes\s*$/)
+  await expect(card(page)).toHaveCount(0)
   await page.mouse.click(b.x, b.y)
   await expect(page.getByRole('menu')).toHaveCount(0)
   await page.keyboard.press('u')
@@ -84,15 +97,15 @@ test.describe('by touch', () => {
 
   test('links are added and removed @slow', async ({ page }) => {
     await openSession(page, MOTES)
-    const [a, c] = [await at(page, 'a'), await at(page, 'c')]
-    await page.touchscreen.tap(a.x, a.y)
-    await page.getByRole('button', { name: 'More about it' }).tap()
-    await page.getByRole('menuitem', { name: 'Link' }).tap()
+    const tap = ({ x, y }: { x: number; y: number }): Promise<void> => page.touchscreen.tap(x, y)
+    await tap(await at(page, 'a'))
+    await page.getByRole('menuitem', { name: 'Details' }).tap()
+    await page.getByRole('button', { name: 'More actions' }).tap()
+    await page.getByRole('button', { name: 'Link', exact: true }).tap()
     await until(page, () => document.querySelector('.placing') !== null)
-    await page.touchscreen.tap(c.x, c.y)
+    await tap(await at(page, 'c'))
     await expect.poll(() => links(page)).toContain('a–c')
-    const between = await middle(page, 'd', 'e')
-    await page.touchscreen.tap(between.x, between.y)
+    await tap(await middle(page, 'd', 'e'))
     await page.getByRole('menuitem', { name: 'Remove', exact: true }).tap()
     await expect.poll(() => links(page)).not.toContain('d–e')
   })

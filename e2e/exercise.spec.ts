@@ -1,15 +1,17 @@
 /** An exercise, solved as a student would. */
 import { PYTHON_MS, withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
-import { expect, live, newRun, until } from './page.ts'
+import { expect, live, newRun, showDetails, until } from './page.ts'
+import { findNode } from './palette.ts'
+import { openLesson } from './setup.ts'
+import { story, whyLink } from './story.ts'
+import { clock, play } from './time.ts'
 
 test('a student fails an exercise, looks at the failing run, and solves it @slow', async ({ page }) => {
   test.setTimeout(300_000)
   await page.goto('/')
   await live(page)
-  await page.getByRole('button', { name: 'Lessons', exact: true }).click()
-  const panel = page.getByRole('complementary', { name: 'Lessons' })
-  await panel.getByRole('button', { name: 'Write flooding' }).click()
+  const panel = await openLesson(page, 'Write flooding')
   const code = page.getByTestId('editor').locator('.cm-content')
   await expect(code).toContainText('Flooding on a network without cycles')
   await expect(panel).not.toContainText('must pass the publication on')
@@ -30,20 +32,20 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
     /Node . should deliver what . publishes at 8 s exactly once\.\s+Node . has not delivered it/,
   )
   await expect(page.getByTestId('failing-node')).toBeVisible()
-  await expect(page.getByTestId('stopwatch')).toContainText(/this code fails at 9\.0 s|Delivery missed/)
+  await expect(story(page)).toContainText(/fails at 9\.0 s|missed/)
   await page.getByTestId('verdict').getByRole('button', { name: 'Dismiss' }).click()
   const stage = page.getByRole('region', { name: 'Run', exact: true })
-  await page.getByRole('button', { name: 'Play', exact: true }).click()
-  await expect(stage).toContainText(/reached \d of \d/, { timeout: PYTHON_MS })
+  await play(page)
+  await expect(story(page)).toContainText(/missed the publication/, { timeout: PYTHON_MS })
   await expect(stage).not.toContainText(/not checked|judge/)
-  await expect(stage).not.toContainText(/all correct/i)
+  await expect(stage).not.toContainText(/all correct|nodes are correct/i)
   for (const [width, height] of [
     [1024, 768],
     [1440, 900],
   ] as const) {
     await page.setViewportSize({ width, height })
-    await expect(stage.getByRole('button', { name: 'Why?' })).toBeInViewport({ timeout: PYTHON_MS })
-    await expect(page.locator('footer').getByText(/^\d\d:\d\d\.\d+$/)).toBeInViewport()
+    await expect(whyLink(page)).toBeInViewport({ timeout: PYTHON_MS })
+    await expect(clock(page)).toBeInViewport()
   }
 
   await code.click()
@@ -90,8 +92,7 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   await withoutPython(context)
   await page.goto('/')
   await live(page)
-  await page.getByRole('button', { name: 'Lessons', exact: true }).click()
-  await page.getByRole('button', { name: 'Fix the printed rule' }).click()
+  await openLesson(page, 'Fix the printed rule')
   await expect(page.getByTestId('editor')).toContainText('PSVR with the forwarding rule')
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   for (const [width, height] of [
@@ -99,18 +100,10 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
     [1440, 900],
   ] as const) {
     await page.setViewportSize({ width, height })
-    await expect(stage.locator('.second canvas').first()).toBeInViewport()
+    await expect(stage.locator('[data-picture=overlay]')).toBeInViewport()
   }
-  await stage.getByRole('button', { name: 'Find a node' }).click()
-  await page.getByLabel('Name of the node').fill('7')
-  await page.getByLabel('Name of the node').press('Enter')
-  await stage.getByRole('button', { name: 'More about it' }).click()
-  await expect(
-    page
-      .getByRole('dialog', { name: /^Selected/ })
-      .getByRole('table')
-      .first(),
-  ).toBeVisible()
+  await findNode(page, '7')
+  await expect((await showDetails(page)).getByRole('table')).toBeVisible()
 })
 
 test('a check leaves the run alone, and a reload keeps the protocol of the exercise @slow', async ({

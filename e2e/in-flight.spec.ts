@@ -1,7 +1,11 @@
 /** The list of messages in flight, and the lesson in which a student reorders two of them. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { clickNode, expect, live, newRun, node, openSession, rested, until, watcherOf } from './page.ts'
+import { clickNode, expect, live, newRun, openSession, rested, showView, until, watcherOf } from './page.ts'
+import { runCommand } from './palette.ts'
+import { goTo, seePsvr } from './setup.ts'
+import { sentence } from './story.ts'
+import { timeButton } from './time.ts'
 import { expectUncovered } from './uncovered.ts'
 
 /** Node 1 broadcasts two publications to the nodes 0 and 2. */
@@ -21,13 +25,13 @@ const LINE = {
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true })
 const list = (page: Page): Locator => page.getByRole('region', { name: 'Messages in flight' })
 const rows = (page: Page): Locator => list(page).getByRole('listitem')
-const opener = (page: Page): Locator => button(page, 'Messages in flight').first()
 
 async function pauseAtBoth(page: Page, scenario: object = LINE): Promise<void> {
   await openSession(page, scenario)
-  await opener(page).click()
+  await showView(page, 'In flight')
+  await expect(list(page)).toContainText('message is in flight')
   for (const count of [2, 4]) {
-    await button(page, 'Next message').click()
+    await timeButton(page, 'One message forward').click()
     await expect(rows(page)).toHaveCount(count)
   }
 }
@@ -37,12 +41,16 @@ test('a student holds, drops and delivers single copies, and undoes that @slow',
   await rested(page)
   const first = rows(page).filter({ has: button(page, 'Hold PUB from 1 to 2') })
   await first.hover()
-  const [from, to] = [(await node(page, '1')).screen!, (await node(page, '2')).screen!]
   await expect
     .poll(async () => {
       const ring = (await page.getByTestId('flight-marker').locator('.ring').boundingBox())!
-      const [x, y] = [ring.x + ring.width / 2, ring.y + ring.height / 2]
-      return Math.hypot(x - (from.x + to.x) / 2, y - (from.y + to.y) / 2)
+      return page.evaluate(
+        ([x, y]) => {
+          const [from, to] = ['1', '2'].map((id) => window.ringcast.node(id)!.screen!)
+          return Math.hypot(x - (from!.x + to!.x) / 2, y - (from!.y + to!.y) / 2)
+        },
+        [ring.x + ring.width / 2, ring.y + ring.height / 2] as const,
+      )
     })
     .toBeLessThan(2)
 
@@ -65,7 +73,7 @@ test('a student holds, drops and delivers single copies, and undoes that @slow',
 test('a watcher and a compared run have a list without actions @slow', async ({ page }) => {
   await pauseAtBoth(page, { ...LINE, compare: [{ radio: { kind: 'ideal', delay_s: 2 } }] })
   const watcher = await watcherOf(page)
-  await opener(watcher).click()
+  await showView(watcher, 'In flight')
   await expect(rows(watcher)).toHaveCount(4)
   await expect(rows(watcher).getByRole('button')).toHaveCount(0)
   await button(page, 'Drop PUB from 1 to 0').click()
@@ -86,14 +94,13 @@ test('a shared medium says why it has no list @slow', async ({ page }) => {
 test('the list covers nothing, alone and in the Code view @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
-  await newRun(page, () => button(page, 'See PSVR').click())
-  await button(page, 'Act').click()
-  await button(page, 'Deliver, hold or drop a message…').click()
+  await seePsvr(page)
+  await runCommand(page, 'Deliver, hold or drop a message')
   await list(page).getByLabel('Which messages').selectOption('only PUB')
-  await button(page, 'Next message').click()
+  await timeButton(page, 'One message forward').click()
   await expect(rows(page).first()).toContainText('PUB')
   await expectUncovered(page, 'messages in flight')
-  await button(page, 'Code').click()
+  await goTo(page, 'Code')
   await expect(page.getByRole('region', { name: 'Code' }).getByRole('listitem').first()).toContainText('PUB')
   await expectUncovered(page, 'messages in flight in the Code view')
 })
@@ -107,7 +114,7 @@ test('a student reorders two messages, and the checker finds the same schedule @
   await expect(challenge).toContainText('So far: 1 change.')
   await challenge.getByRole('button', { name: 'Run it' }).click()
   await expect(challenge).toHaveAttribute('data-state', 'solved')
-  await expect(page.getByTestId('stopwatch')).toContainText('since UNSUB from B to A was delayed by 1 s')
+  await expect(sentence(page)).toContainText(/UNSUB from (node )?B to (node )?A/)
   await button(page, 'Let the checker search').click()
   await expect(challenge).toContainText('the SUB from B to A arrives first')
   await expect(button(page, 'Open the checker’s run')).toBeInViewport({ ratio: 1 })

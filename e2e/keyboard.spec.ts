@@ -1,5 +1,9 @@
 import { test } from './fixtures.ts'
-import { expect, grown, newRun, openMesh, rested, until } from './page.ts'
+import { card, conditions, drawer, expect, grown, newRun, openMesh, rested, until } from './page.ts'
+import { searchField } from './palette.ts'
+import { startButton } from './setup.ts'
+import { choosePane, showPane } from './stage.ts'
+import { layersButton } from './time.ts'
 
 test('everything a pointer can do, the keyboard can @slow', async ({ page }) => {
   await openMesh(page)
@@ -12,10 +16,10 @@ test('everything a pointer can do, the keyboard can @slow', async ({ page }) => 
 
   // Arrows walk from node to node; Enter goes to the actions of the node reached.
   await page.keyboard.press('ArrowRight')
-  const name = page.getByLabel('Inspector').getByRole('heading', { level: 2 })
-  const first = await name.innerText()
+  await expect(card(page)).toHaveAccessibleName(/^Node /)
+  const first = (await card(page).getAttribute('aria-label')) ?? ''
   await page.keyboard.press('ArrowDown')
-  await expect(name).not.toHaveText(first)
+  await expect(card(page)).not.toHaveAccessibleName(first)
   await page.keyboard.press('Enter')
   const menu = page.getByTestId('node-menu')
   await expect(menu.getByRole('menuitem').first()).toBeFocused()
@@ -23,8 +27,25 @@ test('everything a pointer can do, the keyboard can @slow', async ({ page }) => 
   await expect(menu.getByRole('menuitem').nth(1)).toBeFocused()
   await page.keyboard.press('Escape')
   await expect(network).toBeFocused()
-  await expect(name).not.toHaveText(first)
+  await expect(card(page)).not.toHaveAccessibleName(first)
   await expect(menu).toBeVisible()
+
+  await test.step('Details leads to the tabs of the drawer, and Esc leads back', async () => {
+    const title = (await card(page).getAttribute('aria-label')) ?? ''
+    await page.keyboard.press('Enter')
+    await expect(menu.getByRole('menuitem').first()).toBeFocused()
+    await page.keyboard.press('ArrowRight')
+    await page.keyboard.press('Enter')
+    await expect(drawer(page).getByRole('tab', { name: title, selected: true })).toBeFocused()
+    await expect(card(page)).toHaveCount(0)
+    await page.keyboard.press('ArrowLeft')
+    await expect(drawer(page).getByRole('tab', { name: 'Totals', selected: true })).toBeFocused()
+    await page.keyboard.press('ArrowRight')
+    await page.keyboard.press('Escape')
+    await expect(drawer(page)).toHaveCount(0)
+    await expect(card(page)).toHaveAccessibleName(title)
+    await expect(network).toBeFocused()
+  })
 
   const down = (): Promise<number> =>
     page.evaluate(() => window.ringcast.nodes().filter((id) => !window.ringcast.node(id)?.alive).length)
@@ -88,9 +109,11 @@ test('a node is moved without a pointer @slow', async ({ page }) => {
 test('a node is found by its name, and arrow keys say where they lead @slow', async ({ page }) => {
   await openMesh(page)
   await page.keyboard.press('/')
-  await page.getByRole('textbox', { name: 'Name of the node' }).fill('g')
+  await searchField(page).fill('g')
+  await expect(page.getByRole('option', { selected: true })).toHaveAccessibleName('Node G')
   await page.keyboard.press('Enter')
-  expect(await page.evaluate(() => window.ringcast.selected)).toBe('G')
+  await until(page, () => window.ringcast.selected === 'G')
+  await expect(card(page)).toHaveAccessibleName('Node G')
   await expect(page.getByTestId('reached')).toHaveText(/^G, \d+ neighbours?, /)
   await expect(page.locator('[data-picture=network]')).toBeFocused()
   await page.keyboard.press('ArrowRight')
@@ -100,7 +123,7 @@ test('a node is found by its name, and arrow keys say where they lead @slow', as
 test('Space pauses, also after a click on a button @slow', async ({ page }) => {
   await openMesh(page)
   await until(page, () => window.ringcast.playing)
-  await page.getByRole('button', { name: 'Zoom in' }).click()
+  await layersButton(page).click()
   await page.keyboard.press('Space')
   await until(page, () => !window.ringcast.playing)
   await page.keyboard.press('Space')
@@ -115,15 +138,17 @@ test('the focus moves on when the focused element is removed or hidden @slow', a
   )
 
   await test.step('from a picker that starts a run to the button of the picker', async () => {
-    const picker = page.getByRole('banner').getByRole('button', { name: /^PSVR/ })
+    const picker = conditions(page)
     await picker.press('Enter')
-    const start = page.getByRole('dialog').getByRole('button', { name: 'Start a new run' })
+    const start = startButton(page)
     await expect(start).toBeEnabled()
     await newRun(page, () => start.press('Enter'))
     await expect(picker).toBeFocused()
   })
   await test.step('from one picture to the other', async () => {
+    await showPane(page, 'network')
     await map!.press('o')
+    await page.keyboard.press('o')
     await expect(ring!).toBeFocused()
     await page.keyboard.press('o')
     await expect(map!).toBeFocused()
@@ -142,7 +167,7 @@ test('a picture that gets the focus during a swap passes it on @slow', async ({ 
   const held = new Promise<void>((resolve) => (release = resolve))
   await page.route('**/assets/Swap-*.js', (route) => held.then(() => route.continue()))
   await openMesh(page)
-  await page.getByTestId('swap').click()
+  await choosePane(page, 'overlay')
   await expect(page.locator('[data-swap]')).toHaveCount(1)
   const map = page.locator('[data-picture=network]')
   await map.focus()

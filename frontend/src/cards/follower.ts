@@ -10,8 +10,9 @@ import type { Anchor, Point, Pointed } from '../canvas/types'
 import type { Run } from '../run/run.svelte'
 import { pictures } from '../state/hook'
 import { picked } from '../state/picked.svelte'
+import type { Box } from '../util/box'
 import { choose, overlaps, rectOf, tailOf } from './placement'
-import type { Choice, Obstacles, Rect, Surroundings } from './placement'
+import type { Choice, Obstacles, Surroundings } from './placement'
 
 /** Distances in px: from the edges, of a step that counts as the camera's, and that a subject may creep away. */
 const [MARGIN, LEAP, CREEP] = [6, 3, 20]
@@ -21,7 +22,7 @@ const CONTROLS = 'button, a[href], input, select, [role=slider], #drawer'
 const ON_LINK = [0.1, 0.2, 0.3, 0.4, 0.6, 0.7, 0.8, 0.9]
 
 const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
-const inset = ({ left, top, right, bottom }: Rect): Rect => ({
+const inset = ({ left, top, right, bottom }: Box): Box => ({
   left: left + MARGIN,
   top: top + MARGIN,
   right: right - MARGIN,
@@ -42,7 +43,7 @@ function locate(pointed: Pointed, shown: Run): { picture: Picture; anchor: Ancho
 
 export class Follower {
   private choice: Choice | null = null
-  private placed: { subject: Point; card: Rect; buttonsAt: number; layout: string } | null = null
+  private placed: { subject: Point; card: Box; buttonsAt: number; layout: string } | null = null
   private before: Point | null = null
   private movedAt = 0
   private searchedAt = -Infinity
@@ -98,13 +99,13 @@ export class Follower {
   }
 
   /** Open dialogs, such as this card, lie above the page, so their controls need no room. */
-  private controls(): Rect[] {
+  private controls(): Box[] {
     return [...document.querySelectorAll(CONTROLS)]
       .filter((control) => !control.closest('dialog, [role=dialog]') && isVisible(control))
       .map((control) => control.getBoundingClientRect())
   }
 
-  private spots(picture: Picture, box: Rect, { subject, size }: Surroundings): Obstacles['spots'] {
+  private spots(picture: Picture, box: Box, { subject, size }: Surroundings): Obstacles['spots'] {
     const pointed = this.pointed()
     const curves = 'link' in pointed ? picture.curvesOf(pointed.link) : []
     const { from, to } = this.shown.world

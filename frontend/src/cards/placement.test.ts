@@ -1,16 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { choose, overlaps, rectOf, tailOf, type Obstacles, type Rect, type Surroundings } from './placement'
+import type { Box } from '../util/box'
+import { choose, overlaps, rectOf, tailOf, type Obstacles, type Surroundings } from './placement'
 
 const PANE = { left: 0, top: 100, right: 700, bottom: 700 }
-const around = (x: number, y: number, pane: Rect = PANE): Surroundings => ({
+const around = (x: number, y: number, pane: Box = PANE): Surroundings => ({
   subject: { x, y, r: 20 },
   size: { width: 260, height: 160 },
   pane,
   window: { left: 0, top: 0, right: 1400, bottom: 900 },
 })
 const NOTHING: Obstacles = { controls: [], spots: [] }
-const placed = (where: Surroundings, obstacles = NOTHING): Rect => rectOf(choose(where, obstacles), where)
-const box = (x: number, y: number, r: number): Rect => ({
+const placed = (where: Surroundings, obstacles = NOTHING): Box => rectOf(choose(where, obstacles), where)
+const box = (x: number, y: number, r: number): Box => ({
   left: x - r,
   top: y - r,
   right: x + r,

@@ -5,13 +5,7 @@
  * the card would cover, and the cheapest position wins.
  */
 import type { Anchor } from '../canvas/types'
-
-export interface Rect {
-  left: number
-  top: number
-  right: number
-  bottom: number
-}
+import type { Box } from '../util/box'
 
 export type Side = 'above' | 'below' | 'right' | 'left'
 
@@ -25,12 +19,12 @@ export interface Choice {
 export interface Surroundings {
   subject: Anchor
   size: { width: number; height: number }
-  pane: Rect
-  window: Rect
+  pane: Box
+  window: Box
 }
 
 export interface Obstacles {
-  controls: readonly Rect[]
+  controls: readonly Box[]
   /** Nodes, and points on the line of a selected link, with the cost of covering each. */
   spots: readonly (Anchor & { cost: number })[]
 }
@@ -51,13 +45,13 @@ const CHOICES: readonly Choice[] = [true, false].flatMap((inPane) =>
 const clamp = (x: number, least: number, most: number): number => Math.max(least, Math.min(most, x))
 const isLevel = (side: Side): boolean => side === 'left' || side === 'right'
 
-export const overlaps = (a: Rect, b: Rect): boolean =>
+export const overlaps = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
 
-const covers = (card: Rect, { x, y, r }: Anchor): boolean =>
+const covers = (card: Box, { x, y, r }: Anchor): boolean =>
   Math.hypot(x - clamp(x, card.left, card.right), y - clamp(y, card.top, card.bottom)) < r
 
-export function rectOf({ side, share, inPane }: Choice, around: Surroundings): Rect {
+export function rectOf({ side, share, inPane }: Choice, around: Surroundings): Box {
   const { x, y, r } = around.subject
   const { width, height } = around.size
   const bounds = inPane ? around.pane : around.window
@@ -73,7 +67,7 @@ export function rectOf({ side, share, inPane }: Choice, around: Surroundings): R
 }
 
 /** The distance of the tail from the card's left or top edge; null: no tail on that side would point at the subject. */
-export function tailOf(card: Rect, side: Side, { x, y, r }: Anchor): number | null {
+export function tailOf(card: Box, side: Side, { x, y, r }: Anchor): number | null {
   const gap = { above: y - card.bottom, below: card.top - y, right: card.left - x, left: x - card.right }[
     side
   ]

@@ -166,6 +166,15 @@
   <p class={['status', note?.isError && 'error']} role="status">{note?.text || remark}</p>
   {#if mayAct}
     <div class="foot">
+      <button
+        class="icon"
+        aria-label="Undo the latest action"
+        title="Undo the latest action (U)"
+        disabled={!run.state?.undoable}
+        onclick={() => void flightList.undo()}
+      >
+        <Icon name="undo" />
+      </button>
       <label class="quiet hold">
         <span class="aloud">How long Hold delays a message</span>
         <select bind:value={flightList.holdS}>
@@ -248,5 +257,8 @@
   }
   .error {
     color: var(--wrong-ink);
+  }
+  .foot .icon:disabled {
+    color: var(--line-2);
   }
 </style>
