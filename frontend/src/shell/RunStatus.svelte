@@ -12,7 +12,7 @@
 {#if run.welcomed && !session.owner}
   {#if session.presenterMap.follows}
     <span class="watching" title="You are watching">
-      <Icon name="eye" /><span class="words">You are watching</span>
+      <Icon name="eye" /><span class="label">You are watching</span>
     </span>
   {:else}
     <button
