@@ -2,36 +2,58 @@ import type { Page } from '@playwright/test'
 import { checkInBothThemes, violations } from './axe.ts'
 import { test } from './fixtures.ts'
 import {
+  card,
   clickNode,
   clickable,
+  drawer,
   expect,
-  grown,
   live,
   openCondition,
   openMesh,
   openNetworks,
   serveClass,
+  setupPanel,
+  showDetails,
   showView,
+  speed,
+  until,
 } from './page.ts'
+import { findNode, openForm, openPalette, palette, searchField } from './palette.ts'
+import { compareWith, openLearn } from './setup.ts'
+import { whyLink } from './story.ts'
+import { layersButton, openTimeline, pause } from './time.ts'
 
 /** By name: what to do to see it. */
-const VIEWS: Record<string, (page: Page) => Promise<void>> = {
+const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
   run: async () => undefined,
   events: (page) => showView(page, 'Events'),
-  messages: (page) => showView(page, 'Messages'),
-  'node and its menu': async (page) => clickNode(page, await clickable(page)),
+  totals: (page) => showView(page, 'Totals'),
+  'the card of a node': async (page) => {
+    await clickNode(page, await clickable(page))
+    await expect(card(page)).toBeVisible()
+  },
+  'a node in the drawer': async (page) => {
+    await findNode(page, 'G')
+    await showDetails(page)
+  },
   'why a publication was late': async (page) => {
-    await page.getByRole('button', { name: 'Its route' }).click()
+    await whyLink(page).click()
     await expect(page.getByTestId('origin')).toContainText(/set this|this was set/)
   },
   'its messages': async (page) => {
-    await page.getByRole('button', { name: 'Its route' }).click()
+    await whyLink(page).click()
     await page.getByRole('button', { name: 'Messages', exact: true }).click()
     await expect(page.getByTestId('diagram')).toBeVisible()
   },
-  'choice of a network': openNetworks,
-  'choice of a protocol': (page) => page.getByRole('button', { name: /^PSVR/ }).click(),
-  'choice of a radio': async (page) => void (await openCondition(page, 'Radio')),
+  'choice of a network': async (page) => {
+    await openNetworks(page)
+    await expect(setupPanel(page).getByRole('listitem').first()).toBeVisible()
+  },
+  'choice of a protocol': async (page) => {
+    await openCondition(page, 'Protocol')
+    await expect(setupPanel(page).getByRole('button', { name: 'Show me' })).toBeVisible()
+  },
+  'choice of a radio': (page) => openCondition(page, 'Radio'),
   sharing: async (page) => {
     await page.getByRole('button', { name: 'Share' }).click()
     await page.getByRole('button', { name: 'Cite' }).click()
@@ -46,36 +68,50 @@ const VIEWS: Record<string, (page: Page) => Promise<void>> = {
     await page.keyboard.press('q')
     await expect(page.getByTestId('qr')).toBeVisible()
   },
-  actions: (page) => page.getByRole('button', { name: 'Act' }).click(),
-  symbols: (page) => page.getByRole('button', { name: 'All symbols' }).click(),
-  keys: (page) => page.keyboard.press('?'),
+  'all actions': async (page) => {
+    await openPalette(page)
+    await palette(page).getByRole('button', { name: 'All actions' }).click()
+  },
+  'a search without a result': async (page) => {
+    await openPalette(page)
+    await searchField(page).fill('xyzzy')
+  },
+  'a form in the palette': async (page) => {
+    await expect((await openForm(page, 'Start a fault storm')).getByText('link flaps')).toBeVisible()
+  },
+  symbols: async (page) => {
+    await expect((await openForm(page, 'Symbols')).getByRole('heading', { name: 'Nodes' })).toBeVisible()
+  },
+  keys: async (page) => {
+    await page.keyboard.press('?')
+    await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible()
+  },
   'a moment of the past': async (page) => {
     await page.keyboard.press('j')
     await expect(page.getByTestId('moment')).toBeVisible()
   },
-  'a branch': async (page) => {
+  'the opened timeline with a branch': async (page) => {
     await page.keyboard.press('b')
+    await openTimeline(page)
     await page.getByRole('list', { name: 'Branches' }).getByRole('button').click()
   },
-  'moments to jump to': (page) => page.getByRole('button', { name: 'Jump to' }).click(),
   'a question to the hall': async (page) => {
     await page.keyboard.press('a')
     await page.getByRole('button', { name: 'A choice' }).click()
   },
   'a hidden fault': async (page) => {
-    await page.getByRole('button', { name: 'Act', exact: true }).click()
-    await page.getByRole('button', { name: 'Hide a fault' }).click()
+    await openForm(page, 'Hide a fault')
     await page.getByRole('button', { name: 'The root is lost' }).click()
     await expect(page.getByRole('button', { name: 'Give up' })).toBeVisible()
   },
   'a comparison': async (page) => {
-    await page.getByRole('button', { name: 'Compare', exact: true }).click()
-    await page.getByRole('button', { name: /^Flooding/ }).click()
+    await compareWith(page, 'Flooding')
+    await showView(page, 'Metrics')
     await expect(page.getByTestId('figures')).toBeVisible()
   },
-  lessons: (page) => page.getByRole('button', { name: 'Lessons', exact: true }).click(),
+  lessons: openLearn,
   'a lesson': async (page) => {
-    await page.getByRole('button', { name: 'Why a ring?' }).click()
+    await page.getByRole('button', { name: 'Why a ring?' }).first().click()
     await page.getByRole('button', { name: 'Run it' }).click()
     await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeVisible({ timeout: 30_000 })
   },
@@ -89,7 +125,9 @@ test('no view has anything that axe finds wrong @slow', async ({ page }) => {
   test.slow()
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openMesh(page)
-  await grown(page)
+  await speed(page, 20)
+  await until(page, () => window.ringcast.publications.some((p) => p.delivered === 3), 60_000)
+  await pause(page)
   for (const [name, show] of Object.entries(VIEWS)) {
     await test.step(name, async () => {
       await show(page)
@@ -115,10 +153,23 @@ test('nor has the preview of a file @slow', async ({ page }) => {
 test('nor has a phone @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openMesh(page)
-  for (const tab of ['Run', 'Events', 'More']) {
-    await page.getByRole('button', { name: tab, exact: true }).click()
-    expect.soft(await violations(page), tab).toEqual([])
-  }
+  await pause(page)
+  const check = async (name: string) => expect.soft(await violations(page), name).toEqual([])
+  await findNode(page, 'G')
+  await expect(card(page).getByRole('menuitem').first()).toBeVisible()
+  await check('the run with a card')
+  await openTimeline(page)
+  await check('the opened timeline')
+  await layersButton(page).click()
+  await page.getByRole('button', { name: 'Menu', exact: true }).click()
+  const events = page.getByRole('dialog', { name: 'Menu' }).getByText('Events', { exact: true })
+  await expect(events).toBeVisible()
+  await check('the menu')
+  await events.click()
+  await expect(drawer(page)).toBeVisible()
+  await check('the drawer')
+  await openPalette(page)
+  await check('the palette')
 })
 
 test.describe('for newcomers', () => {
@@ -126,7 +177,7 @@ test.describe('for newcomers', () => {
   test('the introduction is as good @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
-    await expect(page.getByRole('button', { name: 'Switch this router off.' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Switch this node off' })).toBeVisible()
     expect(await violations(page)).toEqual([])
   })
 })

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect } from './page.ts'
+import { palette } from './palette.ts'
 
 /** Finds a system by the search, and runs it in its page. Nothing comes from another host. */
 async function findAndRun(page: Page): Promise<void> {
@@ -20,7 +21,8 @@ async function findAndRun(page: Page): Promise<void> {
 
 test('the page links to the documentation, where systems run @static @slow', async ({ page }) => {
   await page.goto('/')
-  await page.getByRole('button', { name: 'Help' }).click()
+  await page.getByRole('button', { name: 'Actions and search' }).click()
+  await palette(page).getByRole('button', { name: 'Help' }).click()
   const link = page.getByRole('link', { name: 'Documentation' })
   await page.goto(await link.evaluate((a: HTMLAnchorElement) => a.href))
   await findAndRun(page)

@@ -1,6 +1,7 @@
 /** A browser reports the size of an element with its next frame, and input can come earlier. Here, no report comes. */
 import { test } from './fixtures.ts'
 import { expect, openMesh, openNetworks } from './page.ts'
+import { openTimeline, slider } from './time.ts'
 
 test.beforeEach(({ page }) =>
   page.addInitScript(() => {
@@ -22,13 +23,13 @@ test('the first click in the network editor adds a node under the pointer @slow'
 test('a timeline that has just appeared keeps a valid time axis when it is scrolled @slow', async ({
   page,
 }) => {
-  const timeline = page.getByRole('slider', { name: 'Moment shown' })
   await openMesh(page)
-  await page.keyboard.press('v')
-  await expect(page.getByRole('region', { name: 'Code' })).toBeVisible()
-  await page.setViewportSize({ width: 390, height: 844 }) // creates a new timeline, which the Code view hides
-  await expect(timeline).toBeHidden()
-  await page.getByRole('button', { name: 'Close the code' }).click()
-  await timeline.dispatchEvent('wheel', { deltaX: 50 })
+  await page.setViewportSize({ width: 390, height: 844 })
+  await openTimeline(page)
+  await page.keyboard.press('t')
+  await expect(slider(page)).toBeHidden()
+  await page.keyboard.press('t') // creates a new timeline
+  await slider(page).dispatchEvent('wheel', { deltaY: -200 })
+  await slider(page).dispatchEvent('wheel', { deltaX: 50 })
   expect(await page.evaluate(() => Number.isFinite(window.ringcast.timeX(1)))).toBe(true)
 })

@@ -13,6 +13,9 @@ import {
   until,
   watcherOf,
 } from './page.ts'
+import { runCommand } from './palette.ts'
+import { backToNow } from './story.ts'
+import { clock, layersButton, openTimeline, pause, slider, timeButton } from './time.ts'
 
 interface Moment {
   t: number
@@ -57,11 +60,12 @@ test('drag back, continue from there, and return', { tag: '@firefox' }, async ({
   const watcher = await watcherOf(page)
 
   // The playhead stands at the present, the right end of what was played.
-  const timeline = await page.getByRole('slider', { name: 'Moment shown' }).boundingBox()
+  await slider(page).hover()
+  const timeline = await slider(page).boundingBox()
   if (!timeline) throw new Error('there is no timeline')
   const pointAt = async (t: number): Promise<void> => {
     const x = await page.evaluate((time) => window.ringcast.timeX(time) ?? 0, t)
-    await page.mouse.move(x, timeline.y + 60, { steps: 4 })
+    await page.mouse.move(x, timeline.y + 42, { steps: 4 })
   }
   await pointAt(now.t)
   await page.mouse.down()
@@ -70,7 +74,7 @@ test('drag back, continue from there, and return', { tag: '@firefox' }, async ({
   await page.mouse.up()
   await looksBack(page, before - 1.5, before - 0.5)
   await alive(page, victim, true)
-  await expect(page.getByTestId('moment')).toContainText('You are at')
+  await expect(page.getByTestId('moment')).toContainText('in the past')
 
   // Everybody sees that moment.
   const shown = await moment(page)
@@ -78,9 +82,11 @@ test('drag back, continue from there, and return', { tag: '@firefox' }, async ({
   await alive(watcher, victim, true)
   await watcher.close()
 
-  await page.getByRole('button', { name: 'Continue from here' }).click()
+  await runCommand(page, 'Continue from here')
   await isNow(page)
   expect(await moment(page)).toEqual(shown)
+  await expect(page.getByText('1 other branch')).toBeVisible()
+  await openTimeline(page)
   const branches = page.getByRole('list', { name: 'Branches' })
   await expect(branches.getByRole('listitem')).toHaveCount(1)
 
@@ -132,40 +138,98 @@ test('play until a layer breaks @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   const victim = await clickable(page)
-  await page.getByRole('button', { name: 'Jump to' }).click()
-  await page.getByRole('button', { name: 'Tree breaks' }).click()
+  await runCommand(page, 'Play until Tree breaks')
   await expect(page.getByRole('status').filter({ hasText: 'Runs until Tree breaks' })).toBeVisible()
   await clickNode(page, victim)
   await menuItem(page, 'Switch off')
   await until(page, () => !window.ringcast.playing)
   await expect(page.getByRole('status').filter({ hasText: 'Paused: Tree breaks' })).toBeVisible()
   await until(page, () => window.ringcast.layers.some(({ name, wrong }) => name === 'tree' && wrong > 0))
+  await expect(layersButton(page)).toHaveAccessibleName(/^\d layers? healing$/)
 })
 
-test('"10 s back" stays under the pointer, and each press counts @slow', async ({ page }) => {
+test('the time controls stay in place, and each press counts @slow', async ({ page }) => {
+  const controls = page
+    .getByRole('contentinfo', { name: 'Timeline' })
+    .locator('button, select, [role=slider]')
+  const places = (): Promise<string[]> =>
+    controls.evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())))
+  const shows = (t: number): Promise<unknown> => looksBack(page, t - 1e-6, t + 1e-6)
+  const back = timeButton(page, 'One message back')
+
   await openMesh(page)
+  const atStart = await places()
+  expect(atStart).toHaveLength(6)
   await speed(page, 20)
   await until(page, () => window.ringcast.t > 45)
   await speed(page, 1)
-  const back = page.getByRole('button', { name: '10 s back' })
-  const shows = (t: number): Promise<unknown> => looksBack(page, t - 1e-6, t + 1e-6)
 
-  await back.click() // while it plays
-  await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)
-  await expect(back).toBeFocused()
-  await page.keyboard.press('n')
-  await isNow(page)
-  await until(page, () => window.ringcast.playing)
+  await test.step('J also works while the run plays, and the run plays on afterwards', async () => {
+    await slider(page).press('j')
+    await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)
+    await backToNow(page)
+    await isNow(page)
+    await until(page, () => window.ringcast.playing)
+  })
+  await slider(page).focus()
   const { t } = await hold(page)
-  const { x = 0, y = 0, width = 0, height = 0 } = (await back.boundingBox()) ?? {}
-  const click = (clickCount: number): Promise<void> =>
-    page.mouse.click(x + width / 2, y + height / 2, { clickCount })
-  await click(3)
-  await shows(t - 30)
-  await click(1)
-  await shows(t - 40)
-  await click(Math.ceil(t / 10))
-  await shows(0)
-  await page.keyboard.press('l')
-  await shows(10)
+  await expect(layersButton(page)).toHaveAccessibleName('4 layers correct')
+
+  await test.step('ten seconds at a time', async () => {
+    for (let i = 0; i < 3; i++) await page.keyboard.press('j')
+    await shows(t - 30)
+    await runCommand(page, '10 s back')
+    await shows(t - 40)
+    for (let i = 0; i < t / 10; i++) await page.keyboard.press('j')
+    await shows(0)
+    await page.keyboard.press('l')
+    await shows(10)
+    await expect(clock(page)).toHaveText('10.0 s')
+    expect(await places()).toEqual(atStart)
+  })
+
+  await test.step('one message at a time', async () => {
+    const digests: (string | null)[] = []
+    for (let i = 0; i < 3; i++) {
+      const { digest } = await moment(page)
+      await back.click()
+      await page.waitForFunction(
+        (old) => !window.ringcast.replaying && window.ringcast.digest !== old,
+        digest,
+      )
+      digests.push((await moment(page)).digest)
+    }
+    await expect(back).toBeFocused()
+    const isAt = (digest: unknown) => page.waitForFunction((same) => window.ringcast.digest === same, digest)
+    await timeButton(page, 'One message forward').click({ clickCount: 2 })
+    await isAt(digests[0])
+    await back.click({ clickCount: 2 })
+    await isAt(digests[2])
+  })
+
+  await test.step('before the first message', async () => {
+    await runCommand(page, 'The start')
+    await shows(0)
+    await back.click()
+    await expect(page.getByTestId('notice')).toContainText('There is no earlier message')
+  })
+})
+
+test('the opened timeline names the layers, and has an overview only when it is zoomed @slow', async ({
+  page,
+}) => {
+  await openMesh(page)
+  await speed(page, 5)
+  await until(page, () => window.ringcast.t > 8)
+  await pause(page)
+  const timeline = await openTimeline(page)
+  await expect(timeline.getByRole('listitem')).toContainText(['Neighbourhood', 'Tree', 'Ring', 'Pub/sub'])
+  const overview = timeline.getByText('Whole run')
+  await expect(overview).toBeHidden()
+  for (let i = 0; i < 5; i++) await slider(page).press('+')
+  await expect(overview).toBeVisible()
+  await timeline.getByRole('button', { name: 'Reset the zoom' }).click()
+  await expect(overview).toBeHidden()
+  await layersButton(page).click()
+  await expect(timeline.getByRole('list', { name: 'Layers' })).toHaveCount(0)
 })

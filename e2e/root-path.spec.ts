@@ -6,6 +6,7 @@ import type { Page } from '@playwright/test'
 import { LAN_HOST } from './browser.ts'
 import { test as base } from './fixtures.ts'
 import { expect, live, openMesh, until } from './page.ts'
+import { openForm } from './palette.ts'
 import { RELEASED_SWEEP as SWEEP, type Server } from './server.ts'
 
 const PATH = '/teaching/ringcast'
@@ -95,7 +96,7 @@ test('links, lessons, documentation and sweeps stay below the root path @slow', 
   await page.goto(((await page.getByTestId('qr').getAttribute('aria-label')) ?? '').split(' ').pop() ?? '')
   await until(page, () => window.ringcast?.verified === true)
 
-  await button(page, 'Sweep').click()
+  await button(page, 'Sweep on Spark').click()
   await expect(page).toHaveURL(`${home}sweep`)
   await page.goto(`${home}sweep/${SWEEP}#run=0`)
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
@@ -107,7 +108,7 @@ test('links, lessons, documentation and sweeps stay below the root path @slow', 
   await page.getByRole('link', { name: /CSV/ }).first().click()
   expect(await (await rows).failure()).toBeNull()
   await button(page, 'Open this run').click()
-  await expect(page).toHaveURL(home)
+  await expect(page).toHaveURL(new RegExp(`^${home}#s1\\.`))
   await page.goBack()
   await button(page, 'Run again').click()
   await expect(page).toHaveURL(new RegExp(`^${home}sweep/${SWEEP}-`))
@@ -119,7 +120,8 @@ test('links, lessons, documentation and sweeps stay below the root path @slow', 
   for (const cookie of await page.context().cookies()) expect(cookie.path).toMatch(new RegExp(`^${PATH}/`))
 
   await page.goto(home)
-  await button(page, 'Help').click()
+  await live(page)
+  await openForm(page, 'Help')
   const docs = page.getByRole('link', { name: 'Documentation' })
   await page.goto(await docs.evaluate((link: HTMLAnchorElement) => link.href))
   await page.locator('a.program').click()
@@ -140,7 +142,7 @@ test('a student watches, plays a copy in the browser, and returns @slow', async 
   await button(page, 'Make my own copy').click()
   await page.waitForURL(`${host.origin}${PATH}/page/#s*`)
   await live(page)
-  await button(page, 'Help').click()
+  await openForm(page, 'Help')
   await expect(page.getByRole('link', { name: 'Documentation' })).toHaveAttribute('href', `${PATH}/docs/`)
   await page.keyboard.press('Escape')
   await button(page, 'Back to watching').click()

@@ -1,6 +1,6 @@
 /** The page that needs no server, as one file from the disk. */
 import type { Page } from '@playwright/test'
-import { expectHealed } from './story.ts'
+import { isRecorded } from './address.ts'
 import { test } from './fixtures.ts'
 import {
   clickNode,
@@ -14,11 +14,12 @@ import {
   switchOff,
   until,
 } from './page.ts'
+import { expectHealed } from './story.ts'
+import { pause, play } from './time.ts'
 
 /** Pauses the run, and returns its link from the # on. */
 async function share(page: Page): Promise<string> {
-  await page.getByRole('button', { name: 'Pause' }).click()
-  await until(page, () => !window.ringcast.playing)
+  await pause(page)
   await page.getByRole('button', { name: 'Share' }).click()
   const url = await page.getByTestId('share-url').inputValue()
   return url.slice(url.indexOf('#'))
@@ -52,9 +53,7 @@ test('one file opens by a double click, keeps its run, and shares links with a s
   await opensIdentically(other, `${server.url}/${fragment}`)
   await other.close()
 
-  const kept = (): boolean =>
-    /^#s1\./.test(location.hash) && /"playing":false/.test(sessionStorage.getItem('ringcast.visited') ?? '')
-  await until(page, kept)
+  await isRecorded(page)
   await page.reload()
   await live(page)
   await page.waitForFunction((id) => window.ringcast.node(id)?.alive === false, victim)
@@ -70,6 +69,9 @@ test('a link of a server opens in the file, where a fault heals @firefox @slow',
   await until(page, () => window.ringcast.t > 3)
   await opensIdentically(page, staticHost.file + (await share(page)))
 
+  // A link to a paused moment stops there.
+  await until(page, () => !window.ringcast.playing)
+  await play(page)
   await speed(page, 10)
   await until(page, () => window.ringcast.publications.some((p) => p.delivered === 3), 60_000)
   await speed(page, 1)

@@ -12,6 +12,10 @@ import {
   speed,
   until,
 } from './page.ts'
+import { openForm, runCommand } from './palette.ts'
+import { entry } from './setup.ts'
+import { story, undo } from './story.ts'
+import { openTimeline, play } from './time.ts'
 
 test('a storm with a seed breaks things, is told line by line, heals, and is undone as one @slow', async ({
   page,
@@ -20,9 +24,9 @@ test('a storm with a seed breaks things, is told line by line, heals, and is und
   await live(page)
   await speed(page, 10)
   await legitimate(page)
-  await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await page.getByRole('button', { name: 'Fault storm', exact: true }).click()
-  const menu = page.getByRole('dialog', { name: 'Act on the network' })
+  await runCommand(page, 'Play until Neighbourhood breaks') // so that the damage is seen before it has healed
+  await showView(page, 'Events')
+  const menu = await openForm(page, 'Start a fault storm')
   await menu.getByRole('button', { name: 'Gentle' }).click()
   await expect(menu).toContainText('link flaps')
   await menu.getByLabel('Seconds', { exact: true }).fill('4')
@@ -31,30 +35,30 @@ test('a storm with a seed breaks things, is told line by line, heals, and is und
   await menu.getByRole('button', { name: 'Another seed' }).click()
   await expect(seed).not.toHaveValue(drawn)
   await seed.fill('42')
-  await speed(page, 1) // slow enough for its damage to be seen before it has healed
   await menu.getByRole('button', { name: 'Start the storm' }).click()
-  await until(page, () => window.ringcast.commands.includes('storm'))
-  await showView(page, 'Events')
+  await until(page, () => window.ringcast.commands.includes('storm') && !window.ringcast.playing)
   const log = page.getByTestId('log')
-  await expect(log.getByText(/ – .* fails$/).first()).toBeVisible()
   await until(page, () => window.ringcast.layers.some((layer) => layer.wrong > 0))
-  await expect(page.getByTestId('stopwatch')).toContainText('Healing')
+  await expect(story(page)).toHaveAttribute('data-phase', 'healing')
+  await speed(page, 1)
+  await play(page)
+  await expect(log.getByText(/ – .* fails$/).first()).toBeVisible()
   await expect(log.getByText(/ – .* works again$/).first()).toBeVisible()
 
   await speed(page, 20)
   await legitimate(page)
   await until(page, () => window.ringcast.recovery?.seconds.every((s) => s !== null) === true)
+  await openTimeline(page)
   await expect(page.getByTestId('stabilised').first()).toBeVisible()
 
-  await page.getByRole('button', { name: 'Undo', exact: true }).click()
+  await undo(page)
   await until(page, () => !window.ringcast.commands.includes('storm'))
 })
 
 test('a burst of losses passes @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
-  await page.getByRole('button', { name: 'Act', exact: true }).click()
-  const menu = page.getByRole('dialog', { name: 'Act on the network' })
+  const menu = await openForm(page, 'Lose messages for a while')
   await menu.getByLabel('Share of messages lost, in per cent').fill('60')
   await menu.getByLabel(/^Duration in seconds/).fill('2')
   await menu.getByRole('button', { name: 'Set' }).click()
@@ -68,6 +72,7 @@ test('traffic comes by itself, the share it reaches is shown, and falls when eve
 }) => {
   await openMesh(page)
   const panel = await openCondition(page, 'Traffic')
+  await entry(page, 'Automatic').click()
   await panel.getByLabel('Publishers', { exact: true }).fill('3')
   await panel.getByLabel('Subscribers: number, share or ids').selectOption('nodes')
   await panel.getByLabel('Subscribers', { exact: true }).fill('12')
@@ -77,10 +82,10 @@ test('traffic comes by itself, the share it reaches is shown, and falls when eve
   await expect(conditions(page)).toContainText('traffic')
   await speed(page, 20)
   await until(page, () => (window.ringcast.delivery?.publications ?? 0) > 5, 60_000)
-  await expect(page.getByTestId('delivery')).toContainText(/\d %/)
+  await openTimeline(page)
+  await expect(page.getByTestId('delivery')).toContainText(/\d (%|of \d)/)
 
-  await page.getByRole('button', { name: 'Act', exact: true }).click()
-  const menu = page.getByRole('dialog', { name: 'Act on the network' })
+  const menu = await openForm(page, 'Lose messages for a while')
   await menu.getByLabel('Share of messages lost, in per cent').fill('100')
   await menu.getByLabel(/^Duration in seconds/).fill('')
   await menu.getByRole('button', { name: 'Set' }).click()
@@ -93,9 +98,9 @@ test('traffic comes by itself, the share it reaches is shown, and falls when eve
   await expect.poll(share, { timeout: 40_000 }).toBeLessThan(0.6)
 
   // The command first, then the traffic.
-  await page.getByRole('button', { name: 'Undo', exact: true }).click()
+  await runCommand(page, 'Undo')
   await until(page, () => !window.ringcast.commands.includes('set-loss'))
-  await page.getByRole('button', { name: 'Undo', exact: true }).click()
+  await runCommand(page, 'Undo')
   await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session === id, before)
   await expect(conditions(page)).not.toContainText('traffic')
 })
@@ -116,7 +121,8 @@ test('a small network lists its first events once, and all its nodes can subscri
   const lines = page.getByTestId('log').getByRole('listitem')
   await expect(lines.filter({ hasText: /subscribes.*later/ })).toHaveCount(1)
   await expect(lines.filter({ hasText: /subscribes.*first/ })).toHaveCount(1)
-  await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await expect(page.getByLabel('How many nodes')).toHaveValue('2')
-  await expect(page.getByRole('button', { name: 'Go', exact: true })).toBeEnabled()
+  const form = await openForm(page, 'Subscribe nodes at random')
+  await expect(form.getByLabel('How many nodes')).toHaveValue('2')
+  await form.getByRole('button', { name: 'Subscribe', exact: true }).click()
+  await until(page, () => window.ringcast.node('1')?.subscriber === true)
 })

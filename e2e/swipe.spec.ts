@@ -1,7 +1,7 @@
 /** Chromium discards a tap that follows a quick swipe, unless the element cancels the swipe. See util/swipes.ts. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { expect, live, openMesh } from './page.ts'
+import { conditions, expect, live, openMesh } from './page.ts'
 import { RELEASED_SWEEP } from './server.ts'
 import { swipe } from './touch.ts'
 
@@ -34,7 +34,7 @@ test('a tap right after a swipe counts, on every element that can be dragged @sl
   await expectTapAfterSwipe(page, page.getByRole('slider', { name: 'Moment shown' }))
   await page.keyboard.press('v')
   await expectTapAfterSwipe(page, page.getByRole('separator', { name: 'Size of the code' }))
-  await page.getByRole('button', { name: /mesh/i }).first().tap()
+  await conditions(page).tap()
   await page.getByRole('button', { name: 'New network' }).tap()
   await expectTapAfterSwipe(page, page.getByRole('application', { name: 'Drawing' }))
   await page.goto(`/sweep/${RELEASED_SWEEP}`)
