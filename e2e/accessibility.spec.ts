@@ -77,7 +77,9 @@ const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
     await searchField(page).fill('xyzzy')
   },
   'a form in the palette': async (page) => {
-    await expect((await openForm(page, 'Start a fault storm')).getByText('link flaps')).toBeVisible()
+    await expect(
+      (await openForm(page, 'Start a fault storm')).getByText('all repaired by its end'),
+    ).toBeVisible()
   },
   symbols: async (page) => {
     await expect((await openForm(page, 'Symbols')).getByRole('heading', { name: 'Nodes' })).toBeVisible()

@@ -21,11 +21,16 @@ export async function timeSeeks(browser: Browser): Promise<number[]> {
     await page.waitForFunction((t) => window.ringcast.t > t, LONG_S, { timeout: 600_000 })
     await page.getByRole('button', { name: 'Pause' }).click()
     await page.waitForFunction(() => !window.ringcast.playing)
-    const lanes = await page.getByRole('slider', { name: 'Moment shown' }).boundingBox()
+    // Only the opened timeline zooms. Its lanes move when the overview goes away.
+    await page.getByTestId('layers').click()
+    const slider = page.getByRole('slider', { name: 'Moment shown' })
+    await slider.hover()
+    const left = (await slider.boundingBox())?.x ?? 0
+    while ((await xOf(page, 0)) < left - 1) await slider.press('-')
+    await page.getByText('Whole run').waitFor({ state: 'hidden' })
+    const lanes = await slider.boundingBox()
     if (!lanes) throw new Error('there is no timeline')
-    const y = lanes.y + 60
-    await page.mouse.move(lanes.x + lanes.width / 2, y)
-    while ((await xOf(page, 0)) < lanes.x - 1) await page.mouse.wheel(0, 200)
+    const y = lanes.y + 80
     const [first, last] = [await xOf(page, 5), await xOf(page, LONG_S)]
     await watchReleases(page)
     for (let i = 0; i < SEEKS; i++) {

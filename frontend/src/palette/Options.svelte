@@ -35,7 +35,6 @@
             class="option"
             role="option"
             id="{id}-{i}"
-            aria-label={command.label}
             aria-describedby={remark ? `${id}-${i}-remark` : null}
             aria-selected={i === active}
             aria-disabled={obstacle !== ''}
@@ -49,9 +48,9 @@
             </span>
             <span class="text">
               {command.label}
-              {#if remark}<span class="remark" id="{id}-{i}-remark">{remark}</span>{/if}
+              {#if remark}<span class="remark" aria-hidden="true" id="{id}-{i}-remark">{remark}</span>{/if}
             </span>
-            {#each command.keys?.[0]?.split('+') ?? [] as key (key)}<kbd>{key}</kbd>{/each}
+            {#each command.keys?.[0]?.split('+') ?? [] as key (key)}<kbd aria-hidden="true">{key}</kbd>{/each}
           </div>
         {/if}
       {/each}

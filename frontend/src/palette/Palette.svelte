@@ -164,8 +164,9 @@
         onkeydown={fieldKey}
       />
     {/if}
-    <button class="icon close" aria-label="Close (Esc)" onclick={close}>
-      {#if media.phone}<Icon name="close" />{:else}<kbd>Esc</kbd>{/if}
+    <button class="icon close" aria-keyshortcuts="Escape" onclick={close}>
+      <span class="aloud">Close</span>
+      {#if media.phone}<Icon name="close" />{:else}<kbd aria-hidden="true">Esc</kbd>{/if}
     </button>
   </div>
   {#if ui.palettePage}

@@ -18,12 +18,17 @@
   /** `children` stand at the end of a phone's second row. */
   let { children }: { children?: Snippet } = $props()
 
+  /** Below these widths in px, the button says only "Layers", and then shows only its arrow. */
+  const [NARROW, TINY] = [780, 375]
+
+  let width = $state(innerWidth)
   let trace = $state<ReturnType<typeof Trace>>()
   let [showsAll, moved] = $state([true, false])
   let overview = $state.raw({ width: 0, seconds: 1 })
 
   const open = $derived(ui.timelineOpen)
   const screen = $derived<Screen>(media.phone ? 'phone' : media.flat ? 'flat' : media.low ? 'low' : 'wide')
+  const narrow = $derived(media.phone || width < NARROW)
   const compares = $derived(session.lanes !== null)
   const branches = $derived(session.branches.others.length)
   /** The wrong variables of each lane; null: a compared run has no judges. */
@@ -66,7 +71,11 @@
   })
 </script>
 
-<footer class={['timeline', screen, open && 'open']} aria-label="Timeline">
+<footer
+  class={['timeline', screen, open && 'open', narrow && 'narrow']}
+  aria-label="Timeline"
+  bind:clientWidth={width}
+>
   <div class="grid">
     <div class="controls"><Transport /></div>
     <div class="trace">
@@ -75,7 +84,7 @@
         {geometry}
         {unjudged}
         onwindow={(all, isMoved) => ([showsAll, moved] = [all, isMoved])}
-        onoverview={(width, seconds) => (overview = { width, seconds })}
+        onoverview={(px, seconds) => (overview = { width: px, seconds })}
       />
       {#if open && branches}
         {#await import('./Branches.svelte') then { default: Branches }}<Branches
@@ -99,8 +108,8 @@
         onclick={() => (ui.timelineOpen = !open)}
       >
         <span class="glyph"><GlyphIcon name={status.glyph} size={15} /></span>
-        <span class="brief">Layers<span class="aloud">:</span></span>
-        <span class="status">{status.text}</span>
+        {#if narrow}<span class={[width < TINY && 'aloud']}>Layers</span>{/if}
+        <span class={[narrow && 'aloud']}>{status.text}</span>
         <Icon name="chevron" small />
       </button>
       {#if remark}<span class="remark">{remark}</span>{/if}
@@ -125,7 +134,6 @@
     --row: 69px;
     position: relative;
     z-index: 4;
-    container-type: inline-size;
     background: var(--panel);
     border-top: 1px solid var(--line);
     /* A canvas keeps its old width until its next frame. */
@@ -184,9 +192,6 @@
   .open .layers > :global(.ic) {
     rotate: none;
   }
-  .brief {
-    display: none;
-  }
   .remark {
     position: absolute;
     right: 0;
@@ -213,29 +218,17 @@
   .flat .remark {
     display: none;
   }
-  /* Beside a lesson and on a phone, the button has a short label. Screen readers still get the status. */
-  @container (max-width: 780px) {
-    .grid {
-      grid-template-columns: 246px minmax(0, 1fr) 108px;
-      column-gap: 12px;
-      padding: 0 14px 0 8px;
-    }
-    .layers {
-      gap: 5px;
-      padding: 0 8px;
-    }
-    .brief {
-      display: inline;
-    }
-    .status {
-      position: absolute;
-      width: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
-    }
-    .about p {
-      display: none;
-    }
+  .narrow .grid {
+    grid-template-columns: 246px minmax(0, 1fr) 108px;
+    column-gap: 12px;
+    padding: 0 14px 0 8px;
+  }
+  .narrow .layers {
+    gap: 5px;
+    padding: 0 8px;
+  }
+  .narrow .about p {
+    display: none;
   }
   .phone .grid {
     grid-template: auto var(--row) / auto minmax(0, 1fr);
@@ -259,6 +252,7 @@
   .phone .layers {
     flex: none;
     width: auto;
+    min-width: 28px;
     height: 44px;
     padding: 0 6px;
     border: 0;
@@ -266,15 +260,5 @@
   }
   .phone :is(.glyph, .remark) {
     display: none;
-  }
-  /* The smallest phones have room for the arrow only. */
-  @container (max-width: 374px) {
-    .brief {
-      position: absolute;
-      clip-path: inset(50%);
-    }
-    .phone .layers {
-      padding: 0 10px;
-    }
   }
 </style>
