@@ -76,9 +76,11 @@ test('each tab has a run of its own @slow', async ({ page, context }) => {
 test('a session the server no longer knows gives way to a fresh run, in words @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
-  await page.evaluate(() =>
-    sessionStorage.setItem('ringcast.session', JSON.stringify({ id: 'long-gone', token: 'x', from: '' })),
-  )
+  // The page saves its session whenever its address changes, so the id is replaced only when the next page begins.
+  await page.addInitScript(() => {
+    const saved = JSON.parse(sessionStorage.getItem('ringcast.session') ?? '{}') as object
+    sessionStorage.setItem('ringcast.session', JSON.stringify({ ...saved, id: 'long-gone', token: 'x' }))
+  })
   await page.reload()
   await live(page)
   await expect(page.getByTestId('notice')).toContainText('has expired')

@@ -176,7 +176,13 @@ export function plotOf(scene: Scene): Told | null {
   if (!routine || !turn) return routine ? ofPublication(scene, routine) : (turn?.told ?? null)
   const isDamaged = isWrong(facts) && facts.summary.stopwatch.cause?.effect === 'fault'
   const isOver = !isRecentMiss && !(deed && turn.at === deed.t && (isDamaged || lastingDeed(scene)))
-  const hasBeenRead = routine.t - turn.at > READ_S[own ? 'own' : 'scripted'] * Math.max(1, playback.speed)
+  const pace = Math.max(1, playback.speed)
+  // A scenario's subscriptions and moves only prepare its publications.
+  const hasBeenRead = own
+    ? routine.t - turn.at > READ_S.own * pace
+    : deed?.effect === 'change'
+      ? routine.t >= deed.t
+      : routine.t >= turn.at && facts.summary.t - turn.at > READ_S.scripted * pace
   const isNews = routine.duplicates > 0 && routine.t > turn.at
   return (isOver && hasBeenRead) || isNews ? ofPublication(scene, routine) : turn.told
 }

@@ -151,6 +151,15 @@ it('tells the healing, and lets only much later publications replace it', () => 
   expect(tell(at(100))).toMatchObject({ main: { key: '' }, status: { text: 'All 6 nodes are correct.' } })
 })
 
+it('tells the publication that a scripted subscription has prepared, even if the run pauses after it', () => {
+  const deeds = deedsOf([{ do: 'subscribe', t: 22, node: 'a', channel: 'news' }], 1)
+  const spread: Reading = { ...HEALED, cause: { ...cause, t: 22, effect: 'change' }, start: 22, stop: 23.9 }
+  const at = (publications: Publication[]): string =>
+    said(sceneWith(factsAt(25, spread), { deeds, publications }))
+  expect(at([])).toBe('All nodes were up to date 1.9 s after node a subscribed to “news”.')
+  expect(at([WHOLE])).toMatch(/^The publication from node d reached/)
+})
+
 it('says "you" only of the viewer’s own commands', () => {
   expect(said(afterCut({ deeds: deedsOf([CUT], 1), publications: [] }))).toBe('The link e–c failed.')
   const playback = { playing: false, speed: 1, present: 43.5 }
