@@ -109,5 +109,7 @@
 <style>
   .plot {
     position: relative;
+    /* The canvas is larger than the plot, but must not reach over what stands above the row. */
+    clip-path: inset(0 -20px -20px);
   }
 </style>

@@ -278,6 +278,7 @@
 
 <style>
   .page {
+    --lent: 0px;
     height: 100%;
     display: grid;
     grid-template: 52px minmax(0, 1fr) / minmax(0, 1fr);
@@ -298,12 +299,22 @@
   .learning > :global(aside) {
     grid-area: 2 / 1 / span 2 / 2;
   }
+  /* On a phone the lesson or the code lends the row for a card, so that the pictures stay in place. */
+  .page:has(:global(.cards.row > .card)) {
+    --lent: 62px;
+  }
+  .learning-below:has(:global(.cards.row > .card)) {
+    --lent: 100px;
+  }
+  .page :global(.cards.row:has(> .card)) {
+    min-height: var(--lent);
+  }
   .learning-below {
     --work: 50dvh;
-    grid-template-rows: 52px var(--work) minmax(0, 1fr);
+    grid-template-rows: 52px calc(var(--work) + var(--lent)) minmax(0, 1fr);
   }
   .learning-below.presenting {
-    grid-template-rows: 0 var(--work) minmax(0, 1fr);
+    grid-template-rows: 0 calc(var(--work) + var(--lent)) minmax(0, 1fr);
   }
   .learning-below > .work {
     grid-row: 2;

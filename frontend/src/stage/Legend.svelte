@@ -43,9 +43,18 @@
       ({ reason, glyph }) => reason === glyph && comparison.runs.some(({ state }) => state?.dropped[reason]),
     ),
   )
+
+  let width = $state(0)
+  /** The row keeps its height, so the symbols that wrap to a second line are left out. */
+  function hideWrapped(row: HTMLElement): void {
+    void [width, used, lost]
+    const entries = [...row.querySelectorAll<HTMLElement>(':scope > span')]
+    for (const entry of entries)
+      entry.style.visibility = entry.offsetTop > (entries[0]?.offsetTop ?? 0) ? 'hidden' : ''
+  }
 </script>
 
-<div class="key" data-testid="symbols">
+<div class="key" data-testid="symbols" bind:clientWidth={width} {@attach hideWrapped}>
   {#each used as [glyph, label] (glyph)}<span><GlyphIcon name={glyph} size={16} />{label}</span>{/each}
   {#if lost.length}
     <span title="Messages {lost.map(({ text }) => text).join(', ')}" data-testid="lost">
@@ -57,7 +66,6 @@
 </div>
 
 <style>
-  /* The row keeps its height. A symbol that does not fit wraps out of sight as a whole. */
   .key {
     display: flex;
     flex-wrap: wrap;

@@ -122,7 +122,7 @@
   {label}
   title="Network"
   hint={explains ? hint : size}
-  brief={explains && !ui.drawer ? brief : size}
+  brief={explains && !ui.drawer && !media.phone ? brief : size}
   onfit={zoomed ? () => view?.fit() : null}
   {hidden}
 >

@@ -76,11 +76,6 @@ class Introduction {
   get hidesMessages(): boolean {
     return this.isQuiet && (this.after?.publication.final ?? true)
   }
-
-  /** Whether the page has got so far. */
-  shows(chapter: Chapter): boolean {
-    return this.chapter === null || CHAPTERS.indexOf(this.chapter) >= CHAPTERS.indexOf(chapter)
-  }
 }
 
 export const introduction = new Introduction()

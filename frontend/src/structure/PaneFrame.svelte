@@ -1,4 +1,4 @@
-<!-- A pane of the stage: a row with the title and a hint, and the picture below it. The stage sets `--title`. -->
+<!-- A pane of the stage: a row with the title and a hint, and the picture below it. The stage sets the row's `--title` (its height) and `--caption` (its display). -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import Icon from '../ui/Icon.svelte'
@@ -34,10 +34,10 @@
 <style>
   .pane {
     position: absolute;
-    container-type: inline-size;
   }
   .caption {
-    display: flex;
+    display: var(--caption, flex);
+    container-type: inline-size;
     align-items: center;
     gap: 0.65em;
     height: var(--title);
@@ -61,7 +61,7 @@
   .brief {
     display: none;
   }
-  @container (max-width: 499px) {
+  @container (max-width: 33em) {
     .hint {
       display: none;
     }
@@ -69,7 +69,7 @@
       display: block;
     }
   }
-  @container (max-width: 299px) {
+  @container (max-width: 21em) {
     .brief {
       display: none;
     }
