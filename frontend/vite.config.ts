@@ -6,7 +6,13 @@ const server = 'http://127.0.0.1:8000'
 
 /** By mode: the page of a server, the page that brings its server along, and the worker with that server. */
 const builds: Record<string, BuildOptions> = {
-  production: { outDir: 'dist', emptyOutDir: true },
+  production: {
+    outDir: 'dist',
+    emptyOutDir: true,
+    // The first script lists every file that can be loaded later, and every supported browser can preload modules.
+    modulePreload: { polyfill: false },
+    rolldownOptions: { output: { assetFileNames: 'assets/[hash][extname]' } },
+  },
   // Both become parts of one file, so there is nothing to load later.
   page: {
     rolldownOptions: {

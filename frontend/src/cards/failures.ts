@@ -1,5 +1,5 @@
 /** Since when a node or link has been down, and what that has cost, as far as the run knows. */
-import type { LogLine } from '../run/measures/eventLog'
+import type { LogLine } from '../run/measures/logLines'
 import { flightSlot, type Flights, type MessageKind } from '../run/model'
 import type { ScenarioEvent } from '../run/scenario'
 

@@ -1,7 +1,7 @@
 /** From the network of a run to a drawing, and from a drawing to a scenario. */
 import type { World } from '../run/model'
 import type { Scenario, Topology } from '../run/scenario'
-import { radioOf } from '../run/radios'
+import { radioOf } from '../run/scenario'
 import type { Param } from '../wire/messages.gen'
 import type { Variant } from '../wire/schema'
 import { nameProblem, placed } from './drawing'

@@ -1,7 +1,8 @@
 <!-- What happened, newest first, by node and by kind. -->
 <script lang="ts">
   import { folded, groupOf, symbolOf, textOf } from '../run/measures/eventLog'
-  import type { Entry, Group, LogLine } from '../run/measures/eventLog'
+  import type { Entry, Group } from '../run/measures/eventLog'
+  import type { LogLine } from '../run/measures/logLines'
   import { comparison } from '../state/comparison.svelte'
   import { run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'

@@ -1,14 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import {
-  companions,
-  edited,
-  longestLink,
-  powerFor,
-  radioLabel,
-  radioModels,
-  radioName,
-  radioOf,
-} from './radios'
+import { companions, edited, longestLink, powerFor, radioLabel, radioModels, radioName } from './radios'
+import { radioOf } from './scenario'
 import { SCHEMA } from '../wire/schemaFixture'
 import type { Param, Protocol } from '../wire/messages.gen'
 

@@ -2,11 +2,9 @@
 import { capitalise } from '../util/format'
 import { fieldsWith, valuesOf, variants } from '../wire/schema'
 import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
-import type { Scenario } from './scenario'
+import type { Radio } from './scenario'
 import type { World } from './model'
 import type { Param, Protocol } from '../wire/messages.gen'
-
-export type Radio = { kind: string } & Record<string, unknown>
 
 /** A preset, and the radio that a document has for it. */
 export interface RadioPreset extends Preset {
@@ -19,11 +17,6 @@ export const presetsOf = (models: readonly Variant[]): RadioPreset[] =>
   models.flatMap(({ name, presets }) =>
     presets.map((preset) => ({ ...preset, radio: { kind: name, ...preset.settings } })),
   )
-
-export function radioOf(scenario: Scenario | null): Radio {
-  const radio = scenario?.radio
-  return { kind: 'ideal', ...(typeof radio === 'object' && radio !== null ? radio : {}) }
-}
 
 /** The preset that a radio is, whether or not its settings name the defaults. */
 export function presetOf(radio: Radio, models: readonly Variant[]): RadioPreset | undefined {

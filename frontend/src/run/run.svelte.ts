@@ -7,7 +7,6 @@
  */
 import { untrack } from 'svelte'
 import { inWords, parseTopic, topicsOf, type Topic } from './topics'
-import { radioOf } from './radios'
 import { isEdited } from '../wire/diversion.svelte'
 import { FrameError, apply, decode, type Frame, type Model } from './frames'
 import type {
@@ -35,7 +34,7 @@ import { Measures } from './measures/measures.svelte'
 import { clearFlights, createCurves, createFlights, createState } from './model'
 import type { MessageKind, World } from './model'
 import { carryOver, emptyWorld, toWorld } from './network'
-import { asEvent, asScenario, type Scenario, type ScenarioEvent } from './scenario'
+import { radioOf, asEvent, asScenario, type Scenario, type ScenarioEvent } from './scenario'
 
 /** Called when the model changes. */
 export interface Viewer {

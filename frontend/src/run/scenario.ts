@@ -88,3 +88,10 @@ export function withoutDefaults(
   const changed = Object.entries(choice.params).filter(([name, value]) => value !== defaults.get(name))
   return { ...choice, params: Object.fromEntries(changed) }
 }
+
+export type Radio = { kind: string } & Record<string, unknown>
+
+export function radioOf(scenario: Scenario | null): Radio {
+  const radio = scenario?.radio
+  return { kind: 'ideal', ...(typeof radio === 'object' && radio !== null ? radio : {}) }
+}

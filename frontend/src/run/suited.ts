@@ -1,5 +1,6 @@
 /** Keeps a protocol's timers in step with the radio, whichever of the two is chosen later. */
-import { companions, presetsOf, radioOf } from './radios'
+import { companions, presetsOf } from './radios'
+import { radioOf } from './scenario'
 import type { Companion } from './radios'
 import type { Scenario } from './scenario'
 import type { Protocol } from '../wire/messages.gen'

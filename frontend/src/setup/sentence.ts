@@ -1,7 +1,6 @@
 /** The sentence in the header that says what is simulated: "PSVR on Fig. 5 with an ideal radio". */
-import { radioOf } from '../run/radios'
-import type { Radio } from '../run/radios'
-import type { Scenario } from '../run/scenario'
+import { radioOf } from '../run/scenario'
+import type { Radio, Scenario } from '../run/scenario'
 import type { Described } from '../state/titles'
 import { capitalise, plural } from '../util/format'
 

@@ -1,6 +1,6 @@
 /** Starts the run of a draft, or adds a compared run to it. */
 import { fits } from '../run/commands'
-import { radioOf } from '../run/radios'
+import { radioOf } from '../run/scenario'
 import type { RadioPreset } from '../run/radios'
 import type { Scenario, Variant } from '../run/scenario'
 import { session } from '../run/session.svelte'

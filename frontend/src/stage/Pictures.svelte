@@ -1,7 +1,7 @@
 <!-- The main stage: the picture of each run, side by side; on an upright screen one run above the other. -->
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
-  import RunHead from '../compare/RunHead.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
   import { ui } from '../state/openPanels.svelte'
   import RunPictures from './RunPictures.svelte'
 
@@ -30,7 +30,9 @@
 >
   {#each runs as shown, k (shown)}
     <section aria-label={compares ? comparison.titleOf(shown) : null}>
-      {#if compares}<RunHead of={shown} />{/if}
+      {#if compares}{#await import('../compare/RunHead.svelte') then { default: RunHead }}<RunHead
+            of={shown}
+          />{:catch}<NotLoaded />{/await}{/if}
       <RunPictures bind:this={panes[k]} {shown} />
     </section>
   {/each}

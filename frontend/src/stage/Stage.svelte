@@ -5,7 +5,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import Cards from '../cards/Cards.svelte'
-  import Introduction from '../guide/Introduction.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -16,6 +15,7 @@
   import StoryLine from '../story/StoryLine.svelte'
   import { panes } from '../structure/panes.svelte'
   import PaneSwitch from '../structure/PaneSwitch.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
   import { media } from '../util/media.svelte'
   import CannotOpen from './CannotOpen.svelte'
   import Legend from './Legend.svelte'
@@ -69,7 +69,10 @@
   aria-label="Run"
 >
   <div class="head">
-    {#if introduction.chapter}<div class="story" hidden={interrupted}><Introduction /></div>{/if}
+    {#if introduction.chapter}<div class="story" hidden={interrupted}>
+        {#await import('../guide/Introduction.svelte') then { default: Introduction }}<Introduction
+          />{:catch}<NotLoaded />{/await}
+      </div>{/if}
     {#if !introduction.chapter || interrupted}<div class="story"><StoryLine /></div>{/if}
     {#if switches && !introduction.chapter}<PaneSwitch brief={narrow} />{/if}
   </div>
@@ -184,6 +187,9 @@
     --t3: 22px;
     --t4: 26px;
   }
+  .presenting .head > :global([data-testid='pane-switch']) {
+    font-size: 14px;
+  }
   /* The question is the headline. */
   .stage.presenting.polling:not(.compares) {
     --story: 0px;
@@ -194,6 +200,7 @@
   /* The heading of a compared run is the title of its pictures. */
   .stage.compares .tracks {
     --title: 0px;
+    --caption: none;
   }
   /* The story line stays above, because it may say why the run does not open. */
   .opening {

@@ -15,7 +15,7 @@ import { linkBetween } from '../canvas/failures'
 import { along } from '../canvas/overlay/curve'
 import { Picture } from '../canvas/picture'
 import { FLAG, LINK } from '../run/model'
-import { radioOf } from '../run/radios'
+import { radioOf } from '../run/scenario'
 import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 

@@ -2,7 +2,8 @@
 import { notices } from './notices.svelte'
 import { api, asProblem } from '../wire/api'
 import { opening } from './open.svelte'
-import { radioModels, radioOf } from '../run/radios'
+import { radioModels } from '../run/radios'
+import { radioOf } from '../run/scenario'
 import { run } from '../run/run.svelte'
 
 /** Whether the network was measured, and the run loses nothing of it. The losses of a trace apply on every radio. */

@@ -1,8 +1,7 @@
 /** What compared runs are called: by their protocol, and where two have the same, by what else differs. */
 import { capitalise } from '../util/format'
-import { radioOf } from '../run/radios'
-import type { Radio } from '../run/radios'
-import type { Scenario } from '../run/scenario'
+import { radioOf } from '../run/scenario'
+import type { Radio, Scenario } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
 
 export interface Described {

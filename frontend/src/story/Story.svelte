@@ -3,15 +3,16 @@
   place of that state while they last, so the row never changes its height.
 -->
 <script lang="ts">
+  import type { Comparing } from '../compare/firstDifference.svelte'
   import { isCounterexample } from '../run/counterexample'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { undo, undoes } from '../state/timeActions'
+  import NotLoaded from '../ui/NotLoaded.svelte'
   import { embedding } from '../util/embedding'
   import Announcer from './Announcer.svelte'
-  import Counterexample from './Counterexample.svelte'
   import { fitSentence } from './fit'
   import NobodySubscribes from './NobodySubscribes.svelte'
   import Note from './Note.svelte'
@@ -21,7 +22,6 @@
   import type { Link, Story } from './scene'
   import Sentence from './Sentence.svelte'
   import SharedMoment from './SharedMoment.svelte'
-  import Warnings from './Warnings.svelte'
   import { watchStory } from './watch.svelte'
 
   /** How long the words stay as they are while the pointer rests on one of their buttons. */
@@ -29,12 +29,17 @@
   /** A difference is shown from shortly before it, so that one sees it come, virtual s. */
   const BEFORE_S = 1
 
-  const latest = watchStory()
+  let comparing = $state.raw<Comparing | null>(null)
+  const latest = watchStory(() => (comparison.compares ? comparing : null))
   /** Changing words would move a button away from under the pointer. */
   let held = $state.raw<Story | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined
   const story = $derived(held ?? latest())
   const hasVerdict = $derived(run.welcomed && !run.real && isCounterexample(run.scenario))
+
+  /** The warnings stay mounted, so that they can withdraw their notice. */
+  let hasWarned = false
+  const warns = $derived((hasWarned ||= Boolean(run.state?.warnings.length)))
 
   function release(): void {
     clearTimeout(timer)
@@ -84,7 +89,8 @@
       <Reconnecting />
       <Notices />
       <OnDisk />
-      {#if hasVerdict}{#key run.session}<Counterexample />{/key}
+      {#if hasVerdict}{#await import('./Counterexample.svelte') then { default: Counterexample }}{#key run.session}<Counterexample
+            />{/key}{:catch}<NotLoaded />{/await}
       {:else if !embedding || session.moment?.question}<SharedMoment />{/if}
       {#if ui.lesson === null && !run.looksBack}<NobodySubscribes />{/if}
     </div>
@@ -101,9 +107,14 @@
     {#if session.owner && run.live && !run.real && !run.looksBack && undoes() === 'command'}
       <button class="link" title="Undo your last action (U)" onclick={() => void undo()}>Undo</button>
     {/if}
-    <Warnings announces={!hasVerdict} />
+    {#if warns}{#await import('./Warnings.svelte') then { default: Warnings }}<Warnings
+          announces={!hasVerdict}
+        />{:catch}<NotLoaded />{/await}{/if}
   </div>
 </div>
+{#if comparison.compares}{#await import('../compare/WatchDifference.svelte') then { default: WatchDifference }}<WatchDifference
+      tell={(now) => (comparing = now)}
+    />{:catch}<NotLoaded />{/await}{/if}
 <Announcer told={latest()?.main} />
 
 <style>

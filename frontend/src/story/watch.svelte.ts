@@ -1,6 +1,6 @@
 /** Collects the scene of the story from the live run. */
 import { untrack } from 'svelte'
-import { watchDifference } from '../compare/firstDifference.svelte'
+import type { Comparing } from '../compare/firstDifference.svelte'
 import { FLAG } from '../run/model'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -66,8 +66,8 @@ function workingNodesWith(flag: number): string[] {
 }
 
 /** The story of the run; null: no run has opened yet. Called while a component is set up. */
-export function watchStory(): () => Story | null {
-  const [followed, newTreeLinks, comparing] = [followPublications(), followTree(), watchDifference()]
+export function watchStory(comparing: () => Comparing | null): () => Story | null {
+  const [followed, newTreeLinks] = [followPublications(), followTree()]
   const answers = askWhy(() => story?.main.asks)
   const firstOwn = $derived(session.owner ? session.firstOwn : Infinity)
   const deeds = $derived(deedsOf(run.events, firstOwn))

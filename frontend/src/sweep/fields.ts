@@ -8,7 +8,8 @@ import type { Schema, SchemaField } from '../wire/schema'
 import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
 import type { Option, PlainAxis } from './document'
-import { radioModels, radioOf } from '../run/radios'
+import { radioModels } from '../run/radios'
+import { radioOf } from '../run/scenario'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
 
 /** A field of the document that can vary. */

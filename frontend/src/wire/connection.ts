@@ -12,8 +12,11 @@ export const inPage = import.meta.env.MODE === 'page'
 export const home = inPage ? location.pathname : publicPath('/')
 
 let server: PageServer | null = null
-const pageServer = (): PageServer =>
-  (server ??= new PageServer(readBundle(document), (start) => (engine.start = start)))
+function pageServer(): PageServer {
+  // The condition keeps this server out of the script that a real server delivers.
+  if (!inPage) throw new Error('this page has no server of its own')
+  return (server ??= new PageServer(readBundle(document), (start) => (engine.start = start)))
+}
 
 /** The run that the page was made with, as a link; empty: none. */
 export const sharedRun = (): string => (inPage ? pageServer().bundle.run : '')

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { commandLines, folded, symbolOf, textOf, withLines } from './eventLog'
-import type { LogLine } from './eventLog'
+import { folded, symbolOf, textOf } from './eventLog'
+import { commandLines, withLines } from './logLines'
+import type { LogLine } from './logLines'
 
 const command = (t: number): LogLine => ({
   t,

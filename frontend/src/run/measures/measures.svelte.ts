@@ -1,5 +1,5 @@
 /** What the panels show about one run: summary, stopwatch, marks, delivery ratio and log. Updated ten times a second. */
-import { commandLines, withLines, type LogLine } from './eventLog'
+import { commandLines, withLines, type LogLine } from './logLines'
 import { rightSince } from '../past'
 import { movesUntil } from '../mobility'
 import { addSample, type Frame, type Model } from '../frames'

@@ -1,8 +1,8 @@
 /** The protocol of the next run. Its parameters follow the radio, except for those that the user has set. */
 import { companions } from '../../run/radios'
-import type { Companion, Radio } from '../../run/radios'
+import type { Companion } from '../../run/radios'
 import { run } from '../../run/run.svelte'
-import type { Scenario } from '../../run/scenario'
+import type { Radio, Scenario } from '../../run/scenario'
 import { withCompanions } from '../../run/suited'
 import type { Catalogue } from '../../run/suited'
 import { debounce } from '../../util/debounce'

@@ -1,7 +1,7 @@
 <!-- What the messages travel through: the presets, every setting, and what the protocol changes along with the radio. -->
 <script lang="ts">
   import { edited, longestLink, powerFor, presetOf, presetsOf } from '../../run/radios'
-  import type { Radio } from '../../run/radios'
+  import type { Radio } from '../../run/scenario'
   import { run } from '../../run/run.svelte'
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import { debounce } from '../../util/debounce'

@@ -1,5 +1,6 @@
 import { presetOf, presetsOf } from '../../run/radios'
-import type { Radio, RadioPreset } from '../../run/radios'
+import type { RadioPreset } from '../../run/radios'
+import type { Radio } from '../../run/scenario'
 import type { Variant } from '../../wire/schema'
 
 /** The kind of a preset, and its settings that are chosen from a list, such as the medium access. */

@@ -1,7 +1,6 @@
 /** The radio of the next run. It is the radio of `base` until the user chooses or edits one. */
-import { radioOf } from '../../run/radios'
-import type { Radio } from '../../run/radios'
-import type { Scenario } from '../../run/scenario'
+import { radioOf } from '../../run/scenario'
+import type { Radio, Scenario } from '../../run/scenario'
 import { allValid, changed, fieldsWith, valuesOf } from '../../wire/schema'
 import type { Variant } from '../../wire/schema'
 import { nearestPreset } from './nearestPreset'

@@ -1,10 +1,9 @@
 /** The network, radio and protocol that a question is asked about: those of the run, as far as they suit the question. */
 import { withoutExpectation } from '../../run/counterexample'
 import { mobilityOf } from '../../run/mobility'
-import { radioModels, radioOf } from '../../run/radios'
-import type { Radio } from '../../run/radios'
-import { withoutDefaults } from '../../run/scenario'
-import type { Scenario, Topology } from '../../run/scenario'
+import { radioModels } from '../../run/radios'
+import { radioOf, withoutDefaults } from '../../run/scenario'
+import type { Radio, Scenario, Topology } from '../../run/scenario'
 import { generatorsOf } from '../../setup/network/generators'
 import type { Param, Protocol } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'

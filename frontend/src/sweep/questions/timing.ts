@@ -1,5 +1,5 @@
 /** How long the runs of a question last, how many seeds there is time for, and which engine is quicker. */
-import { radioOf } from '../../run/radios'
+import { radioOf } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import type { SweepDocument } from '../document'
 import { publishes } from './setting'

@@ -1,0 +1,9 @@
+<!-- Follows the first difference while runs are compared. It is a component so that it is loaded only then. -->
+<script lang="ts">
+  import { watchDifference, type Comparing } from './firstDifference.svelte.js'
+
+  let { tell }: { tell: (comparing: Comparing | null) => void } = $props()
+
+  const comparing = watchDifference()
+  $effect.pre(() => tell(comparing()))
+</script>
