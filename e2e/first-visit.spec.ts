@@ -3,13 +3,16 @@ import { test } from './fixtures.ts'
 import { ifLong } from './long.ts'
 import { MEASURING } from './measuring.ts'
 import { expect, legitimate, live, newRun, painted, rested, speed, until } from './page.ts'
-import type { Size } from './uncovered.ts'
+import { runCommand } from './palette.ts'
+import { expectPane } from './stage.ts'
+import { sentence, story } from './story.ts'
+import { pause } from './time.ts'
+import { visibleControls, type Size } from './uncovered.ts'
 
 /** A new control on the first screen must replace another. */
-const MOST_CONTROLS = { newcomer: 4, returning: 27 }
+const MOST_CONTROLS = { newcomer: 4, returning: 18 }
 
-const controls = (page: Page): Promise<number> =>
-  page.locator('button, a[href], input, select, textarea, summary').filter({ visible: true }).count()
+const controls = async (page: Page): Promise<number> => (await visibleControls(page)).length
 
 /** The same holds for script, in bytes without compression: new code on the first screen must make room for itself. */
 const MOST_SCRIPT = { newcomer: 418_361, returning: 418_361 }
@@ -25,7 +28,7 @@ interface Reported {
   messages: number
 }
 
-/** The router that failed, and the reports of one publisher before and after, as the server tells them. */
+/** The node that failed, and the publications of one publisher before and after, as the server tells them. */
 async function aroundTheFault(page: Page) {
   const session = await page.evaluate(() => window.ringcast.session)
   const ask = async <T>(path: string): Promise<T> =>
@@ -51,7 +54,7 @@ async function aroundTheFault(page: Page) {
       reached: Object.keys(delivered).toSorted(),
     }
   }
-  return { router: fault.node, before: await sends(earlier), after: await sends(again) }
+  return { failed: fault.node, before: await sends(earlier), after: await sends(again) }
 }
 
 test('a first visit shows a living network at once @slow', async ({ page }) => {
@@ -63,8 +66,7 @@ test('a first visit shows a living network at once @slow', async ({ page }) => {
   const shown = (await page.evaluate(() => performance.now())) - opened
   process.stdout.write(`first living picture after ${shown.toFixed(0)} ms\n`)
   if (MEASURING) expect(shown).toBeLessThan(2000)
-  await expect(page.getByTestId('stopwatch')).toContainText('All correct')
-  await expect(page.getByText(/publish\/subscribe in a wireless mesh: the protocol PSVR 2/)).toBeVisible()
+  await expect(story(page)).toContainText('All 210 nodes are correct')
   await until(page, () => window.ringcast.publications.length > 0)
   expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.returning)
 })
@@ -83,6 +85,7 @@ for (const visitor of ['newcomer', 'returning'] as const)
       await page.goto('/')
       await live(page)
       await until(page, () => window.ringcast.publications.length > 0)
+      await expect(visitor === 'newcomer' ? page.getByTestId('marked') : sentence(page)).toBeAttached()
       await rested(page)
       const bytes = (await Promise.all(sizes.values())).reduce((sum, size) => sum + size, 0)
       expect(bytes).toBeGreaterThan(0)
@@ -122,31 +125,30 @@ for (const colorScheme of ['light', 'dark'] as const) {
 test.describe('the first minute', () => {
   test.use({ newcomer: true })
 
-  test('a visitor switches a router off, sees a report take another way, and then the whole page @firefox', async ({
+  test('a visitor switches a node off, sees a publication take another route, and then the ring of six nodes @firefox', async ({
     page,
   }) => {
     await page.goto('/')
     await live(page)
     expect(await page.evaluate(() => window.ringcast.phase)).toBe('legitimate')
-    const call = page.getByRole('button', { name: 'Switch this router off.' })
-    await expect(call).toBeVisible()
-    await expect(page.getByTestId('stopwatch')).toBeHidden()
+    const call = page.getByRole('button', { name: 'Switch this node off' })
+    await expect(call).toBeEnabled()
+    await expect(story(page)).toBeHidden()
     const speeds = page.getByRole('combobox', { name: 'Speed' })
     await expect(speeds).toBeHidden()
     expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.newcomer)
 
     await call.click()
-    await expect(page.getByTestId('stopwatch')).toContainText('Healing')
     const message = page.getByRole('complementary', { name: 'What you see' })
-    await expect(message).toContainText('The router is off')
-    await legitimate(page)
-    await expect(message).toContainText('The router is off')
-    await message.getByRole('button', { name: 'Send a report' }).click()
+    await expect(message).toContainText('The node is off')
+    await expect(message).toContainText('the network has healed', { timeout: 60_000 })
+    expect(await page.evaluate(() => window.ringcast.phase)).toBe('legitimate')
+    await message.getByRole('button', { name: 'Publish again' }).click()
     await expect(message).toContainText('It reached 14 of 14 subscribers. It took another route')
 
-    const { router, before, after } = await aroundTheFault(page)
-    expect(before.nodes).toContain(router)
-    expect(after.nodes).not.toContain(router)
+    const { failed, before, after } = await aroundTheFault(page)
+    expect(before.nodes).toContain(failed)
+    expect(after.nodes).not.toContain(failed)
     expect(after.reached).toEqual(before.reached)
     expect(after.reached).toHaveLength(14)
     const [taken, left] = [without(after.links, before.links), without(before.links, after.links)]
@@ -154,18 +156,21 @@ test.describe('the first minute', () => {
     await expect(page.getByTestId('new-way')).toHaveAttribute('d', new RegExp(`^(M[^M]+){${taken.size}}$`))
     await expect(page.getByTestId('old-way')).toHaveAttribute('d', new RegExp(`^(M[^M]+){${left.size}}$`))
 
+    await newRun(page, () => message.getByRole('button', { name: 'How does it work?' }).click())
+    await message.getByRole('button', { name: 'Unfold the walk' }).click()
+    const ring = page.getByRole('application', { name: 'Virtual ring' })
+    await expect(ring).toHaveAccessibleDescription(/^10 positions/)
+    // Only the visitor moves the introduction on.
     await page.clock.install()
-    await message.getByRole('button', { name: 'Next' }).click()
-    await expect(message).toContainText('It healed layer by layer')
     await page.clock.fastForward('01:00')
-    await expect(message).toContainText('It healed layer by layer')
-    expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
-    await expect(speeds).toBeVisible()
-    await expect(page.getByLabel('Inspector')).toBeHidden()
-    await message.getByRole('button', { name: 'Next' }).click()
-    const stage = page.getByRole('region', { name: 'Run', exact: true })
-    await expect(stage.getByRole('region', { name: 'Virtual ring' })).toBeVisible()
+    await expect(message).toContainText('Publications follow this ring')
+    expect(await page.evaluate(() => [window.ringcast.playing, window.ringcast.publications])).toEqual([
+      false,
+      [],
+    ])
     await message.getByRole('button', { name: 'Explore' }).click()
+    await expect(speeds).toBeVisible()
+    await expect(ring).toBeVisible()
     await expect(page.getByRole('button', { name: 'Share' })).toBeVisible()
     await until(page, () => window.ringcast.playing)
 
@@ -175,12 +180,21 @@ test.describe('the first minute', () => {
     await expect(speeds).toBeVisible()
   })
 
-  test('the introduction can be skipped @slow', async ({ page }) => {
-    await page.goto('/')
-    await live(page)
-    await page.getByRole('button', { name: 'Skip introduction' }).click()
-    await expect(page.getByRole('combobox', { name: 'Speed' })).toBeVisible()
-    await expect(page.getByRole('button', { name: 'Switch this router off.' })).toBeHidden()
+  test('the introduction can be skipped, also with Esc @slow', async ({ page }) => {
+    for (const leave of [
+      () => page.getByRole('button', { name: 'Skip introduction' }).click(),
+      () => page.keyboard.press('Escape'),
+    ]) {
+      await page.goto('/')
+      await live(page)
+      await expect(page.getByRole('button', { name: 'Switch this node off' })).toBeVisible()
+      await leave()
+      await expect(page.getByRole('combobox', { name: 'Speed' })).toBeVisible()
+      await expect(page.getByRole('button', { name: 'Switch this node off' })).toBeHidden()
+      await expectPane(page, 'both')
+      await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()))
+      await page.goto('about:blank')
+    }
   })
 
   test('whoever wants to sees the network grow from nothing @slow', async ({ page }) => {
@@ -196,7 +210,7 @@ test.describe('the first minute', () => {
     )
     for (const layer of await page.evaluate(() => window.ringcast.layers)) expect(layer.wrong).toBe(0)
     await page.getByRole('button', { name: 'Back to the introduction' }).click()
-    await expect(page.getByRole('button', { name: 'Switch this router off.' })).toBeEnabled()
+    await expect(page.getByRole('button', { name: 'Switch this node off' })).toBeEnabled()
   })
 })
 
@@ -228,11 +242,9 @@ test('pause stops time, and a step moves it on @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await until(page, () => window.ringcast.t > 1)
-  await page.getByRole('button', { name: 'Pause' }).click()
-  await until(page, () => !window.ringcast.playing)
+  await pause(page)
   const paused = await page.evaluate(() => window.ringcast.t)
-  await page.getByRole('button', { name: 'Jump to' }).click()
-  await page.getByRole('button', { name: 'One round forward' }).click()
+  await runCommand(page, 'One round forward')
   await page.waitForFunction((t) => window.ringcast.t > t + 0.2, paused)
   expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
 })

@@ -1,7 +1,8 @@
 /** The introduction, step by step with Enter alone: its terms, its focus, and what lies over the map. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { expect, live, rested } from './page.ts'
+import { expect, live, node, rested } from './page.ts'
+import { expectPane } from './stage.ts'
 import { coveredOrCut } from './uncovered.ts'
 
 test.use({ newcomer: true })
@@ -17,37 +18,31 @@ interface Step {
 const STEPS: Step[] = [
   {
     // The heading, the top bar, and the map with the labels "root" and "publishes".
-    caption: 'pass messages on by radio',
-    button: /^Switch .* router off/,
+    caption: 'in a wireless mesh',
+    button: /^Switch this node off/,
     explains: [
-      [/subscriber/i, 'subscribers: they have asked for such reports'],
+      [/subscriber/i, 'the subscribers, the filled nodes that have asked for it'],
       [/\broot\b/i, 'the root, around which'],
     ],
   },
-  // The stopwatch and Help appear.
-  { caption: 'the network has healed', button: /^Send a report/, explains: [] },
+  { caption: 'the network has healed', button: /^Publish again/, explains: [] },
   // The map shows two labelled routes.
-  { caption: 'It took another route', button: /^Next/, explains: [] },
+  { caption: 'It took another route', button: /^How does it work/, explains: [] },
   {
-    // The timeline and the tools appear.
-    caption: 'layer by layer',
-    button: /^Next/,
-    explains: [
-      [/\blayer/i, 'a layer, or task'],
-      [/neighbourhood/i, 'find the neighbourhood'],
-      [/\btree\b/i, 'join into a tree'],
-      [/\bring\b/i, 'a ring around that tree'],
-      [/pub\/sub/i, 'route to the subscribers (pub/sub)'],
-    ],
+    // The six nodes replace Leipzig.
+    caption: 'Six nodes are enough',
+    button: /^Unfold the walk/,
+    explains: [[/\btree\b/i, 'a tree: the dark links, which join every node to the root']],
   },
   {
-    // The ring takes the main stage, and the inspector appears.
-    caption: 'Messages follow this ring',
+    // The ring unfolds beside the map.
+    caption: 'Publications follow this ring',
     button: /^Explore/,
     explains: [
-      [/position/i, 'one numbered position for each visit'],
+      [/position/i, 'one position for each visit'],
       [/shortcut/i, 'the other links become shortcuts'],
-      [/protocol/i, 'This method is the protocol'],
+      [/\bring\b/i, 'follow this ring'],
+      [/protocol/i, 'This is the protocol'],
       [/PSVR/, 'PSVR: publish/subscribe on a virtual ring'],
     ],
   },
@@ -61,6 +56,9 @@ const NEVER_EXPLAINED = [
   /\bflood/i,
   /overlay/i,
   /digest/i,
+  /\blayer/i,
+  /router/i,
+  /report/i,
 ]
 
 /** The tab's title and all text that is drawn, without the text for screen readers only. */
@@ -86,6 +84,26 @@ const nodesUnder = (page: Page, selector: string): Promise<number> =>
         boxes.some((b) => x + r > b.left && x - r < b.right && y + r > b.top && y - r < b.bottom),
       ).length
   }, selector)
+
+/** Goes back to the slider, holds the unfolding halfway, and returns to the main button. */
+async function holdUnfolding(page: Page): Promise<void> {
+  const slider = page.getByRole('slider', { name: 'Unfolding' })
+  const positions = (): Promise<object[]> =>
+    page.evaluate(async () => {
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame)
+      return window.ringcast.drawnNodes().filter(({ picture }) => picture === 'swap')
+    })
+  await page.keyboard.press('Shift+Tab')
+  await expect(slider).toBeFocused()
+  await slider.fill('0.7')
+  await expect.poll(positions).toHaveLength(10)
+  await rested(page)
+  const held = await positions()
+  expect(await positions()).toEqual(held)
+  await page.keyboard.press('ArrowRight')
+  await expect.poll(positions).not.toEqual(held)
+  await page.keyboard.press('Tab')
+}
 
 for (const [width, height] of [
   [1280, 720],
@@ -129,30 +147,36 @@ for (const [width, height] of [
         unexplained.filter((term) => term.test(text)),
         step.caption,
       ).toEqual([])
-      // Another publication may be in flight when the run pauses, and must not be drawn over the report's route.
+      // Another publication may be in flight when the run pauses, and must not hide the failed node or the routes.
       const drawsMessages = (): Promise<boolean> =>
         page.evaluate(() =>
           window.ringcast.pictures.some(({ kinds }) => kinds?.some(({ hidden }) => !hidden)),
         )
-      await expect.poll(drawsMessages).toBe(k !== 2 && k !== 3)
-      // The trail of a flooded report must not stay on the healed map.
+      await expect.poll(drawsMessages).toBe(k !== 1 && k !== 2)
+      // The trail of a flooded publication must not stay on the healed map.
       if (k === 1)
         await page.waitForFunction(() => window.ringcast.pictures.every(({ paths }) => !paths?.path.length))
       if (k === 2) {
         await rested(page)
+        const failed = await page.evaluate(() =>
+          window.ringcast.nodes().find((id) => !window.ringcast.node(id)?.alive),
+        )
+        const { screen } = await node(page, failed ?? '')
+        const mark = await page
+          .getByTestId('marked')
+          .evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect)
+        expect(Math.hypot(mark.x - screen!.x, mark.y - screen!.y)).toBeLessThan(2)
         await expect(page.getByTestId('route-label')).toHaveText(['new route', 'old route'])
         expect(await nodesUnder(page, '[data-testid=route-label] rect')).toBe(0)
       }
-      if (k === 4) {
-        await expect(page.getByRole('region', { name: 'Virtual ring' }).first()).toBeVisible()
-        await expect(page.getByRole('button', { name: 'Show map' })).toBeVisible()
-      }
+      if (k === 4) await expectPane(page, 'both')
       await rested(page)
       await expect.poll(() => coveredOrCut(page), { message: step.caption }).toEqual([])
+      if (k === 4 && width > 640) await holdUnfolding(page)
       await page.keyboard.press('Enter')
     }
     await expect(message).toBeHidden()
     await expect(
-      page.getByRole('region', { name: 'Run', exact: true }).locator('[data-picture=overlay]:focus'),
+      page.getByRole('region', { name: 'Run', exact: true }).locator('[data-picture]:focus'),
     ).toBeVisible()
   })

@@ -3,8 +3,11 @@ import type { Locator, Page } from '@playwright/test'
 import { withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import {
+  card,
+  clickBetween,
   clickNode,
   clickable,
+  closeDrawer,
   expect,
   live,
   newRun,
@@ -12,14 +15,20 @@ import {
   openCondition,
   openSession,
   rested,
+  showDetails,
   showView,
   speed,
   switchOff,
   until,
   watcherOf,
 } from './page.ts'
+import { openPalette, runCommand } from './palette.ts'
 import { RELEASED_SWEEP } from './server.ts'
-import { SIZES, coveredOrCut, expectUncovered } from './uncovered.ts'
+import { compareWith, goTo, openExample, openLearn, openSweepPage, seePsvr } from './setup.ts'
+import { expectPane, paneSwitch, showPane } from './stage.ts'
+import { sentence, story } from './story.ts'
+import { openTimeline, pause } from './time.ts'
+import { SIZES, coveredOrCut, drawingShare, expectUncovered, visibleControls } from './uncovered.ts'
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
 const nodesOn = (page: Page): Promise<string> =>
@@ -34,37 +43,28 @@ const nodesOn = (page: Page): Promise<string> =>
 async function openFigure(page: Page): Promise<void> {
   await page.goto('/')
   await live(page)
-  await newRun(page, () => button(page, 'See PSVR').click())
+  await seePsvr(page)
   await expect(page.getByTestId('notice')).toBeVisible()
   await speed(page, 10)
   await until(page, () => window.ringcast.t > 32)
-  await button(page, 'Pause').click()
-  await until(page, () => !window.ringcast.playing)
+  await pause(page)
 }
 
-async function selectLink(page: Page, a: string, b: string): Promise<void> {
-  await rested(page)
-  const [from, to] = [(await node(page, a)).screen!, (await node(page, b)).screen!]
-  await page.mouse.click((from.x + to.x) / 2, (from.y + to.y) / 2)
-  await expect(page.getByRole('menu', { name: `Actions on ${a} – ${b}` })).toBeVisible()
-}
-
-async function compareWith(page: Page, protocols: RegExp[]): Promise<void> {
-  for (const [k, name] of protocols.entries()) {
-    await button(page, 'Compare').click()
-    await page.getByRole('dialog').getByRole('button', { name }).first().click()
+async function compareAll(page: Page, protocols: string[]): Promise<void> {
+  for (const [k, title] of protocols.entries()) {
+    await compareWith(page, title)
     await expect(page.getByTestId('compared')).toHaveCount(k + 2)
   }
   await expect(page.getByText('catching up')).toHaveCount(0)
 }
 
-/** Checks a view with the map on the main stage, and then with the structure. */
+/** Checks a view with the pictures that it shows, and then with the structure alone. */
 async function expectBothUncovered(page: Page, view: string): Promise<void> {
   await expectUncovered(page, view)
-  await page.getByTestId('swap').click()
-  await expect(button(page, 'Show map')).toBeVisible()
-  await expectUncovered(page, `${view}, swapped`)
-  await button(page, 'Show map').click()
+  const usual = await page.locator('.pictures').first().getAttribute('data-pane')
+  await showPane(page, 'overlay')
+  await expectUncovered(page, `${view}, with the structure alone`)
+  await showPane(page, usual === 'both' ? 'both' : 'network')
 }
 
 /** At each size, selects a node and brings up a hint. No node may move, and the actions must appear once. */
@@ -105,7 +105,7 @@ test('the check finds planted faults, and allows scrolling and opened menus @slo
   const patch = (left: number, top: number, more: string): string =>
     `<div style="position: fixed; z-index: 50; left: ${left}px; top: ${top}px; width: 8px; height: 8px; ${more}"></div>`
   const GHOST = 'background: red; pointer-events: none'
-  const CAPTION = '[data-testid=notice] .text'
+  const CAPTION = 'p:has(> [data-testid=sentence])'
   const css = (rule: string): string => `<style>${rule.replaceAll(';', ' !important;')}</style>`
   const planted: [html: string, found: RegExp | null][] = [
     [patch(x + 2, y + 2, GHOST), /^node b of network is covered/],
@@ -113,17 +113,19 @@ test('the check finds planted faults, and allows scrolling and opened menus @slo
     [patch(share.x + 2, share.y + 2, GHOST), /"Share" is covered/],
     [
       css(`${CAPTION} { width: 90px; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }`),
-      /^text "Fig. 5.* is cut off/,
+      /^text ".*publication.* is cut off/,
     ],
     [
       css(
-        `${CAPTION} { width: 200px; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }`,
+        `${CAPTION} { width: 60px; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }`,
       ),
-      /^text "Fig. 5.* is cut off/,
+      /^text ".* is cut off by <p main>/,
     ],
-    [css(`${CAPTION} { width: 200px; height: 40px; overflow: auto; }`), null],
+    [css(`${CAPTION} { width: 200px; height: 36px; overflow: auto; }`), null],
     [
-      css('[data-testid=notice] { position: fixed; z-index: 50; top: 0; left: 0; right: 0; }'),
+      css(
+        '[data-testid=notice] { position: fixed; z-index: 50; top: 0; left: 0; right: 0; height: 52px; background: white; }',
+      ),
       /^text "Ringcast" is covered/,
     ],
     [css('[data-picture=network] { translate: -600px; }'), /^node r of network is cut off/],
@@ -144,8 +146,7 @@ test('the check finds planted faults, and allows scrolling and opened menus @slo
     await page.evaluate(() => document.body.lastElementChild?.remove())
     await rested(page)
   }
-  await button(page, 'Act').click()
-  await expect(button(page, 'Corrupt every variable')).toBeVisible()
+  await expect((await openPalette(page)).getByRole('option').first()).toBeVisible()
   expect(await coveredOrCut(page)).toEqual([])
 })
 
@@ -155,7 +156,7 @@ test.describe('a newcomer', () => {
   test('sees every step of the introduction uncovered @slow', async ({ page }) => {
     await page.goto('/')
     const call = page.getByRole('button', { name: /^Switch .* off/ })
-    await expect(call).toBeVisible()
+    await expect(call).toBeEnabled()
     await expectUncovered(page, 'the first screen')
     await call.click()
     const caption = page.getByRole('complementary', { name: 'What you see' })
@@ -168,7 +169,7 @@ test.describe('a newcomer', () => {
         .poll(() => coveredOrCut(page))
         .toEqual([])
       await expectUncovered(page, `step ${step} of the introduction`)
-      const label = await caption.locator('b').first().innerText()
+      const label = await caption.getByRole('heading').innerText()
       // A button that moves can leave the pointer on the picture.
       await page.mouse.move(4, 200)
       await next.press('Enter')
@@ -177,16 +178,34 @@ test.describe('a newcomer', () => {
   })
 })
 
-test('a run on Leipzig is uncovered @slow', async ({ page }) => {
+test('a run on Leipzig has few controls and most of the window, and is uncovered @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await until(page, () => window.ringcast.publications.length > 0)
-  await button(page, 'Pause').click()
+  await pause(page)
+  await expectPane(page, 'both')
+  await expect(sentence(page)).toContainText('publication')
+  for (const [width, height] of [
+    [1024, 768],
+    [1440, 900],
+  ] as const) {
+    await page.setViewportSize({ width, height })
+    await rested(page)
+    // The link of the story line is not permanent, but is counted here.
+    const controls = await visibleControls(page)
+    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(18)
+    expect(await drawingShare(page), `at ${width}`).toBeGreaterThanOrEqual(0.65)
+    const [map, ring] = await Promise.all(
+      ['Network', 'Virtual ring'].map((name) => page.getByRole('application', { name }).boundingBox()),
+    )
+    expect([map?.x, ring?.x, map?.width, ring?.width]).toEqual([0, width / 2, width / 2, width / 2])
+  }
   await expectUncovered(page, 'the run on a phone that lies on its side', [[844, 390]])
   await expectBothUncovered(page, 'the run')
   await clickNode(page, await clickable(page))
-  await expect(page.getByRole('table')).toBeVisible()
-  await expectUncovered(page, 'a selected node')
+  await expect((await showDetails(page)).getByRole('table').first()).toBeVisible()
+  await expectUncovered(page, 'the details of a node')
+  await closeDrawer(page)
   await page.keyboard.press('Escape')
   await page.keyboard.press('t')
   await expectBothUncovered(page, 'Present')
@@ -195,7 +214,8 @@ test('a run on Leipzig is uncovered @slow', async ({ page }) => {
 test('captions, selections, Present and the code are uncovered @slow', async ({ page }) => {
   await openFigure(page)
   await expectBothUncovered(page, 'a caption')
-  await selectLink(page, 'e', 'c')
+  await clickBetween(page, ['e', 'c'])
+  await expect(card(page)).toHaveAccessibleName(/^Link (e–c|c–e)$/)
   await expectUncovered(page, 'a selected link')
   await page.keyboard.press('Escape')
   await page.keyboard.press('v')
@@ -206,7 +226,7 @@ test('captions, selections, Present and the code are uncovered @slow', async ({ 
   await expectUncovered(page, 'the code with a selected node')
   await page.keyboard.press('Escape')
   await page.keyboard.press('t')
-  await expect(page.getByTestId('stopwatch')).toBeVisible()
+  await expect(sentence(page)).toBeVisible()
   await expectUncovered(page, 'Present with the code')
   await page.keyboard.press('v')
   await expectUncovered(page, 'Present with a caption')
@@ -223,30 +243,28 @@ test('long names and a warning are uncovered, and do not follow into a lesson @s
     events: [{ t: 900, do: 'fail-node', node: '3' }],
   })
   const names = page.locator('header.top .nm')
-  await expect(names).toHaveText(['Random geometric', 'PSVR', 'IEEE 802.15.4 at 19 dBm'])
+  await expect(names).toHaveText(/^\s*PSVR\s+on a random network with .*802\.15\.4/)
   await expectUncovered(page, 'long names')
   await page.setViewportSize({ width: 1440, height: 900 })
   const tallest = (): Promise<number> =>
     names.evaluateAll((all) => Math.max(...all.map((one) => one.clientHeight)))
   await expect.poll(tallest).toBeLessThan(24)
 
-  await button(page, 'Code').click()
+  await goTo(page, 'Code')
   await expect(page.locator('.cm-editor')).toBeVisible()
   const conditions = await openCondition(page, 'Radio')
   await page.keyboard.press('Escape')
   await expect(conditions).toBeHidden()
   await button(page, 'Edit').click()
   await expect(page.getByTestId('editor')).toBeVisible()
-  await button(page, 'Lessons').click()
-  const lesson = page.getByRole('button', { name: 'From a tree to a ring' })
+  const lesson = (await openLearn(page)).getByRole('button', { name: 'From a tree to a ring' })
   await expect(lesson).toBeVisible()
-  const headline = page.getByTestId('stopwatch')
-  await expect(headline).toContainText('warning')
-  await expect.poll(async () => (await headline.boundingBox())?.width).toBeGreaterThan(300)
+  await expect(story(page)).toContainText('warning')
+  await expect.poll(async () => (await story(page).boundingBox())?.width).toBeGreaterThan(300)
 
   await newRun(page, () => lesson.click())
   await expect(page.getByTestId('editor')).toBeHidden()
-  expect(await page.getByText('A warning about this run').count()).toBe(0)
+  expect(await page.getByText('This run has a warning').count()).toBe(0)
 })
 
 test('the past, the lists and a hint are uncovered @slow', async ({ page }) => {
@@ -255,10 +273,11 @@ test('the past, the lists and a hint are uncovered @slow', async ({ page }) => {
   await page.keyboard.press('j')
   await expect(page.getByTestId('moment')).toBeVisible()
   await expectUncovered(page, 'the past, with the events')
-  await showView(page, 'Messages')
+  await showView(page, 'Totals')
   await page.keyboard.press('b')
+  await openTimeline(page)
   await expect(page.getByRole('list', { name: 'Branches' })).toBeVisible()
-  await expectUncovered(page, 'a branch, with the messages')
+  await expectUncovered(page, 'a branch, with the totals')
 
   await openSession(page, {
     version: 1,
@@ -266,20 +285,25 @@ test('the past, the lists and a hint are uncovered @slow', async ({ page }) => {
     protocol: { name: 'shen' },
     duration_s: 600,
   })
-  await expect(page.getByRole('heading', { name: 'No subscribers yet' })).toBeVisible()
+  await expect(page.getByRole('group', { name: 'No subscribers' })).toBeVisible()
   await expectBothUncovered(page, 'a hint beside a tree')
 })
 
 test('comparisons of two and four runs are uncovered @slow', async ({ page }) => {
   await openFigure(page)
-  for (const [k, name] of [/^Flooding/, /^RingPS/, /^Shen/].entries()) {
-    await button(page, 'Compare').click()
-    await page.getByRole('dialog').getByRole('button', { name }).first().click()
+  for (const [k, title] of ['Flooding', 'RingPS', 'Shen'].entries()) {
+    await compareWith(page, title)
+    await showView(page, 'Metrics')
     await expect(page.getByTestId('figures').getByRole('columnheader')).toHaveCount(k + 2)
-    if (k !== 1) await expectBothUncovered(page, `a comparison of ${k + 2}`)
+    if (k === 1) continue
+    await expectUncovered(page, `the metrics of ${k + 2} runs`)
+    await closeDrawer(page)
+    await expectBothUncovered(page, `a comparison of ${k + 2}`)
   }
+  await showView(page, 'Metrics')
   await page.setViewportSize({ width: 1280, height: 720 })
   await expect(page.getByTestId('figures').getByRole('row').last()).toBeInViewport({ ratio: 0.99 })
+  await closeDrawer(page)
   await page.keyboard.press('t')
   await expectUncovered(page, 'Present with a comparison')
 })
@@ -290,18 +314,14 @@ test('four runs with mobile nodes are uncovered, with their brokers and their ro
   await page.setViewportSize({ width: 1024, height: 768 })
   await page.goto('/')
   await live(page)
-  await page
-    .getByRole('button', { name: /^Leipzig/ })
-    .first()
-    .click()
-  await newRun(page, () => page.getByRole('button', { name: /^A passenger from/ }).click())
+  await openExample(page, /^A passenger from/)
   await speed(page, 10)
   await until(page, () => window.ringcast.t > 84.9)
-  await button(page, 'Pause').click()
-  await compareWith(page, [/^Simple Routing/, /^MFT/, /^AODV/])
+  await pause(page)
+  await compareAll(page, ['Simple Routing', 'MFT-PubSub', 'AODV'])
   await expectBothUncovered(page, 'four mobile runs')
 
-  await page.getByTestId('compared').first().getByRole('button', { name: 'Why?' }).click()
+  await page.getByTestId('compared').first().getByRole('button', { name: 'Why?', exact: true }).click()
   const xOf = async (id: string): Promise<number> =>
     Number(await page.getByTestId('why').locator(`[data-node=${id}]`).getAttribute('cx'))
   expect(await xOf('s1')).toBeGreaterThan(await xOf('b7'))
@@ -309,8 +329,8 @@ test('four runs with mobile nodes are uncovered, with their brokers and their ro
 
 test('the ring of one of four runs is legible beside the code @slow', async ({ page }) => {
   await openFigure(page)
-  await compareWith(page, [/^Flooding/, /^RingPS/, /^Shen/])
-  await page.getByTestId('swap').click()
+  await compareAll(page, ['Flooding', 'RingPS', 'Shen'])
+  await showPane(page, 'overlay')
   await page.keyboard.press('v')
   await expect(page.locator('.cm-editor')).toBeVisible()
   await expectUncovered(page, 'four runs with the code')
@@ -323,17 +343,19 @@ test('the ring of one of four runs is legible beside the code @slow', async ({ p
   }
 })
 
-test('the headline stays beside the code, and the ring has the room of the stage @slow', async ({ page }) => {
+test('the story line stays beside the code, and the ring has the room of the stage @slow', async ({
+  page,
+}) => {
   await openFigure(page)
   await page.keyboard.press('v')
   await expect(button(page, 'Edit')).toBeVisible()
   for (const [width, height] of SIZES) {
     await page.setViewportSize({ width, height })
-    await expect(page.getByTestId('stopwatch').locator('b')).toBeVisible()
+    await expect(sentence(page)).toBeVisible()
   }
 
   await page.setViewportSize({ width: 1440, height: 900 })
-  await page.getByTestId('swap').click()
+  await showPane(page, 'overlay')
   await expect(page.locator('.cm-editor')).toBeVisible()
   const ring = page.getByRole('application', { name: 'Virtual ring' })
   for (const [width, height] of SIZES) {
@@ -348,17 +370,27 @@ test('the headline stays beside the code, and the ring has the room of the stage
 test('a lesson is uncovered, also with its code @slow', async ({ page }) => {
   await page.goto('/#lesson.leases')
   await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })
-  await expectBothUncovered(page, 'a lesson')
+  await expectPane(page, 'both')
   await expectSteady(page, 'B')
+  await page.keyboard.press('t')
+  await expect(page.getByTestId('present-strip')).toBeVisible()
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await expect(button(page, 'Run it')).toBeInViewport({ ratio: 1 })
+  await expectUncovered(page, 'a lesson on a projector', [[1024, 768]])
+  await page.keyboard.press('t')
+  await page.setViewportSize({ width: 1440, height: 900 })
   await clickNode(page, 'B')
-  await expect(page.getByRole('table')).toBeVisible()
   await expectUncovered(page, 'a lesson with a selected node')
+  await expect((await showDetails(page)).getByRole('table').first()).toBeVisible()
+  await expectUncovered(page, 'a lesson with the details of a node')
+  await closeDrawer(page)
   await page.keyboard.press('Escape')
+  await expectBothUncovered(page, 'a lesson')
   await button(page, 'Run it').click()
   await speed(page, 100)
   await expect(page.getByTestId('step')).toContainText('Lines of clean that ran', { timeout: 60_000 })
   await expectUncovered(page, 'a lesson with code')
-  await button(page, '10 s back').click()
+  await runCommand(page, '10 s back')
   await expect(page.getByTestId('moment')).toBeVisible()
   await expectUncovered(page, 'the past of a lesson')
 })
@@ -373,7 +405,7 @@ test('an exercise is uncovered @slow', async ({ page }) => {
 test('the form and the result of a sweep are uncovered @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
-  await button(page, 'Sweep').click()
+  await openSweepPage(page)
   await expect(page.getByRole('list', { name: 'Ready questions' })).toBeVisible()
   await expectUncovered(page, 'the questions of a sweep')
   await page.getByRole('button', { name: 'Set up your own' }).click()
@@ -400,23 +432,57 @@ test('no node moves when a caption or a selection comes or goes, and the actions
   await switchOff(page, 'e')
 })
 
-test('a viewer swaps the pictures, and finds the digest with the messages @slow', async ({ page }) => {
+test('a viewer switches the pictures, and finds the digest with the totals @slow', async ({ page }) => {
   await openFigure(page)
   const viewer = await watcherOf(page)
-  const [stage, inspector] = [
-    viewer.getByRole('region', { name: 'Run', exact: true }),
-    viewer.getByLabel('Inspector'),
-  ]
-  await expect(inspector.getByRole('button', { name: 'Virtual ring', pressed: true })).toBeVisible()
-  await button(viewer, 'Show ring').click()
-  await expect(stage.getByRole('application', { name: 'Virtual ring' })).toBeVisible()
-  await expect(inspector.getByRole('button', { name: 'Map', pressed: true })).toBeVisible()
+  const pictures = (): Promise<(string | null)[]> =>
+    viewer.getByRole('application').evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel))
+  await viewer.emulateMedia({ reducedMotion: 'reduce' })
+  await expect(paneSwitch(viewer).getByRole('button')).toHaveText(['Map', 'Both', 'Ring'])
+  await expect.poll(pictures).toEqual(['Network', 'Virtual ring'])
+  await showPane(viewer, 'overlay')
+  expect(await pictures()).toEqual(['Virtual ring'])
   await viewer.keyboard.press('o')
-  await expect(stage.getByRole('application', { name: 'Network' })).toBeVisible()
+  await expect.poll(pictures).toEqual(['Network'])
+  await expect(paneSwitch(viewer).getByRole('button', { pressed: true })).toHaveText('Map')
+  await viewer.keyboard.press('o')
+  await expect.poll(pictures).toEqual(['Network', 'Virtual ring'])
 
   const digest = (await page.evaluate(() => window.ringcast.digest)) ?? ''
   await expect(viewer.getByText(digest)).toHaveCount(0)
-  await showView(viewer, 'Messages')
+  await showView(viewer, 'Totals')
   await expect(viewer.getByTestId('digest')).toHaveText(digest)
   await expect(viewer.getByTestId('events')).toHaveText(/^[\d,]+ events/)
+})
+
+test('the switch, the legend and Fit appear only where they have a use @slow', async ({ page }) => {
+  const open = (name: string): Promise<void> =>
+    openSession(page, {
+      version: 1,
+      topology: { kind: 'grid', rows: 3, cols: 3 },
+      protocol: { name },
+      duration_s: 600,
+    })
+  const legend = page.getByTestId('symbols')
+  await open('shen')
+  await expect(paneSwitch(page).getByRole('button')).toHaveText(['Map', 'Both', 'Tree'])
+  await expect(legend).toContainText('tree link')
+  await expect(legend).not.toContainText(/subscriber|switched off/)
+
+  await expect(button(page, 'Fit')).toHaveCount(0)
+  await expect(page.getByRole('application', { name: 'Tree' })).toBeVisible()
+  await rested(page)
+  const whole = (await node(page, '0')).screen
+  await runCommand(page, 'Zoom in')
+  await expect(button(page, 'Fit')).toHaveCount(2)
+  await page.getByRole('region', { name: 'Network' }).getByRole('button', { name: 'Fit' }).click()
+  await expect(button(page, 'Fit')).toHaveCount(1)
+  await expect.poll(async () => (await node(page, '0')).screen).toEqual(whole)
+
+  await newRun(page, () => open('flooding'))
+  await expect(paneSwitch(page)).toHaveCount(0)
+  await expect(page.getByRole('application')).toHaveCount(1)
+  await expect(legend).not.toContainText('tree link')
+  await switchOff(page, '4')
+  await expect(legend).toContainText('switched off')
 })

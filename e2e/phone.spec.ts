@@ -1,33 +1,39 @@
 import { readFileSync } from 'node:fs'
 import { test } from './fixtures.ts'
-import { clickable, expect, grown, live, node, openSession, rested, until } from './page.ts'
+import { card, clickable, expect, grown, live, node, openSession, rested, setupPanel, until } from './page.ts'
+import { fromMenu } from './setup.ts'
+import { expectPane, paneSwitch, showPane } from './stage.ts'
+import { story } from './story.ts'
 import { swipe } from './touch.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-test('on a phone a tap opens a sheet with the actions @slow', async ({ page }) => {
+test('on a phone a tap opens a card with the actions @slow', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('/')
   await live(page)
   await grown(page)
+  await expectPane(page, 'both')
+  await showPane(page, 'network')
   const victim = await clickable(page)
   const { screen } = await node(page, victim)
   await page.touchscreen.tap(screen?.x ?? 0, screen?.y ?? 0)
   const fail = page.getByRole('menuitem', { name: 'Switch off', exact: true })
   await expect(fail).toBeVisible()
-  await expect(page.getByRole('button', { name: 'More about it' })).toBeVisible()
+  await expect(card(page).getByRole('menuitem', { name: 'Details' })).toBeVisible()
   expect((await fail.boundingBox())?.height).toBeGreaterThanOrEqual(44)
   await fail.tap()
   await page.waitForFunction(() => window.ringcast.nodes().some((id) => !window.ringcast.node(id)?.alive))
-  await page.getByRole('button', { name: 'Close' }).tap()
 
-  await page.getByRole('button', { name: 'Show ring' }).tap()
+  await expect(page.getByRole('contentinfo').getByTestId('pane-switch')).toBeVisible()
+  await paneSwitch(page).selectOption('overlay')
   await expect(page.getByRole('region', { name: 'Virtual ring' })).toBeVisible()
-  await page.getByRole('button', { name: 'Show map' }).tap()
+  await paneSwitch(page).selectOption('network')
   await expect(page.getByRole('region', { name: 'Network' })).toBeVisible()
-  await page.getByRole('button', { name: 'Events' }).tap()
+  await fromMenu(page, 'Events')
   await expect(page.getByTestId('log').getByText(/fail/i).first()).toBeVisible()
-  await page.getByRole('button', { name: 'More' }).tap()
-  await expect(page.getByRole('button', { name: 'Choose a network' })).toBeVisible()
+  await fromMenu(page, 'Set up a run')
+  await expect(setupPanel(page)).toBeVisible()
 })
 
 test('nothing on the phone page sticks out to the side @slow', async ({ page }) => {
@@ -48,7 +54,7 @@ test('a finger drags a client to another router, and nothing covers the corner o
   const file = new URL('../backend/examples/hash-brokers.json', import.meta.url)
   await openSession(page, (JSON.parse(readFileSync(file, 'utf8')) as { scenario: object }).scenario)
   await rested(page)
-  const clock = await page.getByTestId('stopwatch').boundingBox()
+  const clock = await story(page).boundingBox()
   const corner = (await node(page, 'r0-0')).screen
   expect(corner?.y).toBeGreaterThan((clock?.y ?? 0) + (clock?.height ?? 0))
 

@@ -1,27 +1,31 @@
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect, node, openMesh, rested, watcherOf } from './page.ts'
+import { runCommand } from './palette.ts'
+import { sentence } from './story.ts'
+
+const lightOf = (page: Page): Locator =>
+  page.getByRole('region', { name: 'Network' }).getByTestId('spotlight')
 
 test('one key presents: large type, and a light that watchers see, too @slow', async ({ page }) => {
   await openMesh(page)
   const watcher = await watcherOf(page)
 
-  const figure = page.getByTestId('stopwatch')
-  const before = await figure.boundingBox()
+  const typeSize = (): Promise<number> =>
+    sentence(page).evaluate((one) => parseFloat(getComputedStyle(one).fontSize))
+  const before = await typeSize()
   await page.keyboard.press('t')
   await expect(page.getByRole('combobox', { name: 'Speed' })).toBeHidden()
-  await expect
-    .poll(async () => (await figure.boundingBox())?.height)
-    .toBeGreaterThan(2 * (before?.height ?? 0))
+  await expect.poll(typeSize).toBeGreaterThan(1.5 * before)
 
   await rested(page)
   const { screen } = await node(page, 'G')
   if (!screen) throw new Error('G is not on the screen')
   await page.mouse.move(screen.x, screen.y)
-  await expect(page.getByTestId('spotlight')).toBeVisible()
+  await expect(lightOf(page)).toBeVisible()
 
   // It lights the same node there, though the picture has another size.
-  const light = watcher.getByTestId('spotlight')
+  const light = lightOf(watcher)
   await expect(light).toBeVisible()
   await expect
     .poll(async () => {
@@ -46,10 +50,10 @@ test('watchers see the same part of the map, until they move it @slow', async ({
   await rested(watcher)
   const all = await apart(watcher)
   await expect(page.getByText('1 following your map')).toBeVisible()
-  for (let i = 0; i < 3; i++) await page.getByRole('button', { name: 'Zoom in' }).click()
+  for (let i = 0; i < 3; i++) await runCommand(page, 'Zoom in')
   await expect.poll(() => apart(watcher)).toBeGreaterThan(1.8 * all)
 
-  await watcher.getByRole('button', { name: 'Show everything' }).click()
+  await runCommand(watcher, 'Show everything')
   await expect.poll(() => apart(watcher)).toBeLessThan(1.1 * all)
   await expect(page.getByText('following your map')).toBeHidden()
   await watcher.getByRole('button', { name: 'Follow the presenter' }).click()

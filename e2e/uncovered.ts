@@ -3,7 +3,7 @@
  *
  * Everything that paints is compared with every control, line of text and node that it overlaps, and the browser's hit
  * test tells which of the two is on top. Content that can be scrolled into view is not cut off. A dialog may cover the
- * page, because the user opened it.
+ * page, because the user opened it. The second line of the story may be shortened if its button *More* has the rest.
  *
  * Text in the pictures is found by letting each picture draw itself again. The introduction's caption may not scroll, and
  * a heading may not break inside a word.
@@ -47,9 +47,12 @@ function findProblems(): string[] {
     const words = (element.getAttribute('aria-label') ?? element.textContent).replace(/\s+/g, ' ').trim()
     return `<${element.localName} ${element.classList[0] ?? ''}> "${words.slice(0, 40)}"`
   }
+  const isOnlyAloud = (element: Element | null): boolean =>
+    element !== null && (style(element).clipPath === 'inset(50%)' || isOnlyAloud(element.parentElement))
   const isShown = (element: Element): boolean =>
     element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-    !element.closest('.aloud, .cm-editor *, option')
+    !element.closest('.cm-editor *, option') &&
+    !isOnlyAloud(element)
 
   function paints(element: Element): boolean {
     const { backgroundColor, backgroundImage } = style(element)
@@ -205,7 +208,8 @@ function findProblems(): string[] {
     (element.contains(cover) && style(cover).position === 'static')
 
   for (const target of targets) {
-    if (target.cutBy) problems.add(`${target.name} is cut off by ${target.cutBy}`)
+    const hasMore = target.element.closest('[data-clamped]')?.nextElementSibling?.textContent === 'More'
+    if (target.cutBy && !hasMore) problems.add(`${target.name} is cut off by ${target.cutBy}`)
     // An invisible element that takes the click covers a control or node too.
     if (target.kind === 'text' || !hasArea(target.visible) || style(target.element).display === 'inline')
       continue
@@ -236,6 +240,22 @@ function findProblems(): string[] {
 
 /** Everything that is covered or cut off at this moment, as sentences. */
 export const coveredOrCut = (page: Page): Promise<string[]> => page.evaluate(findProblems)
+
+/** The names of the visible controls. Each button, link, menu and slider counts once. */
+export const visibleControls = (page: Page): Promise<string[]> =>
+  page
+    .locator('button, a[href], input, select, textarea, summary, [role=link], [role=slider]')
+    .filter({ visible: true })
+    .evaluateAll((all) => all.map((one) => (one.ariaLabel ?? one.textContent).trim()))
+
+/** The share of the window that the pictures have, with their titles and their legend. */
+export const drawingShare = (page: Page): Promise<number> =>
+  page
+    .locator('.pictures, [data-testid=symbols]')
+    .evaluateAll(
+      (all) =>
+        all.reduce((sum, one) => sum + one.clientWidth * one.clientHeight, 0) / (innerWidth * innerHeight),
+    )
 
 /** Resizes the page to each size, and expects that nothing is covered or cut off once the layout has settled. */
 export async function expectUncovered(page: Page, view: string, sizes = SIZES): Promise<void> {
