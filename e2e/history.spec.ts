@@ -8,8 +8,7 @@ import { test } from './fixtures.ts'
 import { expect, live, newRun, openMesh, openNetworks, switchOff } from './page.ts'
 import { openScenario, until, watcherOf } from './page.ts'
 import { openLearn, openSweepPage } from './setup.ts'
-import { missedMarks } from './story.ts'
-import { pause } from './time.ts'
+import { clickMark, pause } from './time.ts'
 
 const line = (name: string) => ({
   version: 1,
@@ -19,7 +18,7 @@ const line = (name: string) => ({
   events: [
     { t: 0.1, do: 'subscribe', node: '4', channel: 'c' },
     { t: 0.2, do: 'fail-link', link: ['2', '3'] },
-    { t: 0.3, do: 'publish', node: '0', channel: 'c' },
+    { t: 2, do: 'publish', node: '0', channel: 'c' },
   ],
   duration_s: 600,
 })
@@ -218,7 +217,7 @@ test.describe('a newcomer', () => {
     await until(page, () => window.ringcast.t > 3)
     const isAsLeft = await leaveWithFault(page, '1')
     await arrive(/^A line/, [], isAsLeft)
-    await missedMarks(page).first().click()
+    await clickMark(page, 2)
     await arrive(/^Why\? — A line/, ['why'], isAsLeft)
     await openSweepPage(page)
     await arrive(/^New sweep/, ['sweep'], isAsLeft)

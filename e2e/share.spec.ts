@@ -18,7 +18,7 @@ import {
   switchOff,
   until,
 } from './page.ts'
-import { startRun } from './setup.ts'
+import { startButton, startRun } from './setup.ts'
 import { pause, timeButton } from './time.ts'
 
 test('a shared moment opens shortly before it, with a question, and is the identical run until somebody acts @firefox', async ({
@@ -136,7 +136,8 @@ test('what is opened before the run waits for it, and says that only this comput
   })
   await page.goto('/')
   await openCondition(page, 'Radio')
-  await expect(setupPanel(page)).toContainText('Waiting for the run')
+  await expect(setupPanel(page)).toContainText('Choose a network')
+  await expect(startButton(page)).toBeDisabled()
   await page.getByRole('button', { name: 'Share' }).click()
   const panel = page.getByRole('dialog', { name: 'Share this moment' })
   await expect(panel).toContainText('Waiting for the run')
