@@ -35,9 +35,7 @@
 <div class="body scroll" role="group" aria-label={TITLES[page]} tabindex="0" {@attach takeFocus}>
   {#if page === 'loss'}
     <LossField {ondone} />
-    <p class="help">
-      This applies to every link. Leave the duration empty to keep the loss, and set 0 % to end it.
-    </p>
+    <p class="help">This applies to every link. Without a duration, the loss lasts until you set 0 %.</p>
   {:else if page === 'subscribe'}<SubscribeSome {ondone} />
   {:else if page === 'channel'}
     <div class="row"><ChannelChoice /><button class="solid" onclick={ondone}>Done</button></div>
@@ -58,6 +56,16 @@
     outline-offset: -5px;
     outline-width: 1px;
     border-radius: var(--r3);
+  }
+  .body :global(.loss .input) {
+    width: 72px;
+    height: 34px;
+    margin-inline: 3px;
+  }
+  .body :global(.loss button) {
+    height: 34px;
+    margin-left: auto;
+    padding: 0 18px;
   }
   .help {
     margin-top: 10px;

@@ -32,9 +32,9 @@ export function timeCommands(): Command[] {
       'Time',
       [
         {
-          label: playing ? 'Pause' : 'Play',
+          label: 'Play or pause',
           icon: playing ? 'pause' : 'play',
-          words: 'play pause stop resume',
+          words: 'stop resume',
           keys: ['Space'],
           does: () => session.toggle(),
         },

@@ -22,7 +22,12 @@ export function eventMarks(
     const label = publisher ? `${publisher} publishes` : (byCommand.get(t)?.label ?? 'a publication')
     const mark = { t, effect: 'none', node: byCommand.get(t)?.node ?? -1, publication } as const
     return misses
-      ? { ...mark, symbol: 'missed', label: `${plural(misses, 'subscriber')} missed it` }
+      ? {
+          ...mark,
+          symbol: 'missed',
+          many: 'publications missed',
+          label: `${plural(misses, 'subscriber')} missed it`,
+        }
       : { ...mark, symbol: 'pub', label }
   })
   const published = new Set(times)

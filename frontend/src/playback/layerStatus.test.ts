@@ -24,7 +24,7 @@ it.each<[string, Partial<LayerFacts>]>([
   ['Not checked yet', { wrong: [0, 0], checked: false }],
   ['Timeline', { wrong: [] }],
   ['1 run wrong', { wrong: [0, 5], compares: true }],
-  ['2 runs correct', { wrong: [0, 0], compares: true }],
+  ['No wrong layer', { wrong: [0, 0], compares: true }],
 ])('says "%s" for %j', (text, change) => {
   expect(layerStatus({ ...AFTER_A_CUT, ...change }).text).toBe(text)
 })

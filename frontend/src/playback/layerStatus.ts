@@ -33,5 +33,7 @@ export function layerStatus(facts: LayerFacts | null): { glyph: Glyph; text: str
     return { glyph: word === 'updating' ? 'learning' : 'wrong', text: `${counted(wrong)} ${word}` }
   }
   if (!facts.checked) return { glyph: 'unchecked', text: 'Not checked yet' }
+  // A compared run may have layers without a judge, so the run as a whole is not called correct.
+  if (facts.compares) return { glyph: 'ok', text: 'No wrong layer' }
   return { glyph: 'ok', text: `${counted(facts.wrong.length)} correct` }
 }

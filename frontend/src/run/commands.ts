@@ -141,25 +141,24 @@ export function marks(
   until = Infinity,
 ): Mark[] {
   const out: Mark[] = []
-  let size = 1
   let latest: ScenarioEvent | null = null
   for (const event of events) {
     const t = event.t ?? 0
     if (t > until) continue
     const mark = out.at(-1)
     if (mark && latest?.do === event.do && mark.t === t) {
-      size++
-      mark.label = `${size} ${COMMANDS[event.do].many}`
+      mark.size = (mark.size ?? 1) + 1
+      mark.label = `${mark.size} ${mark.many}`
       mark.node = -1
       continue
     }
-    size = 1
     latest = event
     out.push({
       t,
       symbol: COMMANDS[event.do].symbol,
       effect: effectOf(event),
       label: eventTitle(event, name),
+      many: COMMANDS[event.do].many,
       node: event.node ? index(event.node) : -1,
       ...(event.duration_s === undefined ? {} : { end: t + event.duration_s }),
     })

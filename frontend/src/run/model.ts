@@ -157,6 +157,9 @@ export interface Mark {
   effect: Effect
   label: string
   node: number
+  /** How many commands it stands for, and what follows that number in a label, such as "nodes subscribe". */
+  size?: number
+  many?: string
   /** End of a command that lasts, such as a storm. */
   end?: number
 }

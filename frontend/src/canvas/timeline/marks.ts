@@ -75,7 +75,9 @@ export const inPaintOrder = (clusters: readonly Cluster[]): Cluster[] =>
 export function labelOf(c: Cluster): string {
   const [first] = c.marks
   if (c.marks.length === 1 && first) return first.label
-  return `${c.marks.length} ${first?.symbol === 'missed' ? 'publications missed' : MANY[first?.effect ?? 'change']}`
+  const size = c.marks.reduce((sum, mark) => sum + (mark.size ?? 1), 0)
+  const alike = c.marks.every(({ many }) => many === first?.many) && first?.many
+  return `${size} ${alike || MANY[first?.effect ?? 'change']}`
 }
 
 /** A label's place beside its symbol, or none. */
@@ -170,6 +172,7 @@ function paintSymbol(ctx: CanvasRenderingContext2D, theme: Theme, c: Cluster, y:
   ctx.fill()
   const parts = glyph(name, (ICON[name] ?? 7) * SCALE)
   paint(ctx, parts, theme, c.x, y)
+  if (c.end > c.x + 2) paint(ctx, parts, theme, c.end, y)
   if (c.end - c.x < APART) return
   // A cluster is drawn as its first and last mark with a bar between.
   ctx.strokeStyle = theme.color['line-2']
@@ -178,5 +181,4 @@ function paintSymbol(ctx: CanvasRenderingContext2D, theme: Theme, c: Cluster, y:
   ctx.moveTo(c.x + 7, y)
   ctx.lineTo(c.end - 7, y)
   ctx.stroke()
-  paint(ctx, parts, theme, c.end, y)
 }

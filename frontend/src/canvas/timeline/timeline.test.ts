@@ -229,6 +229,13 @@ describe('marks', () => {
     expect(made.map(labelOf)).toEqual(['3 changes', 'at 1.15'])
   })
 
+  it('count their commands, and name them if they are alike', () => {
+    const subscribe = { ...mark(1), many: 'nodes subscribe' }
+    const labels = (other: Mark) => cluster([{ ...subscribe, size: 2 }, other], toX, 200).map(labelOf)
+    expect(labels(subscribe)).toEqual(['3 nodes subscribe'])
+    expect(labels({ ...subscribe, many: 'nodes unsubscribe' })).toEqual(['3 changes'])
+  })
+
   it('out of sight are left out', () => {
     expect(cluster([mark(-5), mark(50)], toX, 200)).toEqual([])
   })
