@@ -119,7 +119,7 @@ test('a student reorders two messages, and the checker finds the same schedule @
   await expect(challenge).toContainText('the SUB from B to A arrives first')
   await expect(button(page, 'Open the checker’s run')).toBeInViewport({ ratio: 1 })
   await newRun(page, () => button(page, 'Open the checker’s run').click())
-  await expect(page.getByTestId('failing-node')).toBeVisible()
+  await expect(page.getByTestId('failing-node').first()).toBeVisible()
 })
 
 test('Undo removes the warning about reordering, and a drop repaints the paused map @slow', async ({

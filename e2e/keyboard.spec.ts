@@ -1,6 +1,6 @@
 import { test } from './fixtures.ts'
 import { card, conditions, drawer, expect, grown, newRun, openMesh, rested, until } from './page.ts'
-import { searchField } from './palette.ts'
+import { palette, searchField } from './palette.ts'
 import { startButton } from './setup.ts'
 import { choosePane, showPane } from './stage.ts'
 import { layersButton } from './time.ts'
@@ -110,7 +110,7 @@ test('a node is found by its name, and arrow keys say where they lead @slow', as
   await openMesh(page)
   await page.keyboard.press('/')
   await searchField(page).fill('g')
-  await expect(page.getByRole('option', { selected: true })).toHaveAccessibleName('Node G')
+  await expect(palette(page).getByRole('option', { selected: true })).toHaveAccessibleName('Node G')
   await page.keyboard.press('Enter')
   await until(page, () => window.ringcast.selected === 'G')
   await expect(card(page)).toHaveAccessibleName('Node G')
