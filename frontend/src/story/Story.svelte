@@ -132,7 +132,8 @@
   .main {
     position: relative;
     min-height: 1lh;
-    padding-bottom: 0.18em;
+    /* The buttons of the second line reach up to 4 px above it. */
+    padding-bottom: max(0.18em, 4px);
     font-size: var(--sentence);
     font-weight: 620;
     line-height: 1.25;
