@@ -221,7 +221,7 @@ test.describe('a newcomer', () => {
     await arrive(/^Why\? — A line/, ['why'], isAsLeft)
     await openSweepPage(page)
     await arrive(/^New sweep/, ['sweep'], isAsLeft)
-    await marks.sweep.locator('button.entry').first().click()
+    await marks.sweep.getByRole('button', { name: /^tiny/ }).click()
     await page.getByRole('combobox', { name: 'Measure' }).selectOption('stabilised_s.pubsub')
     await page.getByRole('button', { name: '3 did not heal' }).click()
     await arrive(/^(?!New sweep|A line)/, ['sweep', 'chart'], () =>
