@@ -118,7 +118,7 @@ test('each compared run tells why, and what its nodes know @slow', async ({ page
   const inspector = await showDetails(page)
   await expect(inspector.getByRole('row').nth(1)).toBeInViewport()
   await inspector.getByRole('button', { name: 'Flooding' }).click()
-  await expect(inspector).toContainText('Publications seen')
+  await expect(inspector).toContainText(/publications seen/i)
 
   // A tablet has room for the top bar and its panels, and shows the figures.
   await page.setViewportSize({ width: 700, height: 1000 })
@@ -156,8 +156,8 @@ test('the plus compares parameters and radios, and loses no other change @slow',
 
   await test.step('a radio that does not suit the network has a way out', async () => {
     const panel = await openCondition(page, 'Radio')
-    await plus('Unit disk').click()
-    await expect(panel.getByRole('alert')).toContainText(/Unit disk cannot be compared here.*in metres/s)
+    await plus('Simple CSMA').click()
+    await expect(panel.getByRole('alert')).toContainText(/Simple CSMA cannot be compared here.*in metres/s)
     await newRun(page, () => panel.getByRole('button', { name: /random network.*and compare$/ }).click())
     await expect(conditions(page)).toContainText('PSVR on a random network with 2 radios')
   })
