@@ -53,7 +53,7 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
   await compareWith(page, 'Flooding')
   const maps = page.getByTestId('comparison')
   await expect(maps.getByRole('heading')).toHaveText(['PSVR', 'Flooding'])
-  await expect(conditions(page)).toContainText('PSVR and Flooding on a small mesh')
+  await expect(conditions(page)).toContainText('PSVR and Flooding on the 17-node mesh')
 
   // A click on the second map acts on both.
   await rested(page)

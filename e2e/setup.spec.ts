@@ -49,7 +49,9 @@ test('a protocol is set up from what it declares, and numbers out of range are n
   await lease.fill('3')
   await panel.getByLabel('Forwarding rule').selectOption('as-printed')
   await startRun(page)
-  await expect(conditions(page)).toContainText('PSVR (as-printed rule) on a small mesh with an ideal radio')
+  await expect(conditions(page)).toContainText(
+    'PSVR (as-printed rule) on the 17-node mesh with an ideal radio',
+  )
   await openParameters(page)
   await expect(panel.getByLabel(/^Lease(?! per)/)).toHaveValue('3')
 })
@@ -234,6 +236,8 @@ test('the header leads to the examples, the demos and the prepared sweeps @slow'
 
   const learn = await openLearn(page)
   await expect(viewLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
+  await learn.getByRole('button', { name: 'Protocols', exact: true }).click()
+  await expect(learn.getByRole('heading', { name: /^Protocols/ })).toBeInViewport()
   const { length } = (await (await page.request.get('/api/protocols')).json()) as object[]
   await expect(learn.getByRole('button', { name: /^Break it/ })).toHaveCount(length)
   await newRun(page, () => learn.getByRole('button', { name: 'Show me: Flooding' }).click())

@@ -94,7 +94,10 @@
     ui.lesson = { name, step: 1, result: null }
   }
 
-  function jumpTo(section: string): void {
+  async function jumpTo(section: string): Promise<void> {
+    // The sections appear one frame after their lists have arrived.
+    await Promise.allSettled([listed, api.examples(), api.serverProtocols()])
+    await new Promise(requestAnimationFrame)
     const heading = document.getElementById(`learn-${section.toLowerCase()}`)
     heading?.focus({ preventScroll: true })
     heading?.parentElement?.scrollTo(0, heading.offsetTop)
@@ -155,7 +158,7 @@
     {#if ui.lesson === 'all'}
       <nav aria-label="Sections of Learn">
         {#each ['Lessons', 'Exercises', 'Examples', 'Protocols'] as section (section)}
-          <button class="chip" onclick={() => jumpTo(section)}>{section}</button>
+          <button class="chip" onclick={() => void jumpTo(section)}>{section}</button>
         {/each}
       </nav>
     {/if}

@@ -15,8 +15,8 @@
   }
   let { label, groups = [], isIncomplete = false, children }: Props = $props()
 
-  /** How many characters fit into a row beside the word "Compare". */
-  const ROOM_BESIDE_COMPARE = 16
+  /** Up to so many characters, a title leaves room for another word. No row may wrap when a mark arrives. */
+  const SHORT_TITLE = 16
 
   let list = $state.raw<HTMLElement>()
   let details = $state.raw<HTMLElement>()
@@ -36,8 +36,10 @@
     {#each groups as [heading, entries] (heading)}
       {#if heading}<h2>{heading}</h2>{/if}
       <ul>
-        {#each entries as { title, note, isChosen, choose, compare }, k (k)}
-          <li class={{ chosen: isChosen, tight: title.length + (note?.length ?? 0) > ROOM_BESIDE_COMPARE }}>
+        {#each entries as { title, isUnavailable, isChosen, choose, compare, ...rest }, k (k)}
+          {const note = $derived(isUnavailable ? 'unavailable' : (rest.note ?? ''))}
+          {const isLong = $derived(title.length > SHORT_TITLE)}
+          <li class={{ chosen: isChosen, tight: isLong || note }}>
             <button
               type="button"
               class="choose"
@@ -48,9 +50,9 @@
                 details?.scrollTo(0, 0)
               }}
             >
-              <span class="name">{title}</span>
-              {#if note}<span class="help">{note}</span>{/if}
-              {#if isChosen}<Icon name="tick" />{/if}
+              <span class={['name', isUnavailable && 'mute']}>{title}</span>
+              {#if note}<span class={isLong && isUnavailable ? 'aloud' : 'help'}>{note}</span>{/if}
+              {#if isChosen && !(compare && (isLong || note))}<Icon name="tick" />{/if}
             </button>
             {#if compare}
               <button
@@ -106,6 +108,7 @@
     outline-offset: -2px;
   }
   .choose {
+    position: relative;
     flex: 1;
     min-width: 0;
     gap: 8px;

@@ -35,7 +35,7 @@
       <span class="nm" title="Change the network, protocol or conditions ({rest})">
         <b>{sentence.protocol}</b>
         {#if sentence.variant}({sentence.variant}){/if}
-        on <b>{sentence.network}</b>
+        <span class="network">on <b>{sentence.network}</b></span>
         <span class="radio">with {sentence.radio}</span>
       </span>
       <span class="aloud">, {rest}</span>
@@ -95,7 +95,8 @@
     color: var(--ink);
     font-weight: 650;
   }
-  :global([data-crowded='3']) .radio {
+  :global([data-crowded='3']) .radio,
+  :global([data-clipped]) .network {
     display: none;
   }
   @media (max-width: 640px) {

@@ -50,7 +50,7 @@
   </div>
   <div class="end">
     <div class="repeat">
-      {#if repeatable}
+      {#if repeatable && !verdict?.problem}
         <label class="check">
           <input type="checkbox" bind:checked={draft.repeats} />
           Repeat the same {protocol.services.length ? 'faults, subscriptions and publications' : 'faults'}

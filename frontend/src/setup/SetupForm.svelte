@@ -60,7 +60,7 @@
     display: grid;
     grid-template:
       'sections list details' minmax(0, 1fr)
-      'footer footer footer' auto / minmax(0, 21fr) minmax(0, 29fr) minmax(0, 50fr);
+      'footer footer footer' auto / minmax(0, 21fr) minmax(0, 31fr) minmax(0, 48fr);
   }
   .sections {
     grid-area: sections;

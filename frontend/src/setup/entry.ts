@@ -1,8 +1,10 @@
 /** An entry in the list of a section. */
 export interface Entry {
   title: string
-  /** A few words behind the title, such as "17 nodes" or "unavailable". */
-  note?: string | undefined
+  /** A few words behind the title, such as "17 nodes". */
+  note?: string
+  /** The entry can still be selected, and the footer then shows the reason and a way out. */
+  isUnavailable?: boolean
   /** undefined: the entry is an action, which is never selected. */
   isChosen?: boolean
   choose: () => void

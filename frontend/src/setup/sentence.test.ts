@@ -28,6 +28,7 @@ describe('the sentence in the header', () => {
     ['PSVR (as-printed rule) on Fig. 5 with an ideal radio', [runOf('PSVR', AS_PRINTED)]],
     ['PSVR and Shen on Fig. 5 with an ideal radio', [runOf('PSVR', AS_PRINTED), runOf('Shen')]],
     ['3 protocols on Fig. 5 with an ideal radio', [runOf('PSVR'), runOf('Shen'), runOf('Hash')]],
+    ['2 protocols on Fig. 5 with an ideal radio', [runOf('PSVR'), runOf('Subscription forwarding (SF)')]],
     ['PSVR (2 variants) on Fig. 5 with an ideal radio', [runOf('PSVR'), runOf('PSVR', AS_PRINTED)]],
     ['PSVR on Fig. 5 with 2 radios', [runOf('PSVR'), runOf('PSVR', { radio: { kind: 'measured' } })]],
     ['PSVR on Fig. 5 with an ideal radio', [runOf('PSVR'), { protocol: null, scenario: null }]],

@@ -16,7 +16,7 @@ export interface Sentence {
 const BUILT_IN = new Map([
   ['psvr-fig5', 'Fig. 5'],
   ['psvr-fig4', 'Fig. 4'],
-  ['mesh-17', 'a small mesh'],
+  ['mesh-17', 'the 17-node mesh'],
   ['iotlab-lille', 'IoT-LAB Lille'],
   ['iotlab-grenoble', 'IoT-LAB Grenoble'],
 ])
@@ -56,6 +56,9 @@ function variantOf({ protocol, scenario }: Described): string {
   return param.name === 'rule' ? `${String(value)} rule` : `${param.title.toLowerCase()}: ${String(value)}`
 }
 
+/** Two protocols whose titles have more characters together are counted instead of named. */
+const LONGEST_PAIR = 24
+
 const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)]
 
 /** `runs`: the run, followed by those that are compared with it. null: no run is known yet. */
@@ -68,8 +71,9 @@ export function sentenceOf(runs: readonly Described[], nodes: number, isEdited: 
   const phrases = distinct(known.map(({ scenario }) => radioPhrase(radioOf(scenario))))
   const differsInParams = known.length > 1 && titles.length === 1 && radios.length === 1
   const variant = differsInParams ? `${known.length} variants` : known.length > 1 ? '' : variantOf(first)
+  const isListed = titles.length === 1 || (titles.length === 2 && titles.join('').length <= LONGEST_PAIR)
   return {
-    protocol: titles.length > 2 ? `${titles.length} protocols` : titles.join(' and '),
+    protocol: isListed ? titles.join(' and ') : `${titles.length} protocols`,
     variant: isEdited ? (titles.length > 1 ? 'with your code' : 'your code') : variant,
     network: networkPhrase(first.scenario, nodes),
     radio: phrases.length > 1 ? `${radios.length} radios` : phrases.join(),

@@ -15,7 +15,7 @@ export interface Notice {
 
 export function networkTitle(scenario: Scenario, { generators }: Offers): string {
   const { kind } = scenario.topology
-  if (kind === 'builtin') return capitalise(networkPhrase(scenario, 0).replace(/^a /, ''))
+  if (kind === 'builtin') return capitalise(networkPhrase(scenario, 0).replace(/^the /, ''))
   return generators.find((generator) => generator.kind === kind)?.title ?? (scenario.name || 'Unnamed')
 }
 

@@ -64,6 +64,9 @@
       gap: 0;
       padding: 0 8px;
     }
+    .mute {
+      display: none;
+    }
   }
   h1 {
     flex: 1;

@@ -6,13 +6,22 @@ const LEVELS = 3
 const wraps = (name: Element): boolean =>
   name.scrollWidth > name.clientWidth || name.clientHeight > 2 * parseFloat(getComputedStyle(name).fontSize)
 
-/** Sets `data-crowded` to the lowest level at which every name (`.nm`) in a bar fits on one line. */
+const isClipped = (name: Element): boolean =>
+  name.scrollHeight > name.clientHeight + parseFloat(getComputedStyle(name).fontSize) / 2
+
+/**
+ * Sets `data-crowded` to the lowest level at which every name (`.nm`) in a bar fits on one line. Sets `data-clipped` if a
+ * name does not even fit on the lines that it may wrap to.
+ */
 export const fitNames: Attachment<HTMLElement> = (bar) => {
   function fit(): void {
+    const names = [...bar.querySelectorAll('.pick .nm')]
+    bar.toggleAttribute('data-clipped', false)
     for (let level = 0; level <= LEVELS; level++) {
       bar.dataset['crowded'] = String(level)
-      if (![...bar.querySelectorAll('.pick .nm')].some(wraps)) return
+      if (!names.some(wraps)) return
     }
+    bar.toggleAttribute('data-clipped', names.some(isClipped))
   }
   const [resized, changed] = [new ResizeObserver(fit), new MutationObserver(fit)]
   resized.observe(bar)

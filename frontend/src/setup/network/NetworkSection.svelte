@@ -32,9 +32,8 @@
     ui.drawing = what
   }
 
-  const option = (title: string, isChosen: boolean, choose: () => void, note = ''): Entry => ({
+  const option = (title: string, isChosen: boolean, choose: () => void): Entry => ({
     title,
-    note,
     isChosen,
     choose: () => {
       asked = null
@@ -49,11 +48,11 @@
   })
 
   const builtIn = $derived(
-    offers.networks.map((entry) => {
-      const isMarked = marks.current.networks[entry.name] && entry !== network.presentEntry
-      const note = isMarked ? 'unavailable' : plural(entry.nodes, 'node')
-      return option(entry.title, entry === network.entry, () => network.choose(entry), note)
-    }),
+    offers.networks.map((entry) => ({
+      ...option(entry.title, entry === network.entry, () => network.choose(entry)),
+      note: plural(entry.nodes, 'node'),
+      isUnavailable: entry.name in marks.current.networks && entry !== network.presentEntry,
+    })),
   )
   const groups = $derived.by((): Group[] => {
     const own = [source('Generate', 'generate'), source('Open a file', 'file'), editor('New network', 'new')]

@@ -33,7 +33,7 @@
     const compares = starter.canCompare && (isChosen ? choice.isChanged : isRival(protocol))
     return {
       title: protocol.title,
-      note: marks.current.protocols[protocol.name] && 'unavailable',
+      isUnavailable: protocol.name in marks.current.protocols,
       isChosen,
       choose: () => choice.choose(protocol),
       compare: compares ? () => void starter.compareProtocol(protocol) : undefined,

@@ -30,7 +30,7 @@
       const compares = starter.canCompare && (!isChosen || radio.isChanged)
       return {
         title: preset.title,
-        note: marks.current.radios[preset.radio.kind] && !isPresent ? 'unavailable' : '',
+        isUnavailable: preset.radio.kind in marks.current.radios && !isPresent,
         isChosen,
         choose: () => {
           if (isPresent) radio.reset()

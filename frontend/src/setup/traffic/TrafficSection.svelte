@@ -14,7 +14,7 @@
 
   const entry = (title: string, isAutomatic: boolean) => ({
     title,
-    note: isAutomatic && !publishes ? 'unavailable' : '',
+    isUnavailable: isAutomatic && !publishes,
     isChosen: traffic.isAutomatic === isAutomatic,
     choose: () => (traffic.switched = isAutomatic),
   })
