@@ -201,7 +201,9 @@ function findProblems(): string[] {
   const mayCover = (cover: Element, { element, kind }: Part): boolean =>
     cover.contains(element) ||
     (kind !== 'text' && element.contains(cover)) ||
-    (cover.closest('[role=dialog]')?.contains(element) ?? true) === false ||
+    (cover.closest('dialog, [role=dialog]')?.contains(element) ?? true) === false ||
+    // On a phone, the labels of the lanes are written on the time slider.
+    (element.matches('[role=slider]') && cover.closest('footer .labels') !== null) ||
     // The arrow of a select, and the parts of a label or button.
     (element.matches('select') && element.nextElementSibling === cover && cover.matches('svg')) ||
     (element.closest('label, button')?.contains(cover) ?? false) ||

@@ -161,6 +161,7 @@
   @media (max-height: 760px) {
     .many tr {
       padding: 2px 0;
+      line-height: 1.1;
     }
   }
   .outline {

@@ -97,6 +97,7 @@
     display: flex;
     align-items: center;
     gap: 4px;
+    min-height: 24px;
   }
   .title .icon {
     flex: none;

@@ -3,6 +3,7 @@
   import { comparison } from '../state/comparison.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { media } from '../util/media.svelte'
   import RunPictures from './RunPictures.svelte'
 
   const panes = $state<(ReturnType<typeof RunPictures> | null)[]>([])
@@ -11,12 +12,12 @@
 
   let width = $state(innerWidth)
   const { compares } = $derived(comparison)
-  /** If many runs do not fit beside the code, only the run whose code is shown remains. The Code view chooses it. */
-  const runs = $derived(
-    ui.source && comparison.runs.length > 2 && width < NARROWEST * comparison.runs.length
-      ? [comparison.inspected]
-      : comparison.runs,
+  /** If the runs do not fit beside the code or above a phone's drawer, only the run that the panel is about remains. */
+  const crowded = $derived(
+    (ui.source !== null && comparison.runs.length > 2 && width < NARROWEST * comparison.runs.length) ||
+      (ui.showsDrawer && media.phone),
   )
+  const runs = $derived(crowded ? [comparison.inspected] : comparison.runs)
 
   export function placeAtSelection(): void {
     panes[0]?.placeAtSelection()
@@ -105,9 +106,6 @@
     .many :global(header) {
       display: block;
       padding-inline: 10px;
-    }
-    .many :global(.title) {
-      min-height: 24px;
     }
     .maps.many :global(.figure b) {
       font-size: 22px;

@@ -24,7 +24,7 @@ class Panes {
     return [
       ['network', 'Map'],
       ['both', 'Both'],
-      ['overlay', (isSame && STRUCTURE_WORDS[first]?.short) || 'Structure'],
+      ['overlay', (isSame && STRUCTURE_WORDS[first]?.short) || 'Overlay'],
     ]
   })
 

@@ -69,8 +69,7 @@ export class Labels {
       if (!place || choose || place.width !== width || isPushed)
         place = { ...this.choose(scene, label, width, taken, grid, path, place), width }
       this.places.set(label.node, place)
-      // Among symbols, the publisher matters more than the plain nodes that its name covers.
-      if (place.covers && label.optional && (scene.font || ink !== 'pub')) continue
+      if (place.covers && label.optional) continue
       const box = inside(boxOf(x, y, place, width, label.size), scene.camera.width)
       taken.push(box)
       if (place.far) paintLeader(ctx, scene, label.node, box)
@@ -104,9 +103,11 @@ export class Labels {
     const margin = scene.font ? scene.r + 2 : widestReach(scene.r)
     let best: Place = { dx: gap, dy: 4, align: 'left' }
     let least = Infinity
+    // Among symbols the publisher is hard to find, so its name moves out of a crowd instead of being left out.
+    const staysNear = label.optional && (scene.font > 0 || label.ink !== 'pub')
     for (const place of candidates(gap, scene.font > 0)) {
       let cost = place.far ? 10 + place.far / 8 : 0
-      if (cost - KEEP >= least || (label.optional && place.far)) break
+      if (cost - KEEP >= least || (staysNear && place.far)) break
       const wanted = boxOf(x, y, place, width, label.size)
       const box = inside(wanted, camera.width)
       if (box.left !== wanted.left) cost += 8
