@@ -74,10 +74,21 @@ function whileWrong(scene: Scene): State {
   }
 }
 
+/** Empty if there were no deliveries to count. */
+function deliveryShare({ facts: { delivery } }: Scene): string {
+  if (typeof delivery === 'string') return ''
+  const { reached, expected } = delivery
+  const share = `${count(reached)} of ${plural(expected, 'delivery', 'deliveries')} of the last minute`
+  return `${share} ${have(reached)} arrived.`
+}
+
 function whileCorrect(scene: Scene, main: Told): State {
   const { summary: s, outlook } = scene.facts
   // Only the headline decides whether the state deserves a tick.
   const glyph = scene.topic === 'correct' ? 'ok' : 'forwards'
+  // That the given layers are correct tells a student nothing about the student's own code.
+  if (s.judgedUpTo && scene.facts.exercising)
+    return { glyph: 'unchecked', text: deliveryShare(scene) || 'Press Check to test your code.' }
   if (s.judgedUpTo)
     return {
       glyph: 'unchecked',
@@ -97,7 +108,7 @@ function whileCorrect(scene: Scene, main: Told): State {
 }
 
 function stateOf(scene: Scene, main: Told): State {
-  const { summary: s, hunting, moving, byQuality, delivery } = scene.facts
+  const { summary: s, hunting, moving, byQuality } = scene.facts
   if (hunting)
     return { glyph: 'unchecked', text: 'The state of the nodes is hidden until the fault is found.' }
   if (!s.alive) return { glyph: 'failed', text: 'Switch a node on to continue.' }
@@ -113,10 +124,7 @@ function stateOf(scene: Scene, main: Told): State {
     const why = moving
       ? 'The layers are not checked while nodes move.'
       : 'The layers of this protocol are not checked.'
-    if (typeof delivery === 'string') return { glyph: 'unchecked', text: why }
-    const { reached, expected } = delivery
-    const share = `${count(reached)} of ${plural(expected, 'delivery', 'deliveries')} of the last minute`
-    return { glyph: 'unchecked', text: `${why} ${share} ${have(reached)} arrived.` }
+    return { glyph: 'unchecked', text: `${why} ${deliveryShare(scene)}`.trim() }
   }
   if (!s.checked || (scene.awaitsCheck && !isWrong(scene.facts)))
     return { glyph: 'unchecked', text: 'The layers are checked as soon as the run plays.' }
