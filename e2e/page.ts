@@ -358,7 +358,8 @@ const UNDER_MORE = ['Corrupt', 'Move', 'Attach to a router', 'Link', 'Remove']
 export async function menuItem(page: Page, name: string | RegExp): Promise<void> {
   const matches = (label: string): boolean => (typeof name === 'string' ? name === label : name.test(label))
   const isRare = UNDER_MORE.some(matches) || (typeof name === 'string' && name.includes('→'))
-  const isPhone = (page.viewportSize()?.width ?? Infinity) <= 640
+  const { width = Infinity, height = Infinity } = page.viewportSize() ?? {}
+  const isPhone = width <= 640 || height < 500
   const menu = page.getByTestId('node-menu')
   await expect(menu).toBeVisible()
   const isOffered = (await menu.getByRole('menuitem', { name }).count()) > 0

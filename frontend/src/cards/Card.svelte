@@ -29,8 +29,8 @@
 
   let card = $state.raw<HTMLElement>()
   let isHeld = $state(false)
-  /** A phone's bar has one row, but the challenges of lessons need the other buttons at hand. */
-  const hasSecond = $derived(!media.phone || ui.lesson !== null)
+  /** A phone has room for one row, but the challenges of lessons need the other buttons at hand. */
+  const hasSecond = $derived(!(media.phone || media.flat) || ui.lesson !== null)
 
   /** Buttons that no longer apply stay until the pointer has left, so that the card keeps its size. */
   let latest: MenuItem[] = []
@@ -90,7 +90,7 @@
     z-index: 6;
     width: 20.5em;
     padding: 12px 14px 14px;
-    font-size: var(--t1);
+    font-size: min(var(--t1), 17px);
   }
   .head {
     display: flex;
@@ -99,7 +99,7 @@
     gap: 0 8px;
   }
   b {
-    font-size: var(--t2);
+    font-size: 1.15em;
     font-weight: 650;
   }
   .text {

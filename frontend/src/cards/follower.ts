@@ -116,7 +116,12 @@ export class Follower {
     return [
       ...picture.spots().map(({ x, y, r, node }) => ({ x, y, r: r + 3, cost: own.includes(node) ? 8 : 2 })),
       ...line.map(({ x, y }) => ({ x, y, r: 5, cost: 1 })),
-      ...picture.messages().map(({ x, y }) => ({ x, y, r: 12, cost: 0.05 })),
+      ...picture.messages().map(({ x, y, pill, slot }) => ({
+        x: pill ? (pill.left + pill.right) / 2 : x,
+        y: pill ? (pill.top + pill.bottom) / 2 : y,
+        r: 12,
+        cost: slot === pointed.message ? 1.5 : 0.05,
+      })),
       ...pointer,
     ]
       .map(({ x, y, r, cost }) => ({ x: box.left + x, y: box.top + y, r, cost }))

@@ -55,7 +55,7 @@ describe('the words about a node', () => {
   it('do not say that a client forwards, or a node of a protocol without publications', () => {
     const shown = triangle({ overlays: {}, services: ['publish'], by_content: true })
     shown.model.state.home[2] = 1
-    expect(nodeWords(2, shown)).toEqual({ note: 'a client of b', sentence: 'It has 2 neighbours.' })
+    expect(nodeWords(2, shown)).toEqual({ note: 'a client of b', sentence: 'It has no subscription.' })
     expect(nodeHeadline(1, shown).headline).toBe('Node b is a router')
     expect(nodeWords(0, triangle({ overlays: {}, services: [] })).sentence).toBe('It has 2 neighbours.')
   })

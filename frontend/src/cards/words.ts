@@ -22,6 +22,8 @@ const publishes = ({ protocol }: Described): boolean => protocol?.services.inclu
 const nameOf = ({ model }: Described, v: number): string => model.world.names[v] ?? ''
 const has = ({ model }: Described, v: number, flag: number): boolean => (model.state.flags[v]! & flag) !== 0
 
+const isAttached = (v: number, { model }: Described): boolean => model.state.home[v] !== v
+
 /** The other end of each link of v, whether v accepts its messages, and whether they can reach v. */
 export function peersOf(
   v: number,
@@ -104,13 +106,14 @@ function neighboursText(v: number, shown: Described): string {
 export function nodeWords(v: number, shown: Described): Words {
   if (!has(shown, v, FLAG.alive))
     return downWords(shown, [v], 'switched off', 'It neither sends nor receives.')
-  const [activity, neighbours] = [activityOf(v, shown), neighboursText(v, shown)]
+  const note = roleOf(v, shown) || kindOf(v, shown) || placeOf(v, shown)
+  const activity = activityOf(v, shown)
+  // A client reaches the network through its router, and has no links of its own.
+  if (isAttached(v, shown)) return { note, sentence: `It ${activity || 'has no subscription'}.` }
+  const neighbours = neighboursText(v, shown)
   const isAlone = neighbours === 'no neighbours'
   const does = activity && !(isAlone && activity === 'forwards') ? `${activity}, and ` : ''
-  return {
-    note: roleOf(v, shown) || kindOf(v, shown) || placeOf(v, shown),
-    sentence: `It ${does}has ${neighbours}.`,
-  }
+  return { note, sentence: `It ${does}has ${neighbours}.` }
 }
 
 /** The drawer's headline about a node, and the most important sentence about its state. */
@@ -123,7 +126,7 @@ export function nodeHeadline(v: number, shown: Described): { headline: string; s
   const headline = `${node} ${activity && activity !== 'forwards' ? activity : plain}`
   const stale = staleNeighbours(v, shown).map((w) => nameOf(shown, w))
   const { place } = shown.model.state.healing
-  let sentence = `It has ${neighboursText(v, shown)}.`
+  let sentence = isAttached(v, shown) ? nodeWords(v, shown).sentence : `It has ${neighboursText(v, shown)}.`
   if (stale.length > MOST_LISTED) sentence = `It still counts ${stale.length} neighbours that are gone.`
   else if (stale.length)
     sentence = `It still counts ${andList(stale)} as ${stale.length > 1 ? 'neighbours' : 'a neighbour'}.`
