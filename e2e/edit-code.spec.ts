@@ -115,7 +115,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
 
   await button(page, 'Share').click()
   const link = await page.getByTestId('share-url').inputValue()
-  expect(link).toMatch(/\/#c1\.[\w-]{1,450}\.s1\.[\w-]+$/)
+  expect(link).toMatch(/\/#c1\.[\w-]{1,450}\.s1\.[\w-]+&then=pause$/)
 
   await test.step('the command line gives the digest of the page', async () => {
     await button(page, 'Cite').click()
@@ -181,7 +181,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     await expect(page.getByText('Ask for a link with the whole file')).toBeVisible()
     await expect(page.locator('.cm-changedLine')).toContainText('if v == 11')
     await expect(button(page, 'Run this code')).toBeHidden()
-    await page.goto(link.slice(0, -5))
+    await page.goto(link.replace(/.{5}(?=&then=)/, ''))
     await expect(page.getByRole('alert')).toContainText('cut off or altered')
   })
 })
