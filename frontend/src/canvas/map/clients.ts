@@ -11,9 +11,10 @@ export interface Carried {
 }
 
 /** Paints a short dotted line from every client to its router. */
-export function paintAccess(ctx: CanvasRenderingContext2D, { home, sx, sy, theme }: Scene): void {
+export function paintAccess(ctx: CanvasRenderingContext2D, { home, sx, sy, theme, font }: Scene): void {
   ctx.strokeStyle = theme.color['ink-3']
-  ctx.lineWidth = 1
+  // Between large nodes, little of the line can be seen.
+  ctx.lineWidth = font ? 2 : 1
   ctx.lineCap = 'butt'
   ctx.setLineDash([1.5, 2.5])
   ctx.beginPath()

@@ -94,7 +94,7 @@ export class Labels {
     const y = sy[label.node]!
     const haloed = scene.font > 0 || scene.traits[label.node]! & (TRAIT.missed | TRAIT.special)
     const gap = haloed
-      ? haloOf(scene, label.node) + 3
+      ? haloOf(scene, label.node) + (scene.traits[label.node]! & TRAIT.special ? 8 : 3)
       : reachOf(scene, label.node) + (label.size > 12 ? 8 : 4)
     const { from, to } = scene.world
     const links = [...from.keys()]

@@ -36,13 +36,18 @@ const FEW = 12
 
 /** More special nodes than this are marked, but their roles are written only when they are pointed at. */
 const MOST_ROLES = 6
+/** Before the nodes have found each other, every node is a root, and captions would say nothing. */
+const MOST_ROOTS = 4
 
 export function namesToShow(scene: Scene, focus: Focus): Name[] {
   const { look, world, r, camera, failed, font, marked } = scene
   const names = new Map<number, Name>()
+  const roots: number[] = []
+  for (let v = 0; v < world.n && roots.length <= MOST_ROOTS; v++) if (isRoot(look[v]!)) roots.push(v)
+  const fewRoots = roots.length <= MOST_ROOTS
   const add = (node: number, size = 12, weight = 600, optional = false): void => {
     if (node < 0 || node >= world.n || names.has(node)) return
-    const { caption, ink } = captionOf(scene, node, focus)
+    const { caption, ink } = captionOf(scene, node, focus, fewRoots)
     const name = namedInside(scene, node) ? '' : (world.names[node] ?? '')
     const px = (font ? captionSize(r) : size) * scene.theme.scale
     if (caption || name) names.set(node, { node, name, caption, ink, size: px, weight, optional })
@@ -56,12 +61,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
   if (marked.roles.size <= MOST_ROLES) for (const v of marked.roles.keys()) add(v, 13)
   if (camera.width >= NARROW || font) {
     const optional = world.n > FEW
-    let roots = 0
-    for (let v = 0; v < world.n && roots < 4; v++)
-      if (isRoot(look[v]!)) {
-        add(v, 12, 600, optional)
-        roots++
-      }
+    if (fewRoots) for (const v of roots) add(v, 12, 600, optional)
     add(focus.publisher, 13, 650, optional)
   }
   if (world.n <= FEW || showsAllNames(world.n, r))
@@ -76,11 +76,14 @@ function captionOf(
   { traits, marked, world, font }: Scene,
   v: number,
   focus: Focus,
+  fewRoots: boolean,
 ): Pick<Name, 'caption' | 'ink'> {
   const own = traits[v]!
   if (own & TRAIT.failed) return { caption: 'failed', ink: 'ink-2' }
   const role = marked.roles.get(v)
-  const words = [role, own & TRAIT.root && 'root', v === focus.publisher && 'publishes'].filter(Boolean)
+  const words = [role, fewRoots && own & TRAIT.root && 'root', v === focus.publisher && 'publishes'].filter(
+    Boolean,
+  )
   // The page writes below a subscriber that it missed a publication.
   const subscribes = font && world.n <= FEW && own & TRAIT.subscriber && !(own & TRAIT.missed)
   return {

@@ -40,7 +40,7 @@ export function roomOn({ radius, length }: Circle): Drawing['room'] {
 
 /** How far a position's mark and halo reach beyond the circle, px. */
 export const rimOf = (mark: MarkSize | null): number =>
-  mark ? haloRadius(mark.r) + mark.half - 0.85 * mark.r - 2 : 9
+  mark ? haloRadius(mark.r) + mark.half - 0.8 * mark.r - 1 : 9
 
 /** The largest circle whose marks and numbers stay inside a cell. With `titled`, it leaves room for a line below. */
 export function circleIn(scene: Scene, cell: Box, length: number, titled: boolean): Circle {
