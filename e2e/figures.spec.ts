@@ -1,10 +1,12 @@
 import { test } from './fixtures.ts'
-import { expect, openMesh, until } from './page.ts'
+import { expect, openMesh, showView, until } from './page.ts'
+import { compareWith } from './setup.ts'
 
 test('a comparison has figures, and a sweep that tells whether it is always so @slow', async ({ page }) => {
   await openMesh(page)
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
-  await page.getByRole('button', { name: /^Flooding/ }).click()
+  await compareWith(page, 'Flooding')
+  await expect(page.getByTestId('comparison')).toBeVisible()
+  await showView(page, 'Metrics')
   const figures = page.getByTestId('figures')
   await expect(figures.getByRole('columnheader')).toHaveText(['PSVR', 'Flooding'])
   await until(page, () => window.ringcast.t > 5)

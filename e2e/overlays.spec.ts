@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { test } from './fixtures.ts'
-import { expect, openSession, until } from './page.ts'
+import { expect, until } from './page.ts'
+import { openExampleFile } from './pictures.ts'
+import { play } from './time.ts'
 
 /** What each protocol builds; null: nothing that could be drawn. */
 const EXAMPLES = [
@@ -13,17 +14,17 @@ const EXAMPLES = [
 
 test('beside the network stands what the protocol builds @slow', async ({ page }) => {
   for (const [name, title] of EXAMPLES) {
-    const file = new URL(`../backend/examples/${name}.json`, import.meta.url)
-    const { scenario } = JSON.parse(readFileSync(file, 'utf8')) as { scenario: Record<string, unknown> }
-    await openSession(page, scenario)
+    await openExampleFile(page, name)
     const picture = page.locator('[data-picture=overlay]')
     if (title === null) {
+      await expect(page.locator('[data-picture=network]')).toBeVisible()
       await expect(picture).toHaveCount(0)
       continue
     }
     await expect(page.getByRole('region', { name: title })).toBeVisible()
-    await page.getByRole('button', { name: 'Play' }).click()
+    await play(page)
     await until(page, () => window.ringcast.t > 1)
+    await until(page, () => window.ringcast.drawnNodes().some((one) => one.picture === 'overlay'))
     await picture.press('ArrowRight')
     await until(page, () => window.ringcast.selected !== null)
     await page.keyboard.press('Escape')

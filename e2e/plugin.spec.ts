@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path'
 import { test } from './fixtures.ts'
 import { expect, openSession } from './page.ts'
 import type { Server } from './server.ts'
+import { compareWith } from './setup.ts'
+import { openTimeline, play } from './time.ts'
 
 const TEMPLATE = resolve(import.meta.dirname, '../engine/plugins/template.txt')
 const GRID = {
@@ -32,10 +34,9 @@ test.use({ expectedErrors: [/422/] })
 test('a plug-in delivers, is compared, and its link names it @slow', async ({ page, ownServer, server }) => {
   await serve(ownServer)
   await openSession(page, GRID, ownServer.url)
-  await page.getByRole('button', { name: 'Play', exact: true }).click()
-  await expect(page.getByText(/1 of 1/).first()).toBeVisible()
-  await page.getByRole('button', { name: 'Compare', exact: true }).click()
-  await page.getByRole('button', { name: /^Flooding/ }).click()
+  await play(page)
+  await expect((await openTimeline(page)).getByTestId('delivery')).toContainText('1 of 1')
+  await compareWith(page, 'Flooding')
   await expect(page.getByTestId('comparison').getByRole('heading')).toHaveText(['my-flood', 'Flooding'])
 
   const id = await page.evaluate(() => window.ringcast.session)
@@ -50,7 +51,7 @@ test('a plug-in delivers, is compared, and its link names it @slow', async ({ pa
 test('a mistake in a rule stops the run, and names its line @slow', async ({ page, ownServer }) => {
   await serve(ownServer, 'print(hops)')
   await openSession(page, GRID, ownServer.url)
-  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await play(page)
   await expect(page.getByText(/mine\.py:30: NameError/).first()).toBeVisible()
   await page.close() // before its server goes
 })

@@ -1,20 +1,18 @@
 import { test } from './fixtures.ts'
-import { expect, legitimate, live, newRun, openMesh, speed, until } from './page.ts'
+import { conditions, expect, legitimate, live, newRun, openMesh, speed, until } from './page.ts'
+import { chooseProtocol, openParameters } from './setup.ts'
 
 test.use({ expectedErrors: [/422/] })
 
 for (const [name, title] of [
-  ['ringps', /^RingPS/],
-  ['shen', /^Shen/],
+  ['ringps', 'RingPS'],
+  ['shen', 'Shen'],
 ] as const) {
   test(`${name} takes over the same network, its subscribers and its commands @slow`, async ({ page }) => {
     await openMesh(page)
     const nodes = await page.evaluate(() => window.ringcast.nodes())
-    await page.getByRole('button', { name: /^PSVR/ }).click()
-    const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
-    await panel.getByLabel('Protocol').selectOption(name)
-    await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())
-    await expect(page.getByRole('button', { name: title })).toBeVisible()
+    await chooseProtocol(page, title)
+    await expect(conditions(page)).toContainText(title)
     expect(await page.evaluate(() => window.ringcast.protocol)).toBe(name)
     expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(nodes)
     await speed(page, 20)
@@ -30,10 +28,8 @@ for (const [name, title] of [
 test('parameters that mislead, or cannot be, are told where they are @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
-  await page.getByRole('button', { name: /^PSVR/ }).click()
-  const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
-  const start = panel.getByRole('button', { name: 'Start a new run' })
-  await panel.getByText(/^Parameters/).click()
+  const panel = await openParameters(page)
+  const start = panel.getByRole('button', { name: /^Start a new run/ })
   await panel.getByLabel(/^Hello timeout/).fill('2.1')
   await expect(panel.getByTestId('caution')).toContainText('Hello timeout = 2.1 s')
   await expect(start).toBeEnabled()

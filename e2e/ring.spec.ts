@@ -1,36 +1,35 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { cutSelectedLink, expect, legitimate, menuItem, openSession, rested, speed, until } from './page.ts'
+import {
+  card,
+  cutSelectedLink,
+  expect,
+  legitimate,
+  menuItem,
+  openSession,
+  rested,
+  showDetails,
+  speed,
+  until,
+} from './page.ts'
+import { findNode, runCommand } from './palette.ts'
+import { caughtUp, drawn, openExampleFile as openExample } from './pictures.ts'
+import { expectPane, paneSwitch, showPane } from './stage.ts'
+import { pause, play } from './time.ts'
 
 /** Fig. 5 of the paper: the walk around its tree visits these nodes. */
 const WALK = [...'recacedbde']
 
-async function openExample(page: Page, name: string): Promise<void> {
-  const file = new URL(`../backend/examples/${name}.json`, import.meta.url)
-  const { scenario } = JSON.parse(readFileSync(file, 'utf8')) as { scenario: object }
-  await page.goto('about:blank')
-  await openSession(page, { ...scenario, duration_s: 3000 })
-}
-
 async function openFigure(page: Page): Promise<void> {
   await openExample(page, 'psvr-fig5')
   await speed(page, 20)
-  await page.getByRole('button', { name: 'Play' }).click()
+  await play(page)
   await legitimate(page)
 }
 
-type Drawn = ReturnType<Window['ringcast']['drawnNodes']>
-const drawn = (page: Page, picture: string): Promise<Drawn> =>
-  page.evaluate((name) => window.ringcast.drawnNodes().filter((one) => one.picture === name), picture)
 const ids = async (page: Page, picture: string): Promise<string[]> =>
   (await drawn(page, picture)).map(({ id }) => id)
-
-/** Waits until this picture has the main stage to itself. */
-async function arrived(page: Page, picture: 'network' | 'overlay'): Promise<void> {
-  await expect(page.locator(`.pictures[data-pane=${picture}]:not([data-swap])`)).toBeVisible()
-  await expect.poll(() => ids(page, picture)).not.toEqual([])
-}
 
 /** The middle of the ring's step from a position to the next, or of a shortcut. */
 async function between(page: Page, p: number, q: number): Promise<[number, number]> {
@@ -51,46 +50,45 @@ const pixels = (page: Page, picture: string): Promise<string> =>
 
 test('the map turns into the ring, also while paused, and can turn back midway', async ({ page }) => {
   await openFigure(page)
-  await page.getByRole('button', { name: 'Pause' }).click()
-  // The symbols, and so their radii, change until the picture has caught up with the paused run.
-  await until(
-    page,
-    () => !window.ringcast.playing && Math.abs(window.ringcast.drawn - window.ringcast.t) < 1e-6,
-  )
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+  await pause(page)
+  await caughtUp(page)
+  await showPane(page, 'network')
   const map = page.locator('[data-picture=network]')
   const before = await drawn(page, 'network')
-  await map.press('o')
-  await page.waitForFunction(
-    (nodes) =>
-      window.ringcast
-        .drawnNodes()
-        .some(
-          ({ picture, x, y }) => picture === 'swap' && nodes.every((n) => Math.hypot(n.x - x, n.y - y) > 15),
-        ),
-    before,
-  )
-  expect(await ids(page, 'swap')).toEqual(WALK)
-  await page.keyboard.press('o')
-  await arrived(page, 'network')
+  // The page turns back by itself, because the unfolding could be over before a second command from here arrives.
+  const midway = await paneSwitch(page).evaluate(async (element, nodes) => {
+    const [toMap, , toRing] = element.querySelectorAll('button')
+    toRing!.click()
+    for (;;) {
+      await new Promise(requestAnimationFrame)
+      const seats = window.ringcast.drawnNodes().filter(({ picture }) => picture === 'swap')
+      if (!seats.some(({ x, y }) => nodes.every((n) => Math.hypot(n.x - x, n.y - y) > 15))) continue
+      toMap!.click()
+      return seats.map(({ id }) => id)
+    }
+  }, before)
+  expect(midway).toEqual(WALK)
+  await expectPane(page, 'network')
   await expect.poll(() => drawn(page, 'network')).toEqual(before)
 
-  await page.keyboard.press('o')
-  await arrived(page, 'overlay')
+  await map.press('o')
+  await expectPane(page, 'both')
   expect(await ids(page, 'overlay')).toEqual(WALK)
+  expect(await ids(page, 'network')).toHaveLength(6)
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.keyboard.press('o')
+  await expectPane(page, 'overlay')
+  await expect.poll(() => ids(page, 'overlay')).toEqual(WALK)
   expect(await ids(page, 'network')).toEqual([])
   await expect(page.locator('[data-picture=overlay]')).toBeFocused()
-  await expect.poll(() => ids(page, 'side-map')).toHaveLength(6)
 })
 
 test('the table of a failed node is not judged @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openFigure(page)
-  await page.keyboard.press('/')
-  await page.getByRole('textbox', { name: 'Name of the node' }).fill('r')
-  await page.keyboard.press('Enter')
+  await findNode(page, 'r')
   await menuItem(page, 'Switch off')
-  const inspector = page.getByLabel('Inspector')
+  const inspector = await showDetails(page)
   await expect(inspector).toContainText('This node has failed')
   // The entry has not been renewed for at least 20 s, so its lease has expired.
   await expect(inspector.locator('td:has(.age)').first()).toHaveText(/^\s*([2-9]\d|\d{3,})\.\d s/)
@@ -111,27 +109,30 @@ test('a structure without a size is described from its first word @slow', async 
 test('nodes and links are failed and restored on the ring @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openFigure(page)
-  await page.getByTestId('swap').click()
-  await expect(page.locator('[data-swap]')).toHaveCount(0)
-  await arrived(page, 'overlay')
+  await showPane(page, 'overlay')
   const ring = page.locator('[data-picture=overlay]')
-  const menu = page.getByTestId('node-menu').getByRole('menu')
+  const deselect = async (): Promise<void> => {
+    await page.keyboard.press('Escape')
+    await expect(card(page)).toHaveCount(0)
+  }
   const hasWalk = (walk: string): Promise<void> =>
     expect.poll(async () => (await ids(page, 'overlay')).join(''), { timeout: 30_000 }).toBe(walk)
 
+  await hasWalk(WALK.join(''))
+
   await test.step('a shortcut and a step of the ring are links', async () => {
     await page.mouse.click(...(await between(page, 2, 6)))
-    await expect(menu).toHaveAccessibleName(/on (c – d|d – c)/)
+    await expect(card(page)).toHaveAccessibleName(/^Link (c–d|d–c)$/)
+    await deselect()
     await page.mouse.click(...(await between(page, 2, 3)))
-    await expect(menu).toHaveAccessibleName(/on (c – a|a – c)/)
+    await expect(card(page)).toHaveAccessibleName(/^Link (c–a|a–c)$/)
   })
 
   await test.step('a cut link stays in the picture after the ring has healed without it', async () => {
     await cutSelectedLink(page)
-    // The healed walk comes first, and then the node that stands aside.
+    // The healed walk comes first, and then the isolated node beside it.
     await hasWalk('recedbdea')
-    await page.keyboard.press('Escape')
-    await expect(menu).toHaveCount(0)
+    await deselect()
     const seats = await drawn(page, 'overlay')
     const [c, a] = [seats[2]!, seats[8]!]
     await page.mouse.click((a.x + c.x) / 2, (a.y + c.y) / 2)
@@ -140,26 +141,31 @@ test('nodes and links are failed and restored on the ring @slow', async ({ page 
   })
 
   await test.step('so does a failed node', async () => {
+    await deselect()
     const b = (await drawn(page, 'overlay'))[7]!
     await page.mouse.click(b.x, b.y)
+    await until(page, () => window.ringcast.selected === 'b')
     await page.keyboard.press('f')
     await hasWalk('recacedeb')
-    await page.keyboard.press('Escape')
+    await deselect()
     const aside = (await drawn(page, 'overlay'))[8]!
     await page.mouse.click(aside.x, aside.y)
     await until(page, () => window.ringcast.selected === 'b')
     await page.keyboard.press('f')
     await hasWalk(WALK.join(''))
-    await page.keyboard.press('Escape')
+    await deselect()
   })
 
   await test.step('pointing in one picture highlights in the other', async () => {
-    await page.getByRole('button', { name: 'Pause' }).click()
-    await until(page, () => !window.ringcast.playing && window.ringcast.drawn === window.ringcast.t)
-    const [position, node] = [(await drawn(page, 'overlay'))[4]!, (await drawn(page, 'side-map'))[1]!]
+    await pause(page)
+    await showPane(page, 'both')
+    await page.mouse.move(0, 0)
+    await caughtUp(page)
+    const [position, node] = [(await drawn(page, 'overlay'))[4]!, (await drawn(page, 'network'))[1]!]
+    const link = (await page.evaluate(() => window.ringcast.linkPoint('r', 'e', 'overlay')))!
     for (const [[x, y], other] of [
-      [[position.x, position.y], 'side-map'],
-      [await between(page, 0, 1), 'side-map'],
+      [[position.x, position.y], 'network'],
+      [[link.x, link.y], 'network'],
       [[node.x, node.y], 'overlay'],
     ] as const) {
       const plain = await pixels(page, other)
@@ -170,9 +176,10 @@ test('nodes and links are failed and restored on the ring @slow', async ({ page 
     }
   })
 
-  await test.step('the zoom buttons and keys work', async () => {
+  await test.step('the zoom commands and keys work', async () => {
+    await showPane(page, 'overlay')
     const whole = await drawn(page, 'overlay')
-    await page.getByRole('button', { name: 'Zoom in' }).click()
+    await runCommand(page, 'Zoom in')
     await expect.poll(async () => (await drawn(page, 'overlay'))[0]!.y).toBeLessThan(whole[0]!.y - 20)
     await ring.press('0')
     await expect.poll(() => drawn(page, 'overlay')).toEqual(whole)
@@ -181,15 +188,14 @@ test('nodes and links are failed and restored on the ring @slow', async ({ page 
   await test.step('moving a node brings the map back', async () => {
     await ring.press('ArrowRight')
     await menuItem(page, /^Move/)
-    await arrived(page, 'network')
+    await expectPane(page, 'network')
   })
 })
 
 test('a structure can be saved at the moment at which the network changes @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openExample(page, 'out-of-reach')
-  await page.getByTestId('swap').click()
-  await arrived(page, 'overlay')
+  await expect.poll(() => ids(page, 'overlay')).not.toEqual([])
   const [before, ...after] = await page.evaluate(() => {
     const picture = window.ringcast.pictures.find(({ element }) => element.dataset.picture === 'overlay')!
     const inside = picture as unknown as { world: { m: number }; setWorld(world: object): void }
@@ -211,12 +217,13 @@ test('a structure can be saved at the moment at which the network changes @slow'
 test('every structure takes the stage and can be saved, and flooding keeps its map @slow', async ({
   page,
 }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   for (const name of ['psvr-fig5', 'rows-meet-columns', 'hash-ring', 'leases', 'out-of-reach']) {
     await openExample(page, name)
     await speed(page, 5)
-    await page.getByRole('button', { name: 'Play' }).click()
-    await page.getByTestId('swap').click()
-    await arrived(page, 'overlay')
+    await play(page)
+    await showPane(page, 'overlay')
+    await expect.poll(() => ids(page, 'overlay')).not.toEqual([])
     await page.getByRole('button', { name: 'Share' }).click()
     await page.getByRole('button', { name: 'Picture' }).click()
     const download = page.waitForEvent('download')
@@ -228,7 +235,7 @@ test('every structure takes the stage and can be saved, and flooding keeps its m
   }
   await openExample(page, 'flood')
   await page.locator('[data-picture=network]').press('o')
-  await arrived(page, 'network')
+  await expectPane(page, 'network')
 })
 
 test('the links follow their nodes to the end of a glide, however late its last frame comes @slow', async ({

@@ -1,7 +1,9 @@
-/** Bytes, air time and energy: on the maps, in the inspector and in the table of a comparison. */
+/** Bytes, air time and energy: on the maps, in the drawer and in the table of a comparison. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { clickNode, expect, openSession, showView, speed, until } from './page.ts'
+import { clickNode, drawer, expect, openSession, showDetails, showView, speed, until } from './page.ts'
+import { runCommand } from './palette.ts'
+import { pause, play } from './time.ts'
 
 const STAR = {
   version: 1,
@@ -32,25 +34,27 @@ const reachesTop = (page: Page): Promise<boolean[]> =>
 
 test('compared maps are tinted on one scale, with the numbers of the report @slow', async ({ page }) => {
   await openSession(page, STAR)
-  await showView(page, 'Messages')
-  await page.getByRole('button', { name: 'Bytes', exact: true }).click()
+  await runCommand(page, 'Colour by bytes')
   await speed(page, 20)
-  await page.getByRole('button', { name: 'Play' }).click()
+  await play(page)
   await until(page, () => window.ringcast.t > 12)
-  await page.getByRole('button', { name: 'Pause' }).click()
-  await until(page, () => !window.ringcast.playing)
+  await pause(page)
 
   const [flooding, psvr] = [await reported(page, ''), await reported(page, '.1')]
   const legend = page.getByRole('group', { name: 'Tint', exact: true })
   await expect(legend).toContainText(kB(Math.max(...psvr)))
   await expect.poll(() => reachesTop(page)).toEqual([false, true])
-  await page.getByRole('button', { name: 'Metrics', exact: true }).click()
+  await showView(page, 'Metrics')
   const row = page.getByRole('row', { name: /^Bytes of the busiest node/ })
   await expect(row.getByRole('cell')).toHaveText([flooding, psvr].map((bytes) => kB(Math.max(...bytes))))
 
   const bytes = page.getByTestId('radio-use').locator('dd:first-of-type')
   await clickNode(page, '0')
-  await expect(bytes).toHaveText([kB(flooding[0]!), kB(flooding.reduce((sum, own) => sum + own))])
+  await showDetails(page)
+  await drawer(page).getByText('Radio', { exact: true }).click()
+  await expect(bytes).toHaveText([kB(flooding[0]!)])
+  await showView(page, 'Totals')
+  await expect(bytes).toHaveText([kB(flooding.reduce((sum, own) => sum + own))])
 
   await legend.getByRole('button', { name: 'Remove the tint' }).click()
   await expect.poll(() => reachesTop(page)).toEqual([false, false])

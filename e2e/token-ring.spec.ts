@@ -1,33 +1,41 @@
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, legitimate, live, menuItem, openNetworks, speed } from './page.ts'
+import {
+  card,
+  clickNode,
+  clickable,
+  closeDrawer,
+  conditions,
+  expect,
+  legitimate,
+  menuItem,
+  openSession,
+  showDetails,
+  speed,
+} from './page.ts'
+import { openPalette, searchField } from './palette.ts'
+import { selectProtocol, startRun } from './setup.ts'
+import { play } from './time.ts'
+
+const GRID = {
+  version: 1,
+  topology: { kind: 'grid', rows: 3, cols: 3 },
+  radio: { kind: 'ideal', delay_s: 0.12 },
+  protocol: { name: 'psvr' },
+  duration_s: 3000,
+}
 
 test('another protocol: its layers, its facts, its token, and nothing it does not have @slow', async ({
   page,
 }) => {
-  await page.goto('/')
-  await live(page)
-  const networks = page.getByRole('dialog', { name: 'Choose a network' })
-  const fresh = (before: string): Promise<unknown> =>
-    page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
-  let before = await page.evaluate(() => window.ringcast.session)
-  await openNetworks(page)
-  await networks.getByRole('button', { name: 'Generate' }).click()
-  await networks.getByLabel('Kind').selectOption('grid')
-  await networks.getByLabel('Rows').fill('3')
-  await networks.getByLabel('Columns').fill('3')
-  await networks.getByRole('button', { name: 'Start' }).click()
-  await fresh(before)
+  await openSession(page, GRID)
+  await play(page)
   // A command that the next protocol cannot play is left out, the others are kept.
   await page.getByRole('button', { name: /random nodes?$/ }).click()
   await page.waitForFunction(() => window.ringcast.nodes().some((id) => window.ringcast.node(id)?.subscriber))
 
-  before = await page.evaluate(() => window.ringcast.session)
-  await page.getByRole('button', { name: /^PSVR/ }).click()
-  const protocols = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
-  await protocols.getByLabel('Protocol', { exact: true }).selectOption('token-ring')
-  await expect(protocols).toContainText('that Token ring does not support')
-  await protocols.getByRole('button', { name: 'Start a new run' }).click()
-  await fresh(before)
+  const panel = await selectProtocol(page, 'Token ring')
+  await expect(panel).toContainText('that Token ring does not support')
+  await startRun(page)
 
   await speed(page, 10)
   await legitimate(page)
@@ -37,20 +45,23 @@ test('another protocol: its layers, its facts, its token, and nothing it does no
     'ring',
     'token',
   ])
-  await expect(page.getByText('Token ring', { exact: true }).first()).toBeVisible()
-  await expect(page.getByRole('heading', { name: 'No subscribers yet' })).toBeHidden()
+  await expect(conditions(page)).toContainText('Token ring')
+  await expect(page.getByRole('group', { name: 'No subscribers' })).toBeHidden()
 
   const victim = await clickable(page)
   await clickNode(page, victim)
-  const menu = page.getByTestId('node-menu')
-  await expect(menu.getByRole('menuitem', { name: 'Corrupt' })).toBeVisible()
-  await expect(menu.getByRole('menuitem', { name: /subscribe|publish/i })).toHaveCount(0)
-  const inspector = page.getByLabel('Inspector')
+  await expect(card(page).getByRole('menuitem', { name: 'Switch off' })).toBeVisible()
+  await expect(card(page).getByRole('menuitem', { name: /subscribe|publish/i })).toHaveCount(0)
+  const inspector = await showDetails(page)
   await expect(inspector.getByText('Holds the token')).toBeVisible()
   // The token comes by for a moment only: slow enough to be shown, and looked for in every frame.
   await speed(page, 1)
   const held = await inspector.elementHandle()
-  await page.waitForFunction((shown) => /^at \d+$/m.test((shown as HTMLElement).innerText), held)
+  await page.waitForFunction(
+    (shown) => /holds the token\s+at \d+/i.test((shown as HTMLElement).innerText),
+    held,
+    { timeout: 60_000 },
+  )
   await speed(page, 10)
   await menuItem(page, 'Corrupt')
   await page.waitForFunction(() => window.ringcast.phase === 'healing')
@@ -58,6 +69,7 @@ test('another protocol: its layers, its facts, its token, and nothing it does no
 
   // Where the token travels, magenta is drawn: nothing else of this protocol is.
   await speed(page, 1)
+  await closeDrawer(page)
   await page.keyboard.press('Escape')
   await page.waitForFunction(() => {
     const canvases = document.querySelectorAll<HTMLCanvasElement>('[data-picture=network] canvas')
@@ -69,8 +81,10 @@ test('another protocol: its layers, its facts, its token, and nothing it does no
     })
   })
 
-  await page.getByRole('button', { name: 'Act', exact: true }).click()
-  const acts = page.getByRole('dialog', { name: 'Act on the network' })
-  await expect(acts).toContainText('Token ring has no subscriptions and publications')
-  await expect(acts.getByRole('button', { name: /Publish/ })).toHaveCount(0)
+  const palette = await openPalette(page)
+  await expect(palette.getByRole('option', { name: 'Partition the network' })).toBeVisible()
+  await searchField(page).fill('random')
+  await expect(palette.getByRole('option', { name: /^Publish/ })).toBeDisabled()
+  await expect(palette.getByRole('option', { name: /^Subscribe/ })).toBeDisabled()
+  await expect(palette).toContainText('Token ring has no publications')
 })

@@ -1,22 +1,16 @@
+import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import {
-  conditions,
-  expect,
-  live,
-  newRun,
-  node,
-  openCondition,
-  openMesh,
-  openNetworks,
-  speed,
-  until,
-} from './page.ts'
+import { conditions, expect, live, newRun, node, openCondition, openMesh, speed, until } from './page.ts'
+import { runCommand } from './palette.ts'
+import { openExample as openInLearn } from './setup.ts'
+import { status, story } from './story.ts'
 
-async function openExample(page: Parameters<typeof live>[0], title: string): Promise<void> {
+const MOVING = 'The layers are not checked while nodes move.'
+
+async function openExample(page: Page, title: string): Promise<void> {
   await page.goto('/')
   await live(page)
-  await openNetworks(page)
-  await newRun(page, () => page.getByRole('button', { name: title }).click())
+  await openInLearn(page, title)
   await speed(page, 10)
 }
 
@@ -29,7 +23,7 @@ test('a subscriber walks out of reach and gets what it missed @slow', async ({ p
   const away = await node(page, 's')
   expect(away.broker).toBeNull()
   expect(away.screen?.x).toBeGreaterThan((before.screen?.x ?? 0) + 50)
-  await expect(page.getByTestId('stopwatch')).toContainText('Nodes move')
+  await expect(status(page)).toContainText(MOVING)
   await until(page, () => window.ringcast.node('s')?.broker === 'b5')
   await until(page, () => window.ringcast.nodes().every((id) => window.ringcast.node(id)?.kept === 0))
   await until(page, () => window.ringcast.publications.slice(0, 10).every(({ delivered }) => delivered === 2))
@@ -38,19 +32,17 @@ test('a subscriber walks out of reach and gets what it missed @slow', async ({ p
 test('everybody who walks can be stopped, to watch the protocol settle @slow', async ({ page }) => {
   await openExample(page, 'PSVR on mobile nodes')
   await until(page, () => window.ringcast.t > 5)
-  await expect(page.getByTestId('stopwatch')).not.toContainText('Starting')
-  await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await page.getByRole('button', { name: 'Stop all mobile nodes' }).click()
+  await expect(status(page)).toContainText(MOVING)
+  await runCommand(page, 'Stop all mobile nodes')
   await until(page, () => window.ringcast.phase === 'legitimate', 60_000)
   await speed(page, 1)
-  await expect(page.getByTestId('stopwatch')).toContainText('after everybody stopped')
+  await expect(story(page)).toContainText(/stopped all mobile nodes|All \d+ nodes are correct/)
   const where = (await node(page, '3')).screen
   const t = await page.evaluate(() => window.ringcast.t)
   await page.waitForFunction((since) => window.ringcast.t > since + 2, t)
   expect((await node(page, '3')).screen).toEqual(where)
 
-  await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await page.getByRole('button', { name: 'Let mobile nodes move' }).click()
+  await runCommand(page, 'Let mobile nodes move')
   await until(page, () => window.ringcast.phase === 'unjudged')
   await page.waitForFunction((x) => window.ringcast.node('3')?.screen?.x !== x, where?.x)
 })
@@ -69,7 +61,7 @@ test.describe('the form', () => {
     await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())
     const before = await node(page, '0')
     await page.waitForFunction((x) => window.ringcast.node('0')?.screen?.x !== x, before.screen?.x)
-    await expect(page.getByTestId('stopwatch')).toContainText('Nodes move')
+    await expect(status(page)).toContainText(MOVING)
 
     await expect(conditions(page)).toContainText('nodes move')
     await openCondition(page, 'Movement')

@@ -99,9 +99,13 @@ async function timeComparison(page: Page, session: CDPSession): Promise<void> {
   try {
     await page.goto(real.url)
     await page.getByRole('button', { name: 'Skip introduction' }).click()
-    await page.getByRole('button', { name: 'Compare', exact: true }).click()
-    await page.getByRole('button', { name: /^Flooding/ }).click()
-    await page.getByTestId('figures').waitFor()
+    await page.getByRole('banner').locator('.pick').click()
+    await page
+      .getByRole('group', { name: 'Sections' })
+      .getByRole('button', { name: /^Protocol/ })
+      .click()
+    await page.getByRole('button', { name: 'Compare with Flooding', exact: true }).click()
+    await page.getByTestId('comparison').waitFor()
     await time(page, session, 'two runs of 210 nodes side by side', 17, () => wait(page, 600))
   } finally {
     await real.dispose()
