@@ -1,16 +1,5 @@
 import { test } from './fixtures.ts'
-import {
-  clickNode,
-  clickable,
-  expect,
-  grown,
-  legitimate,
-  menuItem,
-  openMesh,
-  showView,
-  speed,
-  until,
-} from './page.ts'
+import { clickNode, clickable, expect, grown, menuItem, openMesh, showView, speed, until } from './page.ts'
 import { sentence } from './story.ts'
 
 test('subscribe, publish, delivered', { tag: ['@static', '@firefox'] }, async ({ page }) => {
@@ -22,7 +11,7 @@ test('subscribe, publish, delivered', { tag: ['@static', '@firefox'] }, async ({
   await clickNode(page, subscriber)
   await menuItem(page, 'Subscribe')
   await page.waitForFunction((id) => window.ringcast.node(id)?.subscriber === true, subscriber)
-  await legitimate(page)
+  await expect(sentence(page)).toContainText(/up to date .* after you subscribed/, { timeout: 60_000 })
 
   // The scenario's own publication comes first, so that no later publication replaces the sentence.
   await until(page, () => window.ringcast.publications.length > 0)

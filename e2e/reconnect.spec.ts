@@ -82,7 +82,7 @@ test('a session the server no longer knows gives way to a fresh run, in words @s
     sessionStorage.setItem('ringcast.session', JSON.stringify({ ...saved, id: 'long-gone', token: 'x' }))
   })
   await page.reload()
+  await expect(page.getByTestId('notice')).toContainText('has expired', { timeout: 60_000 })
   await live(page)
-  await expect(page.getByTestId('notice')).toContainText('has expired')
   await until(page, () => window.ringcast.t > 0.2)
 })
