@@ -1,5 +1,5 @@
 /**
- * Records the README's moving picture: `make picture`. It shows a fault, the healing, and the swap to the ring.
+ * Records the README's moving picture: `make picture`. It shows a fault, the healing, and the unfolding of the ring.
  *
  * The page runs on a fake clock, and the server plays only up to the time of each frame. So a slow machine drops none.
  */
@@ -65,8 +65,9 @@ async function record(page: Page, url: string): Promise<void> {
   await page.clock.install({ time: 0 })
   await page.clock.pauseAt(3_600_000)
   await openSession(page, scenario(), url)
+  await page.getByRole('button', { name: 'Map', exact: true }).dispatchEvent('click')
   await advance(START_S)
-  await page.clock.runFor(1000)
+  await page.clock.runFor(5000)
 
   command(PUBLISH)
   await film(42, 1)
