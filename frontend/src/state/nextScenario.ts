@@ -33,7 +33,7 @@ export function withTopology(topology: Topology, name: string): Scenario {
 /** The same for a built-in or generated network of so many nodes. A small network gets sample traffic. */
 export function onNewNetwork(topology: Topology, name: string, nodes: number): Scenario {
   const quiet = withTopology(topology, name)
-  if (!nodes || nodes > MOST_NODES_WITH_TRAFFIC || !run.offers('publish')) return quiet
+  if (!nodes || nodes > MOST_NODES_WITH_TRAFFIC) return quiet
   // A share also fits a network in which only some clients can subscribe.
   return withTraffic(quiet, { share: Number((subscribersAmong(nodes) / nodes).toPrecision(2)) })
 }
