@@ -320,10 +320,6 @@ class Opening {
     notices.showWithRun(notice.title, notice.text, notice)
   }
 
-  async example(name: string): Promise<void> {
-    await this.replace({ example: name })
-  }
-
   /**
    * Starts another run in place of the present one; false: a later request has overtaken it. Raises ApiError, and
    * then keeps the run. `make` creates its session.

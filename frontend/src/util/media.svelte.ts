@@ -7,14 +7,12 @@ class Media {
   compact = $state(false)
   /** A phone on its side. */
   flat = $state(false)
-  narrow = $state(false)
   low = $state(false)
 
   constructor() {
     this.follow('(max-width: 640px)', (is) => (this.phone = is))
     this.follow('(max-width: 899px), (max-height: 499px)', (is) => (this.compact = is || embedding !== null))
     this.follow('(max-height: 499px)', (is) => (this.flat = is && !embedding))
-    this.follow('(max-width: 1320px)', (is) => (this.narrow = is))
     this.follow('(max-height: 760px)', (is) => (this.low = is))
   }
 
