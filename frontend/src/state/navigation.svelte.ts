@@ -9,7 +9,7 @@ import { opening } from './open.svelte'
 import { ui } from './openPanels.svelte'
 import { Entries, isTooLong, type Place } from './places'
 import { followRun } from './runLink.svelte'
-import { followView, showView, shownView } from './shownView.svelte'
+import { followView, restoreView, shownView } from './shownView.svelte'
 import { sweepPage } from './sweepPage.svelte'
 import { addressKey, readAddress, readSweepPath, saveSession } from './url'
 import { readView } from './view'
@@ -94,7 +94,9 @@ function restore(loads: boolean): void {
 
   if (!place.introduction) introduction.end()
   // Lessons and the introduction choose their own pictures.
-  showView(isLesson || place.introduction ? { ...shownView(), selected: [], afterwards: null } : place.view)
+  restoreView(
+    isLesson || place.introduction ? { ...shownView(), selected: [], afterwards: null } : place.view,
+  )
   if (place.link && !place.from) visitedRuns.recall(place.run, place.link, place.view.afterwards === 'play')
   const startsAgain = place.introduction && !(introduction.chapter && opening.isShown(place.run))
   if (startsAgain) void opening.introduce()

@@ -37,7 +37,7 @@ export const shownView = (): View => ({
 /** The view for a link from Share, which leads up to the moment shown. */
 export const sharedView = (): View => ({ ...shownView(), afterwards: run.state?.playing ? null : 'pause' })
 
-export function showView(view: View): void {
+export function restoreView(view: View): void {
   waiting = view.selected.length ? view : null
   if (!waiting) comparison.select(null)
   ui.pane = view.pane
