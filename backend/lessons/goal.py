@@ -36,6 +36,6 @@ def first_unmet(goal: Sequence[Requirement], now: Moment) -> Requirement | None:
 
 
 def in_figures(wanted: Comparison, now: Moment) -> str:
-    """Why a comparison fails: "8 sends, but the goal is less than 8."."""
+    """Why a comparison fails: "8 transmissions, but the goal is less than 8."."""
     found = quantity(wanted.name, as_shown(wanted.name, wanted.value(now)))
     return f"{found}, but the goal is {_SIGNS[wanted.sign]} {wanted.number:g}."
