@@ -3,8 +3,11 @@ import type { ScenarioEvent } from '../run/scenario'
 import type { Why, WhyRow } from '../wire/messages.gen'
 import type { Deed } from './deeds'
 
+const lostHop = (row: WhyRow, why: Why): Why['hops'][number] | undefined =>
+  row.kind === 'lost' ? why.hops[row.way.at(-1) ?? -1] : undefined
+
 function causes(event: ScenarioEvent, row: WhyRow, why: Why): boolean {
-  const hop = row.kind === 'lost' ? why.hops[row.way.at(-1) ?? -1] : undefined
+  const hop = lostHop(row, why)
   const wasLost = (outcome: string): boolean =>
     hop?.outcome === outcome && (event.t ?? 0) <= why.t + (hop.end ?? 0) + 1e-6
   const crosses = ([a, b]: readonly (string | undefined)[], oneway = false): boolean =>
@@ -32,6 +35,16 @@ function causes(event: ScenarioEvent, row: WhyRow, why: Why): boolean {
   }
 }
 
+/** Whether a command takes back what `event` did. */
+function undoes(other: ScenarioEvent, { do: name, link, node }: ScenarioEvent): boolean {
+  if (link) {
+    const isSameLink = link.every((id) => other.link?.includes(id))
+    return other.do === 'restore-all' || (isSameLink && ['restore-link', 'add-link'].includes(other.do))
+  }
+  if (name === 'unsubscribe') return other.do === 'subscribe' && other.node === node
+  return name === 'fail-node' && other.do === 'restore-node' && [node, '*', undefined].includes(other.node)
+}
+
 /** The latest deed up to the time `now` that made all these subscribers miss the publication. */
 export function causeOfMiss(
   why: Why | undefined,
@@ -41,11 +54,19 @@ export function causeOfMiss(
 ): Deed | undefined {
   if (!why || !missed.length) return undefined
   const rows = new Map(why.rows.map((row) => [row.node, row]))
-  const isCause = ({ events }: Deed, id: string): boolean => {
+  const isCause = (deed: Deed, k: number, id: string): boolean => {
     const row = rows.get(id)
-    return row?.state === 'missed' && events.some((event) => causes(event, row, why))
+    if (row?.state !== 'missed') return false
+    // With a repair between the deed and the publication, the explanation is about another failure of the same thing.
+    const sent = why.t + (lostHop(row, why)?.start ?? 0)
+    const isRepaired = (event: ScenarioEvent): boolean =>
+      deeds.some(
+        ({ t, events }, i) =>
+          (i > k ? t <= sent : i < k && t > sent) && events.some((other) => undoes(other, event)),
+      )
+    return deed.events.some((event) => causes(event, row, why) && !isRepaired(event))
   }
-  return deeds.findLast((deed) => deed.t <= now && missed.every((id) => isCause(deed, id)))
+  return deeds.findLast((deed, k) => deed.t <= now && missed.every((id) => isCause(deed, k, id)))
 }
 
 const TRACEABLE = new Set([

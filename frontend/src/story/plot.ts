@@ -141,8 +141,8 @@ function ofDeed(scene: Scene, deed: Deed): Told {
     (one) => one.t <= deed.t && deed.t - one.t < IN_FLIGHT_S && missedBy(one).length > 0,
   )
   if (!p || !canBeCause(deed)) return told
-  const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), [deed], Infinity)
-  return cause ? ofMiss(scene, p, deed) : { ...told, asks: p.number }
+  const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), scene.deeds, deed.t)
+  return cause === deed ? ofMiss(scene, p, deed) : { ...told, asks: p.number }
 }
 
 /** null: nothing has happened yet. */

@@ -104,6 +104,33 @@ describe('a missed publication', () => {
     expect(said(afterCut({ deeds, answers: lostAt('c', 'e', 'dead-link') }))).toMatch(/^You cut e–c, so/)
   })
 
+  it('is not blamed on a cut that had been repaired before the link failed again', () => {
+    const deeds = deedsOf(
+      [
+        { ...CUT, t: 25 },
+        { do: 'restore-link', t: 27, link: ['c', 'e'] },
+        { do: 'partition', t: 31, nodes: ['a', 'c'] },
+        { ...CUT, link: ['d', 'b'] },
+      ],
+      0,
+    )
+    expect(said(afterCut({ deeds, answers: lostAt('e', 'c', 'dead-link') }))).toBe(
+      'You cut d–b. Node a missed the publication from node r.',
+    )
+  })
+
+  it('is not blamed on a second failure of the subscriber', () => {
+    const events = (['fail-node', 'restore-node', 'fail-node'] as const).map((name, k) => ({
+      do: name,
+      t: 32.2 + k / 2,
+      node: 'a',
+    }))
+    const answers = new Map([[2, { t: 32, rows: [{ node: 'a', state: 'missed', kind: 'off' }] } as Why]])
+    const after = (k: number): string => said(afterCut({ deeds: deedsOf(events.slice(0, k), 0), answers }))
+    expect(after(1)).toBe('You switched off node a, so node a missed the publication from node r.')
+    expect(after(3)).toBe('You switched off node a.')
+  })
+
   it('follows from a message that was dropped in flight', () => {
     const deeds = deedsOf([{ do: 'drop-message', t: 32.5, message: 'PUB', from: 'e', to: 'c' }], 0)
     const scene = afterCut({ deeds }, factsAt(33, STARTED, { missed: 1 }))
