@@ -21,6 +21,13 @@
   const isHealed = $derived(watch?.phase === 'legitimate' && Boolean(watch.cause))
   const partitions = $derived(run.summary?.parts.length ?? 1)
   const isSmall = $derived(chapter === 'tree' || chapter === 'ring')
+  /** The visitor may have switched off the earlier publisher. */
+  const isSamePublisher = $derived.by(() => {
+    const { before, after } = introduction
+    if (!before) return false
+    const { node } = before.publication
+    return after ? after.publication.node === node : alive(run.indexOf(node))
+  })
   let asking = $state(false)
 
   /** The earlier publisher publishes again, so that only the fault can change the route. */
@@ -85,7 +92,7 @@
       next: isHealed && !asking ? () => void publishAgain() : null,
     }),
     detour: () => ({
-      title: 'The same node publishes again.',
+      title: isSamePublisher ? 'The same node publishes again.' : 'A node publishes after the healing.',
       text: detourText(introduction.before, introduction.after),
       action: 'How does it work?',
       next: asking ? null : () => void openSmallRun(),
