@@ -182,6 +182,11 @@
     white-space: normal;
     overflow-wrap: anywhere;
   }
+  .line > .mute {
+    max-width: 8em;
+    white-space: normal;
+    text-align: right;
+  }
   .line > :global(.ic) {
     color: var(--ink-3);
   }

@@ -93,7 +93,7 @@ const isLike = (a: LogLine | undefined, b: CommandLine): boolean =>
   b.event.channel !== undefined &&
   a.event.channel === b.event.channel
 
-/** "p5 reached 12 of 14", "38 sends". */
+/** "p5 reached 12 of 14", "38 transmissions". */
 function outcome(p: Publication): Pick<Entry, 'text' | 'cost'> {
   return {
     text: `${p.id} reached ${reachedText(p)}`,

@@ -29,10 +29,10 @@ export function reachedText(p: Deliveries): string {
   return soFar(`${arrived} of ${expected}`, arrived + missed === expected)
 }
 
-/** Whether `messages` counts all sends, which is not so if the route of a delivery is unknown. */
+/** Whether `messages` counts all transmissions, which is not so if the route of a delivery is unknown. */
 export const isTraced = (p: Publication): boolean =>
   Object.values(p.delivered).every(({ hops }) => hops !== null)
 
-/** "38 sends", or "38 sends so far". */
+/** "38 transmissions", or "38 transmissions so far". */
 export const sendsText = (p: Publication): string =>
-  isTraced(p) ? soFar(plural(p.messages, 'send'), p.final) : 'an unknown number of sends'
+  isTraced(p) ? soFar(plural(p.messages, 'transmission'), p.final) : 'an unknown number of transmissions'
