@@ -116,12 +116,8 @@ export class OverlayView extends Picture {
     this.stale.live = true
   }
 
-  get isZoomed(): boolean {
-    return this.zoom.scale > 1
-  }
-
   get isMoved(): boolean {
-    return this.isZoomed
+    return this.zoom.scale > 1
   }
 
   zoomBy(factor: number): void {
@@ -190,7 +186,7 @@ export class OverlayView extends Picture {
     const { width, height, ratio } = this.stage.size()
     for (const layer of [this.ground, this.live])
       if (layer.resize(width, height, ratio)) {
-        if (width && this.isZoomed) this.look(this.zoom)
+        if (width && this.isMoved) this.look(this.zoom)
         this.stale.drawing = true
         this.painted = -Infinity // a resized canvas is black, so it cannot wait for its turn
       }

@@ -6,12 +6,13 @@
  */
 import { along } from '../canvas/overlay/curve'
 import { Picture } from '../canvas/picture'
+import { overlap } from '../canvas/room'
 import type { Anchor, Point, Pointed } from '../canvas/types'
 import type { Run } from '../run/run.svelte'
 import { pictures } from '../state/hook'
 import { picked } from '../state/picked.svelte'
 import type { Box } from '../util/box'
-import { choose, overlaps, rectOf, tailOf } from './placement'
+import { choose, rectOf, tailOf } from './placement'
 import type { Choice, Obstacles, Surroundings } from './placement'
 
 /** Distances in px: from the edges, of a step that counts as the camera's, and that a subject may creep away. */
@@ -87,7 +88,7 @@ export class Follower {
     if (searches || !this.choice) {
       this.searchedAt = wall
       const controls = this.controls()
-      if (!follows && !controls.some((control) => placed && overlaps(placed.card, control))) return
+      if (!follows && !controls.some((control) => placed && overlap(placed.card, control))) return
       this.choice = choose(around, { controls, spots: this.spots(found.picture, box, around) }, this.choice)
     }
     const rect = rectOf(this.choice, around)

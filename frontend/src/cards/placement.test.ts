@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { overlap } from '../canvas/room'
 import type { Box } from '../util/box'
-import { choose, overlaps, rectOf, tailOf, type Obstacles, type Surroundings } from './placement'
+import { choose, rectOf, tailOf, type Obstacles, type Surroundings } from './placement'
 
 const PANE = { left: 0, top: 100, right: 700, bottom: 700 }
 const around = (x: number, y: number, pane: Box = PANE): Surroundings => ({
@@ -29,7 +30,7 @@ describe('a card', () => {
     for (let x = 0; x <= 700; x += 50)
       for (let y = 100; y <= 700; y += 50) {
         const card = placed(around(x, y))
-        expect(overlaps(card, box(x, y, 14)), `at ${x}, ${y}`).toBe(false)
+        expect(overlap(card, box(x, y, 14)), `at ${x}, ${y}`).toBe(false)
         expect(
           Math.min(card.left, card.top - 100, 700 - card.right, 700 - card.bottom),
         ).toBeGreaterThanOrEqual(0)
@@ -38,12 +39,12 @@ describe('a card', () => {
 
   it('leaves a pane that is too small, instead of covering its subject', () => {
     const card = placed(around(150, 200, { left: 0, top: 100, right: 300, bottom: 300 }))
-    expect(overlaps(card, box(150, 200, 20))).toBe(false)
+    expect(overlap(card, box(150, 200, 20))).toBe(false)
   })
 
   it('avoids nodes, but would rather cover nodes than a control', () => {
     const spots = [{ x: 350, y: 300, r: 20, cost: 2 }]
-    expect(overlaps(placed(around(350, 400), { controls: [], spots }), box(350, 300, 14))).toBe(false)
+    expect(overlap(placed(around(350, 400), { controls: [], spots }), box(350, 300, 14))).toBe(false)
     const lowerHalf = { left: 0, top: 390, right: 1400, bottom: 900 }
     expect(placed(around(350, 400), { controls: [lowerHalf], spots }).bottom).toBeLessThan(390)
   })

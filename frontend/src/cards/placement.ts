@@ -4,6 +4,7 @@
  * A card lies on one side of its subject, and its tail points at the subject. Each possible position has a cost for what
  * the card would cover, and the cheapest position wins.
  */
+import { overlap } from '../canvas/room'
 import type { Anchor } from '../canvas/types'
 import type { Box } from '../util/box'
 
@@ -45,9 +46,6 @@ const CHOICES: readonly Choice[] = [true, false].flatMap((inPane) =>
 const clamp = (x: number, least: number, most: number): number => Math.max(least, Math.min(most, x))
 const isLevel = (side: Side): boolean => side === 'left' || side === 'right'
 
-export const overlaps = (a: Box, b: Box): boolean =>
-  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
-
 const covers = (card: Box, { x, y, r }: Anchor): boolean =>
   Math.hypot(x - clamp(x, card.left, card.right), y - clamp(y, card.top, card.bottom)) < r
 
@@ -86,7 +84,7 @@ export function choose(around: Surroundings, obstacles: Obstacles, current: Choi
     const sticksOut = card.right > pane.right + 1 || card.bottom > pane.bottom + 1
     return (
       (covers(card, subject) ? COST.subject : 0) +
-      obstacles.controls.filter((control) => overlaps(card, control)).length * COST.control +
+      obstacles.controls.filter((control) => overlap(card, control)).length * COST.control +
       (choice.inPane ? (sticksOut ? 2 * COST.leavingPane : 0) : COST.leavingPane) +
       obstacles.spots.reduce((sum, spot) => sum + (covers(card, spot) ? spot.cost : 0), 0) +
       (tailOf(card, choice.side, subject) === null ? COST.noTail : 0) +

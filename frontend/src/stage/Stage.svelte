@@ -150,7 +150,6 @@
     justify-content: center;
     min-width: 0;
     container: story / size;
-    --story-height: var(--story);
   }
   .tracks {
     display: flex;

@@ -44,7 +44,7 @@
       ...inputOf(shown),
       history: shown.attachments,
       onSize: (text) => (size = text),
-      onCamera: () => (zoomed = made.isZoomed),
+      onCamera: () => (zoomed = made.isMoved),
     })
     view = made
     const stop = paintRun(made, shown, () => {
