@@ -74,8 +74,11 @@ async function runTo(page: Page, seconds: number): Promise<void> {
   }
 }
 
-/** While the run plays, the link's line takes the click, so a message is clicked so many pixels beside that line. */
-const BESIDE_LINE = 8
+/**
+ * While the run plays, the link's line takes the click, so a message is clicked so many pixels beside that line. The
+ * link reaches 8 px, and the message 10 px.
+ */
+const BESIDE_LINE = 9
 
 async function clickMessage(page: Page, from: string, to: string, above = 0): Promise<void> {
   await rested(page)
