@@ -1,4 +1,4 @@
-<!-- Who publishes and who subscribes: the user, or random nodes at random times. -->
+<!-- Who publishes and who subscribes: the user, or the nodes by themselves. -->
 <script lang="ts">
   import { run } from '../../run/run.svelte'
   import SchemaForm from '../../ui/SchemaForm.svelte'
@@ -34,7 +34,7 @@
     <div>
       <h2 class="heading">Automatic traffic</h2>
       <p class="about">
-        Nodes publish at random times.
+        Nodes subscribe and publish by themselves.
         {#if counts}
           {count(counts.publishers)} of {plural(draft.nodes, 'node')} publish and {count(counts.subscribers)} subscribe:
           about {plural(counts.aMinute, 'publication')} a minute.
