@@ -119,7 +119,8 @@ export const test = base.extend<PerTest, PerWorker>({
       page.on('pageerror', (error) => errors.push(error.stack ?? error.message))
       page.on('console', (message) => {
         // The story line asks *Why?* on its own, and expects a refusal if an undo or a seek overtakes the question.
-        if (message.location().url.endsWith('/why?background')) return
+        if (message.location().url.endsWith('/why?background') && /status of 4\d\d/.test(message.text()))
+          return
         if (message.type() === 'error') errors.push(`${message.text()} (${message.location().url})`)
       })
       await server.endSessions()
