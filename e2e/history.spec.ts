@@ -5,10 +5,11 @@ import type { Locator, Page } from '@playwright/test'
 import { isRecorded } from './address.ts'
 import { withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
-import { expect, live, newRun, openMesh, openNetworks, switchOff } from './page.ts'
-import { openScenario, until, watcherOf } from './page.ts'
+import { card, clickNode, expect, live, newRun, openMesh, openNetworks, switchOff } from './page.ts'
+import { openScenario, openSession, until, watcherOf } from './page.ts'
 import { openLearn, openSweepPage } from './setup.ts'
-import { clickMark, pause } from './time.ts'
+import { sentence, story, undo, whyLink } from './story.ts'
+import { clickMark, pause, play } from './time.ts'
 
 const line = (name: string) => ({
   version: 1,
@@ -57,6 +58,43 @@ async function leaveWithFault(page: Page, id: string): Promise<() => Promise<unk
       [id, t] as const,
     )
 }
+
+test.describe('Back to Why? in another branch', () => {
+  test.use({ expectedErrors: [/status of 4\d\d.*\/why/] })
+
+  test('leads to the run if the publication is gone or is another one @slow', async ({ page }) => {
+    await openSession(page, { ...line('A line'), events: line('').events.slice(0, 2) })
+    await play(page)
+    await until(page, () => window.ringcast.t > 0.5)
+    await pause(page)
+    const why = page.getByTestId('why')
+    async function publishFrom(id: string): Promise<void> {
+      await clickNode(page, id)
+      await card(page).getByRole('menuitem', { name: 'Publish' }).click()
+      await expect(sentence(page)).toContainText(new RegExp(`publication from\\s*(node )?${id}`))
+    }
+    for (const replacement of [null, '1']) {
+      await publishFrom('0')
+      await whyLink(page)
+        .or(story(page).getByRole('button', { name: 'Its route' }))
+        .first()
+        .click()
+      await expect(why).toContainText('published by 0')
+      await page.keyboard.press('Escape')
+      await undo(page)
+      await expect(sentence(page)).not.toContainText('publication from')
+      if (replacement) await publishFrom(replacement)
+      await go(page, -1)
+      const notice = page
+        .getByTestId('notice')
+        .filter({ hasText: 'That publication is not part of this run' })
+      await expect(notice).toBeVisible()
+      await expect(why).toHaveCount(0)
+      await expect(page.getByRole('application')).toBeVisible()
+      if (!replacement) await expect(notice).toBeHidden({ timeout: 20_000 })
+    }
+  })
+})
 
 test('Back returns to a run as it was left, and takes the viewers along @slow', async ({ page }) => {
   await openMesh(page)

@@ -34,6 +34,7 @@ function currentPlace(): Place {
     editing: ui.source?.editing ?? false,
     drawing: ui.drawing !== null,
     why: ui.why,
+    whyAbout: ui.whyAbout,
     sweep: sweepPage.sweep,
     chart: sweepPage.chart,
   }
@@ -87,6 +88,7 @@ function restore(loads: boolean): void {
   // As 'new', the editor shows the unfinished drawing instead of replacing it with the run's network.
   ui.drawing = place.drawing ? (ui.drawing ?? 'new') : null
   ui.why = place.why
+  ui.whyAbout = place.whyAbout ?? ''
   ui.setup = ui.placing = ui.code = null
   ui.share = false
   sweepPage.sweep = place.sweep

@@ -57,8 +57,9 @@ class Ui {
   code = $state.raw<Code | null>(null)
   /** The Code view; null: it is closed. */
   source = $state.raw<SourceAsked | null>(null)
-  /** The publication whose story is told instead of the run. */
-  why = $state<number | null>(null)
+  private explained = $state<number | null>(null)
+  /** Identifies the publication of `why`, whose number another branch may use too; empty: it is not known yet. */
+  whyAbout = $state('')
   /** For a projector: large type, and only what can be read from the back row. */
   presenting = $state(false)
   /** The lesson beside the run; 'all': the list of lessons. */
@@ -69,6 +70,16 @@ class Ui {
   pointed = $state.raw<readonly string[]>([])
   /** The presenter writes a question to the hall. */
   asking = $state(false)
+
+  /** The number of the publication whose story is told instead of the run. */
+  get why(): number | null {
+    return this.explained
+  }
+
+  set why(publication: number | null) {
+    this.explained = publication
+    this.whyAbout = ''
+  }
 
   openPalette(page: PalettePage | null = null): void {
     this.palettePage = page

@@ -28,6 +28,8 @@ export interface Place {
   editing: boolean
   drawing: boolean
   why: number | null
+  /** Identifies the publication of `why` across branches. Entries of version 2.2.0 do not have it. */
+  whyAbout?: string
   sweep: { id: string | null } | null
   /** The settings of the sweep's chart. */
   chart: string

@@ -1,8 +1,10 @@
 <!-- How a publication reached its subscribers, and why some missed it: the answer of the server, with map and ring. -->
 <script lang="ts">
+  import { onMount, untrack } from 'svelte'
   import { reading } from '../code/reading.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { notices } from '../state/notices.svelte'
   import RunChoice from '../ui/RunChoice.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -20,6 +22,9 @@
 
   let { run, publication, onleave }: { run: Run; publication: number; onleave: () => void } = $props()
 
+  /** The server's words for a number that the run has not reached. */
+  const NO_SUCH_PUBLICATION = 'there is no such publication'
+
   let why = $state.raw<Why | null>(null)
   let problem = $state('')
   let row = $state(0)
@@ -30,8 +35,23 @@
   /** The answer is asked for again when the last pending delivery has become final. */
   const isPending = $derived(known !== undefined && known.on_its_way.length + known.kept.length > 0)
 
+  /** An undo or another branch may remove the publication while its answer is shown. */
+  let histories = $state(0)
+  function askAgainIfChanged(): void {
+    if (why && !(known?.node === why.node && Math.abs(known.t - why.t) < 1e-6)) histories++
+  }
+  onMount(() => run.addViewer({ history: () => untrack(askAgainIfChanged) }))
+
+  function leaveBecauseGone(): void {
+    notices.show(
+      'That publication is not part of this run',
+      'It was undone, or it belongs to another branch.',
+    )
+    onleave()
+  }
+
   $effect(() => {
-    void isPending
+    void [isPending, histories]
     const number = publication
     let gone = false
     why = null
@@ -46,13 +66,26 @@
         why = answer
         pick(0, answer.rows[0]?.way.at(-1) ?? null)
       } catch (error) {
-        if (!gone) problem = asProblem(error).message
+        if (gone) return
+        const { path, message } = asProblem(error)
+        if (path === 'publication' && message === NO_SUCH_PUBLICATION) leaveBecauseGone()
+        else problem = message
       }
     }
     void ask()
     return () => {
       gone = true
     }
+  })
+
+  // Back, Forward and a reload restore only a number, which may now belong to another publication.
+  $effect(() => {
+    if (!why) return
+    // Each compared run numbers its own publications.
+    const inRun = `${comparison.runs.indexOf(run)}:`
+    const about = inRun + JSON.stringify([why.t, why.node, why.channel])
+    if (ui.whyAbout.startsWith(inRun) && ui.whyAbout !== about) untrack(leaveBecauseGone)
+    else ui.whyAbout = about
   })
 
   const names = $derived(new Map(run.world.ids.map((id, v) => [id, run.world.names[v] ?? id])))
