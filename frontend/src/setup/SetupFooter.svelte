@@ -15,7 +15,7 @@
 
   const { preflight, refusal } = $derived(starter)
   const verdict = $derived(refusal?.verdict ?? preflight.verdict)
-  const isStarting = $derived(opening.busy || preflight.start.waiting)
+  const isStarting = $derived(opening.busy || preflight.start.waiting || starter.adding !== '')
   const protocol = $derived(draft.protocol.chosen)
   const keepsNetwork = $derived(!draft.fresh && !draft.network.isChanged)
   const repeatable = $derived(keepsNetwork ? run.events.filter((event) => fits(event, protocol)).length : 0)

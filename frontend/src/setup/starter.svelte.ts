@@ -5,6 +5,7 @@ import type { RadioPreset } from '../run/radios'
 import type { Scenario, Variant } from '../run/scenario'
 import { session } from '../run/session.svelte'
 import { withTopology } from '../state/nextScenario'
+import { notices } from '../state/notices.svelte'
 import { opening } from '../state/open.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
@@ -39,6 +40,8 @@ export class Starter {
   problem = $state.raw<Problem | null>(null)
   /** Why a compared run cannot be added. */
   refusal = $state.raw<{ rival: Rival; verdict: Verdict } | null>(null)
+  /** The title of the compared run that is being added; empty: none. */
+  adding = $state('')
 
   constructor(private readonly draft: Draft) {
     // Looking at the panel costs the server no check.
@@ -92,8 +95,24 @@ export class Starter {
     await this.compare({ title, section: 'radio', main, protocol, variant, isChosen, fitsPower })
   }
 
-  /** The present run goes on beside the new one, unless the draft has other changes, which need a new run. */
+  /** Adds one run at a time, because each request replaces the whole list of compared runs. */
   private async compare(rival: Rival): Promise<void> {
+    if (this.adding === rival.title) return
+    if (this.adding)
+      return notices.show(
+        `${rival.title} was not added`,
+        `${this.adding} was still starting. Press the plus beside ${rival.title} again.`,
+      )
+    this.adding = rival.title
+    try {
+      await this.add(rival)
+    } finally {
+      this.adding = ''
+    }
+  }
+
+  /** The present run goes on beside the new one, unless the draft has other changes, which need a new run. */
+  private async add(rival: Rival): Promise<void> {
     const { section, main, variant, fitsPower } = rival
     const { changed, repeats, fresh } = this.draft
     this.problem = this.refusal = null
