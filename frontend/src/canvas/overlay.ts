@@ -29,8 +29,8 @@ const WHOLE: Frame = { scale: 1, x: 0, y: 0 }
 
 export interface OverlayOptions extends PictureOptions {
   history?: Attachments
-  /** Receives the size of the structure that is shown, in words. */
-  onSize?(size: string): void
+  /** Receives the size of the structure that is shown, in words, and whether some nodes stand aside from it. */
+  onSize?(size: string, hasAside: boolean): void
 }
 
 export class OverlayView extends Picture {
@@ -282,7 +282,8 @@ export class OverlayView extends Picture {
         bottom: y + height * scale - (split ? ROW : PADDING),
       },
     })
-    this.options.onSize?.(this.figure.drawing.size ?? '')
+    const { drawing, seats } = this.figure
+    this.options.onSize?.(drawing.size ?? '', seats.length > drawing.seats.length)
     this.stale = { drawing: false, ground: true, live: true }
   }
 

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { lossReasons } from '../run/measures/losses'
   import { outcomeOf } from '../run/measures/outcome'
+  import { FLAG } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import type { Glyph } from '../run/symbols'
   import { comparison } from '../state/comparison.svelte'
@@ -10,11 +11,15 @@
 
   const hasDelivered = ({ publications }: Run): boolean =>
     publications.slice(-1).some((latest) => outcomeOf(latest).arrived > 0)
+  /** The model is not reactive, but the summary changes with it. */
+  const hasCorrupted = ({ summary, model }: Run): boolean =>
+    Boolean(summary) && model.state.flags.some((flags) => flags & FLAG.alive && flags & FLAG.corrupted)
 
   /** In the order in which they stay when the row is too short. */
   const SYMBOLS: [Glyph, string, isUsed: (shown: Run) => unknown][] = [
     ['subscriber', 'subscriber', ({ summary }) => summary?.subscribers],
     ['delivered', 'got the publication', hasDelivered],
+    ['corrupted', 'corrupted', hasCorrupted],
     ['wrong', 'wrong state', ({ summary, hunting }) => !hunting && summary?.lost],
     [
       'learning',

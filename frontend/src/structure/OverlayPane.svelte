@@ -31,6 +31,7 @@
   let overlay = $state.raw<Overlay | null>()
   let zoomed = $state(false)
   let size = $state('')
+  let hasAside = $state(false)
 
   onMount(() => {
     structure.load().then(
@@ -43,7 +44,10 @@
     const made: OverlayView = new OverlayView(host, loaded, {
       ...inputOf(shown),
       history: shown.attachments,
-      onSize: (text) => (size = text),
+      onSize: (text, aside) => {
+        size = text
+        hasAside = aside
+      },
       onCamera: () => (zoomed = made.isMoved),
     })
     view = made
@@ -70,6 +74,8 @@
   const caption = $derived((partitioned && structure.partitioned) || structure.caption)
   const hint = $derived.by(() => {
     const { hint: usual = '', large } = STRUCTURE_WORDS[name] ?? {}
+    if (hasAside && name === 'ring' && shown.world.n <= LARGE)
+      return 'Nodes inside the circle have no position on the ring.'
     if (partitioned && name === 'ring') return 'Each partition has its own ring.'
     return large && size && shown.world.n > LARGE ? `${size}. ${large}` : usual
   })

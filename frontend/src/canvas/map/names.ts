@@ -79,7 +79,7 @@ function captionOf(
   fewRoots: boolean,
 ): Pick<Name, 'caption' | 'ink'> {
   const own = traits[v]!
-  if (own & TRAIT.failed) return { caption: 'failed', ink: 'ink-2' }
+  if (own & TRAIT.failed) return { caption: 'switched off', ink: 'ink-2' }
   const role = marked.roles.get(v)
   const words = [role, fewRoots && own & TRAIT.root && 'root', v === focus.publisher && 'publishes'].filter(
     Boolean,

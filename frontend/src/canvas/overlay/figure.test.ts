@@ -114,7 +114,7 @@ it.each(SIZES.slice(0, 2))(
         const ctx = new SvgContext(width, height)
         const labels: Point[] = []
         ctx.measureText = () => ({ width: 48 }) as TextMetrics
-        ctx.fillText = (text, x, y) => void (text.endsWith('failed') && labels.push({ x, y }))
+        ctx.fillText = (text, x, y) => void (text.endsWith('switched off') && labels.push({ x, y }))
         marks.paint(ctx as unknown as CanvasRenderingContext2D, {
           node: -1,
           publisher: -1,

@@ -253,7 +253,7 @@ export class Marks {
     )
       return undefined
     const name = this.named ? '' : `${this.scene.world.names[seat.node]} `
-    if (traits & TRAIT.failed) return { text: `${name}failed`, ink: 'ink' }
+    if (traits & TRAIT.failed) return { text: `${name}switched off`, ink: 'ink' }
     if (traits & TRAIT.special) return { text: name + marked.roles.get(seat.node), ink: 'sub' }
     if (this.named) return undefined
     return traits & TRAIT.publisher

@@ -35,7 +35,7 @@ function draw(scene: Scene): Drawing {
   const { world, state, parts, wrongMask, theme } = scene
   const found = parts.map((part) => ringOf(state, part, wrongMask))
   const several = found.length > 1
-  const cells = cellsOf(scene.box, found)
+  const cells = cellsOf(scene, found)
   const seats: (Seat | undefined)[] = []
   const rings = found.map((ring, i): DrawnRing => {
     // A single node beside other components has no ring, whichever positions it still remembers.

@@ -7,6 +7,8 @@ import { markSize } from './nodes'
 
 /** A picture that is smaller has no room for numbers, px. */
 const NUMBERED = 160
+/** The room for an isolated node and its caption beside other rings, px. */
+const ISOLATED = 110
 
 /** The font of the positions' numbers, px; 0: none are written. */
 export function fontOf({ box, theme }: Scene): number {
@@ -15,7 +17,7 @@ export function fontOf({ box, theme }: Scene): number {
 }
 
 /** A box for each ring. The largest ring comes first, and the other rings share a column beside it or a row below it. */
-export function cellsOf(box: Box, rings: readonly { members: number }[]): Box[] {
+export function cellsOf({ box, theme }: Scene, rings: readonly { members: number }[]): Box[] {
   const [first, second] = rings.map(({ members }) => Math.sqrt(members - 0.8))
   if (first === undefined || second === undefined) return [box]
   const share = Math.min(0.76, first / (first + second))
@@ -24,12 +26,18 @@ export function cellsOf(box: Box, rings: readonly { members: number }[]): Box[] 
     ? (['left', 'right', 'top', 'bottom'] as const)
     : (['top', 'bottom', 'left', 'right'] as const)
   const border = box[low] + share * (box[high] - box[low])
-  const each = (box[to] - box[from]) / (rings.length - 1)
-  return rings.map((_, i) =>
-    i
-      ? { ...box, [low]: border + 4, [from]: box[from] + (i - 1) * each, [to]: box[from] + i * each }
-      : { ...box, [high]: border - 4 },
-  )
+  const [length, others] = [box[to] - box[from], rings.slice(1)]
+  const isolated = others.filter(({ members }) => members === 1).length
+  // The smallest ring limits the size of all nodes, so isolated nodes leave their spare room to the rings.
+  const small = Math.min(length / others.length, isolated < others.length ? ISOLATED * theme.scale : Infinity)
+  const large = (length - isolated * small) / (others.length - isolated)
+  let end = box[from]
+  const cells = others.map(({ members }) => {
+    const start = end
+    end += members === 1 ? small : large
+    return { ...box, [low]: border + 4, [from]: start, [to]: end }
+  })
+  return [{ ...box, [high]: border - 4 }, ...cells]
 }
 
 /** The straight distance between successive positions is the room that each has. */
