@@ -1,6 +1,6 @@
 /** Since when a node or link has been down, and what that has cost, as far as the run knows. */
 import type { LogLine } from '../run/measures/logLines'
-import { flightSlot, type Flights, type MessageKind } from '../run/model'
+import { endsAt, flightSlot, type Flights, type MessageKind } from '../run/model'
 import type { ScenarioEvent } from '../run/scenario'
 
 /** A node's id, or the ids of a link's ends. */
@@ -51,22 +51,25 @@ export function lostPublications(
   [since, now]: readonly [number, number],
 ): { n: number; isExact: boolean } {
   const publications = new Set<number>()
-  let copies = 0
+  let [copies, inFlight] = [0, 0]
   for (let i = 0; i < flights.size; i++) {
     const k = flightSlot(flights, i)
     if (!flights.lost[k] || flights.publication[k]! < 0 || !isHere(flights.from[k]!, flights.to[k]!)) continue
     const end = flights.start[k]! + flights.flight[k]!
     if (end < since || flights.start[k]! > now || kinds[flights.kind[k]!]?.shape !== 'publication') continue
-    publications.add(flights.publication[k]!)
+    // A copy may be marked as lost before it has reached the end of its flight.
+    if (end > now && !endsAt(flights, k, now)) inFlight++
+    else publications.add(flights.publication[k]!)
     copies++
   }
   const logged = log.filter(
     (line) =>
       line.kind === 'loss' &&
       line.t >= since &&
+      line.t <= now + 1e-6 &&
       isHere(line.sender, line.node) &&
       kinds.some(({ name, shape }) => name === line.message && shape === 'publication'),
   ).length
   const reachesBack = flights.size > 0 && flights.start[flightSlot(flights, 0)]! <= since
-  return { n: publications.size || Math.min(1, logged), isExact: reachesBack && logged <= copies }
+  return { n: publications.size || Number(logged > inFlight), isExact: reachesBack && logged <= copies }
 }

@@ -4,6 +4,7 @@
  * The card follows the camera at once. If the subject only creeps, as a mobile node does, the card waits and then
  * catches up, because a button that never rests is hard to hit. Under the pointer, the card's buttons do not move at all.
  */
+import { isCut } from '../canvas/failures'
 import { along } from '../canvas/overlay/curve'
 import { Picture } from '../canvas/picture'
 import { overlap } from '../canvas/room'
@@ -21,6 +22,8 @@ const [MARGIN, LEAP, CREEP] = [6, 3, 20]
 const SEARCH_MS = 250
 const CONTROLS = 'button, a[href], input, select, [role=slider], #drawer'
 const ON_LINK = [0.1, 0.2, 0.3, 0.4, 0.6, 0.7, 0.8, 0.9]
+/** A card avoids the crosses of up to so many cut links. Among more, no single cross matters. */
+const MOST_CUTS = 50
 
 const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
 const inset = ({ left, top, right, bottom }: Box): Box => ({
@@ -106,6 +109,13 @@ export class Follower {
       .map((control) => control.getBoundingClientRect())
   }
 
+  private crosses(picture: Picture): Point[] {
+    const { model } = this.shown
+    const cuts = [...model.world.from.keys()].filter((link) => isCut(model, link))
+    if (cuts.length > MOST_CUTS) return []
+    return cuts.flatMap((link) => picture.curvesOf(link)).map((curve) => along(curve, 0.5))
+  }
+
   private spots(picture: Picture, box: Box, { subject, size }: Surroundings): Obstacles['spots'] {
     const pointed = this.pointed()
     const curves = 'link' in pointed ? picture.curvesOf(pointed.link) : []
@@ -114,8 +124,12 @@ export class Follower {
     // The second half of a double click must not hit a button.
     const pointer = picture === picked.picture && picked.at ? [{ ...picked.at, r: 8, cost: 50 }] : []
     const line = curves.flatMap((curve) => ON_LINK.map((u) => along(curve, u)))
+    const costOf = (node: number): number =>
+      own.includes(node) ? 8 : picture.marked.missed.has(node) ? 3 : 2
     return [
-      ...picture.spots().map(({ x, y, r, node }) => ({ x, y, r: r + 3, cost: own.includes(node) ? 8 : 2 })),
+      ...picture.spots().map(({ x, y, r, node }) => ({ x, y, r: r + 3, cost: costOf(node) })),
+      // Even two crosses cost less than a node, which the user may want to click next.
+      ...this.crosses(picture).map(({ x, y }) => ({ x, y, r: 10, cost: 0.95 })),
       ...line.map(({ x, y }) => ({ x, y, r: 5, cost: 1 })),
       ...picture.messages().map(({ x, y, pill, slot }) => ({
         x: pill ? (pill.left + pill.right) / 2 : x,

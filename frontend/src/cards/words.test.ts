@@ -98,6 +98,16 @@ describe('the words about a link', () => {
       expect(linkWords(0, shown).sentence).toBe(sentence)
     },
   )
+
+  it('count a copy as lost only at the end of its flight', () => {
+    const shown = triangle(RING, [{ do: 'fail-link', link: ['b', 'a'], t: 10 }])
+    const { state, flights } = shown.model
+    state.link[0] = 0
+    flights.lost[pushFlight(flights, 11.9, 0.3, 0, 1, -1, -1, 1, 0)] = 1
+    expect(linkWords(0, shown).sentence).toBe('No message gets across.')
+    state.t = 12.2
+    expect(linkWords(0, shown).sentence).toBe('At least one publication was lost here.')
+  })
 })
 
 describe('the time of a failure', () => {
