@@ -1,0 +1,30 @@
+"""Frames do not show the partitions that a hidden fault causes."""
+
+import pytest
+
+from backend.live.binary_frames import State
+from backend.live.frames import Frames
+from engine.run.run import Run
+from tests.engine.support import play, scenario
+
+
+def shown(run: Run) -> State:
+    frames = Frames()
+    frames.replace_run(run, run)
+    return frames.state
+
+
+@pytest.mark.parametrize(
+    ("fault", "where", "parts"),
+    [("one-way-link", ["1", "2"], {0, 1, 2}), ("silent-node", ["1"], {-1, 0, 1, 2})],
+)
+def test_only_the_partitions_of_open_faults_are_shown(fault: str, where: list[str], parts: set[int]) -> None:
+    run = play(scenario({"kind": "line", "n": 6}, []), 30.0)
+    run.command({"do": "fail-link", "link": ["3", "4"]})
+    before = shown(run)
+    run.command({"do": "plant", "fault": fault, "where": where})
+    assert shown(run).columns["part"] == [0, 0, 0, 0, 1, 1]
+    assert shown(run).positions == before.positions
+    assert all(before.positions)
+    run.command({"do": "guess", "where": []})
+    assert set(shown(run).columns["part"]) == parts
