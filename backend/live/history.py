@@ -58,6 +58,16 @@ class Curves:
         copy.cut(t)
         return copy
 
+    def end_with(self, t: float, wrong: Sequence[int]) -> None:
+        """Make this sample the last one. Rows that contradict it belong to a command of another branch."""
+        rows, sample = self.rows, (t, tuple(wrong))
+        # A merged row also stands for earlier samples, so it stays.
+        while rows and (rows[-1][0] > t or (rows[-1][0] == t and rows[-1] != sample and self.stride == 1)):
+            rows.pop()
+        self.fill = 0
+        if rows[-1:] != [sample]:
+            self.add(*sample)
+
     def cut(self, t: float) -> None:
         """Forget what lies after t."""
         while self.rows and self.rows[-1][0] > t:

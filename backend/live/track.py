@@ -175,6 +175,8 @@ class Track:
     def replace(self, run: Run, common: int) -> None:
         """Go on with the run of another document, which begins with `common` events of the one before."""
         self.broadcast.replace_run(run)
+        if run.samples:  # the branches may differ by a command of this very moment, which has its own sample
+            self.branches.current.curves.end_with(*run.samples[-1])
         self.broadcast.send_document(common)
 
     def resync(self, *, history: bool = False) -> None:

@@ -165,6 +165,24 @@ def test_a_command_in_the_past_makes_a_branch_and_a_refused_one_does_not(server:
         assert moment(ask(viewer, "undo", 4)) == moment(now), "back from the fork"
 
 
+@pytest.mark.parametrize("t", [30.0, 30.03])
+def test_the_history_follows_a_command_in_the_past_and_its_undo(server: Serving, t: float) -> None:
+    def wrong_at_end() -> int:
+        return sum(layer[-1] for layer in viewer.all("history")[-1]["wrong"])
+
+    with server.viewer(server.create()) as viewer:
+        play_to(viewer, 40.0)
+        viewer.send(type="seek", t=t)
+        shown(viewer, t)
+        viewer.command(1, do="fail-node", node="2")
+        assert viewer.all("history")[-1]["t"][-1] == pytest.approx(t)
+        assert wrong_at_end() > 0, "the neighbours still list the failed node"
+        ask(viewer, "undo", 2)
+        assert wrong_at_end() == 0
+        ask(viewer, "redo", 3)
+        assert wrong_at_end() > 0
+
+
 def test_a_branch_counts_the_deliveries_of_a_finished_publication(server: Serving) -> None:
     second = {"t": 15, "do": "publish", "node": "0", "channel": "news"}
     with server.viewer(
