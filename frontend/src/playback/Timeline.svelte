@@ -49,13 +49,12 @@
 
   const status = $derived(
     layerStatus(
-      run.summary && {
+      run.facts && {
         wrong: wrong.filter((k) => k !== null),
         compares,
-        checked: run.summary.checked && run.summary.t >= (run.state?.measured_at ?? 0),
-        stopwatch: run.summary.stopwatch,
-        outlook: run.state?.outlook?.state,
-        hunting: run.hunting,
+        checked: run.facts.summary.checked && run.facts.startingFor >= 0,
+        run: run.facts,
+        topic: run.headline?.topic,
       },
     ),
   )

@@ -1,8 +1,7 @@
 /** What the button that opens the timeline says about the layers, or about the compared runs. */
-import type { Reading } from '../run/measures/stopwatch'
+import { wordWhileWrong, type Facts, type Topic } from '../run/measures/headline'
 import type { Glyph } from '../run/symbols'
 import { plural } from '../util/format'
-import type { Outlook } from '../wire/messages.gen'
 
 export interface LayerFacts {
   /** The wrong variables of each lane that has a judge. */
@@ -11,17 +10,18 @@ export interface LayerFacts {
   compares: boolean
   /** The judges have looked at the layers, and the nodes have finished measuring their links. */
   checked: boolean
-  stopwatch: Pick<Reading, 'phase'> & { cause: { effect: string } | null }
-  outlook: Outlook['state'] | undefined
-  hunting: boolean
+  run: Facts
+  topic: Topic | undefined
 }
 
-/** Only a protocol's promise makes it "healing". A hidden fault must not be given away by the promise that covers it. */
-function wordWhileWrong({ compares, stopwatch, outlook, hunting }: LayerFacts): string {
-  if (compares || hunting || stopwatch.phase === 'unjudged') return 'wrong'
-  if (stopwatch.phase === 'growing') return outlook === 'overdue' ? 'wrong' : 'starting'
-  if (outlook !== 'promised') return 'wrong'
-  return stopwatch.cause && stopwatch.cause.effect !== 'fault' ? 'updating' : 'healing'
+/** The words of the story line that also fit a layer. In its other cases, the layers are just "wrong". */
+const HOPEFUL = new Set(['Starting', 'Healing', 'Updating'])
+
+/** A hidden fault must not be given away by the promise that covers it. */
+function wordOfLayers({ compares, run, topic }: LayerFacts): string {
+  if (compares || run.hunting || run.summary.stopwatch.phase === 'unjudged') return 'wrong'
+  const word = wordWhileWrong(run, topic)
+  return HOPEFUL.has(word) ? word.toLowerCase() : 'wrong'
 }
 
 export function layerStatus(facts: LayerFacts | null): { glyph: Glyph; text: string } {
@@ -29,7 +29,7 @@ export function layerStatus(facts: LayerFacts | null): { glyph: Glyph; text: str
   const counted = (k: number): string => plural(k, facts.compares ? 'run' : 'layer')
   const wrong = facts.wrong.filter(Boolean).length
   if (wrong) {
-    const word = wordWhileWrong(facts)
+    const word = wordOfLayers(facts)
     return { glyph: word === 'updating' ? 'learning' : 'wrong', text: `${counted(wrong)} ${word}` }
   }
   if (!facts.checked) return { glyph: 'unchecked', text: 'Not checked yet' }

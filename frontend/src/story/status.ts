@@ -62,7 +62,7 @@ function whoIsWrong(scene: Scene): string {
 
 function whileWrong(scene: Scene): State {
   const { summary: s, outlook } = scene.facts
-  const word = scene.topic === 'spreading' ? 'Updating' : wordWhileWrong(scene.facts)
+  const word = wordWhileWrong(scene.facts, scene.topic)
   const lead = `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(s.t - s.stopwatch.start)}.`
   const isBuilding = s.stopwatch.phase === 'growing' && s.lost > 0 && outlook?.state !== 'overdue'
   const doubt = outlook && outlook.state !== 'promised' && !isBuilding && s.wrong > 0 && DOUBTS[outlook.state]

@@ -189,7 +189,8 @@ const startsWithLoss = ({ summary, outlook }: Facts): boolean =>
 const LONGEST_LOSSY_START_S = 60
 
 /** Only a promise makes it "Healing" or "Updating". */
-export function wordWhileWrong(f: Facts): string {
+export function wordWhileWrong(f: Facts, topic?: Topic): string {
+  if (topic === 'spreading') return 'Updating'
   const { stopwatch, lost, checked } = f.summary
   const [state, fault] = [f.outlook?.state, stopwatch.cause?.effect === 'fault']
   if (state === 'overdue') return 'Still wrong'
