@@ -16,6 +16,7 @@
   import PaneFrame from '../structure/PaneFrame.svelte'
   import Annotations from './Annotations.svelte'
   import StillNetwork from './StillNetwork.svelte'
+  import { wrongNodesText } from './wrongNodes'
   import { describePicture, followPage, inputOf, paintRun, tinting } from '../state/picture.svelte'
 
   interface Props {
@@ -104,7 +105,7 @@
     if (!summary) return ''
     return (
       `${count(world.n)} nodes, ${count(summary.alive)} up; ${plural(summary.links, 'link')}; ${summary.subscribers} subscribe; ` +
-      (run.hunting ? 'a fault is hidden. ' : `${plural(summary.wrong, 'node')} with incorrect state. `) +
+      (run.hunting ? 'a fault is hidden. ' : `${wrongNodesText(summary)}. `) +
       'Arrow keys move between nodes, Enter goes to the actions, ? lists the keys.'
     )
   })
