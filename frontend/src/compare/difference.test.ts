@@ -24,6 +24,14 @@ describe('the first difference', () => {
     expect(sameSoFar(runs)).toBe('The links are still being measured with A.')
   })
 
+  test('waits for a publication that has finished in only one run, and says so', () => {
+    const runs = [observed('A', [9, 0], [14, 7]), observed('B', [9, 0], [14])]
+    expect(firstDifference(runs)).toBeNull()
+    expect(sameSoFar(runs)).toBe(
+      'The publication at 0:06 has not finished with B, so it is not compared yet.',
+    )
+  })
+
   test('is where one has healed from a fault', () => {
     const runs = [observed('A', [9, 0, 0, 5, 5, 5, 0]), observed('B', [9, 0, 0, 2, 0, 0, 0])]
     expect(firstDifference(runs)).toEqual({

@@ -40,6 +40,12 @@ export function sameSoFar(runs: readonly Observed[]): string {
   const spreading = runs.flatMap((run) => (run.spreading ? [run.title] : []))
   if (spreading.length) return `A change of subscriptions is still spreading with ${andList(spreading)}.`
   const ended = Math.min(...runs.map(({ publications }) => publications.reached.length))
+  const ahead = runs.find(({ publications }) => publications.reached.length > ended)
+  if (ahead) {
+    const open = runs.flatMap((run) => (run.publications.reached.length === ended ? [run.title] : []))
+    const moment = momentText(ahead.publications.t[ended] ?? 0)
+    return `The publication at ${moment} has not finished with ${andList(open)}, so it is not compared yet.`
+  }
   const what = [
     ended &&
       `in how many subscribers got the first ${ended > 1 ? plural(ended, 'publication') : 'publication'}`,

@@ -81,7 +81,7 @@ function compared(scene: Scene, { t, behind, text }: Comparing): Story {
   const result = behind
     ? `the comparison is waiting for ${behind} to catch up`
     : t === null
-      ? 'the runs have not differed in deliveries or correctness'
+      ? 'the runs have not differed in finished publications or correctness'
       : `the runs first differ at ${momentText(t)}`
   return {
     main: {
