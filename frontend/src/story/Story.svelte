@@ -13,6 +13,7 @@
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { embedding } from '../util/embedding'
   import Announcer from './Announcer.svelte'
+  import { undoTitle } from './deeds'
   import { fitSentence } from './fit'
   import NobodySubscribes from './NobodySubscribes.svelte'
   import Note from './Note.svelte'
@@ -36,6 +37,11 @@
   let timer: ReturnType<typeof setTimeout> | undefined
   const story = $derived(held ?? latest())
   const hasVerdict = $derived(run.welcomed && !run.real && isCounterexample(run.scenario))
+
+  /** If there are other branches, the last step that can be undone may be the fork, which is no command. */
+  const undone = $derived(
+    run.state?.undoable === 1 && session.branches.others.length ? undefined : run.events.at(-1),
+  )
 
   /** The warnings stay mounted, so that they can withdraw their notice. */
   let hasWarned = false
@@ -105,7 +111,9 @@
       </Note>
     {/if}
     {#if session.owner && run.live && !run.real && !run.looksBack && undoes() === 'command'}
-      <button class="link" title="Undo your last action (U)" onclick={() => void undo()}>Undo</button>
+      <button class="link" title={undoTitle(undone, (id) => run.name(id))} onclick={() => void undo()}>
+        Undo
+      </button>
     {/if}
     {#if warns}{#await import('./Warnings.svelte') then { default: Warnings }}<Warnings
           announces={!hasVerdict}

@@ -4,7 +4,8 @@ import type { Effect } from '../run/model'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
 import { inWords } from '../run/topics'
 import { plural } from '../util/format'
-import { nodeList, nodeWords, say, type Name, type Words } from './words'
+import { followFailures } from './inVain'
+import { nodeList, nodeWords, plainText, say, type Name, type Words } from './words'
 
 /** A command, or several that were given together, such as sixteen subscriptions. */
 export interface Deed {
@@ -14,6 +15,8 @@ export interface Deed {
   /** The viewer gave it. */
   own: boolean
   effect: Effect
+  /** It hit only nodes and links that were already out of service. */
+  inVain?: boolean
   events: readonly [ScenarioEvent, ...ScenarioEvent[]]
 }
 
@@ -62,6 +65,9 @@ const CLAUSES: Record<CommandName, readonly [own: string, scripted: string]> = {
   'change-links': ['changed the links', 'the links changed'],
 }
 
+/** *Restore everything that failed* switches the nodes on, and then restores the links. */
+const RESTORED = ['restored all links and switched {who} on again', '{who} and all links came back'] as const
+
 /** The commands of one click arrive within this time, virtual s. */
 const TOGETHER_S = 0.5
 const MOST_NAMED = 2
@@ -74,6 +80,12 @@ function areAlike(a: ScenarioEvent, b: ScenarioEvent): boolean {
   return a.do === b.do && isSingle(a) && isSingle(b) && rest(a) === rest(b)
 }
 
+const endsRestoring = (first: ScenarioEvent, event: ScenarioEvent): boolean =>
+  first.do === 'restore-node' && first.node !== undefined && event.do === 'restore-all'
+
+const belongsTo = (first: ScenarioEvent, event: ScenarioEvent): boolean =>
+  areAlike(first, event) || endsRestoring(first, event)
+
 /** The commands that change anything, in the order of time. The viewer gave those from the index `firstOwn` on. */
 export function deedsOf(events: readonly ScenarioEvent[], firstOwn: number): Deed[] {
   const deeds: (Deed & { events: ScenarioEvent[] })[] = []
@@ -81,14 +93,25 @@ export function deedsOf(events: readonly ScenarioEvent[], firstOwn: number): Dee
     .map((event, index) => ({ event, t: event.t ?? 0, own: index >= firstOwn, effect: effectOf(event) }))
     .filter(({ effect }) => effect !== 'none')
     .toSorted((a, b) => a.t - b.t)
+  const isInVain = followFailures()
   for (const { event, t, own, effect } of changes) {
-    const last = deeds.at(-1)
-    if (last?.own === own && t - last.from <= (own ? TOGETHER_S : 0) && areAlike(last.events[0], event)) {
+    const [last, inVain] = [deeds.at(-1), isInVain(event)]
+    if (last?.own === own && t - last.from <= (own ? TOGETHER_S : 0) && belongsTo(last.events[0], event)) {
       last.events.push(event)
       last.t = t
-    } else deeds.push({ from: t, t, own, effect, events: [event] })
+      last.inVain = inVain && last.inVain === true
+    } else deeds.push({ from: t, t, own, effect, inVain, events: [event] })
   }
   return deeds
+}
+
+/** Several deeds of one author that one clause can tell, such as two subscriptions; null: they differ too much. */
+export function asOneDeed([first, ...later]: readonly Deed[]): Deed | null {
+  const last = later.at(-1)
+  const events = later.flatMap((deed) => deed.events)
+  if (!first || !last || later.some(({ own }) => own !== first.own)) return null
+  if (![...first.events, ...events].every((event) => areAlike(first.events[0], event))) return null
+  return { ...first, t: last.t, events: [...first.events, ...events] }
 }
 
 function whoOf({ events }: Deed, name: Name): string | Words | null {
@@ -133,10 +156,20 @@ function fieldOf(deed: Deed, field: string, name: Name): string | Words | null {
 
 /** "you cut e–c", or "the link e–c failed". */
 export function clauseOf(deed: Deed, name: Name): Words {
-  const [own, scripted] = CLAUSES[deed.events[0].do]
+  const [first] = deed.events
+  const [own, scripted] = deed.events.some((event) => endsRestoring(first, event))
+    ? RESTORED
+    : CLAUSES[first.do]
   return (deed.own ? `you ${own}` : scripted).split(/\[|\]/).flatMap((section, k) => {
     const parts = section.split(/\{|\}/).map((part, i) => (i % 2 ? fieldOf(deed, part, name) : part))
     const isOptional = k % 2 === 1
     return isOptional && parts.includes(null) ? [] : parts.flatMap((part) => part ?? 'some nodes')
   })
+}
+
+/** The title of *Undo*. `event` is the command that it takes back; undefined: that is not known. */
+export function undoTitle(event: ScenarioEvent | undefined, name: Name): string {
+  if (!event) return 'Undo your last action (U)'
+  const deed: Deed = { from: 0, t: 0, own: true, effect: effectOf(event), events: [event] }
+  return `Undo your last action: ${plainText(clauseOf(deed, name))} (U)`
 }

@@ -13,7 +13,7 @@ import type { Summary } from '../run/measures/summary'
 import { count, elapsedTime, momentText, plural } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
 import { canBeCause, causeOfMiss } from './cause'
-import { clauseOf, type Deed } from './deeds'
+import { asOneDeed, clauseOf, type Deed } from './deeds'
 import { missedBy } from './misses'
 import { publicationClause } from './publication'
 import type { Scene, Told } from './scene'
@@ -37,13 +37,13 @@ const nowOf = ({ facts, playback, deeds }: Scene): number =>
     ? Math.max(facts.summary.t, deeds.findLast(({ own }) => own)?.t ?? 0)
     : facts.summary.t + 1e-6
 
-/** The latest deed. What the scenario does to set a run up is part of the start-up. */
+/** The latest deed. What the scenario does to set a run up is part of the start-up, and what it does in vain is no news. */
 export function latestDeed(scene: Scene): Deed | undefined {
   if (scene.facts.hunting) return undefined
   const now = nowOf(scene)
   const isSetUp = ({ own, t, events }: Deed): boolean =>
     !own && (t <= 0 || (events[0].do.endsWith('subscribe') && !scene.facts.summary.stopwatch.start))
-  return scene.deeds.findLast((deed) => deed.t <= now && !isSetUp(deed))
+  return scene.deeds.findLast((deed) => deed.t <= now && !isSetUp(deed) && (deed.own || !deed.inVain))
 }
 
 /** A storm or a loss burst that has not ended yet. */
@@ -94,12 +94,13 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
   if (outlook?.state === 'lossy' && summary.t - stop < CALM_S) return null
   const first = scene.deeds.find(({ from, t }) => from <= cause.t && cause.t <= t)
   const changes = more + 2 - (first?.events.length ?? 1)
-  const parts = summary.parts.length
   const outcome = summary.judgedUpTo
     ? 'the checked layers were correct'
     : cause.effect !== 'fault'
       ? 'all nodes were up to date'
-      : `${parts > 2 ? `all ${count(parts)} partitions` : parts > 1 ? 'both partitions' : 'the network'} healed`
+      : summary.parts.length > 1
+        ? 'each partition healed on its own'
+        : 'the network healed'
   // The viewer's last deed matters more than the command with which the stopwatch began.
   const deed = latest && (latest.own || !first) && latest.t >= summary.stopwatch.start ? latest : first
   const after = deed
@@ -107,10 +108,11 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
     : `the ${cause.effect === 'fault' ? 'fault' : 'change'} at ${momentText(cause.t)}`
   const among = deed === first && changes > 1 ? `, the first of ${count(changes)} changes` : ''
   const took = seconds(stop - (deed?.from ?? cause.t))
-  return {
-    at: stop,
-    told: { words: sentence(say`${outcome} ${took} after ${after}${among}`), key: `healed ${cause.t}` },
-  }
+  const all = among ? asOneDeed(scene.deeds.filter(({ t }) => cause.t <= t && t <= stop)) : null
+  const clause = all
+    ? say`${clauseOf(all, scene.name)}, and ${outcome} within ${took}`
+    : say`${outcome} ${took} after ${after}${among}`
+  return { at: stop, told: { words: sentence(clause), key: `healed ${cause.t}` } }
 }
 
 /** The misses that followed the time `since`. */
@@ -159,9 +161,7 @@ export function plotOf(scene: Scene): Told | null {
   if (mine && mine.t >= (deed?.t ?? 0)) {
     const { missed, onItsWay } = outcomeOf(mine)
     const at = Object.values(mine.delivered).reduce((last, { t }) => Math.max(last, t), mine.t)
-    // The damage that a deed has done stays in view until this publication has an outcome.
-    const waits = onItsWay > 0 && !missed && isWrong(facts) && missesSince(scene, since, deed) !== null
-    if (!waits && (onItsWay > 0 || at >= (turn?.at ?? 0))) {
+    if (onItsWay > 0 || at >= (turn?.at ?? 0)) {
       turn = { at, told: missed ? ofMiss(scene, mine, deed) : ofPublication(scene, mine) }
       since = mine.t
       own = true

@@ -6,7 +6,7 @@ import type { Reading } from '../run/measures/stopwatch'
 import type { Summary } from '../run/measures/summary'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
 import type { Outlook, Publication, Why } from '../wire/messages.gen'
-import { clauseOf, deedsOf } from './deeds'
+import { clauseOf, deedsOf, undoTitle } from './deeds'
 import type { Scene } from './scene'
 import { faultsOf, faultsOfText, mainText, sceneWith, statusText } from './sceneFixture'
 import { tell } from './tell'
@@ -144,10 +144,19 @@ describe('a missed publication', () => {
     const travelling = published(3, 33.3, 'd', [], { on_its_way: ['a', 'b'], final: false })
     const later = [published(3, 33, 'd', ['a', 'b']), published(3, 33, 'd', ['a'])]
     for (const more of [
-      { publications: [MISSED, travelling], ownPublication: 3 },
+      { publications: [MISSED, travelling] },
       ...later.map((p) => ({ publications: [MISSED, p] })),
     ])
       expect(said(afterCut(more))).toBe('You cut e–c. Node a missed the publication from node r.')
+  })
+
+  it('gives way to the viewer’s own publication as soon as that is on its way', () => {
+    const after = (got: string[], on_its_way: string[]): string => {
+      const mine = published(3, 33.3, 'd', got, { on_its_way, final: false })
+      return said(afterCut({ publications: [MISSED, mine], ownPublication: 3 }))
+    }
+    expect(after([], ['a', 'b'])).toBe('Your publication from node d is on its way.')
+    expect(after(['b'], ['a'])).toBe('Your publication from node d has reached 1 of 2 subscribers.')
   })
 
   it('gives way to the outcome of the viewer’s own publication, and is still counted', () => {
@@ -185,6 +194,50 @@ it('tells the publication that a scripted subscription has prepared, even if the
     said(sceneWith(factsAt(25, spread), { deeds, publications }))
   expect(at([])).toBe('All nodes were up to date 1.9 s after node a subscribed to “news”.')
   expect(at([WHOLE])).toMatch(/^The publication from node d reached/)
+})
+
+it('tells alike commands of the scenario together with their healing', () => {
+  const events = ['a', 'b'].map((node, k) => ({ do: 'subscribe', t: 22 + k, node, channel: 'news' }) as const)
+  const watch: Reading = {
+    ...HEALED,
+    cause: { ...cause, t: 22, effect: 'change' },
+    more: 1,
+    start: 22,
+    stop: 24.6,
+  }
+  const after = (all: ScenarioEvent[]): string =>
+    said(sceneWith(factsAt(25, watch), { deeds: deedsOf(all, 2) }))
+  expect(after(events)).toBe(
+    'Nodes a and b subscribed to “news”, and all nodes were up to date within 2.6 s.',
+  )
+  expect(after([events[0]!, { ...events[1]!, do: 'unsubscribe' }])).toBe(
+    'All nodes were up to date 2.6 s after node a subscribed to “news”, the first of 2 changes.',
+  )
+})
+
+it('does not suggest that partitions have rejoined', () => {
+  const parts = [4, 2].map((size) => ({ size, wrong: 0, since: null }))
+  expect(said(afterCut({ publications: [] }, factsAt(60, HEALED, {}, { parts })))).toBe(
+    'Each partition healed on its own 22.4 s after you cut e–c.',
+  )
+})
+
+describe('a command of the scenario', () => {
+  const OFF: ScenarioEvent = { do: 'fail-node', t: 31.5, node: 'e' }
+  const after = (scripted: ScenarioEvent, ...own: ScenarioEvent[]): string =>
+    said(sceneWith(factsAt(76, HEALED), { deeds: deedsOf([{ ...scripted, t: 60 }, ...own], 1) }))
+
+  it('is not told if it hits what is already out of service', () => {
+    expect(after(CUT, OFF)).toBe('The network healed 22.4 s after you switched off node e.')
+    expect(after(OFF, OFF)).toBe('The network healed 22.4 s after you switched off node e.')
+    expect(after({ ...CUT, link: ['c', 'e'] }, CUT)).toBe('The network healed 22.4 s after you cut e–c.')
+  })
+
+  it('is told if its target works', () => {
+    expect(after(CUT, OFF, { do: 'restore-node', t: 40, node: 'e' })).toBe('The link e–c failed.')
+    expect(after(CUT, CUT, { do: 'restore-all', t: 40 })).toBe('The link e–c failed.')
+    expect(after(CUT, { ...CUT, oneway: true })).toBe('The link e–c failed.')
+  })
 })
 
 it('says "you" only of the viewer’s own commands', () => {
@@ -260,6 +313,24 @@ describe('a command', () => {
       expect([own.startsWith('You '), /you/i.test(scripted)]).toEqual([true, false])
     },
   )
+
+  it('names the nodes that came back together with all links', () => {
+    const events: ScenarioEvent[] = [
+      { do: 'restore-node', t: 5, node: 'a' },
+      { do: 'restore-node', t: 5, node: 'e' },
+      { do: 'restore-all', t: 5 },
+    ]
+    expect(clause(events, 0)).toBe('You restored all links and switched nodes a and e on again.')
+    expect(clause(events, 3)).toBe('Nodes a and e and all links came back.')
+    expect(clause(events.slice(2), 0)).toBe('You restored all links.')
+  })
+
+  it('is named in the title of Undo', () => {
+    expect(undoTitle(CUT, String)).toBe('Undo your last action: you cut e–c (U)')
+    expect(undoTitle({ do: 'publish', node: 'd' }, String)).toBe(
+      'Undo your last action: you published from node d (U)',
+    )
+  })
 
   it('is told together with the other commands of its click', () => {
     const events = ['a', 'b', 'c'].map(
