@@ -135,6 +135,24 @@ test('a run whose session the server has deleted is replayed @slow', async ({ pa
   await expect(page.getByText('It was simulated again')).toBeVisible()
 })
 
+test('a reload keeps the place and the session if the address changes meanwhile @slow', async ({ page }) => {
+  await openSession(page, line('A line'))
+  await play(page)
+  const isAsLeft = await leaveWithFault(page, '1')
+  const id = await sessionOf(page)
+  const lessons = await openLearn(page)
+  await Promise.all([
+    page.waitForEvent('load'),
+    page.evaluate(() => {
+      location.reload()
+      history.replaceState(history.state, '', `${location.href}&timeline=open`)
+    }),
+  ])
+  await shows(page, id)
+  await isAsLeft()
+  await expect(lessons).toBeVisible()
+})
+
 test('Forward returns to the draft of a sweep @slow', async ({ page }) => {
   await openMesh(page)
   await openSweepPage(page)

@@ -8,6 +8,7 @@ import { notices } from './notices.svelte'
 import { opening } from './open.svelte'
 import { ui } from './openPanels.svelte'
 import { Entries, isTooLong, type Place } from './places'
+import { leavePlace, reloadedPlace } from './reloadedPlace'
 import { followRun } from './runLink.svelte'
 import { followView, restoreView, shownView } from './shownView.svelte'
 import { sweepPage } from './sweepPage.svelte'
@@ -70,11 +71,14 @@ function placeOfAddress(): Place {
 
 /** Shows the place of the browser's current entry. `loads`: the page has just been loaded. */
 function restore(loads: boolean): void {
-  const state = history.state as Omit<Place, 'link' | 'view'> | null
+  const state = (history.state ?? (loads && !embedding ? reloadedPlace() : null)) as Omit<
+    Place,
+    'link' | 'view'
+  > | null
   // Entries of version 2.2.0 have neither a link nor a view.
   const stored = typeof state?.run === 'string' ? { link: '', view: readView(''), ...state } : null
   const place = stored ?? placeOfAddress()
-  entries.arrived(stored)
+  entries.arrived(history.state ? stored : null)
 
   const { lesson } = place
   const isLesson = lesson !== null && lesson !== 'all'
@@ -151,6 +155,7 @@ export function startNavigation(): void {
   $effect.pre(record)
   followView()
   if (embedding) return
+  addEventListener('pagehide', () => leavePlace(currentPlace()))
   followRun()
   pointToShare()
 }
