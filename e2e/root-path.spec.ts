@@ -73,9 +73,12 @@ test('links, lessons, documentation and sweeps stay below the root path @slow', 
   const home = `${host.origin}${PATH}/`
   // Without a proxy, and without the last slash.
   await openMesh(page, ownServer.url + PATH)
-  await page.goto(`${ownServer.url}${PATH}#watch.${await session(page)}`)
-  await live(page)
-  expect(page.url()).toContain(`${PATH}/#watch.`)
+  // In the owner's tab, the address would turn into a link to the run.
+  const watcher = await page.context().newPage()
+  await watcher.goto(`${ownServer.url}${PATH}#watch.${await session(page)}`)
+  await live(watcher)
+  await expect(watcher).toHaveURL(`${ownServer.url}${PATH}/#watch.${await session(page)}`)
+  await watcher.close()
 
   await page.goto(`${home}#lesson.publish-subscribe`)
   await live(page)
