@@ -19,13 +19,15 @@ const HOPEFUL = new Set(['Starting', 'Healing', 'Updating'])
 
 /** A hidden fault must not be given away by the promise that covers it. */
 function wordOfLayers({ compares, run, topic }: LayerFacts): string {
-  if (compares || run.hunting || run.summary.stopwatch.phase === 'unjudged') return 'wrong'
+  if (compares || run.hunting) return 'wrong'
   const word = wordWhileWrong(run, topic)
   return HOPEFUL.has(word) ? word.toLowerCase() : 'wrong'
 }
 
 export function layerStatus(facts: LayerFacts | null): { glyph: Glyph; text: string } {
   if (!facts?.wrong.length) return { glyph: 'unchecked', text: 'Timeline' }
+  if (!facts.compares && facts.run.summary.stopwatch.phase === 'unjudged')
+    return { glyph: 'unchecked', text: 'Not checked' }
   const counted = (k: number): string => plural(k, facts.compares ? 'run' : 'layer')
   const wrong = facts.wrong.filter(Boolean).length
   if (wrong) {

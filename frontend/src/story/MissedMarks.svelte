@@ -52,7 +52,8 @@
     return () => picture.setMissed([])
   })
 
-  const labelOf = ({ count }: Missed): string => `missed ${count}${media.phone ? '' : ' · Why?'}`
+  const missText = ({ count, earlier }: Missed): string => `missed ${count}${earlier ? ' earlier' : ''}`
+  const labelOf = (mark: Missed): string => `${missText(mark)}${media.phone ? '' : ' · Why?'}`
   function sizeOf(mark: Missed): { width: number; height: number } {
     const scale = ui.presenting ? 1.4 : 1
     return { width: Math.round((labelOf(mark).length * 6.7 + 18) * scale), height: 25 * scale }
@@ -124,7 +125,7 @@
     style:width="{mark.width}px"
     style:height="{mark.height}px"
     style:font-size="{mark.height / 2}px"
-    aria-label="Node {shown.name(mark.id)} missed {mark.count} · Why?"
+    aria-label="Node {shown.name(mark.id)} {missText(mark)} · Why?"
     data-testid="missed"
     onclick={() => explain(mark)}
   >

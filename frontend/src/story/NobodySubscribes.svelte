@@ -1,9 +1,10 @@
-<!-- Shown while nobody subscribes. Offers to let random nodes subscribe. -->
+<!-- Shown until somebody subscribes. Offers to let random nodes subscribe. -->
 <script lang="ts">
   import { subscribeSome } from '../commands/actions'
   import { plural } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { hasSubscriptions } from './misses'
   import Note from './Note.svelte'
 
   let dismissed = $state('')
@@ -17,7 +18,7 @@
       run.summary.subscribers === 0 &&
       // The healing after a fault matters more.
       run.summary.stopwatch.phase !== 'healing' &&
-      !run.events.some((event) => event.do === 'subscribe' && (event.t ?? 0) >= (run.summary?.t ?? 0)) &&
+      !hasSubscriptions(run.events, run.publications) &&
       dismissed !== run.session,
   )
 </script>

@@ -17,6 +17,8 @@ export interface Deed {
   effect: Effect
   /** It hit only nodes and links that were already out of service. */
   inVain?: boolean
+  /** The viewer gave it after the viewer's latest publication. While the run is paused, the times do not show that. */
+  followsPublishing?: boolean
   events: readonly [ScenarioEvent, ...ScenarioEvent[]]
 }
 
@@ -51,8 +53,8 @@ const CLAUSES: Record<CommandName, readonly [own: string, scripted: string]> = {
     'a fault corrupted [{share} of ]the messages in flight',
   ],
   inject: ['injected a made-up {message} at {to}', 'a made-up {message} arrived at {to}'],
-  'deliver-message': ['delivered {theMessage} early', '{theMessage} was delivered early'],
-  'delay-message': ['delayed {theMessage} by {by_s}', '{theMessage} was delayed by {by_s}'],
+  'deliver-message': ['delivered {theMessage}', '{theMessage} was delivered'],
+  'delay-message': ['held {theMessage} for {by_s}', '{theMessage} was held for {by_s}'],
   'drop-message': ['dropped {theMessage}', '{theMessage} was dropped'],
   'set-timer': ['set the {timer} timer of {who}', 'the {timer} timer of {who} was set'],
   halt: ['stopped all mobile nodes', 'all mobile nodes stopped'],
@@ -72,10 +74,11 @@ const RESTORED = ['restored all links and switched {who} on again', '{who} and a
 const TOGETHER_S = 0.5
 const MOST_NAMED = 2
 
-/** Whether two commands differ only in the node or link that they are about. */
+/** Whether two commands differ only in the node or link that they are about, or in what they corrupt. */
 function areAlike(a: ScenarioEvent, b: ScenarioEvent): boolean {
   const target = a.link ? 'link' : a.id ? 'id' : 'node'
-  const rest = (event: ScenarioEvent): string => JSON.stringify({ ...event, t: 0, x: 0, y: 0, [target]: 0 })
+  const rest = (event: ScenarioEvent): string =>
+    a.do === 'corrupt' ? '' : JSON.stringify({ ...event, t: 0, x: 0, y: 0, [target]: 0 })
   const isSingle = (event: ScenarioEvent): boolean => event[target] !== undefined && event.node !== '*'
   return a.do === b.do && isSingle(a) && isSingle(b) && rest(a) === rest(b)
 }
@@ -90,17 +93,28 @@ const belongsTo = (first: ScenarioEvent, event: ScenarioEvent): boolean =>
 export function deedsOf(events: readonly ScenarioEvent[], firstOwn: number): Deed[] {
   const deeds: (Deed & { events: ScenarioEvent[] })[] = []
   const changes = events
-    .map((event, index) => ({ event, t: event.t ?? 0, own: index >= firstOwn, effect: effectOf(event) }))
+    .map((event, index) => ({
+      event,
+      index,
+      t: event.t ?? 0,
+      own: index >= firstOwn,
+      effect: effectOf(event),
+    }))
     .filter(({ effect }) => effect !== 'none')
     .toSorted((a, b) => a.t - b.t)
   const isInVain = followFailures()
-  for (const { event, t, own, effect } of changes) {
-    const [last, inVain] = [deeds.at(-1), isInVain(event)]
+  const published = events.findLastIndex((event, index) => index >= firstOwn && event.do === 'publish')
+  for (const { event, index, t, own, effect } of changes) {
+    const [last, inVain, followsPublishing] = [
+      deeds.at(-1),
+      isInVain(event),
+      published >= 0 && index > published,
+    ]
     if (last?.own === own && t - last.from <= (own ? TOGETHER_S : 0) && belongsTo(last.events[0], event)) {
+      if (inVain && event.do === 'restore-all') continue
       last.events.push(event)
-      last.t = t
-      last.inVain = inVain && last.inVain === true
-    } else deeds.push({ from: t, t, own, effect, inVain, events: [event] })
+      Object.assign(last, { t, followsPublishing, inVain: inVain && last.inVain })
+    } else deeds.push({ from: t, t, own, effect, inVain, followsPublishing, events: [event] })
   }
   return deeds
 }
@@ -149,8 +163,11 @@ function fieldOf(deed: Deed, field: string, name: Name): string | Words | null {
     }
     case 'topic':
       return inWords(event) || null
-    default:
-      return valueOf(event, field, name)
+    default: {
+      const value = valueOf(event, field, name)
+      const isShared = deed.events.every((other) => valueOf(other, field, name) === value)
+      return isShared ? value : null
+    }
   }
 }
 

@@ -1,4 +1,4 @@
-/** Recognises commands that hit a node or link that is already out of service. */
+/** Recognises commands that hit a node or link that is already out of service, or that restore links although none is cut. */
 import type { ScenarioEvent } from '../run/scenario'
 
 /**
@@ -7,11 +7,19 @@ import type { ScenarioEvent } from '../run/scenario'
  */
 export function followFailures(): (event: ScenarioEvent) => boolean {
   const [off, cut] = [new Set<string>(), new Set<string>()]
+  /** Also the links that are cut one way, and the commands that cut links without naming them. */
+  const mayBeCut = new Set<string>()
   return ({ do: name, node, link, oneway }) => {
     const key = JSON.stringify(link?.toSorted())
     const inVain = link
       ? link.some((end) => off.has(end)) || (name === 'fail-link' && cut.has(key))
-      : name === 'fail-node' && off.has(node ?? '')
+      : name === 'restore-all'
+        ? !mayBeCut.size
+        : name === 'fail-node' && off.has(node ?? '')
+    if (['fail-link', 'partition', 'plant', 'storm'].includes(name)) mayBeCut.add(link ? key : name)
+    if (name === 'restore-link' && !oneway) mayBeCut.delete(key)
+    // A fault storm may go on cutting links.
+    if (name === 'restore-all') for (const one of mayBeCut) if (one !== 'storm') mayBeCut.delete(one)
     if (name === 'fail-node' && node) off.add(node)
     if (name === 'fail-link' && link && !oneway) cut.add(key)
     if (name === 'restore-link' || name === 'add-link') cut.delete(key)

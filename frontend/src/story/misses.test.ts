@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Publication } from '../wire/messages.gen'
-import { missedSubscribers } from './misses'
+import { hasSubscriptions, missedSubscribers } from './misses'
 import { boxBeside, boxOf, freeSide } from './placeMark'
 
 const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>
@@ -16,8 +16,8 @@ const published = (number: number, t: number, got: string[], on_its_way: string[
 it('marks each subscriber with its count of misses and its latest miss', () => {
   const publications = [published(1, 10, []), published(2, 20, ['a']), published(3, 30, [], ['a', 'b'])]
   expect(missedSubscribers(publications, 30)).toEqual([
-    { id: 'b', count: 2, publication: 2 },
-    { id: 'a', count: 1, publication: 1 },
+    { id: 'b', count: 2, publication: 2, earlier: false },
+    { id: 'a', count: 1, publication: 1, earlier: true },
   ])
 })
 
@@ -26,6 +26,13 @@ it('keeps a mark for a minute, and then until a later publication has arrived', 
   const marked = (t: number): string[] => missedSubscribers(publications, t).map(({ id }) => id)
   expect([marked(69), marked(70), marked(500)]).toEqual([['a', 'b'], ['b'], ['b']])
   expect(missedSubscribers(publications, 21, 15).map(({ id }) => id)).toEqual(['b'])
+})
+
+it('knows of subscribers that are switched off, from the commands or from the publications', () => {
+  const nobody = { ...published(1, 10, []), expected: [], out_of_reach: [] }
+  expect(hasSubscriptions([{ do: 'fail-node', node: 'h' }], [nobody])).toBe(false)
+  expect(hasSubscriptions([{ do: 'subscribe', t: 1, node: 'h' }], [])).toBe(true)
+  expect(hasSubscriptions([], [{ ...nobody, out_of_reach: ['h'] }])).toBe(true)
 })
 
 it('puts a label below its node, or where it covers nothing, and leaves it there', () => {

@@ -1,5 +1,6 @@
 /** Who has missed which publication. */
 import { WINDOW_S } from '../run/measures/deliveryRatio'
+import type { ScenarioEvent } from '../run/scenario'
 import type { Publication } from '../wire/messages.gen'
 
 const known = new WeakMap<Publication, string[]>()
@@ -15,12 +16,26 @@ export function missedBy(p: Publication): string[] {
   return missed
 }
 
+/** Whether a subscriber has received a publication that is later than `p`. */
+export const isServedAfter = (p: Publication, id: string, publications: readonly Publication[]): boolean =>
+  publications.some(({ number, delivered }) => number > p.number && Object.hasOwn(delivered, id))
+
+/** Whether anybody has subscribed or will, even if that node is switched off now. */
+export const hasSubscriptions = (
+  events: readonly ScenarioEvent[],
+  publications: readonly Publication[],
+): boolean =>
+  events.some((event) => event.do === 'subscribe') ||
+  publications.some((p) => p.expected.length + p.out_of_reach.length > 0)
+
 /** A subscriber that is marked in the pictures. */
 export interface Missed {
   id: string
   /** How many publications it has missed, and the number of the latest of them. */
   count: number
   publication: number
+  /** It has received a later publication since. */
+  earlier: boolean
 }
 
 /**
@@ -29,14 +44,13 @@ export interface Missed {
  */
 export function missedSubscribers(publications: readonly Publication[], t: number, startedAt = 0): Missed[] {
   const found = new Map<string, Missed>()
-  const isServed = (id: string, after: number): boolean =>
-    publications.some((p) => p.number > after && Object.hasOwn(p.delivered, id))
   for (const p of publications.toReversed())
     for (const id of missedBy(p)) {
-      if ((t - p.t >= WINDOW_S || p.t < startedAt) && isServed(id, p.number)) continue
       const mark = found.get(id)
+      const earlier = mark?.earlier || isServedAfter(p, id, publications)
+      if ((t - p.t >= WINDOW_S || p.t < startedAt) && earlier) continue
       if (mark) mark.count++
-      else found.set(id, { id, count: 1, publication: p.number })
+      else found.set(id, { id, count: 1, publication: p.number, earlier })
     }
   return [...found.values()]
 }

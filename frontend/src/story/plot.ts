@@ -10,14 +10,14 @@ import { WINDOW_S } from '../run/measures/deliveryRatio'
 import { isWrong } from '../run/measures/headline'
 import { outcomeOf } from '../run/measures/outcome'
 import type { Summary } from '../run/measures/summary'
-import { count, elapsedTime, momentText, plural } from '../util/format'
+import { elapsedTime, plural } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
 import { canBeCause, causeOfMiss } from './cause'
 import { asOneDeed, clauseOf, type Deed } from './deeds'
-import { missedBy } from './misses'
+import { isServedAfter, missedBy } from './misses'
 import { publicationClause } from './publication'
 import type { Scene, Told } from './scene'
-import { say, sentence } from './words'
+import { say, sentence, type Words } from './words'
 
 /** How long a turning point outlasts routine publications, in seconds on the screen. */
 const READ_S = { own: 20, scripted: 2 }
@@ -56,12 +56,19 @@ export function lastingDeed(scene: Scene): { deed: Deed; end: number } | undefin
   return deed && { deed, end: endOf(deed) }
 }
 
+/** A miss must not look current while its subscribers receive publications again. */
+function outcomeClause({ name, ownPublication, publications }: Scene, p: Publication): Words {
+  const missed = missedBy(p)
+  const earlier = missed.length > 0 && missed.every((id) => isServedAfter(p, id, publications))
+  return publicationClause(p, name, p.number === ownPublication, earlier)
+}
+
 function ofPublication(scene: Scene, p: Publication): Told {
   const own = p.number === scene.ownPublication
   const { missed, onItsWay } = outcomeOf(p)
   const isNews = own || missed > 0
   return {
-    words: sentence(publicationClause(p, scene.name, own)),
+    words: sentence(outcomeClause(scene, p)),
     link: scene.explains ? { label: missed ? 'Why?' : 'Its route', publication: p.number } : undefined,
     key: isNews ? `publication ${p.number} ${missed ? 'missed' : onItsWay > 0}` : '',
     missed,
@@ -75,7 +82,7 @@ function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
   if (!deed) return told
   const { name, deeds } = scene
   const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), deeds, nowOf(scene))
-  const miss = publicationClause(p, name, p.number === scene.ownPublication)
+  const miss = outcomeClause(scene, p)
   if (cause) return { ...told, words: sentence(say`${clauseOf(cause, name)}, so ${miss}`) }
   const isRelated = deed.t <= p.t && (p.t - deed.t < WINDOW_S || isWrong(scene.facts))
   return {
@@ -85,15 +92,23 @@ function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
   }
 }
 
-/** When the layers became correct after the latest deed, and the sentence about that. */
+/**
+ * When the layers became correct after the latest deed, and the sentence about that. The stopwatch also counts what the engine
+ * does by itself, such as the end of a burst or the arrival of mobile nodes. The sentence names only deeds.
+ */
 function healing(scene: Scene, latest: Deed | undefined): { at: number; told: Told } | null {
   const { summary, outlook, hunting, measuring } = scene.facts
-  const { cause, stop, more } = summary.stopwatch
+  const { cause, start, stop } = summary.stopwatch
   if (!cause || stop === null || stop < (latest?.t ?? 0) || isWrong(scene.facts)) return null
   if (hunting || measuring || lastingDeed(scene)) return null
   if (outlook?.state === 'lossy' && summary.t - stop < CALM_S) return null
-  const first = scene.deeds.find(({ from, t }) => from <= cause.t && cause.t <= t)
-  const changes = more + 2 - (first?.events.length ?? 1)
+  const deeds = scene.deeds.filter(({ own, inVain, t }) => t <= stop && (own || !inVain))
+  const first =
+    deeds.find(({ from, t }) => from <= cause.t && cause.t <= t) ??
+    deeds.findLast(({ t, events }) => t <= cause.t && cause.t <= t + (events[0].duration_s ?? 0) + 1e-6)
+  // The viewer's last deed matters more than the command with which the stopwatch began.
+  const deed = latest && (latest.own || !first) && latest.t >= start ? latest : first
+  if (!deed) return null
   const outcome = summary.judgedUpTo
     ? 'the checked layers were correct'
     : cause.effect !== 'fault'
@@ -101,18 +116,20 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
       : summary.parts.length > 1
         ? 'each partition healed on its own'
         : 'the network healed'
-  // The viewer's last deed matters more than the command with which the stopwatch began.
-  const deed = latest && (latest.own || !first) && latest.t >= summary.stopwatch.start ? latest : first
-  const after = deed
-    ? clauseOf(deed, scene.name)
-    : `the ${cause.effect === 'fault' ? 'fault' : 'change'} at ${momentText(cause.t)}`
-  const among = deed === first && changes > 1 ? `, the first of ${count(changes)} changes` : ''
-  const took = seconds(stop - (deed?.from ?? cause.t))
-  const all = among ? asOneDeed(scene.deeds.filter(({ t }) => cause.t <= t && t <= stop)) : null
+  const took = ({ from }: Deed): string => seconds(stop - from)
+  const told = (one: Deed): Words => clauseOf(one, scene.name)
+  const chain = deeds.slice(deeds.indexOf(deed))
+  const [all, last = deed] = [asOneDeed(chain), chain.at(-1)]
+  const also =
+    last === deed
+      ? ''
+      : last.from === deed.from
+        ? say` and ${told(last)}`
+        : say`, and ${took(last)} after ${told(last)}`
   const clause = all
-    ? say`${clauseOf(all, scene.name)}, and ${outcome} within ${took}`
-    : say`${outcome} ${took} after ${after}${among}`
-  return { at: stop, told: { words: sentence(clause), key: `healed ${cause.t}` } }
+    ? say`${told(all)}, and ${outcome} within ${took(deed)}`
+    : say`${outcome} ${took(deed)} after ${told(deed)}${also}`
+  return { at: stop, told: { words: sentence(clause), key: `healed ${cause.t}`, helped: last !== first } }
 }
 
 /** The misses that followed the time `since`. */
@@ -158,10 +175,13 @@ export function plotOf(scene: Scene): Told | null {
   let own = deed?.own ?? false
 
   const mine = publications.find(({ number }) => number === scene.ownPublication)
-  if (mine && mine.t >= (deed?.t ?? 0)) {
+  if (mine) {
     const { missed, onItsWay } = outcomeOf(mine)
     const at = Object.values(mine.delivered).reduce((last, { t }) => Math.max(last, t), mine.t)
-    if (onItsWay > 0 || at >= (turn?.at ?? 0)) {
+    const isLatest = !deed || (mine.t >= deed.t && !deed.followsPublishing)
+    // Whoever holds or delivers a message wants to know when the publication has arrived.
+    const isAwaited = deed?.events[0].do.endsWith('-message') && at > deed.t && !missed && !onItsWay
+    if ((isLatest || isAwaited) && (onItsWay > 0 || at >= (turn?.at ?? 0))) {
       turn = { at, told: missed ? ofMiss(scene, mine, deed) : ofPublication(scene, mine) }
       since = mine.t
       own = true

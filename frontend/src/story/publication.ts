@@ -13,9 +13,10 @@ const transmissions = (p: Publication): string => plural(p.messages, 'transmissi
 const everySubscriber = (k: number): string =>
   k === 1 ? 'its only subscriber' : k === 2 ? 'both subscribers' : `all ${subscribers(k)}`
 
-/** A clause. `own`: the viewer has published it. */
-export function publicationClause(p: Publication, name: Name, own = false): Words {
-  const it = say`${own ? 'your' : 'the'} publication from ${nodeWords(p.node, name)}`
+/** A clause. `own`: the viewer has published it. `earlier`: the subscribers that missed it have received a later one. */
+export function publicationClause(p: Publication, name: Name, own = false, earlier = false): Words {
+  const which = earlier ? `${own ? 'your' : 'an'} earlier` : own ? 'your' : 'the'
+  const it = say`${which} publication from ${nodeWords(p.node, name)}`
   const { expected, arrived, onItsWay, kept } = outcomeOf(p)
   const missed = missedBy(p)
   const inReach = p.out_of_reach.length ? ' in reach' : ''

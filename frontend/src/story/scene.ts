@@ -54,6 +54,8 @@ export interface Told {
   asks?: number | undefined
   /** How many missed deliveries the sentence accounts for. */
   missed?: number
+  /** The sentence tells a healing that further commands may have brought about. */
+  helped?: boolean
   /** The publication that the sentence is about. */
   about?: Publication
 }

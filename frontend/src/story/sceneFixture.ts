@@ -89,7 +89,7 @@ export const statusText = ({ status }: Story): string =>
   [status.lead, status.text, ...status.details].filter(Boolean).join(' ')
 
 const VERB =
-  /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|\w{2,}ed)\b/
+  /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|held|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|\w{2,}ed)\b/
 const LEAD =
   /^(Starting|Healing|Updating|Damaged|Disturbed) for [\d.]+ (s|min|h)\.$|^Still wrong after [\d.]+ (s|min|h)\.$/
 const FAULTS: Record<string, RegExp> = {

@@ -78,8 +78,14 @@ function whileWrong(scene: Scene): State {
 function deliveryShare({ facts: { delivery } }: Scene): string {
   if (typeof delivery === 'string') return ''
   const { reached, expected } = delivery
-  const share = `${count(reached)} of ${plural(expected, 'delivery', 'deliveries')} of the last minute`
-  return `${share} ${have(reached)} arrived.`
+  if (expected === 1) return `The only delivery of the last minute has ${reached ? '' : 'not '}arrived.`
+  const share =
+    reached < expected
+      ? `${count(reached)} of ${count(expected)}`
+      : expected > 2
+        ? `All ${count(expected)}`
+        : 'Both'
+  return `${share} deliveries of the last minute ${have(reached)} arrived.`
 }
 
 function whileCorrect(scene: Scene, main: Told): State {
@@ -100,11 +106,18 @@ function whileCorrect(scene: Scene, main: Told): State {
   if (!main.key.startsWith('healed')) return { glyph, text: correct }
   const links = scene.newTreeLinks.map((ends) => linkText(ends, scene.name))
   const isLucky = outlook?.state === 'unpromised' && s.stopwatch.cause?.effect === 'fault'
-  const luck = s.stopwatch.more
-    ? 'Further commands followed the fault. This protocol does not promise to heal by itself.'
+  const luck = main.helped
+    ? 'This protocol does not promise to heal by itself.'
     : 'It has healed, although this protocol does not promise that.'
   const isBrief = links.length > 0 && links.length <= MOST_NAMED && hasTree(scene)
   return { glyph, text: joined(isBrief ? `The tree now uses ${andList(links)}.` : correct, isLucky && luck) }
+}
+
+/** A command of the viewer arrives before the frame that shows its effect, which has the same time or a later one. */
+function isOutdated(scene: Scene): boolean {
+  const [deed, { t }] = [latestDeed(scene), scene.facts.summary]
+  if (!deed?.own || scene.playback.present !== null) return false
+  return scene.playback.playing && deed.t > t + (isWrong(scene.facts) ? 1e-6 : -1e-6)
 }
 
 function stateOf(scene: Scene, main: Told): State {
@@ -126,6 +139,7 @@ function stateOf(scene: Scene, main: Told): State {
       : 'The layers of this protocol are not checked.'
     return { glyph: 'unchecked', text: `${why} ${deliveryShare(scene)}`.trim() }
   }
+  if (isOutdated(scene)) return { glyph: 'unchecked', text: 'The layers are being checked.' }
   if (!s.checked || (scene.awaitsCheck && !isWrong(scene.facts)))
     return { glyph: 'unchecked', text: 'The layers are checked as soon as the run plays.' }
   return isWrong(scene.facts) ? whileWrong(scene) : whileCorrect(scene, main)
@@ -160,6 +174,24 @@ function partitionsOf({ parts, stopwatch, checked }: Summary): Pick<Status, 'tex
   }
 }
 
+/** The publications that wait for a subscriber. Empty if there is none besides the one that `main` tells. */
+function keptText(scene: Scene, main: Told): string {
+  const { publications, facts, name } = scene
+  const kept = publications.filter((p) => p.kept.length)
+  const [latest, [id = '', ...others]] = [publications.at(-1), new Set(kept.flatMap((p) => p.kept))]
+  if (!latest || facts.hunting || kept.every((p) => p === main.about)) return ''
+  const isCutOff =
+    facts.summary.parts.length > 1 &&
+    latest.out_of_reach.includes(id) &&
+    latest.t > (latestDeed(scene)?.t ?? 0)
+  const who = others.length
+    ? plural(others.length + 1, 'subscriber')
+    : `node ${name(id)}${isCutOff ? ', which is out of reach' : ''}`
+  // The web UI knows only the latest publications.
+  const mayBeMore = kept[0] === publications[0] && kept[0]?.number !== 1
+  return `${mayBeMore ? 'At least ' : ''}${plural(kept.length, 'publication')} ${are(kept.length)} kept for ${who}.`
+}
+
 /** Names assumed routing and fallback floods. */
 function routingOf({ routing: { flooded, travel }, facts, publications }: Scene): string[] {
   const isIdealised =
@@ -178,7 +210,8 @@ export function statusOf(scene: Scene, main: Told): Status {
   const { summary, hunting, missed, ended } = scene.facts
   const { glyph, lead = '', text, details = [] } = stateOf(scene, main)
   // The partitions would give a hidden fault away, and while links are measured they are no news.
-  const partitions = hunting || scene.topic === 'measuring' ? null : partitionsOf(summary)
+  const partitions =
+    hunting || scene.topic === 'measuring' || isOutdated(scene) ? null : partitionsOf(summary)
   const lasting = lastingDeed(scene)
   const tellsMisses = missed > (main.missed ?? 0) && summary.stopwatch.phase !== 'unjudged'
   const lastMiss = scene.publications.findLast((p) => missedBy(p).length)
@@ -190,6 +223,7 @@ export function statusOf(scene: Scene, main: Told): Status {
       ended && 'The run has reached its time limit.',
       text,
       partitions?.text ?? false,
+      keptText(scene, main),
       lasting !== undefined &&
         `The ${lasting.deed.events[0].do === 'storm' ? 'storm' : 'burst'} lasts until ${momentText(lasting.end)}.`,
       tellsMisses && `${plural(missed, 'delivery was', 'deliveries were')} missed ${when}.`,

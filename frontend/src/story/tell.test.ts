@@ -142,12 +142,11 @@ describe('a missed publication', () => {
 
   it('stays while later publications travel, arrive or are missed too', () => {
     const travelling = published(3, 33.3, 'd', [], { on_its_way: ['a', 'b'], final: false })
-    const later = [published(3, 33, 'd', ['a', 'b']), published(3, 33, 'd', ['a'])]
-    for (const more of [
-      { publications: [MISSED, travelling] },
-      ...later.map((p) => ({ publications: [MISSED, p] })),
-    ])
-      expect(said(afterCut(more))).toBe('You cut e–c. Node a missed the publication from node r.')
+    const after = (p: Publication): string => said(afterCut({ publications: [MISSED, p] }))
+    for (const p of [travelling, published(3, 33, 'd', ['b'])])
+      expect(after(p)).toBe('You cut e–c. Node a missed the publication from node r.')
+    for (const p of [published(3, 33, 'd', ['a', 'b']), published(3, 33, 'd', ['a'])])
+      expect(after(p)).toBe('You cut e–c. Node a missed an earlier publication from node r.')
   })
 
   it('gives way to the viewer’s own publication as soon as that is on its way', () => {
@@ -211,8 +210,98 @@ it('tells alike commands of the scenario together with their healing', () => {
     'Nodes a and b subscribed to “news”, and all nodes were up to date within 2.6 s.',
   )
   expect(after([events[0]!, { ...events[1]!, do: 'unsubscribe' }])).toBe(
-    'All nodes were up to date 2.6 s after node a subscribed to “news”, the first of 2 changes.',
+    'All nodes were up to date 2.6 s after node a subscribed to “news”, and 1.6 s after node b unsubscribed from “news”.',
   )
+})
+
+describe('the healing names only what the timeline shows', () => {
+  const outlook: Outlook = { ...PROMISED, state: 'unpromised' }
+  const healed = (events: ScenarioEvent[], firstOwn: number, t = 31.5) =>
+    tell(
+      sceneWith(factsAt(55, { ...HEALED, cause: { ...cause, t }, start: t, more: 1 }, { outlook }), {
+        deeds: deedsOf(events, firstOwn),
+      }),
+    )
+  const corrupt = (node: string, field: string) =>
+    ({ do: 'corrupt', t: 31.5, node, layer: 'tree', field }) as const
+
+  it('takes corruptions of one moment for one fault', () => {
+    const story = healed([corrupt('n5', 'own'), corrupt('n5', 'behind')], 2)
+    expect(mainText(story)).toBe('The network healed 22.4 s after a fault corrupted the tree layer of n5.')
+    expect(story.status.text).toContain('It has healed, although')
+  })
+
+  it('names every corrupted node, and the last command before the healing', () => {
+    const story = healed(
+      [corrupt('n5', 'own'), corrupt('n4', 'behind'), { do: 'subscribe', t: 53, node: 'n5' }],
+      3,
+    )
+    expect(mainText(story)).toBe(
+      'The network healed 22.4 s after a fault corrupted the tree layer of n5 and n4, and 0.9 s after n5 subscribed.',
+    )
+    expect(story.status.text).toBe(
+      'All 6 nodes are correct. This protocol does not promise to heal by itself.',
+    )
+  })
+
+  it('names different commands of one moment', () =>
+    expect(mainText(healed([CUT, { do: 'fail-node', t: 31.5, node: 'a' }], 2))).toBe(
+      'The network healed 22.4 s after the link e–c failed and node a failed.',
+    ))
+
+  it.each([31.5, 41.5])('counts a burst as one fault, also if the errors begin at %d s', (t) =>
+    expect(mainText(healed([{ do: 'loss-burst', t: 31.5, loss: 1, duration_s: 10 }], 0, t))).toBe(
+      'The network healed 22.4 s after you started a burst of 100 % loss.',
+    ),
+  )
+
+  it('tells the last command, and who waits, when mobile nodes have arrived', () => {
+    const arrived: Reading = { ...HEALED, cause: { ...cause, t: 34, effect: 'change' }, start: 34, stop: 34 }
+    const parts = [3, 2].map((size) => ({ size, wrong: 0, since: null }))
+    const waiting = { expected: [], out_of_reach: ['s'], kept: ['s'], final: false }
+    const story = tell(
+      sceneWith(factsAt(38, arrived, {}, { parts }), {
+        deeds: deedsOf([{ do: 'fail-node', t: 23, node: 'b3' }], 0),
+        publications: [1, 2].map((k) => published(k, 31 + 3 * k, 'p', [], waiting)),
+      }),
+    )
+    expect(mainText(story)).toBe('You switched off b3.')
+    expect(story.status.text).toContain('2 publications are kept for node s, which is out of reach.')
+  })
+})
+
+it('does not describe the state before a command that has just been given', () => {
+  for (const t of [31.4, 31.5])
+    expect(statusText(tell(afterCut({ publications: [] }, factsAt(t, STARTED))))).toBe(
+      'The layers are being checked.',
+    )
+})
+
+it('tells in their order what the viewer does to a publication while the run is paused', () => {
+  const publish: ScenarioEvent = { do: 'publish', t: 40, node: 'f' }
+  const message = { t: 40, message: 'PUB', from: 'f', to: 'd' }
+  const hold: ScenarioEvent = { ...message, do: 'delay-message', by_s: 60 }
+  const deliver: ScenarioEvent = { ...message, do: 'deliver-message', t: 63 }
+  const travelling = published(1, 40, 'f', [], { on_its_way: ['a', 'b'], final: false })
+  const after = (events: ScenarioEvent[], p = travelling): string =>
+    said(sceneWith(factsAt(64, STARTED), { deeds: deedsOf(events, 0), publications: [p], ownPublication: 1 }))
+  expect(after([publish, hold])).toBe('You held the PUB from node f to node d for 60 s.')
+  expect(after([hold, publish])).toBe('Your publication from node f is on its way.')
+  expect(after([publish, hold, deliver])).toBe('You delivered the PUB from node f to node d.')
+  const arrived = { ...published(1, 63, 'f', ['a', 'b']), t: 40 }
+  expect(after([publish, hold, deliver], arrived)).toMatch(/^Your publication from node f reached both/)
+})
+
+it.each([
+  [1, 1, 'The only delivery of the last minute has arrived.'],
+  [0, 1, 'The only delivery of the last minute has not arrived.'],
+  [2, 2, 'Both deliveries of the last minute have arrived.'],
+  [3, 3, 'All 3 deliveries of the last minute have arrived.'],
+  [1, 3, '1 of 3 deliveries of the last minute has arrived.'],
+])('tells the share of %d in %d deliveries', (reached, expected, text) => {
+  const delivery = { publications: 1, expected, reached, onItsWay: 0, kept: 0 }
+  const facts = factsAt(60, { ...STARTED, phase: 'unjudged', stop: null }, { delivery })
+  expect(tell(sceneWith(facts)).status.text).toContain(text)
 })
 
 it('does not suggest that partitions have rejoined', () => {
@@ -320,8 +409,15 @@ describe('a command', () => {
       { do: 'restore-node', t: 5, node: 'e' },
       { do: 'restore-all', t: 5 },
     ]
-    expect(clause(events, 0)).toBe('You restored all links and switched nodes a and e on again.')
-    expect(clause(events, 3)).toBe('Nodes a and e and all links came back.')
+    expect(clause(events, 0)).toBe('You switched nodes a and e on again.')
+    const cut = { ...CUT, t: 1 }
+    for (const fault of [cut, { ...cut, oneway: true }, { do: 'partition', t: 1 } as const]) {
+      expect(clause([fault, ...events], 0)).toMatch(
+        /\. You restored all links and switched nodes a and e on again\.$/,
+      )
+      expect(clause([fault, ...events], 4)).toMatch(/\. Nodes a and e and all links came back\.$/)
+    }
+    expect(clause([cut, { ...cut, do: 'restore-link' }, ...events], 0)).not.toContain('all links')
     expect(clause(events.slice(2), 0)).toBe('You restored all links.')
   })
 

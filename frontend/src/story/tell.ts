@@ -29,7 +29,8 @@ function beginning({ facts, topic, playback, protocol }: Scene): Told {
       playback.playing ? 'the network is starting up' : 'the run is paused during the start-up',
     )
   if (isWrong(facts)) return told('errors', `errors appeared at ${momentText(start)}`)
-  if (moving) return told('moving', 'nodes are moving, and nothing has been published yet')
+  if (moving && phase === 'unjudged')
+    return told('moving', 'nodes are moving, and nothing has been published yet')
   if (protocol.services.includes('publish')) return told('ready', 'nothing has been published yet')
   if (stop !== null && !start)
     return told('ready', `the network finished its start-up after ${seconds(stop)}`)
