@@ -326,6 +326,6 @@ test.describe('a newcomer', () => {
     for (const { token } of JSON.parse(tokens) as { token: string }[]) expect(addresses).not.toContain(token)
     await visit(0, 'a jump')
     await page.goBack()
-    expect(page.url(), 'Back from the first place leaves the site').toBe('about:blank')
+    await expect(page, 'Back from the first place leaves the site').toHaveURL('about:blank')
   })
 })

@@ -58,7 +58,7 @@ test('a shared moment opens shortly before it, with a question, and is the ident
   await until(friend, () => window.ringcast.verified !== null && !window.ringcast.playing)
   expect(await friend.evaluate(() => window.ringcast.t)).toBeCloseTo(moment, 2)
   await expect(friend.getByTestId('identical')).toBeVisible()
-  expect(friend.url()).toBe(url)
+  await expect(friend).toHaveURL(url)
   expect(await friend.evaluate((id) => window.ringcast.node(id)?.alive, victim)).toBe(false)
 
   await friend.getByRole('button', { name: 'Again' }).click()
@@ -240,7 +240,7 @@ test('a long link can be shortened, and opens the same run @slow', async ({ page
   await live(friend)
   await until(friend, () => window.ringcast.verified !== null)
   await expect(friend.getByTestId('identical')).toBeVisible()
-  expect(friend.url()).toBe(url)
+  await expect(friend).toHaveURL(url)
 })
 
 test('a run becomes a picture, a drawing, a clip and a citation @slow', async ({ page }) => {
