@@ -9,8 +9,8 @@ const builds: Record<string, BuildOptions> = {
   production: {
     outDir: 'dist',
     emptyOutDir: true,
-    // The first script lists every file that can be loaded later, and every supported browser can preload modules.
-    modulePreload: { polyfill: false },
+    // With preloading, the first script would list every module that can be loaded later.
+    modulePreload: false,
     rolldownOptions: { output: { assetFileNames: 'assets/[hash][extname]' } },
   },
   // Both become parts of one file, so there is nothing to load later.
