@@ -148,7 +148,7 @@ describe('names', () => {
     expect(names.map((l) => [l.node, l.caption])).toEqual([
       [0, 'root'],
       [4, ''],
-      [9, 'failed'],
+      [9, 'switched off'],
       [5, 'publishes'],
     ])
   })
