@@ -217,7 +217,7 @@ def is_own(st: Any, truth: Truth, who: int, f: int) -> bool:
     if not (0 <= k < table.owned[who] and table.own[who][k] == f):
         k = find_own(table, who, f)
     truth.spare[st.env.n + who] = k + 1
-    return k != NONE
+    return bool(k != NONE)
 
 
 JUDGE = Judge(everywhere=judge, cached=True)
