@@ -25,10 +25,7 @@
   const up = $derived((void shown.summary, alive(v)))
   const { headline, sentence } = $derived((void shown.summary, nodeHeadline(v, shown)))
   const { failure, uses, others } = $derived((void shown.summary, actionsOn({ node: v }, shown)))
-  const items = $derived([
-    ...failure.map((action) => Object.assign({ main: true }, action)),
-    ...uses,
-  ])
+  const items = $derived([...failure.map((action) => Object.assign({ main: true }, action)), ...uses])
   const facts = $derived(shown.inspect?.node === id ? shown.inspect : null)
   /** The actions need a channel to be chosen, so the choice stands with them and not above the routing table. */
   const choosesChannel = $derived(
