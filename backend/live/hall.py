@@ -50,7 +50,7 @@ class Hall:
         self._send(None, Pointed(x=x, y=y), "pointed", but=presenter)
 
     def look(self, presenter: Viewer, box: list[float] | None, pane: Pane = None) -> None:
-        """Show them which pictures the presenter sees, and which part of the network the map shows."""
+        """Tell the viewers which pictures the presenter sees, and which part of the network the map shows."""
         self._looked = Looked(box=box, pane=pane)
         self._send(None, self._looked, "looked", but=presenter)
 

@@ -1,4 +1,4 @@
-"""Playing a new run fast through its start-up, until shortly before there is something to see.
+"""Speeds up the start-up of a new run, until shortly before there is something to see.
 
 The start-up lasts until all layers have been correct once, or for `SETTLE_S` if they never are. Subscriptions and the
 changes of a trace never end the hurry, and neither do publications of the workload while the start-up lasts. Every other
@@ -14,17 +14,17 @@ from engine.run.run import Run
 SETTLE_S = 60.0
 """The longest wait for correct layers, in virtual seconds."""
 AFTER_MEASURING_S = 30.0
-"""Nodes that first measure their links get at least so long after that."""
+"""Nodes that first measure their links get at least this much time after the measurement."""
 AHEAD_S = 30.0
-"""The run hurries on to a command that is due at most so long after the longest wait."""
+"""The run hurries on to a command that is due within this time after the longest wait."""
 LEAD_S = 0.5
-"""The usual speed returns so long before that command."""
+"""The usual speed returns this long before that command."""
 SPEEDS = ((0.0, 10.0), (10.0, 25.0), (30.0, 50.0), (80.0, 100.0))
-"""From which virtual time on which speed applies. The beginning stays visible, and three minutes take under 4 s."""
+"""Pairs of a virtual time and the speed from then on. The beginning stays visible, and 180 s take under 4 s."""
 
 
 def speed_at(t: float) -> float:
-    """Virtual seconds a second for a run that hurries at time t."""
+    """Virtual seconds per second for a run that hurries at time t."""
     return max(speed for since, speed in SPEEDS if since <= t)
 
 

@@ -17,7 +17,7 @@ def shared_run(run: Run, first_command: int | None = None) -> Shared:
 def link_as_it_stands(run: Run, first_command: int) -> str:
     """The fragment of a link to the moment shown, without simulating anything.
 
-    A replay always finishes its last moment. Where this run may not have, the link therefore has no digest.
+    A replay processes all events of its last moment. If this run may have some left, the link has no digest.
     """
     is_finished = run.now > 0 and run.before_step is None
     digest = run.digest if is_finished else None
