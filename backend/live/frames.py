@@ -5,7 +5,6 @@ from typing import Any
 
 from backend.live import binary_frames, run_messages
 from backend.live.binary_frames import Drop, Send, State
-from backend.live.hidden_fault import without_fault
 from backend.live.messages import MAX_SENDS, World
 from backend.live.trace_reader import TRAFFIC, TraceBatch
 from engine.core.scheduling import all_copies
@@ -72,9 +71,10 @@ class Frames:
             simulation, network = self.run.simulation, self.run.network
             places = None if simulation.movement is None else (list(network.x), list(network.y))
             columns, links = views.node_columns(simulation), simulation.link_bytes()
-            self._state = State(self.run.now, columns, links, views.lists(simulation), places)
+            lists = views.lists(simulation)
             if (hunt := hunt_of(self._present)) is not None:
-                self._state = without_fault(self._state, self.run, hunt)
+                columns, links, lists = hunt.mask(self.run, columns, links, lists)
+            self._state = State(self.run.now, columns, links, lists, places)
         return self._state
 
     def take(self) -> bool:

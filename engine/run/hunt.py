@@ -9,12 +9,16 @@ from typing import Literal
 from weakref import WeakKeyDictionary
 
 from engine.commands.plant import Guess, Plant
+from engine.core.declare import NONE
+from engine.networks.network import components
 from engine.run import views
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
 
 VISIBLE = views.ALIVE | views.SUBSCRIBER | views.ROOT | views.PUBLISHER
 """The flags of a node without the verdicts of the judges."""
+BOTH_WAYS, ABSENT = 0b11, 0b10000
+"""Bits of a link's byte."""
 
 
 @dataclass
@@ -39,12 +43,23 @@ class Hunt:
         """Whether the latest guess has a node in common with the fault."""
         return bool(self.guesses) and not set(self.guesses[-1]).isdisjoint(self.plant.where)
 
+    def mask(
+        self, run: Run, columns: dict[str, list[int]], links: bytes, lists: list[list[int]]
+    ) -> tuple[dict[str, list[int]], bytes, list[list[int]]]:
+        """The node columns, link bytes and `views.lists` of `run`, without anything that gives the fault away."""
+        flags, links = self.hide(run, columns["flags"], links)
+        columns = columns | {"flags": flags}
+        if self._is_hidden(run) and self.plant.fault != "wrong-table":
+            where = set(self._nodes(run))
+            columns["part"] = _rejoined(run, columns, links, where)
+            lists = _with_remembered(run, flags, lists, where)
+        return columns, links, lists
+
     def hide(self, run: Run, flags: list[int], links: bytes) -> tuple[list[int], bytes]:
         """Node flags and link bytes of a moment, without the fault and the verdicts. What nodes believe remains."""
-        if self.state != "open" or run.now < self.plant.t:
+        if not self._is_hidden(run):
             return flags, links
-        network, cut = run.network, run.simulation.cut
-        where = tuple(network.index(node) for node in self.plant.where if node in network)
+        network, cut, where = run.network, run.simulation.cut, self._nodes(run)
         flags, shown = [bits & VISIBLE for bits in flags], bytearray(links)
         if self.plant.fault == "silent-node":
             for v in set(where) - network.removed_nodes:
@@ -57,6 +72,50 @@ class Hunt:
             if (a in where or b in where) and flags[a] & flags[b] & views.ALIVE:
                 shown[k] |= works(a, b) | works(b, a) << 1
         return flags, bytes(shown)
+
+    def _is_hidden(self, run: Run) -> bool:
+        return self.state == "open" and run.now >= self.plant.t
+
+    def _nodes(self, run: Run) -> tuple[int, ...]:
+        return tuple(run.network.index(node) for node in self.plant.where if node in run.network)
+
+
+def _rejoined(run: Run, columns: dict[str, list[int]], links: bytes, where: set[int]) -> list[int]:
+    """The column `part`, with the components joined again that the fault at the nodes `where` has separated."""
+    part, flags = columns["part"], columns["flags"]
+    home = columns.get("home", range(len(part)))
+    members = {v for v, router in enumerate(home) if flags[v] & flags[router] & views.ALIVE}
+    member_of = {component: v for v, component in enumerate(part) if component != NONE}
+    pairs = [(v, member_of.get(part[v], home[v])) for v in members]
+    pairs += [
+        (a, b)
+        for (a, b), byte in zip(run.network.links, links, strict=False)
+        if (a in where or b in where) and byte & (BOTH_WAYS | ABSENT) == BOTH_WAYS
+    ]
+    adjacency: list[list[int]] = [[] for _ in part]
+    for a, b in pairs:
+        if a in members and b in members:
+            adjacency[a].append(b)
+            adjacency[b].append(a)
+    found = (nodes for nodes in components(len(part), adjacency) if nodes[0] in members)
+    numbers = {v: k for k, nodes in enumerate(found) for v in nodes}
+    return [numbers.get(v, NONE) for v in range(len(part))]
+
+
+def _with_remembered(run: Run, flags: list[int], lists: list[list[int]], where: set[int]) -> list[list[int]]:
+    """`views.lists`, with the contacts or positions that a silent node held. It would be the only node without any."""
+    simulation, rows = run.simulation, list(lists)
+    declared = (simulation.overlay(name, "contacts") for name in simulation.spec.overlays)
+    contacts = next((column for column in declared if column is not None), None)
+    own, sizes = simulation.overlay("ring", "positions"), simulation.overlay("ring", "size")
+    for v in where - run.network.removed_nodes:
+        if not flags[v] & views.ALIVE:
+            continue
+        if contacts is not None:
+            rows[v] = contacts[v][:]
+        elif own is not None and sizes is not None:
+            rows[v] = own[v][: sizes[v]]
+    return rows
 
 
 def hunt_of(run: Run) -> Hunt | None:
