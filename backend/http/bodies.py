@@ -37,7 +37,9 @@ class NewSession(Asked):
         None, description="start the run when the first viewer connects; default: true, but false for a link"
     )
     hurry: bool = Field(
-        False, description="play fast through the start-up, until shortly before there is something to see"
+        False,
+        description="simulate the start-up at a higher speed, and return to the usual speed shortly before "
+        "the first publication or command",
     )
     from_s: float | None = Field(
         None,
@@ -120,7 +122,9 @@ class Unlinked(BaseModel):
     engine: str
     digest: str | None
     end_s: float | None
-    lead_s: float | None = Field(description="it plays from so long before `end_s`; null: it waits there")
+    lead_s: float | None = Field(
+        description="the run starts this many seconds before `end_s`; if null, the run opens paused at `end_s`"
+    )
     note: str | None = Field(description="set when the link was made by another engine version")
 
 

@@ -4,7 +4,7 @@ from typing import Any
 
 from backend.live import edits, limits, time_controls
 from backend.live.find import find
-from backend.live.links import link_as_it_stands
+from backend.live.links import link_to_current_moment
 from backend.live.messages import (
     WATCHERS_MAY,
     Ask,
@@ -136,7 +136,7 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
             case Point(x=x, y=y):
                 session.hall.point(viewer, x, y)
             case Link():
-                viewer.send(Linked(fragment=link_as_it_stands(session.run, track.shared.first_command)))
+                viewer.send(Linked(fragment=link_to_current_moment(session.run, track.shared.first_command)))
             case Look(box=box, pane=pane):
                 session.hall.look(viewer, box, pane)
             case Follow(value=follows):

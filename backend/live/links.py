@@ -14,7 +14,7 @@ def shared_run(run: Run, first_command: int | None = None) -> Shared:
     return sharing.shared(run.scenario.without_expectation() if is_changed else run.scenario)
 
 
-def link_as_it_stands(run: Run, first_command: int) -> str:
+def link_to_current_moment(run: Run, first_command: int) -> str:
     """The fragment of a link to the moment shown, without simulating anything.
 
     A replay processes all events of its last moment. If this run may have some left, the link has no digest.

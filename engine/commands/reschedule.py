@@ -62,7 +62,7 @@ class DeliverMessage(Reschedule):
     """A message that is in flight or delayed arrives now."""
 
     title = "Deliver a message"
-    wording = Wording(_SUBJECT, "is delivered now", "was delivered early", "messages are delivered now")
+    wording = Wording(_SUBJECT, "is delivered now", "was delivered at once", "messages are delivered now")
     symbol, effect = "move", "change"
 
     do: Literal["deliver-message"]

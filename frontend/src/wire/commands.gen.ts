@@ -382,7 +382,7 @@ export const COMMANDS = {
     "title": "Deliver a message",
     "subject": "[{nth} ]{message} from {from} to {to}",
     "present": "is delivered now",
-    "past": "was delivered early",
+    "past": "was delivered at once",
     "many": "messages are delivered now",
     "symbol": "move",
     "effect": "change",

@@ -1064,7 +1064,7 @@ export interface NewSession {
   example?: string | null;
   /** start the run when the first viewer connects; default: true, but false for a link */
   play?: boolean | null;
-  /** play fast through the start-up, until shortly before there is something to see */
+  /** simulate the start-up at a higher speed, and return to the usual speed shortly before the first publication or command */
   hurry?: boolean;
   /** first simulate a scenario or an example up to this virtual time at full speed; default: 0, or for an example shortly before its main event */
   from_s?: number | null;
@@ -2011,7 +2011,7 @@ export interface Unlinked {
   engine: string;
   digest: string | null;
   end_s: number | null;
-  /** it plays from so long before `end_s`; null: it waits there */
+  /** the run starts this many seconds before `end_s`; if null, the run opens paused at `end_s` */
   lead_s: number | null;
   /** set when the link was made by another engine version */
   note: string | null;
