@@ -25,6 +25,8 @@ export class Layer {
   private readonly overscan: number
   private painted = { scale: 1, x: 0, y: 0, version: -1 }
   private shifted = false
+  /** A painting has begun and not ended, because it has thrown an error. */
+  private unfinished = false
   private width = 0
   private height = 0
   private ratio = 1
@@ -61,13 +63,17 @@ export class Layer {
     return true
   }
 
-  /** Clears the canvas, unless told to keep it, and sets it up to be painted in the host's CSS pixels. */
-  begin(keep = false): CanvasRenderingContext2D {
-    const { ctx, ratio, overscan } = this
+  /** Paints with `draw` in the host's CSS pixels. The canvas is cleared first, unless told to `keep` what it shows. */
+  paint(draw: (ctx: CanvasRenderingContext2D) => void, keep = false): void {
+    const { canvas, ctx, ratio, overscan } = this
+    // An error may have left a clip or an opacity behind. Setting the width resets the context.
+    if (this.unfinished) canvas.width += 0
     ctx.setTransform(1, 0, 0, 1, 0, 0)
-    if (!keep) ctx.clearRect(0, 0, this.canvas.width, this.canvas.height)
+    if (!keep) ctx.clearRect(0, 0, canvas.width, canvas.height)
     ctx.setTransform(ratio, 0, 0, ratio, overscan * ratio, overscan * ratio)
-    return ctx
+    this.unfinished = true
+    draw(ctx)
+    this.unfinished = false
   }
 
   /** The rectangle this layer covers, in the host's CSS pixels. */
@@ -84,7 +90,7 @@ export class Layer {
   /** Paints everything with `draw`, timing it. */
   repaint(camera: Camera, draw: (ctx: CanvasRenderingContext2D) => void): void {
     const began = performance.now()
-    draw(this.begin())
+    this.paint(draw)
     this.canvas.style.visibility = ''
     const took = performance.now() - began
     // The cost rises at once and falls slowly.
@@ -95,7 +101,7 @@ export class Layer {
 
   /** Whether the canvas shows what the camera sees without any CSS shift. */
   inPlace(camera: Camera): boolean {
-    return this.painted.version === camera.version
+    return !this.unfinished && this.painted.version === camera.version
   }
 
   /**
@@ -105,7 +111,7 @@ export class Layer {
    */
   follow(camera: Camera, settled: boolean): boolean {
     if (this.inPlace(camera)) return false
-    if (settled || this.cost < CHEAP || this.painted.version < 0) return true
+    if (settled || this.cost < CHEAP || this.painted.version < 0 || this.unfinished) return true
     const k = camera.scale / this.painted.scale
     const o = this.overscan
     this.place(k, camera.x - this.painted.x * k + o - o * k, camera.y - this.painted.y * k + o - o * k)

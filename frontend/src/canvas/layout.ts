@@ -73,7 +73,7 @@ export class Layout {
   step(now: number): boolean {
     const { from, to } = this
     if (!from) return false
-    const passed = this.lasts ? Math.min(1, Math.max(0, (now - this.start) / this.lasts)) : 1
+    const passed = this.lasts > 0 ? Math.min(1, Math.max(0, (now - this.start) / this.lasts)) : 1
     const u = this.straight ? passed : ease(passed)
     for (let i = 0; i < this.x.length; i++) {
       this.x[i] = from.x[i]! + (to.x[i]! - from.x[i]!) * u

@@ -136,7 +136,8 @@ export function paintNamed(
   const line = 0.8 + r / 20
   const square = is('root') || broker !== undefined
   const body = (by: number): void => {
-    const h = (square ? 0.9 * r : r) + by
+    // A node that is still growing can be smaller than the gap inside it.
+    const h = Math.max(0, (square ? 0.9 * r : r) + by)
     ctx.beginPath()
     ctx.roundRect(x - h - half + r, y - h, 2 * (h + half - r), 2 * h, is('root') ? 1 : square ? r / 4 : h)
   }

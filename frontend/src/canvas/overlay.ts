@@ -254,7 +254,6 @@ export class OverlayView extends Picture {
     if (changed) this.parts = this.overlay.whole ? [] : partsOf(state)
     const parts = this.partsToShow(world, state, width, height)
     if (!changed && parts.join() === this.figure?.scene.parts.join()) return
-    this.seen.state = print
     // A low picture has no room for the row of the other components.
     const split = this.parts.length > parts.length && height > 5 * ROW
     const others = new Map<number, OtherPart>()
@@ -284,6 +283,7 @@ export class OverlayView extends Picture {
     })
     const { drawing, seats } = this.figure
     this.options.onSize?.(drawing.size ?? '', seats.length > drawing.seats.length)
+    this.seen.state = print
     this.stale = { drawing: false, ground: true, live: true }
   }
 

@@ -5,6 +5,8 @@ import { session } from '../run/session.svelte'
 type Tick = (now: number, speed: number) => void
 
 const ticks = new Set<Tick>()
+/** The ticks that threw an error in the previous frame. */
+const failing = new WeakSet<Tick>()
 let running = false
 
 function frame(wall: number): void {
@@ -19,10 +21,11 @@ function frame(wall: number): void {
   for (const tick of ticks) {
     try {
       tick(now, speed)
+      failing.delete(tick)
     } catch (error) {
-      // Stop only the picture that failed, and report it once.
-      ticks.delete(tick)
-      reportError(error)
+      // The next frame tries again, because the cause may pass. An error that persists is reported only once.
+      if (!failing.has(tick)) reportError(error)
+      failing.add(tick)
     }
   }
 }

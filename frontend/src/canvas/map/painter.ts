@@ -167,10 +167,10 @@ export class Painter {
   private paintTrails({ scene, paths, now, moved, reducedMotion }: Moment): void {
     const growing = now !== this.last.now && this.last.now <= paths.lastArrival
     if (!this.stale.trails && !moved && !growing) return
-    this.stale.trails = false
     const any = paths.path.length > 0 || paths.older.length > 0
     this.trails.show(any)
     if (any) this.trails.repaint(scene.camera, (ctx) => paintTrails(ctx, scene, paths, now, reducedMotion))
+    this.stale.trails = false
   }
 
   private paintTint({ scene, settled, glided, wall }: Moment): void {
@@ -191,8 +191,8 @@ export class Painter {
     if (tint < 0) return
     const seen = scene.state.version
     if (!moved && !moving && seen === this.wavePainted) return
-    this.wavePainted = seen
     this.wave.repaint(scene.camera, (ctx) => paintWave(ctx, scene, now, speed, tint, reducedMotion))
+    this.wavePainted = seen
   }
 
   private paintNodes({ scene, settled, grid }: Moment): void {
@@ -202,7 +202,7 @@ export class Painter {
       // At rest, repaint them on whole pixels.
       stale.nodes = !settled
     } else if (changed.length && nodes.inPlace(scene.camera))
-      repaintNodes(nodes.begin(true), scene, grid, nodes.bounds, changed)
+      nodes.paint((ctx) => repaintNodes(ctx, scene, grid, nodes.bounds, changed), true)
     else return
     this.changed = []
   }

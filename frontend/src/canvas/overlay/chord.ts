@@ -25,7 +25,7 @@ function draw(scene: Scene): Drawing {
   const g = new Circle(
     (box.left + box.right) / 2,
     (box.top + box.bottom) / 2,
-    half - (fits ? names : DOT) / 2 - 4,
+    Math.max(4, half - (fits ? names : DOT) / 2 - 4),
     1,
   )
   const places = order.map((v) => state.place[v]! / WHOLE)

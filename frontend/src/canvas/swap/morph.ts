@@ -50,7 +50,7 @@ export interface Morph {
 
 export const clamp = (u: number): number => Math.min(1, Math.max(0, u))
 export const mix = (a: number, b: number, u: number): number => a * (1 - u) + b * u
-const smooth = (u: number): number => clamp(u) ** 2 * (3 - 2 * clamp(u))
+const smooth = (u: number): number => clamp(clamp(u) ** 2 * (3 - 2 * clamp(u)))
 const during = ([from, to]: readonly [number, number], t: number): number => clamp((t - from) / (to - from))
 const middle = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 })
 const TURN = 2 * Math.PI
