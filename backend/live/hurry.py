@@ -1,6 +1,6 @@
 """Speeds up the start-up of a new run, until shortly before there is something to see.
 
-The start-up lasts until all layers have been correct once, or for `SETTLE_S` if they never are. Subscriptions and the
+The start-up lasts until all layers have been correct once, but the wait for that is limited. Subscriptions and the
 changes of a trace never end the hurry, and neither do publications of the workload while the start-up lasts. Every other
 command does, because its author wants to see it. Only the pace changes, so the digest stays the same.
 """
@@ -8,13 +8,16 @@ command does, because its author wants to see it. Only the pace changes, so the 
 from engine.commands.change_links import ChangeLinks
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
-from engine.run.link_measurement import measured_at
+from engine.run.link_measurement import measured_at, required_quality
 from engine.run.run import Run
 
 SETTLE_S = 60.0
-"""The longest wait for correct layers, in virtual seconds."""
+"""The longest wait for correct layers on the ideal radio, in virtual seconds."""
 AFTER_MEASURING_S = 30.0
-"""Nodes that first measure their links get at least this much time after the measurement."""
+"""Nodes that first measure their links get this much time after the measurement.
+
+On a shared medium the wait ends then, because collisions often keep the layers from being correct at the same time.
+"""
 AHEAD_S = 30.0
 """The run hurries on to a command that is due within this time after the longest wait."""
 LEAD_S = 0.5
@@ -23,9 +26,11 @@ SPEEDS = ((0.0, 10.0), (10.0, 25.0), (30.0, 50.0), (80.0, 100.0))
 """Pairs of a virtual time and the speed from then on. The beginning stays visible, and 180 s take under 4 s."""
 
 
-def speed_at(t: float) -> float:
-    """Virtual seconds per second for a run that hurries at time t."""
-    return max(speed for since, speed in SPEEDS if since <= t)
+def hurrying_speed(run: Run) -> float:
+    """Virtual seconds per second for a run that hurries."""
+    if required_quality(run) > 0 and run.now < measured_at(run):
+        return SPEEDS[-1][1]  # there is little to see before the nodes use their links
+    return max(speed for since, speed in SPEEDS if since <= run.now)
 
 
 class Hurry:
@@ -37,7 +42,9 @@ class Hurry:
     def limit(self, run: Run) -> float | None:
         """The virtual time up to which the run may hurry before it asks again; None: the hurry is over."""
         measured = measured_at(run)
-        settled = max(SETTLE_S, measured + AFTER_MEASURING_S)
+        settled = measured + AFTER_MEASURING_S
+        if not run.scenario.radio.shares_medium:
+            settled = max(SETTLE_S, settled)
         # While nodes move, the layers may never be correct.
         is_correct = run.scenario.mobility.moves or (run.now > 0 and None not in run.since)
         self._has_started |= run.now >= (measured if is_correct else settled)

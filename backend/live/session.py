@@ -23,7 +23,7 @@ from backend.live.actor import Action, Actor, T
 from backend.live.clock import MAX_LAG_S, Load
 from backend.live.follow import Comparison
 from backend.live.hall import Hall
-from backend.live.hurry import Hurry, speed_at
+from backend.live.hurry import Hurry, hurrying_speed
 from backend.live.prepared import Prepared
 from backend.live.saving import Record
 from backend.live.start import Start
@@ -80,7 +80,7 @@ class Session(Actor):
             play=start.play,
         )
         self._hurry = Hurry() if start.hurry else None
-        self.playback.pace.hurrying = speed_at(run.now) if start.hurry else None
+        self.playback.pace.hurrying = hurrying_speed(run) if start.hurry else None
         first = len(run.scenario.events) if start.first_command is None else start.first_command
         shared = Shared(self.playback, clock, settings, self.load, self.prepared, first)
         self.main = Track(id, run, shared, start)
@@ -279,7 +279,7 @@ class Session(Actor):
         if limit is None:
             self.stop_hurrying()
             return inf
-        self._hurry_at(speed_at(self.run.now))
+        self._hurry_at(hurrying_speed(self.run))
         return limit
 
     def stop_hurrying(self) -> None:

@@ -49,7 +49,7 @@ class TrackNumbers:
 class Start:
     """`goal`: a virtual time to replay to first. `play`: play from there as soon as somebody watches.
 
-    `hurry`: play fast through the start-up; a session that returns from disk does not.
+    `hurry`: simulate the start-up faster; a session that returns from disk does not.
     `moment`: what the session is about. `first_command`: how many events the document had before the owner gave
     commands; None: all of them. `led`: where the owner has gone on. `plugins`: by protocol name, the hash of each
     plug-in that its runs were simulated with. `unknown`: stored fields that this version does not know, but keeps.

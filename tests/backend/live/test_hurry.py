@@ -4,10 +4,12 @@ from typing import Any
 
 import pytest
 
-from backend.live.hurry import Hurry, speed_at
+from backend.live.hurry import Hurry, hurrying_speed
+from engine.radios.registry import load_radio
 from engine.registry import BUILT_IN, protocol
 from engine.run.link_measurement import measured_at
 from engine.run.run import Run
+from engine.run.weak_links import suited_params
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Serving, kind, scenario
@@ -20,9 +22,9 @@ def hurried(**changes: Any) -> tuple[Run, float]:
     """The run at the end of its hurry, and the real seconds that the hurry takes on a fast enough machine."""
     run, hurry, wall = Run(load_scenario(scenario(duration_s=600, **changes))), Hurry(), 0.0
     while (limit := hurry.limit(run)) is not None:
-        before = run.now
+        before, speed = run.now, hurrying_speed(run)
         run.advance(min(limit, before + 0.5))
-        wall += (run.now - before) / speed_at(before)
+        wall += (run.now - before) / speed
     return run, wall
 
 
@@ -72,6 +74,32 @@ def test_every_protocol_publishes_within_five_seconds(name: str) -> None:
     run.advance(run.now + 0.501)
     assert len(run.publications) > before
     assert wall + 0.5 < 5
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "radio",
+    [{"kind": "unit-disk"}, {"kind": "log-distance"}, {"kind": "log-distance", "mac": "ieee802.15.4"}],
+    ids=["unit disk", "CSMA", "IEEE 802.15.4"],
+)
+def test_a_shared_medium_leaves_half_of_the_five_seconds_for_computing(radio: dict[str, Any]) -> None:
+    params = suited_params(protocol("psvr"), load_radio(radio).protocol_hints)
+    run, wall = hurried(
+        topology={"kind": "geometric", "n": 8, "mean_degree": 4},
+        radio=radio,
+        protocol={"name": "psvr", "params": params},
+        events=[],
+        workload=WORKLOAD,
+    )
+    assert run.now > measured_at(run)
+    assert wall < 2.5
+
+
+def test_it_waits_for_30_s_after_the_measurement_on_a_shared_medium() -> None:
+    radio = {"kind": "unit-disk", "loss": 0.5}
+    run, _ = hurried(topology={"kind": "geometric", "n": 8, "mean_degree": 4}, radio=radio, events=[])
+    assert None in run.since
+    assert run.now == 3 + 30  # the handshake takes three hello periods
 
 
 def test_a_session_returns_to_its_speed_and_keeps_its_digest(server: Serving) -> None:
