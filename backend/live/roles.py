@@ -2,6 +2,7 @@
 
 Roots and the brokers of mobile clients are node columns. The nodes here follow from a hash instead, so no
 variable names them. Like a judge, this module works out the correct nodes for the present network.
+A role belongs to a layer, so it also applies to plug-ins and edited copies with that layer.
 """
 
 from bisect import bisect_left
@@ -9,10 +10,12 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from backend.live.messages import SpecialNode
-from engine.core.declare import NONE
+from engine.core.declare import NONE, Layer
 from engine.layers.chord import id_of
 from engine.layers.lattice import SIDES, candidate
-from engine.protocols.rb import place_of
+from engine.layers.records import find_record
+from engine.protocols.hash import BROKER
+from engine.protocols.rb import RENDEZVOUS, place_of
 from engine.run.hunt import hunt_of
 from engine.run.run import Run
 from engine.run.simulation import Simulation
@@ -47,15 +50,27 @@ class Role(NamedTuple):
     """What a protocol calls the node at which subscriptions and publications meet, and how to find that node."""
 
     title: str
+    layer: Layer
     finder: Callable[[Simulation, Sequence[int]], Finder]
 
 
-ROLES = {"hash": Role("broker", _brokers), "rb": Role("rendezvous", _rendezvous)}
+ROLES = (Role("broker", BROKER, _brokers), Role("rendezvous", RENDEZVOUS, _rendezvous))
+
+
+def _role_in(layers: Sequence[Layer]) -> Role | None:
+    """The role whose layer is among these layers, or was copied: a copy has the same key and all the same variables."""
+    for role in ROLES:
+        variables = set(role.layer.state.__annotations__)
+        if any(
+            layer.key == role.layer.key and variables <= set(layer.state.__annotations__) for layer in layers
+        ):
+            return role
+    return None
 
 
 def special_nodes(run: Run) -> list[SpecialNode]:
     """The nodes that are responsible for the present subscriptions, in each component with a subscriber."""
-    role, simulation = ROLES.get(run.protocol.name), run.simulation
+    role, simulation = _role_in(run.protocol.layers), run.simulation
     topics = simulation.topics
     if role is None or topics.tables is None or not topics.subscriptions:
         return []
@@ -64,11 +79,16 @@ def special_nodes(run: Run) -> list[SpecialNode]:
         return []
     part = simulation.with_clients(simulation.trees().part)
     find = role.finder(simulation, part)
+    records = None if role.layer in run.protocol.layers else getattr(simulation.state(), role.layer.key)
     filters: dict[int, list[int]] = {}
     for wanted, subscribers in topics.subscribers.items():
         for component in {part[v] for v in subscribers} - {NONE}:
-            filters.setdefault(find(topics.tables.filter_keys[wanted][0], component), []).append(wanted)
-    filters.pop(NONE, None)
+            node = find(topics.tables.filter_keys[wanted][0], component)
+            # An edited copy may choose its nodes by another rule, so the node must really keep the subscription.
+            if node != NONE and (
+                records is None or any(find_record(records, node, v, wanted) != NONE for v in subscribers)
+            ):
+                filters.setdefault(node, []).append(wanted)
 
     def subject(wanted: list[int]) -> str:
         return topics.filter_name(wanted[0]) if len(wanted) == 1 else f"{len(wanted)} filters"

@@ -1,8 +1,12 @@
 """The special nodes that the map marks are the nodes at which the running protocol has its subscriptions."""
 
+from pathlib import Path
+
 import pytest
 
 from backend.live.roles import special_nodes
+from engine.plugins.starting_point import copy_of
+from engine.registry import BUILT_IN, register
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -14,7 +18,7 @@ def played(protocol: str, *events: dict[str, object]) -> Run:
     document = {
         "version": 1,
         "topology": {"kind": "zones", "Z": 3},
-        "protocol": {"name": protocol, "params": {"copies": 0} if protocol == "hash" else {}},
+        "protocol": {"name": protocol, "params": {"copies": 0} if protocol.endswith("hash") else {}},
         "events": [subscribe, *events],
         "duration_s": 100,
     }
@@ -43,6 +47,32 @@ def test_the_special_node_keeps_the_subscription_and_is_replaced_when_it_fails(
     run = played(protocol, {"t": 10, "do": "fail-node", "node": first.node})
     [second] = special_nodes(run)
     assert keepers(run, role) == {second.node} != {first.node}
+
+
+def registered_copy(folder: Path, protocol: str, original: str = "", edited: str = "") -> str:
+    """The name of a copy of the protocol, with one piece of its code replaced."""
+    file, text = copy_of(BUILT_IN[protocol])
+    assert original in text
+    (folder / file).write_text(text.replace(original, edited), encoding="utf-8")
+    return register(folder / file)[0].name
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("own_registry")
+@pytest.mark.parametrize(("protocol", "role"), [("hash", "broker"), ("rb", "rendezvous")])
+def test_a_renamed_copy_has_its_special_node(tmp_path: Path, protocol: str, role: str) -> None:
+    run = played(registered_copy(tmp_path, protocol))
+    [special] = special_nodes(run)
+    assert run.protocol.name != protocol
+    assert (special.role, {special.node}) == (role, keepers(run, role))
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("own_registry")
+def test_a_copy_with_another_hash_gets_no_wrong_mark(tmp_path: Path) -> None:
+    run = played(registered_copy(tmp_path, "rb", "return 2 * key", "return 2 * (KEY - key)"))
+    assert keepers(run, "rendezvous") not in (set(), keepers(played("rb"), "rendezvous"))
+    assert special_nodes(run) == []
 
 
 def test_a_protocol_without_a_hash_has_no_special_nodes() -> None:
