@@ -25,6 +25,7 @@ class Output(NamedTuple):
     message: Any
     seq: int
     place: Place | None
+    sender: int = NONE
 
 
 class WatchedNet:
@@ -36,39 +37,39 @@ class WatchedNet:
     def __getattr__(self, name: str) -> Any:
         return getattr(self._net, name)
 
-    def _note(self, how: str, to: int, m: Any, seq: int) -> None:
+    def _note(self, v: int, how: str, to: int, m: Any, seq: int) -> None:
         place = self._files.place_of_frame(sys._getframe(2))
-        self._on_output(Output(how, to, m, seq if self._sim.seq > seq else NONE, place))
+        self._on_output(Output(how, to, m, seq if self._sim.seq > seq else NONE, place, v))
 
     def broadcast(self, v: int, m: Any) -> None:
         seq = self._sim.seq
         self._net.broadcast(v, m)
-        self._note("broadcast", NONE, m, seq)
+        self._note(v, "broadcast", NONE, m, seq)
 
     def unicast(self, v: int, j: int, m: Any) -> None:
         seq = self._sim.seq
         self._net.unicast(v, j, m)
         to = self._sim.peers[v][j] if j >= 0 else access_slot(j)  # slot NONE makes it a broadcast
-        self._note("broadcast" if j == NONE else "unicast", to, m, seq)
+        self._note(v, "broadcast" if j == NONE else "unicast", to, m, seq)
 
     def send(self, v: int, m: Any) -> None:
         seq = self._sim.seq
         self._net.send(v, m)
-        self._note("send", m.to, m, seq)
+        self._note(v, "send", m.to, m, seq)
 
     def forward(self, v: int, m: Any) -> None:
         seq = self._sim.seq
         self._net.forward(v, m)
-        self._note("forward", m.to, m, seq)
+        self._note(v, "forward", m.to, m, seq)
 
     def after(self, v: int, delay: float, m: Any) -> None:
         seq = self._sim.seq
         self._net.after(v, delay, m)
-        self._note("after", NONE, m, seq)
+        self._note(v, "after", NONE, m, seq)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
         self._net.deliver(v, channel, publication)
-        self._note("deliver", NONE, Delivery(channel, publication), self._sim.seq)
+        self._note(v, "deliver", NONE, Delivery(channel, publication), self._sim.seq)
 
 
 def watch_outputs(sim: Simulator, files: Files, on_output: Callable[[Output], None]) -> None:

@@ -24,7 +24,7 @@ from engine.run.delivery_states import DeliveryState, is_final, is_travelling, p
 from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.run.simulation import Simulation
-from engine.run.why.case import Case, Reason, decided_by
+from engine.run.why.case import Case, Reason, Unroutable, decided_by
 from engine.run.why.change_watch import ChangeWatch
 from engine.run.why.departures import Departures
 from engine.run.why.network_map import NetworkMap
@@ -90,7 +90,7 @@ def why(
     run = start(before)
     missed = publication.missing()
     watch = TableWatch(run, publication.number, publication.channel, missed)
-    sent_at = _watch_sends(run, publication.number, files or Files(run.protocol))
+    sent_at, unroutable = _watch_sends(run, publication.number, files or Files(run.protocol))
     run.watch("publications")
     events = run.events
     if not _advance(run, publication.t, MOST_EVENTS):
@@ -109,6 +109,7 @@ def why(
     kinds = run.simulation.deliveries.kinds
     story = read(records, kinds, publication.number)
     next_column = next((k for k, (_, kind) in enumerate(watch.columns) if kind == "position"), None)
+    fields = [run.protocol.messages[kind].type.__annotations__ for kind in kinds]
     case = Case(
         story,
         publication.node,
@@ -117,7 +118,7 @@ def why(
         _teller(start, watch, publication, run.now),
         parents,
         next_column,
-        any("ep" in run.protocol.messages[kind].type.__annotations__ for kind in kinds),
+        any("ep" in names for names in fields),
         left,
         {},
         set(publication.routed) if run.protocol.counts_routed else None,
@@ -125,6 +126,8 @@ def why(
         run.events >= events + MOST_EVENTS and (run.now < publication.last or story.under_way()),
         {m.type: m.only_for for m in run.protocol.messages if m.only_for},
         network,
+        watch.columns[:1] == (("subscriber", "node"),) and any("key" in names for names in fields),
+        unroutable,
     )
     if missed - waiting.keys() and any(map(_can_be_saved, story.hops)):
         case.rescued = _with_lost_messages(start(before), publication, story, run.now)
@@ -141,16 +144,26 @@ def _advance(run: Run, t: float, budget: int | None = None) -> bool:
     return True
 
 
-def _watch_sends(run: Run, number: int, files: Files) -> dict[int, Place]:
-    """Fills up with the lines that send messages of this publication."""
-    found: dict[int, Place] = {}
+def _watch_sends(run: Run, number: int, files: Files) -> tuple[dict[int, Place], list[Unroutable]]:
+    """Both results fill up: the lines that send messages of this publication, and the messages that found no route."""
+    sim = run.simulation.interpreted().sim
+    places: dict[int, Place] = {}
+    unroutable: list[Unroutable] = []
 
     def note(output: Output) -> None:
-        if output.place is not None and getattr(output.message, "publication", NONE) == number:
-            found[output.seq] = output.place
+        if getattr(output.message, "publication", NONE) != number:
+            return
+        if output.place is not None:
+            places[output.seq] = output.place
+        if output.how in ("send", "forward") and output.seq == NONE:
+            is_off = 0 <= output.to < sim.n and not sim.alive[output.to]
+            m = output.message
+            # A message with a list ends with its size and its entries. The sender reuses that list.
+            targets = tuple(m[-1][: m.size]) if sim.listed[sim.kinds[type(m)]] else ()
+            unroutable.append(Unroutable(sim.cause, output.sender, output.to, m, targets, is_off))
 
-    watch_outputs(run.simulation.interpreted().sim, files, note)
-    return found
+    watch_outputs(sim, files, note)
+    return places, unroutable
 
 
 def _pending_at(start: Start, replay: Run, number: int, now: float) -> dict[int, DeliveryState]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
@@ -41,6 +42,18 @@ class Reason:
     entry: tuple[Look, int] | None = None
 
 
+@dataclass(frozen=True)
+class Unroutable:
+    """A message that a node could not send in this event, because no route led to `to`. The trace has no hop for it."""
+
+    event: int
+    node: int
+    to: int
+    message: Any
+    targets: tuple[int, ...]
+    is_off: bool
+
+
 @dataclass
 class Case:
     """What the replays have shown, nodes by index.
@@ -51,7 +64,8 @@ class Case:
     `rescued`: who gets it if nothing is lost, each with the lost hop before it. `routed`: whom the nodes knew how to reach;
     None: the protocol does not tell. `waiting`: who may still get it. `is_cut_short`: the replay stopped before the
     publication had got as far as it did. `only_for`: by type of message, the field with its one subscriber.
-    `network`: as it was at the time of the publication.
+    `network`: as it was at the time of the publication. `has_keys`: whether publications are routed by a key to a node
+    whose table lists subscribers.
     """
 
     story: Story
@@ -69,6 +83,8 @@ class Case:
     is_cut_short: bool = False
     only_for: Mapping[type, str] = field(default_factory=dict)
     network: NetworkMap | None = None
+    has_keys: bool = False
+    unroutable: Sequence[Unroutable] = ()
 
 
 def addressee(case: Case, hop: Hop) -> int:

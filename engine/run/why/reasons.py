@@ -11,7 +11,7 @@ from dataclasses import replace
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
 from engine.run.delivery_states import DeliveryState
-from engine.run.why import on_ring
+from engine.run.why import off_ring, on_ring, rendezvous
 from engine.run.why.case import Case, Reason, addressee, how_lost, lost
 from engine.run.why.departures import Departure
 from engine.run.why.node_names import capitalised
@@ -154,18 +154,28 @@ def flooded(case: Case, v: int) -> Reason | None:
 
 def circle(case: Case, v: int) -> Reason | None:
     """Parents above v led in a circle, so that its part of the tree had no root."""
+    return _cut_off(case, v, case.publisher, "circle", f"{case.names[v]} was cut off.")
+
+
+def publisher_circle(case: Case, v: int) -> Reason | None:
+    """The same above the publisher."""
+    title = f"The publisher, {case.names[case.publisher]}, was cut off."
+    return _cut_off(case, case.publisher, v, "publisher-circle", title)
+
+
+def _cut_off(case: Case, v: int, other: int, kind: str, title: str) -> Reason | None:
     way = _up(case, v)
     if not way or case.parents is None or case.parents[way[-1]] == NONE:
         return None
     around = way[way.index(case.parents[way[-1]]) :]
-    if case.publisher in way or set(_up(case, case.publisher)) & set(around):
+    if set(_up(case, other)) & set(around):
         return None  # both are below the same circle
     names = [case.names[w] for w in around]
     if len(around) == 2:
         text = f"{names[0]} and {names[1]} each took the other as the next hop to the root."
     else:
         text = f"The route to the root formed a loop: {', '.join(names)}."
-    return Reason("circle", f"{case.names[v]} was cut off.", text, tuple(around))
+    return Reason(kind, title, text, tuple(around))
 
 
 def apart(case: Case, v: int) -> Reason | None:
@@ -269,4 +279,8 @@ RULES: tuple[Rule, ...] = (
     lost_to_it,
     addressed_to_it,
     no_route,
+    off_ring.no_position,
+    publisher_circle,
+    rendezvous.unroutable,
+    rendezvous.no_record,
 )

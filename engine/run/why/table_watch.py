@@ -24,7 +24,8 @@ class Look:
 
     `message` is what it handled: its application's request, or a message of another node. `wrong`: the entries that were
     not as they should have been. `positions` are its own on the ring; `others` those of the missed subscribers that were on
-    its ring. `wants`: whether it knew that it subscribes to the channel; None if that cannot be told.
+    its ring. `wants`: whether it knew that it subscribes to the channel; None if that cannot be told. `roots`: the
+    root that the node and each missed subscriber believed in; empty without a tree.
     """
 
     event: int
@@ -37,6 +38,7 @@ class Look:
     length: int
     others: dict[int, list[int]] = field(default_factory=dict)
     wants: bool | None = None
+    roots: dict[int, int] = field(default_factory=dict)
 
 
 class TableWatch:
@@ -100,6 +102,7 @@ class TableWatch:
             0 if length is None else length[v],
             {w: self.positions(w) for w in near},
             None if wants is None or simulation.spec.by_content else bool(wants[v] >> self.channel & 1),
+            {} if root is None else {w: root[w] for w in (v, *self.missed)},
         )
 
     def positions(self, v: int) -> list[int]:

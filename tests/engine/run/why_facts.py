@@ -29,6 +29,17 @@ SENTENCES = {
     "flooded": r"The flood missed (?P<v>.+?)\. (?P<a>.+) flooded it, but no copy got that far\.",
     "circle": r"(?P<v>.+) was cut off\. (?P<a>.+) and (?P<b>.+) each took the other as the next hop to the root\."
     r"|(?P<v2>.+) was cut off\. The route to the root formed a loop: (?P<around>.+)\.",
+    "publisher-circle": r"The publisher, (?P<p>.+), was cut off\. ((?P<a>.+) and (?P<b>.+) each took the other as "
+    r"the next hop to the root|The route to the root formed a loop: (?P<around>.+))\.",
+    "publisher-off-ring": r"The publisher, (?P<p>.+), had no position on the ring\. It sent the publication to nobody\.",
+    "off-ring": r"(?P<v>.+) had no position on the ring\. It had none when (?P<p>.+) published, "
+    r"and a publication only travels from position to position\.",
+    "other-ring": r"(?P<v>.+) was not on the publisher's ring\. It took (?P<a>.+) for the root, "
+    r"but the publisher, (?P<p>.+), took (?P<b>.+) for the root\.",
+    "unroutable": r"It did not get beyond (?P<a>.+)\. (?P=a) tried to send it to (?P<b>.+), "
+    r"which (?P<how>was off|could not be reached)\.",
+    "no-record": r"(?P<a>.+) did not know of (?P<v>.+)\. The search for subscribers ended there, "
+    r"and its table had no subscription of (?P=v)\.",
     "apart": r"(?P<v>.+) was in another tree\. Its tree ended at (?P<a>.+), that of (?P<p>.+) at (?P<b>.+)\.",
     "old-number": r"(?P<v>.+) had a new number\. The message went to its old number, (?P<x>\d+)"
     r"(, which was (?P<b>.+) by then)?\.",
@@ -65,6 +76,7 @@ class Facts:
         run.advance(answer.until)
         self.run, self.names, kinds = run, run.network.names, run.simulation.deliveries.kinds
         records = run.drain()
+        self.unsent = [r for r in records if r[0] == DROP and r[5] in kinds and REASONS[r[6]] == "dead-link"]
         self.commands = [run.event(r[2])[1] for r in records if r[0] == COMMAND]
         self.sent: dict[int, Record] = {
             r[2]: r for r in records if r[0] == SEND and r[6] in kinds and r[7].publication == self.p.number
@@ -186,6 +198,37 @@ class Facts:
             0
         ] in self.up(v)
 
+    def is_publisher_circle(self, v: int, reason: Reason, p: str, **loop: str) -> bool:
+        is_apart = set(self.up(v)).isdisjoint(self.up(self.p.node))
+        return p == self.names[self.p.node] and is_apart and self.is_circle(self.p.node, reason, **loop)
+
+    def is_publisher_off_ring(self, v: int, _: Reason, p: str) -> bool:
+        positions = self.positions(self.after(self.p.t, None), self.p.node)
+        return p == self.names[self.p.node] and not positions and not self.sent
+
+    def is_off_ring(self, v: int, _: Reason, p: str) -> bool:
+        return p == self.names[self.p.node] and not self.positions(self.after(self.p.t, None), v)
+
+    def is_other_ring(self, v: int, _: Reason, a: str, p: str, b: str) -> bool:
+        root = self.after(self.p.t, None).simulation.sim.st.tree.root
+        return a != b and [a, p, b] == [self.names[w] for w in (root[v], self.p.node, root[self.p.node])]
+
+    def is_unroutable(self, v: int, _: Reason, a: str, b: str, how: str) -> bool:
+        node, to = self.names.index(a), self.names.index(b)
+        times = {r[1] for r in self.unsent if (r[4], r[3]) == (node, to)} & self.had_it_at(node).keys()
+        return any(self.after(t, None).simulation.sim.alive[to] != (how == "was off") for t in times)
+
+    def is_no_record(self, v: int, _: Reason, a: str) -> bool:
+        node = self.names.index(a)
+        for t, seq in self.had_it_at(node).items():
+            state = self.after(t, seq).simulation.sim.st
+            records = state.broker if hasattr(state, "broker") else state.rendezvous
+            came_as_search = seq is None or hasattr(self.sent[seq][7], "key")
+            sent_on = any((r[1], r[4]) == (t, node) and hasattr(r[7], "key") for r in self.sent.values())
+            if came_as_search and not sent_on and v not in records.who[node][: records.held[node]]:
+                return True
+        return False
+
     def is_apart(self, v: int, _: Reason, a: str, p: str, b: str) -> bool:
         tops = [self.up(w)[-1] for w in (v, self.p.node)]
         return (
@@ -259,6 +302,11 @@ class Facts:
 
     def came(self, v: int) -> list[int]:
         return [seq for (seq, w), r in self.ended.items() if w == v and r[0] == RECV]
+
+    def had_it_at(self, v: int) -> dict[float, int | None]:
+        """The times at which v got the publication, each with the message; None: it published."""
+        times: dict[float, int | None] = {self.p.t: None} if v == self.p.node else {}
+        return times | {self.ended[seq, v][1]: seq for seq in self.came(v)}
 
     def named(self, seq: int) -> Any:
         """Whom a message is for, by the fields of the built-in protocols."""

@@ -1,0 +1,65 @@
+"""Why a subscriber missed a publication that first travels to the node which is responsible for its key.
+
+This search for subscribers uses messages with a field `key`. The node at its end notifies the subscribers in its table.
+"""
+
+from engine.core.declare import NONE
+from engine.run.why.case import Case, Reason
+from engine.run.why.table_watch import Look
+
+
+def unroutable(case: Case, v: int) -> Reason | None:
+    """A node found no route for the only search, or for a notification of v."""
+    if not case.has_keys:
+        return None
+    searches = [unsent for unsent in case.unroutable if _is_search(unsent.message)]
+    is_only_search = len(searches) == 1 and all(_is_search(hop.message) for hop in case.story.hops)
+    is_only_search &= not _ends(case) and not any(hop.lost for hop in case.story.hops)
+    for unsent in case.unroutable:
+        look = case.looks.get((unsent.event, unsent.node))
+        is_for_v = v in unsent.targets and look is not None and unsent.to in _next_hops(look, v)
+        if (is_only_search or is_for_v) and 0 <= unsent.to < len(case.names):
+            node, to = case.names[unsent.node], case.names[unsent.to]
+            problem = "was off" if unsent.is_off else "could not be reached"
+            text = f"{node} tried to send it to {to}, which {problem}."
+            return Reason("unroutable", f"It did not get beyond {node}.", text, (unsent.node, unsent.to))
+    return None
+
+
+def no_record(case: Case, v: int) -> Reason | None:
+    """The only search ended at a node without a subscription of v."""
+    ends, hops = _ends(case) if case.has_keys else [], case.story.hops
+    if len(ends) != 1 or _next_hops(ends[0], v):
+        return None
+    if any(_is_search(failed.message) for failed in case.unroutable):
+        return None
+    if any(hop.lost and _is_search(hop.message) for hop in hops):
+        return None
+    # The publisher may itself be responsible for another key of the publication.
+    if any(hop.parent == NONE and not _is_search(hop.message) for hop in hops) and any(
+        _next_hops(look, v) for look in case.looks.values() if look.node == case.publisher
+    ):
+        return None
+    name, node = case.names[v], case.names[ends[0].node]
+    text = f"The search for subscribers ended there, and its table had no subscription of {name}."
+    return Reason("no-record", f"{node} did not know of {name}.", text, (ends[0].node,))
+
+
+def _is_search(message: object) -> bool:
+    return hasattr(message, "key")
+
+
+def _ends(case: Case) -> list[Look]:
+    """Where a search began or arrived, and the node did not try to send it on."""
+    tried = {(hop.cause, hop.node) for hop in case.story.hops if _is_search(hop.message)}
+    tried |= {(unsent.event, unsent.node) for unsent in case.unroutable if _is_search(unsent.message)}
+    return [
+        look
+        for k, (when, look) in enumerate(case.looks.items())
+        if ((k == 0 and look.node == case.publisher) or _is_search(look.message)) and when not in tried
+    ]
+
+
+def _next_hops(look: Look, v: int) -> list[int]:
+    """Where the node's records of v lead."""
+    return [entry.place for entry in look.entries.values() if entry.cells[0] == v]

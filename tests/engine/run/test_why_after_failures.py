@@ -1,0 +1,69 @@
+"""After the failure of any one node, Why? finds a cause for each missed delivery, and another replay confirms it."""
+
+from collections import Counter
+from collections.abc import Iterator
+
+import pytest
+
+from engine.run.run import Run
+from engine.run.why.answer import why
+from engine.run.why.origin import Start
+from engine.scenario.scenario import load_scenario
+from tests.engine.run.test_why import again
+from tests.engine.run.why_facts import Facts
+
+WITHOUT_CAUSE = {"not-sent", "not-reached", "relayed", "passed-through"}
+FAILS_AT_S, DELAYS_S = 30, (0.5, 3.5, 5, 8)
+
+
+def after_each_failure(network: str, protocol: str) -> Iterator[tuple[Run, Start]]:
+    """Every second node subscribes. One node fails, and then four other nodes publish in turn."""
+    document = {
+        "version": 1,
+        "topology": {"kind": "builtin", "name": network},
+        "radio": {"kind": "ideal", "delay_s": 0.12},
+        "protocol": {"name": protocol},
+        "duration_s": 100,
+    }
+    ids = Run(load_scenario(document)).network.ids
+    events = [{"t": 1, "do": "subscribe", "node": node, "channel": "c"} for node in ids[1::2]]
+    healthy = Run(load_scenario(document | {"events": events}))
+    healthy.advance(FAILS_AT_S - 1)
+    before = healthy.now, healthy.kept()
+    for k, failed in enumerate(ids):
+        run, snapshots = Run(healthy.scenario, judged=False, saved=before[1]), [before]
+        run.advance(FAILS_AT_S)
+        run.command({"do": "fail-node", "node": failed})
+        for j, delay_s in enumerate(DELAYS_S):
+            run.advance(FAILS_AT_S + delay_s - 0.1)
+            snapshots.append((run.now, run.kept()))
+            run.advance(FAILS_AT_S + delay_s)
+            run.command({"do": "publish", "node": ids[(k + 1 + j) % len(ids)], "channel": "c"})
+        run.advance(run.now + 6)
+        yield run, again(run, *snapshots)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("protocol", "expected"),
+    [
+        ("psvr", {"off-ring", "publisher-off-ring", "other-ring"}),
+        ("shen", {"publisher-circle"}),
+        ("hash", {"no-record"}),
+        ("rb", {"no-record", "unroutable"}),
+    ],
+)
+def test_every_miss_has_a_true_cause(protocol: str, expected: set[str]) -> None:
+    kinds: Counter[str] = Counter()
+    for network in ("psvr-fig5", "mesh-17"):
+        for run, start in after_each_failure(network, protocol):
+            for publication in (p for p in run.publications if p.missing()):
+                answer = why(start, publication, run.now)
+                kinds.update(reason.kind for reason in answer.reasons.values())
+                # test_why.py checks the other kinds, which need many more replays.
+                if reasons := {v: r for v, r in answer.reasons.items() if r.kind in expected}:
+                    facts = Facts(answer, start)
+                    for v, reason in reasons.items():
+                        facts.check(v, reason)
+    assert kinds.keys() >= expected
+    assert not kinds.keys() & WITHOUT_CAUSE, kinds
