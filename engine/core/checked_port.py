@@ -29,10 +29,11 @@ class MessageStorm(ProtocolBug):
 class CheckedPort(Port):
     """A `Port` that checks its arguments. The built-in protocols have tests instead, and stay faster."""
 
-    __slots__ = ("_at_once", "_latest", "_second", "_timers", "repeats")
+    __slots__ = ("_at_once", "_is_made_by_ringcast", "_latest", "_second", "_timers", "repeats")
 
     def __init__(self, sim: SimulatorState) -> None:
         super().__init__(sim)
+        self._is_made_by_ringcast = sim.spec.objects is not None  # then its messages need no check
         self._timers = 0  # calls of `after`
         self._latest, self._at_once = 0.0, 0  # the time of the latest, and the calls at that time
         self.repeats: Counter[Any] | None = None
@@ -115,6 +116,8 @@ class CheckedPort(Port):
         kind = self._sim.kinds.get(type(m))
         if kind is None:
             raise _no_message(m)
+        if self._is_made_by_ringcast:
+            return
         numbers = (*m[:-1], *m[-1]) if self._sim.listed[kind] else m
         for x in (v, *numbers):
             if type(x) is not int or not -LARGEST <= x <= LARGEST:

@@ -51,6 +51,7 @@ def save(sim: Simulator) -> dict[str, Any]:
         else [list(x) for x in sim.pending_receivers],
         "radio": radio,
         "columns": storage.save(sim.spec, sim.st),
+        **({"counters": sim.counters} if sim.counters else {}),
     }
 
 
@@ -87,6 +88,7 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.pending_receivers = (
         None if saved["pending_receivers"] is None else [(w, i) for w, i in saved["pending_receivers"]]
     )
-    storage.refill(sim.spec, sim.st, saved["columns"])
+    storage.refill(sim.spec, sim.st, saved["columns"], sim.net)
+    sim.counters.update(saved.get("counters", {}))
     for v in range(sim.n):
         sim.update_receivers(v)

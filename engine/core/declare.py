@@ -33,6 +33,7 @@ from typing import (
     get_type_hints,
 )
 
+from engine.core.contents import NodeObjects
 from engine.core.demand import Size
 from engine.core.deprecation import takes_old_arguments
 from engine.core.errors import ProtocolBug
@@ -412,6 +413,8 @@ class Layer:
     empty; `rows` as (own position or slot, or node, in order;
     the ring position or node that a publication leaves from or goes to when it uses the entry; cells, None or NONE:
     nothing); `note`.
+
+    `objects` is set only by `engine.plain`, for a protocol in ordinary Python.
     """
 
     name: str
@@ -434,6 +437,7 @@ class Layer:
     counts_routed: bool = False
     waits_for_tree: str = ""  # an input that is 1 until the tree first stands: see engine.run.tree_setup
     requests: tuple[Message, ...] = ()
+    objects: NodeObjects | None = None
 
     def __post_init__(self) -> None:
         key, title = self.name.replace("-", "_"), self.name.capitalize()
@@ -555,6 +559,16 @@ class ProtocolSpec:
     def all_params(self) -> tuple[Param, ...]:
         """Own parameters first, then the layers' from the bottom up."""
         return self.params + tuple(p for layer in self.layers for p in layer.params)
+
+    @property
+    def objects(self) -> NodeObjects | None:
+        """The nodes' objects, if the protocol is written in ordinary Python."""
+        return self.layers[-1].objects if self.layers else None
+
+    @property
+    def counters(self) -> tuple[str, ...]:
+        """The names of the protocol's own metrics."""
+        return () if self.objects is None else self.objects.counters
 
     @property
     def has_far_messages(self) -> bool:

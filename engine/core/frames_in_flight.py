@@ -219,8 +219,11 @@ class FramesInFlight:
             self.start_s.append(0.0)
             self.messages.append(None)
         x = self.free.pop()
-        listed = len(m[-1]) if self.sim.listed[kind] else 0
-        bits = medium.bits_of(self, self.fields[kind], listed, self.carries[kind])
+        if self.sim.packed[kind]:
+            bits = medium.bits_of(self, m.fields, 0, m.payloads)
+        else:
+            listed = len(m[-1]) if self.sim.listed[kind] else 0
+            bits = medium.bits_of(self, self.fields[kind], listed, self.carries[kind])
         self.frames[x] = [v, j, kind, bits, seq, UNUSED, 0, 0, 0, 0, NONE, NONE]
         self.messages[x] = m
         return x

@@ -47,7 +47,7 @@ class _Unfit(Exception):
 def fuse(handler: Callable[..., None]) -> Fused | None:
     """`handler(st, net, v, j, m)` as a function of (st, net, [(v, j) …], m); None if it cannot be fused."""
     try:
-        return _fused(handler)
+        return getattr(handler, "fused", None) or _fused(handler)  # `engine.plain` brings its own
     except (_Unfit, OSError, SyntaxError):  # OSError: there is no source
         return None
 

@@ -11,6 +11,7 @@ Both tables have a row for each name below and a column for each node: lists in 
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
+from engine.core.contents import Packed
 from engine.core.declare import ProtocolSpec, int_fields
 from engine.core.medium import FIFO, Medium
 
@@ -47,18 +48,25 @@ def is_shared(medium: Medium | None) -> bool:
     return medium is not None and medium.mac.order == FIFO
 
 
+def part_sizes(medium: Medium | None) -> tuple[int, int, int]:
+    """The bytes of a frame's overhead, of a number, and of a payload."""
+    if medium is None or not is_shared(medium):
+        return OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES
+    mac = medium.mac
+    return mac.overhead_bits // BYTE, mac.field_bits // BYTE, mac.payload_bits // BYTE
+
+
 def frame_sizes(spec: ProtocolSpec, medium: Medium | None) -> list[tuple[int, int, int]]:
-    """Per kind of message: its row of `traffic`, the bytes of its frame, and those of each entry of its list."""
-    overhead, field, payload = OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES
-    if medium is not None and is_shared(medium):
-        mac = medium.mac
-        overhead, field, payload = (x // BYTE for x in (mac.overhead_bits, mac.field_bits, mac.payload_bits))
+    """Per kind of message: its row of `traffic`, the bytes of its frame, and those of each entry of its list.
+
+    The frame of a `Packed` message has only its overhead here, because each message tells its own fields and payloads.
+    """
+    overhead, field, payload = part_sizes(medium)
     sizes = []
     for m in spec.messages:
-        size = overhead + field * len(int_fields(m.type))
-        sizes.append(
-            (PUBLISHED, size + payload, field) if m.shape == "publication" else (UPKEEP, size, field)
-        )
+        carries = m.shape == "publication"
+        content = 0 if issubclass(m.type, Packed) else field * len(int_fields(m.type)) + payload * carries
+        sizes.append((PUBLISHED if carries else UPKEEP, overhead + content, field))
     return sizes
 
 

@@ -36,8 +36,11 @@ class Port:
         sim.sent_by[v] += 1
         row, size, entry = sim.sizes[kind]
         if sim.listed[kind]:
-            m = self._own_list(m, kind)
-            size += entry * m.size
+            if sim.packed[kind]:
+                size = sim.frame_bytes(kind, m)
+            else:
+                m = self._own_list(m, kind)
+                size += entry * m.size
         if j < -1:
             count_access(sim, v, access_slot(j), row, size)
         elif not sim.shares_medium:
@@ -125,3 +128,35 @@ class Port:
     def now(self) -> float:
         """Virtual seconds."""
         return self._sim.now
+
+    # --- only for `engine.plain`
+
+    def node_name(self, w: int) -> str:
+        """The name of node w."""
+        names = self._sim.names
+        return names[w] if 0 <= w < len(names) else str(w)
+
+    def slot_of(self, v: int, w: int) -> int | None:
+        """The slot through which v sends to w; None if the message is lost and counted. Raises ProtocolBug."""
+        peers = self._sim.peers[v]
+        if w != v and w in peers:
+            return peers.index(w)
+        if w != v and peers[-1:] == [v]:  # mobile nodes reuse slots, and the last slot loses every frame
+            return len(peers) - 1
+        whom = "itself" if w == v else f"{self.node_name(w)}, which is not its neighbour"
+        remedy = "self.to() reaches only a neighbour, such as `sender` or a node in self.neighbours"
+        raise ProtocolBug(f"node {self.node_name(v)} sends to {whom}", remedy=remedy)
+
+    def add_to_counter(self, name: str, amount: float) -> None:
+        """Add to one of the protocol's own metrics. Raises ProtocolBug."""
+        add_to_counter(self._sim.counters, name, amount)
+
+
+def add_to_counter(counters: dict[str, float], name: object, amount: object) -> None:
+    """Raises ProtocolBug for an unknown counter, or an amount that is not a finite number."""
+    if not (isinstance(name, str) and name in counters):
+        remedy = 'Write the name in quotes, as in self.count("retries"), or list it in the class: counters = ("retries",)'
+        raise ProtocolBug(f"{name!r:.60} is not among the names that the class counts", remedy=remedy)
+    if not (isinstance(amount, int | float) and abs(amount) < 1e300):
+        raise ProtocolBug(f"{amount!r:.60} cannot be added to {name}", remedy="Give a finite number")
+    counters[name] += amount

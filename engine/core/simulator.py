@@ -25,12 +25,13 @@ from typing import Any
 
 from engine.core import storage
 from engine.core.checked_port import CheckedPort
+from engine.core.contents import Packed
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, fields
 from engine.core.event_queue import Event
 from engine.core.frames_in_flight import FramesInFlight
 from engine.core.loop_fusion import Fused, fuse
 from engine.core.medium import FRAME_DUE, Medium
-from engine.core.meter import frame_sizes, is_shared, switch
+from engine.core.meter import frame_sizes, is_shared, part_sizes, switch
 from engine.core.port import LOCAL, Port
 from engine.core.reach import Reach, SlotChange
 from engine.core.rng import P_TIMER, Stream
@@ -74,6 +75,7 @@ class Simulator(SimulatorState):
         st = storage.create(spec, Env(len(rows), root, channels), par, rows, guard, content, columns)
         super().__init__(spec, rows, st, seed, delay_s, loss, tries, nodes if home is None else home)
         self.sizes, self.shares_medium = frame_sizes(spec, medium), is_shared(medium)
+        self.payload_bytes = part_sizes(medium)[2]
         self.crash_seq = [
             0
         ] * self.n  # per node: `seq` at its latest crash, which discards its earlier events
@@ -122,7 +124,12 @@ class Simulator(SimulatorState):
 
         return guarded
 
+    def _start_object(self, v: int) -> None:
+        if self.spec.objects is not None:
+            self.inject(v, self.spec.objects.at_start)
+
     def _start_timers(self, v: int) -> None:
+        self._start_object(v)
         for k, period in enumerate(self.periods):
             self.event_queue.push(
                 (self.now + period * self.streams[P_TIMER].next(v), self.seq, v, TIMER, k, None)
@@ -289,9 +296,7 @@ class Simulator(SimulatorState):
 
     def _retry(self, v: int, j: int, kind: int, m: Any, reason: int) -> int:
         """Send a lost frame to slot j again until it arrives; returns why the last try was lost, or NONE."""
-        row, size, entry = self.sizes[kind]
-        if self.listed[kind]:
-            size += entry * len(m[-1])
+        row, size = self.sizes[kind][0], self.frame_bytes(kind, m)
         for _ in range(self.tries - 1):
             if self.alive[v]:
                 self.traffic[row][v] += size
@@ -369,6 +374,8 @@ class Simulator(SimulatorState):
             switch(self.radio_s, v, alive, self.now)
         if not alive:
             self.crash_seq[v] = self.seq
+        elif not self.alive[v]:
+            self._start_object(v)
         self.alive[v] = alive
         self.update_receivers_around(v)
 
@@ -515,6 +522,10 @@ class Simulator(SimulatorState):
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
         storage.corrupt(self.spec, self.st, stream, nodes, self.peers, now=self.now, **which)
+        objects, top = self.spec.objects, self.spec.layers[-1].name
+        if objects is not None and objects.at_corruption is not None and which.get("layer") in (None, top):
+            for v in nodes:
+                self.inject(v, objects.at_corruption)
 
     def corrupt_messages(self, stream: Stream, share: float) -> None:
         """Give this share of the messages in flight random fields; a list keeps its length."""
@@ -522,6 +533,8 @@ class Simulator(SimulatorState):
         def changed(v: int, kind: int, m: Any) -> Any:
             if stream.uniform() >= share:
                 return m
+            if isinstance(m, Packed):
+                return m.corrupted(stream, self.st.env)
             env, declared = self.st.env, fields(self.spec.messages[kind].type)
             made: dict[str, Any] = {f.name: f.kind.draw(stream, env, len(self.peers[v])) for f in declared}
             if self.listed[kind]:

@@ -8,6 +8,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from engine.core.contents import Packed
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.event_queue import Event, EventQueue
 from engine.core.held_copies import HeldCopies
@@ -23,6 +24,7 @@ class SimulatorState:
     gates: list[Any]  # per message kind: the column that filters it, or None
     shares_medium: bool  # see engine.core.meter.is_shared
     sizes: list[tuple[int, int, int]]  # see engine.core.meter.frame_sizes
+    payload_bytes: int
 
     def __init__(
         self,
@@ -50,12 +52,14 @@ class SimulatorState:
         self.periods = [float(getattr(st.par, name)) for x in spec.layers for name in x.every.values()]
         self.kinds = {m.type: k for k, m in enumerate(spec.messages)}
         self.listed = [has_list(m.type) for m in spec.messages]
+        self.packed = [issubclass(m.type, Packed) for m in spec.messages]
 
         self.now = 0.0
         self.seq = self.events = 0
         self.cause = NONE
         self.digest = Digest()
         self.counts = [0] * len(spec.messages)
+        self.counters: dict[str, float] = dict.fromkeys(spec.counters, 0)  # the protocol's own metrics
         self.sent_by = [0] * self.n
         self.traffic, self.radio_s = Meter.starting(0.0, self.alive)
         self.travel = [[0, 0, 0] for _ in spec.messages]
@@ -100,6 +104,13 @@ class SimulatorState:
         for v, receivers in enumerate(self.receiver_nodes):
             settle(self.traffic, v, receivers)
         return Meter([row[:] for row in self.traffic], [row[:] for row in self.radio_s])
+
+    def frame_bytes(self, kind: int, m: Any) -> int:
+        """The size of the frame with this message."""
+        _, size, entry = self.sizes[kind]
+        if self.packed[kind]:
+            return int(size + entry * m.fields + self.payload_bytes * m.payloads)
+        return size + entry * len(m[-1]) if self.listed[kind] else size
 
     def return_message(self, v: int, j: int, kind: int, m: Any) -> None:
         """Nobody acknowledged what v sent to slot j: the message comes back to v if its layer has a rule for that."""

@@ -344,11 +344,14 @@ def save(spec: ProtocolSpec, st: Any) -> dict[str, list[Any]]:
     saved = plain(st)
     for path in _with_long_rows(spec):
         saved[path] = [rows.as_plain() if isinstance(rows, LongRows) else rows for rows in saved[path]]
+    if (objects := spec.objects) is not None:
+        path = f"{spec.layers[-1].key}.node"
+        saved[path] = list(map(objects.saved, saved[path]))
     return saved
 
 
-def refill(spec: ProtocolSpec, st: Any, saved: dict[str, list[Any]]) -> None:
-    """Put saved columns back into a state of the same stack."""
+def refill(spec: ProtocolSpec, st: Any, saved: dict[str, list[Any]], net: Any = None) -> None:
+    """Put saved columns back into a state of the same stack. The objects of nodes get `net`."""
     for path, column in saved.items():
         key, name = path.split(".")
         getattr(getattr(st, key), name)[:] = column
@@ -356,6 +359,9 @@ def refill(spec: ProtocolSpec, st: Any, saved: dict[str, list[Any]]) -> None:
         key, name = path.split(".")
         column = getattr(getattr(st, key), name)
         column[:] = [LongRows.from_plain(rows) if rows[:1] == [None] else rows for rows in column]
+    if (objects := spec.objects) is not None:
+        column = getattr(st, spec.layers[-1].key).node
+        column[:] = [objects.restored(node, st, net) for node in column]
 
 
 def _with_long_rows(spec: ProtocolSpec) -> list[str]:

@@ -7,6 +7,7 @@ sender, or a node's message to itself. State holds copies where a layer says so,
 from collections import defaultdict
 from dataclasses import dataclass, field
 
+from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.run.simulation import Simulation
 
@@ -31,7 +32,8 @@ def find_copies(simulation: Simulation) -> dict[int, Copies]:
     kinds = {k for k, message in enumerate(spec.message_types) if "publication" in message.__annotations__}
     for m in simulation.pending_messages(kinds):
         name = only_for[type(m)]
-        found[m.publication].travelling.add(getattr(m, name) if name else ANYBODY)
+        for number in publications_in(m):
+            found[number].travelling.add(getattr(m, name) if name else ANYBODY)
     for number, subscriber in _held(simulation, "queue"):
         found[number].travelling.add(subscriber)
     for number, subscriber in _held(simulation, "store"):

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.trace import DELIVER, RECV, ROUTE, SEND, UNTRACED, Record
 
@@ -75,6 +76,8 @@ class DeliveryLog:
         self.kinds = kinds  # message kinds that carry publications
         self.all: list[Publication] = []
         self.frames: dict[int, tuple[int, int]] = {}  # by sequence number: publication, hops
+        # By sequence number and publication: the hops of the further publications in a frame.
+        self._batched: dict[int, dict[int, int]] = {}
         self._frame_for: dict[int, int] = {}  # by sequence number: the one subscriber, if the frame has one
         # By publication, node and subscriber: the hops of the latest copy for that subscriber that the node received.
         self._copy_hops: dict[tuple[int, int, int], int] = {}
@@ -103,19 +106,23 @@ class DeliveryLog:
         return tally(self.all)
 
     def _note_frame(self, seq: int, number: int, hops: int, subscriber: int) -> None:
-        self.frames[seq] = (number, hops)
+        if self.frames.setdefault(seq, (number, hops))[0] != number:
+            self._batched.setdefault(seq, {})[number] = hops
         if subscriber != NONE:
             self._frame_for[seq] = subscriber
 
     def _set_frames(self, frames: Iterable[Sequence[int]]) -> None:
         """Replace all frames. Each is given by the arguments of `_note_frame`."""
-        self.frames, self._frame_for = {}, {}
+        self.frames, self._batched, self._frame_for = {}, {}, {}
         for frame in frames:
             self._note_frame(*frame)
 
-    def _frame(self, seq: int) -> tuple[int, int, int]:
-        """The publication of a frame, its hops, and the one subscriber that it is for or NONE."""
-        return *self.frames[seq], self._frame_for.get(seq, NONE)
+    def _frame(self, seq: int) -> list[tuple[int, int, int]]:
+        """Each publication of a frame, with its hops, and the one subscriber that it is for or NONE."""
+        found = [(*self.frames[seq], self._frame_for.get(seq, NONE))]
+        if seq in self._batched:
+            found += [(number, hops, NONE) for number, hops in self._batched[seq].items()]
+        return found
 
     def _hops(self, entry: Publication, v: int, cause: int, subscriber: int) -> int:
         """The hops that the copy for a subscriber (NONE: for anybody) has made to node v, which handles event `cause`.
@@ -126,6 +133,8 @@ class DeliveryLog:
         number, hops = self.frames.get(cause, (0, 0))
         if number == entry.number:
             return hops
+        if entry.number in self._batched.get(cause, ()):
+            return self._batched[cause][entry.number]
         return self._copy_hops.get((entry.number, v, subscriber), entry.hops.get(v, UNTRACED))
 
     def note_first(self, entry: Publication, v: int, t: float, hops: int) -> None:
@@ -134,10 +143,10 @@ class DeliveryLog:
 
     def feed(self, record: Record) -> None:
         """Take one SEND, RECV, DELIVER or ROUTE record into account; others are ignored."""
+        entry: Publication | None
         if record[0] == SEND and record[6] in self.kinds:
             _, t, seq, cause, v, to, kind, m = record
-            entry = self.get(m.publication)
-            if entry is not None:
+            for entry in filter(None, map(self.get, publications_in(m))):
                 subscriber = max(getattr(m, self._only_for[kind]), NONE) if kind in self._only_for else NONE
                 self._note_frame(seq, entry.number, self._hops(entry, v, cause, subscriber) + 1, subscriber)
                 entry.messages += 1
@@ -145,10 +154,10 @@ class DeliveryLog:
                 if len(entry.sends) < KEPT_SENDS:
                     entry.sends.append((t, v, to, _without_list(m)))
         elif record[0] == RECV and record[2] in self.frames:
-            number, hops, subscriber = self._frame(record[2])
-            self.all[number - 1].hops.setdefault(record[3], hops)
-            if subscriber != NONE:
-                self._copy_hops[number, record[3], subscriber] = hops
+            for number, hops, subscriber in self._frame(record[2]):
+                self.all[number - 1].hops.setdefault(record[3], hops)
+                if subscriber != NONE:
+                    self._copy_hops[number, record[3], subscriber] = hops
         elif record[0] == ROUTE:
             entry = self.get(record[4])
             if entry is not None:

@@ -44,7 +44,7 @@ def save(simulation: Simulation) -> dict[str, Any]:
             ]
             for p in simulation.deliveries.all
         ],
-        "frames": [[k, *log._frame(k)] for k in sorted(_in_flight(sim) & log.frames.keys())]
+        "frames": [[k, *one] for k in sorted(_in_flight(sim) & log.frames.keys()) for one in log._frame(k)]
         if logged
         else [],
         "copy_hops": sorted([*key, h] for key, h in simulation.deliveries._copy_hops.items() if logged),
