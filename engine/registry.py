@@ -19,7 +19,8 @@ from engine.documents.validation import load_part
 from engine.documents.wording import did_you_mean
 from engine.layers.on_tree import ASSUMES_ROOT
 from engine.networks.node_choice import NodeChoice
-from engine.plugins import blame, found, load
+from engine.plain.protocol import Protocol
+from engine.plugins import blame, classes, found, load
 from engine.protocols.aodv import AODV
 from engine.protocols.brokers import BROKERS
 from engine.protocols.flooding import FLOODING
@@ -127,16 +128,21 @@ def _respelt(choice: Mapping[str, Any]) -> dict[str, Any]:
 spelling.add_rule(_respelt)
 
 
-def register(plugin: ProtocolSpec | str | PathLike[str]) -> list[ProtocolSpec]:
+def register(plugin: ProtocolSpec | type[Protocol] | str | PathLike[str]) -> list[ProtocolSpec]:
     """Add a protocol, or run a file and add each protocol that it defines. Returns what was added.
 
     A plug-in takes the place of an earlier one of the same name, but not of a built-in protocol. Raises ScenarioError.
     """
-    given: object = plugin
-    if isinstance(given, ProtocolSpec):
+    given: Any = plugin
+    if isinstance(given, ProtocolSpec) or classes.is_protocol_class(given):
         return add([load.from_object(given)])
     if not isinstance(given, str | PathLike):
-        raise ScenarioError("plug-in", given, "a ProtocolSpec, or the path of a Python file", "not a plug-in")
+        raise ScenarioError(
+            "plug-in",
+            given,
+            "a subclass of Protocol, a ProtocolSpec, or the path of a Python file",
+            "not a plug-in",
+        )
     path = Path(given)
     return add(load.from_source(str(path.resolve()), load.read(path), BUILT_IN.values()))
 

@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from backend.real.topics import Message
     from engine import ENGINE_VERSION as __version__  # noqa: F401, N811
     from engine.core.errors import ScenarioError
+    from engine.plain.protocol import Protocol, Timer, message
+    from engine.plain.values import NodeId, Publication
     from engine.registry import protocols, register
     from ringcast._runs import Run, examples, run
     from ringcast._sweeps import SweepResults, read_sweep, sweep
@@ -27,11 +29,16 @@ __all__ = [
     "CheckResult",
     "Message",
     "Node",
+    "NodeId",
+    "Protocol",
+    "Publication",
     "Run",
     "ScenarioError",
     "SweepResults",
+    "Timer",
     "check",
     "examples",
+    "message",
     "protocols",
     "read_sweep",
     "register",
@@ -43,6 +50,8 @@ _MODULES = {
     "backend.real.node": ("Node",),
     "backend.real.topics": ("Message",),
     "engine.core.errors": ("ScenarioError",),
+    "engine.plain.protocol": ("Protocol", "Timer", "message"),
+    "engine.plain.values": ("NodeId", "Publication"),
     "engine.registry": ("protocols", "register"),
     "ringcast._runs": ("Run", "examples", "run"),
     "ringcast._sweeps": ("SweepResults", "read_sweep", "sweep"),

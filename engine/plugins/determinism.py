@@ -33,7 +33,8 @@ CHANGES = {
 
 def check_determinism(spec: ProtocolSpec) -> None:
     """Raises PluginError for the first such line in a rule. It reads the source, and so finds only the plain ways."""
-    ahead: deque[tuple[FunctionType, Shared]] = deque((f, {}) for f in reachable(spec.rules))
+    rules: list[Any] = [*spec.rules, *(spec.objects.functions if spec.objects else ())]
+    ahead: deque[tuple[FunctionType, Shared]] = deque((f, {}) for f in reachable(rules))
     done: dict[tuple[Any, ...], Shared] = {}  # it keeps the values alive, so their ids stay theirs
     while ahead:
         f, given = ahead.popleft()

@@ -11,7 +11,7 @@ from pathlib import Path
 from types import ModuleType
 
 from engine.core.declare import ProtocolSpec
-from engine.plugins import load
+from engine.plugins import classes, load
 
 GROUP = "ringcast.protocols"
 VARIABLE = "RINGCAST_PLUGINS"
@@ -24,6 +24,7 @@ def installed(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
     for entry in entry_points(group=GROUP):
         try:
             loaded = entry.load()
+            loaded = classes.spec_of(loaded) if classes.is_protocol_class(loaded) else loaded
             specs = (
                 load.protocols_in(loaded, built_in).values() if isinstance(loaded, ModuleType) else [loaded]
             )

@@ -13,7 +13,8 @@ from types import ModuleType
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.origin import Origin
-from engine.plugins import blame, loops, node_names, places
+from engine.plain.protocol import Protocol
+from engine.plugins import blame, classes, loops, node_names, places
 from engine.plugins.added_state import completed
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
@@ -92,13 +93,24 @@ def from_source(
     except (Exception, SystemExit) as error:
         raise blame.while_loading(error, path) from error
     specs = [
-        with_origin(spec, Origin(path, places.of_protocol(text, name), "", text))
+        with_origin(spec, Origin(path, _line_of(spec, text, name), "", text))
         for name, spec in protocols_in(module, imported).items()
     ]
     if not specs:
-        remedy = 'End it with a line such as PROTOCOL = ProtocolSpec("my-protocol", layers=(SUBSCRIPTIONS, MY_LAYER))'
+        remedy = (
+            "Define a subclass of ringcast.Protocol, or end the file with a line such as "
+            'PROTOCOL = ProtocolSpec("my-protocol", layers=(SUBSCRIPTIONS, MY_LAYER))'
+        )
         raise PluginError(Path(path).name, max(1, len(text.splitlines())), "it defines no protocol", remedy)
     return specs
+
+
+def _line_of(spec: ProtocolSpec, text: str, variable: str) -> int:
+    return (
+        places.of_protocol(text, variable)
+        if spec.objects is None
+        else classes.source_place(spec.objects.cls)[1]
+    )
 
 
 def remember_source(path: str, text: str) -> None:
@@ -107,16 +119,30 @@ def remember_source(path: str, text: str) -> None:
 
 
 def protocols_in(module: ModuleType, imported: Collection[ProtocolSpec]) -> dict[str, ProtocolSpec]:
-    """The protocols of a module by the names of their variables, each once, without the `imported` ones."""
+    """The protocols of a module by the names of their variables, each once, without the `imported` ones.
+
+    A class counts if the module defines it, unless it lacks `publish` and only serves as a base. Raises PluginError.
+    """
     found: dict[str, ProtocolSpec] = {}
-    for name, value in vars(module).items():
+    own = [
+        x for x in vars(module).values() if classes.is_protocol_class(x) and x.__module__ == module.__name__
+    ]
+    for name, value in list(vars(module).items()):
         if isinstance(value, ProtocolSpec) and not any(value is x for x in (*imported, *found.values())):
             found[name] = value
+        elif (
+            any(value is x for x in own) and name == value.__name__ and not classes.is_only_a_base(value, own)
+        ):
+            found[name] = classes.spec_of(value)
     return found
 
 
-def from_object(spec: ProtocolSpec) -> ProtocolSpec:
+def from_object(spec: ProtocolSpec | type[Protocol]) -> ProtocolSpec:
     """A protocol that Python code has made, checked. Raises PluginError."""
+    if not isinstance(spec, ProtocolSpec):
+        spec = classes.spec_of(spec)
+    if spec.objects is not None:
+        return with_origin(spec, Origin(*classes.source_place(spec.objects.cls), ""))
     path, line = places.of_caller()
     spec = with_origin(spec, Origin(path, line, ""))
     if rules := own_functions(spec):

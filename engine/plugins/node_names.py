@@ -177,8 +177,9 @@ def _rules(frames: Iterator[tuple[FrameType, int]]) -> Iterator[tuple[SimulatorS
         if frame.f_code.co_argcount >= 3:
             _, net, node = frame.f_code.co_varnames[:3]
             sim = getattr(frame.f_locals.get(net), "_sim", None)
-            v = frame.f_locals.get(node if node.isidentifier() else "v")  # see engine.core.loop_fusion
-            if v is None and not node.isidentifier():  # before the loop, on behalf of the first receiver
+            is_fused = node.startswith("receivers")  # see engine.core.loop_fusion
+            v = frame.f_locals.get("v" if is_fused else node)
+            if v is None and is_fused:  # before the loop, on behalf of the first receiver
                 v = next((receiver for receiver, _ in frame.f_locals[node]), None)
             if isinstance(sim, SimulatorState) and type(v) is int and 0 <= v < sim.n:
                 yield sim, v

@@ -25,7 +25,7 @@ def is_built_in(rule: object) -> bool:
 
 def own_functions(spec: ProtocolSpec) -> list[FunctionType]:
     """The rules, judges and other functions that the plug-in brings, with all that they call."""
-    given: list[Any] = [*spec.rules, spec.check]
+    given: list[Any] = [*spec.rules, spec.check, *(spec.objects.functions[::-1] if spec.objects else ())]
     for layer in spec.layers:
         given += [layer.place, layer.facts, layer.table, layer.check]
         given += vars(layer.judge).values() if layer.judge else ()
@@ -50,6 +50,7 @@ def own_classes(spec: ProtocolSpec) -> list[type]:
     """The types of state and messages that the plug-in declares."""
     truths = [layer.judge.truth for layer in spec.layers if layer.judge and layer.judge.truth]
     declared = [*(layer.state for layer in spec.layers), *(m.type for m in spec.messages), *truths]
+    declared += spec.objects.classes if spec.objects else ()
     return [c for c in declared if is_foreign(c)]
 
 

@@ -1,0 +1,314 @@
+"""Writes the arguments of a message as whole numbers, and reads them again, as their annotations say.
+
+The engine's messages consist of whole numbers, which it can hash, save and send to a real node. Each value is written as a
+tag, which chooses among the types that its annotation allows, and then its content. Reading therefore never creates a type
+that is not declared. The size on the air is counted separately, in fields: tags and the width of a word cost nothing.
+"""
+
+import struct
+from collections import Counter, OrderedDict, abc, defaultdict, deque
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import fields, is_dataclass
+from enum import Enum
+from inspect import formatannotation
+from itertools import islice
+from types import NoneType, UnionType
+from typing import Any, Literal, NamedTuple, Union, get_args, get_origin, get_type_hints
+
+from engine.plain.sets import GivenSet, SortedFrozenSet, SortedSet, in_order
+from engine.plain.values import NodeId, Publication, node_id
+
+FIELD_BITS = 16
+_LONG = -(1 << 62)  # marks an integer that does not fit into a word
+_DOUBLE, _HALVES = struct.Struct("<d"), struct.Struct("<II")
+_ANYTHING = (NoneType, int, float, str, bytes, list, tuple, set, frozenset, deque, dict)
+_ABSTRACT: dict[Any, tuple[type, ...]] = {
+    abc.Sequence: (list, tuple, deque),
+    abc.Set: (set, frozenset),
+    abc.Collection: (list, tuple, deque, set, frozenset),
+    abc.Iterable: (list, tuple, deque, set, frozenset),
+}
+_COLLECTIONS: dict[Any, tuple[tuple[type, ...], Callable[..., Any]]] = {
+    list: ((list,), list),
+    tuple: ((tuple,), tuple),
+    deque: ((deque,), deque),
+    set: ((set, SortedSet, GivenSet), SortedSet),
+    frozenset: ((frozenset, SortedFrozenSet), SortedFrozenSet),
+}
+"""By annotation: the types that may be sent, and the type that arrives."""
+_DICTIONARIES: dict[type, type] = {dict: dict, defaultdict: dict, OrderedDict: OrderedDict, Counter: Counter}
+
+
+class CannotSend(Exception):
+    """An annotation names a type that no message can carry."""
+
+
+class Unfit(Exception):
+    """A value does not fit the annotation `declared`."""
+
+    def __init__(self, value: object, declared: str) -> None:
+        super().__init__()
+        self.value, self.declared = value, declared
+
+
+class Writer:
+    """What has been written: `words`, their size on the air in `fields`, and the numbers of the `publications`."""
+
+    __slots__ = ("fields", "publications", "words")
+
+    def __init__(self) -> None:
+        self.words: list[int] = []
+        self.publications: list[int] = []
+        self.fields = 0
+
+
+class Reader:
+    """Gives word after word. `is_changeable`: whether anything that was read can be changed by a receiver."""
+
+    __slots__ = ("is_changeable", "name_of", "words")
+
+    def __init__(self, words: Iterable[int], name_of: Callable[[int], str]) -> None:
+        self.words, self.name_of, self.is_changeable = iter(words), name_of, False
+
+
+class Form(NamedTuple):
+    """How values of these exact types are written and read."""
+
+    types: tuple[type, ...]
+    write: Callable[[Any, Writer], None]
+    read: Callable[[Reader], Any]
+
+
+class Declared:
+    """The values that an annotation allows."""
+
+    def __init__(self, hint: Any) -> None:
+        self.text = _as_written(hint)
+        self.writers: dict[type, tuple[int, Callable[[Any, Writer], None]]] = {}
+        self.readers: dict[int, Callable[[Reader], Any]] = {}
+
+    def allow(self, form: Form) -> None:
+        """Add a form. Raises CannotSend if a value could have two forms."""
+        tag, write = self.writers.get(form.types[0], (len(self.readers), form.write))
+        if write is not form.write:
+            raise CannotSend(f"{self.text}, which has two kinds of {form.types[0].__name__}")
+        self.writers |= dict.fromkeys(form.types, (tag, write))
+        self.readers[tag] = form.read
+
+    def write(self, value: Any, out: Writer) -> None:
+        """Raises Unfit."""
+        if (found := self.writers.get(type(value))) is None:
+            raise Unfit(value, self.text)
+        out.words.append(found[0])
+        found[1](value, out)
+
+    def read(self, source: Reader) -> Any:
+        """Words that `write` did not give may raise any Exception."""
+        return self.readers[next(source.words)](source)
+
+
+class Types:
+    """The annotations of one message. `records`: its dataclasses, named tuples and enumerations."""
+
+    def __init__(self) -> None:
+        self.has_publications = False
+        self.records: list[type] = []
+        self._known: dict[Any, Declared] = {}
+
+    def declared(self, hint: Any) -> Declared:
+        """The values that this annotation allows. Raises CannotSend."""
+        if hint not in self._known:
+            found = self._known[hint] = Declared(hint)  # first, because a type may contain itself
+            for form in self._forms(hint):
+                found.allow(form)
+        return self._known[hint]
+
+    def _forms(self, hint: Any) -> Iterator[Form]:
+        origin, given = get_origin(hint) or hint, get_args(hint)
+        self.has_publications |= hint is Publication
+        if hint in (Any, object) or origin in (Union, UnionType, Literal):
+            choices = dict.fromkeys(map(type, given)) if origin is Literal else given or _ANYTHING
+            yield from (form for choice in choices for form in self._forms(choice))
+        elif hasattr(hint, "__supertype__"):  # a NewType
+            yield from self._forms(hint.__supertype__)
+        elif hint in _SIMPLE:
+            yield from _SIMPLE[hint]
+        elif origin is tuple and given and given[-1] is not ...:
+            yield _record(tuple, [self.declared(part) for part in given], iter, tuple)
+        elif origin in _COLLECTIONS or origin in _ABSTRACT:
+            item = self.declared(given[0] if given else Any)
+            yield from (_collection(*_COLLECTIONS[kind], item) for kind in _ABSTRACT.get(origin, (origin,)))
+        elif origin in _DICTIONARIES or origin is abc.Mapping:
+            key, value = map(self.declared, (*given, Any, Any)[:2])
+            yield from (_dictionary(sent, arrives, key, value) for sent, arrives in _DICTIONARIES.items())
+        else:
+            yield self._own_form(hint)
+
+    def _own_form(self, kind: Any) -> Form:
+        is_tuple = isinstance(kind, type) and issubclass(kind, tuple) and hasattr(kind, "_fields")
+        if not (isinstance(kind, type) and (is_tuple or is_dataclass(kind) or issubclass(kind, Enum))):
+            raise CannotSend(_as_written(kind))
+        self.records.append(kind)
+        if issubclass(kind, Enum):
+            return _enumeration(kind)
+        own: Any = kind
+        names = own._fields if is_tuple else [field.name for field in fields(own)]
+        hints = get_type_hints(kind, localns={kind.__name__: kind})
+        parts = [self.declared(hints.get(name, Any)) for name in names]
+
+        def build(values: Sequence[Any]) -> Any:
+            made = object.__new__(kind)  # a copy does not run __post_init__ again
+            for name, value in zip(names, values, strict=True):
+                object.__setattr__(made, name, value)
+            return made
+
+        return _record(
+            kind, parts, lambda x: (getattr(x, name) for name in names), own._make if is_tuple else build
+        )
+
+
+def _as_written(hint: Any) -> str:
+    text = formatannotation(hint)
+    for kind in _classes_in(hint):
+        text = text.replace(f"{kind.__module__}.{kind.__qualname__}", kind.__name__)
+    return text
+
+
+def _classes_in(hint: Any) -> list[type]:
+    return (
+        [hint] if isinstance(hint, type) else [kind for part in get_args(hint) for kind in _classes_in(part)]
+    )
+
+
+# --- containers
+
+
+def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Declared) -> Form:
+    def write(values: Any, out: Writer) -> None:
+        _write_word(len(values), out)
+        for value in in_order(values) if type(values) in (set, frozenset) else values:
+            item.write(value, out)
+
+    def read(source: Reader) -> Any:
+        source.is_changeable |= arrives not in (tuple, SortedFrozenSet)
+        return arrives([item.read(source) for _ in range(next(source.words))])
+
+    return Form(types, write, read)
+
+
+def _dictionary(sent: type, arrives: type, keys: Declared, values: Declared) -> Form:
+    def write(entries: Any, out: Writer) -> None:
+        _write_word(len(entries), out)
+        for key, value in entries.items():
+            keys.write(key, out)
+            values.write(value, out)
+
+    def read(source: Reader) -> Any:
+        source.is_changeable = True
+        return arrives({keys.read(source): values.read(source) for _ in range(next(source.words))})
+
+    return Form((sent,), write, read)
+
+
+def _record(
+    kind: type, parts: list[Declared], split: Callable[[Any], Iterable[Any]], build: Callable[..., Any]
+) -> Form:
+    def write(record: Any, out: Writer) -> None:
+        if kind is tuple and len(record) != len(parts):
+            raise Unfit(record, f"tuple[{', '.join(part.text for part in parts)}]")
+        for part, value in zip(parts, split(record), strict=True):
+            part.write(value, out)
+
+    def read(source: Reader) -> Any:
+        source.is_changeable |= not issubclass(kind, tuple)
+        return build([part.read(source) for part in parts])
+
+    return Form((kind,), write, read)
+
+
+def _enumeration(kind: type[Enum]) -> Form:
+    members = list(kind)
+    return Form(
+        (kind,), lambda x, out: _write_word(members.index(x), out), lambda source: members[next(source.words)]
+    )
+
+
+# --- single values
+
+
+def _write_word(value: int, out: Writer) -> None:
+    out.words.append(int(value))
+    out.fields += 1
+
+
+def _write_nothing(value: None, out: Writer) -> None:
+    out.fields += 1
+
+
+def _write_int(value: int, out: Writer) -> None:
+    bits = value.bit_length()
+    out.fields += (bits + FIELD_BITS - 1) // FIELD_BITS or 1
+    if bits < 62:
+        out.words.append(value)
+    else:
+        data = value.to_bytes(bits // 8 + 1, "little", signed=True)
+        out.words += (_LONG, len(data), *data)
+
+
+def _read_int(source: Reader) -> int:
+    word = next(source.words)
+    return word if word != _LONG else int.from_bytes(_read_bytes(source), "little", signed=True)
+
+
+def _write_float(value: float, out: Writer) -> None:
+    out.words += _HALVES.unpack(_DOUBLE.pack(value))
+    out.fields += 64 // FIELD_BITS
+
+
+def _read_float(source: Reader) -> Any:
+    return _DOUBLE.unpack(_HALVES.pack(next(source.words), next(source.words)))[0]
+
+
+def _write_bytes(data: bytes, out: Writer) -> None:
+    out.words += (len(data), *data)
+    out.fields += 1 + (8 * len(data) + FIELD_BITS - 1) // FIELD_BITS
+
+
+def _read_bytes(source: Reader) -> bytes:
+    return bytes(islice(source.words, next(source.words)))
+
+
+def _read_node(source: Reader) -> NodeId:
+    number = next(source.words)
+    return node_id(number, source.name_of(number))
+
+
+def _write_publication(p: Publication, out: Writer) -> None:
+    parts: tuple[object, ...] = p.id, p.channel, p.publisher
+    if not all(isinstance(x, int) and 0 <= x < 1 << 63 for x in parts):
+        raise Unfit(p, "a publication that `publish` or a message has given")
+    out.words += (int(p.id), int(p.channel), int(p.publisher))
+    out.publications.append(int(p.id))
+    out.fields += 3
+
+
+def _read_publication(source: Reader) -> Publication:
+    return Publication(next(source.words), next(source.words), _read_node(source))
+
+
+_BOOL = Form((bool,), _write_word, lambda source: bool(next(source.words)))
+_NODE = Form((NodeId,), _write_word, _read_node)
+_INT = Form((int,), _write_int, _read_int)
+_TEXT = Form(
+    (str,), lambda x, out: _write_bytes(x.encode(), out), lambda source: _read_bytes(source).decode()
+)
+_SIMPLE: dict[Any, tuple[Form, ...]] = {
+    NoneType: (Form((NoneType,), _write_nothing, lambda source: None),),
+    bool: (_BOOL,),
+    NodeId: (_NODE,),
+    int: (_INT, _NODE, _BOOL),
+    float: (Form((float,), _write_float, _read_float), _INT, _NODE, _BOOL),
+    str: (_TEXT,),
+    bytes: (Form((bytes,), _write_bytes, _read_bytes),),
+    Publication: (Form((Publication,), _write_publication, _read_publication),),
+}

@@ -1,0 +1,248 @@
+"""Turns a protocol's class into a declaration: a layer whose state is one object per node, and whose rules call methods."""
+
+import reprlib
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from typing import Annotated, Any, NamedTuple
+
+from engine.core.declare import Column, Handler, Input, Layer, Message, Param
+from engine.layers import neighbourhood
+from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
+from engine.layers.neighbourhood import NEIGHBOURHOOD, Hello
+from engine.plain.messages import Signature
+from engine.plain.own_code import OwnCode
+from engine.plain.parameters import Parameters
+from engine.plain.protocol import Fire, Protocol, Recipients
+from engine.plain.saving import Saver
+from engine.plain.values import Publication, node_id
+
+_SHOWN = reprlib.Repr()
+vars(_SHOWN).update(maxlist=12, maxset=12, maxdict=12, maxtuple=12, maxdeque=12, maxstring=80, maxother=200)
+
+
+class Own(NamedTuple):
+    """Both fields are inputs, because the engine must not change them. `Start` replaces the object after a reboot."""
+
+    wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
+    node: Annotated[Column[int], Input("the node's object")]  # 0 until the node has started
+
+
+class Start(NamedTuple):
+    """The node is switched on."""
+
+
+class Corrupt(NamedTuple):
+    """A memory fault hits the node."""
+
+
+class Objects:
+    """The nodes of a protocol's class; see `engine.core.contents.NodeObjects`."""
+
+    def __init__(
+        self, cls: type[Protocol], signatures: Sequence[Signature], own: OwnCode, parameters: Parameters
+    ) -> None:
+        self.cls, self.functions, self.classes = cls, own.functions, own.classes
+        self.counters = tuple(sorted({*own.counted_names(), *getattr(cls, "counters", ())}))
+        self.at_start, self.at_corruption = Start(), Corrupt() if hasattr(cls, "corrupt") else None
+        self._parameters = parameters
+        senders = {x.method.__name__: _sender(x) for x in signatures}
+        self._recipients: Any = type("Recipients", (Recipients,), {"__slots__": (), **senders})
+        self._saver = Saver(own, [self._recipients])
+
+    def on_start(self, st: Any, net: Any, v: int, j: int, m: Start) -> None:
+        """Give node v a new object, and start it."""
+        node = st.own.node[v] = object.__new__(self.cls)
+        node._ringcast_st, node._ringcast_net, node._ringcast_id = st, net, v
+        node._ringcast_recipients, node._ringcast_known = self._recipients, ()
+        node._ringcast_timers, node._ringcast_last_timer = {}, 0
+        for name, value in self._parameters.values(st.par).items():
+            setattr(node, name, value)
+        self.cls.__init__(node)
+        self.cls.start(node)
+        for channel in node.subscriptions:
+            self.cls.subscribe(node, channel)
+
+    def variables(self, st: Any, v: int) -> Mapping[str, Any]:
+        given, node = self._parameters.values(st.par), st.own.node[v]
+        own = vars(node).items() if node != 0 else ()
+        return {
+            name: x
+            for name, x in own
+            if name not in given or type(x) is not type(given[name]) or x != given[name]
+        }
+
+    def saved(self, node: Any) -> str:
+        return self._saver.saved(node) if isinstance(node, Protocol) else ""
+
+    def restored(self, saved: str, st: Any, net: Any) -> Any:
+        if not saved:
+            return 0
+        node = self._saver.restored(saved)
+        node._ringcast_st, node._ringcast_net = st, net
+        return node
+
+    def facts(self, st: Any, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
+        """The attributes of node v, for the inspector."""
+        return [(label, _SHOWN.repr(value), _size(value)) for label, value in self.variables(st, v).items()]
+
+
+def _size(value: object) -> str:
+    is_container = isinstance(value, list | tuple | set | frozenset | dict)
+    return f"{len(value):,} entries" if is_container and len(value) > _SHOWN.maxlist else ""  # type: ignore[arg-type]
+
+
+def layers_of(
+    name: str,
+    title: str,
+    objects: Objects,
+    signatures: Sequence[Signature],
+    own: OwnCode,
+    params: tuple[Param, ...],
+) -> tuple[Layer, ...]:
+    """The layers of the protocol, from the bottom up. The neighbourhood is included only if the class uses it."""
+    cls = objects.cls
+
+    def on_start(st: Any, net: Any, v: int, j: int, m: Start) -> None:
+        objects.on_start(st, net, v, j, m)
+
+    rules: dict[type, Handler] = {x.type: _receiver(x) for x in signatures}
+    rules |= {Publish: on_publish, Subscribe: on_subscribe, Unsubscribe: on_unsubscribe}
+    rules |= {Start: on_start, Fire: on_timer, Corrupt: on_corrupt}
+    local = [Message(kind, word, "local", kind.__doc__ or "") for kind, word in _LOCAL.items()]
+    layer = Layer(
+        name,
+        key="own",
+        title=title,
+        summary=" ".join((vars(cls).get("__doc__") or title).partition("\n\n")[0].split()),
+        state=Own,
+        on=rules,
+        messages=(*(x.message for x in signatures), *local),
+        params=(*params, CHANNELS),
+        overlays={"subscriptions": {"wants": "wants"}},
+        facts=objects.facts,
+        requests=REQUESTS,
+        objects=objects,
+    )
+    if cls.neighbour_up is not Protocol.neighbour_up or cls.neighbour_down is not Protocol.neighbour_down:
+        return replace(NEIGHBOURHOOD, every={hello: "hello_s"}, on={Hello: on_hello}), layer
+    return (NEIGHBOURHOOD, layer) if own.reads("neighbours") else (layer,)
+
+
+_LOCAL = {Start: "start", Fire: "timer", Corrupt: "corrupt"}
+
+
+def _node(st: Any, net: Any, v: int) -> Any:
+    """The object of node v. The checker and the debugger pass their own `st` and `net`."""
+    node = st.own.node[v]
+    node._ringcast_st, node._ringcast_net = st, net
+    return node
+
+
+# --- messages
+
+
+def _sender(signature: Signature) -> Callable[..., None]:
+    """The method of `self.all` and `self.to(node)` that sends this message."""
+    pack, count = signature.pack, len(signature.names)
+
+    def send(self: Recipients, /, *values: Any, **named: Any) -> None:
+        node = self._node
+        m = pack(signature.bound(values, named) if named or len(values) != count else values)
+        v, net = node._ringcast_id, node._ringcast_net
+        if self._to is None:
+            net.broadcast(v, m)
+        elif (j := net.slot_of(v, self._to)) is not None:
+            net.unicast(v, j, m)
+
+    send.__name__ = signature.method.__name__  # a snapshot finds a bound method by its name
+    return send
+
+
+def _receiver(signature: Signature) -> Handler:
+    """The rule for this message."""
+    method, unpack = signature.method, signature.unpack
+
+    def receive(st: Any, net: Any, v: int, j: int, m: Any) -> None:
+        w = net.sender(v, j)
+        method(_node(st, net, v), node_id(w, net.node_name(w)), *unpack(m, net.node_name)[0])
+
+    def receive_all(st: Any, net: Any, receivers: list[tuple[int, int]], m: Any) -> None:
+        if not receivers:
+            return
+        nodes, name_of, w = st.own.node, net.node_name, net.sender(*receivers[0])
+        sender = node_id(w, name_of(w))
+        values, is_changeable = unpack(m, name_of)
+        for v, _ in receivers:
+            node = nodes[v]
+            node._ringcast_net = net
+            method(node, sender, *(unpack(m, name_of)[0] if is_changeable else values))
+
+    receive.__name__ = method.__name__
+    vars(receive).update(method=method, fused=receive_all)
+    return receive
+
+
+# --- requests, timers and faults
+
+
+def on_publish(st: Any, net: Any, v: int, j: int, m: Publish) -> None:
+    node = _node(st, net, v)
+    type(node).publish(node, Publication(m.publication, m.channel, node.id))
+
+
+def on_subscribe(st: Any, net: Any, v: int, j: int, m: Subscribe) -> None:
+    if not st.own.wants[v] >> m.channel & 1:
+        st.own.wants[v] |= 1 << m.channel
+        node = _node(st, net, v)
+        type(node).subscribe(node, m.channel)
+
+
+def on_unsubscribe(st: Any, net: Any, v: int, j: int, m: Unsubscribe) -> None:
+    if st.own.wants[v] >> m.channel & 1:
+        st.own.wants[v] &= ~(1 << m.channel)
+        node = _node(st, net, v)
+        type(node).unsubscribe(node, m.channel)
+
+
+def on_timer(st: Any, net: Any, v: int, j: int, m: Fire) -> None:
+    node = st.own.node[v]
+    if (timer := node._ringcast_timers.get(m[0])) is not None:
+        node._ringcast_st, node._ringcast_net = st, net
+        if timer._period_s is None:
+            del node._ringcast_timers[m[0]]
+        else:
+            net.after(v, timer._period_s, m)
+        timer._function(*timer._arguments)
+
+
+def on_corrupt(st: Any, net: Any, v: int, j: int, m: Corrupt) -> None:
+    node = _node(st, net, v)
+    type(node).corrupt(node)
+
+
+# --- the neighbourhood, for a class with hooks
+
+
+def hello(st: Any, net: Any, v: int) -> None:
+    neighbourhood.hello(st, net, v)
+    _tell_of_neighbours(st, net, v)
+
+
+def on_hello(st: Any, net: Any, v: int, j: int, m: Hello) -> None:
+    before = st.hood.up[v][j]
+    neighbourhood.on_hello(st, net, v, j, m)
+    if st.hood.up[v][j] != before:
+        _tell_of_neighbours(st, net, v)
+
+
+def _tell_of_neighbours(st: Any, net: Any, v: int) -> None:
+    node = _node(st, net, v)
+    before, now = node._ringcast_known, tuple(node.neighbours)
+    if now != before:
+        node._ringcast_known = now
+        for w in before:
+            if w not in now:
+                type(node).neighbour_down(node, w)
+        for w in now:
+            if w not in before:
+                type(node).neighbour_up(node, w)

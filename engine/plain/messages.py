@@ -1,0 +1,144 @@
+"""The engine's message type for a method with `@message`."""
+
+import inspect
+import reprlib
+from collections import namedtuple
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import fields, is_dataclass
+from types import FunctionType
+from typing import Any, get_type_hints
+
+from engine.core.contents import Packed
+from engine.core.declare import NONE, Env, Ints, Message
+from engine.core.errors import ProtocolBug
+from engine.core.rng import Stream
+from engine.plain.encoding import Declared, Reader, Types, Unfit, Writer
+from engine.plain.values import NodeId, Publication, node_id
+
+SENDABLE = (
+    "numbers, strings, nodes, publications, dataclasses, and lists, tuples, sets and dictionaries of these"
+)
+_new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
+
+
+class Signature:
+    """The arguments of a message method after `self` and `sender`. Raises CannotSend."""
+
+    def __init__(self, method: FunctionType) -> None:
+        self.method, self.types = method, Types()
+        parameters = list(inspect.signature(method).parameters.values())[2:]
+        self._signature = inspect.Signature([p.replace(annotation=p.empty) for p in parameters])
+        hints = _hints(method, [p.name for p in parameters])
+        self.names = tuple(p.name for p in parameters)
+        self.declared: list[Declared] = [
+            self.types.declared(
+                hints[p.name] | None if p.default is None and p.name in hints else hints.get(p.name, Any)
+            )
+            for p in parameters
+        ]
+        self.carries = self.types.has_publications
+        self.type = self._message_type()
+        summary = " ".join((inspect.getdoc(method) or "").partition("\n\n")[0].split())
+        shape = "publication" if self.carries else "structure"
+        self.message = Message(self.type, method.__name__.upper(), shape, summary)
+
+    def _message_type(self) -> type:
+        numbers = ["publication"] * self.carries + ["payloads", "fields", "size"]
+        hints = {**dict.fromkeys(numbers, int), "words": Ints}
+        name, make = self.method.__name__, namedtuple
+        body = {"__annotations__": hints, "__module__": __name__, "__slots__": (), "signature": self}
+        return type(name, (_Arguments, make("Words", list(hints))), body)
+
+    def bound(self, values: Sequence[Any], named: Mapping[str, Any]) -> Sequence[Any]:
+        """All arguments in order, with their defaults. Raises ProtocolBug."""
+        try:
+            found = self._signature.bind(*values, **named)
+        except TypeError as error:
+            name = self.method.__name__
+            remedy = f"Send it as .{name}({', '.join(self.names)}). Ringcast fills in `sender` itself"
+            raise ProtocolBug(f"the message {name} cannot be sent: {error}", remedy=remedy) from None
+        found.apply_defaults()
+        return found.args
+
+    def pack(self, values: Sequence[Any]) -> Any:
+        """The message with all these arguments. Raises ProtocolBug."""
+        out, k = Writer(), 0
+        try:
+            for declared in self.declared:
+                declared.write(values[k], out)
+                k += 1
+        except Unfit as error:
+            raise self._wrong_argument(k, error) from None
+        if not self.carries:
+            return _new_tuple(self.type, (0, out.fields, len(out.words), tuple(out.words)))
+        carried = out.publications
+        words = (*carried, *out.words)
+        return _new_tuple(
+            self.type, (carried[0] if carried else NONE, len(carried), out.fields, len(words), words)
+        )
+
+    def unpack(self, m: Any, name_of: Callable[[int], str]) -> tuple[list[Any], bool]:
+        """New copies of the arguments, and whether a receiver could change any of them."""
+        source = Reader(m[-1][m.payloads :] if self.carries else m[-1], name_of)
+        return [declared.read(source) for declared in self.declared], source.is_changeable
+
+    def _wrong_argument(self, k: int, error: Unfit) -> ProtocolBug:
+        name, value, kind = self.names[k], error.value, type(error.value).__name__
+        found = f"{reprlib.repr(value)} ({kind})" if value is not None else "None"
+        problem = f"the argument {name} of {self.method.__name__} has the value {found}"
+        if error.declared != "Any":
+            change = f"{error.declared} | None" if value is None else f"an annotation with {kind}"
+            remedy = f"Send a value of that type, or declare {change} in the method {self.method.__name__}"
+            return ProtocolBug(f"{problem}, but {error.declared} is declared", remedy=remedy)
+        if is_dataclass(value) or hasattr(value, "_fields") or hasattr(value, "_value_"):
+            remedy = f"Name the type in the method, as in `{name}: {kind}` or `{name}: list[{kind}]`"
+            return ProtocolBug(f"{problem}, but its annotation does not name {kind}", remedy=remedy)
+        return ProtocolBug(f"{problem}, which cannot be sent", remedy=f"A message can carry {SENDABLE}")
+
+
+def _hints(method: FunctionType, names: Sequence[str]) -> dict[str, Any]:
+    """The annotations of these arguments. Names in quotes may refer to variables of an enclosing function."""
+    holder = type(
+        "Holder", (), {"__annotations__": {k: x for k, x in method.__annotations__.items() if k in names}}
+    )
+    return get_type_hints(holder, method.__globals__, dict(inspect.getclosurevars(method).nonlocals))
+
+
+class _Arguments(Packed):
+    """The methods of every such message type."""
+
+    __slots__ = ()
+
+    def arguments(self: Any, name_of: Callable[[int], str]) -> dict[str, Any]:
+        return dict(zip(self.signature.names, self.signature.unpack(self, name_of)[0], strict=True))
+
+    def is_well_formed(self: Any) -> bool:
+        try:
+            return bool(self.signature.pack(self.signature.unpack(self, str)[0]) == self)
+        except Exception:  # the words may be anything
+            return False
+
+    def corrupted(self: Any, stream: Stream, env: Env) -> Any:
+        values, _ = self.signature.unpack(self, str)
+        return self.signature.pack([_scrambled(value, stream, env) for value in values])
+
+
+def _scrambled(value: Any, stream: Stream, env: Env) -> Any:
+    """A value of the same shape with random numbers and nodes. A publication becomes a forgery that nobody published."""
+    kind = type(value)
+    if kind is NodeId:
+        return node_id(stream.below(env.n), "")
+    if kind in (bool, int):
+        return kind(stream.below(2 if kind is bool else 2 * max(abs(value), env.n) + 1))
+    if kind is float:
+        return 2 * value * stream.uniform()
+    if kind is Publication:
+        return Publication(0, stream.below(env.channels), _scrambled(value.publisher, stream, env))
+    if isinstance(value, dict):
+        return kind({key: _scrambled(x, stream, env) for key, x in value.items()})
+    if is_dataclass(value) and not isinstance(value, type):
+        for field in fields(value):  # this is the receiver's own copy
+            object.__setattr__(value, field.name, _scrambled(getattr(value, field.name), stream, env))
+    elif isinstance(value, list | tuple | set | frozenset):
+        return getattr(kind, "_make", kind)([_scrambled(x, stream, env) for x in value])
+    return value

@@ -1,0 +1,57 @@
+"""`self.random`: the methods of `random.Random` on the node's seeded stream, so it has no state of its own."""
+
+from collections.abc import Iterable
+from random import Random
+from typing import Any, NoReturn
+
+from engine.core.errors import ProtocolBug
+
+_BITS = 32  # taken from each number of the stream
+
+
+class NodeRandom(Random):
+    """The random numbers of a node. `choice`, `choices` and `sample` also accept sets and dictionaries."""
+
+    def __init__(self, node: Any) -> None:
+        self._node = node
+
+    def random(self) -> float:
+        """The next number from 0 to 1."""
+        drawn: float = self._node._ringcast_net.uniform(self._node._ringcast_id)
+        return drawn
+
+    def getrandbits(self, k: int, /) -> int:
+        """A whole number of k random bits."""
+        bits = 0
+        for _ in range(0, k, _BITS):
+            bits = bits << _BITS | int(self.random() * (1 << _BITS))
+        return bits >> -k % _BITS
+
+    def choice(self, seq: Any) -> Any:
+        """One of the items."""
+        return super().choice(_indexable(seq))
+
+    def choices(self, population: Any, *arguments: Any, **named: Any) -> list[Any]:
+        """Some of the items, with replacement."""
+        return super().choices(_indexable(population), *arguments, **named)
+
+    def sample(self, population: Any, *arguments: Any, **named: Any) -> list[Any]:
+        """Some of the items, without replacement."""
+        return super().sample(_indexable(population), *arguments, **named)
+
+    def seed(self, *arguments: Any, **named: Any) -> NoReturn:
+        """Raises ProtocolBug."""
+        raise ProtocolBug(
+            "self.random cannot be seeded", remedy="Remove this line, and set the scenario's `seed`"
+        )
+
+    def gauss(self, mu: float = 0.0, sigma: float = 1.0) -> float:
+        """The same as `normalvariate`, which keeps no second number for the next call."""
+        return self.normalvariate(mu, sigma)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return NodeRandom, (self._node,)
+
+
+def _indexable(items: Iterable[Any]) -> Any:
+    return items if isinstance(items, list | tuple | range | str) else list(items)

@@ -1,0 +1,106 @@
+"""Finds the functions and classes that belong to a protocol's class: those of its modules that it can reach."""
+
+import dis
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from functools import cached_property, partial
+from types import CodeType, FunctionType
+from typing import Any
+
+from engine.core.source import names
+from engine.plain.protocol import Protocol
+
+
+class OwnCode:
+    """The order of `functions`, `classes` and `codes` is the same in every process. `more`: further classes."""
+
+    def __init__(self, cls: type[Protocol], more: Iterable[type] = ()) -> None:
+        self._modules = {base.__module__ for base in cls.__mro__ if issubclass(base, Protocol)} - {
+            Protocol.__module__
+        }
+        self.functions: list[FunctionType] = []
+        self.classes: list[type] = []
+        ahead: list[Any] = [cls, *more]
+        seen: set[int] = set()
+        for thing in ahead:
+            if id(thing) not in seen:
+                seen.add(id(thing))
+                ahead += self._enter(thing)
+
+    def _enter(self, thing: Any) -> list[Any]:
+        """Note a function or class of the protocol. Returns what can be reached from it."""
+        if isinstance(thing, type):
+            if thing.__module__ not in self._modules:
+                return []
+            self.classes.append(thing)
+            return [*vars(thing).values(), *thing.__bases__]
+        if isinstance(thing, FunctionType):
+            held = [*_held_by(thing), getattr(thing, "__wrapped__", None)]
+            is_generated = "__create_fn__" in thing.__code__.co_qualname  # by `dataclass`
+            if thing.__globals__.get("__name__") not in self._modules or is_generated:
+                return held if is_generated else held[-1:]
+            self.functions.append(thing)
+            return held + [thing.__globals__.get(name) for name in sorted(names(thing.__code__))]
+        if isinstance(thing, property):
+            return [thing.fget, thing.fset, thing.fdel]
+        if isinstance(thing, cached_property | partial):
+            return [thing.func]
+        if isinstance(thing, dict | list | tuple):  # such as a table of handlers
+            return [x for x in (thing.values() if isinstance(thing, dict) else thing) if callable(x)]
+        return [thing.__wrapped__] if callable(thing) and hasattr(thing, "__wrapped__") else _method_of(thing)
+
+    @property
+    def codes(self) -> list[CodeType]:
+        """The code of the functions, and of the lambdas, comprehensions and functions within them."""
+        return [code for function in self.functions for code in nested_codes(function.__code__)]
+
+    def reads(self, name: str) -> bool:
+        """Whether any function reads an attribute with this name."""
+        steps = (step for code in self.codes for step in dis.get_instructions(code))
+        return any(step.opname in ("LOAD_ATTR", "LOAD_METHOD") and step.argval == name for step in steps)
+
+    def counted_names(self) -> list[str]:
+        """The strings that are written in calls of a method `count`. This needs no source."""
+        found = set()
+        for code in self.codes:
+            steps = list(dis.get_instructions(code))
+            for k, step in enumerate(steps):
+                if step.opname in ("LOAD_ATTR", "LOAD_METHOD") and step.argval == "count":
+                    found.update(_strings_of_call(steps[k + 1 :], step))
+        return sorted(found)
+
+
+def nested_codes(code: CodeType) -> Iterator[CodeType]:
+    """This code, and all code that is defined in it."""
+    yield code
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from nested_codes(constant)
+
+
+def _held_by(function: FunctionType) -> Iterator[Any]:
+    yield from function.__defaults__ or ()
+    for cell in function.__closure__ or ():
+        with suppress(ValueError):  # the variable has no value yet
+            yield cell.cell_contents
+
+
+def _method_of(thing: Any) -> list[Any]:
+    return [thing.__func__] if isinstance(thing, classmethod | staticmethod) else []
+
+
+def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) -> list[str]:
+    """The string constants between the parentheses after a method's name, unless the call formats a string."""
+
+    def span(step: dis.Instruction) -> tuple[tuple[int, int], tuple[int, int]]:
+        at = step.positions or dis.Positions()
+        return (at.lineno or 0, at.col_offset or 0), (at.end_lineno or 0, at.end_col_offset or 0)
+
+    opening = span(method)[1]
+    calls = (span(step) for step in following if step.opname.startswith("CALL"))
+    closing = next((end for begin, end in calls if begin < opening < end), opening)
+    inside = [step for step in following if opening <= span(step)[0] and span(step)[1] < closing]
+    if any(step.opname.startswith("FORMAT") for step in inside):
+        return []
+    first = [step.argval for step in inside if step.opname == "LOAD_CONST"]
+    return [value for value in first if isinstance(value, str)]

@@ -1,0 +1,80 @@
+"""The parameters of a protocol's class: its annotated attributes that have a default."""
+
+from typing import Annotated, Any, ClassVar, Final, Literal, get_args, get_origin
+
+from engine.core.declare import Param
+from engine.core.errors import ProtocolBug
+from engine.plain.protocol import Protocol
+
+SETTINGS = ("name", "title", "stabilises", "promises", "profile", "counters")
+"""Class attributes that describe the protocol, and are no parameters even with an annotation."""
+LARGEST = 1e9
+_UNITS = {"_s": "s", "_m": "m"}
+_KINDS = 'Use int, float, bool or Literal["a", "b"]. Create the state of a node in `start`, as self.NAME = …'
+
+
+class Parameters:
+    """Raises ProtocolBug, whose second argument is the name of the attribute."""
+
+    def __init__(self, cls: type[Protocol]) -> None:
+        hints = {
+            name: _evaluated(base, name, x) for base in cls.__mro__[::-1] for name, x in _own_hints(cls, base)
+        }
+        self._hints = {
+            name: hint for name, hint in hints.items() if (get_origin(hint) or hint) not in (ClassVar, Final)
+        }
+        self.declared = tuple(_param(name, hint, getattr(cls, name)) for name, hint in self._hints.items())
+
+    def values(self, par: Any) -> dict[str, Any]:
+        """The attributes of a node, given the engine's `st.par`, which holds only numbers."""
+        found = {}
+        for p in self.declared:
+            value, hint = getattr(par, p.name), _without_notes(self._hints[p.name])[0]
+            found[p.name] = p.choices[value][0] if p.choices else bool(value) if hint is bool else value
+        return found
+
+
+def _own_hints(cls: type, base: type) -> list[tuple[str, Any]]:
+    hints = {} if base is Protocol else vars(base).get("__annotations__", {})
+    return [
+        (name, x)
+        for name, x in hints.items()
+        if hasattr(cls, name) and name not in SETTINGS and name[0] != "_"
+    ]
+
+
+def _evaluated(base: type, name: str, hint: Any) -> Any:
+    """An annotation in quotes, as `from __future__ import annotations` makes them, is evaluated in its module."""
+    if not isinstance(hint, str):
+        return hint
+    namespaces = (x.__globals__ for x in vars(base).values() if hasattr(x, "__globals__"))
+    try:
+        return eval(hint, {"Literal": Literal, "Annotated": Annotated, **next(namespaces, {})})  # noqa: S307 (the author's own code)
+    except NameError as error:
+        raise ProtocolBug(f"the annotation of {name} cannot be read: {error}", name, remedy=_KINDS) from None
+
+
+def _without_notes(hint: Any) -> tuple[Any, ...]:
+    return get_args(hint) if get_origin(hint) is Annotated else (hint,)
+
+
+def _param(name: str, annotation: Any, default: Any) -> Param:
+    """`Annotated[float, "help", (lowest, highest)]` gives a description and a range."""
+    hint, *notes = _without_notes(annotation)
+    words = " ".join(note for note in notes if isinstance(note, str))
+    if get_origin(hint) is Literal and all(isinstance(choice, str) for choice in get_args(hint)):
+        return Param(name, default, help=words, choices=tuple((choice, choice) for choice in get_args(hint)))
+    if hint not in (bool, int, float):
+        raise ProtocolBug(f"the parameter {name} has a type that a form cannot set", name, remedy=_KINDS)
+    if not isinstance(default, int | hint) or not abs(default) < float("inf"):
+        remedy = "Change the annotation or the default" + (
+            ", and use a large number for infinity" * (hint is float)
+        )
+        raise ProtocolBug(
+            f"{name} is declared as {hint.__name__}, but its default is {default!r:.40}", name, remedy=remedy
+        )
+    widest = max(LARGEST, abs(default))
+    usual = (0, 1) if hint is bool else (0 if default >= 0 else -widest, widest)
+    low, high = next((note for note in notes if isinstance(note, tuple) and len(note) == 2), usual)
+    value = float(default) if hint is float else int(default)
+    return Param(name, value, "", words, low, high, _UNITS.get(name[-2:], ""))

@@ -1,0 +1,248 @@
+"""What the author of a protocol uses. The guide is docs/your-own-protocol.md."""
+
+from __future__ import annotations
+
+import reprlib
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from math import inf
+from typing import Any, NamedTuple, NoReturn, TypeVar
+
+from engine.core.declare import NONE
+from engine.core.errors import ProtocolBug
+from engine.plain.node_random import NodeRandom
+from engine.plain.sets import GivenSet
+from engine.plain.values import NodeId, Publication, node_id
+
+HOOKS = ("start", "publish", "subscribe", "unsubscribe", "neighbour_up", "neighbour_down", "corrupt")
+SHORTEST_PERIOD_S = 1e-4
+Method = TypeVar("Method", bound=Callable[..., Any])
+_new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
+
+
+def message(method: Method) -> Method:
+    """Make a method a message. Its arguments are `self`, the `sender`, and what the sender passes."""
+    if not callable(method):
+        raise ProtocolBug("@message takes no arguments", remedy="Write @message on the line above the method")
+    vars(method)["is_message"] = True
+    return method
+
+
+class Fire(NamedTuple):
+    """A timer of the node expires. `publication` is the first publication among its arguments, or NONE."""
+
+    timer: int
+    publication: int
+
+
+@dataclass(eq=False, slots=True)
+class Timer:
+    """A call that waits for its time."""
+
+    _fire: Fire
+    _node: Protocol = field(repr=False)
+    _function: Callable[..., object]
+    _arguments: tuple[Any, ...]
+    _period_s: float | None
+
+    def cancel(self) -> None:
+        """Prevent all further calls. Nothing happens if the timer has expired or was cancelled."""
+        self._node._ringcast_timers.pop(self._fire.timer, None)
+
+    @property
+    def is_pending(self) -> bool:
+        """Whether the function is still going to be called."""
+        return self._fire.timer in self._node._ringcast_timers
+
+    def __repr__(self) -> str:
+        name = getattr(self._function, "__name__", "a function")
+        return f"<{'' if self.is_pending else 'ended '}timer for {name}>"
+
+
+class Recipients:
+    """Whom a message is for: a neighbour, or None for all. Each protocol has a subclass with a method for each message."""
+
+    __slots__ = ("_node", "_to")
+
+    def __init__(self, node: Protocol, to: int | None) -> None:
+        self._node, self._to = node, to
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        known = ", ".join(key for key in vars(type(self)) if not key.startswith("_")) or "none"
+        remedy = f"Write @message above `def {name}(self, sender, …)`. The messages so far are: {known}"
+        raise ProtocolBug(f"{name} is not a message of {type(self._node).__name__}", remedy=remedy)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self._node, self._to)
+
+
+class _Given:
+    """An attribute that Ringcast provides, and that a protocol cannot assign."""
+
+    def __init__(self, name: str) -> None:
+        self._name = name
+
+    def __call__(self, node: Protocol, value: object) -> NoReturn:
+        remedy = f"Give your variable another name, such as self.my_{self._name}"
+        raise ProtocolBug(f"self.{self._name} comes from Ringcast, and cannot be assigned", remedy=remedy)
+
+
+class Protocol:
+    """A node of a publish/subscribe protocol. Subclass it, and keep the node's state in any attributes.
+
+    Annotated class attributes with a default are parameters. `MyFlood` gives the protocol `my-flood`.
+    """
+
+    # `engine.plain.layer` sets these. They are slots, so that `vars(node)` has only what the protocol has stored.
+    __slots__ = (
+        "__dict__", "_ringcast_id", "_ringcast_known", "_ringcast_last_timer", "_ringcast_net", "_ringcast_recipients",
+        "_ringcast_st", "_ringcast_timers",
+    )  # fmt: skip
+    _ringcast_id: int
+    _ringcast_known: tuple[int, ...]  # the neighbours of which the hooks have told
+    _ringcast_last_timer: int
+    _ringcast_net: Any
+    _ringcast_recipients: type[Recipients]
+    _ringcast_st: Any
+    _ringcast_timers: dict[int, Timer]
+
+    # --- hooks
+
+    def start(self) -> None:
+        """Called at power-on and after each reboot, on a new object."""
+
+    def publish(self, p: Publication) -> None:
+        """Called when the node's application publishes."""
+
+    def subscribe(self, channel: int) -> None:
+        """Called when the application subscribes, and after a reboot for each channel that it still subscribes to."""
+
+    def unsubscribe(self, channel: int) -> None:
+        """Called when the application unsubscribes."""
+
+    def neighbour_up(self, node: NodeId) -> None:
+        """Called when a node has joined `self.neighbours`."""
+
+    def neighbour_down(self, node: NodeId) -> None:
+        """Called when a node has left `self.neighbours`."""
+
+    # --- what a node knows
+
+    @property
+    def id(self) -> NodeId:
+        """This node."""
+        return node_id(self._ringcast_id, self._ringcast_net.node_name(self._ringcast_id))
+
+    @property
+    def now(self) -> float:
+        """The simulated time in seconds."""
+        now: float = self._ringcast_net.now()
+        return now
+
+    @property
+    def random(self) -> NodeRandom:
+        """A `random.Random` whose numbers follow from the scenario's seed."""
+        return NodeRandom(self)
+
+    @property
+    def neighbours(self) -> set[NodeId]:
+        """The nodes with which hellos get through in both directions. The set fills during the first seconds."""
+        v, name = self._ringcast_id, self._ringcast_net.node_name
+        if (hood := getattr(self._ringcast_st, "hood", None)) is None:
+            remedy = (
+                "Write self.neighbours in a method of the class, so that Ringcast sees that it needs hellos"
+            )
+            raise ProtocolBug("this protocol runs without the neighbourhood layer", remedy=remedy)
+        return GivenSet(
+            [node_id(w, name(w)) for w, up in zip(hood.peer[v], hood.up[v], strict=True) if up and w != v]
+        )
+
+    @property
+    def subscriptions(self) -> set[int]:
+        """The channels that the node's application subscribes to."""
+        wants = self._ringcast_st.own.wants[self._ringcast_id]
+        return GivenSet([channel for channel in range(wants.bit_length()) if wants >> channel & 1])
+
+    # --- what a node does
+
+    @property
+    def all(self) -> Any:
+        """`self.all.name(…)` broadcasts the message `name` to all nodes in radio range."""
+        return self._ringcast_recipients(self, None)
+
+    def to(self, node: NodeId) -> Any:
+        """`self.to(node).name(…)` sends the message `name` to a neighbour."""
+        given: object = node
+        if not isinstance(given, int) or isinstance(given, bool):
+            remedy = "Pass a single node, such as `sender`" + (
+                ", and test for None first" if given is None else ""
+            )
+            raise ProtocolBug(f"self.to() got {reprlib.repr(given)}, which is not a node", remedy=remedy)
+        return self._ringcast_recipients(self, node)
+
+    def deliver(self, p: Publication) -> None:
+        """Give a publication to the application. Nothing happens at the publisher, or without a subscription."""
+        given: object = p
+        if not isinstance(given, Publication):
+            remedy = "Pass the publication itself, as in self.deliver(p)"
+            raise ProtocolBug(
+                f"self.deliver() got {reprlib.repr(given)}, which is not a publication", remedy=remedy
+            )
+        v = self._ringcast_id
+        if p.publisher != v and self._ringcast_st.own.wants[v] >> p.channel & 1:
+            self._ringcast_net.deliver(v, p.channel, p.id)
+
+    def after(self, seconds: float, function: Callable[..., object], *arguments: Any) -> Timer:
+        """Call `function(*arguments)` once, so many seconds from now."""
+        _check_timer("after", seconds, 0.0, function)
+        return _start_timer(self, seconds, function, arguments, None)
+
+    def every(self, seconds: float, function: Callable[..., object], *arguments: Any) -> Timer:
+        """Call `function(*arguments)` with this period, first at a random moment within the first period."""
+        _check_timer("every", seconds, SHORTEST_PERIOD_S, function)
+        first_s = seconds * self._ringcast_net.uniform(self._ringcast_id)  # or all nodes would send at once
+        return _start_timer(self, first_s, function, arguments, seconds)
+
+    def count(self, name: str, amount: float = 1) -> None:
+        """Add to the metric `count.NAME`, which sums over all nodes."""
+        self._ringcast_net.add_to_counter(name, amount)
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} at node {self.id}>"
+
+
+GIVEN = tuple(name for name in vars(Protocol) if not name.startswith("_") and name not in HOOKS)
+"""The attributes that Ringcast provides."""
+for _name in GIVEN:
+    if isinstance(_attribute := vars(Protocol)[_name], property):
+        setattr(Protocol, _name, _attribute.setter(_Given(_name)))
+
+
+def _check_timer(name: str, seconds: object, least_s: float, function: object) -> None:
+    if not (isinstance(seconds, int | float) and least_s <= seconds < inf):
+        remedy = f"Give a number of seconds from {least_s:g} on, as in self.{name}(1.0, self.tick)"
+        raise ProtocolBug(f"self.{name}() got {reprlib.repr(seconds)} as its time", remedy=remedy)
+    if not callable(function):
+        remedy = (
+            f"Pass the function without calling it, and then its arguments: self.{name}(1.0, self.retry, p)"
+        )
+        raise ProtocolBug(
+            f"self.{name}() got {reprlib.repr(function)}, which is not a function", remedy=remedy
+        )
+
+
+def _start_timer(
+    node: Protocol,
+    first_s: float,
+    function: Callable[..., object],
+    arguments: tuple[Any, ...],
+    period_s: float | None,
+) -> Timer:
+    node._ringcast_last_timer = number = node._ringcast_last_timer + 1
+    held = next((x.id for x in arguments if type(x) is Publication), NONE) if period_s is None else NONE
+    timer = Timer(_new_tuple(Fire, (number, held)), node, function, arguments, period_s)
+    node._ringcast_timers[number] = timer
+    node._ringcast_net.after(node._ringcast_id, first_s, timer._fire)
+    return timer

@@ -1,0 +1,124 @@
+"""Saves a node's object, for snapshots and for the checker. What is saved here never crosses a network.
+
+Pickle stores classes and functions by their names, which fails for a lambda in a timer, and for a class that a notebook has
+defined again. So the protocol's own classes, functions and code are stored by their place in a list.
+"""
+
+import io
+import pickle
+from collections.abc import Sequence
+from functools import partial
+from types import CellType, FunctionType
+from typing import Any
+
+from engine.core.errors import ProtocolBug
+from engine.plain.own_code import OwnCode, nested_codes
+from engine.plain.protocol import Protocol
+
+_SAVED_SLOTS = (
+    "_ringcast_id",
+    "_ringcast_known",
+    "_ringcast_last_timer",
+    "_ringcast_recipients",
+    "_ringcast_timers",
+)
+
+
+class Saver:
+    """For the nodes of one protocol. `more`: classes that Ringcast has made for it."""
+
+    def __init__(self, own: OwnCode, more: Sequence[type]) -> None:
+        self._things: list[Any] = [*more, *own.classes, *own.functions]
+        self._things += [(code, f.__globals__) for f in own.functions for code in nested_codes(f.__code__)]
+        self._places = {id(x[0] if isinstance(x, tuple) else x): k for k, x in enumerate(self._things)}
+
+    def saved(self, node: Protocol) -> str:
+        """The node as text. Raises ProtocolBug, whose second argument is the name of the attribute or empty."""
+        try:
+            return self._pickled(node)
+        except (pickle.PicklingError, TypeError, AttributeError, RecursionError) as error:
+            name = next((name for name, value in vars(node).items() if not self._can_save(value, node)), "")
+            what = f"self.{name}" if name else "the function or an argument of a timer"
+            remedy = "Keep data instead, such as list(…) in place of a generator or a view of a dictionary"
+            raise ProtocolBug(
+                f"{what} cannot be saved for rewinding and checking: {error}", name, remedy=remedy
+            ) from None
+
+    def restored(self, saved: str) -> Protocol:
+        """A new object from what `saved` has returned."""
+        node: Protocol = _Unpickler(saved.encode("latin-1"), self._things).load()
+        return node
+
+    def _pickled(self, value: object, without: object = None) -> str:
+        data = io.BytesIO()
+        _Pickler(data, self._places, without).dump(value)
+        return data.getvalue().decode("latin-1")
+
+    def _can_save(self, value: object, node: Protocol) -> bool:
+        try:
+            self._pickled(value, without=node)
+        except (pickle.PicklingError, TypeError, AttributeError, RecursionError):
+            return False
+        return True
+
+
+class _Pickler(pickle.Pickler):
+    def __init__(self, file: io.BytesIO, places: dict[int, int], without: object) -> None:
+        super().__init__(file, pickle.HIGHEST_PROTOCOL)
+        self._places, self._without = places, without
+
+    def reducer_override(self, value: Any) -> Any:
+        if (place := self._places.get(id(value))) is not None:
+            return _own, (place,)
+        if isinstance(value, Protocol):
+            slots = {name: getattr(value, name) for name in _SAVED_SLOTS}
+            return (tuple, ()) if value is self._without else (_new, (type(value),), (vars(value), slots))
+        if isinstance(value, FunctionType) and (place := self._places.get(id(value.__code__))) is not None:
+            defaults = value.__defaults__, value.__kwdefaults__
+            return _function, (_Place(place), value.__closure__), defaults, None, None, _set_defaults
+        if isinstance(value, _Place):
+            return _own, (int(value),)
+        if isinstance(value, CellType) and value != CellType():
+            return _cell, (), (value.cell_contents,), None, None, _fill
+        return (_cell, ()) if isinstance(value, CellType) else NotImplemented
+
+
+class _Unpickler(pickle.Unpickler):
+    def __init__(self, data: bytes, things: list[Any]) -> None:
+        super().__init__(io.BytesIO(data))
+        self._things = things
+
+    def find_class(self, module: str, name: str) -> Any:
+        if (module, name) == (__name__, _own.__name__):
+            return partial(_own, things=self._things)
+        return super().find_class(module, name)
+
+
+class _Place(int):
+    """Stands for the code of a function and its globals."""
+
+
+def _own(place: int, things: Sequence[Any]) -> Any:
+    return things[place]
+
+
+def _new(cls: type[Protocol]) -> Protocol:
+    return object.__new__(cls)
+
+
+def _function(
+    code_and_globals: tuple[Any, dict[str, Any]], closure: tuple[CellType, ...] | None
+) -> FunctionType:
+    return FunctionType(*code_and_globals, closure=closure)
+
+
+def _set_defaults(function: FunctionType, defaults: tuple[Any, Any]) -> None:
+    function.__defaults__, function.__kwdefaults__ = defaults
+
+
+def _cell() -> CellType:
+    return CellType()
+
+
+def _fill(cell: CellType, contents: tuple[Any]) -> None:
+    (cell.cell_contents,) = contents

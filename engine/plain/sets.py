@@ -1,0 +1,110 @@
+"""Sets that iterate in sorted order.
+
+Python's own order depends on PYTHONHASHSEED, on the size of a machine word, and on what the set has held earlier. The last
+point affects even sets of numbers: a set that is restored from a snapshot may iterate in another order than its original.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import fields, is_dataclass
+from enum import Enum
+from typing import Any, NoReturn
+
+from engine.core.errors import ProtocolBug
+from engine.plain.values import NodeId
+
+_NUMBERS = {int, NodeId, bool}
+_DEEPEST_OBJECT = 3  # objects may refer to each other in a cycle
+_OPERATIONS = (
+    "__and__", "__or__", "__sub__", "__xor__", "__rand__", "__ror__", "__rsub__", "__rxor__",
+    "copy", "difference", "intersection", "symmetric_difference", "union",
+)  # fmt: skip
+_CHANGES = (
+    "add", "clear", "difference_update", "discard", "intersection_update", "pop", "remove",
+    "symmetric_difference_update", "update",
+)  # fmt: skip
+
+
+def in_order(items: Iterable[Any]) -> list[Any]:
+    """The items in sorted order, even if Python cannot compare them with each other."""
+    found = list(items)
+    found.sort(key=None if _NUMBERS.issuperset(map(type, found)) else _rank)
+    return found
+
+
+def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
+    if value is None or isinstance(value, int | float):
+        return ("",) if value is None else ("a number", value)
+    if isinstance(value, str | bytes):
+        return ("bytes" if isinstance(value, bytes) else "text", value)
+    if isinstance(value, Enum):
+        return (f"class {type(value).__name__}", [value.name])
+    if isinstance(value, tuple | list):
+        return ("a tuple", [_rank(x, depth) for x in value])
+    if isinstance(value, set | frozenset):
+        return ("a set", sorted(_rank(x, depth) for x in value))
+    if is_dataclass(value) and not isinstance(value, type):
+        parts = [getattr(value, field.name) for field in fields(value)]
+    else:
+        parts = list(getattr(value, "__dict__", {}).values())
+    ranks = [_rank(x, depth + 1) for x in parts] if depth < _DEEPEST_OBJECT else []
+    return (f"class {type(value).__name__}", ranks)
+
+
+class SortedSet(set[Any]):
+    """Takes the place of `set` in a protocol's code."""
+
+    __slots__ = ()
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(in_order(set.__iter__(self)))
+
+    def pop(self) -> Any:
+        """Remove and return the first item."""
+        first = next(iter(self)) if self else super().pop()
+        self.remove(first)
+        return first
+
+    def __repr__(self) -> str:
+        return f"{{{', '.join(map(repr, self))}}}" if self else "set()"
+
+
+class SortedFrozenSet(frozenset[Any]):
+    """Takes the place of `frozenset`."""
+
+    __slots__ = ()
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(in_order(frozenset.__iter__(self)))
+
+    def __repr__(self) -> str:
+        return f"frozenset({SortedSet(self) or ''})"
+
+
+class GivenSet(SortedSet):
+    """A set that Ringcast keeps, such as `self.neighbours`. Its operators return sets that can be changed."""
+
+    __slots__ = ()
+
+
+def _returning(result: type, operation: Callable[..., Any]) -> Callable[..., Any]:
+    def apply(*sets: Any) -> Any:
+        found = operation(*sets)
+        return found if found is NotImplemented else result(found)
+
+    return apply
+
+
+def _refuse_change(*_: Any) -> NoReturn:
+    remedy = "Make a copy that you can change, as in self.peers = set(self.neighbours)"
+    raise ProtocolBug("self.neighbours and self.subscriptions cannot be changed", remedy=remedy)
+
+
+for _name in _OPERATIONS:
+    setattr(SortedSet, _name, _returning(SortedSet, getattr(set, _name)))
+    setattr(SortedFrozenSet, _name, _returning(SortedFrozenSet, getattr(frozenset, _name)))
+for _name in _CHANGES:
+    setattr(GivenSet, _name, _refuse_change)
+for _name in ("and", "or", "sub", "xor"):  # `peers -= {sender}` makes a new set, as for a frozenset
+    setattr(GivenSet, f"__i{_name}__", getattr(SortedSet, f"__{_name}__"))
+# Python's error messages use these names.
+SortedSet.__name__, GivenSet.__name__, SortedFrozenSet.__name__ = "set", "set", "frozenset"

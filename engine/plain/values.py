@@ -1,0 +1,55 @@
+"""The values that Ringcast gives to a protocol: nodes and publications."""
+
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Any, NoReturn
+
+from engine.core.errors import ProtocolBug
+
+
+class NodeId(int):
+    """A node. It compares and sorts like its number, prints as its name, and is never false."""
+
+    name: str
+
+    def __bool__(self) -> bool:
+        return True  # otherwise `if self.parent:` would be wrong for node 0 alone
+
+    def __repr__(self) -> str:
+        return self.name
+
+    def __format__(self, spec: str) -> str:
+        try:
+            return format(self.name, spec)
+        except ValueError:  # the format asks for a number
+            return format(int(self), spec)
+
+    def __setattr__(self, name: str, value: object) -> NoReturn:
+        remedy = "Keep what you know about a node in a dictionary, as in self.distance[sender] = 1"
+        raise ProtocolBug(f"the node {self} cannot be given the attribute {name}", remedy=remedy)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return node_id, (int(self), self.name)
+
+
+@lru_cache(maxsize=1 << 15)
+def node_id(number: int, name: str) -> NodeId:
+    """The node with this number and name."""
+    node = NodeId(number)
+    vars(node)["name"] = name
+    return node
+
+
+@dataclass(frozen=True, order=True, slots=True)
+class Publication:
+    """What an application has published. `id` is unique in a run, and channels are numbered from 0."""
+
+    id: int
+    channel: int
+    publisher: NodeId
+
+    def __hash__(self) -> int:
+        return self.id
+
+    def __repr__(self) -> str:
+        return f"p{self.id}"
