@@ -2,6 +2,7 @@
 <script lang="ts">
   import { TopologyView } from '../canvas/map'
   import type { Picture } from '../canvas/picture'
+  import { boxAround } from '../canvas/room'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { onTick } from '../state/animationLoop'
@@ -9,9 +10,10 @@
   import { pictures } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
   import { missedSubscribers, type Missed } from './misses'
-  import { boxBeside, boxOf, freeSide, type Box } from './placeMark'
+  import { boxOnSide, freeSide } from './placeMark'
 
   let { view }: { view: Picture } = $props()
 
@@ -62,31 +64,38 @@
   let sides = new Map<string, number>()
   let buttons = $state.raw<(Missed & Box)[]>([])
 
+  /** The boxes of these elements, in the picture's coordinates. */
+  function boxesOf(elements: Iterable<Element>): Box[] {
+    const { x, y } = view.element.getBoundingClientRect()
+    return Array.from(elements, (element) => {
+      const { left, top, right, bottom } = element.getBoundingClientRect()
+      return { left: left - x, top: top - y, right: right - x, bottom: bottom - y }
+    })
+  }
+
   function obstacles(): Box[] {
-    const origin = view.element.getBoundingClientRect()
-    const controls = view.element.closest('section')?.querySelectorAll('button:not(.missed)') ?? []
     const links =
       shown.world.m > MOST_LINKS ? [] : Array.from(shown.world.from, (_, link) => view.anchorOf({ link }))
     return [
-      ...view.spots().map(boxOf),
-      ...links.flatMap((at) => (at ? [boxOf({ ...at, r: LINK_R })] : [])),
-      ...Array.from(controls, (control) => {
-        const { x, y, width, height } = control.getBoundingClientRect()
-        return { x: x - origin.x, y: y - origin.y, width, height }
-      }),
+      ...view.spots().map((spot) => boxAround(spot, spot.r)),
+      ...links.flatMap((at) => (at ? [boxAround(at, LINK_R)] : [])),
+      ...boxesOf(view.element.closest('section')?.querySelectorAll('button:not(.missed)') ?? []),
     ]
   }
 
-  /** A button keeps its side for as long as that is free. */
+  /** A button keeps its side for as long as that is free. It avoids an open card if it can, so that the card can stay. */
   function arrange(): void {
     const [before, taken] = [sides, obstacles()]
+    const cards = boxesOf(document.querySelectorAll('.card.floating'))
     const tried = missed.toSorted((a, b) => Number(before.has(b.id)) - Number(before.has(a.id)))
     sides = new Map()
     for (const mark of tried.slice(0, MOST_TRIED)) {
       const node = view.anchorOf({ node: shown.indexOf(mark.id) })
-      const side = node ? freeSide(node, sizeOf(mark), view.size, taken, before.get(mark.id)) : -1
-      if (!node || side < 0) continue
-      taken.push(boxBeside(node, side, sizeOf(mark), view.size))
+      const side = [[...taken, ...cards], taken]
+        .map((boxes) => (node ? freeSide(node, sizeOf(mark), view.size, boxes, before.get(mark.id)) : -1))
+        .find((found) => found >= 0)
+      if (!node || side === undefined) continue
+      taken.push(boxOnSide(node, side, sizeOf(mark), view.size))
       if (sides.set(mark.id, side).size === MOST_BUTTONS) return
     }
   }
@@ -102,7 +111,7 @@
       const placed = [...sides].flatMap(([id, side]) => {
         const mark = missed.find((one) => one.id === id)
         const node = view.anchorOf({ node: shown.indexOf(id) })
-        return mark && node ? [{ ...mark, ...boxBeside(node, side, sizeOf(mark), view.size) }] : []
+        return mark && node ? [{ ...mark, ...boxOnSide(node, side, sizeOf(mark), view.size) }] : []
       })
       if (JSON.stringify(placed) !== JSON.stringify(buttons)) buttons = placed
     })
@@ -121,10 +130,10 @@
 {#each buttons as mark (mark.id)}
   <button
     class="missed"
-    style:translate="{Math.round(mark.x)}px {Math.round(mark.y)}px"
-    style:width="{mark.width}px"
-    style:height="{mark.height}px"
-    style:font-size="{mark.height / 2}px"
+    style:translate="{Math.round(mark.left)}px {Math.round(mark.top)}px"
+    style:width="{sizeOf(mark).width}px"
+    style:height="{sizeOf(mark).height}px"
+    style:font-size="{sizeOf(mark).height / 2}px"
     aria-label="Node {shown.name(mark.id)} {missText(mark)} · Why?"
     data-testid="missed"
     onclick={() => explain(mark)}

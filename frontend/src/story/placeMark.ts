@@ -1,11 +1,12 @@
 /** Finds room for a label beside a node. */
-import type { Point, Spot } from '../canvas/types'
+import { boxAround, isFree } from '../canvas/room'
+import type { Anchor } from '../canvas/types'
+import type { Box } from '../util/box'
 
-export interface Box extends Point {
+interface Size {
   width: number
   height: number
 }
-type Size = Pick<Box, 'width' | 'height'>
 
 /** The map keeps the room below a missed subscriber free of captions, so that side comes first. */
 const SIDES = [
@@ -21,38 +22,25 @@ const SIDES = [
 const GAP = 4
 
 /** The box on one side of a node. At the edge of the picture, a box above or below the node moves sideways. */
-export function boxBeside(node: Point & { r: number }, side: number, size: Size, picture: Size): Box {
+export function boxOnSide(node: Anchor, side: number, { width, height }: Size, picture: Size): Box {
   const [dx, dy] = SIDES[side] ?? [0, 1]
   const reach = (node.r + GAP) * (dx && dy ? 0.75 : 1)
-  const x = node.x + dx * (reach + size.width / 2) - size.width / 2
-  const y = node.y + dy * (reach + size.height / 2) - size.height / 2
-  return { ...size, x: dx ? x : Math.max(0, Math.min(x, picture.width - size.width)), y }
+  const x = dx
+    ? node.x + dx * (reach + width / 2)
+    : Math.max(width / 2, Math.min(node.x, picture.width - width / 2))
+  return boxAround({ x, y: node.y + dy * (reach + height / 2) }, width / 2, height / 2)
 }
-
-const overlap = (a: Box, b: Box): boolean =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
-
-export const boxOf = ({ x, y, r }: Pick<Spot, 'x' | 'y' | 'r'>): Box => ({
-  x: x - r,
-  y: y - r,
-  width: 2 * r,
-  height: 2 * r,
-})
 
 /** The first side on which a label covers nothing, beginning with the side that it has; -1: there is none. */
 export function freeSide(
-  node: Point & { r: number },
+  node: Anchor,
   size: Size,
   picture: Size,
   taken: readonly Box[],
   present = -1,
 ): number {
-  const isFree = (side: number): boolean => {
-    const box = boxBeside(node, side, size, picture)
-    const isInside =
-      box.x >= 0 && box.y >= 0 && box.x + box.width <= picture.width && box.y + box.height <= picture.height
-    return isInside && !taken.some((other) => overlap(box, other))
-  }
+  const bounds = { left: 0, top: 0, right: picture.width, bottom: picture.height }
+  const fits = (side: number): boolean => isFree(boxOnSide(node, side, size, picture), bounds, taken)
   if (node.x < 0 || node.x > picture.width) return -1
-  return present >= 0 && isFree(present) ? present : SIDES.findIndex((_, side) => isFree(side))
+  return present >= 0 && fits(present) ? present : SIDES.findIndex((_, side) => fits(side))
 }
