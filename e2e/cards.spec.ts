@@ -11,13 +11,16 @@ import {
   drawer,
   expect,
   menuItem,
+  node as nodeView,
   openSession,
   rested,
   showDetails,
+  speed,
   until,
   watcherOf,
 } from './page.ts'
 import { runCommand } from './palette.ts'
+import { openExampleFile } from './pictures.ts'
 import { pause, play, timeButton } from './time.ts'
 
 /** Node 0 publishes to node 2, and a hop takes half a second. */
@@ -140,6 +143,26 @@ test('a card opens beside what was clicked, and Details opens the drawer @slow',
     await menuItem(page, 'Corrupt')
     await until(page, () => window.ringcast.commands.includes('corrupt'))
   })
+})
+
+test('a card stays where it has opened while its node moves away @slow', async ({ page }) => {
+  await openExampleFile(page, 'out-of-reach')
+  await clickNode(page, 's')
+  await expect(card(page)).toBeVisible()
+  await page.mouse.move(0, 0)
+  await rested(page)
+  const [before, start] = [(await card(page).boundingBox())!, (await nodeView(page, 's')).screen!]
+  await speed(page, 20)
+  await play(page)
+  await page.waitForFunction(({ x, y }) => {
+    const now = window.ringcast.node('s')!.screen!
+    return Math.hypot(now.x - x, now.y - y) > 60
+  }, start)
+  await pause(page)
+  // The card's height follows its text.
+  const after = (await card(page).boundingBox())!
+  expect(after.x).toBe(before.x)
+  expect(Math.abs(after.y - before.y)).toBeLessThan(Math.abs(after.height - before.height) + 2)
 })
 
 test('a click on a message offers Drop, Hold and Deliver now @slow', async ({ page }) => {

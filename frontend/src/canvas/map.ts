@@ -172,6 +172,7 @@ export class TopologyView extends Picture {
     const { scene } = this
     if (!scene) return
     if (gliding || panned) project(scene)
+    if (panned || (gliding && !scene.walks)) this.framing++
     if (panned) this.options.onCamera?.()
     this.point(this.options)
     this.moment = {
@@ -221,6 +222,7 @@ export class TopologyView extends Picture {
     this.seen = { state: print, paths: paths.version }
     if (fresh) {
       project(scene)
+      this.framing++
       painter.everything()
     } else painter.note(changes)
   }

@@ -49,6 +49,8 @@ export class OverlayView extends Picture {
   /** Layers need a camera. It stays still, because zooming lays the structure out again in a larger box. */
   private readonly camera = new Camera()
   private zoom = WHOLE
+  /** The zoom and the size for which the figure was laid out. */
+  private framed = ''
   private wrongMask = FLAG.anyWrong
   private parts: Part[] = []
   private connecting = false
@@ -264,6 +266,9 @@ export class OverlayView extends Picture {
     })
     this.others = [...others.values()]
     const { scale, x, y } = this.zoom
+    const framed = [scale, x, y, width, height].join()
+    if (framed !== this.framed) this.framing++
+    this.framed = framed
     this.figure = new Figure(this.overlay, {
       world,
       state,

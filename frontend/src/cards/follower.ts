@@ -1,8 +1,8 @@
 /**
- * Keeps a card beside its subject, frame by frame.
+ * Places a card beside its subject, and leaves it there, because a button that moves is hard to hit.
  *
- * The card follows the camera at once. If the subject only creeps, as a mobile node does, the card waits and then
- * catches up, because a button that never rests is hard to hit. Under the pointer, the card's buttons do not move at all.
+ * The card stays when its text changes, and when its subject moves by itself, as a mobile node does. It moves only with the
+ * whole picture, as in a zoom, or to uncover a control or its subject. Under the pointer, its buttons do not move at all.
  */
 import { isCut } from '../canvas/failures'
 import { along } from '../canvas/overlay/curve'
@@ -13,13 +13,13 @@ import type { Run } from '../run/run.svelte'
 import { pictures } from '../state/hook'
 import { picked } from '../state/picked.svelte'
 import type { Box } from '../util/box'
-import { choose, rectOf, tailOf } from './placement'
+import { choose, covers, rectOf, tailOf } from './placement'
 import type { Choice, Obstacles, Surroundings } from './placement'
 
-/** Distances in px: from the edges, of a step that counts as the camera's, and that a subject may creep away. */
-const [MARGIN, LEAP, CREEP] = [6, 3, 20]
-/** The pause between two searches for a better position, ms. */
-const SEARCH_MS = 250
+/** The distance from the edges, px. */
+const MARGIN = 6
+/** The pause between two checks of what the card covers, ms. */
+const CHECK_MS = 250
 const CONTROLS = 'button, a[href], input, select, [role=slider], #drawer'
 const ON_LINK = [0.1, 0.2, 0.3, 0.4, 0.6, 0.7, 0.8, 0.9]
 /** A card avoids the crosses of up to so many cut links. Among more, no single cross matters. */
@@ -35,22 +35,23 @@ const inset = ({ left, top, right, bottom }: Box): Box => ({
 const isVisible = (element: Element): boolean =>
   element.clientWidth > 0 && element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
 
-/** The picture that was clicked, or else another picture of the run that draws the subject. */
-function locate(pointed: Pointed, shown: Run): { picture: Picture; anchor: Anchor | null } | undefined {
-  const found = [...pictures]
+/** The visible pictures of the run, beginning with the picture that was clicked. */
+function locate(pointed: Pointed, shown: Run): { picture: Picture; anchor: Anchor | null }[] {
+  return [...pictures]
     .flatMap(([picture, of]) => (of === shown && picture instanceof Picture ? [picture] : []))
     .filter(({ element }) => isVisible(element))
     .toSorted((a, b) => Number(b === picked.picture) - Number(a === picked.picture))
     .map((picture) => ({ picture, anchor: picture.anchorOf(pointed) }))
-  return found.find(({ anchor }) => anchor) ?? found[0]
 }
 
 export class Follower {
   private choice: Choice | null = null
-  private placed: { subject: Point; card: Box; buttonsAt: number; layout: string } | null = null
-  private before: Point | null = null
-  private movedAt = 0
-  private searchedAt = -Infinity
+  /** Where the subject was when the card was placed. `layout` changes when the picture moves. */
+  private origin: { picture: Picture; layout: string; subject: Anchor } | null = null
+  private buttonsAt: number | null = null
+  private checkedAt = -Infinity
+  /** The card has moved with the picture since its position was chosen. */
+  private hasMoved = false
 
   constructor(
     private readonly card: HTMLElement,
@@ -60,46 +61,53 @@ export class Follower {
 
   /** `isHeld`: the pointer is on the card. */
   update(isHeld: boolean): void {
-    const { card, placed } = this
-    const found = locate(this.pointed(), this.shown)
+    const { card, origin, buttonsAt } = this
+    const all = locate(this.pointed(), this.shown)
+    const layoutOf = ({ element, framing }: Picture): string =>
+      JSON.stringify([element.getBoundingClientRect(), framing, innerWidth, innerHeight])
+    const kept = all.find(({ picture }) => picture === origin?.picture && layoutOf(picture) === origin.layout)
+    const found = kept ?? all.find(({ anchor }) => anchor) ?? all[0]
     card.style.visibility = found ? '' : 'hidden'
     if (!found) return
     const buttons = card.querySelector<HTMLElement>('[role=menu]')?.offsetTop ?? 0
-    const box = found.picture.element.getBoundingClientRect()
-    const { x, y, r } = found.anchor ?? { x: 0, y: 0, r: 0 }
-    const subject = { x: box.left + x, y: box.top + y, r }
-    if (isHeld && placed) {
-      card.style.top = `${Math.min(placed.buttonsAt - buttons, innerHeight - MARGIN - card.offsetHeight)}px`
+    if (isHeld && buttonsAt !== null) {
+      card.style.top = `${Math.min(buttonsAt - buttons, innerHeight - MARGIN - card.offsetHeight)}px`
       return
     }
 
-    const wall = performance.now()
-    const step = apart(subject, this.before ?? subject)
-    this.before = subject
-    if (step > 0) this.movedAt = wall
+    const { picture, anchor } = found
+    const box = picture.element.getBoundingClientRect()
+    const { x, y, r } = anchor ?? { x: 0, y: 0, r: 0 }
+    const present = { x: box.left + x, y: box.top + y, r }
+    const subject = kept && origin ? origin.subject : present
+    // A subject that is not drawn yet gives the card no position to keep.
+    if (!kept) this.origin = anchor && { picture, layout: layoutOf(picture), subject }
+    this.hasMoved ||= !kept
     const size = { width: card.offsetWidth, height: card.offsetHeight }
-    const layout = [size.width, size.height, box.left, box.top, box.width, box.height].join()
-    const drift = placed ? apart(subject, placed.subject) : Infinity
-    const rests = wall - this.movedAt > SEARCH_MS
-    const isLaidOut = layout === placed?.layout
-    const follows = !isLaidOut || step > LEAP || drift > CREEP || (drift > 0 && rests)
-    const searches = !isLaidOut || wall - this.searchedAt > SEARCH_MS
-    if (!follows && !searches) return
-
     const window = inset({ left: 0, top: 0, right: innerWidth, bottom: innerHeight })
     const around: Surroundings = { subject, size, pane: inset(box), window }
-    if (searches || !this.choice) {
-      this.searchedAt = wall
-      const controls = this.controls()
-      if (!follows && !controls.some((control) => placed && overlap(placed.card, control))) return
-      this.choice = choose(around, { controls, spots: this.spots(found.picture, box, around) }, this.choice)
-    }
-    const rect = rectOf(this.choice, around)
-    const tail = found.anchor && tailOf(rect, this.choice.side, subject)
-    this.placed = { subject, card: rect, buttonsAt: rect.top + buttons, layout }
+    const choice = (this.choice = this.checked(picture, box, around))
+    const rect = rectOf(choice, around)
+    const tail = anchor && tailOf(rect, choice.side, present)
+    this.buttonsAt = rect.top + buttons
     Object.assign(card.style, { left: `${rect.left}px`, top: `${rect.top}px` })
     card.style.setProperty('--tail', `${tail ?? 0}px`)
-    card.dataset.side = tail === null ? '' : this.choice.side
+    card.dataset.side = tail === null ? '' : choice.side
+  }
+
+  /** The card's position, which is chosen again only if the picture has moved or the card is in the way. */
+  private checked(picture: Picture, box: Box, around: Surroundings): Choice {
+    const { choice } = this
+    const wall = performance.now()
+    if (choice && wall - this.checkedAt < CHECK_MS) return choice
+    this.checkedAt = wall
+    const controls = this.controls()
+    if (choice && !this.hasMoved) {
+      const rect = rectOf(choice, around)
+      if (!covers(rect, around.subject) && !controls.some((control) => overlap(rect, control))) return choice
+    }
+    this.hasMoved = false
+    return choose(around, { controls, spots: this.spots(picture, box, around) }, choice)
   }
 
   /** Open dialogs, such as this card, lie above the page, so their controls need no room. */

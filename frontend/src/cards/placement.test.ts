@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { overlap } from '../canvas/room'
+import { boxAround, overlap } from '../canvas/room'
 import type { Box } from '../util/box'
 import { choose, rectOf, tailOf, type Obstacles, type Surroundings } from './placement'
 
@@ -12,12 +12,7 @@ const around = (x: number, y: number, pane: Box = PANE): Surroundings => ({
 })
 const NOTHING: Obstacles = { controls: [], spots: [] }
 const placed = (where: Surroundings, obstacles = NOTHING): Box => rectOf(choose(where, obstacles), where)
-const box = (x: number, y: number, r: number): Box => ({
-  left: x - r,
-  top: y - r,
-  right: x + r,
-  bottom: y + r,
-})
+const box = (x: number, y: number, r: number): Box => boxAround({ x, y }, r)
 
 describe('a card', () => {
   it('lies above its subject if there is room, with its tail in the middle', () => {
@@ -47,6 +42,24 @@ describe('a card', () => {
     expect(overlap(placed(around(350, 400), { controls: [], spots }), box(350, 300, 14))).toBe(false)
     const lowerHalf = { left: 0, top: 390, right: 1400, bottom: 900 }
     expect(placed(around(350, 400), { controls: [lowerHalf], spots }).bottom).toBeLessThan(390)
+  })
+
+  it('finds the one gap between the nodes, on any side and anywhere along that side', () => {
+    const grid = [...Array(36).keys()].flatMap((i) =>
+      [...Array(31).keys()].map((k) => ({ x: 20 * i, y: 100 + 20 * k, r: 4, cost: 2 })),
+    )
+    for (let share = 0; share <= 1; share += 0.25)
+      for (const middle of [
+        { x: 220 + 260 * share, y: 288 },
+        { x: 220 + 260 * share, y: 512 },
+        { x: 188, y: 320 + 160 * share },
+        { x: 512, y: 320 + 160 * share },
+      ]) {
+        const gap = boxAround(middle, 130 + 22, 80 + 22)
+        const spots = grid.filter((spot) => !overlap(gap, boxAround(spot, spot.r)))
+        const card = placed(around(350, 400), { controls: [], spots })
+        expect(spots.filter((spot) => overlap(card, boxAround(spot, 2)))).toEqual([])
+      }
   })
 
   it('keeps its side while that side is as good as any other', () => {

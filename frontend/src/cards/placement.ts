@@ -34,11 +34,14 @@ export interface Obstacles {
 const GAP = 12
 /** The tail keeps this distance from the card's corners. */
 const CORNER = 20
-const COST = { subject: 1e7, control: 1e5, leavingPane: 1e4, noTail: 3, change: 0.9 }
+/** Covering a node costs 2, so a card would rather lose its tail and change its side. */
+const COST = { subject: 1e7, control: 1e5, leavingPane: 1e4, noTail: 1, change: 0.9 }
+/** An open card stays where it is, so it prefers a position with room for another line of text, px. */
+const GROWTH = 20
 
 /** In the order of preference. */
 const CHOICES: readonly Choice[] = [true, false].flatMap((inPane) =>
-  [0.5, 0.82, 0.18].flatMap((share) =>
+  [0.5, 0.66, 0.34, 0.82, 0.18, 0.92, 0.08, 1, 0].flatMap((share) =>
     (['above', 'below', 'right', 'left'] as const).map((side) => ({ side, share, inPane })),
   ),
 )
@@ -46,7 +49,7 @@ const CHOICES: readonly Choice[] = [true, false].flatMap((inPane) =>
 const clamp = (x: number, least: number, most: number): number => Math.max(least, Math.min(most, x))
 const isLevel = (side: Side): boolean => side === 'left' || side === 'right'
 
-const covers = (card: Box, { x, y, r }: Anchor): boolean =>
+export const covers = (card: Box, { x, y, r }: Anchor): boolean =>
   Math.hypot(x - clamp(x, card.left, card.right), y - clamp(y, card.top, card.bottom)) < r
 
 export function rectOf({ side, share, inPane }: Choice, around: Surroundings): Box {
@@ -78,18 +81,20 @@ export function tailOf(card: Box, side: Side, { x, y, r }: Anchor): number | nul
 
 /** The best position. The card keeps its `current` position unless another is clearly better. */
 export function choose(around: Surroundings, obstacles: Obstacles, current: Choice | null = null): Choice {
-  const { subject, pane } = around
+  const { subject, size, pane } = around
   const costs = CHOICES.map((choice, rank) => {
     const card = rectOf(choice, around)
+    const grown = rectOf(choice, { ...around, size: { ...size, height: size.height + GROWTH } })
+    const coveredOf = (spot: Anchor): number => (covers(card, spot) ? 1 : covers(grown, spot) ? 0.2 : 0)
     const sticksOut = card.right > pane.right + 1 || card.bottom > pane.bottom + 1
     return (
       (covers(card, subject) ? COST.subject : 0) +
       obstacles.controls.filter((control) => overlap(card, control)).length * COST.control +
       (choice.inPane ? (sticksOut ? 2 * COST.leavingPane : 0) : COST.leavingPane) +
-      obstacles.spots.reduce((sum, spot) => sum + (covers(card, spot) ? spot.cost : 0), 0) +
+      obstacles.spots.reduce((sum, spot) => sum + coveredOf(spot) * spot.cost, 0) +
       (tailOf(card, choice.side, subject) === null ? COST.noTail : 0) +
       (choice === current ? 0 : COST.change) +
-      rank / 100
+      rank / 1000
     )
   })
   return CHOICES[costs.indexOf(Math.min(...costs))]!
