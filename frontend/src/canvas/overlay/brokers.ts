@@ -1,13 +1,15 @@
 /** With which broker each client has been, and what was published for it meanwhile. */
 import type { Stay } from '../../run/attachments'
+import { isAlive } from '../failures'
 import { tickLabel, tickSeconds } from '../timeline/geometry'
 import { brokerColor, type Theme } from '../theme'
 import type { Drawing, Overlay, Scene, Seat } from './drawing'
-import { HEIGHT, widthOfNames } from './nodes'
+import { HEIGHT, scaleOf, widthOfNames } from './nodes'
 
 export const BROKERS: Overlay = { whole: true, timed: true, draw }
 
-/** The time that is shown, s. */
+/** The shortest and the longest time that is shown, s. */
+const LEAST_SPAN = 10
 const SPAN = 120
 /** A publication that takes longer has waited for its subscriber, s. */
 const LATE = 1
@@ -18,7 +20,7 @@ const DOTS = 6
 /** In a narrower picture the key has two lines, px. */
 const KEY_WIDTH = 350
 /** Rows are not higher, and have names and dots of their own only if they are not lower, px. */
-const HIGHEST = 52
+const HIGHEST = 68
 const LOWEST = 12
 
 /** The times that are shown. */
@@ -28,17 +30,32 @@ interface Axis {
   xOf: (t: number) => number
 }
 
+/** How much larger than in a thumbnail the texts and the dots are. */
+const enlarged = (scene: Scene): number => Math.min(scaleOf(scene), 1.2 * scene.theme.scale)
+
 function draw(scene: Scene): Drawing {
-  const { state, theme, world, history } = scene
-  const { left: edge, top, right } = scene.box
-  const clients = history.clients()
-  const wraps = right - edge < KEY_WIDTH
-  const key = wraps ? 2 * KEY : KEY
-  const height = Math.min(HIGHEST, (scene.box.bottom - AXIS - key - top) / Math.max(1, clients.length))
-  const names = Math.min(64, widthOfNames(scene)) + (height < HEIGHT ? 12 : 4)
+  const { state, theme, world, history, box } = scene
+  const k = enlarged(scene)
+  // The last time on the axis needs room to the right of its tick.
+  const [edge, right] = [box.left, box.right - 10 * k]
+  // A node that has been off throughout the record may be a broker, and has nothing to show.
+  const clients = history
+    .clients()
+    .filter((v) => isAlive(state, v) || history.staysOf(v).some(({ broker }) => broker >= 0))
+  const wraps = box.right - edge < KEY_WIDTH * k
+  const room = box.bottom - box.top - k * (AXIS + (wraps ? 2 * KEY : KEY))
+  const height = Math.min(k * HIGHEST, room / Math.max(1, clients.length))
+  const top = box.top + (room - clients.length * height) / 2
+  const least = Math.min(64, widthOfNames(scene))
+  const widened = Math.min(2.2 * k * least, (least * height) / HEIGHT, (right - edge) / 7)
+  const names = Math.max(least, widened) + (height < HEIGHT ? 12 : 4)
   const left = edge + names
-  const end = Math.max(state.t, 10)
-  const begin = Math.max(0, end - SPAN)
+  // A run that opens at a later moment has no record of the time before that moment.
+  const starts = clients.flatMap((v) => history.staysOf(v)[0]?.from ?? [])
+  const first = starts.reduce((a, b) => Math.min(a, b), starts[0] ?? state.t)
+  const now = state.t
+  const end = Math.max(now, first + LEAST_SPAN)
+  const begin = Math.max(first, end - SPAN)
   const xOf = (t: number): number =>
     left + ((Math.min(Math.max(t, begin), end) - begin) / (end - begin)) * (right - left)
   const axis = { begin, end, xOf }
@@ -47,13 +64,20 @@ function draw(scene: Scene): Drawing {
     x: height < HEIGHT ? left - 8 : edge + names / 2 - 2,
     y: top + (row + 0.5) * height,
   }))
-  const dots = height < LOWEST ? 0 : DOTS
-  const thick = Math.max(1, height - dots - (height < HEIGHT ? 2 : 5))
+  /** The size of a dot, relative to the dots of a low row. */
+  const dot = Math.max(1, Math.min(1.5 * k, height / 30))
+  const dots = height < LOWEST ? 0 : DOTS * dot
+  const thick = Math.max(1, height - dots - (height < HEIGHT ? 2 : Math.max(5, height / 4)))
   /** The upper edge of a row's colours. */
   const aboveOf = ({ y }: Seat): number => y - (thick + dots) / 2
+  /** The stays of a client that are shown. In the past, they end at the moment that is shown. */
+  const staysOf = ({ node }: Seat): Stay[] =>
+    history
+      .staysOf(node)
+      .filter(({ from, to }) => to >= begin && from <= now)
+      .map((stay) => ({ ...stay, to: Math.min(stay.to, now) }))
 
   const paintStay = (ctx: CanvasRenderingContext2D, seat: Seat, { from, to, broker }: Stay): void => {
-    if (to <= begin || from > end) return
     const [x, width] = [xOf(from), Math.max(1, xOf(to) - xOf(from))]
     if (broker < 0) {
       ctx.fillStyle = theme.color['line-2']
@@ -63,20 +87,21 @@ function draw(scene: Scene): Drawing {
     ctx.fillStyle = brokerColor(theme, broker)
     ctx.fillRect(x, aboveOf(seat), width, thick)
     const name = world.names[broker] ?? ''
-    if (thick < 11 || ctx.measureText(name).width + 8 > width) return
-    ctx.fillStyle = theme.color['ink-2']
+    if (thick < 11 * k || ctx.measureText(name).width + 8 > width) return
+    ctx.fillStyle = theme.color.ink
     ctx.fillText(name, x + 4, aboveOf(seat) + thick / 2 + 0.5)
   }
   const paintDots = (ctx: CanvasRenderingContext2D, seat: Seat): void => {
     for (const { published, delivered, missed } of history.expectedBy(seat.node)) {
-      const waits = delivered === null || delivered > end
-      if (published < begin || (waits ? end : delivered) - published <= LATE) continue
+      const waits = delivered === null || delivered > now
+      if (published < begin || (waits ? now : delivered) - published <= LATE) continue
       paintDot(
         ctx,
         theme,
         xOf(published),
         dots ? aboveOf(seat) + thick + dots / 2 + 0.5 : seat.y,
         missed ? 'missed' : waits ? 'pending' : 'late',
+        dot,
       )
     }
   }
@@ -84,19 +109,24 @@ function draw(scene: Scene): Drawing {
     seats,
     room: { width: names, height },
     order: [...seats.keys()],
-    seatAt: ({ x, y }) => (x < edge || x > right ? -1 : Math.floor((y - top) / height)),
+    // Only clients have rows. The map shows a broker that is switched off.
+    aside: () => [],
+    seatAt: ({ x, y }) => (x < edge || x > box.right ? -1 : Math.floor((y - top) / height)),
     paintGround(ctx) {
       const bottom = top + clients.length * height
-      paintAxis(ctx, scene, axis, bottom)
-      paintKey(ctx, theme, wraps ? edge : left, bottom + AXIS + KEY / 2, wraps)
+      paintAxis(ctx, scene, axis, top, bottom)
+      paintKey(ctx, scene, wraps ? edge : left, bottom + k * (AXIS + KEY / 2), wraps)
       ctx.font = `500 11px ${theme.sans}`
       ctx.textBaseline = 'middle'
       ctx.textAlign = 'right'
       ctx.fillStyle = theme.color['ink-2']
       if (height < HEIGHT && height >= LOWEST)
         for (const { node, x, y } of seats) ctx.fillText(world.names[node] ?? '', x - 8, y)
+      ctx.font = `500 ${11 * k}px ${theme.sans}`
       ctx.textAlign = 'left'
-      for (const seat of seats) for (const stay of history.staysOf(seat.node)) paintStay(ctx, seat, stay)
+      if (now < first)
+        ctx.fillText(`The record begins at ${tickLabel(first, 0.1)}.`, left + 8, (top + bottom) / 2)
+      for (const seat of seats) for (const stay of staysOf(seat)) paintStay(ctx, seat, stay)
       for (const seat of seats) paintDots(ctx, seat)
     },
     paintFocus(ctx, { node }) {
@@ -105,38 +135,46 @@ function draw(scene: Scene): Drawing {
       ctx.strokeStyle = theme.color.ink
       ctx.lineWidth = 1.6
       for (const seat of seats)
-        for (const { from, to, broker } of history.staysOf(seat.node))
-          if (broker === node && to > begin && from < end)
-            ctx.strokeRect(xOf(from), aboveOf(seat), xOf(to) - xOf(from), thick)
+        for (const { from, to, broker } of staysOf(seat))
+          if (broker === node) ctx.strokeRect(xOf(from), aboveOf(seat), xOf(to) - xOf(from), thick)
     },
   }
 }
 
 type Dot = 'pending' | 'late' | 'missed'
 
-function paintDot(ctx: CanvasRenderingContext2D, theme: Theme, x: number, y: number, dot: Dot): void {
+function paintDot(
+  ctx: CanvasRenderingContext2D,
+  theme: Theme,
+  x: number,
+  y: number,
+  dot: Dot,
+  size: number,
+): void {
+  const r = 2 * size
   ctx.lineWidth = 1.2
   ctx.strokeStyle = theme.color[dot === 'missed' ? 'wrong-ink' : 'pub']
   ctx.fillStyle = theme.color[dot === 'late' ? 'pub' : 'paper']
   ctx.beginPath()
   if (dot === 'missed')
-    for (const dy of [-2, 2]) {
-      ctx.moveTo(x - 2, y - dy)
-      ctx.lineTo(x + 2, y + dy)
+    for (const dy of [-r, r]) {
+      ctx.moveTo(x - r, y - dy)
+      ctx.lineTo(x + r, y + dy)
     }
-  else ctx.arc(x, y, 2, 0, 2 * Math.PI)
+  else ctx.arc(x, y, r, 0, 2 * Math.PI)
   ctx.fill()
   ctx.stroke()
 }
 
 function paintKey(
   ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  scene: Scene,
   left: number,
   top: number,
   wraps: boolean,
 ): void {
-  ctx.font = `400 11px ${theme.sans}`
+  const [{ theme }, k] = [scene, enlarged(scene)]
+  ctx.font = `400 ${11 * k}px ${theme.sans}`
   ctx.textAlign = 'left'
   ctx.textBaseline = 'middle'
   let [x, y] = [left + 3, top]
@@ -145,22 +183,24 @@ function paintKey(
     ['came later', 'late'],
     ['missed', 'missed'],
   ] as const) {
-    paintDot(ctx, theme, x, y, dot)
+    paintDot(ctx, theme, x, y, dot, 1.3 * k)
     ctx.fillStyle = theme.color['ink-2']
-    ctx.fillText(text, x + 7, y + 0.5)
-    x += ctx.measureText(text).width + 24
-    if (wraps && dot === 'pending') [x, y] = [left + 3, top + KEY - 4]
+    ctx.fillText(text, x + 7 * k, y + 0.5)
+    x += ctx.measureText(text).width + 24 * k
+    if (wraps && dot === 'pending') [x, y] = [left + 3, top + k * (KEY - 4)]
   }
 }
 
 function paintAxis(
   ctx: CanvasRenderingContext2D,
-  { theme, box }: Scene,
+  scene: Scene,
   { begin, end, xOf }: Axis,
+  top: number,
   bottom: number,
 ): void {
-  const step = tickSeconds(end - begin, xOf(end) - xOf(begin), 60)
-  ctx.font = `400 11px ${theme.sans}`
+  const [{ theme }, k] = [scene, enlarged(scene)]
+  const step = tickSeconds(end - begin, xOf(end) - xOf(begin), 60 * k)
+  ctx.font = `400 ${11 * k}px ${theme.sans}`
   ctx.textAlign = 'center'
   ctx.textBaseline = 'alphabetic'
   ctx.fillStyle = theme.color['ink-3']
@@ -169,9 +209,9 @@ function paintAxis(
   for (let t = Math.ceil(begin / step) * step; t <= end; t += step) {
     const x = Math.round(xOf(t)) + 0.5
     ctx.beginPath()
-    ctx.moveTo(x, box.top)
+    ctx.moveTo(x, top)
     ctx.lineTo(x, bottom + 4)
     ctx.stroke()
-    ctx.fillText(tickLabel(t, step), x, bottom + 17)
+    ctx.fillText(tickLabel(t, step), x, bottom + 17 * k)
   }
 }
