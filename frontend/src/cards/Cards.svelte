@@ -1,6 +1,6 @@
-<!-- Shows the card of the picked message or of the selection. On a phone it keeps a row free for the card. -->
+<!-- Shows the card of the picked message or of the selection. On a phone it keeps a row free, which has the legend until a card opens. -->
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte'
+  import { onDestroy, untrack, type Snippet } from 'svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -9,6 +9,9 @@
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { embedding } from '../util/embedding'
   import { media } from '../util/media.svelte'
+
+  /** `children`: the legend. */
+  let { children }: { children: Snippet } = $props()
 
   const shown = $derived(comparison.inspected)
   /** In a poll, a watcher's click is a vote. */
@@ -39,7 +42,10 @@
       {#if target}<SelectionCard {target} {shown} />{/if}
     {:catch}<NotLoaded />{/await}
   {:else if reserves && run.summary}
-    <p class="mute">Tap a node, link or message to {session.owner ? 'fail or ' : ''}inspect it.</p>
+    <div class="idle">
+      {@render children()}
+      <p class="mute">Tap a node, link or message to {session.owner ? 'fail or ' : ''}inspect it.</p>
+    </div>
   {/if}
 </div>
 
@@ -51,8 +57,10 @@
   .reserved {
     min-height: 62px;
   }
-  p {
+  .idle {
     flex: 1;
+    min-width: 0;
+    --justify: center;
     text-align: center;
   }
 </style>

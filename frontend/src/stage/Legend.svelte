@@ -74,6 +74,7 @@
   .key {
     display: flex;
     flex-wrap: wrap;
+    justify-content: var(--justify, start);
     gap: 0 18px;
     height: 32px;
     padding: 0 var(--inset);

@@ -36,7 +36,7 @@
   /** The introduction takes the place of the story line, unless that has an error to tell. */
   const interrupted = $derived(run.outage !== null || notices.list.some(({ problem }) => problem))
 
-  /** The introduction explains its symbols itself, and a low or narrow stage has no room for them. */
+  /** The introduction explains its symbols itself, and a phone shows them in the row of the cards. */
   const hasLegend = $derived(!introduction.chapter && !ui.presenting && !media.phone && !media.flat)
 
   $effect(() => {
@@ -85,7 +85,9 @@
         <TintLegend tint={ui.tint} />
       {/await}
     {:else if hasLegend}<Legend />{/if}
-    {#if !introduction.chapter}<Cards />{/if}
+    {#if !introduction.chapter}<Cards>
+        {#if !ui.tint}<Legend />{/if}
+      </Cards>{/if}
     {#if ui.presenting}
       <div class="strip">
         {#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}
