@@ -147,6 +147,12 @@ class Port:
         remedy = "self.to() reaches only a neighbour, such as `sender` or a node in self.neighbours"
         raise ProtocolBug(f"node {self.node_name(v)} sends to {whom}", remedy=remedy)
 
+    def repeat(self, v: int, period_s: float, m: Any) -> None:
+        """The same as `after`, for the next period of a timer whose arguments have been checked."""
+        sim = self._sim
+        sim.event_queue.push((sim.now + period_s, sim.seq, v, LOCAL, sim.kinds[type(m)], m))
+        sim.seq += 1
+
     def add_to_counter(self, name: str, amount: float) -> None:
         """Add to one of the protocol's own metrics. Raises ProtocolBug."""
         add_to_counter(self._sim.counters, name, amount)

@@ -64,7 +64,8 @@ class SimulatorState:
         self.traffic, self.radio_s = Meter.starting(0.0, self.alive)
         self.travel = [[0, 0, 0] for _ in spec.messages]
         self.dropped = [0] * len(REASONS)
-        self.event_queue = EventQueue(self.n * sum(1 / period for period in self.periods))
+        own_timers = 0 if spec.objects is None else 1  # a guess, which affects only the speed
+        self.event_queue = EventQueue(self.n * (own_timers + sum(1 / period for period in self.periods)))
         self.frames_in_flight: deque[Event] = deque()
         self.transmit: Callable[[Event], None] = self.frames_in_flight.append
         self.held = HeldCopies(spec)  # this, `delayed` and `split`: see engine.core.scheduling

@@ -19,6 +19,7 @@ from engine.plain.sets import GivenSet, SortedFrozenSet, SortedSet, in_order
 from engine.plain.values import NodeId, Publication, node_id
 
 FIELD_BITS = 16
+SMALL = 1 << FIELD_BITS
 _LONG = -(1 << 62)  # marks an integer that does not fit into a word
 _DOUBLE, _HALVES = struct.Struct("<d"), struct.Struct("<II")
 _ANYTHING = (NoneType, int, float, str, bytes, list, tuple, set, frozenset, deque, dict)
@@ -52,23 +53,26 @@ class Unfit(Exception):
 
 
 class Writer:
-    """What has been written: `words`, their size on the air in `fields`, and the numbers of the `publications`."""
+    """What has been written: `words`, their size on the air in `fields`, and the numbers of the `publications`.
 
-    __slots__ = ("fields", "publications", "words")
+    `has_containers`: whether a receiver needs its own copy of the values.
+    """
+
+    __slots__ = ("fields", "has_containers", "publications", "words")
 
     def __init__(self) -> None:
         self.words: list[int] = []
         self.publications: list[int] = []
-        self.fields = 0
+        self.fields, self.has_containers = 0, False
 
 
 class Reader:
-    """Gives word after word. `is_changeable`: whether anything that was read can be changed by a receiver."""
+    """Gives word after word, and the names of nodes."""
 
-    __slots__ = ("is_changeable", "name_of", "words")
+    __slots__ = ("name_of", "words")
 
     def __init__(self, words: Iterable[int], name_of: Callable[[int], str]) -> None:
-        self.words, self.name_of, self.is_changeable = iter(words), name_of, False
+        self.words, self.name_of = iter(words), name_of
 
 
 class Form(NamedTuple):
@@ -94,6 +98,10 @@ class Declared:
             raise CannotSend(f"{self.text}, which has two kinds of {form.types[0].__name__}")
         self.writers |= dict.fromkeys(form.types, (tag, write))
         self.readers[tag] = form.read
+
+    def small_tags(self) -> dict[type, int]:
+        """The tags of the types whose values below `SMALL` are written as that one word, in one field. None is 0."""
+        return {kind: self.writers[kind][0] for kind in (NoneType, bool, int, NodeId) if kind in self.writers}
 
     def write(self, value: Any, out: Writer) -> None:
         """Raises Unfit."""
@@ -185,12 +193,12 @@ def _classes_in(hint: Any) -> list[type]:
 
 def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Declared) -> Form:
     def write(values: Any, out: Writer) -> None:
+        out.has_containers = True
         _write_word(len(values), out)
         for value in in_order(values) if type(values) in (set, frozenset) else values:
             item.write(value, out)
 
     def read(source: Reader) -> Any:
-        source.is_changeable |= arrives not in (tuple, SortedFrozenSet)
         return arrives([item.read(source) for _ in range(next(source.words))])
 
     return Form(types, write, read)
@@ -198,13 +206,13 @@ def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Decl
 
 def _dictionary(sent: type, arrives: type, keys: Declared, values: Declared) -> Form:
     def write(entries: Any, out: Writer) -> None:
+        out.has_containers = True
         _write_word(len(entries), out)
         for key, value in entries.items():
             keys.write(key, out)
             values.write(value, out)
 
     def read(source: Reader) -> Any:
-        source.is_changeable = True
         return arrives({keys.read(source): values.read(source) for _ in range(next(source.words))})
 
     return Form((sent,), write, read)
@@ -214,13 +222,13 @@ def _record(
     kind: type, parts: list[Declared], split: Callable[[Any], Iterable[Any]], build: Callable[..., Any]
 ) -> Form:
     def write(record: Any, out: Writer) -> None:
+        out.has_containers = True
         if kind is tuple and len(record) != len(parts):
             raise Unfit(record, f"tuple[{', '.join(part.text for part in parts)}]")
         for part, value in zip(parts, split(record), strict=True):
             part.write(value, out)
 
     def read(source: Reader) -> Any:
-        source.is_changeable |= not issubclass(kind, tuple)
         return build([part.read(source) for part in parts])
 
     return Form((kind,), write, read)
@@ -238,10 +246,6 @@ def _enumeration(kind: type[Enum]) -> Form:
 
 def _write_word(value: int, out: Writer) -> None:
     out.words.append(int(value))
-    out.fields += 1
-
-
-def _write_nothing(value: None, out: Writer) -> None:
     out.fields += 1
 
 
@@ -278,6 +282,10 @@ def _read_bytes(source: Reader) -> bytes:
     return bytes(islice(source.words, next(source.words)))
 
 
+def _read_none(source: Reader) -> None:
+    next(source.words)
+
+
 def _read_node(source: Reader) -> NodeId:
     number = next(source.words)
     return node_id(number, source.name_of(number))
@@ -303,7 +311,7 @@ _TEXT = Form(
     (str,), lambda x, out: _write_bytes(x.encode(), out), lambda source: _read_bytes(source).decode()
 )
 _SIMPLE: dict[Any, tuple[Form, ...]] = {
-    NoneType: (Form((NoneType,), _write_nothing, lambda source: None),),
+    NoneType: (Form((NoneType,), lambda _, out: _write_word(0, out), _read_none),),
     bool: (_BOOL,),
     NodeId: (_NODE,),
     int: (_INT, _NODE, _BOOL),

@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
-from engine.core.declare import Column, Handler, Input, Layer, Message, Param
+from engine.core.declare import NONE, Column, Handler, Input, Layer, Message, Param
 from engine.layers import neighbourhood
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hello
@@ -53,7 +53,8 @@ class Objects:
         """Give node v a new object, and start it."""
         node = st.own.node[v] = object.__new__(self.cls)
         node._ringcast_st, node._ringcast_net, node._ringcast_id = st, net, v
-        node._ringcast_recipients, node._ringcast_known = self._recipients, ()
+        node._ringcast_node, node._ringcast_known = node_id(v, net.node_name(v)), ()
+        node._ringcast_all = self._recipients(node, None)
         node._ringcast_timers, node._ringcast_last_timer = {}, 0
         for name, value in self._parameters.values(st.par).items():
             setattr(node, name, value)
@@ -149,9 +150,7 @@ def _sender(signature: Signature) -> Callable[..., None]:
         node = self._node
         m = pack(signature.bound(values, named) if named or len(values) != count else values)
         v, net = node._ringcast_id, node._ringcast_net
-        if self._to is None:
-            net.broadcast(v, m)
-        elif (j := net.slot_of(v, self._to)) is not None:
+        if (j := NONE if self._to is None else net.slot_of(v, self._to)) is not None:
             net.unicast(v, j, m)
 
     send.__name__ = signature.method.__name__  # a snapshot finds a bound method by its name
@@ -163,19 +162,25 @@ def _receiver(signature: Signature) -> Handler:
     method, unpack = signature.method, signature.unpack
 
     def receive(st: Any, net: Any, v: int, j: int, m: Any) -> None:
-        w = net.sender(v, j)
-        method(_node(st, net, v), node_id(w, net.node_name(w)), *unpack(m, net.node_name)[0])
+        w, values = net.sender(v, j), m.shared_values or unpack(m, net.node_name)
+        method(_node(st, net, v), node_id(w, net.node_name(w)), *values)
 
     def receive_all(st: Any, net: Any, receivers: list[tuple[int, int]], m: Any) -> None:
+        """The same for all receivers of a broadcast in the simulator. Python calls much faster without a *."""
         if not receivers:
             return
-        nodes, name_of, w = st.own.node, net.node_name, net.sender(*receivers[0])
-        sender = node_id(w, name_of(w))
-        values, is_changeable = unpack(m, name_of)
+        nodes, values = st.own.node, m.shared_values
+        v, j = receivers[0]
+        sender, count = nodes[net.sender(v, j)].id, -1 if values is None else len(values)
         for v, _ in receivers:
             node = nodes[v]
             node._ringcast_net = net
-            method(node, sender, *(unpack(m, name_of)[0] if is_changeable else values))
+            if count == 1:
+                method(node, sender, values[0])
+            elif count == 2:
+                method(node, sender, values[0], values[1])
+            else:
+                method(node, sender, *(values or unpack(m, net.node_name)))
 
     receive.__name__ = method.__name__
     vars(receive).update(method=method, fused=receive_all)
@@ -211,7 +216,7 @@ def on_timer(st: Any, net: Any, v: int, j: int, m: Fire) -> None:
         if timer._period_s is None:
             del node._ringcast_timers[m[0]]
         else:
-            net.after(v, timer._period_s, m)
+            net.repeat(v, timer._period_s, m)
         timer._function(*timer._arguments)
 
 

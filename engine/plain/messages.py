@@ -12,7 +12,7 @@ from engine.core.contents import Packed
 from engine.core.declare import NONE, Env, Ints, Message
 from engine.core.errors import ProtocolBug
 from engine.core.rng import Stream
-from engine.plain.encoding import Declared, Reader, Types, Unfit, Writer
+from engine.plain.encoding import SMALL, Declared, Reader, Types, Unfit, Writer
 from engine.plain.values import NodeId, Publication, node_id
 
 SENDABLE = (
@@ -37,6 +37,7 @@ class Signature:
             for p in parameters
         ]
         self.carries = self.types.has_publications
+        self._small_tags = [{} if self.carries else declared.small_tags() for declared in self.declared]
         self.type = self._message_type()
         summary = " ".join((inspect.getdoc(method) or "").partition("\n\n")[0].split())
         shape = "publication" if self.carries else "structure"
@@ -46,7 +47,7 @@ class Signature:
         numbers = ["publication"] * self.carries + ["payloads", "fields", "size"]
         hints = {**dict.fromkeys(numbers, int), "words": Ints}
         name, make = self.method.__name__, namedtuple
-        body = {"__annotations__": hints, "__module__": __name__, "__slots__": (), "signature": self}
+        body = {"__annotations__": hints, "__module__": __name__, "shared_values": None, "signature": self}
         return type(name, (_Arguments, make("Words", list(hints))), body)
 
     def bound(self, values: Sequence[Any], named: Mapping[str, Any]) -> Sequence[Any]:
@@ -61,26 +62,37 @@ class Signature:
         return found.args
 
     def pack(self, values: Sequence[Any]) -> Any:
-        """The message with all these arguments. Raises ProtocolBug."""
-        out, k = Writer(), 0
-        try:
-            for declared in self.declared:
-                declared.write(values[k], out)
-                k += 1
-        except Unfit as error:
-            raise self._wrong_argument(k, error) from None
-        if not self.carries:
-            return _new_tuple(self.type, (0, out.fields, len(out.words), tuple(out.words)))
-        carried = out.publications
-        words = (*carried, *out.words)
-        return _new_tuple(
-            self.type, (carried[0] if carried else NONE, len(carried), out.fields, len(words), words)
-        )
+        """The message with all these arguments. Raises ProtocolBug.
 
-    def unpack(self, m: Any, name_of: Callable[[int], str]) -> tuple[list[Any], bool]:
-        """New copies of the arguments, and whether a receiver could change any of them."""
-        source = Reader(m[-1][m.payloads :] if self.carries else m[-1], name_of)
-        return [declared.read(source) for declared in self.declared], source.is_changeable
+        Its attribute `shared_values` has the arguments if nobody can change them, which saves reading the words again.
+        """
+        words: tuple[int, ...] = ()
+        for k, value in enumerate(values):  # most control messages have only small numbers and nodes
+            tag = self._small_tags[k].get(type(value))
+            if tag is None or not 0 <= (word := 0 if value is None else +value) < SMALL:
+                return self._pack_any(values)
+            words += (tag, word)
+        m = _new_tuple(self.type, (0, len(values), len(words), words))
+        m.shared_values = values
+        return m
+
+    def _pack_any(self, values: Sequence[Any]) -> Any:
+        out = Writer()
+        for k, value in enumerate(values):
+            try:
+                self.declared[k].write(value, out)
+            except Unfit as error:
+                raise self._wrong_argument(k, error) from None
+        carried, words = out.publications, (*out.publications, *out.words)
+        first = (carried[0] if carried else NONE,) if self.carries else ()
+        m = _new_tuple(self.type, (*first, len(carried), out.fields, len(words), words))
+        m.shared_values = None if out.has_containers else values
+        return m
+
+    def unpack(self, m: Any, name_of: Callable[[int], str]) -> list[Any]:
+        """New copies of the arguments."""
+        source = Reader(m.words[m.payloads :], name_of)
+        return [declared.read(source) for declared in self.declared]
 
     def _wrong_argument(self, k: int, error: Unfit) -> ProtocolBug:
         name, value, kind = self.names[k], error.value, type(error.value).__name__
@@ -110,16 +122,16 @@ class _Arguments(Packed):
     __slots__ = ()
 
     def arguments(self: Any, name_of: Callable[[int], str]) -> dict[str, Any]:
-        return dict(zip(self.signature.names, self.signature.unpack(self, name_of)[0], strict=True))
+        return dict(zip(self.signature.names, self.signature.unpack(self, name_of), strict=True))
 
     def is_well_formed(self: Any) -> bool:
         try:
-            return bool(self.signature.pack(self.signature.unpack(self, str)[0]) == self)
+            return bool(self.signature.pack(self.signature.unpack(self, str)) == self)
         except Exception:  # the words may be anything
             return False
 
     def corrupted(self: Any, stream: Stream, env: Env) -> Any:
-        values, _ = self.signature.unpack(self, str)
+        values = self.signature.unpack(self, str)
         return self.signature.pack([_scrambled(value, stream, env) for value in values])
 
 

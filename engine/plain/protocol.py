@@ -6,6 +6,7 @@ import reprlib
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from math import inf
+from operator import attrgetter
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
 from engine.core.declare import NONE
@@ -97,14 +98,16 @@ class Protocol:
 
     # `engine.plain.layer` sets these. They are slots, so that `vars(node)` has only what the protocol has stored.
     __slots__ = (
-        "__dict__", "_ringcast_id", "_ringcast_known", "_ringcast_last_timer", "_ringcast_net", "_ringcast_recipients",
+        "__dict__",
+        "_ringcast_all", "_ringcast_id", "_ringcast_known", "_ringcast_last_timer", "_ringcast_net", "_ringcast_node",
         "_ringcast_st", "_ringcast_timers",
     )  # fmt: skip
+    _ringcast_all: Recipients
     _ringcast_id: int
     _ringcast_known: tuple[int, ...]  # the neighbours of which the hooks have told
     _ringcast_last_timer: int
     _ringcast_net: Any
-    _ringcast_recipients: type[Recipients]
+    _ringcast_node: NodeId
     _ringcast_st: Any
     _ringcast_timers: dict[int, Timer]
 
@@ -130,10 +133,7 @@ class Protocol:
 
     # --- what a node knows
 
-    @property
-    def id(self) -> NodeId:
-        """This node."""
-        return node_id(self._ringcast_id, self._ringcast_net.node_name(self._ringcast_id))
+    id: NodeId = property(attrgetter("_ringcast_node"), doc="This node.")  # type: ignore[assignment]
 
     @property
     def now(self) -> float:
@@ -170,7 +170,7 @@ class Protocol:
     @property
     def all(self) -> Any:
         """`self.all.name(…)` broadcasts the message `name` to all nodes in radio range."""
-        return self._ringcast_recipients(self, None)
+        return self._ringcast_all
 
     def to(self, node: NodeId) -> Any:
         """`self.to(node).name(…)` sends the message `name` to a neighbour."""
@@ -180,7 +180,7 @@ class Protocol:
                 ", and test for None first" if given is None else ""
             )
             raise ProtocolBug(f"self.to() got {reprlib.repr(given)}, which is not a node", remedy=remedy)
-        return self._ringcast_recipients(self, node)
+        return type(self._ringcast_all)(self, node)
 
     def deliver(self, p: Publication) -> None:
         """Give a publication to the application. Nothing happens at the publisher, or without a subscription."""

@@ -19,7 +19,8 @@ _SAVED_SLOTS = (
     "_ringcast_id",
     "_ringcast_known",
     "_ringcast_last_timer",
-    "_ringcast_recipients",
+    "_ringcast_all",
+    "_ringcast_node",
     "_ringcast_timers",
 )
 
