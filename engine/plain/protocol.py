@@ -131,7 +131,7 @@ class Protocol:
     def neighbour_down(self, node: NodeId) -> None:
         """Called when a node has left `self.neighbours`."""
 
-    # --- what a node knows
+    # --- what a node knows. `attrgetter` is faster than a method.
 
     id: NodeId = property(attrgetter("_ringcast_node"), doc="This node.")  # type: ignore[assignment]
 
@@ -167,10 +167,7 @@ class Protocol:
 
     # --- what a node does
 
-    @property
-    def all(self) -> Any:
-        """`self.all.name(…)` broadcasts the message `name` to all nodes in radio range."""
-        return self._ringcast_all
+    all: Any = property(attrgetter("_ringcast_all"), doc="`self.all.name(…)` broadcasts the message `name`.")
 
     def to(self, node: NodeId) -> Any:
         """`self.to(node).name(…)` sends the message `name` to a neighbour."""

@@ -52,6 +52,8 @@ def counted(tree: ast.Module, text: str = "") -> ast.Module:
         )
         finite = FOR_CALLER if is_copy else COUNTER
         for node in list(ast.walk(statement)):
+            if _is_over_a_dictionary(node):
+                continue
             if isinstance(node, ast.For | ast.While):
                 name = finite if isinstance(node, ast.For) else COUNTER
                 node.body.insert(0, _placed(ast.Expr(_call(name)), node))
@@ -61,6 +63,17 @@ def counted(tree: ast.Module, text: str = "") -> ast.Module:
                 first = int(ast.get_docstring(node) is not None)
                 node.body.insert(first, _placed(ast.Expr(_call(COUNTER)), node.body[first]))
     return tree
+
+
+def _is_over_a_dictionary(node: ast.AST) -> bool:
+    """Such a loop ends, because a dictionary cannot grow meanwhile. Counting it would cost as much as a short body."""
+    match node:
+        case (
+            ast.For(iter=ast.Call(ast.Attribute(attr=view), []))
+            | ast.comprehension(iter=ast.Call(ast.Attribute(attr=view), []))
+        ):
+            return view in ("items", "keys", "values")
+    return False
 
 
 @cache

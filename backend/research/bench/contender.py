@@ -10,9 +10,11 @@ import time
 from collections.abc import Sequence
 from typing import Any
 
+from backend.research.bench.plain_beacons import Beacons
 from backend.research.bench.workload import DELAY_S, SEED, TREE_ALONE, connect
 from engine.core import engine
 from engine.core.simulator import Simulator
+from engine.plugins import load
 from engine.registry import as_tuple, parameters, protocol
 
 MAX_DEPTH = 30  # hops: more than twice the depth of these networks' trees
@@ -73,6 +75,18 @@ class Stack(Engine):
         self.sim.run(until)
 
 
+class Plain(Engine):
+    """A protocol in ordinary Python on the beacon workload. It is loaded as a user's class is, with all checks."""
+
+    def __init__(self, peers: Peers) -> None:
+        spec = load.from_object(Beacons)
+        self.sim = Simulator(spec, peers, as_tuple(spec, {"far": len(peers)}), seed=SEED, delay_s=DELAY_S)
+        self.sim.observing = False
+
+    def check(self) -> int:
+        return sum(node.distance for node in self.sim.st.own.node)
+
+
 class Simpy:
     """SimPy on the beacon workload."""
 
@@ -100,6 +114,8 @@ def make(name: str, peers: Peers) -> Engine | Simpy:
     workload, kind, *options = name.split()
     if workload == "simpy":
         return Simpy(kind, peers)
+    if kind == "plain":
+        return Plain(peers)
     if workload == "psvr":
         return Stack(kind, peers, observed=options == ["digest"])
     return Engine(kind, TREE_ALONE, {"beacon_s": 1.0, "max_depth": len(peers)}, peers, observed=False)

@@ -23,7 +23,7 @@ from backend.research.bench.workload import DEGREE, SEED, network
 from backend.terminal import clear_progress, show_progress
 from engine.run.batch import run_batch
 
-BEACONS = ("beacons compiled", "beacons interpreted", "simpy lean", "simpy idiomatic")
+BEACONS = ("beacons compiled", "beacons interpreted", "beacons plain", "simpy lean", "simpy idiomatic")
 CPP = "C++"
 PSVR = ("psvr compiled", "psvr interpreted", "psvr compiled digest", "psvr interpreted digest")
 

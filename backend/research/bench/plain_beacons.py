@@ -1,0 +1,33 @@
+"""The beacon workload as a protocol in ordinary Python, with the same rule as `simpy_nodes`."""
+
+from engine.plain.protocol import Protocol, message
+from engine.plain.values import NodeId, Publication
+
+
+class Beacons(Protocol):
+    """Each node chooses the neighbour that is nearest to node 0 as its parent."""
+
+    far: int = 0
+
+    def start(self) -> None:
+        """`offers` has this node's distance through each neighbour."""
+        self.offers: dict[NodeId, int] = {}
+        self.distance = self.own = 0 if self.id == 0 else self.far
+        self.every(1.0, self.choose)
+
+    def publish(self, p: Publication) -> None:
+        """The workload has no publications."""
+
+    def choose(self) -> None:
+        """Choose the parent, and tell the neighbours."""
+        best, parent = self.own, None
+        for neighbour, offer in self.offers.items():
+            if offer < best:
+                best, parent = offer, neighbour
+        self.distance = best
+        self.all.beacon(best, parent)
+
+    @message
+    def beacon(self, sender: NodeId, distance: int, parent: NodeId | None) -> None:
+        """A child offers no route."""
+        self.offers[sender] = self.far if parent == self.id else distance + 1
