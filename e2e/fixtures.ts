@@ -118,8 +118,8 @@ export const test = base.extend<PerTest, PerWorker>({
       const errors: string[] = []
       page.on('pageerror', (error) => errors.push(error.stack ?? error.message))
       page.on('console', (message) => {
-        // The story line asks *Why?* on its own, and expects a refusal if an undo or a seek overtakes the question.
-        if (message.location().url.endsWith('/why?background') && /status of 4\d\d/.test(message.text()))
+        // The story line asks *Why?* on its own, and cannot know that a test is deleting the session at that moment.
+        if (message.location().url.endsWith('/why?background=true') && /status of 404/.test(message.text()))
           return
         if (message.type() === 'error') errors.push(`${message.text()} (${message.location().url})`)
       })

@@ -3,7 +3,7 @@
 import asyncio
 from typing import Annotated
 
-from fastapi import Path, Query
+from fastapi import Path, Query, Response
 
 from backend import examples
 from backend.http import share_links
@@ -139,11 +139,29 @@ async def link(
     )
 
 
-@router.get("/{id}/publications/{number}/why", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
-async def why(server: Server, id: Id, number: int) -> Why:
+@router.get(
+    "/{id}/publications/{number}/why",
+    Where.SESSION,
+    Cost.COUNTED,
+    response_model=Why,
+    responses={204: {"description": "A background question has no answer."}, **refusals(404, 503)},
+)
+async def why(
+    server: Server,
+    id: Id,
+    number: int,
+    background: Annotated[
+        bool, Query(description="a publication that cannot be explained gives the status 204 instead of 422")
+    ] = False,
+) -> Why | Response:
     """How a publication reached its subscribers, and why some missed it."""
-    question = await server.sessions.on(id, lambda session: Question.about(session, number))
-    return Why.model_validate(await server.sessions.answers.to(question))
+    try:
+        question = await server.sessions.on(id, lambda session: Question.about(session, number))
+        return Why.model_validate(await server.sessions.answers.to(question))
+    except ScenarioError:
+        if not background:
+            raise
+        return Response(status_code=204)
 
 
 @router.get("/{id}/nodes/{node:path}/origin", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))

@@ -23,11 +23,11 @@ const asked = new Set<string>()
 let askedAt = -Infinity
 let askedOn = ''
 
-/** Does not wait for a busy server, and shows no error. */
+/** Does not wait for a busy server, and shows no error. null: there is no answer, for example after an undo. */
 async function fetchWhy(id: string, number: number): Promise<Why | null> {
-  const path = `/api/sessions/${part(id)}/publications/${number}/why?background`
+  const path = `/api/sessions/${part(id)}/publications/${number}/why?background=true`
   return request(path, {})
-    .then((response) => (response.ok ? (response.json() as Promise<Why>) : null))
+    .then((response) => (response.status === 200 ? (response.json() as Promise<Why>) : null))
     .catch(() => null)
 }
 
@@ -62,7 +62,9 @@ export function askWhy(wanted: () => number | undefined): ReadonlyMap<number, Wh
         askedAt = performance.now()
         const number = parseInt(key)
         const answer = await fetchWhy(run.session, number)
-        if (!answer || of !== askedOn) return
+        if (of !== askedOn) return
+        // A seek may have kept the server busy. The question is asked again when it next comes up.
+        if (!answer) return void asked.delete(key)
         answers.set(number, answer)
         for (const old of [...answers.keys()].slice(0, -KEPT)) answers.delete(old)
       },

@@ -50,6 +50,15 @@ def test_the_way_of_a_publication_and_why_another_was_lost(server: Serving) -> N
     assert second["hops"][row["way"][-1]]["outcome"] == "dead-link"
 
 
+def test_a_background_question_about_no_publication_is_not_an_error(server: Serving) -> None:
+    session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
+    assert ask(server, session, 3).status_code == 422
+    path = f"/api/sessions/{session['id']}/publications/{{}}/why?background=true"
+    gone, known = (server.http.get(path.format(number)) for number in (3, 2))
+    assert (gone.status_code, gone.content) == (204, b"")
+    assert known.json()["id"] == "p2"
+
+
 @pytest.mark.hosts("local")  # it looks into the session
 def test_the_same_question_is_answered_once(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
