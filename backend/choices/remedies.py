@@ -141,8 +141,8 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
     if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
         fresh["workload"] = proposed_workload(NODES).model_dump(mode="json", exclude_defaults=True)
         fresh["duration_s"] = max(scenario.duration_s, DURATION_S)
-    traffic = " with sample traffic" if fresh["workload"] else " without automatic traffic"
-    replaced = traffic if scenario.workload else ""
+    dropped = " without automatic traffic" if scenario.workload else ""
+    traffic = " with sample traffic" if fresh["workload"] else dropped
     mobility = scenario.mobility.model_dump(mode="json")
     if keeps_mobility and "width_m" in mobility:
         side_m = min(mobility["width_m"], mobility["height_m"])
@@ -150,10 +150,10 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
             mobility if not isinstance(mobility["nodes"], list) else {**mobility, "nodes": "*"}
         )
     elif scenario.radio.needs_quality:
-        phrase = f"a new run on the {MEASURED_NETWORK['name']}{replaced}"
+        phrase = f"a new run on the {MEASURED_NETWORK['name']}{traffic}"
         return Remedy(reason, phrase, fresh | MEASURED_NETWORK)
     else:
         side_m = ceil(MARGIN * (scenario.radio.range_m() or 100.0) / range_for_degree(NODES, MEAN_DEGREE))
     topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE, "side_m": side_m}
-    phrase = f"a new run on a random network{replaced}"
+    phrase = f"a new run on a random network{traffic}"
     return Remedy(reason, phrase, fresh | {"name": Geometric.title, "topology": topology})
