@@ -2,9 +2,9 @@
 import { radioModels } from '../run/radios'
 import type { Catalogue } from '../run/suited'
 import { api } from '../wire/api'
-import type { CatalogueEntry } from '../wire/messages.gen'
+import type { CatalogueEntry, Protocol } from '../wire/messages.gen'
 import { fieldsOf, resolve, variants } from '../wire/schema'
-import type { SchemaField, Variant } from '../wire/schema'
+import type { Schema, SchemaField, Variant } from '../wire/schema'
 import { generatorsOf } from './network/generators'
 import type { Generator } from './network/generators'
 
@@ -15,19 +15,15 @@ export interface Offers extends Catalogue {
   mobilities: readonly Variant[]
 }
 
+export const offersOf = (protocols: Protocol[], networks: CatalogueEntry[], schema: Schema): Offers => ({
+  protocols,
+  networks,
+  models: radioModels(schema),
+  generators: generatorsOf(schema),
+  traffic: fieldsOf(resolve(schema, 'Workload')),
+  mobilities: variants(schema, schema.properties?.['mobility']),
+})
+
 /** Raises ApiError. */
-export async function loadOffers(): Promise<Offers> {
-  const [protocols, networks, schema] = await Promise.all([
-    api.protocols(),
-    api.networks(),
-    api.schema('scenario'),
-  ])
-  return {
-    protocols,
-    networks,
-    models: radioModels(schema),
-    generators: generatorsOf(schema),
-    traffic: fieldsOf(resolve(schema, 'Workload')),
-    mobilities: variants(schema, schema.properties?.['mobility']),
-  }
-}
+export const loadOffers = async (): Promise<Offers> =>
+  offersOf(...(await Promise.all([api.protocols(), api.networks(), api.schema('scenario')])))

@@ -1,7 +1,11 @@
-"""A user of the pickers. Parameters are adapted by the web UI's own code, which a Node.js process runs."""
+"""A user of the set-up panel. The panel's own code makes the requests, in a Node.js process.
+
+As a program, this module prints what the server offers to the panel.
+"""
 
 import json
 import subprocess
+import sys
 from contextlib import contextmanager
 from pathlib import Path
 from typing import get_args
@@ -14,21 +18,35 @@ from backend.settings import Settings
 from engine.networks.builtin import catalogue
 from engine.networks.topology import Topology
 from engine.radios.registry import Models
-from engine.registry import describe, protocol, protocols
+from engine.registry import describe, protocols
+from engine.scenario.proposal import proposed_workload
 from engine.scenario.scenario import load_scenario
 
 ROOT = Path(__file__).parents[3]
 SETTINGS = Settings.from_env({})
-SUITED = """
+PANEL = """
 import { createInterface } from 'node:readline'
+import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { runnerImport } from 'vite'
-const load = async (name) => (await runnerImport(`./frontend/src/run/${name}.ts`)).module
-const [{ suited }, { radioModels }] = [await load('suited'), await load('radios')]
-let catalogue
+const STUBS = {
+  'run/run.svelte.ts': 'export const run = {}',
+  'state/upload.svelte.ts': 'export const upload = {}',
+  'wire/api.ts': 'export {}',
+}
+const stubs = { name: 'stubs', enforce: 'pre', load: (id) => STUBS[id.split('/frontend/src/')[1]] }
+const { module: panel } = await runnerImport('./frontend/src/setup/draftFixture.ts', {
+  plugins: [stubs, svelte({ configFile: false })],
+  logLevel: 'error',
+})
+let offers
+const actions = {
+  offer: (...served) => Boolean((offers = panel.offersOf(...served))),
+  choose: (before, steps) => panel.draftAfter(offers, before, steps).choice,
+  suit: (before, change) => panel.suited(before, change, offers),
+}
 for await (const line of createInterface({ input: process.stdin })) {
-  const [first, second] = JSON.parse(line)
-  if (catalogue) console.log(JSON.stringify(suited(first, second, catalogue)))
-  else catalogue = { protocols: first, models: radioModels(second) }
+  const [action, ...given] = JSON.parse(line)
+  console.log(JSON.stringify(actions[action](...given)))
 }
 """
 
@@ -72,35 +90,51 @@ EXAMPLES = {example.name: examples.scenario(example.name) for example in example
 PLAIN = {"version": 1, "topology": NETWORKS["psvr-fig5"], "protocol": {"name": "psvr2"}, "duration_s": 120}
 
 
+def served():
+    """The protocols, the built-in networks and the schema of a scenario."""
+    return [
+        [describe(spec) for spec in protocols().values()],
+        [entry.model_dump(mode="json") for entry in catalogue()],
+        json_schemas.schema("scenario"),
+    ]
+
+
+def _step(part, value):
+    """An explicit network reaches the panel as a file that the server has read."""
+    if part != "network" or value["kind"] != "explicit":
+        return part, value
+    nodes = len(value["nodes"])
+    workload = proposed_workload(nodes).model_dump(mode="json", exclude_defaults=True)
+    return "file", {"topology": value, "workload": workload, "facts": {"nodes": nodes}}
+
+
 class Pickers:
     def __init__(self, node):
         self.node = node
-        self._tell([describe(spec) for spec in protocols().values()], json_schemas.schema("scenario"))
+        self._ask("offer", *served())
 
-    def _tell(self, *pair):
-        self.node.stdin.write(json.dumps(pair) + "\n")
+    def _ask(self, *request):
+        self.node.stdin.write(json.dumps(request) + "\n")
         self.node.stdin.flush()
-
-    def suited(self, before, change):
-        self._tell(before, change)
         return json.loads(self.node.stdout.readline())
 
+    def suited(self, before, change):
+        """The scenario that a way out starts."""
+        return self._ask("suit", before, change)
+
+    def request(self, before, *steps):
+        """What the panel asks the server after these choices, each of which is a part and its value."""
+        return self._ask("choose", before, [_step(*step) for step in steps])
+
     def changed(self, before, part, value):
-        """The scenario that a picker asks about."""
-        if part == "network":  # as `withTopology`
-            nodes = {p.name for p in protocol(before["protocol"]["name"]).all_params() if p.kind == "node"}
-            params = {k: v for k, v in before["protocol"].get("params", {}).items() if k not in nodes}
-            kept = {key: before[key] for key in ("version", "seed", "radio", "duration_s") if key in before}
-            return {**kept, "topology": value, "protocol": {**before["protocol"], "params": params}}
-        if part == "protocol" and value == before["protocol"]["name"]:
-            return before  # the form shows the current parameters
-        return self.suited(before, {part: {"name": value} if part == "protocol" else value})
+        """The scenario that the panel asks about after one choice."""
+        return self.request(before, (part, value))["scenario"]
 
     def choose(self, before, part, value):
         """The proposal, and the scenario that one click then starts: the choice itself, or the way out."""
-        asked = self.changed(before, part, value)
-        chosen = part if part in ("network", "radio", "protocol") else "other"
-        proposal = propose(asked, chosen, SETTINGS, fit_power=chosen in ("network", "radio"))
+        request = self.request(before, (part, value))
+        asked = request["scenario"]
+        proposal = propose(asked, request["chosen"], SETTINGS, fit_power=request["fit_power"])
         if proposal.problem is None:
             return proposal, asked | proposal.change
         assert proposal.reason, proposal
@@ -115,8 +149,12 @@ def start(document):
 
 @contextmanager
 def pickers():
-    command = ["node", "--input-type=module", "-e", SUITED]
+    command = ["node", "--input-type=module", "-e", PANEL]
     with subprocess.Popen(
         command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
     ) as node:
         yield Pickers(node)
+
+
+if __name__ == "__main__":
+    json.dump(served(), sys.stdout)

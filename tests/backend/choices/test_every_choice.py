@@ -1,4 +1,4 @@
-"""Every combination that the pickers allow starts, or is refused beforehand with a way out that starts."""
+"""Every combination that the set-up panel allows starts, or is refused beforehand with a way out that starts."""
 
 from contextlib import nullcontext
 from itertools import permutations
@@ -192,14 +192,16 @@ def test_every_network_can_be_chosen_last(user, radio, name):
 def test_the_order_of_choosing_does_not_matter(user, radio):
     topology = NETWORKS["file with qualities"] if radio == "As measured" else SMALL
     for name in BUILT_IN:
-        found = []
-        for steps in permutations([("network", topology), ("radio", RADIOS[radio]), ("protocol", name)]):
+        choices = [("network", topology), ("radio", RADIOS[radio]), ("protocol", name)]
+        at_once = user.request(PLAIN, *choices)["scenario"]
+        for steps in permutations(choices):
+            assert user.request(PLAIN, *steps)["scenario"] == at_once
             document = PLAIN
-            for part, value in steps:
+            for part, value in steps:  # with a new run after each choice
                 document = user.changed(document, part, value)
-            found.append({**document, "protocol": {"params": {}, **document["protocol"]}})
-        assert all(document == found[0] for document in found)
-        start(found[0] | propose(found[0], "network", SETTINGS, fit_power=True).change)
+            # The sample traffic of a network stays, even if a protocol without publications is chosen later.
+            assert document | {"workload": at_once["workload"]} == at_once
+        start(at_once | propose(at_once, "network", SETTINGS, fit_power=True).change)
 
 
 @pytest.mark.slow

@@ -1,0 +1,114 @@
+/** The draft of the set-up panel, with the protocols, networks and schema of the real server. */
+import { describe, expect, it, vi } from 'vitest'
+import type { Scenario } from '../run/scenario'
+import { printedBy } from '../util/pythonFixture'
+import type { Draft } from './draft.svelte'
+import { draftAfter, offersOf, type Step } from './draftFixture'
+
+vi.mock('../run/run.svelte', () => ({ run: {} }))
+vi.mock('../state/upload.svelte', () => ({ upload: {} }))
+vi.mock('../wire/api', () => ({}))
+
+const offers = offersOf(...(printedBy('tests.backend.choices.pickers') as Parameters<typeof offersOf>))
+
+const CUT = { t: 30, do: 'fail-link', link: ['e', 'c'] } as const
+const PRESENT = {
+  version: 1,
+  seed: 4,
+  topology: { kind: 'builtin', name: 'psvr-fig5' },
+  protocol: { name: 'psvr', params: { root: 'r', lease_s: 7 } },
+  events: [{ t: 1, do: 'subscribe', node: 'a', channel: 'news' }, CUT],
+  duration_s: 120,
+} as Scenario
+const GRID: Step = ['network', { kind: 'grid', rows: 4, cols: 4 }]
+const SHARED: Step = ['radio', { kind: 'log-distance' }]
+
+const after = (...steps: Step[]): Draft => draftAfter(offers, PRESENT, steps)
+const protocolOf = (name: string) => offers.protocols.find((one) => one.name === name)!
+const param = ({ protocol }: Draft, name: string) => protocol.chosen.params.find((p) => p.name === name)!
+
+describe('a draft', () => {
+  it('is the present run until something is chosen', () => {
+    const draft = after(['network', PRESENT.topology], ['protocol', 'psvr'])
+    expect(draft.changed).toEqual([])
+    expect(draft.choice).toEqual({ scenario: PRESENT, chosen: 'other', fit_power: false })
+  })
+
+  it('repeats the commands that the new protocol supports, unless the user declines', () => {
+    const draft = after(['protocol', 'token-ring'])
+    expect(draft.scenario()?.events).toEqual([CUT])
+    draft.repeats = false
+    expect(draft.scenario()?.events).toEqual([])
+  })
+
+  it('drops what names a node of the old network, and gives the new network traffic', () => {
+    const scenario = after(GRID).scenario()
+    expect(scenario).toMatchObject({ seed: 4, events: [], workload: { subscribers: { share: 0.25 } } })
+    expect(scenario?.protocol.params).toEqual({ lease_s: 7 })
+  })
+
+  it('gives no traffic to a large network, or to a protocol without publications', () => {
+    expect(after(['network', { kind: 'grid', rows: 30, cols: 30 }]).scenario()).not.toHaveProperty('workload')
+    expect(after(GRID, ['protocol', 'token-ring']).scenario()?.['workload']).toBeNull()
+  })
+
+  it('does not depend on the order of the choices', () => {
+    const steps: Step[] = [GRID, SHARED, ['protocol', 'shen'], ['seed', 9]]
+    const { choice } = after(...steps)
+    expect(choice).toMatchObject({ chosen: 'network', fit_power: true, scenario: { seed: 9 } })
+    expect(after(...steps.toReversed()).choice).toEqual(choice)
+  })
+
+  it('keeps a transmit power that was set by hand', () => {
+    const draft = after(GRID, SHARED)
+    draft.radio.edit({ ...draft.radio.values, tx_dbm: 3 })
+    expect(draft.choice).toMatchObject({ fit_power: false, scenario: { radio: { tx_dbm: 3 } } })
+  })
+
+  it('names the first section with a wrong value, and then asks the server nothing', () => {
+    const draft = after(['seed', -1])
+    expect([draft.incomplete, draft.choice]).toEqual(['seed', null])
+    draft.protocol.set(param(draft, 'lease_s'), 1e9)
+    expect(draft.incomplete).toBe('protocol')
+  })
+
+  it('leaves out the change that a compared run gets', () => {
+    const draft = after(['protocol', 'flooding'], SHARED)
+    expect(draft.scenario('protocol')).toMatchObject({ protocol: { name: 'psvr' }, radio: SHARED[1] })
+    expect(draft.scenario('radio')).not.toHaveProperty('radio')
+  })
+})
+
+describe('the choice of a protocol', () => {
+  it('passes only the root on to another protocol', () => {
+    expect(after(['protocol', 'psvr2']).protocol.params).toEqual({ root: 'r' })
+    expect(after(['protocol', 'flooding']).protocol.params).toEqual({})
+  })
+
+  it('keeps the edits while another protocol is looked at, and leaves default values out', () => {
+    const draft = after()
+    const { protocol } = draft
+    protocol.set(param(draft, 'hello_s'), 0.5)
+    protocol.set(param(draft, 'lease_s'), param(draft, 'lease_s').default)
+    protocol.choose(protocolOf('flooding'))
+    protocol.choose(protocolOf('psvr'))
+    expect([protocol.isChanged, protocol.params]).toEqual([true, { root: 'r', hello_s: 0.5 }])
+  })
+
+  it('slows the timers on a shared medium, except those that the user has set or declined', () => {
+    const draft = after(SHARED)
+    const { protocol } = draft
+    expect(protocol.params).toMatchObject({ hello_s: 2, lease_s: 14 })
+    expect(protocol.isChanged).toBe(false)
+    protocol.set(param(draft, 'hello_s'), 0.5)
+    protocol.declined['lease_s'] = true
+    expect(protocol.params).toMatchObject({ hello_s: 0.5, lease_s: 7 })
+    expect(protocol.companions.map((one) => one.param.name)).not.toContain('hello_s')
+  })
+
+  it('gives a compared protocol the values of the parameters that it shares', () => {
+    const main = { ...PRESENT, protocol: { name: 'psvr', params: { root: 'r', hello_s: 0.5 } } }
+    const { protocol } = draftAfter(offers, main, [])
+    expect(protocol.rivalOf(main, protocolOf('shen'))).toEqual({ root: 'r', hello_s: 0.5 })
+  })
+})
