@@ -4,6 +4,7 @@ import { test } from './fixtures.ts'
 import {
   clickNode,
   conditions,
+  drawer,
   expect,
   newRun,
   openCondition,
@@ -11,6 +12,7 @@ import {
   openNetworks,
   openScenario,
   setupPanel,
+  showView,
   until,
 } from './page.ts'
 import { runCommand } from './palette.ts'
@@ -250,4 +252,24 @@ test('the header leads to the examples, the demos and the prepared sweeps @slow'
   await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeVisible()
   await goTo(page, 'Play')
   await expect(page.getByRole('application', { name: 'Network', exact: true })).toBeVisible()
+})
+
+test('Learn stays open if it is clicked while an example loads, and a lesson closes the drawer @slow', async ({
+  page,
+}) => {
+  await pause(page)
+  let release = (): void => undefined
+  const held = new Promise<void>((resolve) => (release = resolve))
+  await page.route('**/api/sessions', (route) => held.then(() => route.continue()))
+  const learn = await openLearn(page)
+  const example = learn.locator('ul').getByRole('button', { name: 'Three messages for two subscribers' })
+  await example.click()
+  await goTo(page, 'Learn')
+  await newRun(page, async () => release())
+  await expect(example).toBeEnabled()
+
+  await showView(page, 'Events')
+  await learn.locator('ol').getByRole('button', { name: 'Publish and subscribe' }).click()
+  await expect(learn.getByRole('group', { name: 'Step 1' })).toBeVisible()
+  await expect(drawer(page)).toHaveCount(0)
 })

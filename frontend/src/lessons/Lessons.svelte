@@ -55,6 +55,8 @@
     if (known !== current.lesson) current.lesson = null
     current.exercise = null
     problem = ''
+    // A lesson that needs the drawer opens it itself.
+    if (!returns) ui.drawer = null
     introduction.end()
     try {
       await listed

@@ -11,6 +11,7 @@ const FAILED = 'The run could not be started'
 
 /** false: the run has failed to start, or a later request has overtaken it. */
 async function play(asked: NewSession): Promise<boolean> {
+  const [{ viewTurn, lesson }, { sweep }] = [ui, sweepPage]
   ui.setup = null
   try {
     if (!(await opening.replace(asked))) return false
@@ -19,8 +20,9 @@ async function play(asked: NewSession): Promise<boolean> {
     return false
   }
   introduction.end()
-  sweepPage.leave()
-  ui.lesson = null
+  // The user may have gone somewhere else while the run was being opened.
+  if (sweepPage.sweep === sweep) sweepPage.leave()
+  if (ui.viewTurn === viewTurn && ui.lesson === lesson) ui.lesson = null
   return true
 }
 

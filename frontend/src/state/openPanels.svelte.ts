@@ -1,4 +1,5 @@
 /** Which panels and menus are open. */
+import type { Mark } from '../run/model'
 import type { Tint } from '../run/tints'
 import type { CommandName } from '../run/scenario'
 
@@ -31,6 +32,8 @@ export interface SourceAsked {
   line?: number
   editing?: boolean
 }
+
+export type OwnMark = Pick<Mark, 't' | 'symbol' | 'size' | 'label'>
 
 class Ui {
   placing = $state.raw<Placing>(null)
@@ -70,6 +73,10 @@ class Ui {
   pointed = $state.raw<readonly string[]>([])
   /** The presenter writes a question to the hall. */
   asking = $state(false)
+  /** The viewer's own commands in the words of the story line, which the timeline uses as their labels. */
+  ownMarks = $state.raw<readonly OwnMark[]>([])
+  /** Counts the clicks on Learn, Play and Code, so that a run that arrives later does not undo them. */
+  viewTurn = 0
 
   /** The number of the publication whose story is told instead of the run. */
   get why(): number | null {

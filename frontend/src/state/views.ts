@@ -14,6 +14,7 @@ export function currentView(): ViewName | null {
 /** The code opens beside a lesson, so Learn first leads back to that lesson, and then to the list. */
 export function showView(view: ViewName): void {
   const isLessonInFront = currentView() === 'Learn' && ui.why === null
+  ui.viewTurn++
   sweepPage.leave()
   ui.why = null
   if ((view === 'Code') !== (ui.source !== null)) ui.toggleSource()
