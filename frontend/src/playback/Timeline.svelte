@@ -18,7 +18,7 @@
   /** `children` stand at the end of a phone's second row. */
   let { children }: { children?: Snippet } = $props()
 
-  /** Below these widths in px, the button says only "Layers", and then shows only its arrow. */
+  /** Below these widths in px, the button says only "Layers", and then shows only its symbols. */
   const [NARROW, TINY] = [780, 375]
 
   let width = $state(innerWidth)
@@ -109,7 +109,8 @@
         <span class="glyph"><GlyphIcon name={status.glyph} size={15} /></span>
         {#if narrow}<span class={[width < TINY && 'aloud']}>Layers</span>{/if}
         <span class={[narrow && 'aloud']}>{status.text}</span>
-        <Icon name="chevron" small />
+        <!-- A phone has room for the state, and for either the word or the arrow. -->
+        {#if !media.phone || width < TINY}<Icon name="chevron" small />{/if}
       </button>
       {#if remark}<span class="remark">{remark}</span>{/if}
       {#if media.phone}{@render children?.()}{/if}
@@ -251,13 +252,13 @@
   .phone .layers {
     flex: none;
     width: auto;
-    min-width: 28px;
+    gap: 2px;
     height: 44px;
-    padding: 0 6px;
+    padding: 0 4px;
     border: 0;
     color: var(--ink-2);
   }
-  .phone :is(.glyph, .remark) {
+  .phone .remark {
     display: none;
   }
 </style>

@@ -11,7 +11,7 @@
   import { exposeTimes } from '../state/hook'
   import { ui } from '../state/openPanels.svelte'
   import { theme } from '../util/theme.svelte'
-  import { eventMarks } from './eventMarks'
+  import { eventMarks, withOwnLabels } from './eventMarks'
 
   interface Props {
     geometry: TimelineGeometry
@@ -41,7 +41,8 @@
   /** The commands, the publications, and where compared runs first differ. */
   function marks(): EventMark[] {
     const publishers = new Map(run.publications.map(({ number, node }) => [number, run.name(node)]))
-    const { marks: commands, deliveryRatio } = run.measures
+    const { deliveryRatio } = run.measures
+    const commands = withOwnLabels(run.measures.marks, ui.ownMarks)
     const all = session.difference ? [...commands, session.difference] : commands
     return eventMarks(all, deliveryRatio, (number) => publishers.get(number))
   }
@@ -87,7 +88,7 @@
     return `${t.at(-1)} ${missed.reduce((sum, k) => sum + k, t.length)}`
   })
   $effect(() => {
-    void [outcomes, session.difference]
+    void [outcomes, session.difference, ui.ownMarks]
     view?.setMarks(untrack(marks))
   })
   const present = $derived(run.state?.present ?? null)

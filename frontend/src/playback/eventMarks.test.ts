@@ -21,12 +21,12 @@ it('marks each publication once, and tells apart two of one moment of which one 
     { t: 10, symbol: 'pub', effect: 'none', label: 'd publishes', node: 3 },
     { t: 15, symbol: 'cross', effect: 'fault', label: 'e fails', node: 4 },
   ]
-  const marks = eventMarks(commands, ratio, (number) => (number === 10 ? 'r' : undefined))
+  const marks = eventMarks(commands, ratio, (number) => (number === 10 ? '0' : undefined))
   expect(marks.map(({ t, symbol, label, publication }) => [t, symbol, label, publication])).toEqual([
     [10, 'pub', 'd publishes', 7],
     [15, 'cross', 'e fails', undefined],
     [20, 'pub', 'a publication', 8],
     [20, 'missed', '1 subscriber missed it', 9],
-    [30, 'pub', 'r publishes', 10],
+    [30, 'pub', 'node 0 publishes', 10],
   ])
 })

@@ -2,7 +2,20 @@
 import type { EventMark } from '../canvas/timeline/marks'
 import type { DeliveryRatio } from '../run/measures/deliveryRatio'
 import type { Mark } from '../run/model'
+import type { OwnMark } from '../state/openPanels.svelte'
 import { plural } from '../util/format'
+
+/** "1 fails" would read as a count, like "2 nodes fail". */
+const withNoun = (label: string): string => label.replace(/^\d+ /, 'node $&')
+
+/** Labels the marks of commands. A mark that stands for exactly one deed of the viewer gets the words of that deed. */
+export const withOwnLabels = (commands: readonly Mark[], own: readonly OwnMark[]): Mark[] =>
+  commands.map((mark) => {
+    const deed = own.find(
+      ({ t, symbol, size }) => t === mark.t && symbol === mark.symbol && size === (mark.size ?? 1),
+    )
+    return { ...mark, label: deed?.label ?? (mark.node < 0 ? mark.label : withNoun(mark.label)) }
+  })
 
 /**
  * Adds the publications to the marks of the commands. A workload publishes without a command, so its publications get
@@ -19,7 +32,9 @@ export function eventMarks(
   const publications = times.map((t, i): EventMark => {
     const [publication, misses] = [first + i, missed[i] ?? 0]
     const publisher = publisherOf(publication)
-    const label = publisher ? `${publisher} publishes` : (byCommand.get(t)?.label ?? 'a publication')
+    const label = publisher
+      ? withNoun(`${publisher} publishes`)
+      : (byCommand.get(t)?.label ?? 'a publication')
     const mark = { t, effect: 'none', node: byCommand.get(t)?.node ?? -1, publication } as const
     return misses
       ? {

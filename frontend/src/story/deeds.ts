@@ -1,9 +1,10 @@
 /** What was done to a run, by the user or by its scenario, as clauses in the past tense. */
-import { effectOf, valueOf } from '../run/commands'
+import { COMMANDS, effectOf, valueOf } from '../run/commands'
 import type { Effect } from '../run/model'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
 import { inWords } from '../run/topics'
-import { plural } from '../util/format'
+import type { OwnMark } from '../state/openPanels.svelte'
+import { capitalise, plural } from '../util/format'
 import { followFailures } from './inVain'
 import { nodeList, nodeWords, plainText, say, type Name, type Words } from './words'
 
@@ -15,7 +16,7 @@ export interface Deed {
   /** The viewer gave it. */
   own: boolean
   effect: Effect
-  /** It hit only nodes and links that were already out of service. */
+  /** It had no effect, for example because its nodes and links were already out of service. */
   inVain?: boolean
   /** The viewer gave it after the viewer's latest publication. While the run is paused, the times do not show that. */
   followsPublishing?: boolean
@@ -183,6 +184,17 @@ export function clauseOf(deed: Deed, name: Name): Words {
     return isOptional && parts.includes(null) ? [] : parts.flatMap((part) => part ?? 'some nodes')
   })
 }
+
+/** The labels of the viewer's deeds on the timeline, such as "You cut e–c". */
+export const ownMarks = (deeds: readonly Deed[], name: Name): OwnMark[] =>
+  deeds
+    .filter(({ own }) => own)
+    .map((deed) => ({
+      t: deed.t,
+      symbol: COMMANDS[deed.events[0].do].symbol,
+      size: deed.events.length,
+      label: capitalise(plainText(clauseOf(deed, name))),
+    }))
 
 /** The title of *Undo*. `event` is the command that it takes back; undefined: that is not known. */
 export function undoTitle(event: ScenarioEvent | undefined, name: Name): string {

@@ -1,4 +1,4 @@
-/** Recognises commands that hit a node or link that is already out of service, or that restore links although none is cut. */
+/** Recognises commands without an effect: a second failure of a node or link, a second stop, or restoring links if none is cut. */
 import type { ScenarioEvent } from '../run/scenario'
 
 /**
@@ -9,7 +9,13 @@ export function followFailures(): (event: ScenarioEvent) => boolean {
   const [off, cut] = [new Set<string>(), new Set<string>()]
   /** Also the links that are cut one way, and the commands that cut links without naming them. */
   const mayBeCut = new Set<string>()
+  let isHalted = false
   return ({ do: name, node, link, oneway }) => {
+    if (name === 'halt' || name === 'go') {
+      const wasHalted = isHalted
+      isHalted = name === 'halt'
+      return wasHalted && isHalted
+    }
     const key = JSON.stringify(link?.toSorted())
     const inVain = link
       ? link.some((end) => off.has(end)) || (name === 'fail-link' && cut.has(key))

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { COMMANDS } from '../run/commands'
+import { withOwnLabels } from '../playback/eventMarks'
+import { COMMANDS, marks } from '../run/commands'
 import type { Facts } from '../run/measures/headline'
 import { quietFacts } from '../run/measures/headlineFixture'
 import type { Reading } from '../run/measures/stopwatch'
 import type { Summary } from '../run/measures/summary'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
 import type { Outlook, Publication, Why } from '../wire/messages.gen'
-import { clauseOf, deedsOf, undoTitle } from './deeds'
+import { clauseOf, deedsOf, ownMarks, undoTitle } from './deeds'
 import type { Scene } from './scene'
 import { faultsOf, faultsOfText, mainText, sceneWith, statusText } from './sceneFixture'
 import { tell } from './tell'
@@ -491,3 +492,17 @@ it.each([
   'You cut undefined.',
   'You cut e–c. a missed it.',
 ])('the check of grammar refuses “%s”', (text) => expect(faultsOfText(text)).not.toEqual([]))
+
+it('the timeline says "you" only of the viewer’s commands', () => {
+  const events: ScenarioEvent[] = [{ do: 'fail-link', t: 5, link: ['e', 'd'] }, CUT]
+  const labelled = withOwnLabels(
+    marks(events, String, () => -1),
+    ownMarks(deedsOf(events, 1), String),
+  )
+  expect(labelled.map(({ label }) => label)).toEqual(['e – d fails', 'You cut e–c'])
+})
+
+it('stopping mobile nodes has no effect while they stand', () => {
+  const events = (['halt', 'halt', 'go', 'halt'] as const).map((name, k) => ({ do: name, t: 10 * k + 10 }))
+  expect(deedsOf(events, Infinity).map(({ inVain }) => inVain)).toEqual([false, true, false, false])
+})

@@ -4,8 +4,9 @@ import type { Comparing } from '../compare/firstDifference.svelte'
 import { FLAG } from '../run/model'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
+import { ui } from '../state/openPanels.svelte'
 import { askWhy } from './answers.svelte'
-import { deedsOf } from './deeds'
+import { deedsOf, ownMarks } from './deeds'
 import type { Story } from './scene'
 import { tell } from './tell'
 
@@ -72,6 +73,9 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
   const firstOwn = $derived(session.owner ? session.firstOwn : Infinity)
   const deeds = $derived(deedsOf(run.events, firstOwn))
   const published = $derived(run.events.slice(firstOwn).findLast((event) => event.do === 'publish'))
+  $effect(() => {
+    ui.ownMarks = ownMarks(deeds, (id) => run.name(id))
+  })
 
   const story: Story | null = $derived.by(() => {
     const { facts, headline, state, protocol, publications, world } = run
