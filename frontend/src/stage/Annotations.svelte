@@ -26,7 +26,7 @@
 {/if}
 {#if ui.pointed.length || run.failedAt}
   {#await import('./NodeRing.svelte') then { default: NodeRing }}
-    {#each ui.pointed as id (id)}<NodeRing {id} find={(node) => view.screenOf(node)} />{/each}
-    {#if run.failedAt}<NodeRing id={run.failedAt} fails find={(node) => view.screenOf(node)} />{/if}
+    {#each ui.pointed as id (id)}<NodeRing {id} {view} />{/each}
+    {#if run.failedAt}<NodeRing id={run.failedAt} fails {view} />{/if}
   {/await}
 {/if}
