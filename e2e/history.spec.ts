@@ -91,7 +91,7 @@ test.describe('Back to Why? in another branch', () => {
       await expect(notice).toBeVisible()
       await expect(why).toHaveCount(0)
       await expect(page.getByRole('application')).toBeVisible()
-      if (!replacement) await expect(notice).toBeHidden({ timeout: 20_000 })
+      if (!replacement) await expect(notice).toBeHidden()
     }
   })
 })
@@ -242,17 +242,23 @@ test.describe('a newcomer', () => {
     }
 
     /** Notes the place that the latest action has led to, which must have added exactly one entry. */
-    async function arrive(title: RegExp, wanted: Mark[], more?: () => Promise<unknown>): Promise<void> {
+    async function arrive(
+      title: RegExp,
+      wanted: Mark[],
+      more?: () => Promise<unknown>,
+      isPaused = false,
+    ): Promise<void> {
       await showsOnly(wanted)
-      // A run that plays gets a later link whenever it is shown again. address.spec.ts checks those links.
-      const address = (): string => page.url().replace(/#s1\..*/, '')
+      // A run that plays gets a later link whenever it is shown again. A paused run keeps its link and its view.
+      const address = (): string => (isPaused ? page.url() : page.url().replace(/#s1\..*/, ''))
       const url = address()
       const check = async (): Promise<void> => {
         await showsOnly(wanted)
         await live(page)
         await expect(page).toHaveTitle(title)
         await more?.()
-        expect([address(), await entries(page)]).toEqual([url, before + places.length])
+        await expect.poll(address).toBe(url)
+        expect(await entries(page)).toBe(before + places.length)
       }
       places.push({ name: `${places.length + 1}. ${title.source}`, check })
       await check()
@@ -272,9 +278,10 @@ test.describe('a newcomer', () => {
     await openScenario(page, line('A line'))
     await until(page, () => window.ringcast.t > 3)
     const isAsLeft = await leaveWithFault(page, '1')
-    await arrive(/^A line/, [], isAsLeft)
+    await expect(page).toHaveURL(/#s1\.[\w-]+&node=1$/)
+    await arrive(/^A line/, [], isAsLeft, true)
     await clickMark(page, 2)
-    await arrive(/^Why\? — A line/, ['why'], isAsLeft)
+    await arrive(/^Why\? — A line/, ['why'], isAsLeft, true)
     await openSweepPage(page)
     await arrive(/^New sweep/, ['sweep'], isAsLeft)
     await marks.sweep.getByRole('button', { name: /^tiny/ }).click()

@@ -118,7 +118,7 @@ for (const [width, height] of [
     await expect(page.getByRole('heading', { name: /publish\/subscribe in a wireless mesh/ })).toBeVisible()
     const message = page.getByRole('complementary', { name: 'What you see' })
     const button = message.getByRole('button').last()
-    await expect(message.getByRole('button', { name: /^Switch/ })).toBeEnabled({ timeout: 20_000 })
+    await expect(message.getByRole('button', { name: /^Switch/ })).toBeEnabled()
     await expect(async () => {
       await page.keyboard.press('Tab')
       expect(await button.evaluate((element) => element === document.activeElement)).toBe(true)

@@ -165,7 +165,7 @@ test.describe('a newcomer', () => {
       await expect(next).toBeEnabled({ timeout: 60_000 })
       // Resizing lays the caption out afresh, so it is first checked as it has appeared.
       await expect
-        .configure({ soft: true, timeout: 5_000 })
+        .configure({ soft: true })
         .poll(() => coveredOrCut(page))
         .toEqual([])
       await expectUncovered(page, `step ${step} of the introduction`)

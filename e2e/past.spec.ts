@@ -106,11 +106,15 @@ test('with the keyboard alone: back, on, undo and redo @slow', async ({ page }) 
   await page.keyboard.press('ArrowRight')
   await until(page, () => window.ringcast.selected !== null)
   const victim = await page.evaluate(() => window.ringcast.selected ?? '')
+  // While the run is paused, the times of the fault and of the present do not depend on the speed of the machine.
+  const { t: fault } = await hold(page)
   await page.keyboard.press('f')
   await alive(page, victim, false)
-  const fault = await page.evaluate(() => window.ringcast.t)
-  await page.waitForFunction((t) => window.ringcast.t > t + 2, fault)
-  const now = await hold(page)
+  for (const seconds of [1, 2]) {
+    await page.keyboard.press('Shift+L')
+    await page.waitForFunction((t) => window.ringcast.t > t - 0.01, fault + seconds)
+  }
+  const now = await moment(page)
 
   await page.keyboard.press('j')
   await looksBack(page, now.t - 10.1, now.t - 9.9)

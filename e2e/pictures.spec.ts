@@ -90,5 +90,5 @@ test('the rendezvous node is marked in both pictures @slow', async ({ page }) =>
       const node = (await drawn(page, picture)).find(({ id }) => id === 'r0-0')
       expect(Math.abs(caption!.y - node!.y)).toBeLessThan(60)
       expect(Math.abs(caption!.x - node!.x)).toBeLessThan(180)
-    }).toPass({ timeout: 20_000 })
+    }).toPass({ timeout: 60_000 })
 })

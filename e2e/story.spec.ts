@@ -1,11 +1,11 @@
 /** The story line, and the marks of the subscribers that missed a publication. */
 import { readFileSync } from 'node:fs'
-import type { Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
 import { clickNode, cutLink, expect, live, openSession, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
 import { backToNow, missedMarks, sentence, status, story, undo, whyLink } from './story.ts'
+import { stepTo } from './time.ts'
 import { expectUncovered } from './uncovered.ts'
 
 const { scenario } = JSON.parse(
@@ -13,14 +13,6 @@ const { scenario } = JSON.parse(
 ) as { scenario: object }
 
 const CONSEQUENCE = 'so node a missed the publication from node r.'
-
-/** Steps a paused run forward, second by second. */
-async function stepTo(page: Page, end: number): Promise<void> {
-  for (let t = Math.round(await page.evaluate(() => window.ringcast.t)); t < end; t++) {
-    await page.keyboard.press('Shift+L')
-    await page.waitForFunction((before) => window.ringcast.t > before + 0.5, t)
-  }
-}
 
 test('a cut, its consequence and the healing stay in view @slow', async ({ page }) => {
   await openSession(page, scenario)

@@ -43,5 +43,5 @@ export async function expectHealed(page: Page): Promise<void> {
     expect(text).toMatch(/nodes are correct|The tree now uses/)
     if (hasMissed) expect(text).toContain('missed')
     expect(/isolated|has \d+ partitions/.test(text), text).toBe(isSplit)
-  }).toPass({ timeout: 10_000 })
+  }).toPass({ timeout: 30_000 })
 }

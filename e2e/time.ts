@@ -38,3 +38,11 @@ export async function clickMark(page: Page, t: number): Promise<void> {
   const left = await page.evaluate((time) => window.ringcast.timeX(time), t)
   await page.mouse.click(left ?? x, y + 14)
 }
+
+/** Steps a paused run forward, second by second. */
+export async function stepTo(page: Page, end: number): Promise<void> {
+  for (let t = Math.round(await page.evaluate(() => window.ringcast.t)); t < end; t++) {
+    await page.keyboard.press('Shift+L')
+    await page.waitForFunction((before) => window.ringcast.t > before + 0.5, t)
+  }
+}

@@ -14,7 +14,7 @@ import {
 } from './page.ts'
 import { openPalette, searchField } from './palette.ts'
 import { selectProtocol, startRun } from './setup.ts'
-import { play } from './time.ts'
+import { pause, play } from './time.ts'
 
 const GRID = {
   version: 1,
@@ -62,9 +62,11 @@ test('another protocol: its layers, its facts, its token, and nothing it does no
     held,
     { timeout: 60_000 },
   )
+  await pause(page)
   await speed(page, 10)
   await menuItem(page, 'Corrupt')
   await page.waitForFunction(() => window.ringcast.phase === 'healing')
+  await play(page)
   await legitimate(page)
 
   // Where the token travels, magenta is drawn: nothing else of this protocol is.

@@ -144,8 +144,7 @@ function findProblems(): string[] {
     const box = { left, top, right, bottom }
     const kind = element.matches(CONTROLS) ? 'control' : paints(element) ? 'surface' : null
     if (kind && hasArea(box)) parts.push({ element, box, kind, name: nameOf(element) })
-    // The story line shortens a long note, and then has a button that shows all of it.
-    if (!element.closest('textarea, [data-clamped]:has(+ button)')) parts.push(...linesOf(element))
+    if (!element.matches('textarea')) parts.push(...linesOf(element))
     if (element instanceof HTMLSelectElement && isShortened(element))
       problems.add(`${nameOf(element)} is cut off by its own width`)
   }
@@ -202,15 +201,17 @@ function findProblems(): string[] {
     cover.contains(element) ||
     (kind !== 'text' && element.contains(cover)) ||
     (cover.closest('dialog, [role=dialog]')?.contains(element) ?? true) === false ||
-    // On a phone, the labels of the lanes are written on the time slider.
-    (element.matches('[role=slider]') && cover.closest('footer .labels') !== null) ||
+    // On a phone, the labels of the lanes are written on the time slider, and let the pointer through.
+    (element.matches('[role=slider]') && cover.closest('footer.phone .labels') !== null) ||
     // The arrow of a select, and the parts of a label or button.
     (element.matches('select') && element.nextElementSibling === cover && cover.matches('svg')) ||
     (element.closest('label, button')?.contains(cover) ?? false) ||
     (element.contains(cover) && style(cover).position === 'static')
 
   for (const target of targets) {
-    const hasMore = target.element.closest('[data-clamped]')?.nextElementSibling?.textContent === 'More'
+    // The story line may shorten a long note, because its button More then shows all of it. Nothing else may cut that note.
+    const note = target.element.closest('[data-clamped]')
+    const hasMore = note?.nextElementSibling?.textContent === 'More' && target.cutBy === nameOf(note)
     if (target.cutBy && !hasMore) problems.add(`${target.name} is cut off by ${target.cutBy}`)
     // An invisible element that takes the click covers a control or node too.
     if (target.kind === 'text' || !hasArea(target.visible) || style(target.element).display === 'inline')
@@ -266,7 +267,7 @@ export async function expectUncovered(page: Page, view: string, sizes = SIZES): 
     await page.setViewportSize({ width, height })
     await settled(page)
     await expect
-      .configure({ soft: true, timeout: 5_000 })
+      .configure({ soft: true })
       .poll(() => coveredOrCut(page), { message: `${view} at ${width} x ${height}` })
       .toEqual([])
   }

@@ -1,42 +1,48 @@
-import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { conditions, expect, live, newRun, node, openCondition, openMesh, speed, until } from './page.ts'
+import { conditions, expect, newRun, node, openCondition, openMesh, rested, speed, until } from './page.ts'
 import { runCommand } from './palette.ts'
-import { openExample as openInLearn } from './setup.ts'
-import { status, story } from './story.ts'
+import { caughtUp, openExampleFile } from './pictures.ts'
+import { sentence, status } from './story.ts'
+import { play, stepTo } from './time.ts'
 
 const MOVING = 'The layers are not checked while nodes move.'
 
-async function openExample(page: Page, title: string): Promise<void> {
-  await page.goto('/')
-  await live(page)
-  await openInLearn(page, title)
-  await speed(page, 10)
-}
-
 test('a subscriber walks out of reach and gets what it missed @slow', async ({ page }) => {
-  await openExample(page, 'A walk out of reach')
+  await openExampleFile(page, 'out-of-reach', { duration_s: 90 })
   await expect(page.getByRole('region', { name: 'Brokers over time' })).toBeVisible()
-  await until(page, () => window.ringcast.node('s')?.broker === 'b2')
+  await stepTo(page, 20)
+  await caughtUp(page)
+  await rested(page)
   const before = await node(page, 's')
-  await until(page, () => (window.ringcast.node('b2')?.kept ?? 0) >= 5)
+  expect(before.broker).toBe('b2')
+  await stepTo(page, 50)
+  await caughtUp(page)
+  await rested(page)
   const away = await node(page, 's')
   expect(away.broker).toBeNull()
+  expect((await node(page, 'b2')).kept).toBeGreaterThanOrEqual(5)
   expect(away.screen?.x).toBeGreaterThan((before.screen?.x ?? 0) + 50)
   await expect(status(page)).toContainText(MOVING)
+  await speed(page, 10)
+  await play(page)
   await until(page, () => window.ringcast.node('s')?.broker === 'b5')
   await until(page, () => window.ringcast.nodes().every((id) => window.ringcast.node(id)?.kept === 0))
   await until(page, () => window.ringcast.publications.slice(0, 10).every(({ delivered }) => delivered === 2))
 })
 
 test('everybody who walks can be stopped, to watch the protocol settle @slow', async ({ page }) => {
-  await openExample(page, 'PSVR on mobile nodes')
+  // Without the example's own commands, which would stop and release the nodes at times of their own.
+  await openExampleFile(page, 'psvr-walk', { events: [] })
+  await speed(page, 10)
+  await play(page)
   await until(page, () => window.ringcast.t > 5)
   await expect(status(page)).toContainText(MOVING)
   await runCommand(page, 'Stop all mobile nodes')
   await until(page, () => window.ringcast.phase === 'legitimate', 60_000)
+  await expect(sentence(page)).toHaveText(
+    /^All nodes were up to date .* after you stopped all mobile nodes\.$/,
+  )
   await speed(page, 1)
-  await expect(story(page)).toContainText(/stopped all mobile nodes|All \d+ nodes are correct/)
   const where = (await node(page, '3')).screen
   const t = await page.evaluate(() => window.ringcast.t)
   await page.waitForFunction((since) => window.ringcast.t > since + 2, t)
