@@ -252,6 +252,7 @@
   .phone .layers {
     flex: none;
     width: auto;
+    min-width: 24px;
     gap: 2px;
     height: 44px;
     padding: 0 4px;
@@ -260,5 +261,10 @@
   }
   .phone .remark {
     display: none;
+  }
+  @media (max-width: 339px) {
+    .layers > :global(.ic) {
+      display: none;
+    }
   }
 </style>
