@@ -346,8 +346,8 @@ def test_the_description_is_complete_and_true(server: Serving) -> None:
             good = [code for code in answers if code.startswith("2")]
             assert good, where
             for code in good:
-                content = answers[code]["content"]
-                assert len(content) == 1, where
+                content = answers[code].get("content", {})
+                assert len(content) == (0 if code == "204" else 1), where  # 204 is "No Content"
                 assert all(each["schema"] for each in content.values()), where
             for code, answer in answers.items():
                 if not code.startswith("2"):
