@@ -46,6 +46,7 @@ nav:
   - Extend:
       - architecture.md
       - your-own-protocol.md
+      - Declared protocols: declared-protocols.md
       - On a real network: real-network.md
       - Other extensions: extending.md
       - engine.md

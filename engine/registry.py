@@ -74,7 +74,7 @@ _TOKEN_RING_PROFILE = Profile(
     "self-stabilising means.",
     assumes=(ASSUMES_ROOT,),
 )
-"""It stands here because docs/your-own-protocol.md prints the protocol's whole file, which must stay short."""
+"""It stands here because docs/declared-protocols.md prints the protocol's whole file, which must stay short."""
 IN_ENV = (Role.ROOT, Role.LEADER, Role.CHANNELS)  # rules find these in `st.env`, all others in `st.par`
 
 

@@ -114,7 +114,7 @@ def takes_old_arguments(declare: T) -> T:
         if not is_old(args[own:], given):
             return current(*args, **given)
         deprecated(
-            f"{name} with the arguments of 1.0.0", "the arguments described in docs/your-own-protocol.md"
+            f"{name} with the arguments of 1.0.0", "the arguments described in docs/declared-protocols.md"
         )
         return current(*args[:own], **convert(*args[own:], **given))
 

@@ -1,4 +1,4 @@
-"""docs/your-own-protocol.md shows the file that runs."""
+"""docs/declared-protocols.md shows the file that runs."""
 
 import re
 from pathlib import Path
@@ -12,7 +12,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
-GUIDE = (Path(__file__).parents[3] / "docs" / "your-own-protocol.md").read_text("utf-8")
+GUIDE = (Path(__file__).parents[3] / "docs" / "declared-protocols.md").read_text("utf-8")
 SOURCE = Path(token_ring.__file__).read_text("utf-8")
 
 

@@ -1,4 +1,4 @@
-"""The example of docs/your-own-protocol.md: one token a ring, from any state."""
+"""The example of docs/declared-protocols.md: one token a ring, from any state."""
 
 from collections.abc import Callable
 from itertools import pairwise
