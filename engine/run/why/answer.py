@@ -16,7 +16,7 @@ from math import nextafter
 from engine.core.declare import NONE
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.port import LOCAL
-from engine.core.trace import DELIVER, RECV, SEND, Record
+from engine.core.trace import DELIVER, DROP, REASONS, RECV, SEND, Record
 from engine.run.code.files import Files, Place
 from engine.run.code.outputs import Output, watch_outputs
 from engine.run.deliveries import Publication
@@ -30,7 +30,7 @@ from engine.run.why.departures import Departures
 from engine.run.why.network_map import NetworkMap
 from engine.run.why.node_names import in_sentences
 from engine.run.why.origin import Start, entries
-from engine.run.why.reasons import reason
+from engine.run.why.reasons import NOTHING_CAME, reason
 from engine.run.why.story import Hop, Story, read
 from engine.run.why.table_watch import Look, TableWatch
 
@@ -39,7 +39,8 @@ LOOK_BACK_S = 8.0
 SETTLE_S = 0.1
 MOST_EVENTS = 300_000
 """Engine events that a replay plays; what happens after them is not told."""
-CAN_BE_SAVED = ("loss", "fading", "collision", "busy", "dead-link", "command")
+BY_CHANCE = ("loss", "fading", "collision", "busy")
+CAN_BE_SAVED = (*BY_CHANCE, "dead-link", "command")
 
 
 @dataclass
@@ -132,6 +133,12 @@ def why(
     if missed - waiting.keys() and any(map(_can_be_saved, story.hops)):
         case.rescued = _with_lost_messages(start(before), publication, story, run.now)
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
+    unexplained = [v for v, found in reasons.items() if found.kind in NOTHING_CAME]
+    if unexplained and any(hop.outcome in BY_CHANCE for hop in story.hops):
+        # The radio may have lost further messages in that replay, so another replay saves these too.
+        rescued = _with_lost_messages(start(before), publication, story, run.now, further=True)
+        case.rescued |= {v: rescued[v] for v in unexplained if v in rescued}
+        reasons |= {v: reason(case, v) for v in unexplained}
     return Answer(
         publication, run.now, story, reasons, case, watch.columns, run.simulation, sent_at, off, cut
     )
@@ -237,25 +244,43 @@ def _can_be_saved(hop: Hop) -> bool:
     return hop.outcome in CAN_BE_SAVED or (hop.outcome == "dead-node" and hop.is_routed)
 
 
-def _with_lost_messages(run: Run, publication: Publication, story: Story, until: float) -> dict[int, int]:
+def _with_lost_messages(
+    run: Run, publication: Publication, story: Story, until: float, *, further: bool = False
+) -> dict[int, int]:
     """Who gets the publication if its lost messages arrive after all: each node with the last of these on its way.
 
-    A receiver that was off goes on with the state that it had.
+    A receiver that was off goes on with the state that it had. `further`: the messages that follow from them arrive too, if
+    the radio loses them.
     """
     sim, number, kinds = run.simulation.sim, publication.number, run.simulation.deliveries.kinds
     by_event: dict[int, int] = {}  # the lost hop that a message follows from; NONE: from none
     by_node: dict[int, int] = {}  # the same for what a node sends later, such as after a message to itself
     found: dict[int, int] = {}
 
-    def play(t: float) -> None:
+    messages: dict[int, object] = {}
+
+    def save(k: int, node: int, to: int, message: object) -> None:
+        by_event[sim.seq] = by_node[to] = k
+        peers = sim.peers[to]
+        sim.inject(to, message, peers.index(node) if node in peers else LOCAL)
+
+    def play(t: float) -> bool:
+        """True if a further message was saved, which has yet to be handled."""
         run.advance(t)
+        has_saved = False
         for record in run.drain():
             if record[0] == SEND and record[6] in kinds and record[7].publication == number:
                 by_event[record[2]] = by_event.get(record[3], by_node.get(record[4], NONE))
+                messages[record[2]] = record[7]
+            elif record[0] == DROP and further and record[2] in messages:
+                if by_event[record[2]] != NONE and REASONS[record[6]] in BY_CHANCE:
+                    save(by_event[record[2]], record[4], record[3], messages[record[2]])
+                    has_saved = True
             elif record[0] == RECV and by_event.get(record[2], NONE) != NONE:
                 by_node[record[3]] = by_event[record[2]]
             elif record[0] == DELIVER and record[5] == number:
                 found.setdefault(record[3], by_event.get(record[2], by_node.get(record[3], NONE)))
+        return has_saved
 
     run.watch("publications")
     with suppress(ScenarioError):  # a later command may not fit this other course of the run
@@ -264,11 +289,9 @@ def _with_lost_messages(run: Run, publication: Publication, story: Story, until:
                 play(hop.end)
                 if hop.outcome == "dead-node":
                     sim.set_alive(hop.to, True)
-                by_event[sim.seq] = by_node[hop.to] = k
-                peers = sim.peers[hop.to]
-                sim.inject(hop.to, hop.message, peers.index(hop.node) if hop.node in peers else LOCAL)
-        play(until)
+                save(k, hop.node, hop.to, hop.message)
+        has_saved = play(until)
         last_event, replayed = run.events + MOST_EVENTS, run.publications[number - 1]
-        while replayed.missing() and run.events < last_event and is_travelling(run, replayed):
-            play(run.now + SETTLE_S)
+        while replayed.missing() and run.events < last_event and (has_saved or is_travelling(run, replayed)):
+            has_saved = play(run.now + SETTLE_S)
     return {v: k for v, k in found.items() if k != NONE}

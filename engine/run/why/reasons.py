@@ -18,6 +18,8 @@ from engine.run.why.node_names import capitalised
 from engine.run.why.story import PASSED_ON, Hop
 
 Rule = Callable[[Case, int], Reason | None]
+NOTHING_CAME = ("not-reached", "not-sent")
+"""The kinds of explanation without a cause, for a subscriber at which no message arrived."""
 
 
 def reason(case: Case, v: int) -> Reason:

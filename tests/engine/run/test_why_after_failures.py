@@ -67,3 +67,25 @@ def test_every_miss_has_a_true_cause(protocol: str, expected: set[str]) -> None:
                         facts.check(v, reason)
     assert kinds.keys() >= expected
     assert not kinds.keys() & WITHOUT_CAUSE, kinds
+
+
+@pytest.mark.slow
+def test_a_lost_flood_is_the_cause_for_every_subscriber_behind_the_loss() -> None:
+    events = [{"t": 1, "do": "subscribe", "node": node, "channel": "c"} for node in "ab"]
+    events += [{"t": t, "do": "publish", "node": "r", "channel": "c"} for t in range(10, 90, 2)]
+    document = {
+        "version": 1,
+        "topology": {"kind": "builtin", "name": "psvr-fig5"},
+        "radio": {"kind": "ideal", "delay_s": 0.12, "loss": 0.3},
+        "protocol": {"name": "flooding"},
+        "events": events,
+        "duration_s": 100,
+    }
+    run = Run(load_scenario(document))
+    run.advance(100)
+    answers = [why(again(run), p, run.now) for p in run.publications if p.missing()]
+    lost_at_once = [answer for answer in answers if [hop.outcome for hop in answer.story.hops] == ["loss"]]
+    given = [{(reason.kind, reason.hop) for reason in answer.reasons.values()} for answer in lost_at_once]
+    assert all(len(reasons) == 1 for reasons in given)
+    # The loss is not the only cause if lost hellos have also made a node reject its neighbour.
+    assert given.count({("lost", 0)}) >= len(given) - 1 >= 5
