@@ -14,6 +14,17 @@ from engine.core.rng import Stream
 from engine.documents.field_types import Name, NodeId, NumberOrList
 
 Value = Annotated[float | tuple[float, ...], NumberOrList(2**53)]
+DEFINE_CORRUPT = "a class with a method corrupt(self) that gives its attributes arbitrary values"
+
+
+def why_not_corruptible(spec: ProtocolSpec) -> str:
+    """A clause that says why no fault can corrupt the whole memory of a node; empty if a fault can."""
+    if spec.objects is None or spec.objects.at_corruption is not None:
+        return ""
+    return (
+        f"{spec.title} cannot be corrupted, because its class has no method corrupt, and Ringcast does not know "
+        "which values its attributes may have"
+    )
 
 
 class Corrupt(NodeCommand):
@@ -48,6 +59,9 @@ class Corrupt(NodeCommand):
         names = [layer.name for layer in spec.layers]
         if self.layer != ANY and self.layer not in names:
             raise ScenarioError(f"{path}.layer", self.layer, f'{", ".join(names)} or "*"', "unknown layer")
+        if self.layer in (ANY, names[-1]) and (problem := why_not_corruptible(spec)):
+            allowed = ", or ".join([DEFINE_CORRUPT, *(f"only the layer {name}" for name in names[:-1])])
+            raise ScenarioError(f"{path}.layer", self.layer, allowed, problem)
         if self.field is None:
             if self.value is not None:
                 problem = "a value without a field"
@@ -56,6 +70,9 @@ class Corrupt(NodeCommand):
         if self.layer == ANY:
             problem = "a field needs its layer"
             raise ScenarioError(f"{path}.layer", ANY, "a single layer together with `field`", problem)
+        if spec.layer(self.layer).objects is not None:
+            problem = f"the method corrupt of {spec.title} decides which attributes change"
+            raise ScenarioError(f"{path}.field", self.field, "this command without `field`", problem)
         declared = fields(spec.layer(self.layer).state)
         known = [f.name for f in declared if not isinstance(f.kind, Input)]
         if self.field not in known:

@@ -7,6 +7,7 @@ from pydantic import Field
 from engine.commands.command import Command, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
+from engine.core.contents import Packed
 from engine.core.declare import ProtocolSpec, fields, has_list
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Name, NodeId, NumberOrList
@@ -39,6 +40,12 @@ class Inject(Command):
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         check_message(spec, self.message, f"{path}.message")
+        if any(m.name == self.message and issubclass(m.type, Packed) for m in spec.messages):
+            allowed = "corrupt-messages, which changes the arguments of the messages in flight"
+            problem = (
+                "the arguments of a method with @message are Python values, which this command cannot make up"
+            )
+            raise ScenarioError(f"{path}.message", self.message, allowed, problem)
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         registry.check_node(self.to, f"{path}.to")

@@ -29,6 +29,13 @@ class SetTimer(Command):
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         names = timer_names(spec)
+        if self.timer not in names and spec.objects is not None:
+            allowed = ", ".join(names) or "a protocol whose layers declare periodic timers"
+            problem = (
+                f"{spec.title} has no periodic timer of this name. The timers of self.every and self.after have no "
+                "names, and cannot be set"
+            )
+            raise ScenarioError(f"{path}.timer", self.timer, allowed, problem)
         if self.timer not in names:
             allowed = ", ".join(names) or f"another protocol; {spec.title} has no periodic timers"
             raise ScenarioError(f"{path}.timer", self.timer, allowed, "unknown timer")

@@ -15,7 +15,7 @@ from pydantic import Field, model_validator
 from engine.commands.add_node import AddNode
 from engine.commands.arrivals import exponential, poisson
 from engine.commands.command import ANY, Command, Wording
-from engine.commands.corrupt import Corrupt
+from engine.commands.corrupt import DEFINE_CORRUPT, Corrupt, why_not_corruptible
 from engine.commands.fail_link import FailLink, RestoreLink
 from engine.commands.fail_node import FailNode, RestoreNode
 from engine.commands.node_registry import NodeRegistry
@@ -103,6 +103,9 @@ class Storm(Command):
             allowed = "0 with this protocol, or another protocol"
             problem = f"{spec.title} has no subscriptions"
             raise ScenarioError(f"{path}.churn_per_s", self.churn_per_s, allowed, problem)
+        if self.corruptions_per_s and (problem := why_not_corruptible(spec)):
+            allowed = f"0 with this protocol, or {DEFINE_CORRUPT}"
+            raise ScenarioError(f"{path}.corruptions_per_s", self.corruptions_per_s, allowed, problem)
 
     def expand(
         self, registry: NodeRegistry, seed: int, index: int, taken: Iterable[str]

@@ -83,8 +83,7 @@ class Results:
     @property
     def healed_s(self) -> float | None:
         """From the last fault until all layers were legitimate; None: they are not, or nobody judged them."""
-        last = self.run.recoveries.last
-        return None if last.end is None or not self.run.layers else last.end - last.t
+        return self.run.recoveries.last.healed_s(self.run.protocol) if self.run.layers else None
 
 
 class Metric(NamedTuple):

@@ -11,6 +11,8 @@ from dataclasses import dataclass, field
 from math import ceil
 from typing import Any
 
+from engine.core.declare import ProtocolSpec
+
 KEPT = 1_000
 """How many faults are remembered, the latest ones."""
 
@@ -34,6 +36,12 @@ class Recovery:
         """When all layers had become legitimate; None: they are not, or none is judged."""
         times = [t for t in self.since if t is not None]
         return max(times, default=None) if len(times) == len(self.since) else None
+
+    def healed_s(self, spec: ProtocolSpec) -> float | None:
+        """From the fault to `end`; None also after a corruption of a class, because no judge sees its attributes."""
+        if self.end is None or (spec.objects is not None and "corrupt" in self.caused_by):
+            return None
+        return self.end - self.t
 
     def seconds(self) -> list[float | None]:
         """From the fault to legitimacy, by layer."""

@@ -145,9 +145,10 @@ def faults(
         ends = [t for t in (recovery.end, None if following is None else following.t) if t is not None]
         first = bisect_left(times, recovery.t)
         during = published[first : bisect_left(times, ends[0]) if ends else len(times)]
-        took = {**dict(zip(names, recovery.seconds(), strict=True)), "all": None}
-        if recovery.end is not None:
-            took["all"] = recovery.end - recovery.t
+        took = {
+            **dict(zip(names, recovery.seconds(), strict=True)),
+            "all": recovery.healed_s(simulation.spec),
+        }
         found.append(
             {
                 "t": round(recovery.t, 9),

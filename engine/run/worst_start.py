@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from math import inf
 from typing import Any
 
+from engine.commands.corrupt import why_not_corruptible
 from engine.core.declare import Input, Kind, fields
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.core.rng import Stream
@@ -93,11 +94,24 @@ def _whole(rounds: float) -> int | None:
     return None if rounds == inf else int(rounds)
 
 
+def _without_domains(run: Run) -> ScenarioError:
+    """The refusal of a protocol in ordinary Python. Its lower layers alone would give a result that is too good."""
+    spec = run.protocol
+    problem = why_not_corruptible(spec) or (
+        f"the search cannot choose values for the attributes of {spec.title}, and no judge tells when they are correct"
+    )
+    lower = (f"a search of only the layer {name}" for name in run.layers)
+    allowed = ", or ".join(["a protocol with declared state and judges", *lower])
+    return ScenarioError("protocol.name", spec.name, allowed, problem)
+
+
 class _SearchSpace:
     """The variables of a scenario that a start sets, their domains, and the moment at which it sets them."""
 
     def __init__(self, scenario: Scenario, layer: str | None) -> None:
         run = Run(scenario, trace="none", drawn=False)
+        if run.protocol.objects is not None and layer not in run.layers:
+            raise _without_domains(run)
         self.t = run.last_fault_s(scenario.duration_s)
         if self.t >= scenario.duration_s:
             allowed = f"a duration_s beyond {self.t:g} s, when the last fault of the document happens"

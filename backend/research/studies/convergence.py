@@ -20,6 +20,7 @@ from backend.research.studies.common import (
     summary,
 )
 from engine.core.declare import ProtocolSpec
+from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.run.batch import run_batch, varied
 
@@ -37,7 +38,11 @@ def study(
     cases: int, seed: int, threads: int, names: Sequence[str], on_progress: OnProgress
 ) -> Iterator[Outcome]:
     """Count the rounds from `corrupt "*"` until all layers are legitimate. Raises ScenarioError."""
-    specs = select_protocols(names, (), lambda spec: spec.stabilises)
+    specs = select_protocols(names, (), lambda spec: spec.stabilises and spec.objects is None)
+    for spec in specs:
+        if spec.objects is not None:
+            problem = "no judge tells when the attributes of its class are correct"
+            raise ScenarioError("--protocol", spec.name, "a protocol with declared state and judges", problem)
     for k, spec in enumerate(specs):
         outcome = Outcome()
         runs = [_case(Stream(seed, "convergence", number), spec) for number in range(cases)]

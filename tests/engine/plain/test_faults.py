@@ -1,0 +1,88 @@
+"""A class can be corrupted only through its method `corrupt`. Other faults of memory are refused with the reason."""
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.run.metrics import Results
+from engine.run.run import Run
+from engine.run.worst_start import worst
+from engine.scenario.scenario import load_scenario
+from tests.engine.check.classes import FLOOD, changed, loaded
+
+WITHOUT = changed(FLOOD, "self.seen = set()", "self.seen = set(); self.neighbours")
+WITH = WITHOUT + "\n    def corrupt(self):\n        self.count('hits')\n"
+NO_METHOD = "MyFlood cannot be corrupted, because its class has no method corrupt"
+STORM = {"do": "storm", "duration_s": 2, "corruptions_per_s": 5}
+HOP = {"from": "a", "to": "b"}
+
+
+def document(source, *events):
+    topology = {"kind": "explicit", "nodes": [{"id": "a"}, {"id": "b"}], "links": [["a", "b"]]}
+    events = [{"t": 5, **event} for event in events]
+    protocol = {"name": loaded(source)}
+    return {"version": 1, "topology": topology, "protocol": protocol, "events": events, "duration_s": 15}
+
+
+def finished(source, *events):
+    run = Run(load_scenario(document(source, *events)))
+    run.advance(15)
+    return run
+
+
+def corrupt(layer, **more):
+    return {"do": "corrupt", "node": "*", "layer": layer, **more}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("source", "event", "field", "reason"),
+    [
+        (WITHOUT, corrupt("*"), "layer", NO_METHOD),
+        (WITHOUT, corrupt("my-flood"), "layer", NO_METHOD),
+        (WITHOUT, STORM, "corruptions_per_s", NO_METHOD),
+        (WITH, corrupt("my-flood", field="seen"), "field", "decides which attributes change"),
+        (WITH, {"do": "plant", "fault": "wrong-table", "where": ["a"]}, "fault", "has no routing table"),
+        (WITH, {"do": "inject", "message": "FLOOD", **HOP}, "message", "cannot make up"),
+        (WITH, {"do": "set-timer", "node": "a", "timer": "tick", "in_s": 0}, "timer", "self.every"),
+    ],
+    ids=range(7),
+)
+def test_a_fault_that_cannot_work_is_refused_with_the_reason(source, event, field, reason):
+    with pytest.raises(ScenarioError, match=reason) as refusal:
+        finished(source, event)
+    assert refusal.value.path == f"events[0].{field}"
+
+
+@pytest.mark.parametrize(("layer", "hits"), [("*", 2), ("my-flood", 2), ("neighbourhood", 0)])
+def test_corruption_calls_the_method_once_at_each_node(layer, hits):
+    assert finished(WITH, corrupt(layer)).simulation.sim.counters == {"hits": hits}
+
+
+def test_a_storm_calls_the_method():
+    assert finished(WITH, STORM).simulation.sim.counters["hits"] > 0
+
+
+def test_the_neighbourhood_and_messages_can_be_hit_without_the_method():
+    run = finished(
+        WITHOUT,
+        {"do": "subscribe", "node": "b", "channel": "x"},
+        {"do": "publish", "node": "a", "channel": "x"},
+        {"do": "corrupt-messages", "share": 1},
+        corrupt("neighbourhood", t=6),
+        {"do": "inject", "message": "HELLO", "t": 6, **HOP},
+        {"do": "set-timer", "node": "a", "timer": "hello", "in_s": 0, "t": 6},
+    )
+    assert len(run.applied) == 6
+    assert run.simulation.interpreted().sim.st.own.node[1].seen == {0}  # a forgery that nobody published
+
+
+@pytest.mark.parametrize(("source", "reason"), [(WITHOUT, NO_METHOD), (WITH, "no judge tells")], ids=range(2))
+def test_the_search_of_a_worst_start_does_not_take_the_neighbourhood_for_the_protocol(source, reason):
+    with pytest.raises(ScenarioError, match=reason):
+        worst(document(source), tries=1)
+    assert worst(document(source), tries=1, layer="neighbourhood").tries == 1
+
+
+def test_a_correct_neighbourhood_does_not_count_as_the_healing_of_a_corrupted_class():
+    assert Results(finished(WITH, {"do": "subscribe", "node": "b", "channel": "x"})).healed_s is not None
+    assert Results(finished(WITH, corrupt("*"))).healed_s is None
