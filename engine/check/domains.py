@@ -19,6 +19,11 @@ PLAIN = (Kind, Slot, Seconds, Stopwatch)
 
 def spared(spec: ProtocolSpec) -> str:
     """A sentence about a declaration that hides a variable from corruption; empty: there is none."""
+    if spec.objects is not None:
+        return (
+            "This exercise corrupts every variable, but a class decides itself what a fault writes. "
+            "Declare the state in a Layer, as the starting code does."
+        )
     wants = spec.overlays.get("subscriptions", {}).get("wants")
     # Built-in helpers keep statistics in these fields. They hide nothing unless the protocol's own rules use them.
     statistics = {name for counts in STATISTICS.values() for name in counts}

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from copy import copy
 from functools import lru_cache
 from itertools import pairwise
+from math import inf
 from types import CodeType
 from typing import Any, NoReturn, TypeAlias
 
@@ -54,9 +55,10 @@ class Guard(Port):
 
     `count_routed` is not guarded, because its node is the subscriber that a statistic is about, and not the acting node.
     `check_time` is called before each rule that may act, and can end the run with an Interruption.
+    From the time `traced_from` on, a SharedWrite in a protocol's class names the line instead of the rule.
     """
 
-    __slots__ = ("_breach", "_check_time", "_count", "_moment", "_net", "acting")
+    __slots__ = ("_breach", "_check_time", "_count", "_moment", "_net", "_shared", "acting", "traced_from")
     _sim: Simulator
 
     def __init__(self, sim: Simulator, check_time: Callable[[], None] | None = None) -> None:
@@ -64,6 +66,8 @@ class Guard(Port):
         self.acting, self._check_time = NONE, check_time
         self._moment, self._count = 0.0, 0
         self._breach: NotLocal | None = None
+        self._shared: SharedValues | None = None
+        self.traced_from = inf
         self._net, sim.net = sim.net, self
         # A check in the editor must have the same verdict as elsewhere.
         if isinstance(self._net, CheckedPort):
@@ -123,12 +127,24 @@ class Guard(Port):
             self._refuse("net.uniform")
         return self._net.uniform(v)
 
+    def repeat(self, v: int, period_s: float, m: Any) -> None:
+        if v != self.acting:
+            self._refuse("net.repeat")
+        self._net.repeat(v, period_s, m)
+
+    def slot_of(self, v: int, w: int) -> int | None:
+        if v != self.acting:
+            self._refuse("net.slot_of")
+        return self._net.slot_of(v, w)
+
     def _refuse(self, name: str) -> None:
         if self.acting != NONE:
             self.stop(NotLocal(name))
 
     def stop(self, breach: NotLocal) -> NoReturn:
         """Raise the error. If a plug-in's rule catches it, it is raised again when that rule ends."""
+        if self._sim.spec.objects is not None and not isinstance(breach, SharedWrite):
+            breach = NotLocal("the object")  # its author knows neither `st` nor `net`
         self._breach = breach
         raise breach
 
@@ -138,7 +154,7 @@ class Guard(Port):
         timers = [rule for layer in spec.layers for rule in layer.every]
         sim.timers = [self._acting(self._strict(*pair)) for pair in zip(sim.timers, timers, strict=True)]
         for kind, handler in enumerate(sim.handlers):
-            if not is_built_in(handler) or _may_act(handler.__code__):
+            if _runs_plugin(handler) or _may_act(handler.__code__):
                 sim.handlers[kind] = self._acting(self._strict(handler, spec.handler(kind)))
                 sim.fused[sim.handlers[kind]] = None
 
@@ -159,14 +175,21 @@ class Guard(Port):
 
     def _strict(self, rule: Rule, declared: Rule) -> Rule:
         """The simulator's `rule` for a `declared` rule, with the checks that only a plug-in's code needs."""
-        if self._sim.spec.origin is None or is_built_in(declared):
+        if self._sim.spec.origin is None or not _runs_plugin(declared):
             return rule
-        shared = SharedValues(declared, self._sim.spec)
+        sim = self._sim
+        shared = self._shared or SharedValues(declared, sim.spec)
+        if sim.spec.objects is not None:  # any method can call any other
+            self._shared = shared
 
         def call(*arguments: Any) -> None:
             self._breach = None
             try:
-                rule(*arguments)
+                if sim.now < self.traced_from:
+                    rule(*arguments)
+                else:
+                    with shared.tracing():
+                        rule(*arguments)
             finally:
                 changed = shared.undo_changes()  # so that the next case starts from the same values
             if breach := self._breach:
@@ -211,6 +234,11 @@ class Guard(Port):
 
 PluginGuard = Guard
 """The name in 2.1.0 of the guard for plug-ins."""
+
+
+def _runs_plugin(rule: Rule) -> bool:
+    """Whether a rule is a plug-in's code, or one of the rules that call the methods of a protocol's class."""
+    return not is_built_in(rule) or rule.__module__.startswith("engine.plain.")
 
 
 @lru_cache(maxsize=512)

@@ -9,8 +9,9 @@ from typing import Any, NamedTuple
 
 from engine.check.domains import grown_row, stray_value
 from engine.check.failure import Failure, Kind
-from engine.check.guard import Guard, NotLocal, TimeStands
+from engine.check.guard import Guard, NotLocal, SharedWrite, TimeStands
 from engine.core.checked_port import CheckedPort, MessageStorm
+from engine.core.contents import publications_in
 from engine.core.errors import Interruption, PluginError, ScenarioError
 from engine.core.trace import DELIVER, SEND
 from engine.run.run import Run
@@ -18,7 +19,7 @@ from engine.scenario.scenario import load_scenario
 
 SAMPLE_S = 1.0
 LASTING_S = 20  # heavy traffic for so long is a storm
-NO_RULES = [Path(__file__).parents[1] / name for name in ("check", "core", "run")]
+NO_RULES = [Path(__file__).parents[1] / name for name in ("check", "core", "plain", "run")]
 
 
 def most_events(n: int) -> int:
@@ -89,7 +90,7 @@ def play(
     if judged:
         run.sample_s = SAMPLE_S
     sim = run.simulation.interpreted().sim
-    net = sim.net
+    net, is_class = sim.net, sim.spec.objects is not None
     guard, seen = Guard(sim, check_time), Observed()
     if as_shown and isinstance(net, CheckedPort):
         net.end_storms_in_editor()
@@ -100,12 +101,12 @@ def play(
     except GivenUp:
         raise
     except TimeStands:
-        kind, text = (
-            Kind.STORM,
-            "nodes send messages to themselves endlessly, so virtual time does not advance",
-        )
+        cause = "timers without a delay start each other" if is_class else "nodes send messages to themselves"
+        kind, text = Kind.STORM, f"{cause} endlessly, so virtual time does not advance"
     except NotLocal as error:
         kind, text = Kind.NOT_LOCAL, error.clause(_place(error))
+        if is_class and isinstance(error, SharedWrite):
+            text = _traced(document, run.now) or text
     except PluginError as error:
         kind, text = Kind.RAISES, f"a rule fails in {str(error).removesuffix('.')}"
         if isinstance(error.__cause__, MessageStorm):
@@ -125,6 +126,17 @@ def play(
     if rows:
         seen.stray = grown_row(sim) or seen.stray
     return _with_verdicts(seen, run)
+
+
+def _traced(document: dict[str, Any], t: float) -> str:
+    """Simulate again to find the line that changes a shared value at time t. Returns a clause; empty if none does."""
+    run = Run(load_scenario(document), trace="none", drawn=False, judged=False)
+    Guard(run.simulation.interpreted().sim).traced_from = t
+    try:
+        run.advance(t)
+    except SharedWrite as error:
+        return error.clause("")
+    return ""
 
 
 def _with_verdicts(seen: Observed, run: Run) -> Observed:
@@ -167,8 +179,9 @@ def _advance(
                 seen.deliveries.append(delivery := Delivery(t, ids[v], number))
                 if made is not None and made.t <= t and made.channel != channel:
                     seen.altered.add(delivery)
-            elif record[0] == SEND and (number := getattr(record[7], "publication", 0)) > 0:
-                copies[number] += 1
+            elif record[0] == SEND:
+                for number in publications_in(record[7]):
+                    copies[number] += number > 0
         heavy_s = heavy_s + 1 if sent > 40 + 10 * pairs else 0
         if not done:
             return f"messages multiply: {sent:,} within a second"

@@ -34,6 +34,7 @@ DECLARE_FIFO = (
     'Promises(assumptions={Assumption.FIFO: "the reason"}). '
     "Make sure first that the delay alone is not the cause, because that declaration also ends the search of late messages."
 )
+DECLARE_FIFO_IN_CLASS = DECLARE_FIFO.replace("declare that: ", "write this in the class: promises = ")
 COSTLY_ROUTES = (
     " Make sure that publications follow only the routes, and that a route ends soon after its last renewal. "
     "Frequent renewals also cost messages."
@@ -214,7 +215,7 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
         broken, report.failure = tally.last.promise, _failing_run(found)
         report.failure.search = tally.last.family
         if tally.searched[-1].needs_reordering:
-            report.failure.advice = DECLARE_FIFO
+            report.failure.advice = DECLARE_FIFO if spec.objects is None else DECLARE_FIFO_IN_CLASS
     elif found is not None:
         progress = tally.progress("shrinking")
         yield progress

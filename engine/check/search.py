@@ -22,6 +22,7 @@ from engine.check.play import Interim, Observed, play
 from engine.check.shrink import shrinking, with_only
 from engine.check.stated_limits import channel_names
 from engine.check.targeted import brief_cases, settled_cases
+from engine.commands.corrupt import DEFINE_CORRUPT, why_not_corruptible
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
@@ -57,6 +58,13 @@ class Checker:
         self.promises = tuple(dict.fromkeys(promises)) or self.spec.promised.made
         if not self.promises:
             raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
+        # An exercise has its own objection.
+        if (
+            self._is_judged
+            and Promise.CORRUPTION in self.promises
+            and (why := why_not_corruptible(self.spec))
+        ):
+            raise ScenarioError("promise", Promise.CORRUPTION, f"another promise, or {DEFINE_CORRUPT}", why)
         self.protocol: dict[str, Any] = {"name": name, **({"params": dict(params)} if params else {})}
         self.stray, self.short_cases, self.excused = "", 0, False
         self.passed: Counter[Promise] = Counter()

@@ -3,22 +3,29 @@
 `engine.plugins.determinism` refuses the obvious cases by reading the source. This module finds the other cases while the
 rule runs, such as a change through an alias or through a library function. It keeps a shallow copy of every list, set,
 dictionary and object that the rule can reach by name. Most rules reach none, and then nothing has to be compared.
+
+The methods of a protocol's class reach that class through `self`, so the attributes of its classes are compared too.
 """
 
+import sys
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Set
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from copy import copy
+from enum import Enum
 from functools import partial
 from pathlib import PurePath
-from types import FunctionType, MethodType, SimpleNamespace
+from types import FrameType, FunctionType, MethodType, SimpleNamespace
 from typing import Any
+from weakref import WeakKeyDictionary, WeakSet, WeakValueDictionary
 
 from engine.core.declare import ProtocolSpec
 from engine.core.source import names
 from engine.plugins.parts import own_classes, own_functions
 
-CONTAINERS = (list, dict, set, deque, bytearray)
+_WEAK = (WeakKeyDictionary, WeakValueDictionary, WeakSet)
+CONTAINERS = (list, dict, set, deque, bytearray, *_WEAK)
+_ABSENT = object()
 
 
 class SharedValues:
@@ -32,13 +39,20 @@ class SharedValues:
         modules = {x.__module__ for x in (*own_functions(spec), *own_classes(spec))}
         self._copies: list[tuple[str, Any, Any]] = []
         ahead: deque[tuple[str, Any]] = deque([("", rule), *((c.__name__, c) for c in own_classes(spec))])
+        methods, classes = (spec.objects.functions, spec.objects.classes) if spec.objects else ((), ())
+        ahead += [("", f) for f in methods]
+        self._files = {f.__code__.co_filename for f in methods}
+        self._classes = [(c, vars(c), dict(vars(c))) for c in classes]
         seen: dict[int, Any] = {}  # it keeps the values alive, so their ids stay unique
         while ahead:
             name, value = ahead.popleft()
             if id(value) not in seen:
                 seen[id(value)] = value
                 if isinstance(value, CONTAINERS):
-                    self._copies.append((name, value, copy(value)))
+                    # `copy` would share the storage of a WeakSet.
+                    self._copies.append(
+                        (name, value, value.copy() if isinstance(value, _WEAK) else copy(value))
+                    )
                 ahead += _parts(name, value, modules)
 
     def undo_changes(self) -> str:
@@ -48,8 +62,48 @@ class SharedValues:
             if value != before:
                 changed = changed or name
                 value.clear()
-                (value.update if isinstance(value, dict | set) else value.extend)(before)
+                (value.extend if isinstance(value, list | deque | bytearray) else value.update)(before)
+        for cls, attributes, before in self._classes:
+            for key in _assigned(attributes, before) if attributes != before else ():
+                changed = changed or f"{cls.__name__}.{key}"
+                if key in before:
+                    setattr(cls, key, before[key])
+                else:
+                    delattr(cls, key)
         return changed
+
+    @contextmanager
+    def tracing(self) -> Iterator[None]:
+        """Compare after each line of the class's code, and set `place` to the line of the first change. This is slow."""
+        is_found = False
+
+        def note(frame: FrameType | None) -> None:
+            if frame is not None and (code := frame.f_code).co_filename in self._files:
+                self.place = f"{code.co_name} ({PurePath(code.co_filename).name}:{frame.f_lineno})"
+
+        def trace(frame: FrameType, event: str, _: object) -> Any:
+            nonlocal is_found
+            if is_found or frame.f_code.co_filename not in self._files:
+                return None
+            is_found = any(value != before for _, value, before in self._copies) or any(
+                _assigned(attributes, before) for _, attributes, before in self._classes
+            )
+            if not is_found:
+                note(frame.f_back if event == "return" else frame)
+            return trace
+
+        earlier = sys.gettrace()
+        sys.settrace(trace)
+        try:
+            yield
+        finally:
+            sys.settrace(earlier)
+
+
+def _assigned(attributes: Mapping[str, Any], before: Mapping[str, Any]) -> list[str]:
+    """The attributes of a class that have changed. Python itself adds some, such as `__slotnames__` in a copy."""
+    keys = sorted(key for key in {*attributes, *before} if not key.startswith("__"))
+    return [key for key in keys if attributes.get(key, _ABSENT) is not before.get(key, _ABSENT)]
 
 
 def _parts(name: str, value: Any, modules: Set[str]) -> Iterator[tuple[str, Any]]:
@@ -68,7 +122,8 @@ def _parts(name: str, value: Any, modules: Set[str]) -> Iterator[tuple[str, Any]
     elif isinstance(value, FunctionType):
         yield from _names_in(value) if value.__module__ in modules else ()
     elif isinstance(value, type) and value.__module__ in modules:
-        own = ((key, x) for key, x in vars(value).items() if not key.startswith(("__", "_field")))
+        internal = "_" if issubclass(value, Enum) else ("__", "_field")  # a Flag remembers its combinations
+        own = ((key, x) for key, x in vars(value).items() if not key.startswith(internal))
         yield from ((f"{value.__name__}.{key}", x) for key, x in own)
         yield from ((name, base) for base in value.__bases__)
     elif type(value).__module__ in modules or isinstance(value, SimpleNamespace):

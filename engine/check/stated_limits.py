@@ -39,6 +39,11 @@ class Limits:
 
     def objection(self, spec: ProtocolSpec) -> str:
         """A sentence about tables that are too large; empty if they are not."""
+        if self.memory is not None and spec.objects is not None:
+            return (
+                f"This exercise allows tables of at most {self.memory:,} entries, but the attributes of a class have no "
+                "declared size. Declare the state in a Layer, as the starting code does."
+            )
         if self.memory is None or (entries := _entries(spec)) <= self.memory:
             return ""
         return (

@@ -135,6 +135,10 @@ class _Targeted(Story):
         if dice.chance(0.5):
             self._subscribe_all()
         self.t = 13
+        if fault is Promise.CORRUPTION and self.spec.objects is not None:
+            for _ in range(4):
+                self._corrupt_objects()
+                self._publish_at_once()
         if fault is not Promise.CORRUPTION or not variables:
             self.step(fault)
             self._publish_at_once()
@@ -205,7 +209,9 @@ class _Targeted(Story):
         self.t += 12
         self.publish(dice.between(0, 3))
         self.t += 1
-        if numbers and variables:
+        if self.spec.objects is not None:
+            self._corrupt_objects()
+        elif numbers and variables:
             if dice.chance(0.3):
                 self.add("corrupt", node="*", layer="*")
             stamp = self.t + dice.one((0, 900))
@@ -293,13 +299,23 @@ class _Targeted(Story):
             self.request("subscribe", [node], wanted)
 
     def _variables(self) -> list[tuple[str, Field]]:
-        """The variables that may be given any value between their bounds, each with the name of its layer."""
+        """The variables that may be given any value between their bounds, each with the name of its layer.
+
+        A class has none. Its cases aim at its method `corrupt`, and not at the built-in layer below.
+        """
+        if self.spec.objects is not None:
+            return []
         declared = [(layer.name, field) for layer in self.spec.layers for field in fields(layer.state)]
         return [
             (layer, f)
             for layer, f in declared
             if type(f.kind) in PLAIN and self.defaults.get(f.kind.needs, True)
         ]
+
+    def _corrupt_objects(self) -> None:
+        """Call the method `corrupt` at one node or at all nodes. The neighbourhood stays consistent."""
+        node = self.dice.one(("*", self.victim(self.model.routers)))
+        self.add("corrupt", node=node, layer=self.spec.layers[-1].name)
 
     def _corrupt_uniformly(self, layer: str) -> None:
         """Give each number of a layer the value 0 or 1 at all nodes. Neighbours then often agree on something wrong."""

@@ -3,9 +3,13 @@
 An ordinary `Run` takes the network through its start. From then on the bench drives the simulator directly, which is many
 times as fast as a snapshot of the run. It does exactly what the commands of a scenario would do, so each sequence of its
 operations can be written as a scenario. Links and nodes never change on a bench.
+
+The objects of a protocol in ordinary Python are saved as text. Equal texts mean equal objects. Equal objects may have
+different texts, which only makes a search visit a state twice.
 """
 
 import marshal
+from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from math import inf
 from typing import Any, NamedTuple, TypeAlias
@@ -17,10 +21,15 @@ from engine.check.play import most_copies, most_events
 from engine.commands.set_timer import timer_names
 from engine.core import scheduling, storage
 from engine.core.checked_port import CheckedPort
+from engine.core.contents import publications_in
+from engine.core.errors import PluginError, ProtocolBug
 from engine.core.event_queue import Event as EngineEvent
 from engine.core.message_copy import MessageCopy
 from engine.core.port import LOCAL, Port
 from engine.core.rng import P_PROTOCOL, P_TIMER
+from engine.core.simulator_state import SimulatorState
+from engine.core.source import names
+from engine.plugins.classes import place_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -62,6 +71,24 @@ class _CheckedListening(CheckedPort, _Listening):
     """The same for a plug-in."""
 
 
+class _Counting(_CheckedListening):
+    """The same for a class, whose declaration tells neither what a message carries nor which periods its timers have."""
+
+    def __init__(self, sim: SimulatorState) -> None:
+        super().__init__(sim)
+        self.copies: Counter[int] = Counter()
+        self.longest_period_s = 0.0
+
+    def unicast(self, v: int, j: int, m: Any) -> None:
+        for number in publications_in(m):
+            self.copies[number] += 1
+        super().unicast(v, j, m)
+
+    def repeat(self, v: int, period_s: float, m: Any) -> None:
+        self.longest_period_s = max(self.longest_period_s, period_s)
+        super().repeat(v, period_s, m)
+
+
 class Bench:
     """The run of a case, whose events are subscriptions at the start. Raises ScenarioError.
 
@@ -81,9 +108,12 @@ class Bench:
         self._filters = [topics.filter(wanted) for wanted in filters] if setting.publishes else []
         self._contents = [topics.event(content) for content in contents] if setting.publishes else []
         sim.observing, sim.traced = False, [False] * len(sim.traced)
-        sim.net = _Listening(sim) if spec.origin is None else _CheckedListening(sim)
+        self._objects, self._counting = spec.objects, None if spec.objects is None else _Counting(sim)
+        sim.net = self._counting or (_Listening(sim) if spec.origin is None else _CheckedListening(sim))
         self._guard = None if spec.origin is None else Guard(sim)
-        self.columns = list(storage.plain(sim.st).values())
+        columns = storage.plain(sim.st)
+        self._nodes = [] if self._objects is None else columns.pop(f"{spec.layers[-1].key}.node")
+        self._columns = list(columns.values())
         self.round_s, self.hop_s = self._run.round_s, sim.delay_s
         self.timer_names = timer_names(spec)
         self._carriers = [k for k, m in enumerate(spec.messages) if "publication" in m.type.__annotations__]
@@ -136,6 +166,16 @@ class Bench:
     def watch_state(self) -> None:
         """From now on a rule fails if it uses a variable of another node."""
         (self._guard or Guard(self.sim)).watch_state()
+
+    def has_own_timers(self, until: float = inf) -> bool:
+        """Whether a timer of a protocol's class is due by this time. No operation can fire such a timer."""
+        return self._objects is not None and any(
+            e[3] == LOCAL and e[0] <= until for e in self.sim.event_queue
+        )
+
+    def own_period_s(self) -> float:
+        """The longest period of the timers of `self.every` that have fired so far; 0 if none has."""
+        return 0.0 if self._counting is None else self._counting.longest_period_s
 
     def stop_time(self) -> None:
         """Remove all pending timers, and let messages take almost no time. `restore` lets time run again."""
@@ -200,8 +240,7 @@ class Bench:
         patient: wait for every new timer until the deadline, and for timers that name the publication for `WATCH_S`.
         """
         sim, begin, content = self.sim, self.sim.now, self._contents[0]
-        counts, got, first = sim.counts, sim.trace, sim.seq
-        before = sum([counts[kind] for kind in self._carriers])
+        got, first, before = sim.trace, sim.seq, self._sent_copies(number)
         got.clear()
         sim.inject(publisher, sim.spec.services["publish"](content, number))
         deadline = begin + self.setting.promised.deliver_s
@@ -214,20 +253,29 @@ class Bench:
             self.advance(min(begin + HOPS * sim.delay_s, deadline))
             while sim.now < deadline and (not set(wanted) <= set(got) or self._is_postponed(number)):
                 self.advance(min(sim.now + 1, deadline))
-            if patient and any(e[3] == LOCAL and e[1] >= first and e[0] <= deadline for e in sim.event_queue):
+            if patient and (
+                self.has_own_timers(deadline)
+                or any(e[3] == LOCAL and e[1] >= first and e[0] <= deadline for e in sim.event_queue)
+            ):
                 self.advance(deadline)
         if patient and sim.event_queue.near and set(wanted) <= set(got):
             while self._is_postponed(number, begin + WATCH_S):
                 self.advance(sim.now + 1)
                 if not self._is_postponed(number, begin + WATCH_S):
                     self.advance(sim.now + HOPS * sim.delay_s)  # for the messages of the last timer
-        if sum([counts[kind] for kind in self._carriers]) - before > most_copies(sim.n):
+        if self._sent_copies(number) - before > most_copies(sim.n):
             raise Breakdown("the copies of a publication multiply", sim.now)
         return sorted(got) == wanted or (
             all(got.count(delivery) == 1 for delivery in wanted)
             and (publisher not in owed or got.count((publisher, content, number)) <= 1)
             and all(v in allowed and channel == content and 1 <= k <= number for v, channel, k in got)
         )
+
+    def _sent_copies(self, number: int) -> int:
+        """A count that grows with each message that carries this publication, while no other is on its way."""
+        if self._counting is not None:
+            return self._counting.copies[number]
+        return sum([self.sim.counts[kind] for kind in self._carriers])
 
     def has_got_once(self, v: int) -> bool:
         """Whether node v got publication 1 exactly once in the latest call of `serves`."""
@@ -256,10 +304,37 @@ class Bench:
         }
         self._simulation.inputs.fill_wants(self.sim.st, topics, nodes, of=nodes)
 
+    def save_node(self, v: int) -> bytes:
+        """The variables of node v. Raises PluginError."""
+        return marshal.dumps(
+            ([column[v] for column in self._columns], self._texts(self._nodes[v : v + 1])), 2
+        )
+
+    def restore_node(self, v: int, saved: bytes) -> None:
+        """The reverse of `save_node`."""
+        values, texts = marshal.loads(saved)
+        for column, value in zip(self._columns, values, strict=True):
+            column[v] = value
+        self._nodes[v : v + 1] = self._restored(texts)
+
+    def _texts(self, nodes: Sequence[Any]) -> list[str]:
+        if self._objects is None:
+            return []
+        try:
+            return list(map(self._objects.saved, nodes))
+        except ProtocolBug as error:
+            problem, attribute = error.args
+            raise PluginError(*place_of(self._objects.cls, attribute), problem, error.remedy) from None
+
+    def _restored(self, texts: Sequence[str]) -> list[Any]:
+        objects, sim = self._objects, self.sim
+        return [] if objects is None else [objects.restored(text, sim.st, sim.net) for text in texts]
+
     def save(self) -> Saved:
-        """The present state."""
+        """The present state. Raises PluginError."""
         sim = self.sim
-        columns = marshal.dumps(self.columns, 2)  # in version 2, equal values give equal bytes
+        # In version 2, equal values give equal bytes.
+        columns = marshal.dumps((self._columns, self._texts(self._nodes)), 2)
         queue = sorted(sim.event_queue, key=lambda event: event[:2])
         drawn = tuple(tuple(sim.streams[purpose].drawn) for purpose in (P_TIMER, P_PROTOCOL))
         return Saved(sim.now, columns, queue, list(sim.frames_in_flight), drawn, self.subscriptions)
@@ -268,8 +343,10 @@ class Bench:
         """Return to a saved state. Without `timers`, time stands still as after `stop_time`."""
         sim = self.sim
         sim.now, sim.delay_s = saved.now, self.hop_s
-        for column, values in zip(self.columns, marshal.loads(saved.columns), strict=True):
+        columns, texts = marshal.loads(saved.columns)
+        for column, values in zip(self._columns, columns, strict=True):
             column[:] = values
+        self._nodes[:] = self._restored(texts)
         for purpose, drawn in zip((P_TIMER, P_PROTOCOL), saved.drawn, strict=True):
             if tuple(sim.streams[purpose].drawn) != drawn:
                 sim.streams[purpose].restore(drawn)
@@ -284,6 +361,17 @@ class Bench:
 
 
 def top_timers(setting: Setting) -> range:
-    """The indices of the periodic timers of the highest layer that has any."""
+    """The indices of the periodic timers of the highest layer that has any.
+
+    A class has none. The timer of the neighbourhood below it must not pass for one of its own.
+    """
+    if setting.spec.objects is not None:
+        return range(0)
     counts = [len(layer.every) for layer in setting.spec.layers if layer.every]
     return range(sum(counts[:-1]), sum(counts))
+
+
+def sets_own_timers(setting: Setting) -> bool:
+    """Whether the protocol is a class whose code may call `self.after` or `self.every`."""
+    objects = setting.spec.objects
+    return objects is not None and any({"after", "every"} & names(f.__code__) for f in objects.functions)

@@ -5,9 +5,19 @@ from itertools import permutations
 from typing import NamedTuple, TypeAlias
 
 from engine.check.case import Case, Event
+from engine.check.exhaustive.bench import sets_own_timers
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
-from engine.check.exhaustive.orders import LINE, MOST_CASES, PAIR, TRIANGLE, X, order_of_messages, subscribed
+from engine.check.exhaustive.orders import (
+    LINE,
+    MOST_CASES,
+    OWN_TIMERS,
+    PAIR,
+    TRIANGLE,
+    X,
+    order_of_messages,
+    subscribed,
+)
 from engine.check.exhaustive.referee import Referee, Setting, extended, request
 from engine.check.generate import NEED_CYCLES
 from engine.core.promises import Promise
@@ -105,6 +115,10 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f"first and the last node are already subscribers, it adds a second subscription{ending}. The middle node and "
         "a node that joins never subscribe, so a fault that harms only their own deliveries is not found."
     ) * setting.publishes
+    postponed = "Messages that a rule postpones with net.after are not interleaved. "
+    if setting.spec.objects is not None:
+        postponed = f"{OWN_TIMERS} " * sets_own_timers(setting)
+        corruption = corruption and " Each corruption of a node calls its method corrupt once."
     return Scope(
         TITLE,
         f"up to {max(len(part.plan.script.start.routers) for part in parts)} routers, 1 fault",
@@ -112,8 +126,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f"interleaving of {step} with its messages, and {LATER_S} s before that step{traffic}. The networks have "
         f"3 routers, or 2 routers with a client each. {order_of_messages(setting)}",
         "The network is settled before. After the fault, messages and timers follow the engine's ordinary schedule. "
-        "Messages that a rule postpones with net.after are not interleaved. "
-        f"An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s. Clients and their links do not fail."
+        f"{postponed}An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s. Clients and their links do not fail."
         f"{actor}{corruption}",
     )
 

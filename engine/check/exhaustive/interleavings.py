@@ -9,7 +9,6 @@ network is a few tuples of such numbers, and the rules run only once for each pa
 makes sure that the rules really use no other node's variables.
 """
 
-import marshal
 from collections.abc import Hashable, Iterator
 from dataclasses import dataclass
 from typing import Any, Generic, NamedTuple, TypeVar
@@ -232,8 +231,7 @@ class Interleavings:
         """Run the rules for a step. Returns the node's next state and the messages that it sends."""
         bench, sim, (do, v, what) = self.bench, self.bench.sim, step
         values, drawn, timers, deliveries = self._nodes.values[node]
-        for column, value in zip(bench.columns, marshal.loads(values), strict=True):
-            column[v] = value
+        bench.restore_node(v, values)
         bench.subscriptions = subscriptions
         sim.streams[P_PROTOCOL].restore([drawn] * sim.n)
         sim.event_queue.replace(())
@@ -252,7 +250,7 @@ class Interleavings:
 
     def _read(self, v: int, timers: tuple[Any, ...], deliveries: tuple[Any, ...]) -> int:
         """The number of node v's present state, given the timers that it has set and what it has delivered."""
-        values = marshal.dumps([column[v] for column in self.bench.columns], 2)
+        values = self.bench.save_node(v)
         return self._nodes.of((values, self.bench.sim.streams[P_PROTOCOL].drawn[v], timers, deliveries))
 
     def _sent(self) -> tuple[int, ...]:

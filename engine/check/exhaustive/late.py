@@ -10,10 +10,11 @@ from math import ceil, inf
 from typing import NamedTuple
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import Bench, Saved, top_timers
+from engine.check.exhaustive.bench import Bench, Saved, sets_own_timers
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import LINE, NO_TIMERS, TRIANGLE, X, assumes_fifo, subscribed
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
+from engine.commands.set_timer import timer_names
 from engine.core import scheduling
 from engine.core.message_copy import MessageCopy
 from engine.core.promises import Promise
@@ -35,7 +36,7 @@ def obstacle(setting: Setting) -> str:
     """A clause that says why this search does not apply; empty if it does."""
     if setting.is_fifo:
         return assumes_fifo(setting)
-    return "" if top_timers(setting) else NO_TIMERS
+    return "" if timer_names(setting.spec) or sets_own_timers(setting) else NO_TIMERS
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
@@ -50,6 +51,15 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """What the delays cover."""
     test = ", and a subscriber publishes: first A, then C" if setting.publishes else ""
+    rounds = (
+        "Timers of layers that handle subscriptions or publications count towards a round only if no other layer has "
+        "timers."
+    )
+    if setting.spec.objects is not None:
+        rounds = (
+            f"Timers of self.every count towards a round only up to {LONGEST_S:g} s, and only if the class does not use "
+            "its neighbours. Timers of self.after never count."
+        )
     return Scope(
         TITLE,
         "3 nodes, 1 late message",
@@ -58,8 +68,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         "the longest time between two firings of a timer, so the messages of the next firing overtake in the last case. "
         "If a round is longer than that window, the first message of each other kind on each link is also delayed. "
         f"When the late message arrives, and again a round later, the judges are asked{test}.",
-        "The network is settled, subscriptions do not change, and only one message is late in each case. Timers of "
-        "layers that handle subscriptions or publications count towards a round only if no other layer has timers. The "
+        f"The network is settled, subscriptions do not change, and only one message is late in each case. {rounds} The "
         "next message of a slower timer, such as the renewal of a lease, may therefore not overtake.",
     )
 
@@ -72,6 +81,8 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
     bench = Bench(referee.setting, job.start, X, X)
     try:
         bench.settle(fully=True)
+        if not bench.timer_names:
+            bench.round_s = min(bench.own_period_s(), LONGEST_S) or bench.round_s
         begin, window = bench.sim.now, int(job.window_s / bench.hop_s)
         tried: set[Hashable] = set()
         for k in range(1, max(window, ceil(bench.round_s / bench.hop_s)) + 1):

@@ -5,6 +5,8 @@ once for each graph and root. Then time stands still: the nodes of a set subscri
 applications fire for some rounds, and each node publishes. If a publication goes wrong, the set is tried again with more
 rounds, then with time running, and finally with the whole settling time. Only a failure at that stage is a suspicion.
 An exception or a message storm is a suspicion whenever time runs, because no scenario can make time stand still.
+
+The bench cannot fire the timers of a protocol's class. If the settled network has such a timer, time therefore always runs.
 """
 
 from collections.abc import Iterator, Sequence
@@ -13,7 +15,7 @@ from typing import NamedTuple
 
 from engine.check.case import Case, Event
 from engine.check.exhaustive import graphs
-from engine.check.exhaustive.bench import INSTANT_S, WATCH_S, Bench, top_timers
+from engine.check.exhaustive.bench import INSTANT_S, WATCH_S, Bench, sets_own_timers, top_timers
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import X
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
@@ -70,12 +72,22 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         " There is one channel. Nodes subscribe in a settled network, and publish as soon as the "
         "subscriptions have spread, so the expiry of entries is not tested here. They publish in the order of their "
         "numbers, each in the state that the earlier publications have left. A publication is watched until it is "
-        "delivered, or until its deadline if a rule calls net.after. After the deadline, the search waits "
-        f"only for net.after messages that have the number in a field named publication, for up to {WATCH_S} s in all."
     )
+    if setting.spec.objects is None:
+        timing += (
+            "delivered, or until its deadline if a rule calls net.after. After the deadline, the search waits "
+            f"only for net.after messages that have the number in a field named publication, for up to {WATCH_S} s in all."
+        )
+    elif sets_own_timers(setting):
+        timing += (
+            "delivered, or until its deadline if a timer is pending. After the deadline, the search waits only for "
+            f"timers of self.after that have it as their first publication, for up to {WATCH_S} s in all."
+        )
+    else:
+        timing += "delivered."
     if setting.promised.subscribe_s is not None:
         timing += " The deadline subscribe_s is not tested here, but the random cases test it."
-    if top_timers(setting):
+    if top_timers(setting) or sets_own_timers(setting):
         timing += (
             " The phases of periodic timers are not varied, so a delivery that is late or repeated only because of such "
             "a timer can go unnoticed."
@@ -142,7 +154,8 @@ class _Trial:
         spec, settle_s = setting.spec, setting.promised.settle_s
         lowest = next(k for k, layer in enumerate(spec.layers) if spec.services["publish"] in layer.on)
         self._timers = range(sum(len(layer.every) for layer in spec.layers[:lowest]), len(bench.timer_names))
-        self._waits = [Wait(rounds) for rounds in ((1, 2, 4, 8, 16) if self._timers else (0,))]
+        standing = (1, 2, 4, 8, 16) if self._timers else (0,)
+        self._waits = [] if bench.has_own_timers() else [Wait(rounds) for rounds in standing]
         self._waits += [Wait(seconds=seconds) for seconds in (settle_s / 16, settle_s / 4, settle_s)]
 
     def _settled_bench(self) -> Bench:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from math import ceil
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import Bench, top_timers
+from engine.check.exhaustive.bench import Bench, sets_own_timers, top_timers
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
@@ -14,6 +14,9 @@ from engine.core.promises import Promise
 MOST_CASES = 600
 BACK_OFF_S = 0.1  # the longest timer whose messages are reordered
 NO_TIMERS = "the protocol has no periodic timers"
+OWN_TIMERS = (
+    "A timer of self.after or self.every fires after its ordinary delay, so its messages are not interleaved."
+)
 PAIR, LINE, TRIANGLE = ("AB",), ("AB", "BC"), ("AB", "AC", "BC")
 X = CHANNELS[:1]
 FILTERS: tuple[Event, ...] = ({"temp": [10, 30]}, {"temp": [20, 25]})  # the first covers the second
@@ -109,6 +112,9 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f" On 2 nodes, if that delay is at most {BACK_OFF_S:g} s, each message of that time is also delayed past "
         "the others, one message at a time."
     ) * any(script.follows_timers for script in scripts)
+    later = "If a rule calls net.after with a delay, the resulting messages are sent later and are not interleaved."
+    if setting.spec.objects is not None:
+        later, back_off = OWN_TIMERS * sets_own_timers(setting), back_off * sets_own_timers(setting)
     return Scope(
         "All orders of messages",
         f"up to {routers} routers, {'FIFO links' if setting.is_fifo else 'any order'}",
@@ -116,8 +122,8 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f"messages that they cause at once. {each} {order_of_messages(setting)} Each distinct outcome is simulated for the "
         "settling time, and is then tested.",
         f"The steps happen at one instant in a settled network, and nothing fails.{timers} The earlier subscriptions, "
-        "the root, the random numbers and the schedule after the interleaving are fixed. If a rule calls "
-        f"net.after with a delay, the resulting messages are sent later and are not interleaved.{back_off}",
+        "the root, the random numbers and the schedule after the interleaving are fixed. "
+        f"{later}{back_off}".rstrip(),
     )
 
 

@@ -15,7 +15,7 @@ from math import inf
 from typing import NamedTuple
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import Bench, Saved, top_timers
+from engine.check.exhaustive.bench import Bench, Saved, sets_own_timers, top_timers
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import NO_TIMERS, X, subscribed
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
@@ -57,8 +57,10 @@ class Branch(NamedTuple):
 
 def obstacle(setting: Setting) -> str:
     """A clause that says why this search does not apply; empty if it does."""
+    if sets_own_timers(setting):
+        return "no command can make a timer of self.after or self.every fire at a chosen moment"
     if not top_timers(setting):
-        return NO_TIMERS
+        return NO_TIMERS if setting.spec.objects is None else "the class sets no timers"
     return "" if setting.unsubscribes else "the protocol has no unsubscriptions"
 
 

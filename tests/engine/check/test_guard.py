@@ -19,13 +19,14 @@ EVENTS = (
 )
 PAIR = Case(1, ("A", "B"), (("A", "B"),), events=EVENTS)
 ARGUMENTS = {"v": "1 - v", "w": "v", "j": "0", "m": "m", "delay": "1.0", "channel": "0", "publication": "1"}
+ARGUMENTS["period_s"] = "1.0"
 METHODS = {
     name: list(inspect.signature(method).parameters)[1:]
     for name, method in inspect.getmembers(Port, inspect.isfunction)
     if not name.startswith("_")
 }
-FREE = {"now", "count_routed"}
-"""`now` takes no node. `count_routed` names the subscriber that a statistic is about, and tells the rule nothing."""
+FREE = {"now", "node_name", "count_routed", "add_to_counter"}
+"""`now` takes no node, and names are no secret. The other two only keep statistics, and tell the rule nothing."""
 
 
 def failure_of(statement, definitions="", guarded=False):
