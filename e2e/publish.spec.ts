@@ -31,7 +31,9 @@ test('subscribe, publish, delivered', { tag: ['@static', '@firefox'] }, async ({
   expect(latest?.expected).toBeGreaterThan(1)
   expect(latest?.duplicates).toBe(0)
   await expect(sentence(page)).toContainText(
-    `Your publication from node ${publisher} reached all ${latest?.expected} subscribers`,
+    new RegExp(
+      `Your publication from node ${publisher} reached all ${latest?.expected} (other )?subscribers`,
+    ),
   )
 
   await test.step('the totals list the five latest publications, the newest first', async () => {

@@ -74,6 +74,7 @@ const RESTORED = ['restored all links and switched {who} on again', '{who} and a
 /** The commands of one click arrive within this time, virtual s. */
 const TOGETHER_S = 0.5
 const MOST_NAMED = 2
+const MOST_CLAUSES = 3
 
 /** Whether two commands differ only in the node or link that they are about, or in what they corrupt. */
 function areAlike(a: ScenarioEvent, b: ScenarioEvent): boolean {
@@ -121,7 +122,7 @@ export function deedsOf(events: readonly ScenarioEvent[], firstOwn: number): Dee
 }
 
 /** Several deeds of one author that one clause can tell, such as two subscriptions; null: they differ too much. */
-export function asOneDeed([first, ...later]: readonly Deed[]): Deed | null {
+function asOneDeed([first, ...later]: readonly Deed[]): Deed | null {
   const last = later.at(-1)
   const events = later.flatMap((deed) => deed.events)
   if (!first || !last || later.some(({ own }) => own !== first.own)) return null
@@ -173,12 +174,12 @@ function fieldOf(deed: Deed, field: string, name: Name): string | Words | null {
 }
 
 /** "you cut e–c", or "the link e–c failed". */
-export function clauseOf(deed: Deed, name: Name): Words {
+export function clauseOf(deed: Deed, name: Name, you = 'you '): Words {
   const [first] = deed.events
   const [own, scripted] = deed.events.some((event) => endsRestoring(first, event))
     ? RESTORED
     : CLAUSES[first.do]
-  return (deed.own ? `you ${own}` : scripted).split(/\[|\]/).flatMap((section, k) => {
+  return (deed.own ? you + own : scripted).split(/\[|\]/).flatMap((section, k) => {
     const parts = section.split(/\{|\}/).map((part, i) => (i % 2 ? fieldOf(deed, part, name) : part))
     const isOptional = k % 2 === 1
     return isOptional && parts.includes(null) ? [] : parts.flatMap((part) => part ?? 'some nodes')
@@ -195,6 +196,19 @@ export const ownMarks = (deeds: readonly Deed[], name: Name): OwnMark[] =>
       size: deed.events.length,
       label: capitalise(plainText(clauseOf(deed, name))),
     }))
+
+/** All these deeds in their order, as in "you cut e–c, then switched off node r"; null: there are none, or too many. */
+export function clausesOf(deeds: readonly Deed[], name: Name): Words | null {
+  const all = asOneDeed(deeds)
+  if (all) return clauseOf(all, name)
+  if (!deeds.length || deeds.length > MOST_CLAUSES) return null
+  return deeds.flatMap((deed, k) => {
+    const before = deeds[k - 1]
+    if (!before) return clauseOf(deed, name)
+    const joint = before.from < deed.from ? ', then ' : deeds[k + 1]?.from === deed.from ? ', ' : ' and '
+    return say`${joint}${clauseOf(deed, name, before.own ? '' : 'you ')}`
+  })
+}
 
 /** The title of *Undo*. `event` is the command that it takes back; undefined: that is not known. */
 export function undoTitle(event: ScenarioEvent | undefined, name: Name): string {

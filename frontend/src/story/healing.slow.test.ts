@@ -41,7 +41,7 @@ describe('after each kind of fault', () => {
   })
 
   it('the network is said to have healed only while the engine finds no wrong variable', () => {
-    const healed = seen.filter(({ main }) => / healed | up to date |layers were correct/.test(main))
+    const healed = seen.filter(({ main }) => / healed | up to date |were correct/.test(main))
     expect(healed.length).toBeGreaterThan(100)
     expect(healed.filter(({ isCorrect }) => !isCorrect)).toEqual([])
   })

@@ -4,7 +4,10 @@
  * Theory of operation. A run has a few kinds of turning point: a deed, the healing after it, a publication of the viewer's,
  * and a missed publication. The latest turning point is told. Of several misses in a row the first is told, so that the
  * sentence stays while they go on. Other publications are routine. They are told only when the latest turning point is over
- * and has been on the screen for a while.
+ * and has been on the screen for a while. A publication that was the viewer's last action outranks the healing around it.
+ *
+ * A sentence that puts deeds beside a healing or a miss suggests a cause. It therefore names every deed since the state was
+ * last correct, or none of them. Only the server's explanation can single one deed out.
  */
 import { WINDOW_S } from '../run/measures/deliveryRatio'
 import { isWrong } from '../run/measures/headline'
@@ -13,18 +16,22 @@ import type { Summary } from '../run/measures/summary'
 import { elapsedTime, plural } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
 import { canBeCause, causeOfMiss } from './cause'
-import { asOneDeed, clauseOf, type Deed } from './deeds'
+import { clauseOf, clausesOf, type Deed } from './deeds'
 import { isServedAfter, missedBy } from './misses'
 import { publicationClause } from './publication'
 import type { Scene, Told } from './scene'
 import { say, sentence, type Words } from './words'
 
 /** How long a turning point outlasts routine publications, in seconds on the screen. */
-const READ_S = { own: 20, scripted: 2 }
+const READ_S = 20
 /** A publication that is so much older than a deed may have been in flight then, virtual s. */
 const IN_FLIGHT_S = 30
 /** On a radio that loses messages, a state that has been correct for less than this may be a pause in the healing. */
 const CALM_S = 10
+/** A deed that is no fault is told beside a miss only for this long, virtual s. */
+const FRESH_S = 10
+/** A shorter time would be shown as 0.0 s. */
+export const INSTANT_S = 0.05
 
 export const seconds = (s: number): string => Object.values(elapsedTime(s)).join(' ')
 
@@ -46,10 +53,21 @@ export function latestDeed(scene: Scene): Deed | undefined {
   return scene.deeds.findLast((deed) => deed.t <= now && !isSetUp(deed) && (deed.own || !deed.inVain))
 }
 
+const endOf = ({ t, events }: Deed): number => t + (events[0].duration_s ?? 0)
+
+/** The deeds that were in effect at some time from `since` to `until`. */
+const deedsBetween = ({ deeds }: Scene, since: number, until: number): Deed[] =>
+  deeds.filter((deed) => deed.t <= until && endOf(deed) + 1e-6 >= since && (deed.own || !deed.inVain))
+
+/** The viewer's publication, if the viewer has done nothing after it and the scenario has not either. */
+export function lastPublished(scene: Scene, deed: Deed | undefined): Publication | undefined {
+  const mine = scene.publications.find(({ number }) => number === scene.ownPublication)
+  return mine && (!deed || (mine.t >= deed.t && !deed.followsPublishing)) ? mine : undefined
+}
+
 /** A storm or a loss burst that has not ended yet. */
 export function lastingDeed(scene: Scene): { deed: Deed; end: number } | undefined {
   const now = nowOf(scene)
-  const endOf = ({ t, events }: Deed): number => t + (events[0].duration_s ?? 0)
   const deed = scene.facts.hunting
     ? undefined
     : scene.deeds.findLast((one) => one.t <= now && now < endOf(one))
@@ -57,10 +75,16 @@ export function lastingDeed(scene: Scene): { deed: Deed; end: number } | undefin
 }
 
 /** A miss must not look current while its subscribers receive publications again. */
-function outcomeClause({ name, ownPublication, publications }: Scene, p: Publication): Words {
+function outcomeClause(
+  { name, ownPublication, publications, subscribes, deeds }: Scene,
+  p: Publication,
+): Words {
   const missed = missedBy(p)
   const earlier = missed.length > 0 && missed.every((id) => isServedAfter(p, id, publications))
-  return publicationClause(p, name, p.number === ownPublication, earlier)
+  const hasLeft = ({ t, events }: Deed): boolean =>
+    t >= p.t && events.some((event) => event.do === 'unsubscribe' && event.node === p.node)
+  const bySubscriber = subscribes(p.node) || deeds.some(hasLeft)
+  return publicationClause(p, name, { own: p.number === ownPublication, earlier, bySubscriber })
 }
 
 function ofPublication(scene: Scene, p: Publication): Told {
@@ -76,6 +100,17 @@ function ofPublication(scene: Scene, p: Publication): Told {
   }
 }
 
+/** The deeds from which the network had not recovered when `p` was published; empty if they are all old news. */
+function suspects(scene: Scene, p: Publication): Deed[] {
+  const { cause, start, stop, spreadingSince } = scene.facts.summary.stopwatch
+  const isUnhealed = cause !== null && p.t <= (stop ?? Infinity)
+  const deeds = deedsBetween(scene, isUnhealed ? (spreadingSince ?? cause.t) : (stop ?? start), p.t).filter(
+    (deed) => isUnhealed || (deed.t > 0 && p.t - endOf(deed) < WINDOW_S),
+  )
+  const matters = ({ effect, t }: Deed): boolean => effect === 'fault' || (isUnhealed && p.t - t < FRESH_S)
+  return deeds.some(matters) ? deeds : []
+}
+
 /** Says "so" only if the server's explanation names the deed. Otherwise the deed and the miss are two statements. */
 function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
   const told = ofPublication(scene, p)
@@ -84,11 +119,12 @@ function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
   const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), deeds, nowOf(scene))
   const miss = outcomeClause(scene, p)
   if (cause) return { ...told, words: sentence(say`${clauseOf(cause, name)}, so ${miss}`) }
-  const isRelated = deed.t <= p.t && (p.t - deed.t < WINDOW_S || isWrong(scene.facts))
+  const related = deed.t <= p.t ? suspects(scene, p) : []
+  const before = clausesOf(related, name)
   return {
     ...told,
-    words: isRelated ? say`${sentence(clauseOf(deed, name))} ${told.words}` : told.words,
-    asks: canBeCause(deed) ? p.number : undefined,
+    words: before ? say`${sentence(before)} ${told.words}` : told.words,
+    asks: [deed, ...related].some(canBeCause) ? p.number : undefined,
   }
 }
 
@@ -98,37 +134,29 @@ function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
  */
 function healing(scene: Scene, latest: Deed | undefined): { at: number; told: Told } | null {
   const { summary, outlook, hunting, measuring } = scene.facts
-  const { cause, start, stop } = summary.stopwatch
+  const { cause, stop, spreadingSince } = summary.stopwatch
   if (!cause || stop === null || stop < (latest?.t ?? 0) || isWrong(scene.facts)) return null
   if (hunting || measuring || lastingDeed(scene)) return null
   if (outlook?.state === 'lossy' && summary.t - stop < CALM_S) return null
-  const deeds = scene.deeds.filter(({ own, inVain, t }) => t <= stop && (own || !inVain))
-  const first =
-    deeds.find(({ from, t }) => from <= cause.t && cause.t <= t) ??
-    deeds.findLast(({ t, events }) => t <= cause.t && cause.t <= t + (events[0].duration_s ?? 0) + 1e-6)
-  // The viewer's last deed matters more than the command with which the stopwatch began.
-  const deed = latest && (latest.own || !first) && latest.t >= start ? latest : first
-  if (!deed) return null
+  const deeds = deedsBetween(scene, spreadingSince ?? cause.t, stop)
+  const [first, last] = [deeds[0], deeds.at(-1)]
+  // A deed that makes the state correct at once, such as the repair of a cut, has left nothing to heal.
+  if (!first || !last || stop - last.t < INSTANT_S) return null
+  const nodes = scene.failed ? 'all working nodes' : 'all nodes'
   const outcome = summary.judgedUpTo
     ? 'the checked layers were correct'
-    : cause.effect !== 'fault'
-      ? 'all nodes were up to date'
+    : !deeds.some(({ effect }) => effect === 'fault')
+      ? `${nodes} were up to date`
       : summary.parts.length > 1
-        ? 'each partition healed on its own'
+        ? `${nodes} were correct again`
         : 'the network healed'
-  const took = ({ from }: Deed): string => seconds(stop - from)
-  const told = (one: Deed): Words => clauseOf(one, scene.name)
-  const chain = deeds.slice(deeds.indexOf(deed))
-  const [all, last = deed] = [asOneDeed(chain), chain.at(-1)]
-  const also =
-    last === deed
-      ? ''
-      : last.from === deed.from
-        ? say` and ${told(last)}`
-        : say`, and ${took(last)} after ${told(last)}`
-  const clause = all
-    ? say`${told(all)}, and ${outcome} within ${took(deed)}`
-    : say`${outcome} ${took(deed)} after ${told(deed)}${also}`
+  const [all, took] = [clausesOf(deeds, scene.name), seconds(stop - first.from)]
+  const you = deeds.every(({ own }) => own) ? 'you made ' : ''
+  const clause = !all
+    ? `${outcome} ${seconds(stop - last.t)} after ${you}the last of ${plural(deeds.length, 'change')}`
+    : first.from === last.from
+      ? say`${outcome} ${took} after ${all}`
+      : say`${all}, and ${outcome} within ${took}`
   return { at: stop, told: { words: sentence(clause), key: `healed ${cause.t}`, helped: last !== first } }
 }
 
@@ -178,12 +206,13 @@ export function plotOf(scene: Scene): Told | null {
   if (mine) {
     const { missed, onItsWay } = outcomeOf(mine)
     const at = Object.values(mine.delivered).reduce((last, { t }) => Math.max(last, t), mine.t)
-    const isLatest = !deed || (mine.t >= deed.t && !deed.followsPublishing)
     // Whoever holds or delivers a message wants to know when the publication has arrived.
     const isAwaited = deed?.events[0].do.endsWith('-message') && at > deed.t && !missed && !onItsWay
-    if ((isLatest || isAwaited) && (onItsWay > 0 || at >= (turn?.at ?? 0))) {
-      turn = { at, told: missed ? ofMiss(scene, mine, deed) : ofPublication(scene, mine) }
-      since = mine.t
+    if (lastPublished(scene, deed) || (isAwaited && at >= (turn?.at ?? 0))) {
+      const told = missed ? ofMiss(scene, mine, deed) : ofPublication(scene, mine)
+      if (healed && healed.at > mine.t) told.healing = healed.told.words
+      since = Math.max(mine.t, healed?.at ?? 0)
+      turn = { at: Math.max(at, since), told }
       own = true
     }
   }
@@ -194,15 +223,15 @@ export function plotOf(scene: Scene): Told | null {
 
   const routine = publications.find(({ number }) => number === scene.followed) ?? publications.at(-1)
   if (!routine || !turn) return routine ? ofPublication(scene, routine) : (turn?.told ?? null)
-  const isDamaged = isWrong(facts) && facts.summary.stopwatch.cause?.effect === 'fault'
+  const hasFault = facts.summary.stopwatch.cause?.effect === 'fault'
+  const isDamaged = hasFault && isWrong(facts)
   const isOver = !isRecentMiss && !(deed && turn.at === deed.t && (isDamaged || lastingDeed(scene)))
-  const pace = Math.max(1, playback.speed)
-  // A scenario's subscriptions and moves only prepare its publications.
-  const hasBeenRead = own
-    ? routine.t - turn.at > READ_S.own * pace
-    : deed?.effect === 'change'
+  // A scenario's subscriptions and moves only prepare its publications. Faults are told alike whoever caused them, so that
+  // a copy of the run, in which they belong to the scenario, tells the same.
+  const hasBeenRead =
+    !own && deed?.effect === 'change' && !(healed && hasFault)
       ? routine.t >= deed.t
-      : routine.t >= turn.at && facts.summary.t - turn.at > READ_S.scripted * pace
+      : routine.t - turn.at > READ_S * Math.max(1, playback.speed)
   const isNews = routine.duplicates > 0 && routine.t > turn.at
   return (isOver && hasBeenRead) || isNews ? ofPublication(scene, routine) : turn.told
 }

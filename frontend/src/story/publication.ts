@@ -10,11 +10,24 @@ const MOST_NAMED = 2
 const subscribers = (k: number): string => plural(k, 'subscriber')
 const transmissions = (p: Publication): string => plural(p.messages, 'transmission')
 
-const everySubscriber = (k: number): string =>
-  k === 1 ? 'its only subscriber' : k === 2 ? 'both subscribers' : `all ${subscribers(k)}`
+const everySubscriber = (k: number, noun: string): string =>
+  k === 1 ? `its only ${noun}` : k === 2 ? `both ${noun}s` : `all ${plural(k, noun)}`
 
-/** A clause. `own`: the viewer has published it. `earlier`: the subscribers that missed it have received a later one. */
-export function publicationClause(p: Publication, name: Name, own = false, earlier = false): Words {
+interface Circumstances {
+  /** The viewer has published it. */
+  own?: boolean
+  /** The subscribers that missed it have received a later publication. */
+  earlier?: boolean
+  /** The publisher subscribes too. No count includes the publisher. */
+  bySubscriber?: boolean
+}
+
+export function publicationClause(
+  p: Publication,
+  name: Name,
+  { own, earlier, bySubscriber }: Circumstances = {},
+): Words {
+  const noun = bySubscriber ? 'other subscriber' : 'subscriber'
   const which = earlier ? `${own ? 'your' : 'an'} earlier` : own ? 'your' : 'the'
   const it = say`${which} publication from ${nodeWords(p.node, name)}`
   const { expected, arrived, onItsWay, kept } = outcomeOf(p)
@@ -23,19 +36,19 @@ export function publicationClause(p: Publication, name: Name, own = false, earli
   if (missed.length > MOST_NAMED) {
     const who =
       missed.length < expected ? `${count(missed.length)} of ${count(expected)}` : `all ${count(expected)}`
-    return say`${who} subscribers ${onItsWay + kept ? 'have ' : ''}missed ${it}`
+    return say`${who} ${noun}s ${onItsWay + kept ? 'have ' : ''}missed ${it}`
   }
   if (missed.length) return say`${nodeList(missed, name)} missed ${it}`
   if (p.duplicates) {
     const duplicates = plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')
     return say`${it} ${p.final ? 'caused' : 'has caused'} ${soFar(duplicates, p.final)}`
   }
-  if (!expected) return say`${it} had no subscriber${inReach}`
+  if (!expected) return say`${it} had no ${noun}${inReach}`
   if (arrived === expected)
     return p.final && isTraced(p)
-      ? say`${it} reached ${everySubscriber(expected)}${inReach} with ${transmissions(p)}`
-      : say`${it} has reached ${everySubscriber(expected)}${inReach}`
-  if (arrived) return say`${it} has reached ${count(arrived)} of ${subscribers(expected)}${inReach}`
+      ? say`${it} reached ${everySubscriber(expected, noun)}${inReach} with ${transmissions(p)}`
+      : say`${it} has reached ${everySubscriber(expected, noun)}${inReach}`
+  if (arrived) return say`${it} has reached ${count(arrived)} of ${plural(expected, noun)}${inReach}`
   return onItsWay ? say`${it} is on its way` : say`${it} is kept for ${subscribers(kept)}`
 }
 

@@ -29,6 +29,7 @@ export interface Scene {
   /** How many nodes are switched off. */
   failed: number
   hasFailed(id: string): boolean
+  subscribes: (id: string) => boolean
   /** The run has been paused since its latest command, so the layers have not been checked after it. */
   awaitsCheck: boolean
   /** The working nodes whose lowest layer is wrong. */
@@ -56,6 +57,8 @@ export interface Told {
   missed?: number
   /** The sentence tells a healing that further commands may have brought about. */
   helped?: boolean
+  /** A healing that has ended since, which the second line tells. */
+  healing?: Words
   /** The publication that the sentence is about. */
   about?: Publication
 }

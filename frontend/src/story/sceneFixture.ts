@@ -30,6 +30,7 @@ export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
   routing: { flooded: null, travel: {} },
   failed: 0,
   hasFailed: () => false,
+  subscribes: () => false,
   awaitsCheck: false,
   unaware: [],
   newTreeLinks: [],
@@ -80,6 +81,7 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
     publications,
     failed: ids.length - summary.alive,
     hasFailed: (id) => !has(id, FLAG.alive),
+    subscribes: (id) => has(id, FLAG.subscriber),
     unaware: ids.filter((id) => has(id, FLAG.alive) && has(id, FLAG.wrong(0))),
   })
 }
@@ -91,9 +93,10 @@ export const statusText = ({ status }: Story): string =>
 const VERB =
   /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|held|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|\w{2,}ed)\b/
 const LEAD =
-  /^(Starting|Healing|Updating|Damaged|Disturbed) for [\d.]+ (s|min|h)\.$|^Still wrong after [\d.]+ (s|min|h)\.$/
+  /^((Starting|Healing|Updating|Damaged|Disturbed)( for (?!0\.0)[\d.]+ (s|min|h))?|Still wrong( after (?!0\.0)[\d.]+ (s|min|h))?)\.$/
 const FAULTS: Record<string, RegExp> = {
   'has a gap or a placeholder': /undefined|null|NaN|Infinity|false|\[|\]|[{}]|“”| {2}|\s[.,]|\.\.|some nodes/,
+  'has a duration of zero': /\b0\.0 s/,
   'has a negative number': /(^|\s)-\d/,
   'has a plural after 1':
     /(?<![\d.,]|of )\b1 (more )?(nodes|links|subscribers|deliveries|partitions|transmissions|changes)\b/,

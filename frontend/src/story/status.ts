@@ -4,9 +4,10 @@ import type { Part, Summary } from '../run/measures/summary'
 import { andList, count, momentText, plural } from '../util/format'
 import { linkText } from './deeds'
 import { missedBy } from './misses'
-import { lastingDeed, latestDeed, seconds, startedAt } from './plot'
+import { INSTANT_S, lastingDeed, latestDeed, seconds, startedAt } from './plot'
 import { publicationDetails } from './publication'
 import type { Scene, Status, Told } from './scene'
+import { plainText } from './words'
 
 type State = Pick<Status, 'glyph' | 'text'> & Partial<Pick<Status, 'lead' | 'details'>>
 
@@ -63,7 +64,9 @@ function whoIsWrong(scene: Scene): string {
 function whileWrong(scene: Scene): State {
   const { summary: s, outlook } = scene.facts
   const word = wordWhileWrong(scene.facts, scene.topic)
-  const lead = `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(s.t - s.stopwatch.start)}.`
+  const age = s.t - s.stopwatch.start
+  const lead =
+    age < INSTANT_S ? `${word}.` : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(age)}.`
   const isBuilding = s.stopwatch.phase === 'growing' && s.lost > 0 && outlook?.state !== 'overdue'
   const doubt = outlook && outlook.state !== 'promised' && !isBuilding && s.wrong > 0 && DOUBTS[outlook.state]
   return {
@@ -222,6 +225,7 @@ export function statusOf(scene: Scene, main: Told): Status {
     text: joined(
       ended && 'The run has reached its time limit.',
       text,
+      main.healing !== undefined && plainText(main.healing),
       partitions?.text ?? false,
       keptText(scene, main),
       lasting !== undefined &&

@@ -211,7 +211,7 @@ it('tells alike commands of the scenario together with their healing', () => {
     'Nodes a and b subscribed to “news”, and all nodes were up to date within 2.6 s.',
   )
   expect(after([events[0]!, { ...events[1]!, do: 'unsubscribe' }])).toBe(
-    'All nodes were up to date 2.6 s after node a subscribed to “news”, and 1.6 s after node b unsubscribed from “news”.',
+    'Node a subscribed to “news”, then node b unsubscribed from “news”, and all nodes were up to date within 2.6 s.',
   )
 })
 
@@ -238,7 +238,7 @@ describe('the healing names only what the timeline shows', () => {
       3,
     )
     expect(mainText(story)).toBe(
-      'The network healed 22.4 s after a fault corrupted the tree layer of n5 and n4, and 0.9 s after n5 subscribed.',
+      'A fault corrupted the tree layer of n5 and n4, then n5 subscribed, and the network healed within 22.4 s.',
     )
     expect(story.status.text).toBe(
       'All 6 nodes are correct. This protocol does not promise to heal by itself.',
@@ -308,7 +308,7 @@ it.each([
 it('does not suggest that partitions have rejoined', () => {
   const parts = [4, 2].map((size) => ({ size, wrong: 0, since: null }))
   expect(said(afterCut({ publications: [] }, factsAt(60, HEALED, {}, { parts })))).toBe(
-    'Each partition healed on its own 22.4 s after you cut e–c.',
+    'All nodes were correct again 22.4 s after you cut e–c.',
   )
 })
 

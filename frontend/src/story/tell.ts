@@ -3,10 +3,10 @@ import type { Comparing } from '../compare/firstDifference.svelte'
 import { isWrong } from '../run/measures/headline'
 import { capitalise, count, momentText } from '../util/format'
 import { clauseOf } from './deeds'
-import { latestDeed, plotOf, seconds } from './plot'
+import { INSTANT_S, lastPublished, latestDeed, plotOf, seconds } from './plot'
 import type { Scene, Status, Story, Told } from './scene'
 import { statusOf } from './status'
-import { plainText, say, sentence } from './words'
+import { nodeWords, plainText, say, sentence } from './words'
 
 const told = (key: string, clause: string): Told => ({ key, words: sentence(clause) })
 const noted = (glyph: Status['glyph'], text: string): Status => ({ glyph, lead: '', text, details: [] })
@@ -32,7 +32,7 @@ function beginning({ facts, topic, playback, protocol }: Scene): Told {
   if (moving && phase === 'unjudged')
     return told('moving', 'nodes are moving, and nothing has been published yet')
   if (protocol.services.includes('publish')) return told('ready', 'nothing has been published yet')
-  if (stop !== null && !start)
+  if (stop !== null && stop >= INSTANT_S && !start)
     return told('ready', `the network finished its start-up after ${seconds(stop)}`)
   return told('ready', playback.playing ? 'the network is running' : 'the run is paused')
 }
@@ -60,7 +60,7 @@ function mainOf(scene: Scene): Told {
 function inThePast(scene: Scene, present: number): Story {
   const { owner, facts } = scene
   const ago = present - facts.summary.t
-  const span = ago < 0.05 ? 'a moment' : seconds(ago).replace('.0 ', ' ')
+  const span = ago < INSTANT_S ? 'a moment' : seconds(ago).replace('.0 ', ' ')
   const then = mainOf(scene)
   const state = statusOf(scene, then)
   const hint = owner ? ['An action here starts a new branch, and keeps the old one.'] : []
@@ -79,6 +79,11 @@ function inThePast(scene: Scene, present: number): Story {
 
 function compared(scene: Scene, { t, behind, text }: Comparing): Story {
   const deed = latestDeed(scene)
+  const mine = lastPublished(scene, deed)
+  // The head of each run tells what has become of a publication there.
+  const action = mine
+    ? say`you published from ${nodeWords(mine.node, scene.name)} at ${momentText(mine.t)}`
+    : deed?.own && clauseOf(deed, scene.name)
   const result = behind
     ? `the comparison is waiting for ${behind} to catch up`
     : t === null
@@ -86,8 +91,8 @@ function compared(scene: Scene, { t, behind, text }: Comparing): Story {
       : `the runs first differ at ${momentText(t)}`
   return {
     main: {
-      key: `compared ${deed?.from} ${t}`,
-      words: deed?.own ? say`${sentence(clauseOf(deed, scene.name))} ${sentence(result)}` : sentence(result),
+      key: `compared ${deed?.from} ${mine?.number} ${t}`,
+      words: action ? say`${sentence(action)} ${sentence(result)}` : sentence(result),
       link: t !== null && scene.owner ? { label: 'Go there', t } : undefined,
     },
     status: noted(t === null ? 'unchecked' : 'differs', text),

@@ -127,6 +127,6 @@ it('tells the cut of the link e–c in Fig. 5, its consequence and the healing',
 
 it('does not blame a fault for a publication that the radio lost', () => {
   const told = seen.get('cut and loss')!.map(({ main }) => main)
-  expect(told.join()).toMatch(/The link c–d failed\. Nodes a and b missed/)
+  expect(told.join()).toMatch(/link c–d failed[^.]*\. Nodes a and b missed/)
   expect(told.join()).not.toContain(', so ')
 })

@@ -44,15 +44,18 @@ function followTree(): () => string[][] {
     if (stop === null) return
     const of = moment
     untrack(() => {
-      const [{ parent, flags }, { ids }] = [run.model.state, run.world]
+      const [{ parent, flags }, { ids, from, to }] = [run.model.state, run.world]
       const start = run.summary?.stopwatch.start ?? 0
       const known = before?.of === of ? before : null
       const old = known?.start === start ? null : known?.parent
       if (old)
-        added = ids.flatMap((id, v) => {
-          const up = parent[v] ?? -1
-          const isNew = up >= 0 && up !== v && old[v] !== up && old[up] !== v
-          return isNew && (flags[v] ?? 0) & FLAG.alive ? [[id, ids[up] ?? '']] : []
+        // Going through the links keeps their ends in the order in which cards and commands name them.
+        added = [...from].flatMap((a, k) => {
+          const b = to[k] ?? 0
+          const hangs = (v: number, up: number): boolean =>
+            parent[v] === up && ((flags[v] ?? 0) & FLAG.alive) > 0
+          const isNew = (hangs(a, b) || hangs(b, a)) && old[a] !== b && old[b] !== a
+          return isNew ? [[ids[a] ?? '', ids[b] ?? '']] : []
         })
       else if (!known || known.parent.some((up, v) => up !== parent[v])) added = []
       before = { of, start, parent: parent.slice() }
@@ -100,6 +103,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       routing: state,
       failed: world.n - (world.removed?.size ?? 0) - summary.alive,
       hasFailed: (id) => !((run.model.state.flags[run.indexOf(id)] ?? FLAG.alive) & FLAG.alive),
+      subscribes: (id) => ((run.model.state.flags[run.indexOf(id)] ?? 0) & FLAG.subscriber) > 0,
       awaitsCheck: !state.playing && state.recovery.seconds.every((s) => s === null),
       unaware: summary.lost ? workingNodesWith(FLAG.wrong(0)) : [],
       newTreeLinks: newTreeLinks(),

@@ -249,7 +249,7 @@ const split = ({ summary: { parts }, hunting }: Facts): string =>
 /** Keeps the time to heal in the headline while that has another number. */
 function settled(f: Facts): string {
   const { cause, start, stop } = f.summary.stopwatch
-  return cause && stop !== null && !f.summary.judgedUpTo
+  return cause && stop !== null && stop > start && !f.summary.judgedUpTo
     ? `; nodes correct ${durationText(stop - start)} after ${causeOf(f)}`
     : ''
 }

@@ -31,6 +31,8 @@ export interface Reading {
   /** Further causes since. */
   more: number
   start: number
+  /** When a change of subscriptions began that was still spreading at `start`. */
+  spreadingSince?: number
   /** When nothing was wrong any more; null: not yet. */
   stop: number | null
 }
@@ -93,7 +95,14 @@ export class Stopwatch {
       this.recentCauses.push(cause)
       if (this.recentCauses.length > 64) this.recentCauses.shift()
     } else if (reading.cause?.spreads && !cause.spreads)
-      this.reading = { phase: 'healing', cause, more: 0, start: cause.t, stop: null }
+      this.reading = {
+        phase: 'healing',
+        cause,
+        more: 0,
+        start: cause.t,
+        stop: null,
+        spreadingSince: reading.cause.t,
+      }
     else if (reading.phase === 'healing') this.reading = { ...reading, more: reading.more + 1 }
     else if (cause.effect === 'fault')
       this.reading = { phase: 'healing', cause, more: 0, start: cause.t, stop: null }

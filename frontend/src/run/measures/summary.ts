@@ -102,6 +102,8 @@ export function summarise(
   const joined = roots.reduce((sum, under) => sum + agreeing(under, world.root), 0)
   const wrongIn = (layer: number): number => layers[layer]?.wrong ?? 0
   const titles = new Map(declared.map(({ name, title }) => [name, title]))
+  // After a jump back to the start, all samples lie in the future.
+  const checked = curves.size > 0 && (state.t > 0 || (curves.t[0] ?? 0) <= 0)
   const top = curves.layers.at(-1) ?? ''
   return {
     t: state.t,
@@ -114,7 +116,7 @@ export function summarise(
     lost,
     learned,
     learning,
-    checked: curves.size > 0,
+    checked,
     layers: curves.layers.map((name, layer) => ({
       name,
       title: titles.get(name) ?? name,
@@ -125,7 +127,7 @@ export function summarise(
           ? healing.place & FLAG.wrong(layer)
             ? 'bad'
             : 'learning'
-          : curves.size === 0 || curves.layers.some((_, below) => below < layer && wrongIn(below) > 0)
+          : !checked || curves.layers.some((_, below) => below < layer && wrongIn(below) > 0)
             ? 'unchecked'
             : 'ok',
     })),

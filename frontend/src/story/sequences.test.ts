@@ -1,0 +1,203 @@
+/** The story after every sequence of up to three actions, given in one pause or several seconds apart. */
+import { describe, expect, it } from 'vitest'
+import { quietFacts } from '../run/measures/headlineFixture'
+import { causeOf } from '../run/measures/history'
+import { Stopwatch } from '../run/measures/stopwatch'
+import type { ScenarioEvent } from '../run/scenario'
+import type { Publication } from '../wire/messages.gen'
+import { deedsOf } from './deeds'
+import type { Scene } from './scene'
+import { faultsOf, mainText, sceneWith, statusText } from './sceneFixture'
+import { tell } from './tell'
+
+interface Action {
+  event: ScenarioEvent
+  /** Finds the action in a sentence, whoever gave it. */
+  named: RegExp
+}
+const PUBLISH: Action = { event: { do: 'publish', node: 'd' }, named: /publication from node d/ }
+const ACTIONS: Action[] = [
+  { event: { do: 'fail-link', link: ['d', 'b'] }, named: /d–b/ },
+  { event: { do: 'restore-link', link: ['c', 'e'] }, named: /c–e/ },
+  { event: { do: 'fail-node', node: 'r' }, named: /node r/i },
+  { event: { do: 'corrupt', node: 'e' }, named: /corrupted node e/ },
+  { event: { do: 'unsubscribe', node: 'g' }, named: /node g/i },
+  PUBLISH,
+]
+const longer = (all: Action[][]): Action[][] =>
+  all.flatMap((one) => ACTIONS.filter((next) => !one.includes(next)).map((next) => [...one, next]))
+const SEQUENCES = [longer([[]]), longer(longer([[]])), longer(longer(longer([[]])))].flat()
+const [FIRST_S, NAMES] = [50, { name: (id: string) => id, indexOf: () => -1 }]
+const SET_UP: ScenarioEvent = { do: 'subscribe', t: 20, node: 'z' }
+
+const published = (number: number, t: number, node: string, arrives: boolean): Publication => ({
+  type: 'publication',
+  id: `p${number}`,
+  number,
+  t,
+  node,
+  channel: 'news',
+  data: null,
+  expected: ['a'],
+  out_of_reach: [],
+  delivered: arrives ? { a: { t: t + 0.5, hops: 2 } } : {},
+  duplicates: 0,
+  messages: 3,
+  done: arrives,
+  on_its_way: [],
+  kept: [],
+  final: true,
+})
+
+interface Course {
+  /** The time between two actions, from the last action to the healing, and from the last action to the moment shown. */
+  apart: number
+  heals: number
+  shown: number
+  arrives?: boolean
+  /** A publication of the scenario is made a second before the moment shown. */
+  routine?: boolean
+  own?: boolean
+}
+
+function sceneAfter(
+  actions: Action[],
+  { apart, heals, shown, arrives = true, routine, own = true }: Course,
+): Scene {
+  const events = actions.map(({ event }, k) => ({ ...event, t: FIRST_S + k * apart }))
+  const last = FIRST_S + (actions.length - 1) * apart
+  const [t, watch] = [last + shown, new Stopwatch()]
+  watch.sample(10, false)
+  for (const event of events.filter((one) => one.do !== 'publish')) {
+    watch.cause(causeOf(event, NAMES))
+    watch.sample(event.t, true)
+  }
+  if (heals <= shown) watch.sample(last + heals, false)
+  const stopwatch = watch.read()
+  const wrong = stopwatch.stop === null ? 2 : 0
+  const counts = {
+    alive: 6,
+    joined: 6,
+    subscribers: 2,
+    clients: 0,
+    links: 6,
+    learned: 0,
+    learning: 0,
+    version: 1,
+  }
+  const parts = [{ size: 6, wrong, since: null }]
+  const summary = { ...counts, t, wrong, lost: wrong, checked: true, layers: [], parts, stopwatch }
+  const mine = events.find((event) => event.do === 'publish')
+  return sceneWith(quietFacts(summary, { state: 'promised', reason: '', damage: ['links'] }), {
+    deeds: deedsOf([SET_UP, ...events], own ? 1 : Infinity),
+    publications: [
+      ...(mine ? [published(1, mine.t, 'd', arrives)] : []),
+      ...(routine ? [published(2, t - 1, 'p', arrives)] : []),
+    ],
+    ownPublication: mine && own ? 1 : null,
+    playback: { playing: false, speed: 1, present: null },
+  })
+}
+
+const changesOf = (actions: Action[]): Action[] => actions.filter((action) => action !== PUBLISH)
+const namedIn = (text: string, actions: Action[]): Action[] => actions.filter(({ named }) => named.test(text))
+const WITHOUT_PUBLISHING = SEQUENCES.filter((actions) => !actions.includes(PUBLISH))
+
+describe.each([0, 3])('actions %d s apart', (apart) => {
+  it('are told grammatically, without a duration of zero and without the set-up', () => {
+    const stories = SEQUENCES.flatMap((actions) =>
+      [0, 5, Infinity].flatMap((heals) =>
+        [0, 8].map((shown) => tell(sceneAfter(actions, { apart, heals, shown, arrives: false }))),
+      ),
+    )
+    expect([...new Set(stories.flatMap(faultsOf))]).toEqual([])
+    expect(stories.map(mainText).filter((text) => /node z/i.test(text))).toEqual([])
+  })
+
+  it('are all named with their healing', () => {
+    for (const actions of SEQUENCES.filter((one) => one.at(-1) !== PUBLISH)) {
+      const text = mainText(tell(sceneAfter(actions, { apart, heals: 5, shown: 8 })))
+      expect(namedIn(text, actions), text).toEqual(changesOf(actions))
+      const hasFault = actions.some(({ event }) => /fail|corrupt/.test(event.do))
+      expect(text).toMatch(hasFault ? /network healed/ : /up to date/)
+    }
+  })
+
+  it('are all named beside a miss that has no explanation', () => {
+    for (const actions of WITHOUT_PUBLISHING) {
+      const course = { apart, heals: Infinity, shown: 3, arrives: false, routine: true }
+      const text = mainText(tell(sceneAfter(actions, course)))
+      expect(text).toMatch(/\. Node a missed the publication from node p\.$/)
+      expect(namedIn(text, actions), text).toEqual(actions)
+    }
+  })
+
+  it('are not named beside a miss that follows their healing', () => {
+    for (const actions of WITHOUT_PUBLISHING)
+      expect(
+        mainText(tell(sceneAfter(actions, { apart, heals: 5, shown: 9, arrives: false, routine: true }))),
+      ).toBe('Node a missed the publication from node p.')
+  })
+
+  it('end with the result of the publication if that was the last action', () => {
+    for (const actions of SEQUENCES.filter((one) => one.at(-1) === PUBLISH))
+      for (const arrives of [true, false]) {
+        const scene = sceneAfter(actions, { apart, heals: 5, shown: 8, arrives })
+        const story = tell(scene)
+        expect(mainText(story)).toMatch(arrives ? /^Your publication .* reached/ : /missed your publication/)
+        expect(story.main.link).toEqual({ label: arrives ? 'Its route' : 'Why?', publication: 1 })
+        expect(/healed|up to date/.test(statusText(story))).toBe(actions.length > 1)
+        const compared = tell({ ...scene, comparing: { t: 30, behind: '', text: 'They differ.' } })
+        expect(mainText(compared)).toMatch(/^You published from node d at 0:5\d\. The runs/)
+      }
+  })
+
+  it('lead to the same event in a copy of the run if there was a fault', () => {
+    for (const actions of WITHOUT_PUBLISHING.filter(([first]) => first?.event.do.startsWith('fail')))
+      for (const shown of [8, 20, 40]) {
+        const [original, copy] = [true, false].map(
+          (own) => tell(sceneAfter(actions, { apart, heals: 5, shown, routine: true, own })).main.key,
+        )
+        expect(copy).toBe(original)
+      }
+  })
+})
+
+it('tells three actions of one pause in one sentence, and counts more', () => {
+  const after = (...chosen: number[]): string =>
+    mainText(
+      tell(
+        sceneAfter(
+          chosen.map((k) => ACTIONS[k]!),
+          { apart: 0, heals: 14, shown: 15 },
+        ),
+      ),
+    )
+  expect(after(0, 2, 4)).toBe(
+    'The network healed 14.0 s after you cut d–b, switched off node r and unsubscribed node g.',
+  )
+  expect(after(0, 1, 2, 4)).toBe('The network healed 14.0 s after you made the last of 4 changes.')
+})
+
+it('does not name an old subscription beside a miss on a radio that loses messages', () => {
+  const scene = sceneAfter([PUBLISH], { apart: 0, heals: 0, shown: 16, arrives: false })
+  for (const cause of [null, causeOf(SET_UP, NAMES)]) {
+    scene.facts.summary.stopwatch = { phase: 'healing', cause, more: 0, start: cause?.t ?? 45, stop: null }
+    expect(mainText(tell(scene))).toBe('Node a missed your publication from node d.')
+  }
+})
+
+it('says "other" if the publisher subscribes, or did when it published', () => {
+  const scene = sceneAfter([PUBLISH], { apart: 0, heals: 0, shown: 2 })
+  const subscribing = { ...scene, subscribes: (id: string) => id === 'd' }
+  expect(mainText(tell(scene))).toContain('its only subscriber')
+  expect(mainText(tell(subscribing))).toContain('its only other subscriber')
+  const alone = [{ ...published(1, FIRST_S, 'd', false), expected: [] }]
+  expect(mainText(tell({ ...subscribing, publications: alone }))).toBe(
+    'Your publication from node d had no other subscriber.',
+  )
+  const left = deedsOf([{ do: 'unsubscribe', t: 51, node: 'd' }], Infinity)
+  expect(mainText(tell({ ...scene, deeds: left, ownPublication: null }))).toContain(
+    'its only other subscriber',
+  )
+})
