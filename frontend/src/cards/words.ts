@@ -131,7 +131,7 @@ export function nodeHeadline(v: number, shown: Described): { headline: string; s
   else if (stale.length)
     sentence = `It still counts ${andList(stale)} as ${stale.length > 1 ? 'neighbours' : 'a neighbour'}.`
   else if (has(shown, v, place & FLAG.anyWrong)) sentence = 'Some of its variables are wrong.'
-  else if (has(shown, v, FLAG.anyWrong)) sentence = 'It waits for an update.'
+  else if (has(shown, v, FLAG.anyWrong)) sentence = 'Some variables of its upper layers are wrong.'
   else if (kind && !headline.endsWith(kind)) sentence = `It is ${kind}.`
   return { headline, sentence }
 }

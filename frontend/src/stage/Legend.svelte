@@ -23,7 +23,7 @@
     ['wrong', 'wrong state', ({ summary, hunting }) => !hunting && summary?.lost],
     [
       'learning',
-      'waits for an update',
+      'wrong in an upper layer',
       ({ summary, hunting }) => !hunting && summary && summary.wrong > summary.lost,
     ],
     [

@@ -37,7 +37,7 @@
         ['publisher', 'publishes'],
         ['root', 'root of its tree'],
         ['wrong', 'wrong state; a strong amber band on a large ring'],
-        ['learning', 'waits for an update; a pale amber band on a large ring'],
+        ['learning', 'wrong only in an upper layer, such as its routes; a pale amber band on a large ring'],
         ['learned', 'has just been updated'],
         ['corrupted', 'corrupted by a fault'],
         ['failed', 'failed'],

@@ -3,6 +3,6 @@ import type { Summary } from '../run/measures/summary'
 import { count, plural } from '../util/format'
 
 export function wrongNodesText({ wrong, lost }: Pick<Summary, 'wrong' | 'lost'>): string {
-  const waiting = wrong > lost ? `, ${count(wrong - lost)} waiting for an update` : ''
-  return `${plural(lost, 'node')} with wrong state${waiting}`
+  const upper = wrong > lost ? `, ${count(wrong - lost)} of them only in an upper layer` : ''
+  return `${plural(wrong, 'node')} with wrong state${upper}`
 }
