@@ -19,9 +19,9 @@ LEAD_S = 3.0
 """A shared moment is played from so many seconds before it."""
 
 
-def make_link(run: Run, first_command: int | None = None) -> SharedLink:
+def make_link(run: Run, first_command: int | None = None, present_s: float = 0.0) -> SharedLink:
     """The run so far as a share link. The events from `first_command` on were given during the run."""
-    return _as_link(shared_run(run, first_command), run.digest, run.now)
+    return _as_link(shared_run(run, first_command, present_s), run.digest, run.now)
 
 
 def moment_link(text: str, question: str) -> SharedLink:

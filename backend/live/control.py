@@ -136,7 +136,8 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
             case Point(x=x, y=y):
                 session.hall.point(viewer, x, y)
             case Link():
-                viewer.send(Linked(fragment=link_to_current_moment(session.run, track.shared.first_command)))
+                first, present_s = track.shared.first_command, session.main.present.now
+                viewer.send(Linked(fragment=link_to_current_moment(session.run, first, present_s)))
             case Look(box=box, pane=pane):
                 session.hall.look(viewer, box, pane)
             case Follow(value=follows):

@@ -1,24 +1,41 @@
 """What a share link says about a live run."""
 
 from dataclasses import replace
+from math import ceil
 
 from engine.run import sharing
 from engine.run.run import Run
 from engine.scenario import share_link
+from engine.scenario.scenario import Scenario
 from engine.scenario.share_link import Shared
 
 
-def shared_run(run: Run, first_command: int | None = None) -> Shared:
-    """The run's scenario for a link. The events from `first_command` on were given during the run."""
+def shared_run(run: Run, first_command: int | None = None, present_s: float = 0.0) -> Shared:
+    """The run's scenario for a link. The events from `first_command` on were given during the run.
+
+    `present_s`: how far the session has got, if `run` is a moment of its past.
+    """
     is_changed = first_command is not None and len(run.scenario.events) > first_command
-    return sharing.shared(run.scenario.without_expectation() if is_changed else run.scenario)
+    scenario = run.scenario.without_expectation() if is_changed else run.scenario
+    return sharing.shared(_including_later_events(scenario, run.now, present_s))
 
 
-def link_to_current_moment(run: Run, first_command: int) -> str:
+def _including_later_events(scenario: Scenario, now: float, present_s: float) -> Scenario:
+    """A session goes on beyond `duration_s`. A copy that opens earlier must not warn that those events come too late."""
+    last_s = max((event.t for event in scenario.events if event.t <= present_s), default=0.0)
+    if last_s <= max(scenario.duration_s, now):
+        return scenario
+    workload = scenario.workload
+    if workload is not None and workload.end_s is None:  # the traffic must end when it did
+        workload = workload.model_copy(update={"end_s": max(scenario.duration_s, workload.start_s)})
+    return scenario.model_copy(update={"duration_s": float(ceil(last_s)), "workload": workload})
+
+
+def link_to_current_moment(run: Run, first_command: int, present_s: float = 0.0) -> str:
     """The fragment of a link to the moment shown, without simulating anything.
 
     A replay processes all events of its last moment. If this run may have some left, the link has no digest.
     """
     is_finished = run.now > 0 and run.before_step is None
     digest = run.digest if is_finished else None
-    return share_link.encode(replace(shared_run(run, first_command), digest=digest, end_s=run.now))
+    return share_link.encode(replace(shared_run(run, first_command, present_s), digest=digest, end_s=run.now))

@@ -135,7 +135,10 @@ async def link(
 ) -> SharedLink:
     """The run so far as a share link, which replays to this very moment."""
     return await server.sessions.on(
-        id, lambda track: share_links.make_link(track.share(stay=stay), track.shared.first_command)
+        id,
+        lambda track: share_links.make_link(
+            track.share(stay=stay), track.shared.first_command, track.present.now
+        ),
     )
 
 

@@ -1,5 +1,7 @@
 """Scheduling commands in a live session: what viewers are sent, and seeking and undoing past them."""
 
+import pytest
+
 from tests.backend.decode import Frame
 from tests.backend.live.test_past import ask, moment, play_to, shown
 from tests.backend.support import kind
@@ -48,3 +50,22 @@ def test_an_event_after_the_end_is_a_warning_only_until_the_session_reaches_it(s
         assert play_to(viewer, 41)["warnings"] == []
         viewer.send(type="seek", t=15)
         assert shown(viewer, 15)["warnings"] == []
+
+
+@pytest.mark.slow
+def test_a_link_to_the_past_has_no_warning_about_commands_after_the_end(server):
+    workload = {"subscribers": 1, "publishers": 1, "subscribe_s": 1, "start_s": 2, "rate_per_s": 1}
+    session = server.create(**flood(workload=workload))
+    with server.viewer(session) as viewer:
+        play_to(viewer, 40)
+        viewer.command(1, do="fail-node", node="C")
+        original = play_to(viewer, 41)
+        viewer.send(type="seek", t=30)
+        shown(viewer, 30)
+        viewer.send(type="link")
+        address = viewer.until("linked")["fragment"]
+        shared = server.http.get(f"/api/sessions/{session['id']}/link").json()["fragment"]
+    for link in (address, shared):
+        with server.viewer(server.create({"link": link})) as copy:
+            state = play_to(copy, 31)
+            assert (state["warnings"], state["verified"]) == (original["warnings"], True)
