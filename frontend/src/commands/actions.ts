@@ -4,6 +4,7 @@ import type { Glyph } from '../run/symbols'
 import { momentText } from '../util/format'
 import { COMMANDS, fits } from '../run/commands'
 import { FLAG, LINK } from '../run/model'
+import { mobilityOf } from '../run/mobility'
 import { notices } from '../state/notices.svelte'
 import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -211,8 +212,14 @@ export async function restoreAll(): Promise<void> {
   const events: ScenarioEvent[] = world.ids.flatMap((node, v) =>
     alive(v) || world.removed?.has(v) ? [] : [{ do: 'restore-node', node }],
   )
-  // A link of a failed node is whole: what counts is the link itself.
-  if (state.link.some((byte) => (byte & bothWays) !== bothWays)) events.push({ do: 'restore-all' })
+  // A link of a failed node is whole: what counts is the link itself. Nothing restores a removed link, which is marked
+  // like a link between mobile nodes that are out of range.
+  const isMobile = mobilityOf(run.scenario).kind !== 'static'
+  const isCut = (byte: number, k: number): boolean =>
+    (byte & bothWays) !== bothWays &&
+    (isMobile || !(byte & LINK.away)) &&
+    ![world.from[k], world.to[k]].some((v) => world.removed?.has(v ?? -1))
+  if (state.link.some(isCut)) events.push({ do: 'restore-all' })
   if (!events.length) notices.show('Nothing is broken')
   await actAll(events)
 }
