@@ -145,6 +145,17 @@ test('the plus compares parameters and radios, and loses no other change @slow',
     await expect(titles).toHaveCount(0)
   })
 
+  await test.step('a run that is asked for while another is starting joins too', async () => {
+    await openCondition(page, 'Protocol')
+    const buttons = plus('Shen').or(plus('Flooding'))
+    await expect(buttons).toHaveCount(2)
+    await buttons.evaluateAll((all) => all.forEach((one) => (one as HTMLElement).click()))
+    await expect(titles).toHaveText(['PSVR', 'Shen', 'Flooding'])
+    await expect(buttons).toHaveCount(0)
+    await page.getByRole('button', { name: 'End comparison' }).click()
+    await expect(titles).toHaveCount(0)
+  })
+
   await test.step('with another network, both runs start anew', async () => {
     await openCondition(page, 'Network')
     await entry(page, 'PSVR Fig. 4').click()

@@ -5,7 +5,6 @@ import type { RadioPreset } from '../run/radios'
 import type { Scenario, Variant } from '../run/scenario'
 import { session } from '../run/session.svelte'
 import { withTopology } from '../state/nextScenario'
-import { notices } from '../state/notices.svelte'
 import { opening } from '../state/open.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
@@ -14,6 +13,7 @@ import type { Problem, Protocol } from '../wire/messages.gen'
 import type { Draft } from './draft.svelte'
 import { Preflight, verdictOn, wayOutOf } from './preflight.svelte'
 import type { Verdict } from './preflight.svelte'
+import { networkPhrase } from './sentence'
 import { noticeOf } from './summary'
 import type { Notice } from './summary'
 
@@ -42,6 +42,8 @@ export class Starter {
   refusal = $state.raw<{ rival: Rival; verdict: Verdict } | null>(null)
   /** The title of the compared run that is being added; empty: none. */
   adding = $state('')
+  /** The compared runs that have been asked for since the first of them began to start. */
+  private queue: Rival[] = []
 
   constructor(private readonly draft: Draft) {
     // Looking at the panel costs the server no check.
@@ -70,8 +72,10 @@ export class Starter {
     this.preflight.start.drop()
     const fixed = wayOutOf(verdict, this.draft.offers)
     if (this.refusal) return this.beginBoth(fixed, this.refusal.rival)
-    const title = verdict.way_out?.label.replace(/^Start( a new run)?/, 'New run') ?? ''
-    return this.begin(fixed, { title, text: '' })
+    const { offers, nodes, protocol } = this.draft
+    const { title } = offers.protocols.find(({ name }) => name === fixed.protocol.name) ?? protocol.chosen
+    const text = verdict.way_out?.label.replace(/^Start(?: a new run)?(.*)/, 'It starts$1.') ?? ''
+    return this.begin(fixed, { title: `New run with ${title} on ${networkPhrase(fixed, nodes)}`, text })
   }
 
   async compareProtocol(protocol: Protocol): Promise<void> {
@@ -97,42 +101,49 @@ export class Starter {
 
   /** Adds one run at a time, because each request replaces the whole list of compared runs. */
   private async compare(rival: Rival): Promise<void> {
-    if (this.adding === rival.title) return
-    if (this.adding)
-      return notices.show(
-        `${rival.title} was not added`,
-        `${this.adding} was still starting. Press the plus beside ${rival.title} again.`,
-      )
-    this.adding = rival.title
+    if (this.queue.some(({ title }) => title === rival.title) || this.queue.push(rival) > 1) return
+    const { changed, repeats, fresh } = this.draft
+    let compare: Variant[] | null = fresh ? [] : session.compared.map((other) => other.variant)
     try {
-      await this.add(rival)
+      // The loop also sees the runs that are asked for while it waits.
+      for (const next of this.queue) {
+        this.adding = next.title
+        const restarts = !repeats || changed.some((other) => other !== next.section || !next.isChosen)
+        compare = await this.add({ ...next, main: rival.main }, compare, restarts)
+        if (!compare) return
+      }
+      ui.setup = null
     } finally {
+      this.queue = []
       this.adding = ''
     }
   }
 
-  /** The present run goes on beside the new one, unless the draft has other changes, which need a new run. */
-  private async add(rival: Rival): Promise<void> {
+  /**
+   * The present run goes on beside the new one, unless the draft has other changes, for which it `restarts`.
+   * Returns all compared runs; null: this one was not added.
+   */
+  private async add(rival: Rival, earlier: Variant[], restarts: boolean): Promise<Variant[] | null> {
     const { section, main, variant, fitsPower } = rival
-    const { changed, repeats, fresh } = this.draft
     this.problem = this.refusal = null
     const events = (main.events ?? []).filter((event) => fits(event, rival.protocol))
     const scenario = { ...main, ...variant, events, compare: [] }
     const verdict = await this.preflight.start.after((isWanted) =>
       verdictOn({ scenario, chosen: section, fit_power: fitsPower }, isWanted),
     )
-    if (!verdict) return
-    if (verdict.problem) return void (this.refusal = { rival, verdict })
-    const earlier = fresh ? [] : session.compared.map((other) => other.variant)
+    if (verdict?.problem) this.refusal = { rival, verdict }
+    if (!verdict || verdict.problem) return null
     const compare = [...earlier, section === 'radio' ? { ...variant, ...verdict.change } : variant]
-    if (!repeats || changed.some((other) => other !== section || !rival.isChosen))
-      return this.begin(
+    if (restarts)
+      await this.open(
         { ...main, ...(section === 'protocol' && verdict.change), compare },
         comparedWith(rival),
       )
-    const outcome = await session.compare(compare)
-    if (outcome.ok) ui.setup = null
-    else this.problem = outcome.problem
+    else {
+      const outcome = await session.compare(compare)
+      if (!outcome.ok) this.problem = outcome.problem
+    }
+    return this.problem ? null : compare
   }
 
   /** Starts both runs under the conditions that the way out has found for the compared run. */
@@ -148,10 +159,14 @@ export class Starter {
   }
 
   private async begin(scenario: Scenario, notice: Notice | null): Promise<void> {
+    await this.open(scenario, notice)
+    if (!this.problem) ui.setup = null
+  }
+
+  private async open(scenario: Scenario, notice: Notice | null): Promise<void> {
     this.problem = null
     try {
       await opening.begin(scenario, notice)
-      ui.setup = null
     } catch (error) {
       this.problem = asProblem(error)
     }
