@@ -1,5 +1,4 @@
 /** What a scenario says about nodes that move by themselves. */
-import type { World } from './model'
 import type { Scenario } from './scenario'
 
 export type Mobility = { kind: string } & Record<string, unknown>
@@ -23,8 +22,10 @@ export interface Field {
   speed_m_per_s: number
 }
 
+export type Positions = Record<'x' | 'y', Iterable<number>>
+
 /** A field that holds the network, null: some new one, and a speed that crosses it in about a minute. */
-export function suggestField(world: Pick<World, 'x' | 'y'> | null): Field {
+export function suggestField(world: Positions | null): Field {
   const [width, height] = world ? [Math.max(1, ...world.x), Math.max(1, ...world.y)] : [100, 100]
   const longer = Math.max(width, height)
   return {

@@ -11,6 +11,8 @@ export interface Generator extends Preset {
   counted: SchemaField | undefined
   /** Positions are in metres. */
   metric: boolean
+  /** The side of the square over which it scatters the nodes; null: it has none. */
+  side_m: number | null
   /** Another seed gives another network. */
   random: boolean
 }
@@ -23,6 +25,7 @@ export const generatorsOf = (schema: Schema): Generator[] =>
         kind: name,
         fields: fields.filter((field) => field.name in preset.settings),
         counted: fields.find((field) => field.name === 'n'),
+        side_m: Number(fields.find((field) => field.name === 'side_m')?.start) || null,
         metric: metric === true,
         random: random === true,
       })),
