@@ -20,7 +20,10 @@ describe('a storm', () => {
 
   it('says what to expect', () => {
     const values = { link_flaps_per_s: 4, crashes_per_s: 0.01, joins_per_s: 0, repair_s: 5 }
-    expect(expected(values, 30)).toBe('about 120 link flaps, < 1 crashes')
+    expect(expected(values, 30)).toBe('about 120 link flaps, and perhaps a crash')
+    expect(expected({ crashes_per_s: 0.04, churn_per_s: 0.1 }, 30)).toBe(
+      'about 1 crash and 3 changes of subscriptions',
+    )
     expect(expected({}, 30)).toBe('')
   })
 })

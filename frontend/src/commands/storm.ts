@@ -1,4 +1,6 @@
 /** Storms to choose from, in proportion to the network. */
+import { andList, plural } from '../util/format'
+
 export type Intensity = 'gentle' | 'rough' | 'wild'
 
 export const INTENSITIES: readonly [Intensity, string][] = [
@@ -31,12 +33,23 @@ export function rates(intensity: Intensity, n: number, m: number, serves: boolea
   return Object.fromEntries(Object.entries(found).map(([name, rate]) => [name, tidy(rate)]))
 }
 
-/** What rates mean over a time: "about 60 link flaps, 12 crashes". */
+const FAULTS: Record<string, readonly [one: string, many: string]> = {
+  link_flaps_per_s: ['link flap', 'link flaps'],
+  crashes_per_s: ['crash', 'crashes'],
+  corruptions_per_s: ['corruption', 'corruptions'],
+  joins_per_s: ['new node', 'new nodes'],
+  churn_per_s: ['change of a subscription', 'changes of subscriptions'],
+}
+
+/** What rates mean over a time: "about 60 link flaps, and perhaps a crash". */
 export function expected(values: Readonly<Record<string, unknown>>, duration: number): string {
-  const words = Object.entries(values).flatMap(([name, rate]) => {
-    const times = name.endsWith('_per_s') ? Number(rate) * duration : 0
-    if (!(times > 0)) return []
-    return `${times < 1 ? '< 1' : Math.round(times).toLocaleString('en-GB')} ${name.slice(0, -6).replaceAll('_', ' ')}`
-  })
-  return words.length ? `about ${words.join(', ')}` : ''
+  const [likely, rare]: [string[], string[]] = [[], []]
+  for (const [name, [one, many]] of Object.entries(FAULTS)) {
+    const times = Number(values[name]) * duration
+    if (times >= 1) likely.push(plural(Math.round(times), one, many))
+    else if (times > 0) rare.push(`a ${one}`)
+  }
+  return [likely.length && `about ${andList(likely)}`, rare.length && `perhaps ${andList(rare)}`]
+    .filter(Boolean)
+    .join(', and ')
 }

@@ -94,7 +94,11 @@ describe('the table', () => {
 
   test('names each fault, and has no row for what was not published', () => {
     const labels = rowsOf([psvr, flooding], (id) => id.toUpperCase()).map(({ label }) => label)
-    expect(labels.slice(-3)).toEqual(['Healed after A fails', 'Delivered meanwhile', 'Ready after the start'])
+    expect(labels.slice(-3)).toEqual([
+      'Healed after A fails',
+      'Delivered while healing after A fails',
+      'Ready after the start',
+    ])
   })
 
   test('a run that misses many subscribers cannot win by that', () => {

@@ -222,7 +222,9 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
     rowOf(
       {
         key: `meanwhile ${t}`,
-        label: 'Delivered meanwhile',
+        label: cause
+          ? `Delivered while healing after ${eventTitle(cause, name)}`
+          : 'Delivered during the start-up',
         help: 'Deliveries of the publications that were sent before the state was correct.',
         better: 'more',
         state: (f) => (after(t, f)?.final && !after(t, f)?.pending ? 'final' : 'pending'),

@@ -12,7 +12,7 @@ test('few nodes in other partitions are named', () => {
   const b = { root: 1, names: ['b'] }
   expect(line([])).toBe('')
   expect(line([b])).toBe('Other partition: node b')
-  expect(line([{ root: 0, names: ['a', 'c'] }, b])).toBe('Other partitions: nodes a and c; b')
+  expect(line([{ root: 0, names: ['a', 'c'] }, b])).toBe('Other partitions: nodes a and c; node b')
 })
 
 test('larger partitions are listed by size, as far as there is room', () => {

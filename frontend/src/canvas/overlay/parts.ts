@@ -50,8 +50,8 @@ export function describeParts(
         ]
   const wordings: Piece[][] = []
   if (nodes <= MOST_NAMES) {
-    const named = parts.map(({ names }) => andList(names))
-    wordings.push(line(`Other ${noun}: ${unit} `, named, '', '; '))
+    const named = parts.map(({ names }) => `${names.length > 1 ? 'nodes' : 'node'} ${andList(names)}`)
+    wordings.push(line(`Other ${noun}: `, named, '', '; '))
   }
   if (nodes === parts.length && nodes > 1)
     wordings.push([{ text: `${count(nodes)} other nodes are isolated`, root: parts[0]!.root }])

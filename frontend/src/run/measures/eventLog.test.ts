@@ -43,7 +43,7 @@ describe('a line', () => {
       'fading',
     ],
     [{ ...at, kind: 'delivery', publication: 'p1' }, 'Ben gets p1', 'delivered'],
-    [{ ...at, kind: 'layer', layer: 'tree', wrong: 2, seconds: null }, 'tree: 2 variables wrong', 'bad'],
+    [{ ...at, kind: 'layer', layer: 'tree', wrong: 2, seconds: null }, 'tree: some variables wrong', 'bad'],
     [{ ...at, kind: 'layer', layer: 'tree', wrong: 0, seconds: 1.25 }, 'tree: all correct after 1.3 s', 'ok'],
   ])('%j', (line, text, symbol) => {
     expect(textOf(line, names)).toBe(text)

@@ -35,8 +35,9 @@ export function textOf(line: LogLine, names: Names): string {
       return `${node(line.node)} gets ${line.publication}`
     case 'layer': {
       const title = names.protocol?.layers.find(({ name }) => name === line.layer)?.title ?? line.layer
-      if (line.wrong) return `${title}: ${plural(line.wrong, 'variable')} wrong`
-      return `${title}: all correct${line.seconds === null ? '' : ` after ${line.seconds.toFixed(1)} s`}`
+      // The number of wrong variables depends on which samples were kept, so it would differ in a copy of the run.
+      if (line.wrong) return `${title}: some variables wrong`
+      return `${title}: all correct${line.seconds ? ` after ${line.seconds.toFixed(1)} s` : ''}`
     }
     case 'publication':
       return `${node(line.node)} publishes ${line.publication} on ${line.channel} for ${plural(line.expected, 'node')}`
@@ -96,7 +97,7 @@ const isLike = (a: LogLine | undefined, b: CommandLine): boolean =>
 /** "p5 reached 12 of 14", "38 transmissions". */
 function outcome(p: Publication): Pick<Entry, 'text' | 'cost'> {
   return {
-    text: `${p.id} reached ${reachedText(p)}`,
+    text: `${p.id} ${p.expected.length ? `reached ${reachedText(p)}` : 'had nobody to reach'}`,
     cost: sendsText(p),
   }
 }
