@@ -305,17 +305,16 @@ class Bench:
         self._simulation.inputs.fill_wants(self.sim.st, topics, nodes, of=nodes)
 
     def save_node(self, v: int) -> bytes:
-        """The variables of node v. Raises PluginError."""
-        return marshal.dumps(
-            ([column[v] for column in self._columns], self._texts(self._nodes[v : v + 1])), 2
-        )
+        """The variables of node v, followed by its object if it has one. Raises PluginError."""
+        values = [column[v] for column in self._columns]
+        return marshal.dumps(values + self._texts(self._nodes[v : v + 1]), 2)
 
     def restore_node(self, v: int, saved: bytes) -> None:
         """The reverse of `save_node`."""
-        values, texts = marshal.loads(saved)
-        for column, value in zip(self._columns, values, strict=True):
+        values = marshal.loads(saved)
+        for column, value in zip(self._columns, values, strict=False):
             column[v] = value
-        self._nodes[v : v + 1] = self._restored(texts)
+        self._nodes[v : v + 1] = self._restored(values[len(self._columns) :])
 
     def _texts(self, nodes: Sequence[Any]) -> list[str]:
         if self._objects is None:

@@ -8,8 +8,9 @@ from backend import check_pool
 from engine.check import exhaustive
 from engine.check.case import Case
 from engine.check.exhaustive.bench import Bench
+from engine.check.exhaustive.interleavings import Interleavings, Script
 from engine.check.exhaustive.orders import LINE, X, subscribed
-from engine.check.exhaustive.referee import Setting
+from engine.check.exhaustive.referee import Referee, Setting
 from engine.check.failure import Kind
 from engine.check.report import check, finished
 from engine.check.search import Checker
@@ -18,6 +19,7 @@ from engine.check.task import Task
 from engine.check.verdict import verdict
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.promises import Promise, Promises
+from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.check.classes import (
     BATCHES,
@@ -187,6 +189,19 @@ def test_the_bench_restores_objects_and_timers_but_ignores_counters():
         keys.append(bench.save().key())
     assert keys[0] == keys[1] != before.key()
     assert bench.sim.counters == {"got": 6}
+
+
+def test_the_scenario_of_each_searched_state_gives_the_nodes_the_same_attributes():
+    setting = Setting(loaded(TELLING), Task())
+    space = Interleavings(Referee(setting), Script(setting.network(LINE), ("A", "C"), 2))
+    list(space.explore())
+    assert len(space.states) > 50
+    for state in space.states[::7]:
+        run = Run(load_scenario(space.case(state).document(setting.checker.protocol, 99)))
+        run.advance(space.bench.sim.now)
+        for v, node in enumerate(state.nodes):
+            space.bench.restore_node(v, space._nodes.values[node][0])
+            assert vars(space.bench.sim.st.own.node[v]) == vars(run.simulation.sim.st.own.node[v])
 
 
 def test_an_attribute_that_cannot_be_saved_is_named_with_its_line():
