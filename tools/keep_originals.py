@@ -1,12 +1,12 @@
 """Adds the code that the editor starts from to backend/originals: `python -m tools.keep_originals`.
 
-Run it after changing a built-in protocol, the template, or the start of an exercise. It never replaces a file.
+Run it after changing a built-in protocol, a template, or the start of an exercise. It never replaces a file.
 """
 
 import gzip
 
 from backend import lessons, originals
-from engine.plugins.starting_point import copy_of, template
+from engine.plugins.starting_point import TEMPLATES, copy_of
 from engine.registry import BUILT_IN
 
 
@@ -14,7 +14,8 @@ def present() -> dict[str, str]:
     """The built-in texts that the editor starts from, by origin."""
     texts = {name: copy_of(spec).text for name, spec in BUILT_IN.items()}
     exercises = (lessons.exercise(title.name).exercise for title in lessons.exercise_titles())
-    return texts | {"template": template().text} | {f"exercise:{e.name}": e.start for e in exercises}
+    texts |= {name: template().text for name, template in TEMPLATES.items()}
+    return texts | {f"exercise:{e.name}": e.start for e in exercises}
 
 
 def keep(texts: dict[str, str]) -> list[str]:

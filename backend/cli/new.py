@@ -8,7 +8,7 @@ from typing import Any
 from backend.cli.commands import add_command
 from engine.core.errors import ScenarioError
 from engine.plugins.declaration import NAME, NAME_RULE
-from engine.plugins.starting_point import template
+from engine.plugins.starting_point import plain_template, template
 from engine.registry import protocols
 
 PACKAGES = (
@@ -23,6 +23,11 @@ def add_to(commands: Any) -> None:
     """Add the command."""
     command = add_command(commands, "new")
     command.add_argument("name", metavar="NAME", help="the name of the protocol, such as my-flood")
+    command.add_argument(
+        "--plain",
+        action="store_true",
+        help="write a class in ordinary Python instead of declared arrays and rules",
+    )
     command.set_defaults(run=_new)
 
 
@@ -35,7 +40,7 @@ def _new(args: argparse.Namespace) -> int:
     file = Path(f"{name}.py")
     try:
         with file.open("x", encoding="utf-8") as out:
-            out.write(template(name).text)
+            out.write((plain_template if args.plain else template)(name).text)
     except FileExistsError:
         raise ScenarioError("NAME", name, "another name", f"{file} exists already") from None
     print(f"Wrote {file}. Test it, or watch it in the web UI:")

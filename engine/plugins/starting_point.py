@@ -1,7 +1,8 @@
-"""The text of a plug-in to start from: the short template, or a copy of a protocol under a name of its own."""
+"""The text of a plug-in to start from: a template in either style, or a copy of a protocol under a name of its own."""
 
 import ast
 import json
+import re
 from pathlib import Path
 from typing import NamedTuple
 
@@ -9,6 +10,7 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 
 TEMPLATE = Path(__file__).with_name("template.txt")
+PLAIN_TEMPLATE = Path(__file__).with_name("plain_template.txt")
 PROTOCOLS = Path(__file__).parents[1] / "protocols"
 
 
@@ -24,27 +26,86 @@ def template(name: str = "my-flood") -> StartingPoint:
     return StartingPoint(f"{name}.py", TEMPLATE.read_text("utf-8").replace('"my-flood"', f'"{name}"'))
 
 
+def plain_template(name: str = "my-flood") -> StartingPoint:
+    """The same as a class in ordinary Python. It states its name if that does not follow from the name of the class."""
+    words = "".join(word[:1].upper() + word[1:] for word in re.split("[-_]", name))
+    own = f"My{words}" if words in ("Protocol", "Publication", "None", "True", "False") else words
+    text = PLAIN_TEMPLATE.read_text("utf-8").replace("MyFlood", own)
+    if own != words or not re.fullmatch(r"[a-z][a-z0-9]+(-[a-z][a-z0-9]+)*", name):
+        text = text.replace("    def start(", f'    name = "{name}"\n\n    def start(')
+    return StartingPoint(f"{name}.py", text)
+
+
+TEMPLATES = {"template": template, "template:plain": plain_template}
+"""By the name under which the editor asks for them, and links refer to them."""
+
+
 def copy_of(spec: ProtocolSpec) -> StartingPoint:
     """The protocol's file, line for line, as the protocol "my-NAME". Raises ScenarioError if it has no such file."""
     if spec.origin is None:
         text = (PROTOCOLS / f"{spec.name.replace('-', '_')}.py").read_text("utf-8")
     else:
         text = spec.origin.text
-    calls = [node for node in ast.walk(ast.parse(text)) if isinstance(node, ast.Call)]
-    calls.sort(key=lambda call: call.lineno, reverse=True)  # a protocol is declared after its layers
-    name = _argument(calls, 0, "name", spec.name)
-    if name is None:
+    own_name = f"my-{spec.name}"[:40]
+    find = _in_declaration if spec.objects is None else _in_class
+    if not (changes := find(text, spec, own_name)):
         allowed = "a built-in protocol, or a plug-in file that has the name of its protocol in quotes"
         raise ScenarioError("protocol", spec.name, allowed, "this protocol cannot be copied")
-    own_name = f"my-{spec.name}"[:40]
-    changes = [(name, own_name)]
-    if title := _argument(calls, 1, "title", spec.title):
-        changes.append((title, f"My {spec.title}"))
     lines = text.encode().split(b"\n")  # columns count bytes
-    for node, value in sorted(changes, key=lambda change: -change[0].col_offset):
-        line, quoted = lines[node.lineno - 1], json.dumps(value, ensure_ascii=False).encode()
-        lines[node.lineno - 1] = line[: node.col_offset] + quoted + line[node.end_col_offset :]
+    for line, begin, end, code in sorted(changes, reverse=True):
+        lines[line - 1] = lines[line - 1][:begin] + code.encode() + lines[line - 1][end:]
     return StartingPoint(f"{own_name}.py", b"\n".join(lines).decode())
+
+
+class _Change(NamedTuple):
+    line: int
+    begin: int
+    end: int
+    code: str
+
+
+def _quoted(node: ast.expr, value: str) -> _Change:
+    return _Change(
+        node.lineno, node.col_offset, node.end_col_offset or 0, json.dumps(value, ensure_ascii=False)
+    )
+
+
+def _in_declaration(text: str, spec: ProtocolSpec, own_name: str) -> list[_Change]:
+    calls = [node for node in ast.walk(ast.parse(text)) if isinstance(node, ast.Call)]
+    calls.sort(key=lambda call: call.lineno, reverse=True)  # a protocol is declared after its layers
+    name, title = _argument(calls, 0, "name", spec.name), _argument(calls, 1, "title", spec.title)
+    if name is None:
+        return []
+    return [_quoted(name, own_name), *([_quoted(title, f"My {spec.title}")] if title else [])]
+
+
+def _in_class(text: str, spec: ProtocolSpec, own_name: str) -> list[_Change]:
+    """A class that states its name gets another name in quotes. Any other class is renamed wherever it is used."""
+    assert spec.objects is not None
+    tree, cls = ast.parse(text), spec.objects.cls
+    definition = next(
+        (x for x in tree.body[::-1] if isinstance(x, ast.ClassDef) and x.name == cls.__name__), None
+    )
+    if definition is None:
+        return []
+    wanted, stated = {"name": own_name, "title": f"My {spec.title}"}, {}
+    for statement in definition.body:
+        match statement:
+            case ast.Assign([ast.Name(key)], ast.Constant() as x) | ast.AnnAssign(
+                ast.Name(key), _, ast.Constant() as x
+            ):
+                if key in wanted and x.lineno == x.end_lineno:
+                    stated[key] = _quoted(x, wanted[key])
+    if "name" in vars(cls):
+        return list(stated.values()) if "name" in stated else []
+    old = cls.__name__.encode()
+    head = text.encode().split(b"\n")[definition.lineno - 1]
+    places = [(definition.lineno, head.find(old, definition.col_offset + len("class")))]
+    places += [
+        (x.lineno, x.col_offset) for x in ast.walk(tree) if isinstance(x, ast.Name) and x.id == cls.__name__
+    ]
+    prefix = "My" if old[:1].isupper() else "My_"
+    return [*stated.values(), *(_Change(line, column, column, prefix) for line, column in places)]
 
 
 def _argument(calls: list[ast.Call], place: int, keyword: str, value: str) -> ast.Constant | None:

@@ -38,7 +38,7 @@ from engine.core.declare import ProtocolSpec
 from engine.documents.limits import MAX_COORDINATE
 from engine.documents.wording import one_of
 from engine.networks.builtin import CatalogueEntry, catalogue
-from engine.plugins.starting_point import copy_of, template
+from engine.plugins.starting_point import TEMPLATES, copy_of
 from engine.radios.registry import load_radio
 from engine.registry import describe, parameters, protocol, protocols, warnings
 from engine.scenario.scenario import load_scenario
@@ -174,9 +174,9 @@ async def protocol_demos(name: Name) -> demos.Demos:
 
 @router.get("/protocols/{name}/editable", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
 async def editable(server: Server, name: Name) -> Code:
-    """A plug-in to start from: a copy of the protocol under a new name, or a short protocol for `template`."""
-    if name == "template":
-        return Code(**template()._asdict())
+    """A plug-in to start from: a copy of the protocol under a new name, or flooding for `template:plain` and `template`."""
+    if name in TEMPLATES:
+        return Code(**TEMPLATES[name]()._asdict())
     spec = known_protocol(name)
     if spec.origin is not None and not server.settings.show_plugins:
         allowed = "a built-in protocol, the template, or a server with RINGCAST_SHOW_PLUGINS=1"
@@ -186,7 +186,7 @@ async def editable(server: Server, name: Name) -> Code:
 
 @router.get("/originals/{name}/{checksum}", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def original(
-    name: Annotated[str, Path(max_length=120, description="a protocol, `template` or `exercise:NAME`")],
+    name: Annotated[str, Path(max_length=120, description="a protocol, a template or `exercise:NAME`")],
     checksum: Annotated[int, Path(ge=0, lt=2**32, description="the CRC-32 of the text")],
 ) -> str:
     """The text that the patch in a `c1.` link was made for, in this or an earlier version of Ringcast."""

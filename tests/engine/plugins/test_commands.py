@@ -18,6 +18,11 @@ def folder(tmp_path):
     return tmp_path
 
 
+def test_new_writes_a_class_on_request(folder):
+    assert ringcast(folder, "new", "--plain", "my-gossip").returncode == 0
+    assert "class MyGossip(Protocol):" in (folder / "my-gossip.py").read_text()
+
+
 def test_new_writes_a_protocol_that_passes_and_replaces_nothing(folder):
     assert ringcast(folder, "new", "gossip").returncode == 0
     assert (

@@ -1,14 +1,14 @@
-<!-- Chooses the draft: of a protocol, of the template, or one that came with a link. -->
+<!-- Chooses the draft: of a protocol, of a template, or one that came with a link. -->
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
   import type { Protocol } from '../../wire/messages.gen'
   import { draft, originOf } from './draft.svelte'
-  import { TEMPLATE, isExercise } from './origins'
+  import { TEMPLATES, isExercise } from './origins'
 
   let { protocols, onchoose }: { protocols: Protocol[]; onchoose: (name: string) => void } = $props()
 
   const titles = $derived(
-    new Map([[TEMPLATE, 'Short template'], ...protocols.map(({ name, title }) => [name, title] as const)]),
+    new Map([...TEMPLATES, ...protocols.map(({ name, title }) => [name, title] as const)]),
   )
   const others = $derived(
     [...new Set([...draft.names, draft.name])].filter((name) => name && !titles.has(name)),

@@ -1,10 +1,14 @@
-/** What a draft is made from: a protocol's name, the template, or `exercise:NAME`. */
+/** What a draft is made from: a protocol's name, a template, or `exercise:NAME`. */
 import { EXERCISE, exerciseOf } from '../../state/exercises.svelte'
 import { ApiError, json, part } from '../../wire/api'
 import type { Code } from '../../wire/messages.gen'
 import { changedText, checksum, type Change } from './changeLink'
 
-export const TEMPLATE = 'template'
+/** The files that a new protocol begins with, by origin, with their titles. */
+export const TEMPLATES = [
+  ['template:plain', 'New protocol'],
+  ['template', 'New protocol, declared style'],
+] as const
 
 export const isExercise = (origin: string): boolean => origin.startsWith(EXERCISE)
 
