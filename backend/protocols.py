@@ -88,6 +88,7 @@ class Protocol(Declared):
     )
     stabilises: bool
     compiled: bool = Field(description="whether the compiled engine can run it")
+    corruptible: bool = Field(description="false for a class without the method `corrupt`")
     services: list[Literal["subscribe", "unsubscribe", "publish"]] = Field(
         description="events by which an application asks its node for something"
     )

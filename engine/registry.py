@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from engine.commands.set_timer import timer_names
+from engine.core.contents import argument_names
 from engine.core.declare import Param, ProtocolSpec, Role, fields
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.profile import Family, Profile
@@ -288,6 +289,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
         "weaknesses": {str(promise): reason for promise, reason in spec.promised.weaknesses.items()},
         "stabilises": spec.stabilises,
         "compiled": spec.compiled,
+        "corruptible": spec.objects is None or spec.objects.at_corruption is not None,
         "services": list(spec.services),
         "has_table": any(layer.table is not None for layer in spec.layers),
         "timers": timer_names(spec),
@@ -321,7 +323,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
                 "shape": m.shape,
                 "doc": m.doc,
                 "over": m.over,
-                "fields": [f.name for f in fields(m.type)],
+                "fields": list(argument_names(m.type)),
             }
             for m in spec.messages
         ],

@@ -53,16 +53,20 @@ class MessageValue(BaseModel):
 class RuleOutput(BaseModel):
     """A call of `net` by a rule."""
 
-    how: Literal["broadcast", "unicast", "send", "forward", "after", "deliver"]
+    how: Literal["broadcast", "unicast", "send", "forward", "after", "timer", "deliver"] = Field(
+        description="`timer`: from `self.after` or `self.every`"
+    )
     to: str | None = Field(description="a node's id; null: all neighbours, or the node itself")
-    message: MessageValue = Field(description="for `deliver`: the channel and the publication")
+    message: MessageValue = Field(
+        description="for `deliver`: the channel and the publication; for `timer`: the function and its arguments"
+    )
     place: CodePlace | None = Field(description="null: not in a file that is shown")
 
 
 class VariableChange(BaseModel):
     """An entry of the node's state that a rule has changed. Values have the same notation as message fields."""
 
-    name: str = Field(description="as in the code, such as `st.flood.seen[v][0]`")
+    name: str = Field(description="as in the code, such as `st.flood.seen[v][0]` or `self.seen`")
     label: str = Field(description="in words, with the neighbour or channel that the entry is for")
     old: str
     new: str
@@ -104,11 +108,13 @@ class RuleCall(BaseModel):
     """One node has handled one event."""
 
     node: str
-    cause: Literal["message", "timer", "command", "own-message", "returned"] = Field(
-        description="`own-message`: from `net.after`; `returned`: nobody acknowledged it"
+    cause: Literal["message", "timer", "command", "own-message", "returned", "start"] = Field(
+        description="`own-message`: from `net.after`; `returned`: nobody acknowledged it; `start`: a node's object is made"
     )
     sender: str | None = Field(description="the neighbour that the message came from, or was meant for")
-    message: MessageValue | None = Field(description="null: a timer")
+    message: MessageValue | None = Field(
+        description="of a timer: the function and its arguments, or null in the declared style"
+    )
     rule: CodePlace | None = Field(
         description="where it begins; null: not in a file that is shown, or the node only forwarded"
     )
@@ -118,7 +124,7 @@ class RuleCall(BaseModel):
     changes: list[VariableChange]
     more_changes: int
     slot: int | None = Field(description="the rule's argument `j`, if it is a neighbour's slot")
-    neighbours: list[str] = Field(description="the ids of the node's neighbours, by slot")
+    neighbours: list[str] = Field(description="the ids of the node's neighbours, by slot; empty for a method")
     tables: list[StateTable] = Field(
         description="the node's variables after the rule; changed tables come first"
     )

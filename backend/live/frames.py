@@ -7,6 +7,7 @@ from backend.live import binary_frames, run_messages
 from backend.live.binary_frames import Drop, Send, State
 from backend.live.messages import MAX_SENDS, World
 from backend.live.trace_reader import TRAFFIC, TraceBatch
+from engine.core.contents import publications_in
 from engine.core.scheduling import all_copies
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DROP, FADING, LOSS, SEND, Record
 from engine.core.underlay import access_slot
@@ -19,6 +20,8 @@ Shown = frozenset[int]
 EVERY_LOSS = -1
 """What the radio loses of any message."""
 BY_RADIO = (LOSS, FADING, COLLISION, BUSY)
+IN_BATCH = -2
+"""In place of `from_pos`: the row is no message, but a further publication in the message of the row before it."""
 
 
 class Frames:
@@ -142,11 +145,11 @@ class Frames:
         rows, delayed = [*rows], list[Send]()
         for due, _, v, w, kind, m, *_ in self.run.simulation.sim.delayed[:MAX_SENDS]:
             if kind in self.traffic:
-                (row,) = self._rows(self.run.now, 0.0, v, w, kind, m)
-                if sent := next((other for other in reversed(rows) if other[2:] == row[2:]), None):
-                    rows.remove(sent)
-                start = (sent or row)[0]
-                delayed.append((start, due - start, *row[2:]))
+                for row in self._rows(self.run.now, 0.0, v, w, kind, m):
+                    if sent := next((other for other in reversed(rows) if other[2:] == row[2:]), None):
+                        rows.remove(sent)
+                    start = (sent or row)[0]
+                    delayed.append((start, due - start, *row[2:]))
         return [*rows, *delayed]
 
     def _without_lost(self, rows: list[Send]) -> list[Send]:
@@ -179,15 +182,17 @@ class Frames:
         return [
             row
             for t, v, to, m in sends
-            for row in self._rows(t, self._delay_s, v, to, self._kinds[type(m)], m)
+            for row in self._rows(t, self._delay_s, v, to, self._kinds[type(m)], m, latest[0].number)
         ]
 
-    def _rows(self, t: float, delay: float, v: int, to: int, kind: int, m: Any) -> list[Send]:
-        """A message as it is drawn, once for each receiver."""
+    def _rows(self, t: float, delay: float, v: int, to: int, kind: int, m: Any, only: int = -1) -> list[Send]:
+        """A message as it is drawn, once for each receiver and publication, or `only` for this publication."""
         goal = m.to if self.run.protocol.messages[kind].is_far else getattr(m, "goal", -1)
-        fields = getattr(m, "from_pos", -1), goal, getattr(m, "publication", -1)
+        first, position = getattr(m, "publication", -1), getattr(m, "from_pos", -1)
+        numbers = (only,) if only >= 0 else publications_in(m) or (first,)
+        carried = [(position if number == first else IN_BATCH, goal, number) for number in numbers]
         targets = (to,) if to >= 0 else views.receivers(self.run.simulation, v, kind)
-        return [(t, delay, v, w, *fields, kind) for w in targets]
+        return [(t, delay, v, w, *fields, kind) for w in targets for fields in carried]
 
     def _frame(self, complete: bool, sections: list[bytes], left_out: int) -> bytes:
         kind, state = binary_frames.FULL if complete else binary_frames.DELTA, self.state

@@ -11,6 +11,7 @@ import logging
 import sqlite3
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from functools import partial
 
 from backend.live import changed_program, stored_branches
@@ -20,6 +21,7 @@ from backend.live.state_machine import State
 from backend.live.track import Track
 from backend.store import Parked, Progress, Store, pack
 from engine import ENGINE_VERSION
+from engine.core.errors import PluginError, ProtocolBug
 
 log = logging.getLogger("ringcast")
 
@@ -78,7 +80,10 @@ class Record:
             plugins=self._plugins | changed_program.plugin_hashes(run),
             unknown=self._unknown,
         )
-        resumable = snapshot and not replaying and run.engine == "interpreted"
+        packed = None
+        if snapshot and not replaying and run.engine == "interpreted":
+            with suppress(ProtocolBug, PluginError):  # a node's object may hold what cannot be saved
+                packed = pack(run.snapshot())
         return Parked(
             id=main.id,
             token=self.token,
@@ -87,7 +92,7 @@ class Record:
             t=self.progress().t,
             digest="" if replaying else run.digest,
             extra={**to_stored(start), "nodes": len(run.network.ids)},
-            snapshot=pack(run.snapshot()) if resumable else None,
+            snapshot=packed,
         )
 
 

@@ -13,12 +13,13 @@ are arrays.
 import zlib
 from bisect import insort
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 from math import inf, nextafter
 
 from backend.live.clock import cpu_time
 from engine.commands.command import Command
-from engine.core.errors import OutsideSubset
+from engine.core.errors import OutsideSubset, PluginError, ProtocolBug
 from engine.run.run import Run
 from engine.run.setup import HAS_NUMBA
 from engine.scenario.scenario import Scenario
@@ -82,7 +83,10 @@ class Snapshots:
             self.add(run)
 
     def add(self, run: Run) -> Snapshot | None:
-        """Take a snapshot now, unless the network is too large for that, or the run is not judged."""
+        """Take a snapshot now, unless the state is too large or cannot be saved, or the run is not judged.
+
+        Without snapshots, the past is replayed from the start.
+        """
         n = len(run.network.ids)
         if run.sample_s == inf or BYTES_A_NODE[self.engine] * n > self.most_bytes or n > self.most_nodes:
             return None
@@ -90,10 +94,12 @@ class Snapshots:
         given = commands_given(run, self.planned)
         latest = run.scenario.events[given - 1] if given else None
         _ = run.digest  # hashes the messages that wait for it, which would be a third of the snapshot
-        data = zlib.compress(run.kept(), 1)
-        taken = Snapshot(run.now, run.events, given, latest, data)
-        insort(self.all, taken, key=lambda snapshot: snapshot.t)
-        self._thin_out(n)
+        taken = None
+        with suppress(ProtocolBug, PluginError):  # a node's object may hold anything, and any amount of it
+            if len(data := zlib.compress(run.kept(), 1)) <= self.most_bytes:
+                taken = Snapshot(run.now, run.events, given, latest, data)
+                insort(self.all, taken, key=lambda snapshot: snapshot.t)
+                self._thin_out(n)
         self._cost_s = cpu_time() - start
         self._played_s = 0.0
         return taken

@@ -7,14 +7,16 @@ which kind they have.
 
 from collections.abc import Callable, Mapping, Sequence
 from types import FunctionType
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Protocol
+
+from engine.core.value_text import text_of
 
 
 class Packed:
     """The base of a message that encodes its arguments in the list `words`.
 
     On the air it has `fields` numbers and `payloads` payloads. The first words are the numbers of its publications. If its
-    type can carry publications, the field `publication` has the first number, or NONE.
+    type can carry publications, the field `publication` has the first number, or NONE. `signature.names` are its arguments.
     """
 
     __slots__ = ()
@@ -32,6 +34,12 @@ class Packed:
         raise NotImplementedError
 
 
+def argument_names(kind: Any) -> Sequence[str]:
+    """The keys of `arguments_of` for this type of message."""
+    names: Sequence[str] = kind.signature.names if issubclass(kind, Packed) else kind._fields
+    return names
+
+
 def publications_in(m: Any) -> Sequence[int]:
     """The numbers of the publications that a message names, each once."""
     if isinstance(m, Packed):
@@ -47,13 +55,25 @@ def arguments_of(m: Any, name_of: Callable[[int], str] = str) -> dict[str, Any]:
     return dict(zip(m._fields, m, strict=True))
 
 
+class Call(NamedTuple):
+    """What a node's timer is going to call, such as `self.retry`. `period_s`: None if it fires only once."""
+
+    number: int
+    name: str
+    arguments: dict[str, Any]
+    period_s: float | None
+
+    def __str__(self) -> str:
+        return f"{self.name}({', '.join(text_of(value, 40) for value in self.arguments.values())})"
+
+
 class NodeObjects(Protocol):
     """A layer's state that is one ordinary object per node, in the layer's field `node`.
 
     `cls` is the author's class. `functions` and `classes` are all code of the author that the layer's rules can run.
     `counters`: the names that it passes to `net.add_to_counter`.
     `at_start` and `at_corruption`: the messages that a node gets when it is switched on, and from a memory fault. Without
-    the latter, the layer cannot be corrupted.
+    the latter, the layer cannot be corrupted. `timer_type`: the type of the message that it gets when a timer expires.
     """
 
     @property
@@ -68,9 +88,14 @@ class NodeObjects(Protocol):
     def at_start(self) -> Any: ...
     @property
     def at_corruption(self) -> Any: ...
+    @property
+    def timer_type(self) -> type: ...
 
-    def variables(self, st: Any, v: int) -> Mapping[str, Any]:
-        """What node v has stored, by name. The values are not copies."""
+    def variables(self, st: Any, v: int, *, copied: bool = False) -> Mapping[str, Any]:
+        """What node v has stored, by name. `copied`: later changes do not affect the values, if they can be saved."""
+
+    def timers(self, st: Any, v: int) -> Mapping[Any, Call]:
+        """The pending timers of node v, by the message that it will get."""
 
     def saved(self, node: Any) -> str:
         """An entry of the field `node` as text. Raises ProtocolBug."""

@@ -18,8 +18,12 @@ words. Every `CHUNK` of them is hashed together with the previous value, so the 
 """
 
 from array import array
+from collections.abc import Sequence
 from hashlib import blake2b
 from typing import Any, TypeAlias
+
+from engine.core.contents import Packed
+from engine.core.value_text import json_of
 
 Record: TypeAlias = tuple[Any, ...]
 
@@ -70,7 +74,7 @@ def as_json(record: Record, ids: list[str], names: list[str]) -> dict[str, Any]:
     if code == SEND:
         _, _, seq, cause, v, to, kind, m = record
         sent = {"from": ids[v], "to": ids[to] if to >= 0 else None, "message": names[kind]}
-        return {"t": t, "do": "send", "seq": seq, "cause": cause, **sent, "fields": plain_fields(m)}
+        return {"t": t, "do": "send", "seq": seq, "cause": cause, **sent, "fields": plain_fields(m, ids)}
     if code == RECV:
         _, _, seq, w, v, kind = record
         return {"t": t, "do": "receive", "seq": seq, "node": ids[w], "from": ids[v], "message": names[kind]}
@@ -99,8 +103,11 @@ def as_json(record: Record, ids: list[str], names: list[str]) -> dict[str, Any]:
     return {"t": t, "do": "command", "index": record[2]}
 
 
-def plain_fields(m: Any) -> dict[str, Any]:
-    """The fields of a message by name."""
+def plain_fields(m: Any, ids: Sequence[str] = ()) -> dict[str, Any]:
+    """The fields of a message by name. The arguments of a method give nodes by their `ids`."""
+    if isinstance(m, Packed):
+        found: dict[str, Any] = json_of(m.arguments(lambda w: ids[w] if 0 <= w < len(ids) else str(w)))
+        return found
     return {
         name: list(x) if isinstance(x, (list, tuple)) else x for name, x in zip(m._fields, m, strict=True)
     }

@@ -1,23 +1,24 @@
 """Turns a protocol's class into a declaration: a layer whose state is one object per node, and whose rules call methods."""
 
-import reprlib
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
+from engine.core.contents import Call
 from engine.core.declare import NONE, Column, Handler, Input, Layer, Message, Param
+from engine.core.errors import ProtocolBug
+from engine.core.value_text import text_of
 from engine.layers import neighbourhood
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hello
+from engine.plain.calls import call_of
 from engine.plain.messages import Signature
 from engine.plain.own_code import OwnCode
 from engine.plain.parameters import Parameters
 from engine.plain.protocol import Fire, Protocol, Recipients
 from engine.plain.saving import Saver
 from engine.plain.values import Publication, node_id
-
-_SHOWN = reprlib.Repr()
-vars(_SHOWN).update(maxlist=12, maxset=12, maxdict=12, maxtuple=12, maxdeque=12, maxstring=80, maxother=200)
 
 
 class Own(NamedTuple):
@@ -44,7 +45,8 @@ class Objects:
         self.cls, self.functions, self.classes = cls, own.functions, own.classes
         self.counters = tuple(sorted({*own.counted_names(), *getattr(cls, "counters", ())}))
         self.at_start, self.at_corruption = Start(), Corrupt() if hasattr(cls, "corrupt") else None
-        self._parameters = parameters
+        self.timer_type, self._parameters = Fire, parameters
+        self._arguments = {x.method.__name__: x.names for x in signatures}
         senders = {x.method.__name__: _sender(x) for x in signatures}
         self._recipients: Any = type("Recipients", (Recipients,), {"__slots__": (), **senders})
         self._saver = Saver(own, [self._recipients])
@@ -63,14 +65,21 @@ class Objects:
         for channel in node.subscriptions:
             self.cls.subscribe(node, channel)
 
-    def variables(self, st: Any, v: int) -> Mapping[str, Any]:
+    def variables(self, st: Any, v: int, *, copied: bool = False) -> Mapping[str, Any]:
         given, node = self._parameters.values(st.par), st.own.node[v]
+        if copied and node != 0:
+            with suppress(ProtocolBug):
+                node = self.restored(self._saver.saved(node), st, node._ringcast_net)
         own = vars(node).items() if node != 0 else ()
         return {
             name: x
             for name, x in own
             if name not in given or type(x) is not type(given[name]) or x != given[name]
         }
+
+    def timers(self, st: Any, v: int) -> Mapping[Any, Call]:
+        pending = getattr(st.own.node[v], "_ringcast_timers", {})
+        return {timer._fire: call_of(timer, self._arguments) for timer in pending.values()}
 
     def saved(self, node: Any) -> str:
         return self._saver.saved(node) if isinstance(node, Protocol) else ""
@@ -84,12 +93,7 @@ class Objects:
 
     def facts(self, st: Any, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
         """The attributes of node v, for the inspector."""
-        return [(label, _SHOWN.repr(value), _size(value)) for label, value in self.variables(st, v).items()]
-
-
-def _size(value: object) -> str:
-    is_container = isinstance(value, list | tuple | set | frozenset | dict)
-    return f"{len(value):,} entries" if is_container and len(value) > _SHOWN.maxlist else ""  # type: ignore[arg-type]
+        return [(f"self.{key}", text_of(value, 100), "") for key, value in self.variables(st, v).items()]
 
 
 def layers_of(

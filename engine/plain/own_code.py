@@ -35,6 +35,8 @@ class OwnCode:
             self.classes.append(thing)
             return [*vars(thing).values(), *thing.__bases__]
         if isinstance(thing, FunctionType):
+            if thing.__name__ == "__annotate__":  # Python 3.14 makes this of a class's annotations
+                return []
             held = [*_held_by(thing), getattr(thing, "__wrapped__", None)]
             is_generated = "__create_fn__" in thing.__code__.co_qualname  # by `dataclass`
             if thing.__globals__.get("__name__") not in self._modules or is_generated:

@@ -1,5 +1,6 @@
 """The parameters of a protocol's class: its annotated attributes that have a default."""
 
+from inspect import get_annotations
 from typing import Annotated, Any, ClassVar, Final, Literal, get_args, get_origin
 
 from engine.core.declare import Param
@@ -35,7 +36,7 @@ class Parameters:
 
 
 def _own_hints(cls: type, base: type) -> list[tuple[str, Any]]:
-    hints = {} if base is Protocol else vars(base).get("__annotations__", {})
+    hints = {} if base is Protocol else get_annotations(base)
     return [
         (name, x)
         for name, x in hints.items()

@@ -1,7 +1,9 @@
 """What readers see of a simulation: wire columns, the inspector, the parts of a report. Nothing here changes anything."""
 
+from math import inf
 from typing import Any
 
+from engine.core.contents import Call
 from engine.core.declare import NONE, Kind, Layer, Role, fields
 from engine.core.trace import BY_COMMAND, REASONS
 from engine.layers.truth import structure
@@ -139,7 +141,31 @@ def facts(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, 
     """What node v knows in a layer: (label, value, help)."""
     if layer.facts is None:
         return _declared(simulation, layer, v)
-    return layer.facts(simulation.state(), v, lambda w: _name(simulation, w))
+    found = layer.facts(simulation.state(), v, lambda w: node_name(simulation, w))
+    return found if layer.objects is None else found + _timer_facts(simulation, v)
+
+
+def pending_timers(simulation: Simulation, v: int) -> list[tuple[Call, str]]:
+    """The timers of the object of node v, the next first, each with its time in words. A crash has cancelled them."""
+    objects = simulation.spec.objects
+    if objects is None or not simulation.sim.alive[v] or not (calls := objects.timers(simulation.state(), v)):
+        return []
+    sim = simulation.readable()
+    own = (e for e in sim.event_queue if e[2] == v and type(e[5]) is objects.timer_type)
+    due = {m: t for t, seq, _, _, _, m in own if seq >= sim.crash_seq[v]}
+
+    def when(m: Any) -> str:
+        at, period_s = [f"at {due[m]:.3f} s"] if m in due else [], calls[m].period_s
+        return " and ".join(at if period_s is None else [*at, f"every {period_s:g} s"])
+
+    return [(calls[m], when(m)) for m in sorted(calls, key=lambda m: due.get(m, inf))]
+
+
+def _timer_facts(simulation: Simulation, v: int) -> list[tuple[str, str, str]]:
+    timers = pending_timers(simulation, v)
+    found = [(f"Timer {call.number}", f"{call} {when}", "") for call, when in timers[:SHOWN_ENTRIES]]
+    more = len(timers) - len(found)
+    return found + [("Later timers", f"{more:,} more", "")] * (more > 0)
 
 
 def _declared(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, str]]:
@@ -175,7 +201,7 @@ def _shown(simulation: Simulation, kind: Kind, v: int, value: float) -> str:
         w = int(value)
         if kind.name == "slot":
             w = peers[w] if 0 <= w < len(peers) else NONE
-        return _name(simulation, w) if w != NONE else "none"
+        return node_name(simulation, w) if w != NONE else "none"
     number = f"{value:.1f}" if kind.name == "seconds" else str(value)
     return f"{number} {kind.unit}".rstrip()
 
@@ -186,7 +212,8 @@ def _own(simulation: Simulation, v: int) -> list[int]:
     return [] if own is None or sizes is None else list(own[v][: sizes[v]])
 
 
-def _name(simulation: Simulation, w: int) -> str:
+def node_name(simulation: Simulation, w: int) -> str:
+    """The name of node w, even if a corrupted value stands for no node."""
     return simulation.network.names[w] if 0 <= w < simulation.sim.n else "?"
 
 
@@ -239,7 +266,7 @@ def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -
     if value is None or (value == NONE and kind):
         return "–"
     if kind == "node":
-        return _name(simulation, value)
+        return node_name(simulation, value)
     if kind == "channels":
         return ", ".join(name for c, name in enumerate(simulation.topics.names) if value >> c & 1) or "–"
     if kind == "filters":
@@ -247,7 +274,7 @@ def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -
     if kind == "filter":
         return simulation.topics.filter_name(value)
     if kind == "position" and value in owner:
-        return f"{value} ({_name(simulation, owner[value])})"
+        return f"{value} ({node_name(simulation, owner[value])})"
     return str(value)
 
 

@@ -56,7 +56,9 @@ class Files:
         return None if file is None else Place(file, frame.f_code.co_name, frame.f_lineno)
 
     def place_of_rule(self, rule: object) -> Place | None:
-        """The line where a function begins."""
+        """The line where a function begins, or the method that it calls for a message."""
+        if (method := getattr(rule, "method", None)) is not None:
+            rule = inspect.unwrap(method)
         if not isinstance(rule, FunctionType):
             return None
         code = rule.__code__

@@ -12,13 +12,20 @@ from engine.core.simulator import Simulator
 
 
 @contextmanager
-def recorded(file_of: Callable[[FrameType], str | None]) -> Iterator[dict[str, set[int]]]:
-    """Note the lines that run meanwhile in this thread, by file. Frames without a file are left out."""
+def recorded(
+    file_of: Callable[[FrameType], str | None], on_first: Callable[[FrameType], None] = lambda _: None
+) -> Iterator[dict[str, set[int]]]:
+    """Note the lines that run meanwhile in this thread, by file. Frames without a file are left out.
+
+    `on_first` is called at the start of the first frame that has a file.
+    """
     found: dict[str, set[int]] = {}
 
     def enter(frame: FrameType, event: str, arg: Any) -> Any:
         if (file := file_of(frame)) is None:
             return None
+        if not found:
+            on_first(frame)
         lines = found.setdefault(file, set())
 
         def note(frame: FrameType, event: str, arg: Any) -> Any:

@@ -2,12 +2,17 @@
 
 import sys
 from collections.abc import Callable
+from itertools import islice
+from traceback import walk_stack
 from typing import Any, NamedTuple
 
 from engine.core.declare import NONE
 from engine.core.simulator import Simulator
 from engine.core.underlay import access_slot
 from engine.run.code.files import Files, Place
+
+NEAREST_CALLERS = 4
+"""A method calls `net` through functions of Ringcast, so its line is that of the nearest caller in a file that is shown."""
 
 
 class Delivery(NamedTuple):
@@ -38,7 +43,8 @@ class WatchedNet:
         return getattr(self._net, name)
 
     def _note(self, v: int, how: str, to: int, m: Any, seq: int) -> None:
-        place = self._files.place_of_frame(sys._getframe(2))
+        callers = islice(walk_stack(sys._getframe(2)), NEAREST_CALLERS)
+        place = next(filter(None, (self._files.place_of_frame(frame) for frame, _ in callers)), None)
         self._on_output(Output(how, to, m, seq if self._sim.seq > seq else NONE, place, v))
 
     def broadcast(self, v: int, m: Any) -> None:

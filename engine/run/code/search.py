@@ -90,7 +90,8 @@ class Search:
         `partly`: a step also counts if only its hit lies before `here`. A live command can begin within a step, because
         a replay makes one step of all commands of an instant.
         """
-        end, window_s = here.t, WINDOW_EVENTS / max(1.0, events_per_s)
+        so_far = here.events / max(1.0, here.t)  # `events_per_s` knows only declared timers
+        end, window_s = here.t, WINDOW_EVENTS / max(1.0, events_per_s, so_far)
         while True:
             begin = max(0.0, end - window_s)
             hits = []

@@ -10,15 +10,18 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from math import inf, nextafter
+from types import FrameType
 from typing import Any
 
+from engine.core.contents import Call
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.run.code import words
+from engine.run.code.attributes import ObjectState
 from engine.run.code.files import Files, Place
 from engine.run.code.lines import recorded, unfused, whole_statements
 from engine.run.code.outputs import Output, watch_outputs
-from engine.run.code.tables import tables
+from engine.run.code.tables import changed_first, tables
 from engine.run.code.variables import NodeState
 from engine.run.run import Progress, Run
 
@@ -119,20 +122,38 @@ class _Calls:
         # What comes over the link between a client and its router has no slot that would tell its sender.
         self._access_senders = {seq: v for _, seq, v, j, _, _ in sim.frames_in_flight if j < NONE}
         self._access_senders |= {copy.seq: copy.sender for copy in sim.delayed if copy.is_access}
-        watch_outputs(sim, files, self._outputs.append)
+        watch_outputs(sim, files, self._note)
         sim.timers[:] = [self._watched(rule, rule, "timer") for rule in sim.timers]
         spec = run.protocol
-        requests = {m.type for m in spec.requests}
+        causes = {m.type: "command" for m in spec.requests}
+        self._for_object = {m for layer in spec.layers if layer.objects is not None for m in layer.on}
+        if (objects := spec.objects) is not None:
+            causes |= {type(objects.at_start): "start", type(objects.at_corruption): "command"}
+            causes[objects.timer_type] = "timer"
         for kind, message in enumerate(spec.message_types):
-            cause = "command" if message in requests else "message"
-            cause = "returned" if kind >= len(spec.messages) else cause
+            cause = "returned" if kind >= len(spec.messages) else causes.get(message, "message")
             sim.handlers[kind] = self._watched(sim.handlers[kind], spec.handler(kind), cause)
             sim.fused[sim.handlers[kind]] = None
+
+    def _call_of(self, v: int, m: Any) -> Call | None:
+        """What node v calls when it gets m; None unless m belongs to a pending timer of its object."""
+        objects = self.sim.spec.objects
+        is_timer = objects is not None and type(m) is objects.timer_type
+        return objects.timers(self.sim.st, v).get(m) if objects and is_timer else None
+
+    def _note(self, output: Output) -> None:
+        """A timer is looked up at once, because the same rule may cancel it."""
+        if len(self._outputs) < MOST_LISTED and (call := self._call_of(output.sender, output.message)):
+            output = output._replace(how="timer", message=call)
+        self._outputs.append(output)
 
     def _watched(self, handler: Callable[..., None], rule: object, cause: str) -> Callable[..., None]:
         def handle(st: Any, net: Any, v: int, *received: Any) -> None:
             self._outputs.clear()
-            counts = self.sim.events >= self._since
+            m = received[-1] if received else None
+            timer = self._call_of(v, m)
+            is_cancelled = cause == "timer" and m is not None and timer is None
+            counts = self.sim.events >= self._since and not is_cancelled
             if not counts or len(self.found) >= MOST_CALLS:
                 self.more += counts
                 handler(st, net, v, *received)
@@ -145,16 +166,24 @@ class _Calls:
                 "slot": None,
             }
             call["neighbours"] = [self._id(w) for w in self.sim.peers[v]]
-            call |= self._received(v, cause, *received) if received else {}
-            state = NodeState(self.sim, v)
+            call |= self._received(v, cause, received[0], timer or m) if received else {}
+            call |= {"slot": None, "neighbours": []} if type(m) in self._for_object else {}
+            before = NodeState(self.sim, v), ObjectState(self.simulation, v)
+            entered: list[Place | None] = []
+
+            def enter(frame: FrameType) -> None:
+                entered.append(self._files.place_of_frame(frame))
+
             self.has_failed = True
             try:
-                with recorded(self._files.of_frame) as lines:
+                with recorded(self._files.of_frame, enter) as lines:
                     handler(st, net, v, *received)
                 self.has_failed = False
             finally:
                 place = self._files.place_of_rule(rule) if lines else None
-                self.found.append(call | {"rule": _plain(place)} | self._effects(v, lines, state))
+                if lines and self._for_object:  # Ringcast's own rules call the hooks and timers of an object
+                    place = place or entered[0]
+                self.found.append(call | {"rule": _plain(place)} | self._effects(v, m, lines, *before))
 
         return handle
 
@@ -166,8 +195,12 @@ class _Calls:
         message = words.message(self.simulation, v, m)
         return {"cause": cause, "sender": self._id(sender), "slot": j if j >= 0 else None, "message": message}
 
-    def _effects(self, v: int, lines: dict[str, set[int]], state: NodeState) -> dict[str, Any]:
+    def _effects(
+        self, v: int, m: Any, lines: dict[str, set[int]], state: NodeState, own: ObjectState
+    ) -> dict[str, Any]:
         texts, outputs, changes = self._files.texts, self._outputs, list(state.changes())
+        own_changes, own_tables = own.effects(m)
+        listed = [words.change(self.simulation, v, change) for change in changes[:MOST_LISTED]] + own_changes
         return {
             "lines": [
                 {"file": file, "lines": whole_statements(texts[file], ran)} for file, ran in lines.items()
@@ -182,9 +215,9 @@ class _Calls:
                 for output in outputs[:MOST_LISTED]
             ],
             "more_outputs": len(outputs[MOST_LISTED:]),
-            "changes": [words.change(self.simulation, v, change) for change in changes[:MOST_LISTED]],
-            "more_changes": len(changes[MOST_LISTED:]),
-            "tables": tables(self.simulation, v, changes),
+            "changes": listed[:MOST_LISTED],
+            "more_changes": max(0, len(changes) + len(own_changes) - MOST_LISTED),
+            "tables": changed_first(own_tables + tables(self.simulation, v, changes)),
         }
 
     def _id(self, v: int) -> str | None:

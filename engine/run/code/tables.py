@@ -24,11 +24,11 @@ MEANINGFUL = {"slot", "channel", "pos", "near"}
 
 
 def tables(simulation: Simulation, v: int, changes: Sequence[Change]) -> list[dict[str, Any]]:
-    """The tables of node v as plain data: those with a change first, then the layers from the top down."""
+    """The declared tables of node v as plain data: those with a change first, then the layers from the top down."""
     found = []
     for layer in reversed(simulation.spec.layers):
         groups: defaultdict[tuple[str, ...], list[Field]] = defaultdict(list)
-        for field in fields(layer.state):
+        for field in fields(layer.state) if layer.objects is None else ():
             groups[tuple(axis for axis in field.axes if axis != "1")].append(field)
         own = [change for change in changes if change.key == layer.key]
         for axes, group in groups.items():
@@ -36,6 +36,11 @@ def tables(simulation: Simulation, v: int, changes: Sequence[Change]) -> list[di
             is_studied = layer is simulation.spec.layers[-1] or is_foreign(layer.state)
             if table["rows"] or (table["has_unused"] and is_studied):
                 found.append({"title": layer.title, **table})
+    return changed_first(found)
+
+
+def changed_first(found: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """These tables, beginning with those that have a changed entry."""
     return sorted(found, key=lambda t: all(cell["old"] is None for row in t["rows"] for cell in row["cells"]))
 
 

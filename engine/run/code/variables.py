@@ -21,11 +21,13 @@ class Change(NamedTuple):
 
 
 class NodeState:
-    """A copy of the variables of node v."""
+    """A copy of the declared variables of node v. `attributes.py` has the same for a node's object."""
 
     def __init__(self, sim: Simulator, v: int) -> None:
         self._sim, self._v = sim, v
-        self._copies = [(key, field, _copy(self._read(key, field))) for key, field in columns(sim.spec)]
+        keys = {layer.key for layer in sim.spec.layers if layer.objects is None}
+        declared = [(key, field) for key, field in columns(sim.spec) if key in keys]
+        self._copies = [(key, field, _copy(self._read(key, field))) for key, field in declared]
 
     def _read(self, key: str, field: Field) -> Any:
         return getattr(getattr(self._sim.st, key), field.name)[self._v]

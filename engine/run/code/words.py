@@ -1,35 +1,47 @@
 """Messages and variables as plain data: each value as the code sees it, and what it means."""
 
 from collections.abc import Sequence
+from functools import partial
 from numbers import Integral
 from typing import Any
 
+from engine.core.contents import Call, Packed
 from engine.core.declare import NONE, Field, Kind, fields
+from engine.core.value_text import text_of
+from engine.run import views
 from engine.run.code.variables import Change
 from engine.run.simulation import Simulation
 
 MOST_ENTRIES, MOST_LETTERS = 32, 200
 """Of a list, and of a value. A plug-in may store anything."""
+BRIEF_LETTERS = 40
 _TOPICS = ("channel", "filter", "event")
 
 
 def message(simulation: Simulation, v: int, m: Any) -> dict[str, Any]:
-    """A message that node v handles or sends, or a `Delivery`."""
-    declared = next((x for x in simulation.spec.messages if x.type is type(m)), None)
-    values = m._asdict()
-    if "size" in values and isinstance(m[-1], list | tuple):
-        values[m._fields[-1]] = m[-1][: m.size]
-    return {
-        "name": type(m).__name__ if declared is None else declared.name,
-        "fields": [
-            {"name": f.name, "value": _value(simulation, v, f.name, f.kind, values[f.name])}
-            for f in fields(m.__class__)
-        ],
-    }
+    """A message that node v handles or sends, a `Delivery`, or the `Call` of a timer."""
+    name = next((x.name for x in simulation.spec.messages if x.type is type(m)), type(m).__name__)
+    if isinstance(m, Call):
+        name, texts = m.name, {key: text_of(value) for key, value in m.arguments.items()}
+    elif isinstance(m, Packed):
+        texts = _arguments(simulation, m, MOST_LETTERS)
+    else:
+        values = m._asdict()
+        if "size" in values and isinstance(m[-1], list | tuple):
+            values[m._fields[-1]] = m[-1][: m.size]
+        texts = {f.name: _value(simulation, v, f.name, f.kind, values[f.name]) for f in fields(m.__class__)}
+    return {"name": name, "fields": [{"name": key, "value": text} for key, text in texts.items()]}
+
+
+def _arguments(simulation: Simulation, m: Packed, room: int) -> dict[str, str]:
+    values = m.arguments(partial(views.node_name, simulation)) if m.is_well_formed() else {}
+    return {name: text_of(value, room) for name, value in values.items()}
 
 
 def brief(simulation: Simulation, v: int, m: Any, shown: Sequence[str]) -> dict[str, Any]:
     """Some fields of a message that node v sends. A node, neighbour or topic is given by its name alone."""
+    if isinstance(m, Packed):
+        return _arguments(simulation, m, BRIEF_LETTERS)
     kinds, found = {f.name: f.kind for f in fields(m.__class__)}, {}
     for name in shown:
         value = found[name] = getattr(m, name)

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from math import nextafter
 
+from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.port import LOCAL
@@ -158,7 +159,7 @@ def _watch_sends(run: Run, number: int, files: Files) -> tuple[dict[int, Place],
     unroutable: list[Unroutable] = []
 
     def note(output: Output) -> None:
-        if getattr(output.message, "publication", NONE) != number:
+        if number not in publications_in(output.message):
             return
         if output.place is not None:
             places[output.seq] = output.place
@@ -269,7 +270,7 @@ def _with_lost_messages(
         run.advance(t)
         has_saved = False
         for record in run.drain():
-            if record[0] == SEND and record[6] in kinds and record[7].publication == number:
+            if record[0] == SEND and record[6] in kinds and number in publications_in(record[7]):
                 by_event[record[2]] = by_event.get(record[3], by_node.get(record[4], NONE))
                 messages[record[2]] = record[7]
             elif record[0] == DROP and further and record[2] in messages:

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
+from engine.core.contents import Packed, publications_in
 from engine.core.declare import NONE
 from engine.core.trace import DELIVER, DROP, REASONS, RECV, RESCHEDULE, SEND, Record
 
@@ -87,10 +88,12 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
     parents: dict[int, int] = {}
     for record in records:
         code = record[0]
-        if code == SEND and record[6] in kinds and (number is None or record[7].publication == number):
+        if code == SEND and record[6] in kinds and (number is None or number in publications_in(record[7])):
             seq, cause, v = record[2], record[3], record[4]
             sent[seq] = waiting[seq] = record
             parents[seq] = before = parent(cause, v)
+            if isinstance(record[7], Packed):  # a publisher's object keeps its own copy, whatever comes back
+                first.setdefault(v, NONE)
             if before != NONE and story.hops[before].outcome == IGNORED:
                 story.hops[before].outcome = PASSED_ON
         elif code == RECV and record[2] in sent:

@@ -28,7 +28,13 @@ class Silence:
     """A `net` that sends nothing."""
 
     def __init__(self, simulation: InterpretedSimulation, now: float) -> None:
-        self._now, self.distance = now, simulation.sim.net.distance
+        self._now, net = now, simulation.sim.net
+        self.distance, self.sender, self.node_name, self.slot_of = (
+            net.distance,
+            net.sender,
+            net.node_name,
+            net.slot_of,
+        )
 
     def now(self) -> float:
         return self._now
@@ -39,7 +45,7 @@ class Silence:
     def send(self, *_: Any) -> None:
         pass
 
-    broadcast = unicast = after = deliver = count_routed = forward = send
+    broadcast = unicast = after = deliver = count_routed = forward = repeat = add_to_counter = send
 
 
 class Memories:
@@ -49,6 +55,11 @@ class Memories:
         self._simulation, self._v = simulation, v
         self._columns = [
             getattr(getattr(simulation.sim.st, key), f.name) for key, f in columns(simulation.spec)
+        ]
+        objects = simulation.spec.objects
+        self._objects = [
+            objects if (key, f.name) == (simulation.spec.layers[-1].key, "node") else None
+            for key, f in columns(simulation.spec)
         ]
         self._by_timer: dict[Any, Memory] = {}
 
@@ -79,14 +90,21 @@ class Memories:
 
     def _again(self, memory: Memory, left_out: int, read: Callable[[], Any]) -> Any:
         self._restore(deepcopy(memory.rows))
-        for event, t, rule, rest in memory.since:
-            if event != left_out:
-                rule(self._simulation.sim.st, Silence(self._simulation, t), self._v, *rest)
+        try:
+            for event, t, rule, rest in memory.since:
+                if event != left_out:
+                    rule(self._simulation.sim.st, Silence(self._simulation, t), self._v, *rest)
+        except Exception as error:  # a plug-in may rely on the event that was left out
+            return error
         return read()
 
     def _rows(self) -> list[Any]:
-        return [deepcopy(column[self._v]) for column in self._columns]
+        pairs = zip(self._columns, self._objects, strict=True)
+        return [
+            (deepcopy if objects is None else objects.saved)(column[self._v]) for column, objects in pairs
+        ]
 
     def _restore(self, rows: list[Any]) -> None:
-        for column, row in zip(self._columns, rows, strict=True):
-            column[self._v] = row
+        sim = self._simulation.sim
+        for column, objects, row in zip(self._columns, self._objects, rows, strict=True):
+            column[self._v] = row if objects is None else objects.restored(row, sim.st, sim.net)

@@ -1,5 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { clearFlights, createFlights, pushFlight, pushLoss, reschedule, type MessageKind } from '../run/model'
+import {
+  IN_BATCH,
+  clearFlights,
+  createFlights,
+  pushFlight,
+  pushLoss,
+  reschedule,
+  type MessageKind,
+} from '../run/model'
 import { drawnAt, Paths, visitFlights, visitLosses } from './paths'
 
 const KINDS: MessageKind[] = [
@@ -170,6 +178,21 @@ describe('messages in flight', () => {
     const drawn: number[][] = []
     visitFlights(f, t, 1, 1, KINDS, (k, u) => drawn.push([f.from[k]!, drawnAt(u, true)]))
     expect(drawn).toEqual([[6, 1]])
+  })
+
+  it('are drawn once for a batch, whose publications share its delay and its loss', () => {
+    const f = createFlights(8)
+    for (const [fromPos, publication] of [
+      [-1, 1],
+      [IN_BATCH, 2],
+      [-1, 3],
+      [IN_BATCH, 1],
+    ] as const)
+      pushFlight(f, 1, 1, 5, 0, fromPos, -1, publication, PUB)
+    expect(seen(f, 1.25)).toEqual(['5@0.25*1.0', '5@0.25*1.0'])
+    reschedule(f, { from: 5, to: 0, publication: 1, kind: PUB }, 2, 4)
+    pushLoss(f, 2, 5, 0, PUB, 0)
+    expect([...f.flight.subarray(0, 4), ...f.lost.subarray(0, 4)]).toEqual([3, 3, 1, 1, 0, 0, 1, 1])
   })
 
   it('that belong to no publication rest where they arrived until they leave', () => {

@@ -1,5 +1,5 @@
 /** Collects the paths of publications. The latest path stays until the next publication. */
-import { endsAt, flightSlot, type Flights, type Losses, type MessageKind } from '../run/model'
+import { IN_BATCH, endsAt, flightSlot, type Flights, type Losses, type MessageKind } from '../run/model'
 
 export interface Hop {
   from: number
@@ -212,7 +212,7 @@ export function visitFlights(
   for (let i = f.size - 1; i >= 0; i--) {
     const k = flightSlot(f, i)
     const start = f.start[k]!
-    if (start > now) continue
+    if (start > now || f.fromPos[k] === IN_BATCH) continue
     if (start + longest + Math.max(glow, REST) < now) break
     const flight = f.flight[k]!
     const late = endsAt(f, k, now) ? 0 : now - start - flight

@@ -1,6 +1,6 @@
 /** Since when a node or link has been down, and what that has cost, as far as the run knows. */
 import type { LogLine } from '../run/measures/logLines'
-import { endsAt, flightSlot, type Flights, type MessageKind } from '../run/model'
+import { IN_BATCH, endsAt, flightSlot, type Flights, type MessageKind } from '../run/model'
 import type { ScenarioEvent } from '../run/scenario'
 
 /** A node's id, or the ids of a link's ends. */
@@ -58,9 +58,10 @@ export function lostPublications(
     const end = flights.start[k]! + flights.flight[k]!
     if (end < since || flights.start[k]! > now || kinds[flights.kind[k]!]?.shape !== 'publication') continue
     // A copy may be marked as lost before it has reached the end of its flight.
-    if (end > now && !endsAt(flights, k, now)) inFlight++
-    else publications.add(flights.publication[k]!)
-    copies++
+    const isMessage = flights.fromPos[k] !== IN_BATCH
+    if (end <= now || endsAt(flights, k, now)) publications.add(flights.publication[k]!)
+    else if (isMessage) inFlight++
+    if (isMessage) copies++
   }
   const logged = log.filter(
     (line) =>

@@ -22,7 +22,7 @@
   <div class="event scroll" tabindex="0" role="group" aria-label="What the event did">
     <dl>
       {#if call.message?.fields.length}
-        <dt>Received</dt>
+        <dt>{call.cause === 'timer' ? 'Called' : 'Received'}</dt>
         <dd data-testid="got">{call.message.name} <code class="fields">{fieldsText(call.message)}</code></dd>
       {/if}
       {#if call.neighbours.length}

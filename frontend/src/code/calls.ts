@@ -8,7 +8,10 @@ export function callText({ node, cause, sender, message, rule }: RuleCall, name:
   const [who, what] = [`Node ${name(node)}`, message?.name ?? 'a message']
   switch (cause) {
     case 'timer':
+      if (message) return `${who}: a timer called ${what}.`
       return `${who}: ${rule ? `the timer ${rule.function}` : 'a timer'} fired.`
+    case 'start':
+      return `${who} started.`
     case 'command':
       return `${who} got the command ${what}.`
     case 'own-message':
@@ -42,6 +45,7 @@ export function sentByLine(
 /** "PUB to b" */
 export function outputText({ how, to, message }: RuleOutput, name: NameOf): string {
   if (how === 'deliver') return 'to its application'
+  if (how === 'timer') return `a timer for ${message.name}`
   if (how === 'after') return `${message.name} to itself, later`
   return `${message.name} to ${to === null ? 'all neighbours' : name(to)}`
 }

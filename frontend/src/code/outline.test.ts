@@ -13,7 +13,7 @@ from b import (
 LIMIT = 3
 # a comment
 class Pub(NamedTuple):
-    def method(self): ...
+    hops: int
 
 
 def helper(v):
@@ -65,6 +65,34 @@ test.each([
   [30, [31]],
 ])('a breakpoint on line %i stops at %j', (line, stops) => {
   expect(stopLines(TEXT, line)).toEqual(stops)
+})
+
+const CLASS = `from ringcast import Protocol, message
+LIMIT = 3
+class Mine(Protocol):
+    """Two
+    lines."""
+    period_s: float = 1
+    jitter_s: float = 0
+
+    def start(self): self.seen = set()
+
+    @message
+    def flood(self, sender, p):
+        """Two
+        lines."""
+        if p not in self.seen:
+            # why
+            self.all.flood(p)
+`
+
+test('of a class with methods, only the docstrings are folded', () => {
+  expect(foldsOf(CLASS).map(({ first, last }) => `${first}-${last}`)).toEqual(['4-5', '13-14'])
+})
+
+test('breakpoints stop in methods, and not at a class or its parameters', () => {
+  const stops = [3, 6, 9, 11, 12, 16].map((line) => stopLines(CLASS, line))
+  expect(stops).toEqual([[], [], [9], [15, 17], [15, 17], [17]])
 })
 
 test('reading begins at the handler of publications', () => {

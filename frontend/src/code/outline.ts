@@ -25,6 +25,13 @@ const isDocstring = (node: Node): boolean =>
 const functionOf = (node: Node): Node | null =>
   node.name === 'FunctionDefinition' ? node : node.getChild('FunctionDefinition')
 
+/** A class with methods stands for its members. Any other statement stands for itself. */
+function membersOf(node: Node): Node[] {
+  const definition = node.name === 'ClassDefinition' ? node : node.getChild('ClassDefinition')
+  const members = childrenOf(definition?.getChild('Body') ?? null).filter(({ name }) => name !== ':')
+  return members.some(functionOf) ? members : [node]
+}
+
 function parse(text: string): { top: Node[]; linesOf: (node: Node) => Lines } {
   const doc = Text.of(text.split('\n'))
   const linesOf = ({ from, to }: Node): Lines => ({
@@ -34,16 +41,19 @@ function parse(text: string): { top: Node[]; linesOf: (node: Node) => Lines } {
   return { top: childrenOf(pythonLanguage.parser.parse(text).topNode), linesOf }
 }
 
-/** The parts of several lines that are no rules. Consecutive imports or declarations form one part. */
+/** The parts of several lines that are no rules. Consecutive imports or declarations form one part. A class with methods stays open. */
 export function foldsOf(text: string): (Lines & { part: Part })[] {
   const { top, linesOf } = parse(text)
   const found: (Lines & { part: Part })[] = []
   let open: Part | null = null
   for (const [k, node] of top.filter(({ name }) => name !== 'Comment').entries()) {
-    const body = functionOf(node)?.getChild('Body')
-    if (body) {
-      const head = childrenOf(body).find(({ name }) => name.endsWith('Statement'))
-      if (head && isDocstring(head)) found.push({ ...linesOf(head), part: 'description' })
+    const members = membersOf(node)
+    if (members.some(functionOf)) {
+      for (const member of members) {
+        const body = functionOf(member)?.getChild('Body')
+        const head = body ? childrenOf(body).find(({ name }) => name.endsWith('Statement')) : member
+        if (head && isDocstring(head)) found.push({ ...linesOf(head), part: 'description' })
+      }
       open = null
       continue
     }
@@ -67,7 +77,9 @@ export function foldsOf(text: string): (Lines & { part: Part })[] {
  */
 export function stopLines(text: string, line: number): number[] {
   const { top, linesOf } = parse(text)
-  const owner = top.find((node) => linesOf(node).first <= line && line <= linesOf(node).last)
+  const owner = top
+    .flatMap(membersOf)
+    .find((node) => linesOf(node).first <= line && line <= linesOf(node).last)
   const body = owner && functionOf(owner)?.getChild('Body')
   if (!body) return []
   const starts: number[] = []

@@ -16,6 +16,12 @@ test('rules are the functions at the top level', () => {
   ])
 })
 
+test('methods are rules too, but functions inside them are not', () => {
+  const text =
+    'class A:\n  @message\n  def a(self):\n    def inner(): pass\n  def b(self): pass\ndef c():\n  def d(): pass'
+  expect(rulesOf(text).map(({ name, line }) => `${name} ${line}`)).toEqual(['a 3', 'b 5', 'c 6'])
+})
+
 test('lines are told as ranges', () => {
   expect(linesText([9, 3, 4, 5, 4, 11, 12])).toBe('3 to 5, 9, 11 to 12')
 })

@@ -6,12 +6,18 @@ export interface Rule {
   line: number
 }
 
-/** The functions at the top level, in their order. */
-export const rulesOf = (text: string): Rule[] =>
-  text.split('\n').flatMap((line, k) => {
-    const name = /^def (\w+)\(/.exec(line)?.[1]
-    return name ? [{ name, line: k + 1 }] : []
+/** The functions at the top level and the methods of classes, in their order. */
+export function rulesOf(text: string): Rule[] {
+  /** A function that is indented further is inside a rule. */
+  let deepest = 0
+  return text.split('\n').flatMap((line, k) => {
+    if (line.startsWith('class ')) deepest = Infinity
+    const [, indent = '', name] = /^(\s*)def (\w+)\(/.exec(line) ?? []
+    if (!name || indent.length > deepest) return []
+    deepest = indent.length
+    return [{ name, line: k + 1 }]
   })
+}
 
 /** The function that a line of code belongs to. */
 export const ruleAt = (rules: readonly Rule[], line: number): Rule | undefined =>

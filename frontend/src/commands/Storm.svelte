@@ -39,7 +39,9 @@
     const next = 1 + Math.floor(Math.random() * 999)
     return next === values['seed'] ? dice() : next
   }
-  const rest = $derived(fields.filter(({ name }) => !ALWAYS.includes(name)))
+  const isOffered = (name: string): boolean =>
+    name !== 'corruptions_per_s' || run.protocol?.corruptible === true
+  const rest = $derived(fields.filter(({ name }) => !ALWAYS.includes(name) && isOffered(name)))
   const [duration, seed] = $derived(['duration_s', 'seed'].map((name) => fields.find((f) => f.name === name)))
   const what = $derived(expected(values, Number(values['duration_s'] ?? 0)))
   const invalid = $derived(!fields.length || !allValid(fields, values) || !what)
@@ -47,6 +49,7 @@
   function choose(chosen: Intensity): void {
     intensity = chosen
     values = { ...values, ...rates(chosen, run.world.n, run.world.m, run.offers('subscribe')) }
+    if (!run.protocol?.corruptible) values = { ...values, corruptions_per_s: 0 }
   }
 
   async function start(): Promise<void> {

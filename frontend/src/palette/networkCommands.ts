@@ -38,6 +38,7 @@ export function networkCommands(): Command[] {
   if (!showsRun() || !run.welcomed) return []
   const shared = { refusal: controlRefusal() }
   const moving = stopsOrStarts(run.scenario, run.state?.t ?? 0)
+  const corruptible = run.protocol?.corruptible
   const byContent = run.protocol?.by_content
   const serves = run.offers('subscribe') || run.offers('publish')
   const lacks = (service: 'publish' | 'subscribe', what: string): string =>
@@ -46,7 +47,12 @@ export function networkCommands(): Command[] {
     ...group(
       'Break the whole network',
       [
-        { label: 'Corrupt every variable, or one layer…', icon: 'bolt', featured: true, does: [CORRUPT] },
+        corruptible && {
+          label: 'Corrupt every variable, or one layer…',
+          icon: 'bolt',
+          featured: true,
+          does: [CORRUPT],
+        },
         {
           label: COMMANDS.partition.title,
           icon: 'close',
@@ -87,13 +93,15 @@ export function networkCommands(): Command[] {
     ),
     ...group(
       CORRUPT,
-      [
-        { label: 'Corrupt every variable', does: corrupt('*') },
-        ...(run.protocol?.layers ?? []).map(({ name, title }) => ({
-          label: `Corrupt the layer ${title}`,
-          does: corrupt(name),
-        })),
-      ],
+      corruptible
+        ? [
+            { label: 'Corrupt every variable', does: corrupt('*') },
+            ...(run.protocol?.layers ?? []).map(({ name, title }) => ({
+              label: `Corrupt the layer ${title}`,
+              does: corrupt(name),
+            })),
+          ]
+        : [],
       { ...shared, icon: 'bolt', words: 'scramble state transient fault' },
     ),
     ...group(

@@ -66,6 +66,7 @@ describe('a command', () => {
 
 describe('an event fits a protocol', () => {
   const protocol = {
+    corruptible: true,
     services: ['publish'],
     layers: [{ name: 'token', title: 'Token', summary: '', fields: [{ name: 'value' }] }],
     messages: [{ name: 'TOKEN' }],
@@ -86,6 +87,16 @@ describe('an event fits a protocol', () => {
     [{ do: 'set-timer', timer: 'tell' }, true],
     [{ do: 'set-timer', timer: 'clean' }, false],
   ])('%j: %s', (event, is) => expect(fits(event, protocol)).toBe(is))
+
+  it('unless it corrupts a protocol that cannot be corrupted', () => {
+    const storms = [0, 0.1].map((rate) => ({ do: 'storm', corruptions_per_s: rate }) as const)
+    const events = [...storms, { do: 'corrupt', layer: '*' } as const]
+    expect(events.map((event) => fits(event, { ...protocol, corruptible: false }))).toEqual([
+      true,
+      false,
+      false,
+    ])
+  })
 })
 
 describe('marks', () => {

@@ -127,6 +127,7 @@ export function fits(event: ScenarioEvent, protocol: Protocol | null): boolean {
     (!COMMANDS[event.do].service || protocol.services.some((service) => service === event.do)) &&
     (layer === undefined || layer === '*' || found !== undefined) &&
     (field === undefined || found?.fields.some((f) => f.name === field) === true) &&
+    (protocol.corruptible || !(event.do === 'corrupt' || event.corruptions_per_s)) &&
     (event.fault !== 'wrong-table' || protocol.has_table) &&
     (timer === undefined || protocol.timers.includes(timer)) &&
     (message === undefined || protocol.messages.some((m) => m.name === message))

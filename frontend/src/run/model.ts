@@ -295,6 +295,18 @@ export function flightSlot(f: Pick<Flights, 'head' | 'size' | 'capacity'>, i: nu
   return (f.head - f.size + i + f.capacity) % f.capacity
 }
 
+/** In place of `fromPos`: the entry is no message, but a further publication in the message of the entry before it. */
+export const IN_BATCH = -2
+
+/** Copies the fate of the i-th entry to the further publications of its batch. */
+function shareFate(f: Flights, i: number): void {
+  const k = flightSlot(f, i)
+  for (let next; ++i < f.size && f.fromPos[(next = flightSlot(f, i))] === IN_BATCH;) {
+    f.flight[next] = f.flight[k]!
+    f.lost[next] = f.lost[k]!
+  }
+}
+
 /** Whether a flight ends at `t`, within the precision of its 32-bit duration. */
 export const endsAt = (f: Flights, k: number, t: number): boolean =>
   Math.abs(f.start[k]! + f.flight[k]! - t) <= 1e-9 + 1e-6 * f.flight[k]!
@@ -309,10 +321,10 @@ export function reschedule(
   for (let i = f.size - 1; i >= 0; i--) {
     const k = flightSlot(f, i)
     if (f.from[k] !== hop.from || f.to[k] !== hop.to || f.kind[k] !== hop.kind || f.lost[k]) continue
-    if (f.publication[k] !== hop.publication || !endsAt(f, k, was)) continue
+    if (f.publication[k] !== hop.publication || f.fromPos[k] === IN_BATCH || !endsAt(f, k, was)) continue
     f.flight[k] = Math.max(0, end - f.start[k]!)
     f.longestDelayed = Math.max(f.longestDelayed, f.flight[k]!)
-    return
+    return shareFate(f, i)
   }
 }
 
@@ -338,8 +350,9 @@ export function markLost(
     if (f.from[k] !== from || f.to[k] !== to || f.kind[k] !== kind || f.lost[k]) continue
     const start = f.start[k] ?? 0
     if (start > t + 1e-9 || start + (f.flight[k] ?? 0) < t - UNANSWERED) continue
-    if (exact && !endsAt(f, k, t)) continue
+    if (f.fromPos[k] === IN_BATCH || (exact && !endsAt(f, k, t))) continue
     f.lost[k] = 1
+    shareFate(f, i)
     return k
   }
   return -1

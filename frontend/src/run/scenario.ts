@@ -33,6 +33,7 @@ export interface ScenarioEvent {
   duration_s?: number
   seed?: number
   burst?: number
+  corruptions_per_s?: number
   to?: string
   from?: string
   message?: string

@@ -71,6 +71,7 @@ const protocol = (name: string, title: string, rest: Partial<Protocol> = {}): Pr
   services: ['publish'],
   by_content: false,
   has_table: true,
+  corruptible: true,
   timers: [],
   overlays: {},
   layers: [

@@ -1293,6 +1293,8 @@ export interface Protocol {
   stabilises: boolean;
   /** whether the compiled engine can run it */
   compiled: boolean;
+  /** false for a class without the method `corrupt` */
+  corruptible: boolean;
   /** events by which an application asks its node for something */
   services: ('subscribe' | 'unsubscribe' | 'publish')[];
   /** whether nodes show a routing table */
@@ -1482,11 +1484,11 @@ export interface Row {
 /** One node has handled one event. */
 export interface RuleCall {
   node: string;
-  /** `own-message`: from `net.after`; `returned`: nobody acknowledged it */
-  cause: 'message' | 'timer' | 'command' | 'own-message' | 'returned';
+  /** `own-message`: from `net.after`; `returned`: nobody acknowledged it; `start`: a node's object is made */
+  cause: 'message' | 'timer' | 'command' | 'own-message' | 'returned' | 'start';
   /** the neighbour that the message came from, or was meant for */
   sender: string | null;
-  /** null: a timer */
+  /** of a timer: the function and its arguments, or null in the declared style */
   message: MessageValue | null;
   /** where it begins; null: not in a file that is shown, or the node only forwarded */
   rule: CodePlace | null;
@@ -1499,7 +1501,7 @@ export interface RuleCall {
   more_changes: number;
   /** the rule's argument `j`, if it is a neighbour's slot */
   slot: number | null;
-  /** the ids of the node's neighbours, by slot */
+  /** the ids of the node's neighbours, by slot; empty for a method */
   neighbours: string[];
   /** the node's variables after the rule; changed tables come first */
   tables: StateTable[];
@@ -1507,10 +1509,11 @@ export interface RuleCall {
 
 /** A call of `net` by a rule. */
 export interface RuleOutput {
-  how: 'broadcast' | 'unicast' | 'send' | 'forward' | 'after' | 'deliver';
+  /** `timer`: from `self.after` or `self.every` */
+  how: 'broadcast' | 'unicast' | 'send' | 'forward' | 'after' | 'timer' | 'deliver';
   /** a node's id; null: all neighbours, or the node itself */
   to: string | null;
-  /** for `deliver`: the channel and the publication */
+  /** for `deliver`: the channel and the publication; for `timer`: the function and its arguments */
   message: MessageValue;
   /** null: not in a file that is shown */
   place: CodePlace | null;
@@ -2068,7 +2071,7 @@ export interface Usage {
 
 /** An entry of the node's state that a rule has changed. Values have the same notation as message fields. */
 export interface VariableChange {
-  /** as in the code, such as `st.flood.seen[v][0]` */
+  /** as in the code, such as `st.flood.seen[v][0]` or `self.seen` */
   name: string;
   /** in words, with the neighbour or channel that the entry is for */
   label: string;

@@ -1,5 +1,5 @@
 /** The list of messages in flight: what to ask the server for, and what a row says and does. */
-import { endsAt, flightSlot, type Flights } from '../../run/model'
+import { IN_BATCH, endsAt, flightSlot, type Flights } from '../../run/model'
 import type { ScenarioEvent } from '../../run/scenario'
 import type { MessageInFlight } from '../../wire/messages.gen'
 
@@ -70,7 +70,7 @@ export function slotOf(flights: Flights, hop: Hop): number {
   for (let i = flights.size - 1; i >= 0; i--) {
     const k = flightSlot(flights, i)
     if (flights.from[k] !== hop.from || flights.to[k] !== hop.to || flights.kind[k] !== hop.kind) continue
-    if (endsAt(flights, k, hop.due)) return k
+    if (flights.fromPos[k] !== IN_BATCH && endsAt(flights, k, hop.due)) return k
   }
   return -1
 }

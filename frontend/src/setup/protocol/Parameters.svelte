@@ -24,6 +24,12 @@
     chosen.params.filter((p) => (choice.valueOf(p) ?? '') !== (p.default ?? '')).length,
   )
   const clashes = (p: Param): boolean => clash?.path === `protocol.params.${p.name}`
+  /** A class that gives no range for a parameter gets the limits ±1e9, and a `bool` gets 0 and 1. */
+  function rangeText({ kind, lo, hi }: Param): string {
+    if (kind === 'int' && lo === 0 && hi === 1) return '0 (off) or 1 (on)'
+    if (hi < 1e9) return `${lo} to ${hi}`
+    return lo <= -1e9 ? 'Any number' : `${lo} or more`
+  }
   /** An error must not hide in the folded form. */
   let open = $state(untrack(() => choice.lack !== ''))
   $effect(() => void (clash && (open = true)))
@@ -78,7 +84,7 @@
             lo={p.lo}
             hi={p.hi}
             integer={p.kind === 'int'}
-            help="{p.help} {p.lo} to {p.hi}."
+            help="{p.help} {rangeText(p)}."
             bind:value={() => choice.valueOf(p) as number | null, (value) => choice.set(p, value)}
           />
         {:else}

@@ -1,0 +1,25 @@
+"""Describes what a timer is going to call, in the words of the protocol's code."""
+
+from collections.abc import Mapping, Sequence
+
+from engine.core.contents import Call
+from engine.plain.protocol import Protocol, Recipients, Timer
+
+
+def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> Call:
+    """The call of this timer. `arguments_of_message`: the names of the arguments, by the name of a message's method."""
+    function, node = timer._function, timer._node
+    name, owner = getattr(function, "__name__", type(function).__name__), getattr(function, "__self__", None)
+    code = getattr(function, "__code__", None)
+    names: Sequence[str] = () if code is None else code.co_varnames[owner is not None : code.co_argcount]
+    if isinstance(owner, Recipients):
+        names = arguments_of_message.get(name, ())
+        name = f"self.all.{name}" if owner._to is None else f"self.to({owner._to}).{name}"
+    elif isinstance(owner, Protocol):
+        name = f"self.{name}"
+    elif owner is not None:
+        held = next((key for key, value in vars(node).items() if value is owner), None)
+        name = name if held is None else f"self.{held}.{name}"
+    given = enumerate(timer._arguments)
+    arguments = {names[k] if k < len(names) else f"argument {k + 1}": value for k, value in given}
+    return Call(timer._fire.timer, name.strip("<>"), arguments, timer._period_s)

@@ -1,0 +1,139 @@
+"""The attributes and timers of a node's object: what a rule has changed in them, and their tables."""
+
+from collections import deque
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from engine.core.contents import Call
+from engine.core.value_text import attributes_of, text_of
+from engine.plain.protocol import Protocol
+from engine.run import views
+from engine.run.code.tables import MOST_ROWS
+from engine.run.simulation import Simulation
+
+CELL_LETTERS, LABEL_LETTERS = 40, 60
+DEEPEST = 4
+"""Changes further inside an attribute are given for the whole value at this depth."""
+_WHOLE = 100_000  # letters, for comparisons
+_MISSING: Any = object()
+
+
+class ObjectState:
+    """A copy of what the object of node v holds. For a protocol without objects, everything is empty."""
+
+    def __init__(self, simulation: Simulation, v: int) -> None:
+        self._simulation, self._v = simulation, v
+        self._old, self._old_timers = self._read(copied=True)
+
+    def _read(self, *, copied: bool) -> tuple[dict[str, Any], Mapping[Any, Call]]:
+        simulation, v = self._simulation, self._v
+        if (objects := simulation.spec.objects) is None:
+            return {}, {}
+        st, wants = simulation.sim.st, (simulation.overlay("subscriptions", "wants") or [])[v]
+        channels = {c for c in range(wants.bit_length()) if wants >> c & 1}
+        found = {**objects.variables(st, v, copied=copied), "subscriptions": channels}
+        return {f"self.{name}": value for name, value in found.items()}, objects.timers(st, v)
+
+    def effects(self, handled: Any) -> tuple[list[dict[str, str]], list[dict[str, Any]]]:
+        """The changes so far and the tables, as plain data. `handled`: the rule's message, which may be a timer's."""
+        (new, timers), old = self._read(copied=False), self._old
+        pairs = {name: (old.get(name, _MISSING), new.get(name, _MISSING)) for name in new | old}
+        by_name = {name: list(_differences(name, *pair, 0)) for name, pair in pairs.items()}
+        changes = [change for own in by_name.values() for change in own]
+        for m, call in self._old_timers.items():
+            if m not in timers and not (type(m) is type(handled) and m == handled and call.period_s is None):
+                changes.append(
+                    {"name": f"timer {call.number}", "label": str(call), "old": "pending", "new": "cancelled"}
+                )
+        tables = []
+        if pairs:
+            names = sorted(pairs, key=lambda name: not by_name[name])
+            rows = ((name, _cell(*pairs[name], is_changed=bool(by_name[name]))) for name in names)
+            tables.append(_table(self._simulation.spec.title, "attribute", "value", rows, len(names)))
+        if pending := views.pending_timers(self._simulation, self._v):
+            rows = ((str(call.number), {"value": f"{call} {when}", "old": None}) for call, when in pending)
+            tables.append(_table("Timers", "timer", "call", rows, len(pending)))
+        return changes, tables
+
+
+def _table(
+    title: str, index: str, column: str, rows: Iterable[tuple[str, Any]], count: int
+) -> dict[str, Any]:
+    shown = zip(range(MOST_ROWS), rows, strict=False)
+    return {
+        "title": title,
+        "index": index,
+        "columns": [{"name": column, "label": ""}],
+        "rows": [{"label": label, "cells": [cell]} for _, (label, cell) in shown],
+        "has_more": count > MOST_ROWS,
+        "has_unused": False,
+    }
+
+
+def _cell(old: Any, new: Any, *, is_changed: bool) -> dict[str, str | None]:
+    return {"value": _text(new, CELL_LETTERS), "old": _text(old, CELL_LETTERS) if is_changed else None}
+
+
+def _text(value: Any, room: int) -> str:
+    return "not set" if value is _MISSING else text_of(value, room)
+
+
+def _differences(name: str, old: Any, new: Any, depth: int) -> Iterator[dict[str, str]]:
+    """Each entry of a dictionary or a list, and each attribute of an object, is a change of its own."""
+    if _is_equal(old, new):
+        return
+    if depth < DEEPEST and type(old) is type(new) and (parts := _parts(old, new)) is not None:
+        for step, pair in parts.items():
+            yield from _differences(name + step, *pair, depth + 1)
+    elif (label := _membership(old, new)) or _text(old, _WHOLE) != _text(new, _WHOLE):
+        yield {
+            "name": name,
+            "label": label,
+            "old": _text(old, LABEL_LETTERS),
+            "new": _text(new, LABEL_LETTERS),
+        }
+
+
+def _is_equal(old: Any, new: Any) -> bool:
+    try:
+        return type(old) is type(new) and bool(old == new)
+    except Exception:  # the protocol's own `__eq__`, or a container that contains itself
+        return False
+
+
+def _parts(old: Any, new: Any) -> dict[str, tuple[Any, Any]] | None:
+    """The old and new parts of a value that may differ, by the code that selects them; None: it is compared as a whole."""
+    if isinstance(new, list) and len(old) == len(new):
+        return {f"[{k}]": pair for k, pair in enumerate(zip(old, new, strict=True)) if not _is_equal(*pair)}
+    if isinstance(new, dict):
+        # A key may be an object that does not equal its own copy, so the rest is matched by text.
+        before, after = (
+            {f"[{text_of(key)}]": x for key, x in a.items() if not _is_equal(x, b.get(key, _MISSING))}
+            for a, b in ((old, new), (new, old))
+        )
+    elif hasattr(new, "__dict__") and attributes_of(new) is not None and not isinstance(new, Protocol):
+        before, after = ({f".{key}": x for key, x in vars(value).items()} for value in (old, new))
+    else:
+        return None
+    return {step: (before.get(step, _MISSING), after.get(step, _MISSING)) for step in before | after}
+
+
+def _membership(old: Any, new: Any) -> str:
+    """What a set or a list has gained and lost. The values themselves may be cut off before the difference."""
+    gained, lost = [], []
+    if isinstance(old, set | frozenset) and isinstance(new, set | frozenset):
+        gained, lost = ([text_of(x) for x in a if x not in b] for a, b in ((new, old), (old, new)))
+        same = set(gained) & set(lost)
+        gained, lost = ([x for x in texts if x not in same] for texts in (gained, lost))
+    elif (
+        isinstance(old, list | deque)
+        and type(old) is type(new)
+        and _is_equal(list(new)[: len(old)], list(old))
+    ):
+        gained = [text_of(x) for x in list(new)[len(old) :]]
+    words = (
+        f"{did} {', '.join(texts[:3])}" + f" and {len(texts) - 3:,} more" * (len(texts) > 3)
+        for did, texts in (("added", gained), ("removed", lost))
+        if texts
+    )
+    return "; ".join(words)
