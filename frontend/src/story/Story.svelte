@@ -22,7 +22,6 @@
   import Reconnecting from './Reconnecting.svelte'
   import type { Link, Story } from './scene'
   import Sentence from './Sentence.svelte'
-  import SharedMoment from './SharedMoment.svelte'
   import { watchStory } from './watch.svelte'
 
   /** How long the words stay as they are while the pointer rests on one of their buttons. */
@@ -97,7 +96,8 @@
       <OnDisk />
       {#if hasVerdict}{#await import('./Counterexample.svelte') then { default: Counterexample }}{#key run.session}<Counterexample
             />{/key}{:catch}<NotLoaded />{/await}
-      {:else if !embedding || session.moment?.question}<SharedMoment />{/if}
+      {:else if session.moment && (!embedding || session.moment.question)}{#await import('./SharedMoment.svelte') then { default: SharedMoment }}<SharedMoment
+          />{:catch}<NotLoaded />{/await}{/if}
       {#if ui.lesson === null && !run.looksBack}<NobodySubscribes />{/if}
     </div>
     {#if story}
