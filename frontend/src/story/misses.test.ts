@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
+import { boxAround } from '../canvas/room'
 import type { Publication } from '../wire/messages.gen'
 import { hasSubscriptions, missedSubscribers } from './misses'
-import { boxBeside, boxOf, freeSide } from './placeMark'
+import { boxOnSide, freeSide } from './placeMark'
 
 const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>
   ({
@@ -35,6 +36,8 @@ it('knows of subscribers that are switched off, from the commands or from the pu
   expect(hasSubscriptions([], [{ ...nobody, out_of_reach: ['h'] }])).toBe(true)
 })
 
+const boxOf = (node: { x: number; y: number; r: number }) => boxAround(node, node.r)
+
 it('puts a label below its node, or where it covers nothing, and leaves it there', () => {
   const [node, size, picture] = [
     { x: 100, y: 100, r: 10 },
@@ -42,10 +45,10 @@ it('puts a label below its node, or where it covers nothing, and leaves it there
     { width: 300, height: 200 },
   ]
   const placed = (taken: { x: number; y: number; r: number }[], present = -1) =>
-    boxBeside(node, freeSide(node, size, picture, taken.map(boxOf), present), size, picture)
-  expect(placed([node])).toMatchObject({ x: 60, y: 114 })
-  expect(placed([node, { x: 110, y: 125, r: 5 }])).toMatchObject({ x: 60, y: 66 })
-  expect(placed([node], 1)).toMatchObject({ x: 60, y: 66 })
+    boxOnSide(node, freeSide(node, size, picture, taken.map(boxOf), present), size, picture)
+  expect(placed([node])).toMatchObject({ left: 60, top: 114 })
+  expect(placed([node, { x: 110, y: 125, r: 5 }])).toMatchObject({ left: 60, top: 66 })
+  expect(placed([node], 1)).toMatchObject({ left: 60, top: 66 })
   expect(freeSide(node, size, picture, [boxOf({ ...node, r: 60 })])).toBe(-1)
   expect(freeSide({ ...node, x: -30 }, size, picture, [])).toBe(-1)
 })
