@@ -29,6 +29,7 @@ from engine.run.metrics import METRICS
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
 
+OPTIONAL = "x-optional"  # in the schema of a field that the server may leave out
 HEAD = """\
 // Written by tools/gen_wire.py from {source}. Do not edit.
 /* eslint-disable */
@@ -110,7 +111,7 @@ def interface(name: str, schema: dict[str, Any], asked: bool) -> str:
     out = _doc(schema.get("description", "")) + f"export interface {name} {{\n"
     required = set(schema.get("required", ()))
     for field, inner in schema.get("properties", {}).items():
-        optional = "?" if asked and field not in required else ""
+        optional = "?" if (asked and field not in required) or OPTIONAL in inner else ""
         out += _doc(inner.get("description", ""), "  ") + f"  {field}{optional}: {ts_type(inner)};\n"
     return out + "}\n\n"
 
@@ -127,6 +128,8 @@ def definitions() -> tuple[dict[str, Any], set[str]]:
 
 def shape(schema: dict[str, Any]) -> object:
     """A JSON schema as a `Shape` of frontend/src/sandbox/shape.ts."""
+    if OPTIONAL in schema:
+        return {"any": ["undefined", shape({key: x for key, x in schema.items() if key != OPTIONAL})]}
     if "const" in schema or "enum" in schema:
         return {"is": schema.get("enum") or [schema["const"]]}
     for key in ("anyOf", "oneOf", "allOf"):

@@ -63,6 +63,12 @@ class Figures(BaseModel):
     most_bytes: int = Field(description="the most bytes that one node has sent")
     air_time_s: float = Field(description="the total transmission time of all nodes")
     energy_j: float = Field(description="the energy that all nodes have used to send and receive")
+    counters: dict[str, float] | None = Field(
+        default=None,
+        exclude_if=lambda counters: counters is None,
+        json_schema_extra={"x-optional": True},
+        description="the sums of `self.count` over all nodes, by name; only for protocols that count",
+    )
     healings: list[HealingFigures] = Field(
         description="after power-on and each of the latest faults, in order"
     )

@@ -229,6 +229,11 @@ class Report(Part):
         exclude_if=lambda travel: travel is None,
         description="the same messages in three categories; only for protocols with content-based subscriptions",
     )
+    counters: dict[str, int | float] | None = Field(
+        default=None,
+        exclude_if=lambda counters: counters is None,
+        description="the sums of `self.count` over all nodes, by name; only for protocols that count",
+    )
     dropped: dict[str, int] = Field(description="receivers that a message did not reach, by reason")
     overflows: dict[str, int] = Field(
         description="live entries and messages that tables and limits have lost, by the parameter to raise"

@@ -46,6 +46,7 @@ class Sample:
     setup_s: float
     play_s: float
     nodes: int
+    can_compile: bool = True
 
 
 def megabytes(sweep: Sweep) -> float:
@@ -73,7 +74,9 @@ def play_sample(document: Mapping[str, Any], max_s: float) -> Sample | None:
     share = run.now / end
     if share <= 0.0:
         return None
-    return Sample(ready - start, (time.perf_counter() - ready) / share, len(run.network.ids))
+    return Sample(
+        ready - start, (time.perf_counter() - ready) / share, len(run.network.ids), run.protocol.compiled
+    )
 
 
 def workers_of(master: str) -> int:
@@ -133,7 +136,9 @@ def _answer(sweep: Sweep, master: str, seconds: float | None, warnings: list[str
 
 
 def _run_s(sample: Sample, method: str) -> float:
-    speedup = {"compiled": COMPILED_SPEEDUP, "routes": ROUTES_SPEEDUP}.get(method, 1.0)
+    speedup = {"compiled": COMPILED_SPEEDUP if sample.can_compile else 1.0, "routes": ROUTES_SPEEDUP}.get(
+        method, 1.0
+    )
     return MIN_RUN_S + sample.setup_s + sample.play_s / speedup
 
 

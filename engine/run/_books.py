@@ -16,6 +16,7 @@ from weakref import WeakKeyDictionary
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
 from engine.registry import BUILT_IN
+from engine.run._held import HeldPublications
 from engine.run._untraced import why_untraced
 from engine.run.deliveries import Publication, tally
 from engine.run.delivery_states import DeliveryState, is_travelling, pending
@@ -60,12 +61,15 @@ class Books:
         self._unfinished = {
             p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
-        later, self._stopped = _continued(run, most_events)
+        later, self._stopped, self._held = _continued(run, most_events)
         workload = run.scenario.workload
         has_ended = workload is not None and (workload.end_s or run.scenario.duration_s) <= run.now
         self._load_ends = has_ended and run.scenario.radio.shares_medium
         self._ignored = run.simulation.interventions.ignored_requests
         self.publications = later.publications[: len(run.publications)]
+        if run.protocol.objects is not None:  # a copy in an attribute shows only when it is delivered
+            late = (p for p in self.publications if p.missing() != run.publications[p.number - 1].missing())
+            self._unfinished.update(p.number for p in late)
         self._pending = {p.number: found for p in self.publications if (found := pending(later, p))}
         known = run._overflow_warnings()
         self._later_overflows = [
@@ -123,6 +127,7 @@ class Books:
                 "Their deliveries, duplicates and transmissions are counted up to that point. "
                 f"Expected deliveries on their way: {counts['on_its_way']:,}."
             )
+        found += [self._held] if self._held else []
         if kept := counts["kept"] + left_out["kept"]:
             found.append(
                 f"The results count {plural(kept, 'stored event')} as not delivered. "
@@ -173,14 +178,19 @@ def _may_change(run: RunState, count: int) -> bool:
     return any(t > since for p in published for t, _ in p.arrivals())
 
 
-def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str]:
-    """A copy of the run in which its publications have come to rest, and the reason if some of them still travel."""
-    later, count, step_s = run, len(run.publications), FIRST_STEP_S
+def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, str]:
+    """A copy of the run in which its publications have come to rest.
+
+    Also returns the reason if some of them still travel, and a warning if timers may still send some of them.
+    """
+    later, count, step_s, held = run, len(run.publications), FIRST_STEP_S, HeldPublications()
     last_s = run.now + MOST_S + run.protocol.promised.deliver_s
     last_event = run.events + (most_events or MOST_EVENTS + MOST_EVENTS_PER_NODE * len(run.network.ids))
     reason = "a run of real processes cannot be continued"
     try:
-        while not run.simulation.is_real and _may_change(later, count):
+        while not run.simulation.is_real and (
+            _may_change(later, count) or held.waiting(later, later.publications[:count])
+        ):
             if later.now >= last_s or later.events >= last_event:
                 reason = f"its continuation reached the limit after {later.now - run.now:g} s"
                 break
@@ -189,4 +199,15 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str]:
             step_s = min(2 * step_s, LONGEST_STEP_S)
     except (ScenarioError, ProtocolBug) as error:
         reason = f"its continuation failed ({error})"
-    return later, reason if _any_travels(later, count) else ""
+    if _any_travels(later, count):
+        return later, reason, ""
+    if waiting := held.waiting(later, later.publications[:count]):
+        return (
+            later,
+            "",
+            (
+                f"Nodes still held {plural(waiting, 'undelivered publication')} and had pending timers "
+                f"at the end of the run, and {reason}. They count as missed, but may arrive in a longer run."
+            ),
+        )
+    return later, "", ""

@@ -1,7 +1,8 @@
 """When the hops and transmissions of publications are unknown.
 
 Ringcast follows a publication through the messages that have the shape `publication` and its number in the field
-`publication`. It cannot follow a batch, and it cannot tell an undescribed announcement from a copy.
+`publication`. It cannot follow a declared batch, and it cannot tell an undescribed announcement from a copy. In a protocol
+in ordinary Python, it follows each `Publication` among the arguments of a message.
 """
 
 from collections.abc import Sequence
@@ -49,6 +50,11 @@ def why_untraced(spec: ProtocolSpec, publications: Sequence[Publication]) -> str
         or _sends_only_unseen(spec)
         or any(hops is None for p in publications for _, hops in p.delivered.values())
     ):
+        if spec.objects is not None:
+            return (
+                f"{_UNKNOWN}, because publications reach nodes outside the messages that Ringcast follows. Send the "
+                "publication itself, in an argument whose annotation names Publication."
+            )
         return (
             f"{_UNKNOWN}, because publications reach nodes outside the messages that Ringcast follows, such as in batches "
             'or in copies that a command has forged. Ringcast follows messages with the field and the shape "publication". '

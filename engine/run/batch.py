@@ -49,6 +49,7 @@ def run_batch(
     - `method` (the engine that played it), `digest`, `events`, `end_s`, and `error`: None, or why this run could not be
       played (its results are None then);
     - `travel.NAME.PART`: messages in the overlay, the underlay and over access links, for subscriptions by content;
+    - `count.NAME`: what the protocol counts with `self.count`;
     - `records.mean`, `records.most`: subscriptions that a node keeps for others;
     - `sent.NAME`, `dropped.REASON`: messages, and receivers that one did not reach;
     - `publications`, `expected` and `delivered` (receivers), `duplicates`, `transmissions`, `hops` (to first deliveries);

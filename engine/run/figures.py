@@ -15,6 +15,7 @@ from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, awaited, is_final, states
 from engine.run.metrics import Results
 from engine.run.outlook import outlook
+from engine.run.report import counters
 from engine.run.run import Run
 
 LATEST = 10
@@ -57,15 +58,20 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
         **_receivers(published),
         "awaited": sum(len(awaited(run, p)) for p in waiting),
         "messages_per_publication": fmean(p.messages for p in final) if final and is_traced else None,
-        "messages_per_subscription": 60 * sent["subscription"] / subscribed_s if subscribed_s else None,
+        "messages_per_subscription": 60 * sent["subscription"] / subscribed_s
+        if subscribed_s and results.knows_purposes
+        else None,
         "last_delivery_s": fmean(took) if took else None,
         "duplicates": sum(p.duplicates for p in final),
         "upkeep_per_s": upkeep / run.now if run.now and is_traced else None,
-        "subscription_upkeep_per_s": sent["subscription"] / run.now if run.now and is_traced else None,
+        "subscription_upkeep_per_s": sent["subscription"] / run.now
+        if run.now and is_traced and results.knows_purposes
+        else None,
         "bytes": sum(results.radio_use.bytes),
         "most_bytes": max(results.radio_use.bytes),
         "air_time_s": fsum(results.radio_use.air_time_s),
         "energy_j": fsum(results.radio_use.energy_j),
+        **({"counters": counters(run.simulation)} if run.protocol.counters else {}),
         "healings": list(_healings(run, published, waiting)),
     }
 

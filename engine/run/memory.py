@@ -11,6 +11,7 @@ from engine.core.declare import NONE, Env, Input, Layer, ProtocolSpec, fields
 from engine.core.errors import ScenarioError
 from engine.core.storage import entries
 from engine.documents import limits
+from engine.plain.held import count_values
 
 ENTRY = 8
 """Bytes of an entry in a list; in the compiled engine it takes that or less."""
@@ -90,8 +91,10 @@ def values_in_use(layer: Layer, st: Any) -> int:
     """How many numbers all nodes together keep in a layer, without its inputs.
 
     The fields of a layer over the same axes are a table, and the first of them is its key: where that has its value of
-    power-on, the row is free.
+    power-on, the row is free. Of objects, the values in their attributes count.
     """
+    if layer.objects is not None:
+        return sum(count_values(layer.objects.variables(st, v).values()) for v in range(st.env.n))
     tables: dict[tuple[str, ...], list[str]] = {}
     starts = {}
     for field in fields(layer.state):

@@ -16,6 +16,7 @@ from engine.run.delivery_states import finished
 from engine.run.energy import RadioUse, radio_use
 from engine.run.memory import values_in_use
 from engine.run.recoveries import rounds
+from engine.run.report import counters
 from engine.run.run import Run
 
 LATE_S = 1.0
@@ -75,6 +76,12 @@ class Results:
                 sent[m.shape] += cost["underlay"] + cost["access"]
         return sent
 
+    @property
+    def knows_purposes(self) -> bool:
+        """Whether it is known which messages are about subscriptions. A class does not say what its messages are for."""
+        spec = self.run.protocol
+        return spec.objects is None or all(m.shape != "structure" for m in spec.layers[-1].messages)
+
     @cached_property
     def radio_use(self) -> RadioUse:
         """Bytes, air time and energy of each node."""
@@ -87,7 +94,7 @@ class Results:
 
 
 class Metric(NamedTuple):
-    """A metric, or a family of them: one for each layer, message, reason of loss, part of costs, or group of nodes.
+    """A metric, or a family of them: one for each layer, message, counter, reason of loss, cost or group of nodes.
 
     `value` gives the number, in a family a mapping by member. `ratio` names numerator and denominator instead.
     """
@@ -99,7 +106,9 @@ class Metric(NamedTuple):
     better: Literal["less", "more", ""]
     value: Callable[[Results], Any] | None = None
     ratio: tuple[str, str] | None = None
-    family: Literal["", "layer", "message", "reason", "cost", "nodes", "purpose", "senders", "traffic"] = ""
+    family: Literal[
+        "", "layer", "message", "reason", "cost", "nodes", "purpose", "senders", "traffic", "counter"
+    ] = ""
     unit: str = ""
     counted: bool = True
     """Whether one says "fewer" instead of "a lower …"."""
@@ -121,6 +130,7 @@ class Metric(NamedTuple):
         members = {
             "layer": [layer.name for layer in spec.judged],
             "message": sent,
+            "counter": list(spec.counters),
             "reason": list(REASONS),
             "cost": [f"{name}.{part}" for name in sent for part in PARTS] if spec.by_content else [],
             "nodes": ["mean", "most"] if spec.name_of(Role.RECORDS) else [],
@@ -181,7 +191,7 @@ def _upkeep(results: Results) -> Mapping[str, float | None]:
         return dict.fromkeys(PURPOSES)
     node_seconds = len(run.network.ids) * run.now
     return {
-        "subscriptions": sent["subscription"] / node_seconds,
+        "subscriptions": sent["subscription"] / node_seconds if results.knows_purposes else None,
         "structure": sent["structure"] / node_seconds,
     }
 
@@ -380,6 +390,10 @@ METRICS = (
     Metric(
         "records", "subscriptions kept by a node ({})", "Cost", "less", _records, family="nodes",
         help="Subscriptions stored for other nodes, at the end of the run.",
+    ),
+    Metric(
+        "count", "count of {}", "Cost", "", lambda r: counters(r.run.simulation), family="counter", counted=False,
+        help="What the protocol counts with self.count, summed over all nodes.",
     ),
     Metric("travel", "{} messages", "Messages", "less", _costs, family="cost"),
     Metric(

@@ -6,6 +6,7 @@ from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
+from engine.core.simulator import Simulator
 from engine.run._books import books_of
 from engine.run.deliveries import Publication, tally
 from engine.run.delivery_states import DeliveryState, pending
@@ -35,6 +36,7 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
         "events": run.events,
         "messages": run.counts,
         **({"travel": run.travel} if run.protocol.by_content else {}),
+        **({"counters": counters(simulation)} if run.protocol.counters else {}),
         "dropped": dropped(simulation),
         "overflows": run.overflows(),
         "radio_use": radios(simulation, split=not books.untraced),
@@ -57,6 +59,12 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
         "warnings": run.warnings() + books.warnings(),
         "ring": ring(simulation, trees),
     }
+
+
+def counters(simulation: Simulation) -> dict[str, float]:
+    """The sums of `self.count` over all nodes, by name."""
+    sim = simulation.sim
+    return dict(sim.counters) if isinstance(sim, Simulator) else {}
 
 
 def radios(simulation: Simulation, *, split: bool = True) -> dict[str, Any]:

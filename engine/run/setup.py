@@ -150,6 +150,9 @@ class Setup:
         if not isinstance(engine, str):
             self.check_memory(compiled=False)
             return engine(model)
+        if engine == "compiled" and spec.objects is not None:
+            reason = f"{spec.title} is written in ordinary Python, which only the interpreted engine runs"
+            raise OutsideSubset(spec.name, [reason])
         code = Code.of(spec, self.scenario.radio)
         events = self.events_per_s * (self.scenario.duration_s if planned_s is None else planned_s)
         weighs = engine == "auto" and nodes <= MAX_NODES

@@ -22,6 +22,7 @@ from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, Path, Steps, Zip, build_axes
 from engine.sweeps.grid import PROTOCOL_PATHS as PROTOCOL_PATHS
 from engine.sweeps.grid import Sweep as Sweep
+from engine.sweeps.metrics import LONGEST_NAME, MOST_METRICS
 
 
 class SweepDocument(Part):
@@ -38,9 +39,9 @@ class SweepDocument(Part):
     )
     first_seed: Annotated[int, WholeNumber(0, MAX_SEED)] = 1
     compare: Path | None = Field(default=None, description="the axis whose values are compared in pairs")
-    metrics: tuple[Annotated[str, Text(100, 1)], ...] = Field(
+    metrics: tuple[Annotated[str, Text(LONGEST_NAME, 1)], ...] = Field(
         default=(),
-        max_length=100,
+        max_length=MOST_METRICS,
         description="the metrics to measure, and ratios of them; if empty, the default metrics",
     )
     method: Literal["auto", "compiled", "interpreted", "routes"] = Field(
@@ -90,6 +91,10 @@ def _check(sweep: Sweep, document: SweepDocument) -> None:
         paths = [c.path for c in sweep.columns]
         raise ScenarioError("compare", document.compare, one_of(document.compare, paths), "not an axis")
     checks.check(sweep)
+    for spec in sweep.protocols:
+        if sweep.method == "compiled" and spec.objects is not None:
+            problem = f"{spec.title} is written in ordinary Python, which only the interpreted engine runs"
+            raise ScenarioError("method", sweep.method, "auto or interpreted", problem)
     metrics.check(document.metrics, sweep.protocols, routes=sweep.method == "routes")
 
 

@@ -8,6 +8,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.run.metrics import METRICS, Metric
 
+MOST_METRICS, LONGEST_NAME = 100, 100
 RATIOS = {metric.name: metric.ratio for metric in METRICS if metric.ratio is not None}
 """By name: numerator and denominator. Without value if the denominator is 0."""
 TALLIES = (
@@ -40,14 +41,15 @@ def metrics_of(specs: Iterable[ProtocolSpec]) -> list[str]:
 
 
 def default_metrics(specs: Sequence[ProtocolSpec], *, routes: bool) -> list[str]:
-    """The metrics of a sweep that names none: delivery if a protocol publishes, and stabilisation of all judged layers."""
+    """The metrics of a sweep that names none: delivery if a protocol publishes, stabilisation, and all counters."""
     names = ["delivery_ratio", "hops_per_delivery", "transmissions_per_delivery", "duplicates"]
     if not any("publish" in spec.services for spec in specs):
         names = []
     if routes:
         return names
     layers = dict.fromkeys(layer.name for spec in specs for layer in spec.judged)
-    return [*names, *(f"stabilised_s.{layer}" for layer in layers), "messages"]
+    counters = dict.fromkeys(f"count.{name}" for spec in specs for name in spec.counters)
+    return [*names, *(f"stabilised_s.{layer}" for layer in layers), "messages", *counters]
 
 
 def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool) -> None:
@@ -59,6 +61,25 @@ def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool
             raise ScenarioError(f"metrics[{k}]", name, one_of(name, names, 40), f"not {where}")
         if name in metrics[:k]:
             raise ScenarioError(f"metrics[{k}]", name, "each metric once", "metric given twice")
+    _check_columns(metrics or default_metrics(specs, routes=routes))
+
+
+def _check_columns(metrics: Sequence[str]) -> None:
+    """A protocol chooses the names of its counters, but they must work as the names of columns in Spark."""
+    if len(metrics) > MOST_METRICS:
+        allowed = f"a list of at most {MOST_METRICS} metrics"
+        raise ScenarioError(
+            "metrics", len(metrics), allowed, "the protocols have too many counters to record all"
+        )
+    counters = [name for name in metrics if name.startswith("count.")]
+    for k, name in enumerate(counters):
+        is_repeated = name.lower() in map(str.lower, counters[:k])
+        if is_repeated or "`" in name or not name.isprintable() or len(name) > LONGEST_NAME:
+            allowed = (
+                f"a printable name of at most {LONGEST_NAME} characters, without a backtick, that differs from the other "
+                "names in more than letter case; rename the counter, or list the metrics without it"
+            )
+            raise ScenarioError("metrics", name, allowed, "this counter cannot be a column")
 
 
 def need_judges(metrics: Iterable[str]) -> bool:

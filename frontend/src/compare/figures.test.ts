@@ -288,3 +288,19 @@ describe('is it always so?', () => {
     expect(compare).toBe('protocol')
   })
 })
+
+test('counters have a row only if a protocol counts, and no best value', () => {
+  const counting = (counters: Record<string, number>): ComparedFigures => ({
+    title: 'Mine',
+    figures: { ...FIGURES, counters },
+  })
+  const counted = (runs: ComparedFigures[]) => rowsOf(runs).filter(({ key }) => key.startsWith('count '))
+  expect(counted([psvr, flooding])).toEqual([])
+  const [grafts, ...others] = counted([counting({ grafts: 3 }), counting({ grafts: 12 }), psvr])
+  expect([grafts?.label, others]).toEqual(['Count of grafts', []])
+  expect(grafts?.cells.map(({ text, best }) => [text, best])).toEqual([
+    ['3', false],
+    ['12', false],
+    ['–', false],
+  ])
+})

@@ -238,11 +238,32 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
   return rows.filter(({ key, cells }) => key.startsWith('healed') || cells.some(({ text }) => text !== '–'))
 }
 
+/** What the protocols count themselves. Only their authors know whether more is better, so no value is the best. */
+function counterRows(runs: readonly ComparedFigures[]): Row[] {
+  const counted = ({ counters }: Figures): Map<string, number> => new Map(Object.entries(counters ?? {}))
+  const names = new Set(runs.flatMap(({ figures }) => [...counted(figures).keys()]))
+  return [...names].map((name) =>
+    rowOf(
+      {
+        key: `count ${name}`,
+        label: `Count of ${name}`,
+        help: 'What the protocol counts with self.count, summed over all nodes since the start.',
+        better: 'less',
+        value: (f) => counted(f).get(name) ?? null,
+        state: () => 'not comparable',
+        text: number,
+      },
+      runs,
+    ),
+  )
+}
+
 /** All rows: first what holds for the whole run, then each fault, the latest first. */
 export function rowsOf(runs: readonly ComparedFigures[], name: (id: string) => string = (id) => id): Row[] {
   const times = new Set(runs.flatMap(({ figures }) => figures.healings.map(({ t }) => t)))
   return [
     ...MEASURED.map((measured) => rowOf(measured, runs)),
+    ...counterRows(runs),
     ...[...times].toSorted((a, b) => b - a).flatMap((t) => healingRows(t, runs, name)),
   ]
 }

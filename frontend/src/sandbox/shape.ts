@@ -50,6 +50,7 @@ export function fits(value: unknown, shape: Shape): boolean {
       return value === null || Number.isFinite(value) // Python writes NaN and infinity as null
     case 'string':
     case 'boolean':
+    case 'undefined':
       return typeof value === shape
     default:
   }

@@ -549,6 +549,8 @@ export interface Figures {
   air_time_s: number;
   /** the energy that all nodes have used to send and receive */
   energy_j: number;
+  /** the sums of `self.count` over all nodes, by name; only for protocols that count */
+  counters?: Record<string, number> | null;
   /** after power-on and each of the latest faults, in order */
   healings: HealingFigures[];
 }

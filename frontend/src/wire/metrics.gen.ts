@@ -462,6 +462,16 @@ export const METRICS = {
     "family": "nodes",
     "of_delivered": false
   },
+  "count": {
+    "title": "count of {}",
+    "group": "Cost",
+    "better": "",
+    "unit": "",
+    "counted": false,
+    "help": "What the protocol counts with self.count, summed over all nodes.",
+    "family": "counter",
+    "of_delivered": false
+  },
   "travel": {
     "title": "{} messages",
     "group": "Messages",

@@ -1,0 +1,67 @@
+"""What a node's object or a message holds, found by following containers and attributes."""
+
+from collections import deque
+from collections.abc import Iterable, Iterator
+from enum import Enum
+from functools import partial
+from types import FunctionType, MemberDescriptorType, ModuleType
+from typing import Any
+
+from engine.plain.protocol import Protocol, Recipients, Timer
+from engine.plain.values import Publication
+
+_SINGLE = (int, float, str, bytes, type(None), Enum, Publication, Timer)
+_COLLECTIONS: tuple[Any, ...] = (list, tuple, set, frozenset, deque)
+_NO_DATA = (Protocol, Recipients, ModuleType, type)
+
+
+def values_in(roots: Iterable[Any]) -> Iterator[tuple[Any, int]]:
+    """The roots and all values within them, each with its depth. An object that can change is entered only once."""
+    ahead = deque((root, 0) for root in roots)
+    entered: dict[int, object] = {}
+    while ahead:
+        value, depth = ahead.popleft()
+        yield value, depth
+        if not (isinstance(value, _SINGLE) or id(value) in entered):
+            if not isinstance(value, tuple | frozenset):  # whether Python shares these is an accident
+                entered[id(value)] = value
+            ahead.extend((part, depth + 1) for part in _parts(value))
+
+
+def _parts(value: Any) -> Iterable[Any]:
+    if isinstance(value, dict):
+        return (*value, *value.values())
+    for kind in _COLLECTIONS:
+        if isinstance(value, kind):
+            return list(kind.__iter__(value))  # without sorting a set
+    if isinstance(value, partial):
+        return (*value.args, *value.keywords.values())
+    if isinstance(value, FunctionType):
+        filled = (cell for cell in value.__closure__ or () if cell != type(cell)())
+        return (*(value.__defaults__ or ()), *(cell.cell_contents for cell in filled))
+    if isinstance(value, _NO_DATA) or callable(value):
+        return ()
+    members = (x for base in type(value).__mro__ for x in vars(base).values())
+    slots = [x.__name__ for x in members if isinstance(x, MemberDescriptorType)]
+    return (
+        *getattr(value, "__dict__", {}).values(),
+        *(getattr(value, x) for x in slots if hasattr(value, x)),
+    )
+
+
+def count_values(roots: Iterable[Any]) -> int:
+    """How many single values there are. A publication has three numbers, and a container costs nothing by itself."""
+    return sum(3 if isinstance(x, Publication) else isinstance(x, _SINGLE) for x, _ in values_in(roots))
+
+
+def publications_held(node: Any) -> list[int]:
+    """The numbers of the publications in a node's attributes and pending timers, each once."""
+    if not isinstance(node, Protocol):  # it has not started
+        return []
+    timers = [(timer._function, timer._arguments) for timer in node._ringcast_timers.values()]
+    return list(dict.fromkeys(x.id for x, _ in values_in([vars(node), timers]) if isinstance(x, Publication)))
+
+
+def is_pending(node: Any, m: Any) -> bool:
+    """Whether this message of a node to itself is a timer that has not been cancelled."""
+    return isinstance(node, Protocol) and getattr(m, "timer", None) in node._ringcast_timers

@@ -1,0 +1,171 @@
+"""The metrics of protocols in ordinary Python. By default a frame has 17 bytes, a field 2 and a payload 20."""
+
+import json
+from dataclasses import dataclass
+
+import pytest
+
+from backend.http.run_report import Report
+from engine.core.errors import ScenarioError
+from engine.plain.held import count_values
+from engine.registry import register
+from engine.run.batch import play_one
+from engine.run.figures import figures
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from engine.sweeps import load_sweep
+from engine.sweeps.metrics import metrics_of
+from ringcast import Protocol, Publication, message
+from spark_batch.play import Player
+from tests.engine.plain.classes_for_runs import Batcher, MyFlood, on_a_line
+
+pytestmark = pytest.mark.usefixtures("own_registry")
+BATCH_BYTES = 17 + 2 * (1 + 3 * 3) + 3 * 20
+"""With a length, and three publications of three fields."""
+
+
+def document(cls, params=None, **fields):
+    return on_a_line(protocol={"name": register(cls)[0].name, "params": params or {}}, **fields)
+
+
+def row_of(cls, params=None, **fields):
+    row = play_one(document(cls, params, **fields), {}, metrics=["memory"])
+    assert row["error"] is None
+    return row
+
+
+def finished(given):
+    run = Run(load_scenario(given), trace="none")
+    run.advance(given["duration_s"])
+    return run
+
+
+def test_counters_are_in_the_report_and_the_comparison_only_of_protocols_that_count():
+    run = finished(document(MyFlood))
+    report = run_report(run)
+    # On a line of three, each of three publications is received four times, and is new twice.
+    assert report["counters"] == figures(run)["counters"] == {"redundant": 3 * 2}
+    assert Report.model_validate_json(json.dumps(report)).counters == {"redundant": 6}
+    other = finished(on_a_line(protocol={"name": "flooding"}))
+    assert "counters" not in run_report(other) | figures(other)
+
+
+@pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "unit-disk"}], ids=str)
+def test_a_batch_is_one_frame_with_a_payload_and_a_hop_for_each_publication(radio):
+    row = row_of(Batcher, radio=radio)
+    assert (row["messages"], row["count.batches"], row["transmissions"]) == (3, 3, 9)
+    assert (row["delivered"], row["hops"], row["most_hops"]) == (3, 6, 2)
+    assert (row["bytes"], row["bytes_for.publications"]) == (3 * BATCH_BYTES, 3 * BATCH_BYTES)
+    assert row["air_time_s"] == pytest.approx(3 * BATCH_BYTES * 8 / 250_000)
+    assert row["upkeep.subscriptions"] == row["upkeep.structure"] == 0
+
+
+class Direct(Protocol):
+    def publish(self, p):
+        self.to(1).copies([p, p], "abc")
+        self.all.note(70_000)
+
+    @message
+    def copies(self, sender, publications: list[Publication], text: str):
+        self.deliver(publications[0])
+
+    @message
+    def note(self, sender, number: int):
+        pass
+
+
+def test_each_try_of_a_unicast_costs_its_bytes():
+    given = document(Direct, n=2, publications=1, radio={"kind": "measured", "retries": 3})
+    given["events"] = [{"t": 0.5, "do": "set-loss", "loss": 1}, *given["events"]]
+    row = play_one(given, {})
+    assert row["error"] is None
+    assert row["bytes_for.publications"] == 4 * (17 + 2 * (1 + 2 * 3 + 1 + 2) + 2 * 20)
+    assert row["bytes_for.upkeep"] == 17 + 2 * 2
+    assert (row["transmissions"], row["missed"]) == (1, 1)
+
+
+def test_control_messages_of_a_class_have_no_known_purpose():
+    row = row_of(Direct, n=2, publications=1)
+    assert (row["upkeep.subscriptions"], row["upkeep.structure"]) == (None, 1 / (2 * 5))
+    shown = figures(finished(document(Direct, n=2, publications=1)))
+    assert (shown["upkeep_per_s"], shown["subscription_upkeep_per_s"]) == (1 / 5, None)
+    assert shown["messages_per_subscription"] is None
+
+
+def test_the_memory_is_the_number_of_values_in_attributes():
+    assert row_of(MyFlood)["memory.subscriptions"] == 3
+    # Only node 0 has the three numbers, and the three publications with three numbers each.
+    assert row_of(Batcher, {"wait_s": 10})["memory.subscriptions"] == (3 + 9) / 3
+
+
+def test_values_count_through_records_and_cycles():
+    @dataclass(slots=True)
+    class Entry:
+        cost: float
+        following: object = None
+
+    entry, pair = Entry(1.0), (1, "a")
+    entry.following = entry
+    assert count_values([entry, entry, {pair: [pair, None]}, len, Entry]) == 1 + 2 + 2 + 1
+
+
+@pytest.mark.parametrize("wait_s", [10, 70])
+def test_a_publication_that_waits_in_an_attribute_is_followed_to_its_delivery(wait_s):
+    row = row_of(Batcher, {"wait_s": wait_s})
+    assert (row["delivered"], row["missed"], row["unfinished"], row["warnings"]) == (3, 0, 3, None)
+    assert row["delay_s"] == pytest.approx(2 * wait_s, abs=0.1)
+
+
+def test_a_publication_that_waits_beyond_the_continuation_gives_a_warning():
+    row = row_of(Batcher, {"wait_s": 1000})
+    assert row["missed"] == 3
+    assert row["warnings"].startswith("Nodes still held 3 undelivered publications and had pending timers")
+
+
+def test_a_publication_that_is_held_for_ever_is_missed():
+    class Hoarder(Protocol):
+        def start(self):
+            self.kept = []
+            self.every(50.0, lambda: None)
+            self.after(1000.0, print).cancel()
+
+        def publish(self, p):
+            self.kept.append(p)
+
+    row = row_of(Hoarder)
+    assert (row["missed"], row["warnings"]) == (3, None)
+
+
+def sweep_of(*classes, **fields):
+    names = [register(cls)[0].name for cls in classes]
+    axes = [{"path": "protocol.name", "values": [*names, "flooding"]}]
+    base = on_a_line(protocol={"name": "flooding"})
+    return load_sweep({"version": 1, "base": base, "axes": axes, "method": "interpreted"} | fields)
+
+
+def test_a_sweep_records_the_counters_of_each_protocol():
+    sweep = sweep_of(MyFlood, Batcher)
+    assert sweep.metrics[-2:] == ("count.redundant", "count.batches")
+    assert {*sweep.metrics} <= {*metrics_of(sweep.protocols)}
+    rows = [Player(sweep).row(run) for run in range(3)]
+    assert [(row["count.redundant"], row["count.batches"]) for row in rows] == [
+        (6, None),
+        (None, 3),
+        (None, None),
+    ]
+
+
+@pytest.mark.parametrize("names", [("a`b",), ("Lost", "lost"), ("x" * 100,), tuple(map(str, range(100)))])
+def test_counters_that_cannot_be_columns_are_refused(names):
+    class Counting(MyFlood):
+        counters = names
+
+    with pytest.raises(ScenarioError, match="counter"):
+        sweep_of(Counting)
+    assert sweep_of(Counting, metrics=["messages"]).metrics == ("messages",)
+
+
+def test_a_sweep_on_the_compiled_engine_is_refused():
+    with pytest.raises(ScenarioError, match="MyFlood is written in ordinary Python"):
+        sweep_of(MyFlood, method="compiled")
