@@ -1,20 +1,28 @@
 """Takes a registered plug-in to another process, which needs neither its file nor its package.
 
 A plug-in file travels as its source. A protocol that Python code has registered, as in a notebook, is pickled by value.
+Of a protocol in ordinary Python only the class travels, and the other process builds the layers from it again.
 """
 
 import base64
+import io
 import linecache
 import pickle
 import sys
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
+from enum import Enum
 from importlib import import_module
+from inspect import ismemberdescriptor
+from types import FunctionType
 from typing import Any, get_type_hints
 
 from engine import registry
+from engine.core.contents import NodeObjects
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.plain.protocol import Protocol
 from engine.plugins import load, loops
 from engine.plugins.parts import own_classes, own_functions
 
@@ -28,17 +36,20 @@ def packed(spec: ProtocolSpec, pickler: str) -> dict[str, Any]:
     assert origin is not None
     about = {"name": spec.name, "digest": origin.digest}
     if origin.text:
-        is_answer = any(loops.COUNTER in f.__globals__ for f in own_functions(spec))
+        is_answer = any(loops.FOR_CALLER in f.__globals__ for f in own_functions(spec))
         return about | {"path": origin.path, "text": origin.text, "is_answer": is_answer}
     paths = {f.__code__.co_filename for f in own_functions(spec)}
-    sources = {path: "".join(linecache.getlines(path)) for path in paths}
+    sources = {path: text for path in paths if (text := "".join(linecache.getlines(path)))}
     data = _pickled(spec, import_module(pickler))
     return about | {"pickle": base64.b64encode(data).decode(), "sources": sources}
 
 
 def _pickled(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
-    for declared in own_classes(spec):  # annotations in quotes need their module, which stays here
-        declared.__annotations__ = get_type_hints(declared, include_extras=True)
+    if spec.objects is not None:  # annotations in quotes need their module, which stays here
+        _evaluate_annotations(spec.objects)
+    else:
+        for declared in own_classes(spec):
+            declared.__annotations__ = get_type_hints(declared, include_extras=True)
     names = {thing.__module__ for thing in (*own_functions(spec), *own_classes(spec))}
     modules = [
         sys.modules[n] for n in names - cloudpickle.list_registry_pickle_by_value() if n in sys.modules
@@ -46,7 +57,7 @@ def _pickled(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
     for module in modules:
         cloudpickle.register_pickle_by_value(module)
     try:
-        return bytes(cloudpickle.dumps(replace(spec)))
+        return _dumps(spec, cloudpickle)
     except (pickle.PicklingError, TypeError) as error:
         allowed = "rules that use only functions, numbers and declared state; or a plug-in file"
         raise ScenarioError(
@@ -55,6 +66,55 @@ def _pickled(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
     finally:
         for module in modules:
             cloudpickle.unregister_pickle_by_value(module)
+
+
+def _dumps(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
+    """The counter of loops remembers a frame of the stack, so the other process gets a new counter."""
+    counters = {
+        id(f.__globals__[loops.COUNTER]) for f in own_functions(spec) if loops.COUNTER in f.__globals__
+    }
+
+    def reduce(pickler: Any, value: object) -> Any:
+        if id(value) in counters:
+            return loops.counter, ()
+        return cloudpickle.CloudPickler.reducer_override(pickler, value)
+
+    data, pickler = io.BytesIO(), type("Pickler", (cloudpickle.CloudPickler,), {"reducer_override": reduce})
+    pickler(data).dump(replace(spec) if spec.objects is None else (spec.objects.cls, _members(spec.objects)))
+    return data.getvalue()
+
+
+def _members(objects: NodeObjects) -> list[tuple[type, str, Any]]:
+    """cloudpickle sorts the attributes of a class, but the order of the methods decides the numbers of the messages."""
+    return [
+        (cls, name, member)
+        for cls in objects.classes
+        for name, member in vars(cls).items()
+        if isinstance(member, FunctionType)
+        or not (
+            name.endswith("_") or name == "_abc_impl" or ismemberdescriptor(member) or issubclass(cls, Enum)
+        )
+    ]
+
+
+def _restored(cls: type[Protocol], members: list[tuple[type, str, Any]]) -> ProtocolSpec:
+    for holder, name, member in members:
+        if name in vars(holder):
+            delattr(holder, name)
+        setattr(holder, name, member)
+    return load.from_object(cls)
+
+
+def _evaluate_annotations(objects: NodeObjects) -> None:
+    """An annotation that cannot be evaluated stays as it is, because the protocol has loaded without it."""
+    modules = {f.__globals__["__name__"]: f.__globals__ for f in objects.functions}
+    classes = {cls.__name__: cls for cls in objects.classes}
+    for thing in (*objects.classes, *objects.functions):
+        names = modules.get(thing.__module__) or getattr(sys.modules.get(thing.__module__), "__dict__", {})
+        for name, hint in thing.__annotations__.items():
+            with suppress(Exception):
+                holder = type("Holder", (), {"__annotations__": {name: hint}})
+                thing.__annotations__.update(get_type_hints(holder, names, classes, include_extras=True))
 
 
 def unpack(plugin: Mapping[str, Any]) -> None:
@@ -66,7 +126,8 @@ def unpack(plugin: Mapping[str, Any]) -> None:
     else:
         for path, text in plugin["sources"].items():
             load.remember_source(path, text)
-        specs = [pickle.loads(base64.b64decode(plugin["pickle"]))]  # noqa: S301 (from the process that started the work)
+        sent = pickle.loads(base64.b64decode(plugin["pickle"]))  # noqa: S301 (from the process that started the work)
+        specs = [sent if isinstance(sent, ProtocolSpec) else _restored(*sent)]
     registry.add(specs)
     if registry.digest_of(plugin["name"]) != plugin["digest"]:
         allowed = "the same versions of the packages that it imports, on all workers"

@@ -117,13 +117,19 @@ def _respelt(choice: Mapping[str, Any]) -> dict[str, Any]:
         return dict(choice)
     if not isinstance(params, Mapping):
         return {**choice, "name": spec.name}
-    params = dict(params)
+    params = _bools_as_numbers(spec, params)
     for p in spec.all_params():
         if p.chooses_nodes and isinstance(params.get(p.name), list):
             params[p.name] = list(map(as_id, params[p.name]))
         elif p.kind == "node" and not p.chooses_nodes and p.name in params:
             params[p.name] = as_id(params[p.name])
     return {**choice, "name": spec.name, "params": params}
+
+
+def _bools_as_numbers(spec: ProtocolSpec, params: Mapping[str, Any]) -> dict[str, Any]:
+    """A `bool` parameter of a class is declared as a whole number from 0 to 1."""
+    flags = {p.name for p in spec.all_params() if spec.objects and (p.kind, p.lo, p.hi) == ("int", 0, 1)}
+    return {name: int(x) if name in flags and isinstance(x, bool) else x for name, x in params.items()}
 
 
 spelling.add_rule(_respelt)
@@ -195,7 +201,7 @@ def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str])
     Choices stay words; `ids` are the nodes a node parameter may name. Raises ScenarioError.
     """
     declared = {p.name: p for p in spec.all_params()}
-    given = migrated(spec.name, given)
+    given = _bools_as_numbers(spec, migrated(spec.name, given))
     for name in given:
         if name not in declared:
             problem = f"{spec.title} has no such parameter"

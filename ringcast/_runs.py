@@ -82,6 +82,14 @@ class Run:
         nodes = pd.Index(self._played.nodes, name="node", tupleize_cols=False)
         return pd.DataFrame(self._played.radio_use(), index=nodes)
 
+    @cached_property
+    def nodes(self) -> dict[Hashable, Any]:
+        """The object of each node at the end of the run, by its label. A failed node has its last object.
+
+        Raises: ScenarioError unless the protocol is a subclass of `ringcast.Protocol`.
+        """
+        return self._played.objects()
+
     def graph(self, kind: Literal["links", "tree", "ring"] = "links") -> nx.Graph[Hashable]:
         """The working links, or the tree or ring that the nodes have built, at the end of the run.
 

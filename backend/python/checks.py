@@ -20,6 +20,9 @@ from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.documents.field_types import as_whole
 from engine.documents.limits import MAX_SEED
+from engine.plain.protocol import Protocol
+from engine.plugins.classes import is_protocol_class
+from engine.registry import register
 
 
 @dataclass(frozen=True)
@@ -45,7 +48,7 @@ class CheckResult:
 
 
 def check(
-    protocol: str | PathLike[str] | ProtocolSpec,
+    protocol: str | PathLike[str] | ProtocolSpec | type[Protocol],
     *,
     cases: int | None = None,
     seed: int = 1,
@@ -57,7 +60,7 @@ def check(
 ) -> CheckResult:
     """Test a protocol's promises on random cases, and shrink a failure to a minimal network.
 
-    protocol: a name, a ProtocolSpec, or a plug-in file, whose last protocol is checked.
+    protocol: a name, a subclass of Protocol, a ProtocolSpec, or a plug-in file, whose last protocol is checked.
     cases: the number of random cases. The default is 100, or none in an exhaustive check.
     promises: test these promises, whether the protocol makes them or not.
     exhaustive: search all schedules on the smallest networks, and all networks of up to `nodes` nodes.
@@ -74,6 +77,9 @@ def check(
     for name in names:
         if name not in list(Promise):
             raise ScenarioError("promises", name, ", ".join(Promise), "unknown promise")
+    given: Any = protocol
+    if is_protocol_class(given):
+        protocol = register(given)[0].name
     with under_check(protocol) as chosen, progress_bar("check", 1) as bar:
 
         def show(progress: CheckProgress) -> None:

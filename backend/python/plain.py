@@ -18,6 +18,7 @@ from backend.python.labels import Labels, builtin
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_LINKS
+from engine.plugins.classes import is_protocol_class
 from engine.registry import protocols, register
 
 NEW_NODE = re.compile(r"events\.\d+\.id")
@@ -27,6 +28,7 @@ NODE_CHOICE = re.compile(r"events\.\d+\.nodes|workload\.(publishers|subscribers)
 """Fields in which a number counts nodes, and a list names them."""
 BY_NODE = "mobility.paths"
 PROTOCOL = re.compile(r"(compare\.\d+\.)?protocol")
+PROTOCOL_NAME = re.compile(r"(compare\.\d+\.)?protocol\.name")
 PARAMETER = re.compile(r"(?:compare\.\d+\.)?protocol\.params\.([^.]+)")
 
 
@@ -37,6 +39,7 @@ class Converter:
         self.labels = Labels()
         self.inputs = Inputs(self.labels, self.value)
         self._protocol = ""  # the latest one, whose parameters follow
+        self._classes: dict[str, type] = {}  # by the name of their protocol
 
     def scenario(self, fields: Mapping[str, Any], inherited: Any = None) -> dict[str, Any]:
         """A scenario document. `fields` may include options for files; for `inherited` see `Inputs.fields`.
@@ -57,7 +60,9 @@ class Converter:
             return as_topology(value, self.labels, path)
         if is_frame(value):
             value = as_rows(value, path)
-        value = self._named_protocol(value) if PROTOCOL.fullmatch(path) else builtin(value)
+        if PROTOCOL_NAME.fullmatch(path):
+            value = self._registered(value, path)
+        value = self._named_protocol(value, path) if PROTOCOL.fullmatch(path) else builtin(value)
         if isinstance(value, Iterator):  # such as `graph.neighbors(1)`; it may have no end
             value = list(islice(value, MAX_LINKS + 1))
         role = self._role(path)
@@ -75,10 +80,20 @@ class Converter:
             return [self.value(inner, f"{path}.{k}") for k, inner in enumerate(in_order(value))]
         return value
 
-    def _named_protocol(self, value: Any) -> Any:
-        if isinstance(value, ProtocolSpec):
-            register(value)
-            value = value.name
+    def _registered(self, value: Any, path: str) -> Any:
+        """The name of a class or a ProtocolSpec, which is then registered. Any other value stays as it is."""
+        if not (isinstance(value, ProtocolSpec) or is_protocol_class(value)):
+            return value
+        name = register(value)[0].name
+        if isinstance(value, type) and self._classes.setdefault(name, value) is not value:
+            allowed = 'classes with different names, or with a class attribute such as name = "other"'
+            raise ScenarioError(path, name, allowed, "two classes give a protocol of this name")
+        return name
+
+    def _named_protocol(self, value: Any, path: str) -> Any:
+        value = self._registered(value, path)
+        if isinstance(value, Mapping) and "name" in value:
+            value = {**value, "name": self._registered(value["name"], f"{path}.name")}
         if isinstance(value, str):
             value = {"name": value}
         if isinstance(value, Mapping):

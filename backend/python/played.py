@@ -73,6 +73,15 @@ class Played:
             network = self.run.network if needs_layout(self.run.scenario) else self.run.scenario.network()
         return network.x, network.y
 
+    def objects(self) -> dict[Hashable, Any]:
+        """The object of each node that has started, by its label. Raises: ScenarioError"""
+        spec = self.run.protocol
+        if spec.objects is None:
+            problem = f"{spec.title} keeps its state in declared fields, so its nodes have no objects"
+            raise ScenarioError("protocol", spec.name, "a subclass of ringcast.Protocol", problem)
+        pairs = zip(self.nodes, self.run.simulation.state().own.node, strict=True)
+        return {label: node for label, node in pairs if isinstance(node, spec.objects.cls)}
+
     def report(self) -> dict[str, Any]:
         """The run report."""
         return run_report(self.run)

@@ -1,5 +1,6 @@
 """What functions are made of: the names that they read, and the functions that they call."""
 
+import dis
 from collections.abc import Callable, Iterable
 from types import CodeType, FunctionType
 from typing import Any
@@ -11,7 +12,16 @@ def names(code: CodeType) -> set[str]:
     return set(code.co_names).union(*map(names, inner))
 
 
-def reachable(functions: Iterable[Callable[..., Any]]) -> list[FunctionType]:
+def global_names(code: CodeType) -> set[str]:
+    """The same without attributes, whose names a notebook often has as unrelated variables too."""
+    inner = [c for c in code.co_consts if isinstance(c, CodeType)]
+    own = {step.argval for step in dis.get_instructions(code) if step.opname in ("LOAD_GLOBAL", "LOAD_NAME")}
+    return own.union(*map(global_names, inner))
+
+
+def reachable(
+    functions: Iterable[Callable[..., Any]], names: Callable[[CodeType], set[str]] = names
+) -> list[FunctionType]:
     """These functions and all that they call by a name of their module, each once."""
     found: dict[int, FunctionType] = {}
     ahead = list(functions)

@@ -7,7 +7,7 @@ from functools import cached_property, partial
 from types import CodeType, FunctionType
 from typing import Any
 
-from engine.core.source import names
+from engine.core.source import global_names
 from engine.plain.protocol import Protocol
 
 
@@ -42,7 +42,7 @@ class OwnCode:
             if thing.__globals__.get("__name__") not in self._modules or is_generated:
                 return held if is_generated else held[-1:]
             self.functions.append(thing)
-            return held + [thing.__globals__.get(name) for name in sorted(names(thing.__code__))]
+            return held + [thing.__globals__.get(name) for name in sorted(global_names(thing.__code__))]
         if isinstance(thing, property):
             return [thing.fget, thing.fset, thing.fdel]
         if isinstance(thing, cached_property | partial):

@@ -4,11 +4,14 @@ import runpy
 
 import pytest
 
+import ringcast
 from engine.registry import register
 from engine.sweeps import load_sweep
 from spark_batch import shipping
 from spark_batch.job import Job
+from tests.engine.plain.classes_for_runs import MyFlood, on_a_line
 from tests.engine.plugins.support import DELIVER, GRID, written
+from tests.ringcast.test_classes import CELL, run_cell
 from tests.spark_batch.support import folder, plain_loop, rows
 
 pytestmark = pytest.mark.usefixtures("own_registry")
@@ -55,3 +58,22 @@ def test_a_protocol_of_a_notebook_travels_by_value(session, tmp_path):
 @pytest.mark.slow
 def test_the_program_for_a_cluster_has_the_package_that_plug_ins_import():
     assert (shipping.unpack(shipping.pack_sources()) / "ringcast" / "declare.py").is_file()
+
+
+@pytest.mark.slow
+def test_a_class_of_a_notebook_travels_by_value_and_its_next_version_takes_its_place(
+    session, tmp_path, monkeypatch
+):
+    ratios = []
+    for k, text in enumerate((CELL, CELL.replace('"hops": 5', '"hops": 1'))):
+        axes = [{"path": "protocol", "values": [run_cell(text, monkeypatch), MyFlood]}]
+        runs = ringcast.sweep(
+            base=on_a_line(protocol=MyFlood), axes=axes, spark=session, out=tmp_path / str(k)
+        )
+        found = runs.orderBy("run").collect()
+        assert [(row["count.sum"], row["count.redundant"]) for row in found] == [
+            (3 * sum(range(3000)), None),
+            (None, 6),
+        ]
+        ratios.append([row["delivery_ratio"] for row in found])
+    assert ratios == [[1, 1], [0, 1]]
