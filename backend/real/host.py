@@ -3,6 +3,9 @@
 Each field of the state is a dictionary with the single key v, so a rule that reads another node fails. An item on the
 link is (kind, fields, payload, mark). Rules know a publication only by its number; the host keeps the payloads, and
 attaches one to every message with a field `publication`. The mark is 0, except in a testbed.
+
+A message with several publications has the payload of the first. The other payloads precede it as items of their own,
+whose kind follows the kinds of all messages. So the link can spread a large batch over several frames.
 """
 
 from bisect import bisect_left
@@ -13,18 +16,25 @@ from typing import Annotated, Any, NamedTuple
 
 from msgspec import DecodeError, Meta, Raw, msgpack
 
+from backend.real import packed
 from backend.real.context import Context, put_bounded
 from backend.real.frames import encode
 from backend.real.link import Link
 from engine.core import storage
+from engine.core.contents import Packed, publications_in
 from engine.core.declare import NONE, Content, Env, Field, Input, Overflows, ProtocolSpec, fields, has_list
 from engine.core.errors import ProtocolBug
+from engine.core.port import add_to_counter
 from engine.core.simulator import JITTER
+from engine.plain.held import publications_held
 
 IDS = 1 << 31
 LARGEST = (1 << 63) - 1
 PAYLOADS = 8192
-"""The host keeps at least so many of the latest payloads, and at most twice as many."""
+"""The host keeps at least so many of the latest payloads, and at most twice as many.
+
+Besides these, it keeps up to so many older payloads whose publications the node's object still holds.
+"""
 SPARE_BROADCASTS = 4
 """A node may broadcast a publication once for each neighbour, and so many times more."""
 AT_ONCE = 1000
@@ -33,6 +43,7 @@ CHECK_TABLES_S = 5.0
 UNREADABLE = ValueError, DecodeError, IndexError, RecursionError
 """What `Host._unpack` raises for an item that does not fit the declaration of its message."""
 _decode_item = msgpack.Decoder(tuple[Annotated[int, Meta(ge=0)], Raw, bytes | None, int]).decode
+_decode_number = msgpack.Decoder(Annotated[int, Meta(ge=0, le=LARGEST)]).decode
 _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
 
 
@@ -116,6 +127,8 @@ class Host:
         self._broadcasts: dict[int, int] = {}  # how often each publication was broadcast
         self._to_itself: deque[Any] = deque()
         self._epoch, self._now, self._cause = context.time(), 0.0, 0
+        self._is_receiving = False
+        self.counters: dict[str, float] = dict.fromkeys(spec.counters, 0)  # the protocol's own metrics
         self.on_deliver: Callable[[int, int, bytes], None] = lambda channel, publication, payload: None
         link.upper = self
 
@@ -123,6 +136,8 @@ class Host:
         """Start the link and the timers. `epoch`: the time of the context at which `net.now()` was 0."""
         self._epoch = self._context.time() if epoch is None else epoch
         self._link.start()
+        if self._spec.objects is not None:
+            self._handle_own(self._spec.objects.at_start)
         for layer in self._spec.layers:
             for rule, name in layer.every.items():
                 period_s = getattr(self.st.par, name)
@@ -177,11 +192,24 @@ class Host:
 
     def _keep(self, publication: int, payload: bytes) -> None:
         if len(self._payloads) >= PAYLOADS:
-            self._payloads, self._older_payloads = {}, self._payloads
+            self._payloads, self._older_payloads = {}, self._still_held() | self._payloads
         self._payloads[publication] = payload
+
+    def _still_held(self) -> dict[int, bytes]:
+        if self._spec.objects is None:
+            return {}
+        held = set(publications_held(self.st.own.node[self.v]))
+        return dict([entry for entry in self._older_payloads.items() if entry[0] in held][-PAYLOADS:])
 
     def _payload(self, publication: int) -> bytes | None:
         return self._payloads.get(publication) or self._older_payloads.get(publication)
+
+    def _needed_payload(self, publication: int) -> bytes | None:
+        payload = self._payload(publication)
+        if payload is None and self._spec.objects is not None:
+            text = "a publication has no payload, because the payload was lost on the way or is too old"
+            self._context.warn("payload missing", text)
+        return payload
 
     # --- for the link
 
@@ -216,12 +244,16 @@ class Host:
         except UNREADABLE:
             self._context.warn("malformed", f"node {w} sends messages that do not fit their declaration")
             return
+        if m is None:
+            return
         j, gate = bisect_left(self.peers, w), self._wires[kind].gate
         passes = gate is None or bool(gate[self.v][j])
         if mark:
             self._note_arrival(mark, w, kind, passes)
         if passes:
+            self._is_receiving = True
             self._act(mark, self._rules[type(m)], j, m)
+            self._is_receiving = False
         else:
             self._context.counters["filtered"] += 1
 
@@ -233,12 +265,15 @@ class Host:
                 "malformed", f"this node sends messages that do not fit their declaration: {error}"
             )
             return
-        if (returned := self._spec.returned[kind]) != NONE:
+        if m is not None and (returned := self._spec.returned[kind]) != NONE:
             self._act(mark, self._spec.handler(returned), self.peers.index(w), m)
 
     def _unpack(self, item: Raw) -> tuple[int, Any, int]:
-        """The kind, the message and the mark of an item. Its payload is kept."""
+        """The kind, the message and the mark of an item. Its payload is kept. If that is all, the message is None."""
         kind, values, payload, mark = _decode_item(item)
+        if kind == len(self._wires) and payload and self._spec.objects is not None:
+            self._keep(_decode_number(values), payload)
+            return kind, None, mark
         wire = self._wires[kind]
         m = _new_tuple(self._spec.messages[kind].type, wire.decode(values))
         if wire.ends_in_list and m.size != len(m[-1]):
@@ -249,7 +284,7 @@ class Host:
 
     # --- for a testbed, which traces messages
 
-    def _mark(self, to: int, kind: int, values: list[Any]) -> int:
+    def _mark(self, to: int, m: Any, values: list[Any]) -> int:
         return 0
 
     def _note_arrival(self, mark: int, w: int, kind: int, passes: bool) -> None:
@@ -259,15 +294,20 @@ class Host:
 
     def broadcast(self, v: int, m: Any) -> None:
         if self._has_fixed_slots or not self._is_storm(m):  # a testbed shows storms as the simulator does
-            self._link.broadcast(self._pack(NONE, m))
+            for item in self._pack(NONE, m):
+                self._link.broadcast(item)
 
     def _is_storm(self, m: Any) -> bool:
-        """A scenario sizes the protocol's memory of publications, but a real burst may exceed it and echo without end."""
-        if not (self._wire_of[type(m)].has_payload and self._payload(m.publication)):
+        """A scenario sizes the protocol's memory of publications, but a real burst may exceed it and echo without end.
+
+        The timers of a protocol in ordinary Python may repeat a publication as often as they like.
+        """
+        if isinstance(m, Packed) and not self._is_receiving:
             return False
-        count = self._broadcasts.get(m.publication, 0) + 1
-        put_bounded(self._broadcasts, m.publication, count, 2 * PAYLOADS)
-        if count <= SPARE_BROADCASTS + len(self.peers):
+        counts = {x: self._broadcasts.get(x, 0) + 1 for x in publications_in(m) if self._payload(x)}
+        for publication, count in counts.items():
+            put_bounded(self._broadcasts, publication, count, 2 * PAYLOADS)
+        if min(counts.values(), default=0) <= SPARE_BROADCASTS + len(self.peers):
             return False
         advice = "publish more slowly, or let the protocol remember more publications"
         self._context.warn("echoes", f"the protocol broadcasts a publication again and again; {advice}")
@@ -277,19 +317,28 @@ class Host:
         if j == NONE:
             self.broadcast(v, m)
         elif 0 <= j < len(self.peers):
-            self._link.unicast(self.peers[j], self._pack(self.peers[j], m))
+            for item in self._pack(self.peers[j], m):
+                self._link.unicast(self.peers[j], item)
         else:
             raise ProtocolBug(f"there is no slot {j}")
 
-    def _pack(self, to: int, m: Any) -> Raw:
-        kind, _, ends_in_list, has_payload, _ = self._wire_of[type(m)]
+    def _pack(self, to: int, m: Any) -> list[Raw]:
+        kind, _, ends_in_list, _, _ = self._wire_of[type(m)]
         values: list[Any]
         if ends_in_list:
             values = [*map(int, m[:-1]), list(map(int, m[-1][: m.size]))]
         else:
             values = list(map(int, m))  # a rule may pass True for 1
-        payload = self._payload(m.publication) if has_payload else None
-        return Raw(encode((kind, values, payload, self._mark(to, kind, values))))
+        if isinstance(m, Packed) and packed.is_too_long(values):
+            name = self._spec.messages[kind].name
+            self._context.warn(
+                "too long", f"a message {name} is too long for a datagram; send fewer values at once"
+            )
+            return []
+        payloads = [(x, self._needed_payload(x)) for x in publications_in(m)]
+        ahead = [Raw(encode((len(self._wires), x, payload, 0))) for x, payload in payloads[1:] if payload]
+        first = payloads[0][1] if payloads else None
+        return [*ahead, Raw(encode((kind, values, first, self._mark(to, m, values))))]
 
     def after(self, v: int, delay: float, m: Any) -> None:
         if self._wire_of[type(m)].ends_in_list:  # the rule may reuse its list before the message is due
@@ -301,7 +350,7 @@ class Host:
         self._context.later(delay, self._handle_own, m)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
-        if (payload := self._payload(publication)) is not None:
+        if (payload := self._needed_payload(publication)) is not None:
             self.on_deliver(channel, publication, payload)
 
     def count_routed(self, v: int, publication: int) -> None:
@@ -315,6 +364,28 @@ class Host:
 
     def now(self) -> float:
         return self._now
+
+    # --- only for `engine.plain`
+
+    def node_name(self, w: int) -> str:
+        """A node knows only its own name and those of its neighbours."""
+        neighbour = self._link.neighbours.get(w)
+        return self._link.name if w == self.v else str(w) if neighbour is None else neighbour.name
+
+    def slot_of(self, v: int, w: int) -> int | None:
+        if w == v:
+            remedy = "self.to() reaches only a neighbour, such as `sender` or a node in self.neighbours"
+            raise ProtocolBug(f"node {self.node_name(v)} sends to itself", remedy=remedy)
+        if w in self.peers:
+            return self.peers.index(w)
+        self._context.counters["not a neighbour"] += 1
+        return None
+
+    def repeat(self, v: int, period_s: float, m: Any) -> None:
+        self.after(v, period_s, m)
+
+    def add_to_counter(self, name: str, amount: float) -> None:
+        add_to_counter(self.counters, name, amount)
 
 
 def _explained(error: Exception, spec: ProtocolSpec) -> str:
@@ -343,14 +414,22 @@ def _wires(program: Program, rows: Mapping[str, dict[int, Any]]) -> list[Wire]:
     ]
 
 
-def _decoder(program: Program, message: type) -> Callable[[Raw], Any]:
+def _decoder(program: Program, message: Any) -> Callable[[Raw], Any]:
     """Reads the fields of a message, and raises DecodeError for any that is outside its `wire_bounds`."""
+    if issubclass(message, Packed):
+        return packed.decoder(message, program.env.channels, IDS)
+    if program.spec.objects is not None and message in program.spec.layers[-1].on:
+        return _refuse  # a neighbour must not restart the node, fire its timers or act as its application
     bounds = (wire_bounds(program, f) for f in fields(message))
     types: list[Any] = [Annotated[int, Meta(ge=lo, le=hi)] for lo, hi in bounds]
     sequence: Any = tuple
     if has_list(message):
         types[-1] = sequence[types[-1], ...]
     return msgpack.Decoder(sequence[tuple(types)]).decode
+
+
+def _refuse(values: Raw) -> None:
+    raise ValueError("only the node itself sends this message")
 
 
 def _channels_as_content(env: Env) -> Content:

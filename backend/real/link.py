@@ -102,6 +102,7 @@ class Link:
         multicast: bool = False,
     ) -> None:
         self._context, self._counters, self._v, self._key = context, context.counters, v, key
+        self.name = name
         self._settings, self._introduction = settings, [Raw(encode((name, settings)))]
         self._transmit, self._listed, self._multicast = send, listed, multicast
         self._cipher, self._counter = Cipher(key, v, context.random.getrandbits(64)), 0

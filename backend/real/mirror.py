@@ -7,7 +7,7 @@ A failed node is killed, and a fresh process takes its place, which waits until 
 drops frames at the receiver. A memory fault is drawn here, from the simulator's random stream, and sent to the node.
 
 Unlike a node of `ringcast node`, a process has a slot for each neighbour of the scenario from its start. So its rows have
-the shape that the judges expect.
+the shape that the judges expect. The object of a node arrives pickled, but only over the socket pair of its own process.
 """
 
 import marshal
@@ -27,7 +27,8 @@ from typing import Any
 from backend.real.frames import KEY_BYTES
 from backend.real.watched import FAILED_LINK, Briefing, Report, columns_of, plain
 from engine.core import storage
-from engine.core.declare import NONE, Content
+from engine.core.contents import publications_in
+from engine.core.declare import NONE, Content, Field
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.core.simulator import Simulator
@@ -53,7 +54,7 @@ class Process:
     """The process of one node."""
 
     def __init__(self, briefing: Briefing, sock: socket.socket) -> None:
-        self._name = briefing.name
+        self._name = briefing.names[briefing.v]
         ours, theirs = socket.socketpair()
         watched_end, self._lifeline = Pipe(duplex=False)
         with theirs, watched_end:
@@ -102,7 +103,7 @@ class Mirror(Simulator):
         super().__init__(*args, **options)
         self.event_queue.replace([])
         self.processes: dict[int, Process] = {}
-        self.counters: Counter[str] = Counter()
+        self.node_counters: Counter[str] = Counter()
         self.lag_s = 0.0  # the longest time by which a command or sample was late
         self.travelling: dict[
             int, tuple[float, Any]
@@ -144,7 +145,7 @@ class Mirror(Simulator):
             (st.env.n, st.env.root, st.env.channels),
             {name: getattr(st.par, name) for name in st.par._fields},
             v,
-            self.names[v],
+            list(self.names),
             {f.name: column[v] for (_, f), column in declared if f.name in chosen},
             self.peers,
             [sock.getsockname() for sock in self._sockets],
@@ -159,7 +160,7 @@ class Mirror(Simulator):
             while True:
                 self._sockets[v].recv(1)
                 if not self.alive[v]:  # at the start, neighbours may be a moment ahead
-                    self.counters["lost at failed nodes"] += 1
+                    self.node_counters["lost at failed nodes"] += 1
 
     def _go(self, v: int) -> None:
         self._discard_frames(v)
@@ -204,12 +205,15 @@ class Mirror(Simulator):
             else:
                 self._discard_frames(v)
         for name, reason in DROP_COUNTERS.items():
-            self.dropped[reason] = self.counters[name]
+            self.dropped[reason] = self.node_counters[name]
         self._held.sort(key=lambda record: record[1])
 
     def _take(self, v: int, report: Report) -> None:
         for k, data in report.rows.items():
-            self._columns[k][v] = marshal.loads(data)
+            row = marshal.loads(data)
+            if self.spec.objects is not None and isinstance(row, str):
+                row = self.spec.objects.restored(row, self.st, self.net)
+            self._columns[k][v] = row
         for record in report.records:
             if record[0] == SEND:
                 m = self.spec.messages[record[6]].type(
@@ -218,22 +222,31 @@ class Mirror(Simulator):
                 record = (*record[:7], m)
                 self._note_travel(record[1], m)
             self._held.append(record)
-        for kind, (count, entries) in enumerate(zip(report.sent, report.entries, strict=True)):
+        sums = zip(report.sent, report.entries, report.payloads, strict=True)
+        for kind, (count, entries, payloads) in enumerate(sums):
             row, size, entry = self.sizes[kind]
             self.counts[kind] += count
-            self.traffic[row][v] += count * size + entries * entry
+            self.traffic[row][v] += count * size + entries * entry + payloads * self.payload_bytes
         self.sent_by[v] += sum(report.sent)
         self.events += sum(report.sent)
-        self.counters.update(report.counters)
+        self.node_counters.update(report.counters)
+        for name, amount in report.own_counters.items():
+            self.counters[name] += amount
 
     def _note_travel(self, t: float, m: Any) -> None:
-        if hasattr(m, "publication"):
-            self.travelling[m.publication] = t, m
+        for publication in publications_in(m):
+            self.travelling[publication] = t, m
 
     # --- commands
 
+    def _start_object(self, v: int) -> None:
+        """Each process starts its own object."""
+
     def inject(self, v: int, m: Any, slot: int = NONE) -> None:
         if not self.alive[v]:
+            return
+        if self.spec.objects is not None and m is self.spec.objects.at_corruption:
+            self.processes[v].tell("corrupt_object")
             return
         if self.spec.by_content:
             tables = {name: getattr(self.st.content, name) for name in Content._fields}
@@ -286,14 +299,17 @@ class Mirror(Simulator):
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
         self._read_reports()
-        before = {v: [plain(column[v]) for column in self._columns] for v in nodes}
+        declared = enumerate(storage.columns(self.spec))
+        columns = {k: self._columns[k] for k, (_, field) in declared if not self._is_object(field)}
+        before = {v: {k: plain(column[v]) for k, column in columns.items()} for v in nodes}
         super().corrupt(stream, nodes, **which)
         for v in nodes:
-            rows = {
-                k: column[v] for k, column in enumerate(self._columns) if plain(column[v]) != before[v][k]
-            }
+            rows = {k: column[v] for k, column in columns.items() if plain(column[v]) != before[v][k]}
             if self.alive[v]:
                 self.processes[v].tell("set_rows", rows)
+
+    def _is_object(self, field: Field) -> bool:
+        return self.spec.objects is not None and field.name == "node"
 
     def set_parameter(self, name: str, value: int) -> None:
         super().set_parameter(name, value)

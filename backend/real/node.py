@@ -18,7 +18,11 @@ from backend.real.program import configure, node_id, real_protocol
 from backend.real.streams import KEEP_S, PERIOD_S, Streams
 from backend.real.topics import Message, Topics
 from backend.real.udp import Datagrams, Endpoint
+from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.plain.protocol import Protocol
+from engine.plugins.classes import is_protocol_class
+from engine.registry import register
 
 BUSY_INBOX, MOST_INBOX = 256, 4096
 """Unread messages that slow the neighbours, and unread messages at which the node accepts no more."""
@@ -58,12 +62,15 @@ class Node:
         interface: str | None = None,
         key_file: str | os.PathLike[str] | None = None,
         name: str | None = None,
-        protocol: str = "psvr2",
+        protocol: str | ProtocolSpec | type[Protocol] = "psvr2",
         params: Mapping[str, Any] | None = None,
         nodes: int = 64,
     ) -> None:
+        if isinstance(protocol, ProtocolSpec) or is_protocol_class(protocol):
+            protocol = register(protocol)[0].name
         if not isinstance(protocol, str):
-            raise ScenarioError("protocol", repr(protocol), 'a name such as "psvr2"', "not a name")
+            allowed = 'a name such as "psvr2", a subclass of Protocol, or a ProtocolSpec'
+            raise ScenarioError("protocol", repr(protocol), allowed, "not a name")
         if params is not None and not _has_names(params):
             raise ScenarioError(
                 "params", repr(params), 'values by name, such as {"hello_s": 0.5}', "not a mapping of names"
@@ -110,7 +117,7 @@ class Node:
         link.on_progress = self._has_progressed.set
         context.every(PERIOD_S, self._has_progressed.set)  # kept parts expire
         chosen = {p.name: 1 for p in spec.all_params() if p.chooses_nodes}
-        host = Host(context, self._program, self._id, link, chosen)
+        self._host = host = Host(context, self._program, self._id, link, chosen)
         self._datagrams.listen(link.receive)
         host.start()
         context.later(SILENCE_S, link.warn_about_silence)
@@ -158,9 +165,10 @@ class Node:
         return sorted(x.name for x in self._link.neighbours.values())
 
     @property
-    def counters(self) -> dict[str, int]:
-        """How many frames were sent, and how many frames and messages were dropped, by reason."""
-        return dict(sorted(self.context.counters.items()))
+    def counters(self) -> dict[str, float]:
+        """How many frames were sent, how many frames and messages were dropped by reason, and each `count.NAME`."""
+        own = {f"count.{name}": amount for name, amount in self._host.counters.items()}
+        return dict(sorted({**self.context.counters, **own}.items()))
 
     def subscribe(self, topic_filter: str) -> None:
         """Receive other nodes' messages on these topics; + and # are wildcards as in MQTT. Raises ScenarioError."""

@@ -92,7 +92,7 @@ def mirror_of(run: Run) -> Mirror:
 def real_report(run: Run) -> dict[str, Any]:
     """The usual report without a digest, because a real run cannot be replayed, and with the nodes' counters."""
     mirror = mirror_of(run)
-    testbed = {"lag_s": round(mirror.lag_s, 3), "counters": dict(sorted(mirror.counters.items()))}
+    testbed = {"lag_s": round(mirror.lag_s, 3), "counters": dict(sorted(mirror.node_counters.items()))}
     return run_report(run) | {"digest": None, "testbed": testbed}
 
 
@@ -118,6 +118,7 @@ def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
         yield "first delivery", f"{min(arrivals)[0]:.1f} s" if arrivals else "none"
         yield "median latency", f"{1000 * median(x for _, x in arrivals):.1f} ms" if arrivals else "none"
     yield "messages sent", f"{sum(report['messages'].values()):,}"
+    yield from ((f"count.{name}", f"{round(x, 3):,}") for name, x in report.get("counters", {}).items())
     faults = report["stabilisation"]["faults"] if report["legitimacy"] else []
     # Power-on is left out if commands of the same moment take its place.
     faults = [f for f in faults if f["caused_by"] or all(other is f or other["t"] > 0 for other in faults)]

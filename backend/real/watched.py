@@ -21,7 +21,9 @@ from backend.real.host import Host, Program
 from backend.real.link import Address, Link
 from backend.real.udp import Datagrams
 from engine.core import storage
+from engine.core.contents import Packed
 from engine.core.declare import Env, ProtocolSpec
+from engine.core.errors import ProtocolBug
 from engine.core.trace import DELIVER, DROP, FILTERED, RECV, SEND, Record
 
 PAYLOAD = bytes(20)
@@ -41,7 +43,7 @@ class Briefing(NamedTuple):
     env: tuple[int, int, int]
     par: dict[str, Any]
     v: int
-    name: str
+    names: list[str]
     inputs: dict[str, int]
     peers: list[list[int]]
     addresses: list[Address]
@@ -55,8 +57,10 @@ class Report(NamedTuple):
     rows: dict[int, bytes]
     records: list[Record]
     sent: list[int]  # messages, by kind
-    entries: list[int]  # of their lists
+    entries: list[int]  # of their lists, or the fields of packed messages
+    payloads: list[int]  # of packed messages
     counters: dict[str, int]
+    own_counters: dict[str, float]  # of the protocol
 
 
 def plain(value: Any) -> bytes:
@@ -78,14 +82,17 @@ class Watched(Host):
         self._connection, self._addresses = connection, briefing.addresses
         self._datagrams = Datagrams(context, sock)
         listed = [briefing.addresses[w] for w in briefing.peers[briefing.v]]
-        link = Link(context, briefing.v, briefing.name, {}, briefing.key, self._datagrams.send, listed)
+        self._names = briefing.names
+        link = Link(
+            context, briefing.v, self._names[briefing.v], {}, briefing.key, self._datagrams.send, listed
+        )
         par = namedtuple("Par", list(briefing.par))(**briefing.par)
         program = Program(spec, Env(*briefing.env), par, CONTENTS)
         super().__init__(context, program, briefing.v, link, briefing.inputs, briefing.peers)
         self._columns = columns_of(spec, self.st)
         self._reported: dict[int, bytes] = {}
         self._records: list[Record] = []
-        self._sent, self._entries = [0] * len(spec.messages), [0] * len(spec.messages)
+        self._sent, self._entries, self._carried = ([0] * len(spec.messages) for _ in range(3))
         self._traced, self._marks = [wire.has_payload for wire in self._wires], briefing.marks
         self._losses: dict[Address, float] = {}
 
@@ -99,6 +106,11 @@ class Watched(Host):
     def publish_number(self, channel: int, publication: int) -> None:
         """Publish, as the scenario's application does."""
         self.publish(channel, publication, PAYLOAD)
+
+    def corrupt_object(self) -> None:
+        """Call the method `corrupt` of the node's object."""
+        assert self._spec.objects is not None
+        self._handle_own(self._spec.objects.at_corruption)
 
     def set_losses(self, losses: dict[int, float]) -> None:
         """Drop these shares of the frames from these neighbours. The senders are not told."""
@@ -117,15 +129,40 @@ class Watched(Host):
 
     def report(self, traced: list[bool]) -> None:
         """Send a `Report`, and trace these kinds of messages from now on."""
-        rows = {k: plain(column[self.v]) for k, column in enumerate(self._columns)}
+        rows = {k: plain(self._as_data(column[self.v])) for k, column in enumerate(self._columns)}
         changed = {k: row for k, row in rows.items() if self._reported.get(k) != row}
         counters = self._context.counters
         self._connection.send_bytes(
-            plain((changed, self._records, self._sent, self._entries, dict(counters)))
+            plain(
+                (
+                    changed,
+                    self._records,
+                    self._sent,
+                    self._entries,
+                    self._carried,
+                    dict(counters),
+                    self.counters,
+                )
+            )
         )
         self._reported, self._records, self._traced = rows, [], traced
-        self._sent, self._entries = [0] * len(traced), [0] * len(traced)
+        self._sent, self._entries, self._carried = ([0] * len(traced) for _ in range(3))
+        self.counters = dict.fromkeys(self.counters, 0)
         counters.clear()
+
+    def _as_data(self, row: Any) -> Any:
+        """The node's object travels as text, which is empty if it cannot be saved."""
+        objects = self._spec.objects
+        if objects is None or not isinstance(row, objects.cls):
+            return row
+        try:
+            return objects.saved(row)
+        except ProtocolBug as error:
+            self._context.warn("not reported", f"the node's state is not shown, because {error.args[0]}")
+            return ""
+
+    def node_name(self, w: int) -> str:
+        return self._names[w] if 0 <= w < len(self._names) else str(w)
 
     # --- tracing
 
@@ -136,9 +173,13 @@ class Watched(Host):
         else:
             self._context.counters["lost on failed links" if share == FAILED_LINK else "lost by chance"] += 1
 
-    def _mark(self, to: int, kind: int, values: list[Any]) -> int:
+    def _mark(self, to: int, m: Any, values: list[Any]) -> int:
+        kind = self._wire_of[type(m)].kind
         self._sent[kind] += 1
-        if self._wires[kind].ends_in_list:
+        if issubclass(type(m), Packed):
+            self._entries[kind] += m.fields
+            self._carried[kind] += m.payloads
+        elif self._wires[kind].ends_in_list:
             self._entries[kind] += len(values[-1])
         if not self._traced[kind]:
             return 0

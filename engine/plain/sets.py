@@ -40,8 +40,9 @@ def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
         return (f"class {type(value).__name__}", [value.name])
     if isinstance(value, tuple | list):
         return ("a tuple", [_rank(x, depth) for x in value])
-    if isinstance(value, set | frozenset):
-        return ("a set", sorted(_rank(x, depth) for x in value))
+    if isinstance(value, set | frozenset):  # sorting its items twice would double the time at each level
+        items = set.__iter__(value) if isinstance(value, set) else frozenset.__iter__(value)
+        return ("a set", sorted(_rank(x, depth) for x in items))
     if is_dataclass(value) and not isinstance(value, type):
         parts = [getattr(value, field.name) for field in fields(value)]
     else:
