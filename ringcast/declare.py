@@ -1,4 +1,4 @@
-"""Everything that a protocol needs, in one import. The guide is docs/your-own-protocol.md."""
+"""Everything that a declared protocol needs, in one import. The guide is docs/declared-protocols.md."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -28,6 +28,7 @@ from engine.core.declare import (
     RoutedNet,
     Seconds,
     Slot,
+    Sparse,
     Stopwatch,
     Table,
     TooSmall,
@@ -35,6 +36,7 @@ from engine.core.declare import (
 )
 from engine.core.profile import Family, Profile
 from engine.core.promises import Assumption, Promise, Promises
+from engine.core.search import where, where_not
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, slots
 from engine.layers.next_subscribers import Pub as PsvrPub
@@ -49,9 +51,9 @@ __all__ = [
     "CHANNELS", "NEIGHBOURHOOD", "NONE", "REQUESTS", "ROOT", "SPANNING_TREE", "SUBSCRIPTIONS", "Annotated",
     "Assumption", "Column", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message",
     "NamedTuple", "Net", "NodeId", "Overflows", "Param", "Period", "Position", "Profile", "Promise", "Promises",
-    "ProtocolSpec", "PsvrPub", "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Stopwatch", "Subscribe", "Table",
-    "TooSmall", "Unsubscribe", "Voids", "closest", "in_open", "is_subscribed", "is_tree", "on_the_ring", "own",
-    "psvr_with", "slots",
+    "ProtocolSpec", "PsvrPub", "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Sparse", "Stopwatch", "Subscribe",
+    "Table", "TooSmall", "Unsubscribe", "Voids", "closest", "in_open", "is_subscribed", "is_tree", "on_the_ring", "own",
+    "psvr_with", "slots", "where", "where_not",
 ]  # fmt: skip
 
 

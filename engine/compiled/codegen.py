@@ -237,6 +237,11 @@ def _explain(text: str) -> str:
     ]
     if tried:
         what = f"nothing compiled does {tried[-1]}"
+    if re.search(r"setitem\(.*\bint\d+.*, float64\)$", what):
+        what += ". This stores a float in a field of whole numbers: use // or int(…), or declare the field with float"
+    elif types := re.match(r"Cannot unify (\w+).* and (\w+).* for '", what):
+        what = f"a value is {types[1]} in one case and {types[2]} in another, but it must have one type. "
+        what += "Write an `if` statement, and use each value in its own branch"
     name, line = lines[written[0]].removeprefix('File "').rstrip(":").split('", line ')
     marked = next((i for i in range(written[0], len(lines)) if lines[i].startswith("^")), None)
     statement = f"`{lines[marked - 1]}`: " if marked is not None else ""

@@ -1,11 +1,14 @@
 """A ready-made bottom layer: which channels the application of a node subscribes to. It sends nothing.
 
-The layer above it needs a rule for `Publish`, and asks `is_subscribed` before it delivers.
+The layer above it needs a rule for `Publish`, and asks `is_subscribed` before it delivers. That layer may also have rules
+for `Subscribe` and `Unsubscribe`: see `sharing_requests`.
 """
 
+from collections.abc import Mapping
+from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
-from engine.core.declare import Column, Handler, Input, Layer, Net
+from engine.core.declare import Column, Handler, Input, Layer, Message, Net, ProtocolSpec
 from engine.layers.application import CHANNELS, REQUESTS, Subscribe, Unsubscribe
 
 
@@ -37,3 +40,51 @@ SUBSCRIPTIONS = Layer(
     overlays={"subscriptions": {"wants": "wants"}},
     requests=REQUESTS,
 )
+
+
+# --- for a higher layer that reacts to subscriptions
+
+
+class Subscribed(NamedTuple):
+    """The application has subscribed, or the node has restarted with this subscription."""
+
+    channel: int
+
+
+class Unsubscribed(NamedTuple):
+    """The application has unsubscribed."""
+
+    channel: int
+
+
+def pass_subscribe_on(st: Any, net: Net, v: int, j: int, m: Subscribe) -> None:
+    on_subscribe(st, net, v, j, m)
+    net.after(v, 0.0, Subscribed(m.channel))
+
+
+def pass_unsubscribe_on(st: Any, net: Net, v: int, j: int, m: Unsubscribe) -> None:
+    on_unsubscribe(st, net, v, j, m)
+    net.after(v, 0.0, Unsubscribed(m.channel))
+
+
+def sharing_requests(spec: ProtocolSpec) -> ProtocolSpec:
+    """The protocol in which a rule of another layer for `Subscribe` or `Unsubscribe` runs after the rule of this layer.
+
+    Every engine has one rule for each type of message, and a layer writes only its own state. So this layer passes the
+    request on in a message to the node itself, which has the same field. A restart erases what the other layer has made of
+    the subscriptions, so `Environment.restore_node` repeats them.
+    """
+    layers = list(spec.layers)
+    for request, passed, rule in (
+        (Subscribe, Subscribed, pass_subscribe_on),
+        (Unsubscribe, Unsubscribed, pass_unsubscribe_on),
+    ):
+        having = [k for k, x in enumerate(layers) if isinstance(x.on, Mapping) and request in x.on]
+        own = [k for k in having if layers[k].on[request] is HANDLERS[request]]
+        if len(having) == 2 and own == having[:1]:
+            lower, upper = (layers[k] for k in having)
+            local = Message(passed, passed.__name__.lower(), "local", passed.__doc__ or "")
+            layers[having[0]] = replace(lower, on={**lower.on, request: rule})
+            on = {passed if m is request else m: handler for m, handler in upper.on.items()}
+            layers[having[1]] = replace(upper, on=on, messages=(*upper.messages, local))
+    return spec if layers == list(spec.layers) else replace(spec, layers=tuple(layers))

@@ -13,8 +13,7 @@ from engine.core.declare import Ints, Layer, Message, Param, ProtocolSpec, field
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.origin import Origin
 from engine.core.promises import Assumption, Promises
-from engine.layers.subscriptions import SUBSCRIPTIONS
-from engine.plugins import places
+from engine.plugins import classes, places
 from engine.plugins.added_state import LIMITS
 from engine.plugins.containers import container_named, instead_of
 
@@ -40,8 +39,12 @@ def check_declaration(spec: ProtocolSpec, origin: Origin) -> None:
     try:
         mistake = next((found for check in checks for found in check(spec)), None)
     except Exception as error:  # a declaration may hold any object
-        remedy = "Compare its arguments and their types with docs/your-own-protocol.md"
+        guide = "declared-protocols" if spec.objects is None else "your-own-protocol"
+        remedy = f"Compare its arguments and their types with docs/{guide}.md"
         mistake = Mistake(f"the declaration cannot be read: {error}", remedy)
+    if mistake is not None and spec.objects is not None:
+        attribute = "promises" if mistake.field else "name" if mistake.at == spec.name else str(mistake.at)
+        raise PluginError(*classes.place_of(spec.objects.cls, attribute), mistake.problem, mistake.remedy)
     if mistake is not None:
         raise PluginError(*places.of(origin, mistake.at, mistake.field), mistake.problem, mistake.remedy)
 
@@ -141,7 +144,14 @@ def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
             yield Mistake(f"the default of {p.name} is none of its choices", "Use one of them", p.name)
         if p.kind in ("int", "float") and not p.lo <= p.default <= p.hi:
             problem = f"the default of {p.name} is outside its range, {p.lo:g} to {p.hi:g}"
-            yield Mistake(problem, "Give the parameter its range: lo=…, hi=…", p.name)
+            remedy = "Give the parameter its range: lo=…, hi=…"
+            if spec.objects is not None:
+                remedy = "Change the default, or the range in its annotation"
+            elif p.lo == p.hi == 0:
+                problem = f"the parameter {p.name} has no range"
+                example = f"lo={min(0, 2 * p.default)}, hi={max(0, 10 * p.default)}"
+                remedy = f'Give its lowest and highest value, as in Param("{p.name}", {p.default}, {example})'
+            yield Mistake(problem, remedy, p.name)
 
 
 def _types(spec: ProtocolSpec) -> Iterator[Mistake]:
@@ -188,6 +198,10 @@ def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
         remedy, field = "Correct the annotation of that field", str(error).partition(" ")[0].partition(".")[2]
         if isinstance(error, ProtocolBug) and error.remedy:
             yield Mistake(str(error), error.remedy, declared, field)
+        if field in getattr(declared, "_fields", ()) and _entry_type(declared, field) is bool:
+            example = "Column[int]" if declared is layer.state else "int"
+            remedy = f"Hold 0 or 1 in an int: import Flag, and write `{field}: Annotated[{example}, Flag()]`"
+            yield Mistake(str(error), remedy, declared, field)
         if declared is layer.state and field in getattr(declared, "_fields", ()):
             remedy = _instead_of_field(layer, field) or remedy
         yield Mistake(str(error), remedy, declared)
@@ -195,11 +209,16 @@ def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
 
 def _instead_of_field(layer: Layer, field: str) -> str:
     """An example of what to write if this field of the state is declared as a set, a dictionary or a list of these."""
-    hint = get_type_hints(layer.state)[field]
-    while get_origin(hint) is list and get_args(hint):
-        hint = get_args(hint)[0]
+    hint = _entry_type(layer.state, field)
     container = container_named(getattr(get_origin(hint) or hint, "__name__", ""))
     return container and instead_of(container, layer.key, field, has_state=True)
+
+
+def _entry_type(declared: type, field: str) -> Any:
+    hint = get_type_hints(declared)[field]
+    while get_origin(hint) is list and get_args(hint):
+        hint = get_args(hint)[0]
+    return hint
 
 
 def _depth(hint: Any) -> int:
@@ -227,11 +246,6 @@ def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:
             layers = " and ".join(repr(layer.name) for layer in spec.layers if m.type in layer.on)
             problem = f"{name} has {handled[m.type]} rules, in the layers {layers}"
             remedy = f"Remove {name} from `on` in all but one of these layers"
-            if m.type in SUBSCRIPTIONS.on and SUBSCRIPTIONS in spec.layers:
-                remedy = (
-                    f"SUBSCRIPTIONS already handles {name}. Remove your rule and call is_subscribed, or leave "
-                    "SUBSCRIPTIONS out of `layers` and give requests=REQUESTS"
-                )
             yield Mistake(problem, remedy, m.type)
         elif not handled[m.type]:
             problem = f"{name} has no rules"

@@ -13,12 +13,13 @@ from types import ModuleType
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.origin import Origin
+from engine.layers.subscriptions import sharing_requests
 from engine.plain.protocol import Protocol
 from engine.plugins import blame, classes, loops, node_names, places
 from engine.plugins.added_state import completed
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
-from engine.plugins.misuse import check_use
+from engine.plugins.misuse import check_use, with_warning
 from engine.plugins.parts import digest_of, own_functions
 
 MODULE = "ringcast_plugin_"
@@ -102,7 +103,7 @@ def from_source(
             'PROTOCOL = ProtocolSpec("my-protocol", layers=(SUBSCRIPTIONS, MY_LAYER))'
         )
         raise PluginError(Path(path).name, max(1, len(text.splitlines())), "it defines no protocol", remedy)
-    return specs
+    return specs if stop_loops else list(map(with_warning, specs))
 
 
 def _line_of(spec: ProtocolSpec, text: str, variable: str) -> int:
@@ -154,6 +155,7 @@ def from_object(spec: ProtocolSpec | type[Protocol]) -> ProtocolSpec:
 
 def with_origin(spec: ProtocolSpec, origin: Origin) -> ProtocolSpec:
     """The protocol with this origin and its hash. Raises PluginError for a mistake that shows without a run."""
+    spec = sharing_requests(spec)
     check_declaration(spec, origin)
     check_determinism(spec)
     return replace(completed(spec), origin=replace(origin, digest=digest_of(spec, origin.text)))

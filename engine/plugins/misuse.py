@@ -1,11 +1,13 @@
 """Find beginners' mistakes that Python itself accepts: a growing row, a node used as a slot, and a forgotten `[v]`.
 
-They can go unnoticed in a run, so they are found in the source. Only the editor and the checker look for them.
+They can go unnoticed in a run, so they are found in the source. The editor and the checker refuse them, and
+other runs warn of them.
 """
 
 import ast
 from collections import Counter, defaultdict
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import product
 
 from engine.core.declare import Field, ProtocolSpec, fields
@@ -21,6 +23,10 @@ COMPARE_ALIKE = (
     "Compare a slot with a slot, as in `k != j`, where j is the slot through which the message arrived. "
     "To compare nodes, write net.sender(v, k) for the node in slot k"
 )
+NO_HANDLE = (
+    "A timer cannot be cancelled. Store a counter in the state and in the timer's message, and let the rule ignore a "
+    "message whose counter is out of date"
+)
 NUMBER = "number"
 """The meaning of a value that is neither a node nor a slot, such as a channel."""
 GROWS, SHRINKS = ("append", "extend", "insert"), ("pop", "remove", "clear")
@@ -31,12 +37,24 @@ Mistake = tuple[int, str, str]
 def check_use(spec: ProtocolSpec) -> None:
     """Raises PluginError for the first such line in the file of a plug-in."""
     assert spec.origin is not None
+    if spec.objects is not None:  # a class has neither rows nor slots
+        return
     declared = {(layer.key, f.name): f for layer in spec.layers for f in fields(layer.state)}
     nodes = list(ast.walk(ast.parse(spec.origin.text)))
     shrinks = any(map(_may_shorten, nodes))
     functions = _functions(nodes, declared)
     if found := min((x for f in functions for x in f.mistakes(shrinks=shrinks)), default=None):
         raise PluginError(spec.origin.file, *found)
+
+
+def with_warning(spec: ProtocolSpec) -> ProtocolSpec:
+    """The protocol, whose runs warn of the line that `check_use` refuses. They go on, as in earlier releases."""
+    try:
+        check_use(spec)
+    except PluginError as error:
+        warning, check = str(error).removesuffix("."), spec.check
+        return replace(spec, check=lambda parameters: [warning, *(check(parameters) if check else ())])
+    return spec
 
 
 def _functions(nodes: list[ast.AST], declared: dict[tuple[str, str], Field]) -> list["_Function"]:
@@ -138,6 +156,10 @@ class _Function:
                     if part := self._part(target):
                         problem = f"{ast.unparse(target)} is given a {kind}, but state holds only numbers"
                         yield x.lineno, problem, instead_of(kind, *part[0], has_state=True)
+                case ast.Assign([target], ast.Call(ast.Attribute(ast.Name("net"), "after"))) if self._part(
+                    target
+                ):
+                    yield x.lineno, "net.after returns nothing, but state holds only numbers", NO_HANDLE
                 case ast.Assign([row], value) | ast.AugAssign(row, _, value) if self._is_number(value):
                     yield from self._whole_row(row)
                 case ast.Subscript(field, index) if self._is_no_node(index):

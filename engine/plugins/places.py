@@ -37,7 +37,9 @@ def of(origin: Origin, thing: Any = None, field: str = "") -> tuple[str, int]:
     """
     if code := getattr(thing, "__code__", None):
         return PurePath(code.co_filename).name, code.co_firstlineno
-    for node in ast.walk(ast.parse(origin.text)):
+    nodes = list(ast.walk(ast.parse(origin.text)))
+    # A name is declared by the call whose first argument it is, as in Param("buffer", 16).
+    for node in [*(x.args[0] for x in nodes if isinstance(x, ast.Call) and x.args), *nodes]:
         if isinstance(thing, type) and isinstance(node, ast.ClassDef) and node.name == thing.__name__:
             own = (x for x in node.body if isinstance(x, ast.AnnAssign) and ast.unparse(x.target) == field)
             return origin.file, next(own, node).lineno

@@ -13,6 +13,8 @@ from engine.core.medium import Medium
 from engine.core.message_copy import IN_ORDER, WITHIN_LAYER
 from engine.core.rng import Stream
 from engine.core.simulator import Simulator
+from engine.layers.application import Subscribe
+from engine.layers.subscriptions import Subscribed
 from engine.radios.radio import Radio
 from engine.run.inputs import Inputs
 from engine.run.interventions import Interventions
@@ -166,6 +168,10 @@ class Environment(ABC):
         """Switch node v on, unless it is. It starts as at power-on."""
         if not self.sim.alive[v]:
             self.sim.reset_node(v)
+            if Subscribed in self.spec.message_types:  # a layer has lost what it knew of the subscriptions
+                # A real process ignores these while it is off, and gets its subscriptions when it starts.
+                for channel in sorted(c for c, nodes in self.topics.subscribers.items() if v in nodes):
+                    self.sim.inject(v, Subscribe(channel))
             self.sim.set_alive(v, True)
             self.world_changed()
 

@@ -50,6 +50,7 @@ MISTAKES = [
     ("channel: int", "channel: str", "class Pub", "neither int nor float"),
     ("channel: int", "channel: float", "channel: float", "not a whole number"),
     (SEEN, "set", "class Flood", "neither int nor float"),
+    (SEEN, "list[bool]", "seen:", "seen: Annotated[Column[int], Flag()]"),
     (SEEN, "Table[int]", "seen:", "does not fit its axes"),
     (SEEN, "Annotated[Table[int], 256]", "seen:", 'a number such as "16"'),
     ("Stopwatch()]", "Stopwatch()] = None", "since:", "or remove the default"),
