@@ -13,6 +13,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from enum import Enum
+from functools import _lru_cache_wrapper, cached_property, lru_cache
 from importlib import import_module
 from inspect import ismemberdescriptor
 from types import FunctionType
@@ -74,14 +75,26 @@ def _dumps(spec: ProtocolSpec, cloudpickle: Any) -> bytes:
         id(f.__globals__[loops.COUNTER]) for f in own_functions(spec) if loops.COUNTER in f.__globals__
     }
 
+    modules = {f.__module__ for f in own_functions(spec)}
+
     def reduce(pickler: Any, value: object) -> Any:
         if id(value) in counters:
             return loops.counter, ()
+        if (
+            isinstance(value, _lru_cache_wrapper) and value.__module__ in modules
+        ):  # it would travel by its name
+            return _cached, (value.__wrapped__, value.cache_parameters())
+        if isinstance(value, cached_property):  # it has a lock before Python 3.12
+            return cached_property, (value.func,), {"attrname": value.attrname}
         return cloudpickle.CloudPickler.reducer_override(pickler, value)
 
     data, pickler = io.BytesIO(), type("Pickler", (cloudpickle.CloudPickler,), {"reducer_override": reduce})
     pickler(data).dump(replace(spec) if spec.objects is None else (spec.objects.cls, _members(spec.objects)))
     return data.getvalue()
+
+
+def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
+    return lru_cache(**parameters)(function)
 
 
 def _members(objects: NodeObjects) -> list[tuple[type, str, Any]]:

@@ -19,9 +19,7 @@ def global_names(code: CodeType) -> set[str]:
     return own.union(*map(global_names, inner))
 
 
-def reachable(
-    functions: Iterable[Callable[..., Any]], names: Callable[[CodeType], set[str]] = names
-) -> list[FunctionType]:
+def reachable(functions: Iterable[Callable[..., Any]]) -> list[FunctionType]:
     """These functions and all that they call by a name of their module, each once."""
     found: dict[int, FunctionType] = {}
     ahead = list(functions)

@@ -3,15 +3,13 @@
 import inspect
 import sys
 from collections.abc import Iterator
-from dataclasses import is_dataclass
-from enum import Enum
 from hashlib import blake2b
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from engine.core.contents import NodeObjects
 from engine.core.declare import Layer, ProtocolSpec, fields
-from engine.core.source import global_names, names, reachable
+from engine.core.source import names, reachable
+from engine.plugins.class_hash import describe_classes
 
 NOT_PLUGINS = {"backend", "engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
 
@@ -64,40 +62,13 @@ def digest_of(spec: ProtocolSpec, text: str) -> str:
     """
     parts = [text or _declaration(spec)]
     if spec.objects is not None and not text:
-        parts += _classes(spec.objects)
+        parts += describe_classes(spec.objects, is_foreign)
     else:
-        parts += (line for f in own_functions(spec) for line in _function(f, names(f.__code__)))
+        parts += (line for f in own_functions(spec) for line in _function(f))
     return blake2b("\n".join(parts).encode(), digest_size=8).hexdigest()
 
 
-def _classes(objects: NodeObjects) -> Iterator[str]:
-    """All that a notebook can change: classes, their attributes, functions, and the globals that these read."""
-    for cls in objects.classes:
-        own = {name: _content(x) for name, x in vars(cls).items() if not name.endswith("_")}
-        declared = vars(cls).get("__dataclass_fields__", {}).values()
-        defaults = [(f.name, f.default, f.default_factory) for f in declared]
-        yield _content([cls.__name__, cls.__bases__, defaults, sorted(x for x in own.items() if x[1])])
-    for f in filter(is_foreign, reachable(objects.functions, global_names)):
-        used = global_names(f.__code__)
-        yield from _function(f, used)
-        yield _content([f.__kwdefaults__, *map(f.__globals__.get, sorted(used))])
-
-
-def _content(value: object, depth: int = 8) -> str:
-    """The same as `_plain`, but also for dictionaries, sets, enumerations, dataclasses and the names of classes."""
-    if isinstance(value, type):
-        return value.__name__
-    if isinstance(value, Enum):
-        value = value.value
-    if is_dataclass(value):
-        value = [getattr(value, name, None) for name in value.__dataclass_fields__]
-    if not (isinstance(value, dict | list | tuple | set | frozenset) and depth):
-        return repr(value) if isinstance(value, int | float | str | bytes) else ""
-    parts = [_content(x, depth - 1) for x in (value.items() if isinstance(value, dict) else value)]
-    return f"({', '.join(sorted(parts) if isinstance(value, set | frozenset) else parts)})"
-
-
-def _function(f: FunctionType, used: set[str]) -> Iterator[str]:
+def _function(f: FunctionType) -> Iterator[str]:
     try:
         yield inspect.getsource(f)
     except OSError:  # typed at a prompt that keeps no source
@@ -105,7 +76,7 @@ def _function(f: FunctionType, used: set[str]) -> Iterator[str]:
     yield _plain([f.__defaults__, *(cell.cell_contents for cell in f.__closure__ or ())])
     read = sorted(filter(str.isidentifier, names(f.__code__)))  # without the counter of loops
     for name in read:
-        value = f.__globals__.get(name) if name in used else None
+        value = f.__globals__.get(name)
         if isinstance(value, ModuleType):
             yield _plain([vars(value).get(attribute) for attribute in read])
         else:
