@@ -144,6 +144,7 @@ def register(plugin: ProtocolSpec | type[Protocol] | str | PathLike[str]) -> lis
     if isinstance(given, ProtocolSpec) or classes.is_protocol_class(given):
         return add([load.from_object(given)])
     if not isinstance(given, str | PathLike):
+        classes.refuse_lookalike(given)
         raise ScenarioError(
             "plug-in",
             given,
@@ -168,6 +169,8 @@ def check_names(plugins: list[ProtocolSpec]) -> None:
         assert spec.origin is not None
         if spec.name in BUILT_IN or names.count(spec.name) > 1:
             remedy = f'Give the protocol its own name, such as "my-{spec.name}"'
+            if spec.objects is not None:
+                remedy = f'Rename the class, or write name = "my-{spec.name}" in it'
             raise PluginError(spec.origin.file, spec.origin.line, f"the name {spec.name} is taken", remedy)
 
 

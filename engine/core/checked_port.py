@@ -2,7 +2,7 @@
 
 from collections import Counter
 from numbers import Integral
-from typing import Any
+from typing import Any, NamedTuple
 
 from engine.core.errors import ProtocolBug
 from engine.core.port import Port
@@ -15,36 +15,99 @@ MOST_REPEATS = 200
 
 The starting code of the exercise on the forwarding rule repeats a PUB 128 times and then ends. It must not be stopped.
 """
+ECHO_S = 10
+"""The window in which `_Echoes` counts. A shared medium carries only about 100 frames per second."""
 STORM = "message storm"  # the web UI looks for these words
-ONCE = (
-    "Pass each message on only once, and not back through the slot j that it came from. "
-    "`ringcast check` shows the smallest network on which this happens"
+_SMALLEST = "`ringcast check` shows the smallest network on which this happens"
+ONCE = f"Pass each message on only once, and not back through the slot j that it came from. {_SMALLEST}"
+
+
+class _Remedies(NamedTuple):
+    storm: str
+    standstill: str
+    timers: str
+
+
+_DECLARED = _Remedies(
+    ONCE,
+    "Give net.after a delay above 0, or a condition that ends the repetition",
+    "Let a timer's rule set at most one new timer, or repeat a rule with every={rule: period}",
+)
+_IN_CLASS = _Remedies(
+    "Pass each message on only once: create self.seen = set() in `start`, and send only if p.id is not yet in that "
+    f"set. Do not answer a message with the same message. {_SMALLEST}",
+    "Give self.after a time above 0, or a condition that ends the repetition",
+    "Let a timer's function set at most one new timer. self.every repeats by itself, so call it once, as in `start`",
 )
 
 
 class MessageStorm(ProtocolBug):
-    """The editor has ended a message storm while it was small."""
+    """A message storm was ended while it was small."""
+
+
+class _Echoes:
+    """Counts the messages with a publication that nodes send in direct reaction to the same type and publication.
+
+    This finds a flood that never ends but cannot multiply, as on a shared medium or between two nodes. What a timer sends,
+    such as a retransmission, does not count.
+    """
+
+    def __init__(self) -> None:
+        self._window = 0
+        self._sent: dict[int, tuple[type, int]] = {}  # by sequence number
+        self._counts: Counter[Any] = Counter()
+
+    def count(self, sim: SimulatorState, v: int, j: int, m: Any) -> int:
+        """How often node v has now echoed this message to slot j within the window."""
+        if sim.now // ECHO_S != self._window:
+            self._window = int(sim.now // ECHO_S)
+            self._sent = {sim.cause: self._sent.get(sim.cause, (object, 0))}
+            self._counts.clear()
+        self._sent[sim.seq] = subject = type(m), m.publication
+        if self._sent.get(sim.cause) != subject:
+            return 0
+        self._counts[v, j, subject, m] += 1
+        return self._counts[v, j, subject, m]
 
 
 class CheckedPort(Port):
     """A `Port` that checks its arguments. The built-in protocols have tests instead, and stay faster."""
 
-    __slots__ = ("_at_once", "_is_made_by_ringcast", "_latest", "_second", "_timers", "repeats")
+    __slots__ = (
+        "_at_once",
+        "_echoes",
+        "_is_made_by_ringcast",
+        "_latest",
+        "_remedies",
+        "_second",
+        "_timers",
+        "repeats",
+    )
 
     def __init__(self, sim: SimulatorState) -> None:
         super().__init__(sim)
         self._is_made_by_ringcast = sim.spec.objects is not None  # then its messages need no check
+        self._remedies = _DECLARED if sim.spec.objects is None else _IN_CLASS
         self._timers = 0  # calls of `after`
         self._latest, self._at_once = 0.0, 0  # the time of the latest, and the calls at that time
         self.repeats: Counter[Any] | None = None
-        self._second = 0
+        self._second, self._echoes = 0, _Echoes()
         self.end_storms_in_editor()
 
     def end_storms_in_editor(self) -> None:
-        """From now on a message storm raises MessageStorm, if the protocol runs in the editor."""
-        origin = self._sim.spec.origin
-        if origin is not None and origin.in_editor:
+        """From now on a message storm raises MessageStorm, if the protocol runs in the editor.
+
+        The same holds for a protocol in ordinary Python with a real radio or an unfair scheduler. Their frames are not in
+        `frames_in_flight`, whose length ends a storm elsewhere.
+        """
+        if self._is_in_editor() or (
+            self._is_made_by_ringcast and getattr(self._sim, "radio", None) is not None
+        ):
             self.repeats = Counter()
+
+    def _is_in_editor(self) -> bool:
+        origin = self._sim.spec.origin
+        return origin is not None and origin.in_editor
 
     def unicast(self, v: int, j: int, m: Any) -> None:
         self._check_message(v, m)
@@ -52,9 +115,14 @@ class CheckedPort(Port):
         if j < -1 and not sim.spec.has_far_messages:  # the underlay has such slots for clients
             raise ProtocolBug(f"there is no slot {j}", remedy="Use a slot from 0 on, or net.broadcast(v, m)")
         if len(sim.frames_in_flight) > MAX_IN_FLIGHT * (sim.n + 100):
-            raise ProtocolBug(f"messages multiply: {len(sim.frames_in_flight):,} are in flight", remedy=ONCE)
+            raise ProtocolBug(
+                f"messages multiply: {len(sim.frames_in_flight):,} are in flight", remedy=self._remedies.storm
+            )
         if self.repeats is not None:
-            self._count_repeat(self.repeats, v, j, m)
+            if self._is_in_editor():
+                self._count_repeat(self.repeats, v, j, m)
+            if self._is_made_by_ringcast and getattr(m, "publication", 0) > 0:
+                self._count_echo(v, j, m)
         super().unicast(v, j, m)
 
     def _count_repeat(self, repeats: Counter[Any], v: int, j: int, m: Any) -> None:
@@ -79,7 +147,13 @@ class CheckedPort(Port):
             if repeats[key] > most:
                 what = f"publication {number}" if number > 0 else f"the same {type(m).__name__}"
                 problem = f"messages multiply into a {STORM}: {what} was sent {most:,} times within a second"
-                raise MessageStorm(problem, remedy=ONCE)
+                raise MessageStorm(problem, remedy=self._remedies.storm)
+
+    def _count_echo(self, v: int, j: int, m: Any) -> None:
+        most = MOST_REPEATS + len(self._sim.peers[v])  # a node may answer each of its neighbours
+        if self._echoes.count(self._sim, v, j, m) > most:
+            what = f"publication {m.publication} was passed on {most:,} times within {ECHO_S} seconds"
+            raise MessageStorm(f"messages multiply into a {STORM}: {what}", remedy=self._remedies.storm)
 
     def send(self, v: int, m: Any) -> None:
         self._check_message(v, m)
@@ -95,13 +169,10 @@ class CheckedPort(Port):
         self._timers += 1
         self._latest, self._at_once = sim.now, self._at_once + 1 if sim.now == self._latest else 1
         if self._at_once > most:  # a run cannot pause within a moment
-            remedy = "Give net.after a delay above 0, or a condition that ends the repetition"
+            remedy = self._remedies.standstill
             raise ProtocolBug(f"time stands still: {most:,} timers are set at {sim.now:g} s", remedy=remedy)
         if self._timers % MAX_IN_FLIGHT == 0 and (waiting := len(sim.event_queue)) > most:  # `len` is slow
-            remedy = (
-                "Let a timer's rule set at most one new timer, or repeat a rule with every={rule: period}"
-            )
-            raise ProtocolBug(f"timers multiply: {waiting:,} are waiting", remedy=remedy)
+            raise ProtocolBug(f"timers multiply: {waiting:,} are waiting", remedy=self._remedies.timers)
         super().after(v, delay, m)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:

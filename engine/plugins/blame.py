@@ -2,13 +2,15 @@
 
 import re
 import traceback
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable
 from pathlib import PurePath
 from types import TracebackType
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
-from engine.plugins import places
+from engine.plugins import class_words, places
+from engine.plugins.class_source import place_of_timer
 from engine.plugins.editor_advice import for_editor
 from engine.plugins.node_names import acting_node
 from engine.plugins.parts import own_functions
@@ -33,18 +35,19 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
         "A plug-in only declares, and a rule ends with `return`. Put other code below `if __name__ == '__main__':`",
     ),
     (EOFError, "Take input from a parameter: params=(Param(…),)"),
-    (ProtocolBug, "Change the rule; docs/your-own-protocol.md says what rules may do"),
+    (ProtocolBug, "Change the rule; docs/declared-protocols.md says what rules may do"),
     (BaseException, "Rules must not raise, whatever the state and the message: test for this case first"),
 )
 LISTENERS: list[Callable[[PluginError], None]] = []
 """Each is told of every mistake in a run, whoever plays it."""
 
 
-def while_loading(error: BaseException, path: str) -> PluginError:
-    """For an exception from running the file `path`."""
+def while_loading(error: BaseException, path: str, text: str) -> PluginError:
+    """For an exception from running the file `path`, which has this text."""
     at = _innermost(error, {path})
     line = error.lineno if isinstance(error, SyntaxError) and error.filename == path else at and at.tb_lineno
-    return _explained(error, (PurePath(path).name, line or 1), at=at)
+    is_declared = re.search(r"ProtocolSpec|psvr_with|Layer\(", text) or not re.search(r"\bself\b", text)
+    return _explained(error, (PurePath(path).name, line or 1), at=at, is_class=not is_declared)
 
 
 def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
@@ -52,33 +55,61 @@ def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
     assert spec.origin is not None
     if mistake := in_any(error, [spec]):
         return mistake
+    if spec.objects is not None:
+        return told(_explained(error, places.of(spec.origin), spec=spec))
     named = re.findall(r"`(\w+)`", str(error))
     rule = next((f for f in own_functions(spec) if f.__name__ in named), None)
     remedy = "Change that rule, or a function that it calls. Unless the index is negative, such as NONE,"
     remedy += " the interpreted engine names the line"
-    return _told(_explained(error, places.of(spec.origin, rule), remedy if rule else "", spec=spec))
+    return told(_explained(error, places.of(spec.origin, rule), remedy if rule else "", spec=spec))
 
 
 def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError | None:
-    """For an exception that has passed through the code of one of these plug-ins; else None."""
-    paths = {f.__code__.co_filename: spec for spec in specs if spec.origin for f in own_functions(spec)}
+    """For an exception that has passed through the code or a timer of one of these plug-ins; else None."""
+    plugins = [spec for spec in specs if spec.origin]
+    paths = {f.__code__.co_filename: spec for spec in plugins for f in own_functions(spec)}
     if (at := _innermost(error, paths)) is None:
-        return None
+        return _in_timer(error, plugins)
     path = at.tb_frame.f_code.co_filename
-    return _told(_explained(error, (PurePath(path).name, at.tb_lineno or 1), at=at, spec=paths[path]))
+    if isinstance(error, RecursionError) and paths[path].objects is not None:
+        at = _most_repeated(error, path)
+    return told(_explained(error, (PurePath(path).name, at.tb_lineno or 1), at=at, spec=paths[path]))
 
 
-def _told(mistake: PluginError) -> PluginError:
+def _in_timer(error: BaseException, specs: list[ProtocolSpec]) -> PluginError | None:
+    """The engine calls a timer's function itself, so a wrong call has no frame of the author."""
+    if (timer := class_words.timer_in(error)) is None:
+        return None
+    for spec in specs:
+        if spec.objects is not None and spec.origin is not None and spec.objects.cls is type(timer._node):
+            place = place_of_timer(spec.objects, timer._function, len(timer._arguments))
+            return told(_explained(error, place or places.of(spec.origin), spec=spec))
+    return None
+
+
+def told(mistake: PluginError) -> PluginError:
+    """The same mistake, after all `LISTENERS` have got it."""
     for listener in LISTENERS:
         listener(mistake)
     return mistake
 
 
 def _innermost(error: BaseException, paths: Collection[str]) -> TracebackType | None:
-    found, call = None, error.__traceback__
+    return next(reversed(_calls(error, paths)), None)
+
+
+def _most_repeated(error: BaseException, path: str) -> TracebackType:
+    """The call that recurs. The stack may have overflowed in any other line."""
+    calls = _calls(error, {path})
+    repeats = Counter(call.tb_lineno for call in calls)
+    return max(reversed(calls), key=lambda call: repeats[call.tb_lineno])
+
+
+def _calls(error: BaseException, paths: Collection[str]) -> list[TracebackType]:
+    found, call = [], error.__traceback__
     while call is not None:
         if call.tb_frame.f_code.co_filename in paths:
-            found = call
+            found.append(call)
         call = call.tb_next
     return found
 
@@ -89,6 +120,8 @@ def _explained(
     remedy: str = "",
     at: TracebackType | None = None,
     spec: ProtocolSpec | None = None,
+    *,
+    is_class: bool = False,
 ) -> PluginError:
     if isinstance(error, ProtocolBug):
         problem = str(error)
@@ -98,8 +131,13 @@ def _explained(
         if isinstance(error, ImportError) and error.path:
             problem = problem.removesuffix(f" ({error.path})")
     usual = next(text for kind, text in REMEDIES if isinstance(error, kind))
-    words = in_plain_words(error, at, spec)
-    remedy = remedy or getattr(error, "remedy", "") or words.remedy or usual
+    remedy = remedy or getattr(error, "remedy", "")
+    if is_class or (spec is not None and spec.objects is not None):
+        words = class_words.in_class_words(error, at, spec.objects if spec else None)
+        remedy = words.remedy or remedy or class_words.usual_remedy(error) or usual
+    else:
+        words = in_plain_words(error, at, spec)
+        remedy = remedy or words.remedy or usual
     if spec is not None and spec.origin is not None and spec.origin.in_editor:
         remedy = for_editor(remedy)
     where = f" (at node {name})" if (name := acting_node(error.__traceback__)) else ""

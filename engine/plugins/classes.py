@@ -4,9 +4,9 @@ import ast
 import inspect
 import linecache
 import re
-from collections.abc import Iterable, Iterator, Mapping, MutableMapping, MutableSequence, MutableSet
+import typing
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from difflib import get_close_matches
 from pathlib import PurePath
 from types import FunctionType
 from typing import Any
@@ -18,33 +18,46 @@ from engine.plain.encoding import CannotSend
 from engine.plain.layer import Objects, layers_of
 from engine.plain.messages import SENDABLE, Signature
 from engine.plain.own_code import OwnCode
-from engine.plain.parameters import SETTINGS, Parameters
-from engine.plain.protocol import GIVEN, HOOKS, Protocol
-from engine.plugins import places
+from engine.plain.parameters import Parameters
+from engine.plain.protocol import Protocol
+from engine.plugins import blame, places
+from engine.plugins.class_members import is_message, mistakes_in
+from engine.plugins.class_source import check_statements, place_of_unsaved
 from engine.plugins.rewriting import rewrite
 
-_ARGUMENTS = {
-    "__init__": "self",
-    "start": "self",
-    "corrupt": "self",
-    "publish": "self, p",
-    "subscribe": "self, channel",
-    "unsubscribe": "self, channel",
-    "neighbour_up": "self, node",
-    "neighbour_down": "self, node",
-}
 _WITHOUT_CORRUPT = "The class has no method `corrupt`."
 _WITHOUT_SOURCE = (
     "Python has not kept the source of {}, so Ringcast cannot stop its endless loops or fix the order of its sets. "
     "Iterate over sorted(…) of a set, or define the protocol in a file or a notebook"
 )
-Mistake = tuple[str, str, str]
-"""The name of a class attribute, the problem and the remedy."""
 
 
 def is_protocol_class(value: object) -> bool:
     """Whether a value is a subclass of `Protocol`."""
     return isinstance(value, type) and issubclass(value, Protocol) and value is not Protocol
+
+
+def refuse_lookalike(value: object) -> None:
+    """Raises PluginError for a value that is not a subclass of `Protocol`, but was probably meant as a protocol."""
+    if value is Protocol or isinstance(value, Protocol):
+        path, line = places.of_caller()
+        problem, remedy = (
+            "Protocol itself is only a base",
+            "Pass a subclass, such as `class MyFlood(Protocol):`",
+        )
+        if value is not Protocol:
+            name = type(value).__name__
+            problem, remedy = f"this is an object of {name}", f"Pass the class without parentheses: {name}"
+        raise PluginError(PurePath(path).name, line, problem, remedy)
+    if not isinstance(value, type) or issubclass(value, Protocol):
+        return
+    if "publish" in vars(value) or any(map(is_message, vars(value).values())):
+        problem = f"{value.__name__} is not a subclass of ringcast.Protocol"
+        remedy = f"Write `from ringcast import Protocol` and `class {value.__name__}(Protocol):`"
+        if typing.Protocol in value.__bases__:
+            problem = f"the base of {value.__name__} is typing.Protocol"
+            remedy = "Write `from ringcast import Protocol`, and do not import Protocol from typing"
+        raise PluginError(*place_of(value), problem, remedy)
 
 
 def is_only_a_base(cls: type[Protocol], others: Iterable[type]) -> bool:
@@ -63,19 +76,20 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
     """The declaration of a protocol's class. Raises PluginError."""
     members = {name: inspect.getattr_static(cls, name) for base in cls.__mro__[::-1] for name in vars(base)}
     own = {name: x for name, x in members.items() if x is not inspect.getattr_static(Protocol, name, None)}
-    for name, problem, remedy in _mistakes(cls, own):
+    for name, problem, remedy in mistakes_in(cls, own):
         raise PluginError(*place_of(cls, name), problem, remedy)
+    check_statements(cls)
     try:
         parameters = Parameters(cls)
     except ProtocolBug as error:
         raise PluginError(*place_of(cls, error.args[1]), error.args[0], error.remedy) from None
-    signatures = [_signature(cls, name, x) for name, x in own.items() if _is_message(x)]
+    signatures = [_signature(cls, name, x) for name, x in own.items() if is_message(x)]
     code = OwnCode(cls, [record for x in signatures for record in x.types.records])
     without_source = [] if rewrite(code) else [_WITHOUT_SOURCE.format(cls.__name__)]
     name, title = name_of(cls), vars(cls).get("title", cls.__name__)
-    objects = Objects(cls, signatures, code, parameters)
+    objects = _Objects(cls, signatures, code, parameters)
     layers = layers_of(name, title, objects, signatures, code, parameters.declared)
-    if len(layers) > 1 and _is_message(own.get("hello")):
+    if len(layers) > 1 and is_message(own.get("hello")):
         problem = "the neighbourhood layer behind self.neighbours already has a message HELLO"
         raise PluginError(*place_of(cls, "hello"), problem, "Rename this message, for example to beacon")
     stabilises = bool(getattr(cls, "stabilises", False))
@@ -89,6 +103,18 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
         promises=_promises(cls, stabilises),
         profile=vars(cls).get("profile"),
     )
+
+
+class _Objects(Objects):
+    """Nodes are saved outside any rule, so an error has no line of the author in its traceback."""
+
+    def saved(self, node: Any) -> str:
+        try:
+            return super().saved(node)
+        except ProtocolBug as error:
+            problem, attribute = error.args
+            place = place_of_unsaved(self, attribute) or place_of(self.cls, attribute)
+            raise blame.told(PluginError(*place, f"{problem} (at node {node.id})", error.remedy)) from None
 
 
 class _Warnings(list[str]):
@@ -105,10 +131,6 @@ def _promises(cls: type, stabilises: bool) -> Any:
     return replace(promises, weaknesses={**promises.weaknesses, Promise.CORRUPTION: _WITHOUT_CORRUPT})
 
 
-def _is_message(member: object) -> bool:
-    return isinstance(member, FunctionType) and vars(member).get("is_message", False)
-
-
 def _signature(cls: type, name: str, method: FunctionType) -> Signature:
     try:
         return Signature(method)
@@ -122,69 +144,11 @@ def _signature(cls: type, name: str, method: FunctionType) -> Signature:
         ) from None
 
 
-def _mistakes(cls: type, own: dict[str, Any]) -> Iterator[Mistake]:
-    for name, member in own.items():
-        if name in GIVEN or (name in HOOKS and _is_message(member)):
-            yield name, f"Ringcast already uses the name {name}", f"Choose another name, such as my_{name}"
-        if isinstance(member, FunctionType):
-            yield from _of_method(cls, name, member)
-        elif name in HOOKS:
-            yield name, f"{name} is not a plain method", f"Write def {name}({_ARGUMENTS[name]})"
-        is_constant = name.isupper() or name in SETTINGS or name.startswith("__") or name == "_abc_impl"
-        if isinstance(member, MutableSet | MutableMapping | MutableSequence) and not is_constant:
-            remedy = f"Create it in `start` as self.{name}, which gives each node its own. Write a constant in capitals"
-            yield name, f"{name} is shared by all nodes and all runs", remedy
-    if "publish" not in own:
-        yield (
-            "",
-            f"{cls.__name__} has no method publish",
-            "Add def publish(self, p), and send p to other nodes there",
-        )
-
-
-def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mistake]:
-    parameters = list(inspect.signature(method).parameters.values())
-    waits = inspect.isgeneratorfunction(method) or inspect.iscoroutinefunction(method)
-    if waits and (name in HOOKS or _is_message(method) or inspect.iscoroutinefunction(method)):
-        yield (
-            name,
-            f"{name} cannot wait with yield or await",
-            "End the method, and continue with self.after(seconds, …)",
-        )
-    if _is_message(method):
-        second = parameters[1] if len(parameters) > 1 else None
-        if second is None or "Publication" in str(second.annotation):
-            given = "".join(f", {p.name}" for p in parameters[1:])
-            yield (
-                name,
-                f"the message {name} has no argument for its sender",
-                f"Write def {name}(self, sender{given})",
-            )
-        if any(p.kind not in (p.POSITIONAL_ONLY, p.POSITIONAL_OR_KEYWORD) for p in parameters):
-            yield (
-                name,
-                f"the message {name} has a * among its arguments",
-                "Name each argument, or send a list",
-            )
-    elif name in _ARGUMENTS:
-        try:
-            inspect.signature(method).bind(*_ARGUMENTS[name].split(", "))
-        except TypeError:
-            yield name, f"{name} has the wrong arguments", f"Write def {name}({_ARGUMENTS[name]})"
-    elif not name.startswith("_"):
-        meant = get_close_matches(name.removeprefix("on_"), HOOKS, 1, 0.85)
-        if (
-            meant
-            and getattr(cls, meant[0], None) is getattr(Protocol, meant[0], None)
-            and not OwnCode(cls).reads(name)
-        ):
-            yield name, f"{name} is never called", f"The name of that hook is {meant[0]}"
-
-
 def place_of(cls: type, attribute: str = "") -> tuple[str, int]:
     """The file and the line of a class attribute, or of the first assignment to `self.attribute`; else of the class."""
     holder = next((base for base in cls.__mro__ if attribute in vars(base)), cls)
     if isinstance(member := vars(holder).get(attribute), FunctionType):
+        member = inspect.unwrap(member)
         return PurePath(member.__code__.co_filename).name, member.__code__.co_firstlineno
     path, line = source_place(holder, attribute)
     return PurePath(path).name, line

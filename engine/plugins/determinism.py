@@ -1,17 +1,16 @@
 """Find what would make two runs of a plug-in differ: other random numbers, a real clock, or state outside the nodes."""
 
 import ast
-import inspect
-import textwrap
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import PurePath
 from types import FunctionType, ModuleType
-from typing import Any
+from typing import Any, NamedTuple
 
 from engine.core.declare import Layer, NoState, ProtocolSpec
 from engine.core.errors import PluginError
 from engine.core.source import reachable
+from engine.plugins.class_source import assigned_attributes, statements_of
 from engine.plugins.containers import container_named, instead_of
 from engine.plugins.parts import is_foreign, layer_of
 from engine.plugins.scope import Scope, Shared, is_container
@@ -29,11 +28,38 @@ CHANGES = {
     "setdefault", "update", "difference_update", "extendleft", "fill", "intersection_update", "reverse", "rotate",
     "sort", "symmetric_difference_update",
 }  # fmt: skip
+IN_PLACE = {"heapify", "heappop", "heappush", "heappushpop", "heapreplace", "insort", "shuffle"}
+"""Functions that change their first argument."""
+
+
+class _Style(NamedTuple):
+    """The remedies for a style of protocol. `modules` must not be used in it."""
+
+    modules: Mapping[str, str]
+    state: str
+
+
+_DECLARED = _Style(MODULES, STATE)
+_WAITING = "To wait, end the method and continue with self.after(seconds, function)"
+_IN_CLASS = _Style(
+    {
+        name: f"Use self.now, the simulated time in seconds. {_WAITING}"
+        if remedy == CLOCK
+        else "Use self.random, as in self.random.uniform(0, 1). It is a random.Random that follows from the seed"
+        for name, remedy in MODULES.items()
+    }
+    | dict.fromkeys(("threading", "asyncio", "sched"), _WAITING),
+    "Create it in `start` as an attribute of self, which each node has for itself. Nodes share data only by messages",
+)
+_SEEDED = ("Random", "RandomState", "default_rng")
 
 
 def check_determinism(spec: ProtocolSpec) -> None:
     """Raises PluginError for the first such line in a rule. It reads the source, and so finds only the plain ways."""
-    rules: list[Any] = [*spec.rules, *(spec.objects.functions if spec.objects else ())]
+    objects = spec.objects
+    rules: list[Any] = [*spec.rules, *(objects.functions[::-1] if objects else ())]
+    owners = _owners(objects.classes if objects else ())
+    assigned = assigned_attributes(objects.functions if objects else ())
     ahead: deque[tuple[FunctionType, Shared]] = deque((f, {}) for f in reachable(rules))
     done: dict[tuple[Any, ...], Shared] = {}  # it keeps the values alive, so their ids stay theirs
     while ahead:
@@ -42,45 +68,74 @@ def check_determinism(spec: ProtocolSpec) -> None:
         if key in done or not is_foreign(f):
             continue
         done[key] = given
-        try:
-            lines, first = inspect.getsourcelines(f.__code__)
-            tree = ast.parse(textwrap.dedent("".join(lines)))
-        except (OSError, SyntaxError):  # typed at a prompt, or a lambda within a longer statement
-            continue
-        scope = Scope(f, tree, given)
-        for line, problem, remedy in _faults(tree, f, scope, layer_of(f.__code__, spec)):
-            raise PluginError(PurePath(f.__code__.co_filename).name, first + line - 1, problem, remedy)
+        tree = statements_of(f)
+        scope = Scope(f, tree, given, owners.get(f), assigned)
+        for line, problem, remedy in _faults(tree, f, scope, None if objects else layer_of(f.__code__, spec)):
+            raise PluginError(PurePath(f.__code__.co_filename).name, line, problem, remedy)
         ahead += scope.calls()
 
 
-def _faults(tree: ast.AST, f: FunctionType, scope: Scope, layer: Layer) -> Iterator[tuple[int, str, str]]:
+def _owners(classes: Sequence[type]) -> dict[FunctionType, type]:
+    """For each method, the first of the classes that has or inherits it."""
+    members = ((x, cls) for cls in classes[::-1] for base in cls.__mro__ for x in vars(base).values())
+    functions = ((getattr(x, "__func__", getattr(x, "fget", x)), cls) for x, cls in members)
+    return {f: cls for f, cls in functions if isinstance(f, FunctionType)}
+
+
+def _faults(
+    tree: ast.AST, f: FunctionType, scope: Scope, layer: Layer | None
+) -> Iterator[tuple[int, str, str]]:
+    """`layer` is None for a protocol's class."""
+    style, harmless = (_IN_CLASS, _harmless(tree)) if layer is None else (_DECLARED, set())
     for node in ast.walk(tree):
+        if node in harmless:
+            continue
         if isinstance(node, ast.Global):
-            yield node.lineno, f"{node.names[0]} {SHARED}", STATE
+            yield node.lineno, f"{node.names[0]} {SHARED}", style.state
         elif isinstance(node, ast.Nonlocal):
             yield from (
-                (node.lineno, f"{x} {SHARED}", STATE) for x in node.names if x in f.__code__.co_freevars
+                (node.lineno, f"{x} {SHARED}", style.state) for x in node.names if x in f.__code__.co_freevars
             )
         elif isinstance(node, ast.Import | ast.ImportFrom):
             names = [getattr(node, "module", "") or alias.name for alias in node.names]
             yield from (
-                (node.lineno, f"{x} differs from run to run", MODULES[x]) for x in names if x in MODULES
+                (node.lineno, f"{x} differs from run to run", style.modules[x])
+                for x in names
+                if x in style.modules
             )
-        elif isinstance(node, ast.Name | ast.Attribute) and (remedy := _remedy(scope.value_of(node))):
-            yield node.lineno, f"{ast.unparse(node)} differs from run to run", remedy
+        elif isinstance(node, ast.Name | ast.Attribute) and (remedy := _remedy(scope.value_of(node), style)):
+            waits = layer is None and (remedy == _WAITING or ast.unparse(node).endswith("sleep"))
+            problem = "does not work in simulated time" if waits else "differs from run to run"
+            yield node.lineno, f"{ast.unparse(node)} {problem}", _WAITING if waits else remedy
         if (changed := _changed(node, scope)) is not None:
-            name, remedy = ast.unparse(changed), STATE
-            if container := container_named(type(scope.value_of(changed)).__name__):
+            name, remedy = ast.unparse(changed), style.state
+            if layer is not None and (container := container_named(type(scope.value_of(changed)).__name__)):
                 remedy = instead_of(container, layer.key, name, has_state=layer.state is not NoState)
+            elif layer is None and name in f.__code__.co_varnames[: f.__code__.co_argcount]:
+                remedy = (
+                    f"Change a copy. A default value exists only once, so make None the default. {remedy}"
+                )
             yield changed.lineno, f"{name} {SHARED}", remedy
 
 
-def _remedy(value: Any) -> str:
-    """For a module of MODULES, or something out of one; else empty."""
+def _harmless(tree: ast.AST) -> set[ast.AST]:
+    """The annotations, and the names of random generators that are given a seed."""
+    parts: list[Any] = []
+    for x in ast.walk(tree):
+        parts += [getattr(x, "annotation", None), getattr(x, "returns", None)]
+        if isinstance(x, ast.Call) and x.args and ast.unparse(x.func).rpartition(".")[2] in _SEEDED:
+            parts.append(x.func)
+    return {x for part in parts if part is not None for x in ast.walk(part)}
+
+
+def _remedy(value: Any, style: _Style) -> str:
+    """For one of the style's modules, or something out of such a module; else empty."""
     if isinstance(value, ModuleType):
-        return MODULES.get(value.__name__, "")
+        return style.modules.get(value.__name__, "")
     homes = (getattr(value, "__module__", None), type(getattr(value, "__self__", None)).__module__)
-    found = (text for name, text in MODULES.items() for home in homes if f"{home}.".startswith(f"{name}."))
+    found = (
+        text for name, text in style.modules.items() for home in homes if f"{home}.".startswith(f"{name}.")
+    )
     return next(found, "")
 
 
@@ -94,8 +149,12 @@ def _changed(node: ast.AST, scope: Scope) -> ast.expr | None:
             return owner if scope.value_of(owner) is not None else None
         case ast.Subscript(ctx=ast.Store() | ast.Del()):
             target = node.value
-        case ast.AugAssign(target=ast.Name()):
+        case ast.AugAssign(target=ast.Name() | ast.Attribute(value=ast.Name(id="self"))):
             target = node.target
+        case ast.Call(func=ast.Name(id=name) | ast.Attribute(attr=name), args=[first, *_]) if (
+            name in IN_PLACE
+        ):
+            target = first
         case ast.Call(func=ast.Attribute(value=owner, attr=method)) if method in CHANGES:
             target = owner
         case _:

@@ -3,11 +3,11 @@
 IN_EDITOR = {
     "`ringcast check` shows": "Press Check to see",
     "A plug-in is one file: install that package, or move its code into this file": (
-        "The editor has one file and cannot install packages. Import from ringcast.declare, or copy the code into this file"
+        "The editor has one file and cannot install packages. Copy the code that you need into this file"
     ),
     "Put other code below `if __name__ == '__main__':`": "Remove the call that exits",
-    "docs/your-own-protocol.md says": "the guide “Write your own protocol” in the documentation says",
-    "with docs/your-own-protocol.md": "with the template, which the menu above the code opens",
+    "docs/your-own-protocol.md": "the guide “Write your own protocol” in the documentation",
+    "docs/declared-protocols.md": "the chapter on declared protocols in the documentation",
 }
 
 

@@ -92,12 +92,15 @@ def from_source(
         vars(module).update(given or {})
         exec(compile(source, path, "exec", dont_inherit=True), vars(module))
     except (Exception, SystemExit) as error:
-        raise blame.while_loading(error, path) from error
+        raise blame.while_loading(error, path, text) from error
     specs = [
         with_origin(spec, Origin(path, _line_of(spec, text, name), "", text))
         for name, spec in protocols_in(module, imported).items()
     ]
     if not specs:
+        for value in vars(module).values():
+            if isinstance(value, type) and value.__module__ == module.__name__:
+                classes.refuse_lookalike(value)
         remedy = (
             "Define a subclass of ringcast.Protocol, or end the file with a line such as "
             'PROTOCOL = ProtocolSpec("my-protocol", layers=(SUBSCRIPTIONS, MY_LAYER))'

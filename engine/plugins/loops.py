@@ -7,6 +7,8 @@ Every `STRIDE` rounds the counter looks at the stack. While the outermost call w
 Past the limit, the loop that runs is often an inner one that would end. So the counter watches `STRIDE` more rounds, and
 then raises in the outermost loop that went round meanwhile. It raises in every round from then on, so `try` does not help.
 
+The methods of a protocol's class count as rules. Their limit also grows with the containers in the node's attributes.
+
 The limit grows with the network. Functions that are copied unchanged from a built-in protocol have no limit of their own
 for their `for` loops, which end: these loops call the counter by another name, and count only towards a caller's limit.
 
@@ -15,13 +17,16 @@ A long call of a built-in function, such as `sum(range(10**12))`, has no rounds 
 
 import ast
 import sys
+from collections import deque
 from collections.abc import Callable
 from functools import cache
+from itertools import takewhile
 from traceback import walk_stack
 from types import FrameType
 from typing import Any
 
 from engine.core.errors import ProtocolBug
+from engine.plugins.node_names import node_in
 from engine.plugins.starting_point import PROTOCOLS
 
 COUNTER = "count a round"
@@ -34,6 +39,10 @@ _COMPREHENSIONS = ("<genexpr>", "<listcomp>", "<setcomp>", "<dictcomp>")
 REMEDY = (
     "Change a variable of the loop's condition in each iteration. To wait, end the rule and "
     "continue with net.after(v, delay, m)"
+)
+REMEDY_IN_CLASS = (
+    "Make sure that the loop ends. No time passes and no message arrives while a method runs, so to wait, end the "
+    "method and continue with self.after(seconds, function)"
 )
 
 
@@ -93,7 +102,7 @@ def _placed(new: Any, at: ast.stmt | ast.expr) -> Any:
 
 def _calls_itself(function: ast.FunctionDef) -> bool:
     called = (node.func for line in function.body for node in ast.walk(line) if isinstance(node, ast.Call))
-    return any(isinstance(name, ast.Name) and name.id == function.name for name in called)
+    return any(ast.unparse(name) in (function.name, f"self.{function.name}") for name in called)
 
 
 def counter() -> Callable[[], bool]:
@@ -116,23 +125,28 @@ class _Watch:
     def __init__(self) -> None:
         self._call: FrameType | None = None
         self._rounds = self._most = 0
+        self._held: int | None = None  # entries in the attributes of the node, if the protocol is a class
         self._outermost = (sys.maxsize, 0)  # depth and line
 
     def look(self, frame: FrameType) -> int:
         """Returns the iterations until the next look. Raises ProtocolBug."""
-        looping = [above for above, _ in walk_stack(frame) if COUNTER in above.f_code.co_names]
+        stack = (above for above, _ in walk_stack(frame))
+        in_event = takewhile(lambda above: above.f_globals.get("__name__") != "engine.core.simulator", stack)
+        looping = [above for above in in_event if COUNTER in above.f_code.co_names]
         if not looping:
             return STRIDE
         call = looping[-1]
         function = next(
             (above for above, _ in walk_stack(call) if above.f_code.co_name not in _COMPREHENSIONS), call
         )
-        is_rule = "net" in function.f_code.co_varnames
-        if call is not self._call:
+        if is_new := call is not self._call:
             self._call, self._rounds, self._outermost = call, 0, (sys.maxsize, 0)
+            self._held = _entries(call)  # only once, because an endless loop may add entries
+        is_rule = "net" in function.f_code.co_varnames or self._held is not None
+        if is_new:
             self._most = limit(0, is_rule=is_rule)
         if self._rounds == self._most:
-            self._most = limit(_nodes(call), is_rule=is_rule)
+            self._most = max(limit(_nodes(call), is_rule=is_rule), 20 * (self._held or 0))
         most = self._most
         if self._rounds < most:
             self._rounds = min(most, self._rounds + STRIDE)
@@ -146,12 +160,22 @@ class _Watch:
             problem = (
                 f"this loop exceeded {most:,} iterations, and was stopped because it probably does not end"
             )
-            raise ProtocolBug(problem, remedy=REMEDY)
+            raise ProtocolBug(problem, remedy=REMEDY if self._held is None else REMEDY_IN_CLASS)
         return 1
+
+
+def _entries(call: FrameType) -> int | None:
+    node = node_in(walk_stack(call))
+    if node is None:
+        return None
+    # The length of an object of the author could run further loops.
+    return sum(len(x) for x in vars(node).values() if isinstance(x, list | tuple | set | dict | deque))
 
 
 def _nodes(call: FrameType) -> int:
     """The size of the network, from the state that this call or a caller was given; 0 outside a run."""
+    if (node := node_in(walk_stack(call))) is not None:
+        return int(node._ringcast_st.env.n)
     for frame, _ in walk_stack(call):
         for name in frame.f_code.co_varnames[: frame.f_code.co_argcount]:
             given: Any = frame.f_locals.get(name)

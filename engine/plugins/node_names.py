@@ -9,7 +9,7 @@ variables that are only ever given such values.
 
 import ast
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 from traceback import walk_stack, walk_tb
 from types import FrameType, TracebackType
@@ -17,6 +17,7 @@ from typing import Any
 
 from engine.core.declare import NONE, Field, fields
 from engine.core.simulator_state import SimulatorState
+from engine.plain.protocol import Protocol
 
 NAMED = "name a node"
 NODE, SLOT = "node", "slot"
@@ -125,7 +126,7 @@ class _Named(int):
 def _named(value: Any, meaning: str, message: Any = None) -> Any:
     """With a `message`, `meaning` is the name of the field that has this value."""
     acting = next(_rules(walk_stack(sys._getframe(1))), None)
-    if acting is None:
+    if acting is None or acting[0].spec.objects is not None:  # its nodes print their names themselves
         return value
     sim, v = acting
 
@@ -160,7 +161,15 @@ name_in_print = partial(_named)
 
 def acting_node(call: TracebackType | None) -> str:
     """The name of the node whose rule has raised an exception; empty if no rule has."""
+    if (node := node_in(walk_tb(call))) is not None:
+        return str(node.id)
     return next((_name(sim, v) for sim, v in _rules(walk_tb(call))), "")
+
+
+def node_in(frames: Iterable[tuple[FrameType, int]]) -> Protocol | None:
+    """The node's object, if these calls belong to a run of a protocol in ordinary Python."""
+    found = (frame.f_locals.get(name) for frame, _ in frames for name in ("node", "self"))
+    return next((x for x in found if isinstance(x, Protocol) and hasattr(x, "_ringcast_id")), None)
 
 
 def _of_field(f: Field) -> str:

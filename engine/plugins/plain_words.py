@@ -101,7 +101,7 @@ def in_plain_words(error: BaseException, at: TracebackType | None, spec: Protoco
 
 
 def _syntax(error: SyntaxError) -> Words:
-    words = _found(SYNTAX, error.msg) or Words(f"Python cannot read this line: {error.msg}")
+    words = words_for(SYNTAX, error.msg) or Words(f"Python cannot read this line: {error.msg}")
     code = (error.text or "").partition("#")[0].replace("!=", "")
     if error.msg.startswith(("invalid syntax", "expected ':'")):
         for foreign, own in OTHER_LANGUAGES.items():
@@ -110,7 +110,8 @@ def _syntax(error: SyntaxError) -> Words:
     return words
 
 
-def _found(table: tuple[tuple[str, str, str], ...], text: str) -> Words | None:
+def words_for(table: tuple[tuple[str, str, str], ...], text: str) -> Words | None:
+    """The problem and the remedy in the first row whose pattern occurs in the text."""
     return next((Words(*words) for pattern, *words in table if re.search(pattern, text)), None)
 
 
@@ -122,20 +123,27 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:
             return Words(f"{quoted} has no value yet")
         case NameError():
             names = [*frame.f_code.co_varnames, *frame.f_globals, *vars(builtins)]
-            guess = nearest(quoted, _public(names), cutoff=0.75)
+            guess = nearest(quoted, public(names), cutoff=0.75)
             remedy = f"Write {guess}, if you mean that" if guess else EXPECTED_NAMES.get(quoted, "")
             return Words(f"the name {quoted} is not known here", remedy)
+        case ImportError(name="ringcast.declare") if quoted in (
+            "Protocol",
+            "Publication",
+            "Timer",
+            "message",
+        ):
+            return Words(f"ringcast.declare has no {quoted}", f"Write `from ringcast import {quoted}`")
         case ModuleNotFoundError():
             return Words(f"there is no module {quoted}")
         case ImportError(name=str(module)):
-            guess = nearest(quoted, _public(dir(sys.modules[module])))
+            guess = nearest(quoted, public(dir(sys.modules[module])))
             return Words(f"{module} has no {quoted}", f"Write {guess}, if you mean that" if guess else "")
         case AttributeError() | TypeError() if words := _wrong_argument(error, at):
             return words
         case AttributeError():
             return _attribute(error, at)
         case IndexError():
-            return _index(_failed(at), at)
+            return _index(failed_expression(at), at)
         case KeyError() if at.tb_next is None:
             return Words(f"there is no entry {text}", "Test for the key first: `if key in …`")
         case ProtocolBug() if "is sent to slot" in text and _is_for_another_node(at):
@@ -144,14 +152,14 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:
             )
             return Words("the first argument of net.unicast is not v", remedy)
         case ProtocolBug() if "is sent to slot" in text:
-            return Words(remedy=f"{TAKES_A_SLOT}; docs/your-own-protocol.md says what rules may do")
+            return Words(remedy=f"{TAKES_A_SLOT}; docs/declared-protocols.md says what rules may do")
         case ZeroDivisionError():
             return Words("this divides by 0")
         case RecursionError():
             return Words(f"{frame.f_code.co_name} is called again and again, and never returns")
         case TypeError():
             call = WRONG_CALL.match(text)
-            return _arguments(call[1], call[2], frame) if call else _found(TYPES, text) or Words()
+            return _arguments(call[1], call[2], frame) if call else words_for(TYPES, text) or Words()
     return Words()
 
 
@@ -193,11 +201,12 @@ def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, word
     return None
 
 
-def _public(names: list[str]) -> list[str]:
+def public(names: list[str]) -> list[str]:
+    """The names that an author may use."""
     return [name for name in names if name.isidentifier() and not name.startswith("_")]
 
 
-def _failed(at: TracebackType) -> ast.expr | None:
+def failed_expression(at: TracebackType) -> ast.expr | None:
     """The expression that has raised, if it stands on one line."""
     code = at.tb_frame.f_code
     first, last, begin, end = next(islice(code.co_positions(), at.tb_lasti // 2, None))
@@ -226,7 +235,7 @@ def _wrong_argument(error: Exception, at: TracebackType) -> Words | None:
 
 
 def _attribute(error: AttributeError, at: TracebackType) -> Words:
-    failed = _failed(at)
+    failed = failed_expression(at)
     while isinstance(failed, ast.Attribute) and error.name not in (None, failed.attr):
         failed = failed.value  # a fused rule reads st.KEY.FIELD in one step
     owner = ast.unparse(failed.value) if isinstance(failed, ast.Attribute) else "this"
@@ -235,7 +244,7 @@ def _attribute(error: AttributeError, at: TracebackType) -> Words:
     if not error.name:
         return Words()
     things = Port if isinstance(error.obj, Port) else error.obj
-    known = list(getattr(things, "_fields", ())) or _public(dir(things))
+    known = list(getattr(things, "_fields", ())) or public(dir(things))
     problem = f"{owner} has no {error.name}"
     if error.name in EXPECTED_NAMES:
         declared = f"It has: {listed(known, 12)}. " if hasattr(things, "_fields") and owner != "st" else ""
@@ -258,14 +267,14 @@ def _index(failed: ast.expr | None, at: TracebackType) -> Words:
         called = ast.unparse(failed.func) if isinstance(failed, ast.Call) else "this call"
         return Words(f"{called} is given a node or an index that does not exist")
     if isinstance(failed, ast.Subscript):
-        row, index = (_value(part, at.tb_frame) for part in (failed.value, failed.slice))
+        row, index = (value_again(part, at.tb_frame) for part in (failed.value, failed.slice))
         if isinstance(row, list | tuple) and isinstance(index, int):
             entries = f"its entries are 0 to {len(row) - 1}" if row else "it is empty"
             return Words(f"{ast.unparse(failed.value)} has no entry {index}: {entries}")
     return Words("an index lies beyond the end of its list")
 
 
-def _value(expression: ast.expr, frame: FrameType) -> Any:
+def value_again(expression: ast.expr, frame: FrameType) -> Any:
     """Its value once more; None if that would call something, or fails."""
     if not all(isinstance(x, READS_ONLY) for x in ast.walk(expression) if isinstance(x, ast.expr)):
         return None

@@ -3,7 +3,7 @@
 import ast
 import inspect
 from collections import Counter
-from collections.abc import Iterator, Mapping, MutableSet
+from collections.abc import Collection, Iterator, Mapping, MutableSet
 from contextlib import suppress
 from types import FunctionType, MethodType, ModuleType
 from typing import Any, TypeAlias
@@ -20,20 +20,34 @@ def is_container(value: Any) -> bool:
 
 
 class Scope:
-    """The shared values in the source `tree` of a function. `given`: those that its caller passes."""
+    """The shared values in the source `tree` of a function. `given`: those that its caller passes.
 
-    def __init__(self, f: FunctionType, tree: ast.AST, given: Shared) -> None:
+    `owner`: the class, if the function is a method. `assigned`: the attributes that an object may have for itself.
+    """
+
+    def __init__(
+        self,
+        f: FunctionType,
+        tree: ast.AST,
+        given: Shared,
+        owner: type | None = None,
+        assigned: Collection[str] = (),
+    ) -> None:
+        self._owner, self._assigned = owner, assigned
         self._nodes = nodes = list(ast.walk(tree))
         in_place = {node.target for node in nodes if isinstance(node, ast.AugAssign)}
         written = (x for x in nodes if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store))
         bindings = Counter(x.id for x in written if x not in in_place)
         bindings.update(x.arg for x in nodes if isinstance(x, ast.arg))
+        bindings.update(x.name for x in nodes if isinstance(x, ast.MatchAs) and x.name)
         self._values = {name: value for name, value in f.__globals__.items() if name not in bindings}
         for name, cell in zip(f.__code__.co_freevars, f.__closure__ or (), strict=True):
             with suppress(ValueError):  # an empty cell
                 self._values[name] = None if name in bindings else cell.cell_contents
         parameters = inspect.signature(f, follow_wrapped=False).parameters.values()
         passed = {p.name: p.default for p in parameters if p.default is not p.empty} | given
+        if owner is not None and isinstance(inspect.getattr_static(owner, f.__name__, None), classmethod):
+            passed |= {} if f.__name__.startswith("__") else dict.fromkeys(f.__code__.co_varnames[:1], owner)
         # A name that is bound twice may hold a copy.
         self._values |= {name: value for name, value in passed.items() if bindings[name] == 1}
         for node in nodes:
@@ -46,6 +60,15 @@ class Scope:
         match node:
             case ast.Name(id=name):
                 return self._values.get(name)
+            case ast.Call(ast.Name("type"), [ast.Name("self")]) | ast.Attribute(
+                ast.Name("self"), "__class__"
+            ) if self._owner:
+                return self._owner
+            case ast.Attribute(ast.Name("self"), name) if self._owner and self._values.get("self") is None:
+                value = None if name in self._assigned else inspect.getattr_static(self._owner, name, None)
+                if isinstance(value, FunctionType):
+                    return MethodType(value, object())  # the object itself is not shared
+                return None if hasattr(value, "__get__") else value
             case ast.Attribute(value=inner, attr=name) if (owner := self.value_of(inner)) is not None:
                 if isinstance(owner, ModuleType | type | FunctionType):
                     return getattr(owner, name, None)

@@ -223,8 +223,8 @@ def test_workers_give_the_report_of_one_process(monkeypatch):
 # --- values that nodes share
 
 SHARED = {
-    "a class attribute": ("kind = type(self); kind.last = p", "", "MyFlood.last"),
-    "a class constant": ("table = self.TABLE; table[p.id] = 1", "    TABLE = {}", "MyFlood.TABLE"),
+    "a class attribute": ("self.kind = type(self); self.kind.last = p", "", "MyFlood.last"),
+    "a class constant": ("self.table = self.TABLE; self.table[p.id] = 1", "    TABLE = {}", "MyFlood.TABLE"),
     "an alias": ("self.log = LOG; self.log.append(p)", "LOG = []", "LOG"),
     "a table of nodes": ("self.nodes = NODES; self.nodes[self.id] = self", "NODES = {}", "NODES"),
     "a weak table": (

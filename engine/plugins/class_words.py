@@ -1,0 +1,271 @@
+"""Python's commonest errors in a student's words, for a protocol in ordinary Python."""
+
+import ast
+import builtins
+import inspect
+import re
+from collections.abc import Iterator
+from traceback import walk_tb
+from types import FunctionType, MethodType, TracebackType
+from typing import Any
+
+from engine.core.contents import NodeObjects
+from engine.core.errors import ProtocolBug
+from engine.documents.wording import listed, nearest
+from engine.plain.protocol import GIVEN, Protocol, Recipients, Timer
+from engine.plain.values import NodeId, Publication
+from engine.plugins.class_source import assigned_attributes
+from engine.plugins.plain_words import (
+    WRONG_CALL,
+    Words,
+    failed_expression,
+    in_plain_words,
+    public,
+    value_again,
+    words_for,
+)
+
+_SEND = "Send to one neighbour with self.to(node).NAME(…), and to all with self.all.NAME(…). NAME is a method with @message"
+_EXPECTED = {
+    name: remedy
+    for names, remedy in {
+        "neighbors neighbours peers": "Write self.neighbours",
+        "time clock now": "Write self.now, the simulated time in seconds",
+        "random rng rand": "Write self.random, as in self.random.uniform(0, 1)",
+        "node_id node address name me": "This node is self.id",
+        "send send_to unicast broadcast net": _SEND,
+        "set_timer schedule sleep wait call_later": "Write self.after(seconds, function, *arguments)",
+        "is_subscribed subscribed": "Write `p.channel in self.subscriptions`. self.deliver(p) tests this itself",
+        "sender": "Only a method with @message has a sender, as its second argument",
+        "nodes network": "A node knows only self.neighbours, and what messages tell it",
+    }.items()
+    for name in names.split()
+}
+"""Names that other simulators have, and what to write here."""
+_OF_PUBLICATION = dict.fromkeys(("source", "src", "origin", "sender"), "publisher") | {"topic": "channel"}
+_MORE_DATA = "Send other data as a further argument of the message"
+_SHOWS = "print(…) before this line shows the values"
+_TYPES = (
+    (r"can only concatenate str|'int' and 'str'|'NodeId' and 'str'", "this mixes a string and a number or a node",
+     'Use an f-string, as in f"node {self.id}"'),
+    (r"'Recipients' object", "this uses self.all or self.to(…) without a message",
+     f"{_SEND}. The set of neighbours is self.neighbours"),
+    (r"unhashable type", "this value cannot be in a set or be the key of a dictionary",
+     "Use a number such as p.id, a tuple, a frozenset, or a class with @dataclass(frozen=True)"),
+    (r"'set' object is not subscriptable", "a set has no index", "Loop over it, or write sorted(…)[0]"),
+    (r"'set' and '(list|tuple|NodeId|int|NoneType)'", "this combines a set with something else",
+     "Put the other value in braces, as in self.neighbours - {sender}"),
+    (r"'Publication' object", "this uses a publication as a container", "Write p.id, p.channel or p.publisher"),
+    (r"'NoneType'", "this uses None as a value", "Test for None first"),
+    (r"'(function|method)'", "this uses a function without calling it",
+     f"Add its arguments in parentheses. A variable needs a name other than {', '.join(GIVEN)} and your methods"),
+)  # fmt: skip
+_REMEDIES: tuple[tuple[type[BaseException] | tuple[type[BaseException], ...], str], ...] = (
+    ((SyntaxError, ModuleNotFoundError, NameError), ""),
+    (ImportError, "Import only names that the module has, as in `from ringcast import Protocol, Publication, message`"),
+    (SystemExit, "A method ends with `return`. Put other code below `if __name__ == '__main__':`"),
+    (EOFError, "Take input from a parameter, which is a class attribute such as `limit: int = 3`"),
+    (ProtocolBug, "Change this line; docs/your-own-protocol.md says what methods may do"),
+    ((KeyError, IndexError, ValueError, StopIteration),
+     "Test first whether the entry exists. A container may be empty, as self.neighbours is during the first seconds"),
+    (ZeroDivisionError, "Test for 0 first, or divide by max(1, x)"),
+    ((TypeError, AttributeError), f"Check the types of the values; {_SHOWS}"),
+    (BaseException, f"Handle this case, because an exception stops the whole run; {_SHOWS}"),
+)  # fmt: skip
+
+
+def usual_remedy(error: BaseException) -> str:
+    """The remedy for any error of this type; empty if it is the same as for a declared protocol."""
+    return next(text for kind, text in _REMEDIES if isinstance(error, kind))
+
+
+def timer_in(error: BaseException) -> Timer | None:
+    """The timer that was expiring when the error arose."""
+    return next((x for x in _variables(error) if isinstance(x, Timer)), None)
+
+
+def _variables(error: BaseException) -> Iterator[Any]:
+    for frame, _ in walk_tb(error.__traceback__):
+        if str(frame.f_globals.get("__name__")).startswith("engine.plain."):
+            yield from frame.f_locals.values()
+
+
+def in_class_words(error: BaseException, at: TracebackType | None, objects: NodeObjects | None) -> Words:
+    """`at`: the innermost call in the author's code. `objects` is None while the file loads."""
+    try:
+        if isinstance(error, SyntaxError | ImportError | ZeroDivisionError):
+            return in_plain_words(error, at)
+        if isinstance(error, ProtocolBug):
+            return _without_sender(error, objects)
+        return _of_timer(error) if at is None else _at_run_time(error, at, objects)
+    except Exception:  # the author's objects may raise when they are looked at
+        return Words()
+
+
+def _without_sender(error: ProtocolBug, objects: NodeObjects | None) -> Words:
+    """In `def flood(self, p)`, the argument p takes the place of the sender."""
+    if objects is not None and (found := re.match(r"the message (\w+) cannot be sent: too many", str(error))):
+        _, *names = inspect.signature(getattr(objects.cls, found[1])).parameters
+        if not re.search("send|^_|^src|^source|^from|^peer|^neighbo", names[0]):
+            fixed = f"def {found[1]}(self, sender, {', '.join(names)})"
+            return Words(
+                remedy=f"The second argument of a message's method is always the sender. Write {fixed}"
+            )
+    return Words()
+
+
+def _of_timer(error: BaseException) -> Words:
+    timer = timer_in(error)
+    if (
+        timer is None
+        or not isinstance(error, TypeError)
+        or not WRONG_CALL.match(str(error).replace("<", "").replace(">", ""))
+    ):
+        return Words()
+    function, count = timer._function, len(timer._arguments)
+    if lacking := _lacks_self(function):
+        return lacking
+    name, names = function.__name__, list(inspect.signature(function).parameters)
+    shown = f"self.{name}" if isinstance(function, MethodType) else name.replace("<lambda>", "function")
+    example = (
+        f"self.{'after' if timer._period_s is None else 'every'}({', '.join(['seconds', shown, *names])})"
+    )
+    problem = f"the timer calls {name}({', '.join(names)}) with {count} argument{'s' * (count != 1)}"
+    return Words(problem, f"Pass the function and then each of its arguments: {example}")
+
+
+def _lacks_self(function: Any) -> Words | None:
+    if isinstance(function, MethodType) and isinstance(function.__self__, Protocol):
+        name, names = function.__name__, list(inspect.signature(function.__func__).parameters)
+        if names[:1] != ["self"]:
+            return Words(
+                f"{name} lacks the argument self", f"Write def {name}({', '.join(['self', *names])})"
+            )
+    return None
+
+
+def _at_run_time(error: BaseException, at: TracebackType, objects: NodeObjects | None) -> Words:
+    text, failed = str(error), failed_expression(at)
+    changed = at.tb_next and at.tb_next.tb_frame.f_code.co_name == "__setattr__" and at.tb_next.tb_frame
+    if changed and isinstance(changed.f_locals.get("self"), Publication):
+        return Words("a publication cannot be changed", _MORE_DATA)
+    match error:
+        case NameError():
+            return _name(error, at, objects)
+        case AttributeError() if error.name:
+            owner = ast.unparse(failed.value) if isinstance(failed, ast.Attribute) else "this value"
+            return _attribute(owner, error.obj, error.name, objects)
+        case KeyError():
+            return Words(
+                f"there is no entry {text}", "Test first with `if key in …`, or use get(key) or discard(key)"
+            )
+        case IndexError() if isinstance(failed, ast.Subscript):
+            return in_plain_words(error, at)
+        case RuntimeError() if "during iteration" in text:
+            return Words(
+                "this loop changes what it iterates over", "Iterate over a copy: `for key in list(…)`"
+            )
+        case RecursionError():
+            remedy = "Add a condition that ends the calls. To send a message, write self.all.NAME(…). To repeat a method "
+            remedy += "later, pass it without parentheses: self.after(1.0, self.tick)"
+            return Words("this call repeats itself, and never returns", remedy)
+        case TypeError():
+            return (isinstance(failed, ast.Call) and _call(text, failed, at)) or _type(text)
+    return Words()
+
+
+def _type(text: str) -> Words:
+    if text.startswith("message() missing"):
+        return Words("@message takes no parentheses", "Write @message on the line above the method")
+    return words_for(_TYPES, text) or Words()
+
+
+def _name(error: NameError, at: TracebackType, objects: NodeObjects | None) -> Words:
+    name, frame = re.findall(r"'(\w+)'", str(error))[0], at.tb_frame
+    known = [*frame.f_code.co_varnames, *frame.f_globals, *vars(builtins)]
+    if isinstance(error, UnboundLocalError):
+        remedy = f"Assign it before this line. To keep it between calls, create self.{name} in `start` and use that"
+        return Words(f"{name} has no value yet", remedy)
+    if name in ("Protocol", "Publication", "NodeId", "Timer", "message"):
+        remedy = f"Write `from ringcast import {name}`"
+    elif name == "self":
+        remedy = "Only a method has self, as its first argument. Create a node's state in `def start(self):`"
+    elif hasattr(frame.f_locals.get("self"), name):
+        remedy = f"Write self.{name}"
+    elif objects is not None and name in objects.cls.start.__code__.co_varnames:  # type: ignore[attr-defined]
+        remedy = f"A variable of `start` ends with that method. Write self.{name} there and here"
+    elif guess := name not in _EXPECTED and nearest(name, public(known), cutoff=0.75):
+        remedy = f"Write {guess}, if you mean that"
+    else:
+        remedy = _EXPECTED.get(name, "")
+    return Words(f"the name {name} is not known here", remedy)
+
+
+def _attribute(owner: str, value: Any, name: str, objects: NodeObjects | None) -> Words:
+    problem, known = f"{owner} has no {name}", public(dir(value))
+    guess = nearest(name, known, cutoff=0.75)
+    match value:
+        case Protocol() if objects is not None:
+            create = f"Create it in `start`, as self.{name} = …"
+            if name in assigned_attributes(objects.functions):
+                return Words(f"{owner}.{name} has no value yet", f"{create}, before any line that uses it")
+            return Words(
+                problem,
+                _EXPECTED.get(
+                    name,
+                    f"Write self.{guess}, if you mean that. Otherwise c{create[1:]}" if guess else create,
+                ),
+            )
+        case Publication():
+            guess = _OF_PUBLICATION.get(name, guess)
+            remedy = f"Write {owner}.{guess}" if guess else _MORE_DATA
+            return Words(problem, f"{remedy}. A publication has only id, channel and publisher")
+        case NodeId():
+            remedy = f"Use {owner} itself to identify the node. A node learns of other nodes only by messages"
+            if objects is not None and hasattr(getattr(objects.cls, name, None), "is_message"):
+                remedy = f"Write self.to({owner}).{name}(…)"
+            return Words(f"{owner} only names a node, and has no {name}", remedy)
+        case None:
+            return Words(
+                f"{owner} is None, which has no {name}", f"Test first with `if {owner} is not None:`"
+            )
+        case MethodType() | FunctionType():
+            remedy = "A method has this name. Give the variable another name, and create it in `start`"
+            return Words(problem, _SEND if value.__name__ == "to" else remedy)
+        case dict() if name in ("add", "discard"):
+            return Words(problem, "{} is an empty dictionary. Create an empty set with set()")
+        case set() | list():
+            guess = {"append": "add", "add": "append", "push": "append"}.get(name, guess)
+    hint = f"Write {guess}, if you mean that. " if guess in known else ""
+    return Words(problem, f"{hint}It has the type {type(value).__name__}, with {listed(known, 12)}")
+
+
+def _call(text: str, call: ast.Call, at: TracebackType) -> Words | None:
+    written, called = ast.unparse(call.func), value_again(call.func, at.tb_frame)
+    if text.endswith("is not callable") and called is not None and not isinstance(called, Recipients):
+        name = written.removeprefix("self.")
+        if callable(getattr(type(at.tb_frame.f_locals.get("self")), name, None)):
+            return Words(
+                f"a variable hides the method {name}",
+                f"Give the variable another name, such as self.my_{name}",
+            )
+        return Words(
+            f"{written} is not a function",
+            _EXPECTED["random"] if name == "random" else "Leave out the parentheses",
+        )
+    wrong = WRONG_CALL.match(text)
+    if not wrong or not isinstance(called, MethodType) or not wrong[1].endswith(called.__name__):
+        return None
+    if lacking := _lacks_self(called):
+        return lacking
+    names = [
+        "*" * (p.kind is p.VAR_POSITIONAL) + p.name for p in inspect.signature(called).parameters.values()
+    ]
+    remedy = f"Write {written}({', '.join(names)})"
+    if hasattr(called, "is_message"):
+        sent = ", ".join(names[1:])
+        remedy = f"To send it, write self.all.{called.__name__}({sent}) or self.to(node).{called.__name__}({sent}). "
+        remedy += (
+            f"To handle it at this node, pass a sender too: {written}({', '.join(['None', *names[1:]])})"
+        )
+    return Words(f"{written} is given the wrong arguments", _SEND if written == "self.to" else remedy)
