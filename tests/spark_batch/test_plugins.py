@@ -68,7 +68,7 @@ def test_a_class_of_a_notebook_travels_by_value_and_its_next_version_takes_its_p
     for k, text in enumerate((CELL, CELL.replace('"hops": 5', '"hops": 1'))):
         axes = [{"path": "protocol", "values": [run_cell(text, monkeypatch), MyFlood]}]
         runs = ringcast.sweep(
-            base=on_a_line(protocol=MyFlood), axes=axes, spark=session, out=tmp_path / str(k)
+            base=on_a_line(protocol=MyFlood), axes=axes, spark=session.spark, out=tmp_path / str(k)
         )
         found = runs.orderBy("run").collect()
         assert [(row["count.sum"], row["count.redundant"]) for row in found] == [
