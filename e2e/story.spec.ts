@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
-import { clickNode, cutLink, expect, live, openSession, watcherOf } from './page.ts'
+import { clickNode, cutLink, expect, live, openSession, switchOff, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
 import { backToNow, missedMarks, sentence, status, story, undo, whyLink } from './story.ts'
 import { stepTo } from './time.ts'
@@ -89,4 +89,21 @@ test('a cut, its consequence and the healing stay in view @slow', async ({ page 
     await expect(sentence(page)).toContainText('reached both subscribers')
     await expect(missedMarks(page)).toHaveCount(0)
   })
+})
+
+test('after an undo and a reload, the story line still knows who gave each command @slow', async ({
+  page,
+}) => {
+  await openSession(page, { ...scenario, events: [] })
+  for (const id of ['a', 'b', 'd']) {
+    await switchOff(page, id)
+    await page.keyboard.press('Escape')
+  }
+  await expect(sentence(page)).toHaveText('You switched off 3 nodes.')
+  await undo(page)
+  const told = 'You switched off nodes a and b.'
+  await expect(sentence(page)).toHaveText(told)
+  await page.reload()
+  await live(page)
+  await expect(sentence(page)).toHaveText(told)
 })

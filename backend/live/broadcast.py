@@ -126,6 +126,7 @@ class Broadcast:
                 v=messages.VERSION,
                 role=viewer.role,
                 engine=ENGINE_VERSION,
+                first_command=self.first_command,
                 protocol=Protocol.model_validate(describe(run.protocol)),
                 columns=list(self.frames.state.columns),
                 layers=run.layers,

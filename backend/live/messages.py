@@ -877,6 +877,9 @@ class Welcome(Outgoing):
     role: Literal["owner", "watcher"]
     engine: str = Field(description="version")
     scenario: dict[str, Any] = Field(description="the document so far")
+    first_command: int = Field(
+        description="the events of `scenario` from this index on are the owner's commands"
+    )
     protocol: Protocol
     columns: list[str] = Field(description="names of the node columns, in the order of their ids")
     layers: list[str] = Field(

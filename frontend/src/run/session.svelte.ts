@@ -24,7 +24,7 @@ import { PendingCommands, type Outcome } from './pendingCommands'
 import { PresenterMap } from './presenterMap.svelte'
 import { ReplayClock } from './replay'
 import { run, type TrackAddress } from './run.svelte'
-import { asScenario, type ScenarioEvent, type Variant } from './scenario'
+import type { ScenarioEvent, Variant } from './scenario'
 
 /** What stands beside a lane of the time line. */
 export type Lane = Omit<Summary['layers'][number], 'sign'> & { sign: Glyph; meaning?: string }
@@ -64,7 +64,7 @@ class Session {
   poll = $state.raw<Poll | null>(null)
   /** The run was changed, so it is no longer the one of its link. */
   diverged = $state(false)
-  /** The events of the document from this index on are known to be commands of the owner. */
+  /** The events of the document from this index on are commands of the owner. */
   firstOwn = $state(0)
   /** How many commands of this page have taken effect. */
   commandsGiven = $state(0)
@@ -204,11 +204,7 @@ class Session {
     this.poll = null
     this.presenterMap.connected(again)
     this.diverged = message.run.undoable > 0
-    // After a fork, which makes another branch, one of the steps that undo can take is no command.
-    const { changed, undoable } = message.run
-    const given = changed ? Math.max(1, undoable - (message.branches.id > 1 ? 1 : 0)) : 0
-    const first = (asScenario(message.scenario).events?.length ?? 0) - given
-    this.firstOwn = again ? Math.min(this.firstOwn, first) : first
+    this.firstOwn = message.first_command
     this.branches = message.branches
     this.compared = message.compared
     this.seeking.forget()
@@ -234,9 +230,7 @@ class Session {
         this.compared = message.runs
         return
       case 'event':
-        if (message.by !== 'owner' || message.index === null) return
-        this.diverged = true
-        this.firstOwn = Math.min(this.firstOwn, message.index)
+        if (message.by === 'owner' && message.index !== null) this.diverged = true
         return
       case 'pointed':
         this.spotlight = message.x === null || message.y === null ? null : { x: message.x, y: message.y }

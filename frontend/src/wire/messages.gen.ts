@@ -2129,6 +2129,8 @@ export interface Welcome {
   engine: string;
   /** the document so far */
   scenario: Record<string, unknown>;
+  /** the events of `scenario` from this index on are the owner's commands */
+  first_command: number;
   protocol: Protocol;
   /** names of the node columns, in the order of their ids */
   columns: string[];

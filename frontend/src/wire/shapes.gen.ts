@@ -370,7 +370,7 @@ export const SHAPES = {
 
   WayOut: {"label": "string", "change": {"map": "unknown"}},
 
-  Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "protocol": "Protocol", "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
+  Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
 
   Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}},
 

@@ -196,6 +196,24 @@ def test_a_branch_counts_the_deliveries_of_a_finished_publication(server: Servin
         assert (branch["reached"], branch["expected"]) == (1, 1)
 
 
+@pytest.mark.parametrize("detour", ["undo", "fork"])
+def test_the_welcome_tells_the_owners_commands_from_the_scenarios(server: Serving, detour: str) -> None:
+    session = server.create({"scenario": LINE, "play": False})
+    with server.viewer(session) as viewer:
+        for ref, node in enumerate(("0", "1", "2"), 1):
+            play_to(viewer, 10.0 + ref)
+            viewer.command(ref, do="fail-node", node=node)
+        if detour == "fork":
+            viewer.send(type="seek", t=12.5)
+            shown(viewer, 12.5)
+        ask(viewer, detour, 4)
+    with server.viewer(session) as viewer:
+        welcome = viewer.all("welcome")[0]
+        assert welcome["first_command"] == len(LINE["events"])
+        own = welcome["scenario"]["events"][welcome["first_command"] :]
+        assert [event["node"] for event in own] == ["0", "1"]
+
+
 def test_undo_and_redo_lead_to_and_fro_and_lose_nothing(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         stands = [play_to(viewer, 10.0)]
