@@ -6,6 +6,7 @@
   import { OWN_PAGE } from '../wire/api'
   import DocsLink from '../ui/DocsLink.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
   import PageInfo from './PageInfo.svelte'
 
   const obstacle = $derived(opening.obstacle)
@@ -48,31 +49,9 @@
         <button class="solid" onclick={() => void opening.startExample()}>Start with an example</button>
       </div>
     {:else if obstacle.kind === 'other-version'}
-      <svg width="240" height="72" viewBox="20 0 240 72" aria-hidden="true">
-        <circle cx="60" cy="36" r="26" fill="none" stroke="var(--ink)" stroke-width="2.4" />
-        <circle
-          cx="72"
-          cy="36"
-          r="26"
-          fill="none"
-          stroke="var(--ink)"
-          stroke-width="2"
-          stroke-dasharray="4 4"
-        />
-        <text x="112" y="32" font-size="13" font-weight="650" fill="var(--ink)">{obstacle.made}</text>
-        <text x="112" y="50" font-size="13" fill="var(--ink-3)">{obstacle.here}</text>
-      </svg>
-      <h2>This run was recorded with another version</h2>
-      <p>
-        It may look different here: it was recorded with Ringcast {obstacle.made}, and this is {obstacle.here}.
-      </p>
-      {#if obstacle.note}<p class="mute">{obstacle.note}</p>{/if}
-      <div class="buttons">
-        <button class="solid" onclick={() => void opening.openAsIs(obstacle.fragment, obstacle.address)}>
-          Open it anyway
-        </button>
-        <button class="outline" onclick={() => void opening.startExample()}>Start with an example</button>
-      </div>
+      {#await import('./OtherVersion.svelte') then { default: OtherVersion }}
+        <OtherVersion {obstacle} />
+      {:catch}<NotLoaded />{/await}
     {:else}
       <svg width="240" height="72" viewBox="20 0 240 72" aria-hidden="true">
         <path d="M36 36h68" stroke="var(--tree)" stroke-width="2.4" />
@@ -119,21 +98,21 @@
     padding: 26px max(24px, calc(50% - 260px));
     overflow: auto;
   }
-  svg {
+  .obstacle > :global(svg) {
     margin-bottom: 10px;
   }
-  h2 {
+  .obstacle > :global(h2) {
     font-size: var(--t4);
     font-weight: 650;
     letter-spacing: -0.02em;
     line-height: 1.2;
   }
-  p {
+  .obstacle > :global(p) {
     font-size: var(--t2);
     color: var(--ink-2);
     max-width: 46ch;
   }
-  .buttons {
+  .obstacle > :global(.buttons) {
     margin-top: 8px;
   }
 </style>

@@ -1,6 +1,5 @@
 /** Asks the server *Why?* in the background. A replay is expensive, so this happens rarely and gives up quietly. */
 import { untrack } from 'svelte'
-import { SvelteMap } from 'svelte/reactivity'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { part } from '../wire/api'
@@ -18,7 +17,7 @@ const APART_MS = 4000
 const PER_VIEWER_MS = 60
 
 // These outlive the story line, which makes way for the page *Why?*.
-const answers = new SvelteMap<number, Why>()
+let answers = $state.raw<ReadonlyMap<number, Why>>(new Map())
 const asked = new Set<string>()
 let askedAt = -Infinity
 let askedOn = ''
@@ -32,7 +31,7 @@ async function fetchWhy(id: string, number: number): Promise<Why | null> {
 }
 
 /** The answers so far, by publication. `wanted` is the publication to ask about. Called while a component is set up. */
-export function askWhy(wanted: () => number | undefined): ReadonlyMap<number, Why> {
+export function askWhy(wanted: () => number | undefined): () => ReadonlyMap<number, Why> {
   /** On another branch, the same number is another publication. */
   const branch = $derived(`${run.session} ${session.branches.id}`)
   const canAsk = $derived(
@@ -47,7 +46,7 @@ export function askWhy(wanted: () => number | undefined): ReadonlyMap<number, Wh
   $effect.pre(() => {
     if (askedOn === branch) return
     askedOn = branch
-    untrack(() => answers.clear())
+    answers = new Map()
     asked.clear()
   })
   $effect(() => {
@@ -65,12 +64,11 @@ export function askWhy(wanted: () => number | undefined): ReadonlyMap<number, Wh
         if (of !== askedOn) return
         // A seek may have kept the server busy. The question is asked again when it next comes up.
         if (!answer) return void asked.delete(key)
-        answers.set(number, answer)
-        for (const old of [...answers.keys()].slice(0, -KEPT)) answers.delete(old)
+        answers = new Map([...answers, [number, answer] as const].slice(-KEPT))
       },
       Math.max(SETTLE_MS, askedAt + APART_MS - performance.now()) + turn,
     )
     return () => clearTimeout(timer)
   })
-  return answers
+  return () => answers
 }

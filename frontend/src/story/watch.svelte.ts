@@ -96,7 +96,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       publications,
       ownPublication: own?.number ?? null,
       followed: followed(),
-      answers,
+      answers: answers(),
       explains: !run.real,
       owner: session.owner,
       playback: state,
