@@ -33,11 +33,12 @@ test('a subscriber walks out of reach and gets what it missed @slow', async ({ p
 test('everybody who walks can be stopped, to watch the protocol settle @slow', async ({ page }) => {
   // Without the example's own commands, which would stop and release the nodes at times of their own.
   await openExampleFile(page, 'psvr-walk', { events: [] })
-  await speed(page, 10)
-  await play(page)
-  await until(page, () => window.ringcast.t > 5)
+  await stepTo(page, 6)
   await expect(status(page)).toContainText(MOVING)
   await runCommand(page, 'Stop all mobile nodes')
+  await expect(sentence(page)).toContainText('You stopped all mobile nodes')
+  await speed(page, 10)
+  await play(page)
   await until(page, () => window.ringcast.phase === 'legitimate', 60_000)
   await expect(sentence(page)).toHaveText(
     /^All nodes were up to date .* after you stopped all mobile nodes\.$/,

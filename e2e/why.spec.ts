@@ -2,7 +2,7 @@
 import { test } from './fixtures.ts'
 import { clickNode, expect, openSession, rested, showDetails, speed, until } from './page.ts'
 import { whyLink } from './story.ts'
-import { clickMark, pause, play, timeButton } from './time.ts'
+import { clickMark, pause, play, stepTo } from './time.ts'
 
 const LINE = {
   version: 1,
@@ -20,10 +20,8 @@ const LINE = {
 
 test('why one subscriber missed a publication, and the way to another', async ({ page }) => {
   await openSession(page, LINE)
-  await play(page)
-  await speed(page, 10)
-  await until(page, () => window.ringcast.t > 24)
-  await pause(page)
+  // A run that goes on would heal, and the story line would then tell the healing instead of the miss.
+  await stepTo(page, 24)
   await expect(whyLink(page)).toHaveText('Why?')
   await whyLink(page).click()
 
@@ -87,10 +85,8 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   test('why this one was missed, and the message that was lost @slow', async ({ page }) => {
-    await openSession(page, { ...LINE, duration_s: 24 })
-    await timeButton(page, 'Play').tap()
-    await speed(page, 10)
-    await until(page, () => window.ringcast.t > 23, 60_000)
+    await openSession(page, LINE)
+    await stepTo(page, 24)
     await expect(whyLink(page)).toHaveText('Why?')
     await whyLink(page).tap()
     await expect(page.getByLabel('Subscribers that missed it')).toContainText(
