@@ -239,6 +239,7 @@ describe('is it always so?', () => {
       services: ['publish', 'subscribe'],
       params: [{ name: 'lease_s', default: 10 }],
       layers: [{ name: 'ring', fields: [] }],
+      corruptible: true,
       messages: [],
     },
     { name: 'flooding', services: ['publish', 'subscribe'], params: [], layers: [], messages: [] },

@@ -38,7 +38,7 @@ export function networkCommands(): Command[] {
   if (!showsRun() || !run.welcomed) return []
   const shared = { refusal: controlRefusal() }
   const moving = stopsOrStarts(run.scenario, run.state?.t ?? 0)
-  const corruptible = run.protocol?.corruptible
+  const corruptible = run.protocol?.corruptible === true
   const byContent = run.protocol?.by_content
   const serves = run.offers('subscribe') || run.offers('publish')
   const lacks = (service: 'publish' | 'subscribe', what: string): string =>
