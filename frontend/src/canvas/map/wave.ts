@@ -1,6 +1,7 @@
 /**
- * The healing wave, below the nodes: a thin amber circle around each node that waits for an update. A node that has become
- * correct gets a green flash and then a tint, darker the longer it took. Where nodes are only dots, squares replace both.
+ * The healing wave, below the nodes: a thin amber circle around each node that is wrong only in an upper layer.
+ * A node that has become correct gets a green flash and then a tint, darker the longer it took.
+ * Where nodes are only dots, squares replace both.
  */
 import { FLAG } from '../../run/model'
 import { isBlocked } from '../failures'
