@@ -29,7 +29,7 @@ CHANGES = {
     "sort", "symmetric_difference_update",
 }  # fmt: skip
 IN_PLACE = {"heapify", "heappop", "heappush", "heappushpop", "heapreplace", "insort", "shuffle"}
-"""Functions that change their first argument."""
+"""Functions that change their first argument. A declared plug-in that uses them on a global loads, as in earlier releases."""
 
 
 class _Style(NamedTuple):
@@ -107,7 +107,7 @@ def _faults(
             waits = layer is None and (remedy == _WAITING or ast.unparse(node).endswith("sleep"))
             problem = "does not work in simulated time" if waits else "differs from run to run"
             yield node.lineno, f"{ast.unparse(node)} {problem}", _WAITING if waits else remedy
-        if (changed := _changed(node, scope)) is not None:
+        if (changed := _changed(node, scope, in_class=layer is None)) is not None:
             name, remedy = ast.unparse(changed), style.state
             if layer is not None and (container := container_named(type(scope.value_of(changed)).__name__)):
                 remedy = instead_of(container, layer.key, name, has_state=layer.state is not NoState)
@@ -139,7 +139,7 @@ def _remedy(value: Any, style: _Style) -> str:
     return next(found, "")
 
 
-def _changed(node: ast.AST, scope: Scope) -> ast.expr | None:
+def _changed(node: ast.AST, scope: Scope, *, in_class: bool) -> ast.expr | None:
     """The shared thing that this changes, by an assignment or by a call."""
     target: ast.expr
     match node:
@@ -152,7 +152,7 @@ def _changed(node: ast.AST, scope: Scope) -> ast.expr | None:
         case ast.AugAssign(target=ast.Name() | ast.Attribute(value=ast.Name(id="self"))):
             target = node.target
         case ast.Call(func=ast.Name(id=name) | ast.Attribute(attr=name), args=[first, *_]) if (
-            name in IN_PLACE
+            in_class and name in IN_PLACE
         ):
             target = first
         case ast.Call(func=ast.Attribute(value=owner, attr=method)) if method in CHANGES:
