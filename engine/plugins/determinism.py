@@ -29,7 +29,7 @@ CHANGES = {
     "sort", "symmetric_difference_update",
 }  # fmt: skip
 IN_PLACE = {"heapify", "heappop", "heappush", "heappushpop", "heapreplace", "insort", "shuffle"}
-"""Functions that change their first argument. A declared plug-in that uses them on a global loads, as in earlier releases."""
+"""Functions that change their first argument. Only classes are refused for them, so that released plug-ins load."""
 
 
 class _Style(NamedTuple):
