@@ -1,8 +1,9 @@
 /** The Code view as a debugger, the play buttons beside the editor, and counterexamples. */
 import type { Locator, Page } from '@playwright/test'
-import { PYTHON_MS, openEditor, pythonReady } from './editor.ts'
+import { PYTHON_MS, codeField, openEditor, pythonReady } from './editor.ts'
 import { test } from './fixtures.ts'
 import { clickNode, expect, followLink, live, menuItem, newRun, openSession, until } from './page.ts'
+import { editPlainClass } from './plainClass.ts'
 import { goTo, seePsvr } from './setup.ts'
 import { story } from './story.ts'
 
@@ -122,7 +123,7 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
 test('Play, Step and Deliver run the code in the editor, and a reload offers it again @slow', async ({
   page,
   context,
-}) => {
+}, info) => {
   test.setTimeout(400_000) // Python starts twice
   const sent: string[] = []
   context.on('request', (request) => sent.push(`${request.url()} ${request.postData()}`))
@@ -200,5 +201,15 @@ test('Play, Step and Deliver run the code in the editor, and a reload offers it 
       await button(page, 'Step back').click()
       await expect(said(page)).toHaveText(text)
     }
+  })
+
+  await test.step('a class is edited, debugged, rewound and shared, with the digest of the command line', async () => {
+    await page.getByTestId('step').getByRole('button', { name: 'Messages in flight' }).click()
+    await expect(page.getByRole('group', { name: 'What the event did' })).toBeVisible()
+    await followLink(page, TWO_IN_FLIGHT)
+    await expect(codeField(page)).toBeHidden()
+    await goTo(page, 'Code')
+    await button(page, 'Edit').click()
+    await editPlainClass(page, info.outputDir)
   })
 })

@@ -22,7 +22,7 @@ def text_of(value: Any, room: int = MOST_LETTERS, depth: int = 0) -> str:
     def listed(left: str, entries: Iterable[tuple[str, Any]], count: int, right: str) -> str:
         shown, free = list[str](), room
         for prefix, entry in entries if depth < DEEPEST else ():
-            if free <= 0:
+            if free <= 0 and count - len(shown) > 1:
                 break
             shown.append(prefix + text_of(entry, free - len(prefix), depth + 1))
             free -= len(shown[-1]) + 2

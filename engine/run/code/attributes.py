@@ -48,23 +48,26 @@ class ObjectState:
         tables = []
         if pairs:
             names = sorted(pairs, key=lambda name: not by_name[name])
-            rows = ((name, _cell(*pairs[name], is_changed=bool(by_name[name]))) for name in names)
-            tables.append(_table(self._simulation.spec.title, "attribute", "value", rows, len(names)))
+            rows = ((name, [_cell(*pairs[name], is_changed=bool(by_name[name]))]) for name in names)
+            tables.append(_table(self._simulation.spec.title, "attribute", ["value"], rows, len(names)))
         if pending := views.pending_timers(self._simulation, self._v):
-            rows = ((str(call.number), {"value": f"{call} {when}", "old": None}) for call, when in pending)
-            tables.append(_table("Timers", "timer", "call", rows, len(pending)))
+            rows = (
+                (str(call.number), [{"value": str(x), "old": None} for x in (when, call)])
+                for call, when in pending
+            )
+            tables.append(_table("Timers", "timer", ["due", "call"], rows, len(pending)))
         return changes, tables
 
 
 def _table(
-    title: str, index: str, column: str, rows: Iterable[tuple[str, Any]], count: int
+    title: str, index: str, columns: list[str], rows: Iterable[tuple[str, Any]], count: int
 ) -> dict[str, Any]:
     shown = zip(range(MOST_ROWS), rows, strict=False)
     return {
         "title": title,
         "index": index,
-        "columns": [{"name": column, "label": ""}],
-        "rows": [{"label": label, "cells": [cell]} for _, (label, cell) in shown],
+        "columns": [{"name": column, "label": ""} for column in columns],
+        "rows": [{"label": label, "cells": cells} for _, (label, cells) in shown],
         "has_more": count > MOST_ROWS,
         "has_unused": False,
     }

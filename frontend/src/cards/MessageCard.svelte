@@ -116,7 +116,7 @@
     {#if row?.message.fields.length}
       <span class="mono">
         {row.message.fields
-          .map((field) => `${field.name} ${field.value}`.replaceAll(' ', '\u00a0'))
+          .map((field) => `${field.name} ${field.value}`.replaceAll(/(?<!,) /g, '\u00a0'))
           .join(' · ')}
       </span>
     {:else if row}It has no fields.{:else}{found ?? 'Loading its fields…'}{/if}
@@ -137,5 +137,6 @@
   }
   .mono {
     font-variant-ligatures: none;
+    overflow-wrap: anywhere;
   }
 </style>

@@ -158,9 +158,9 @@ def test_a_message_shows_each_change_even_in_a_value_that_is_cut_off():
     assert (timer["how"], timer["place"]["line"]) == ("timer", line_of("self.after(1"))
     attributes, timers = call["tables"]
     assert {"label": "self.by", "cells": [{"value": "{1: A, 2: A}", "old": "{}"}]} in attributes["rows"]
-    assert [row["cells"][0]["value"] for row in timers["rows"]] == [
-        "self.flush('due') at 4.500 s",
-        "self.flush('late') at 50.000 s",
+    assert [[cell["value"] for cell in row["cells"]] for row in timers["rows"]] == [
+        ["at 4.500 s", "self.flush('due')"],
+        ["at 50.000 s", "self.flush('late')"],
     ]
 
 

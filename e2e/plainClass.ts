@@ -1,0 +1,95 @@
+/** The life of a class in ordinary Python in the editor. It is a step of another test, whose Python has already started. */
+import { execFile } from 'node:child_process'
+import { readFile, writeFile } from 'node:fs/promises'
+import { resolve } from 'node:path'
+import { promisify } from 'node:util'
+import type { Locator, Page } from '@playwright/test'
+import { PYTHON_MS, codeField, writeCode } from './editor.ts'
+import { expect, newRun, until } from './page.ts'
+
+/** The order of the sets decides the content of the messages, and so the digest. */
+const CODE = `from dataclasses import dataclass, field
+from ringcast import Protocol, Publication, message
+
+@dataclass
+class Route:
+    hops: set[tuple[str, int]] = field(default_factory=set)
+
+class MyFlood(Protocol):
+    wait_s: float = 0.375
+
+    def start(self):
+        self.seen = set()
+        self.words = {"ring", "tree", "mesh", "star", "line", "grid"}
+
+    def publish(self, p: Publication):
+        self.flood(None, p, Route(), [])
+
+    @message
+    def flood(self, sender, p: Publication, route: Route, order: list[str]):
+        if p.id not in self.seen:
+            self.seen.add(p.id)
+            self.deliver(p)
+            print(p, "from", sender)
+            route.hops |= {(word, self.random.randrange(99)) for word in self.words}
+            self.after(self.wait_s, self.all.flood, p, route, [word for word, _ in route.hops])
+`
+
+/** The editor must be open beside a paused run on a line of three nodes, in which node 1 publishes twice for node 2. */
+export async function editPlainClass(page: Page, folder: string): Promise<void> {
+  const button = (name: string): Locator => page.getByRole('button', { name, exact: true })
+  const said = page.getByTestId('step').getByRole('status')
+  await page.getByRole('combobox', { name: 'Start from' }).selectOption({ label: 'New protocol' })
+  await expect(codeField(page)).toContainText('class MyFlood(Protocol):')
+  await writeCode(page, CODE)
+
+  await button('First PUB').click()
+  await until(page, () => window.ringcast.protocol === 'my-flood', PYTHON_MS)
+  await expect(said).toHaveText('Node 1: a timer called self.all.flood.')
+
+  await page.getByLabel('Go to a rule').selectOption({ label: 'flood' })
+  await page.locator('.cm-line', { hasText: 'self.deliver(p)' }).click()
+  await page.keyboard.press('F9')
+  await button('Continue').click()
+  await expect(said).toHaveText('Node 0 got FLOOD from 1.')
+  await expect(page.getByLabel('Printed by the code')).toContainText('p1 from 1')
+  await expect(page.getByTestId('got')).toContainText("['grid', 'line', 'mesh', 'ring', 'star', 'tree']")
+  await expect(page.getByTestId('changed')).toHaveText(/self\.seen\s+from set\(\)\s+→\s+to \{1\}\s+added 1/)
+  await expect(page.locator('.cm-ran', { hasText: 'self.after(' })).toHaveAttribute(
+    'data-sent',
+    'a timer for self.all.flood',
+  )
+  await button('Continue').click()
+  await expect(said).toHaveText('Node 2 got FLOOD from 1.')
+  await button('Continue backwards').click()
+  await expect(said).toHaveText('Node 0 got FLOOD from 1.')
+
+  await button('Share').click()
+  const link = await page.getByTestId('share-url').inputValue()
+  await button('Cite').click()
+  const cited = await page.getByTestId('bibtex').inputValue()
+  const [, digest, end_s = ''] = /Digest (\w+) .*until ([\d.]+) -\{\}-plugin my-flood\.py/.exec(cited) ?? []
+  const [scenario] = await Promise.all([page.waitForEvent('download'), button('Scenario').click()])
+  await page.keyboard.press('Escape')
+  await scenario.saveAs(resolve(folder, 'scenario.json'))
+  await writeFile(resolve(folder, 'my-flood.py'), CODE)
+  const flags = [
+    '--until',
+    end_s,
+    '--plugin',
+    resolve(folder, 'my-flood.py'),
+    '--report',
+    resolve(folder, 'report.json'),
+  ]
+  await promisify(execFile)(
+    '.venv/bin/python',
+    ['-m', 'backend.cli', 'run', resolve(folder, 'scenario.json'), ...flags],
+    { cwd: resolve(import.meta.dirname, '..') },
+  )
+  expect(JSON.parse(await readFile(resolve(folder, 'report.json'), 'utf8'))).toMatchObject({ digest })
+
+  await page.goto(link)
+  await expect(page.getByTestId('shared-change')).toContainText('class Route')
+  await newRun(page, () => button('Run this code').click())
+  await until(page, () => window.ringcast.verified === true, PYTHON_MS)
+}
