@@ -1,5 +1,6 @@
 """Finds the functions and classes that belong to a protocol's class: those of its modules that it can reach."""
 
+import builtins
 import dis
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -30,7 +31,7 @@ class OwnCode:
     def _enter(self, thing: Any) -> list[Any]:
         """Note a function or class of the protocol. Returns what can be reached from it."""
         if isinstance(thing, type):
-            if thing.__module__ not in self._modules:
+            if thing.__module__ not in self._modules or getattr(builtins, thing.__name__, None) is thing:
                 return []
             self.classes.append(thing)
             return [*vars(thing).values(), *thing.__bases__]
@@ -39,7 +40,7 @@ class OwnCode:
                 return []
             held = [*_held_by(thing), getattr(thing, "__wrapped__", None)]
             is_generated = "__create_fn__" in thing.__code__.co_qualname  # by `dataclass`
-            if thing.__globals__.get("__name__") not in self._modules or is_generated:
+            if thing.__globals__.get("__name__", "builtins") not in self._modules or is_generated:
                 return held if is_generated else held[-1:]
             self.functions.append(thing)
             return held + [thing.__globals__.get(name) for name in sorted(global_names(thing.__code__))]
@@ -62,12 +63,16 @@ class OwnCode:
         return any(step.opname in ("LOAD_ATTR", "LOAD_METHOD") and step.argval == name for step in steps)
 
     def counted_names(self) -> list[str]:
-        """The strings that are written in calls of a method `count`. This needs no source."""
+        """The strings that are written in calls of `self.count` or `node.count`. This needs no source."""
         found = set()
         for code in self.codes:
             steps = list(dis.get_instructions(code))
             for k, step in enumerate(steps):
-                if step.opname in ("LOAD_ATTR", "LOAD_METHOD") and step.argval == "count":
+                if (
+                    step.opname in ("LOAD_ATTR", "LOAD_METHOD")
+                    and step.argval == "count"
+                    and _is_node(steps[k - 1])
+                ):
                     found.update(_strings_of_call(steps[k + 1 :], step))
         return sorted(found)
 
@@ -89,6 +94,14 @@ def _held_by(function: FunctionType) -> Iterator[Any]:
 
 def _method_of(thing: Any) -> list[Any]:
     return [thing.__func__] if isinstance(thing, classmethod | staticmethod) else []
+
+
+def _is_node(load: dis.Instruction) -> bool:
+    """Later versions of Python load two variables with one instruction."""
+    return (load.argval[-1] if isinstance(load.argval, tuple) and load.argval else load.argval) in (
+        "self",
+        "node",
+    )
 
 
 def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) -> list[str]:

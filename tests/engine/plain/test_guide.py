@@ -1,0 +1,38 @@
+"""The protocols in docs/your-own-protocol.md run as the guide says."""
+
+import ast
+import re
+import runpy
+from pathlib import Path
+
+import pytest
+
+import ringcast
+from backend.cli.main import main
+
+GUIDE = (Path(__file__).parents[3] / "docs" / "your-own-protocol.md").read_text("utf-8")
+FIRST, SECOND = re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL)
+
+pytestmark = pytest.mark.usefixtures("own_registry")
+
+
+def test_the_first_protocol_is_the_template_without_its_comments(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    main(["new", "my-flood", "--plain"])
+    written = re.sub(r'""".*"""', "", (tmp_path / "my-flood.py").read_text("utf-8"))
+    assert ast.dump(ast.parse(written)) == ast.dump(ast.parse(FIRST))
+
+
+def test_the_second_protocol_prints_what_the_guide_shows(tmp_path, capsys):
+    (tmp_path / "repairing.py").write_text(SECOND, "utf-8")
+    runpy.run_path(str(tmp_path / "repairing.py"))
+    assert f"```text\n{capsys.readouterr().out}```" in GUIDE
+
+
+def test_a_class_without_source_keeps_its_counters_and_warns_of_its_sets():
+    namespace = {}
+    exec(
+        SECOND.replace("print(", "(").replace("self.known = {}", "self.known = {}; 'a'.count('b')"), namespace
+    )  # noqa: S102
+    assert ringcast.protocols()["repairing"].counters == ("repairs",)
+    assert any("has not kept the source" in warning for warning in namespace["report"]["warnings"])
