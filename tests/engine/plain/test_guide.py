@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 import ringcast
-from backend.cli.main import main
+from backend.cli import main
 
 GUIDE = (Path(__file__).parents[3] / "docs" / "your-own-protocol.md").read_text("utf-8")
 FIRST, SECOND = re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL)
@@ -33,6 +33,6 @@ def test_a_class_without_source_keeps_its_counters_and_warns_of_its_sets():
     namespace = {}
     exec(
         SECOND.replace("print(", "(").replace("self.known = {}", "self.known = {}; 'a'.count('b')"), namespace
-    )  # noqa: S102
+    )
     assert ringcast.protocols()["repairing"].counters == ("repairs",)
     assert any("has not kept the source" in warning for warning in namespace["report"]["warnings"])
