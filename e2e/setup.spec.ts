@@ -120,6 +120,7 @@ test('a node that is added where links follow from a range is linked to those in
   await clickNode(page, await page.evaluate(() => window.ringcast.nodes()[100] ?? ''))
   await until(page, () => window.ringcast.nodes().length === 235)
   await until(page, () => window.ringcast.links.some((link) => link.includes('new-234')))
+  await until(page, () => window.ringcast.selected === 'new-234')
 })
 
 test('a start that waits for its check can be cancelled, and starts only once @slow', async ({ page }) => {

@@ -1,5 +1,6 @@
 <!-- Subscribes some nodes, which are chosen at random. -->
 <script lang="ts">
+  import { nodeCount } from '../run/model'
   import { run } from '../run/run.svelte'
   import { submit } from '../util/forms'
   import { subscribeSome } from './actions'
@@ -8,8 +9,8 @@
   let { ondone }: { ondone: () => void } = $props()
 
   const id = $props.id()
-  let k = $state(Math.min(8, run.world.n))
-  const valid = $derived(Number.isInteger(k) && k >= 1 && k <= run.world.n)
+  let k = $state(Math.min(8, nodeCount(run.world)))
+  const valid = $derived(Number.isInteger(k) && k >= 1 && k <= nodeCount(run.world))
 
   function subscribe(): void {
     if (!valid) return
@@ -26,7 +27,7 @@
       class="input"
       type="number"
       min="1"
-      max={run.world.n}
+      max={nodeCount(run.world)}
       step="1"
       aria-label="How many nodes"
       bind:value={k}

@@ -33,6 +33,9 @@ export interface World {
   removed?: ReadonlySet<number>
 }
 
+/** The number of nodes that have not been removed. */
+export const nodeCount = ({ n, removed }: Pick<World, 'n' | 'removed'>): number => n - (removed?.size ?? 0)
+
 /** The node columns that the page reads, as `columnOf` calls them. */
 export const COLUMNS = [
   'flags',

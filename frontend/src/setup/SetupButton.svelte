@@ -1,6 +1,7 @@
 <!-- The sentence that says what is simulated. It opens the set-up panel, which is loaded on demand. -->
 <script lang="ts">
   import { mobilityOf } from '../run/mobility'
+  import { nodeCount } from '../run/model'
   import { run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -10,7 +11,7 @@
   import { plural } from '../util/format'
   import { sentenceOf } from './sentence'
 
-  const nodes = $derived(run.world.n - (run.world.removed?.size ?? 0))
+  const nodes = $derived(nodeCount(run.world))
   const sentence = $derived(sentenceOf(comparison.runs, nodes, run.edited))
   const rest = $derived(
     [

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { lossReasons } from '../run/measures/losses'
   import { outcomeOf } from '../run/measures/outcome'
-  import { FLAG } from '../run/model'
+  import { FLAG, nodeCount } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import type { Glyph } from '../run/symbols'
   import { comparison } from '../state/comparison.svelte'
@@ -26,11 +26,7 @@
       'wrong in an upper layer',
       ({ summary, hunting }) => !hunting && summary && summary.wrong > summary.lost,
     ],
-    [
-      'failed',
-      'switched off',
-      ({ summary, world }) => summary && summary.alive < world.n - (world.removed?.size ?? 0),
-    ],
+    ['failed', 'switched off', ({ summary, world }) => summary && summary.alive < nodeCount(world)],
     ['broker', 'broker', (shown) => shown.builds('brokers')],
     ['root', 'root', (shown) => shown.builds('tree')],
     [

@@ -9,6 +9,7 @@
   import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
   import { opening } from '../state/open.svelte'
+  import { nodeCount } from '../run/model'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
@@ -36,7 +37,7 @@
   const acts = $derived(session.owner && !run.hunting)
   /** The introduction, a poll and a phone's row for the card say what a click does. */
   const explains = $derived(!introduction.chapter && !session.poll && !ui.presenting && !media.phone)
-  const size = $derived(shown.summary ? plural(shown.world.n - (shown.world.removed?.size ?? 0), 'node') : '')
+  const size = $derived(shown.summary ? plural(nodeCount(shown.world), 'node') : '')
   const hint = $derived(`${verb} a node, link or message to ${acts ? 'fail or ' : ''}inspect it.`)
   const brief = $derived(`${verb} a node or link to ${acts ? 'fail' : 'inspect'} it.`)
 
@@ -61,7 +62,7 @@
     if (!placing || !view) return
     ui.placing = null
     const point = view.worldAt(at.x, at.y)
-    void import('./placing').then(({ place }) => place(placing, point, hit))
+    void import('./placing').then(({ place }) => place(placing, point, hit, shown))
   }
 
   onMount(() => {
@@ -101,10 +102,10 @@
   $effect(() => view?.setTint(tinting.now?.of(shown) ?? null))
 
   const text = $derived.by(() => {
-    const { summary, world } = shown
+    const { summary } = shown
     if (!summary) return ''
     return (
-      `${count(world.n)} nodes, ${count(summary.alive)} up; ${plural(summary.links, 'link')}; ${summary.subscribers} subscribe; ` +
+      `${size}, ${count(summary.alive)} up; ${plural(summary.links, 'link')}; ${summary.subscribers} subscribe; ` +
       (run.hunting ? 'a fault is hidden. ' : `${wrongNodesText(summary)}. `) +
       'Arrow keys move between nodes, Enter goes to the actions, ? lists the keys.'
     )

@@ -1,11 +1,18 @@
 /** Carries out a command that has waited for its place on the map. */
 import type { Hit, Point } from '../canvas/types'
 import { act, alive, isClient } from '../commands/actions'
-import { run } from '../run/run.svelte'
+import { run, type Run } from '../run/run.svelte'
+import { comparison } from '../state/comparison.svelte'
 import type { Placing } from '../state/openPanels.svelte'
+import { whenTrue } from '../util/whenTrue.svelte'
 
 /** Places the node that is being moved, added or linked, at a point in the network's coordinates. */
-export async function place(placing: NonNullable<Placing>, { x, y }: Point, hit: Hit | null): Promise<void> {
+export async function place(
+  placing: NonNullable<Placing>,
+  { x, y }: Point,
+  hit: Hit | null,
+  shown: Run,
+): Promise<void> {
   if (placing.do === 'attach' && placing.node !== null) {
     const router = nearest(x, y).find((v) => !isClient(v))
     if (router !== undefined) await attach(placing.node, router)
@@ -21,8 +28,17 @@ export async function place(placing: NonNullable<Placing>, { x, y }: Point, hit:
     const links = near.slice(0, 3).flatMap((v) => run.world.ids[v] ?? [])
     // Where links follow from a range, the node stands as high as the one beside it.
     const { z } = run.world
-    await act({ do: 'add-node', id: freeId(), x, y, ...(z ? { z: z[near[0] ?? -1] ?? 0 } : { links }) })
+    const id = freeId()
+    if (await act({ do: 'add-node', id, x, y, ...(z ? { z: z[near[0] ?? -1] ?? 0 } : { links }) }))
+      await selectAdded(id, shown)
   }
+}
+
+/** The server may confirm the command before it sends the network with the new node. */
+async function selectAdded(id: string, shown: Run): Promise<void> {
+  const { session } = shown
+  await whenTrue(() => shown.session !== session || shown.world.ids.includes(id))
+  if (shown.session === session) comparison.select({ node: shown.indexOf(id) }, shown)
 }
 
 export async function attach(client: number, router: number): Promise<void> {

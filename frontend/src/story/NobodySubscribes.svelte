@@ -2,13 +2,14 @@
 <script lang="ts">
   import { subscribeSome } from '../commands/actions'
   import { plural } from '../util/format'
+  import { nodeCount } from '../run/model'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { hasSubscriptions } from './misses'
   import Note from './Note.svelte'
 
   let dismissed = $state('')
-  const k = $derived(Math.min(16, Math.max(1, Math.floor(run.world.n / 3))))
+  const k = $derived(Math.min(16, Math.max(1, Math.floor(nodeCount(run.world) / 3))))
   const empty = $derived(
     run.welcomed &&
       session.owner &&

@@ -1,7 +1,7 @@
 /** Collects the scene of the story from the live run. */
 import { untrack } from 'svelte'
 import type { Comparing } from '../compare/firstDifference.svelte'
-import { FLAG } from '../run/model'
+import { FLAG, nodeCount } from '../run/model'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { ui } from '../state/openPanels.svelte'
@@ -101,7 +101,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       owner: session.owner,
       playback: state,
       routing: state,
-      failed: world.n - (world.removed?.size ?? 0) - summary.alive,
+      failed: nodeCount(world) - summary.alive,
       hasFailed: (id) => !((run.model.state.flags[run.indexOf(id)] ?? FLAG.alive) & FLAG.alive),
       subscribes: (id) => ((run.model.state.flags[run.indexOf(id)] ?? 0) & FLAG.subscriber) > 0,
       awaitsCheck: !state.playing && state.recovery.seconds.every((s) => s === null),

@@ -1,4 +1,5 @@
 /** The network of the next run: the present one, a built-in one, a generated one, or one from a file. */
+import { nodeCount } from '../../run/model'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
 import { onNewNetwork } from '../../state/nextScenario'
@@ -67,7 +68,7 @@ export class NetworkChoice {
 
   /** 0: unknown. */
   get nodes(): number {
-    if (!this.isChanged) return run.world.n - (run.world.removed?.size ?? 0)
+    if (!this.isChanged) return nodeCount(run.world)
     const clients = this.source === 'generate' ? Number(this.values['clients'] ?? 0) : 0
     return this.entry?.nodes ?? (this.scenario ? nodesOf(this.scenario.topology) + clients : 0)
   }
