@@ -87,6 +87,7 @@ test('a cut, its consequence and the healing stay in view @slow', async ({ page 
     await expect(status(page)).toContainText('The tree now uses c–d.')
     await undo(page)
     await expect(sentence(page)).toContainText('reached both subscribers')
+    await expect(page.getByTestId('story-aloud')).not.toContainText(/cut|missed/)
     await expect(missedMarks(page)).toHaveCount(0)
   })
 })

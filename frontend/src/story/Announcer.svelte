@@ -1,28 +1,18 @@
 <!-- Lets a screen reader hear the story: each turn once, no routine publications, and never in quick succession. -->
 <script lang="ts">
+  import { run } from '../run/run.svelte'
+  import { announcements } from './announcements'
   import type { Told } from './scene'
   import { plainText } from './words'
 
   let { told }: { told: Told | undefined } = $props()
 
-  /** The delay lets a burst of commands, or the answer to *Why?*, complete the sentence. */
-  const [DELAY_MS, APART_MS] = [700, 4000]
-
-  const key = $derived(told?.key ?? '')
+  // Another run, an undo or a jump in time may give the same key to another sentence.
+  const key = $derived(told?.key ? `${run.session} ${run.state?.jumps} ${told.key}` : '')
   let text = $state('')
-  let spoken = { key: '', at: -Infinity }
+  const announce = announcements((now) => (text = now))
 
-  $effect(() => {
-    if (!key || key === spoken.key) return
-    const timer = setTimeout(
-      () => {
-        text = plainText(told?.words ?? [])
-        spoken = { key, at: performance.now() }
-      },
-      Math.max(DELAY_MS, spoken.at + APART_MS - performance.now()),
-    )
-    return () => clearTimeout(timer)
-  })
+  $effect(() => announce(key, () => plainText(told?.words ?? [])))
 </script>
 
 <p class="aloud" role="status" data-testid="story-aloud">{text}</p>
