@@ -13,7 +13,7 @@
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
   import { missedSubscribers, type Missed } from './misses'
-  import { boxOnSide, freeSide } from './placeMark'
+  import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
   let { view }: { view: Picture } = $props()
 
@@ -77,7 +77,6 @@
     const links =
       shown.world.m > MOST_LINKS ? [] : Array.from(shown.world.from, (_, link) => view.anchorOf({ link }))
     return [
-      ...view.spots().map((spot) => boxAround(spot, spot.r)),
       ...links.flatMap((at) => (at ? [boxAround(at, LINK_R)] : [])),
       ...boxesOf(view.element.closest('section')?.querySelectorAll('button:not(.missed)') ?? []),
     ]
@@ -85,13 +84,18 @@
 
   /** A button keeps its side for as long as that is free. It avoids an open card if it can, so that the card can stay. */
   function arrange(): void {
-    const [before, taken] = [sides, obstacles()]
+    const [before, taken, spots] = [sides, obstacles(), view.spots()]
     const cards = boxesOf(document.querySelectorAll('.card.floating'))
     const tried = missed.toSorted((a, b) => Number(before.has(b.id)) - Number(before.has(a.id)))
     sides = new Map()
     for (const mark of tried.slice(0, MOST_TRIED)) {
-      const node = view.anchorOf({ node: shown.indexOf(mark.id) })
-      const side = [[...taken, ...cards], taken]
+      const v = shown.indexOf(mark.id)
+      const node = view.anchorOf({ node: v })
+      const rooms = spots.map((spot) => (spot.node === v ? boxAround(spot, spot.r) : roomOfOther(spot)))
+      const side = [
+        [...taken, ...cards, ...rooms],
+        [...taken, ...rooms],
+      ]
         .map((boxes) => (node ? freeSide(node, sizeOf(mark), view.size, boxes, before.get(mark.id)) : -1))
         .find((found) => found >= 0)
       if (!node || side === undefined) continue

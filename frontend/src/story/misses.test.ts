@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { boxAround } from '../canvas/room'
 import type { Publication } from '../wire/messages.gen'
 import { hasSubscriptions, missedSubscribers } from './misses'
-import { boxOnSide, freeSide } from './placeMark'
+import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
 const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>
   ({
@@ -51,4 +51,16 @@ it('puts a label below its node, or where it covers nothing, and leaves it there
   expect(placed([node], 1)).toMatchObject({ left: 60, top: 66 })
   expect(freeSide(node, size, picture, [boxOf({ ...node, r: 60 })])).toBe(-1)
   expect(freeSide({ ...node, x: -30 }, size, picture, [])).toBe(-1)
+})
+
+it('does not put a label directly under another node', () => {
+  const [node, size, picture] = [
+    { x: 100, y: 100, r: 20 },
+    { width: 80, height: 20 },
+    { width: 300, height: 300 },
+  ]
+  // The label to the right of the node would begin 4 px below this neighbour.
+  const neighbour = { x: 170, y: 66, r: 20 }
+  expect(freeSide(node, size, picture, [boxOf(neighbour)], 2)).toBe(2)
+  expect(freeSide(node, size, picture, [roomOfOther(neighbour)], 2)).toBe(0)
 })

@@ -20,6 +20,10 @@ const SIDES = [
   [-1, -1],
 ] as const
 const GAP = 4
+const CLEARANCE = 14
+
+/** The room that a label leaves around another node, so that it is not read as that node's label. A dot needs little. */
+export const roomOfOther = (node: Anchor): Box => boxAround(node, node.r + Math.min(node.r, CLEARANCE))
 
 /** The box on one side of a node. At the edge of the picture, a box above or below the node moves sideways. */
 export function boxOnSide(node: Anchor, side: number, { width, height }: Size, picture: Size): Box {
