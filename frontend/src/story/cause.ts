@@ -45,7 +45,7 @@ function undoes(other: ScenarioEvent, { do: name, link, node }: ScenarioEvent): 
   return name === 'fail-node' && other.do === 'restore-node' && [node, '*', undefined].includes(other.node)
 }
 
-/** The latest deed up to the time `now` that made all these subscribers miss the publication. */
+/** The latest deed up to the time `now` that made all these subscribers miss the publication, without its other commands. */
 export function causeOfMiss(
   why: Why | undefined,
   missed: readonly string[],
@@ -54,19 +54,24 @@ export function causeOfMiss(
 ): Deed | undefined {
   if (!why || !missed.length) return undefined
   const rows = new Map(why.rows.map((row) => [row.node, row]))
-  const isCause = (deed: Deed, k: number, id: string): boolean => {
+  const isCause = (event: ScenarioEvent, k: number, id: string): boolean => {
     const row = rows.get(id)
     if (row?.state !== 'missed') return false
     // With a repair between the deed and the publication, the explanation is about another failure of the same thing.
     const sent = why.t + (lostHop(row, why)?.start ?? 0)
-    const isRepaired = (event: ScenarioEvent): boolean =>
+    const isRepaired = (): boolean =>
       deeds.some(
         ({ t, events }, i) =>
           (i > k ? t <= sent : i < k && t > sent) && events.some((other) => undoes(other, event)),
       )
-    return deed.events.some((event) => causes(event, row, why) && !isRepaired(event))
+    return causes(event, row, why) && !isRepaired()
   }
-  return deeds.findLast((deed, k) => deed.t <= now && missed.every((id) => isCause(deed, k, id)))
+  const at = deeds.findLastIndex(
+    ({ t, events }, k) => t <= now && missed.every((id) => events.some((event) => isCause(event, k, id))),
+  )
+  const deed = deeds[at]
+  const [first, ...others] = deed?.events.filter((event) => missed.some((id) => isCause(event, at, id))) ?? []
+  return deed && first && { ...deed, events: [first, ...others] }
 }
 
 const TRACEABLE = new Set([

@@ -150,13 +150,13 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
       : summary.parts.length > 1
         ? `${nodes} were correct again`
         : 'the network healed'
-  const [all, took] = [clausesOf(deeds, scene.name), seconds(stop - first.from)]
+  const [all, took] = [clausesOf(deeds, scene.name), seconds(stop - last.t)]
   const you = deeds.every(({ own }) => own) ? 'you made ' : ''
   const clause = !all
-    ? `${outcome} ${seconds(stop - last.t)} after ${you}the last of ${plural(deeds.length, 'change')}`
+    ? `${outcome} ${took} after ${you}the last of ${plural(deeds.length, 'change')}`
     : first.from === last.from
       ? say`${outcome} ${took} after ${all}`
-      : say`${all}, and ${outcome} within ${took}`
+      : say`${all}, and ${outcome} ${took} after the last change`
   return { at: stop, told: { words: sentence(clause), key: `healed ${cause.t}`, helped: last !== first } }
 }
 
@@ -189,7 +189,7 @@ function ofDeed(scene: Scene, deed: Deed): Told {
   )
   if (!p || !canBeCause(deed)) return told
   const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), scene.deeds, deed.t)
-  return cause === deed ? ofMiss(scene, p, deed) : { ...told, asks: p.number }
+  return cause && deed.events.includes(cause.events[0]) ? ofMiss(scene, p, deed) : { ...told, asks: p.number }
 }
 
 /** null: nothing has happened yet. */

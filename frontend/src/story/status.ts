@@ -65,8 +65,14 @@ function whileWrong(scene: Scene): State {
   const { summary: s, outlook } = scene.facts
   const word = wordWhileWrong(scene.facts, scene.topic)
   const age = s.t - s.stopwatch.start
-  const lead =
-    age < INSTANT_S ? `${word}.` : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(age)}.`
+  // Below a later deed, a duration would be read as the time since that deed.
+  const predatesDeed =
+    s.stopwatch.start > 0 && (latestDeed(scene)?.from ?? 0) - s.stopwatch.start >= INSTANT_S
+  const lead = predatesDeed
+    ? `${word} since ${momentText(s.stopwatch.start)}.`
+    : age < INSTANT_S
+      ? `${word}.`
+      : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(age)}.`
   const isBuilding = s.stopwatch.phase === 'growing' && s.lost > 0 && outlook?.state !== 'overdue'
   const doubt = outlook && outlook.state !== 'promised' && !isBuilding && s.wrong > 0 && DOUBTS[outlook.state]
   return {

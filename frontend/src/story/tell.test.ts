@@ -105,6 +105,17 @@ describe('a missed publication', () => {
     expect(said(afterCut({ deeds, answers: lostAt('c', 'e', 'dead-link') }))).toMatch(/^You cut e–c, so/)
   })
 
+  it('follows only from those commands of one pause that the explanation names', () => {
+    const deeds = deedsOf(
+      ['G', 'Q'].map((node) => ({ do: 'fail-node', t: 31.5, node }) as const),
+      0,
+    )
+    for (const node of ['G', 'Q'])
+      expect(said(afterCut({ deeds, answers: lostAt('J', node, 'dead-node') }))).toBe(
+        `You switched off node ${node}, so node a missed the publication from node r.`,
+      )
+  })
+
   it('is not blamed on a cut that had been repaired before the link failed again', () => {
     const deeds = deedsOf(
       [
@@ -208,10 +219,10 @@ it('tells alike commands of the scenario together with their healing', () => {
   const after = (all: ScenarioEvent[]): string =>
     said(sceneWith(factsAt(25, watch), { deeds: deedsOf(all, 2) }))
   expect(after(events)).toBe(
-    'Nodes a and b subscribed to “news”, and all nodes were up to date within 2.6 s.',
+    'Nodes a and b subscribed to “news”, and all nodes were up to date 1.6 s after the last change.',
   )
   expect(after([events[0]!, { ...events[1]!, do: 'unsubscribe' }])).toBe(
-    'Node a subscribed to “news”, then node b unsubscribed from “news”, and all nodes were up to date within 2.6 s.',
+    'Node a subscribed to “news”, then node b unsubscribed from “news”, and all nodes were up to date 1.6 s after the last change.',
   )
 })
 
@@ -238,7 +249,7 @@ describe('the healing names only what the timeline shows', () => {
       3,
     )
     expect(mainText(story)).toBe(
-      'A fault corrupted the tree layer of n5 and n4, then n5 subscribed, and the network healed within 22.4 s.',
+      'A fault corrupted the tree layer of n5 and n4, then n5 subscribed, and the network healed 0.9 s after the last change.',
     )
     expect(story.status.text).toBe(
       'All 6 nodes are correct. This protocol does not promise to heal by itself.',
@@ -269,6 +280,12 @@ describe('the healing names only what the timeline shows', () => {
     expect(mainText(story)).toBe('You switched off b3.')
     expect(story.status.text).toContain('2 publications are kept for node s, which is out of reach.')
   })
+})
+
+it('gives the start of a healing that began before the latest command', () => {
+  const deeds = deedsOf([CUT, { do: 'corrupt', t: 43.6, node: '*' }], 0)
+  const story = tell(sceneWith(factsAt(43.6, { ...HEALING, more: 1 }), { deeds }))
+  expect([mainText(story), story.status.lead]).toEqual(['You corrupted every node.', 'Healing since 0:31.'])
 })
 
 it('does not describe the state before a command that has just been given', () => {

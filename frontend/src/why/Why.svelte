@@ -9,11 +9,11 @@
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
   import Origin from '../ui/Origin.svelte'
-  import { durationText, momentText } from '../util/format'
-  import { latestFault } from '../run/measures/history'
+  import { momentText } from '../util/format'
   import type { Run } from '../run/run.svelte'
   import { api, asProblem, patiently } from '../wire/api'
   import type { Why, WhyEntry } from '../wire/messages.gen'
+  import { faultsBefore } from './faultsBefore'
   import { missed, question } from './waterfall'
   import Messages from './Messages.svelte'
   import Waterfall from './Waterfall.svelte'
@@ -91,7 +91,7 @@
   const names = $derived(new Map(run.world.ids.map((id, v) => [id, run.world.names[v] ?? id])))
   const nameOf = (id: string): string => names.get(id) ?? id
   const data = $derived(known?.data)
-  const fault = $derived(why && latestFault(run.scenario?.events ?? [], why.t, run))
+  const faults = $derived(why && faultsBefore(run.scenario?.events ?? [], why.t, run))
   const lit = $derived(hop === null ? undefined : why?.hops[hop])
   const chosen = $derived(why?.rows[row])
   /** The entry that decided the lit hop; of a missed subscriber the one that its reason names. */
@@ -144,9 +144,8 @@
         <h1 class="page-title">{question(why)}</h1>
         <p class="mute">
           {comparison.titleOf(run)}: {data ? `“${data}”` : `p${publication}`}, published by
-          {nameOf(why.node)} at {momentText(why.t)}{#if fault},
-            {durationText(why.t - fault.t)} after {fault.subject}
-            {fault.past}{/if}. Each solid bar is one message; pale bars are shared with a row above.
+          {nameOf(why.node)} at {momentText(why.t)}{faults ? `, ${faults}` : ''}. Each solid bar is one
+          message; pale bars are shared with a row above.
         </p>
         {#if why.rows.some(({ t }) => t === null)}
           <ul

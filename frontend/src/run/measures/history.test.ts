@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { addSample } from '../frames'
 import { FLAG, createCurves, createState } from '../model'
-import { latestFault, previewEvent, replayStopwatch } from './history'
+import { previewEvent, replayStopwatch } from './history'
 import type { ScenarioEvent } from '../scenario'
 
 const names = { name: (id: string) => id, indexOf: () => 0 }
@@ -17,18 +17,6 @@ it('finds the same reading again in the curves', () => {
   const reading = replayStopwatch(curves, events, 9.5, names).read()
   expect(reading).toMatchObject({ phase: 'legitimate', start: 6, cause: { subject: 'x' }, more: 0 })
   expect(reading.stop).toBeCloseTo(8)
-})
-
-it('finds the latest fault of the minute before', () => {
-  const events: ScenarioEvent[] = [
-    { do: 'fail-node', node: 'x', t: 6 },
-    { do: 'fail-link', link: ['a', 'b'], t: 4 },
-    { do: 'publish', node: 'y', t: 7 },
-    { do: 'fail-node', node: 'later', t: 9 },
-  ]
-  expect(latestFault(events, 8, names)).toMatchObject({ t: 6, subject: 'x', past: 'failed' })
-  expect(latestFault(events, 5, names)).toMatchObject({ t: 4 })
-  expect(latestFault(events, 80, names)).toBeNull()
 })
 
 it('shows a failure before the frame that brings it', () => {

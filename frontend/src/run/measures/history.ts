@@ -25,16 +25,6 @@ export function causeOf(event: ScenarioEvent, names: Names): Cause {
   return { t, end, subject, past, effect: effectOf(event), moves, spreads: SPREADS[event.do] }
 }
 
-/** The latest fault up to `until`, if it was in the minute before; null: there was none. */
-export function latestFault(events: readonly ScenarioEvent[], until: number, names: Names): Cause | null {
-  const faults = events.filter((event) => {
-    const age = until - (event.t ?? 0)
-    return age >= 0 && age < 60 && effectOf(event) === 'fault'
-  })
-  const latest = faults.toSorted(byTime).at(-1)
-  return latest ? causeOf(latest, names) : null
-}
-
 const byTime = (a: ScenarioEvent, b: ScenarioEvent): number => (a.t ?? 0) - (b.t ?? 0)
 
 /** Replays the run up to `until`, after a jump in time. */

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest'
+import type { ScenarioEvent } from '../run/scenario'
+import { faultsBefore } from './faultsBefore'
+
+const EVENTS: ScenarioEvent[] = [
+  { do: 'fail-node', node: 'Q', t: 6 },
+  { do: 'fail-node', node: 'G', t: 4 },
+  { do: 'publish', node: 'K', t: 7 },
+]
+
+it.each([
+  [3, ''],
+  [4, 'just after G failed'],
+  [5, '1.0 s after G failed'],
+  [8, '2.0 s after the last of 2 faults'],
+  [65, '59 s after Q failed'],
+  [80, ''],
+])('names a fault of the minute before %d s only if it is the only one', (t, text) =>
+  expect(faultsBefore(EVENTS, t, { name: String, indexOf: () => 0 })).toBe(text),
+)
