@@ -37,7 +37,8 @@
     title="Replayed identically, with the same messages at the same times: digest {session.expected}"
     data-testid="identical"
   >
-    <GlyphIcon name="ok" size={14} /><span class="words">Replayed identically</span>
+    <!-- Where the words have no room, a green tick would seem to say that the network is correct. -->
+    <Icon name="back" small /><span class="words">Replayed identically</span>
   </span>
 {:else if verified === false}
   <span
@@ -71,7 +72,7 @@
     white-space: nowrap;
   }
   .identical {
-    color: var(--legit);
+    color: var(--ink-2);
   }
   .different {
     color: var(--wrong-ink);
