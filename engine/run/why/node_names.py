@@ -5,10 +5,10 @@ from collections.abc import Sequence
 
 
 def in_sentences(names: Sequence[str]) -> list[str]:
-    """The names, with "node" before each name that is a number."""
-    return [f"node {name}" if name.isdecimal() else name for name in names]
+    """The names, with "node" before each name that is a number or would be read as the pronoun "I"."""
+    return [f"node {name}" if name.isdecimal() or name == "I" else name for name in names]
 
 
 def capitalised(text: str) -> str:
     """Writes "Node 51" where that begins a sentence. Other names keep their case."""
-    return re.sub(r"(^|\. )node (?=\d)", r"\1Node ", text)
+    return re.sub(r"(^|\. )node (?=\d|I\b)", r"\1Node ", text)

@@ -116,7 +116,7 @@ class Facts:
             r"(?<![Nn]ode )(?<!position )(?<!number, )(?<![\w.-])\d++(?![\w-]|[.\d]* s\b)", sentence
         )
         assert bare is None or bare[0] not in self.names, sentence
-        sentence = re.sub(r"\b[Nn]ode (?=\d)", "", sentence)
+        sentence = re.sub(r"\b[Nn]ode (?=\d|I\b)", "", sentence)
         found = re.fullmatch(SENTENCES[reason.kind], sentence)
         assert found is not None, sentence
         given = {name.rstrip("2"): x for name, x in found.groupdict().items() if x is not None}
