@@ -11,9 +11,7 @@ class HealingFigures(BaseModel):
     t: float
     cause: dict[str, Any] | None = Field(description="the command, as in a scenario document; null: power-on")
     more: int = Field(description="other faults of the same moment")
-    healed: bool | None = Field(
-        description="whether all layers were correct then; null: no layer has a judge"
-    )
+    healed: bool | None = Field(description="whether all layers were correct then; null: no judge can tell")
     promised: bool | None = Field(
         description="whether the protocol promises to heal this; null: it has healed"
     )

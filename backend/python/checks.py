@@ -21,8 +21,6 @@ from engine.core.promises import Promise
 from engine.documents.field_types import as_whole
 from engine.documents.limits import MAX_SEED
 from engine.plain.protocol import Protocol
-from engine.plugins.classes import is_protocol_class
-from engine.registry import register
 
 
 @dataclass(frozen=True)
@@ -77,9 +75,6 @@ def check(
     for name in names:
         if name not in list(Promise):
             raise ScenarioError("promises", name, ", ".join(Promise), "unknown promise")
-    given: Any = protocol
-    if is_protocol_class(given):
-        protocol = register(given)[0].name
     with under_check(protocol) as chosen, progress_bar("check", 1) as bar:
 
         def show(progress: CheckProgress) -> None:

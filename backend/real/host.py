@@ -26,7 +26,6 @@ from engine.core.declare import NONE, Content, Env, Field, Input, Overflows, Pro
 from engine.core.errors import ProtocolBug
 from engine.core.port import add_to_counter
 from engine.core.simulator import JITTER
-from engine.plain.held import publications_held
 
 IDS = 1 << 31
 LARGEST = (1 << 63) - 1
@@ -198,7 +197,7 @@ class Host:
     def _still_held(self) -> dict[int, bytes]:
         if self._spec.objects is None:
             return {}
-        held = set(publications_held(self.st.own.node[self.v]))
+        held = set(self._spec.objects.publications(self.st, self.v))
         return dict([entry for entry in self._older_payloads.items() if entry[0] in held][-PAYLOADS:])
 
     def _payload(self, publication: int) -> bytes | None:

@@ -4,11 +4,13 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from os import PathLike
 from pathlib import Path
+from typing import Any, cast
 
 from engine import registry
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.plugins import load
+from engine.plugins.classes import is_protocol_class
 
 
 @contextmanager
@@ -18,7 +20,9 @@ def under_check(protocol: object) -> Iterator[str]:
     Within the block, a protocol from a file has its loops limited. Afterwards it is registered without the limit, so that
     its counterexample can be simulated on both engines. A protocol without a file has no source in which to limit loops.
     """
-    built_in = registry.BUILT_IN.values()
+    built_in, given = registry.BUILT_IN.values(), cast(Any, protocol)
+    if is_protocol_class(given):
+        protocol = registry.register(given)[0].name
     if isinstance(protocol, PathLike) or (isinstance(protocol, str) and protocol.endswith(".py")):
         file = Path(protocol)
         path, text = str(file.resolve()), load.read(file)
@@ -32,7 +36,7 @@ def under_check(protocol: object) -> Iterator[str]:
         elif isinstance(protocol, ProtocolSpec):
             limited = spec = registry.register(protocol)[0]
     else:
-        allowed = "a name, a ProtocolSpec, or the path of a Python file"
+        allowed = "a name, a subclass of Protocol, a ProtocolSpec, or the path of a Python file"
         raise ScenarioError("protocol", protocol, allowed, "not a protocol")
     registry.PROTOCOLS[spec.name] = limited
     try:

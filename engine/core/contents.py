@@ -29,6 +29,10 @@ class Packed:
         """Whether a correct node could have sent these numbers."""
         raise NotImplementedError
 
+    def check_received(self, channels: int, ids: int) -> None:
+        """Raise ValueError if it is malformed or too deeply nested, or if a channel or a node exceeds its limit."""
+        raise NotImplementedError
+
     def corrupted(self, stream: Any, env: Any) -> Any:
         """A well-formed message with random values."""
         raise NotImplementedError
@@ -96,6 +100,15 @@ class NodeObjects(Protocol):
 
     def timers(self, st: Any, v: int) -> Mapping[Any, Call]:
         """The pending timers of node v, by the message that it will get."""
+
+    def is_cancelled(self, st: Any, v: int, m: Any) -> bool:
+        """Whether this pending message of node v belongs to a cancelled timer, so that it will have no effect."""
+
+    def publications(self, st: Any, v: int) -> Sequence[int]:
+        """The numbers of the publications in the attributes and pending timers of node v, each once."""
+
+    def count_values(self, st: Any, v: int) -> int:
+        """How many single values the attributes of node v hold. A publication has three."""
 
     def saved(self, node: Any) -> str:
         """An entry of the field `node` as text. Raises ProtocolBug."""

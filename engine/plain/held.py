@@ -60,8 +60,3 @@ def publications_held(node: Any) -> list[int]:
         return []
     timers = [(timer._function, timer._arguments) for timer in node._ringcast_timers.values()]
     return list(dict.fromkeys(x.id for x, _ in values_in([vars(node), timers]) if isinstance(x, Publication)))
-
-
-def is_pending(node: Any, m: Any) -> bool:
-    """Whether this message of a node to itself is a timer that has not been cancelled."""
-    return isinstance(node, Protocol) and getattr(m, "timer", None) in node._ringcast_timers

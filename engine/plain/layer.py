@@ -13,6 +13,7 @@ from engine.layers import neighbourhood
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hello
 from engine.plain.calls import call_of
+from engine.plain.held import count_values, publications_held
 from engine.plain.messages import Signature
 from engine.plain.own_code import OwnCode
 from engine.plain.parameters import Parameters
@@ -80,6 +81,15 @@ class Objects:
     def timers(self, st: Any, v: int) -> Mapping[Any, Call]:
         pending = getattr(st.own.node[v], "_ringcast_timers", {})
         return {timer._fire: call_of(timer, self._arguments) for timer in pending.values()}
+
+    def is_cancelled(self, st: Any, v: int, m: Any) -> bool:
+        return type(m) is Fire and m.timer not in getattr(st.own.node[v], "_ringcast_timers", ())
+
+    def publications(self, st: Any, v: int) -> Sequence[int]:
+        return publications_held(st.own.node[v])
+
+    def count_values(self, st: Any, v: int) -> int:
+        return count_values(self.variables(st, v).values())
 
     def saved(self, node: Any) -> str:
         return self._saver.saved(node) if isinstance(node, Protocol) else ""

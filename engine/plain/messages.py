@@ -13,11 +13,14 @@ from engine.core.declare import NONE, Env, Ints, Message
 from engine.core.errors import ProtocolBug
 from engine.core.rng import Stream
 from engine.plain.encoding import SMALL, Declared, Reader, Types, Unfit, Writer
+from engine.plain.held import values_in
 from engine.plain.values import NodeId, Publication, node_id
 
 SENDABLE = (
     "numbers, strings, nodes, publications, dataclasses, and lists, tuples, sets and dictionaries of these"
 )
+DEEPEST = 16
+"""Containers within each other, in a message from a real network."""
 _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
 
 
@@ -129,6 +132,23 @@ class _Arguments(Packed):
             return bool(self.signature.pack(self.signature.unpack(self, str)) == self)
         except Exception:  # the words may be anything
             return False
+
+    def check_received(self, channels: int, ids: int) -> None:
+        try:
+            arguments = self.arguments(str)
+        except Exception as error:  # the words may be anything
+            raise ValueError("its words do not have the declared types") from error
+        for value, depth in values_in(arguments.values()):
+            if depth > DEEPEST:
+                raise ValueError(f"its containers are nested more than {DEEPEST} deep")
+            is_publication = isinstance(value, Publication)
+            if is_publication and not 0 <= value.channel < channels:
+                raise ValueError("a publication has an unknown channel")
+            node = value.publisher if is_publication else value
+            if isinstance(node, NodeId) and not NONE < node < ids:
+                raise ValueError("no node can have this id")
+        if not self.is_well_formed():  # last, because it sorts sets, whose cost grows with their depth
+            raise ValueError("its words are not those of its values")
 
     def corrupted(self: Any, stream: Stream, env: Env) -> Any:
         values = self.signature.unpack(self, str)

@@ -6,10 +6,9 @@ missed once it has been quiet, and each timer that was still pending then has ex
 
 from collections.abc import Sequence
 
-from engine.core.simulator import Simulator
-from engine.plain.held import is_pending, publications_held
 from engine.run.deliveries import Publication
 from engine.run.state import RunState
+from engine.run.views import due_timers
 
 
 class HeldPublications:
@@ -20,15 +19,13 @@ class HeldPublications:
 
     def waiting(self, run: RunState, publications: Sequence[Publication]) -> int:
         """How many of these publications a timer may still send."""
-        sim, missing = run.simulation.sim, [p for p in publications if p.missing()]
-        if run.protocol.objects is None or run.simulation.is_real or not missing:
+        simulation, objects = run.simulation, run.protocol.objects
+        if objects is None or simulation.is_real or not (missing := [p for p in publications if p.missing()]):
             return 0
-        assert isinstance(sim, Simulator)
-        nodes = [node if alive else None for node, alive in zip(sim.st.own.node, sim.alive, strict=True)]
-        numbers = {number for node in nodes for number in publications_held(node)}
+        st, nodes = simulation.state(), [v for v, is_alive in enumerate(simulation.sim.alive) if is_alive]
+        numbers = {number for v in nodes for number in objects.publications(st, v)}
         held = [p for p in missing if p.number in numbers]
         if (last_s := max((p.last for p in held), default=-1.0)) > self._last_s:
-            events = (event for event in sim.event_queue if event[1] >= sim.crash_seq[event[2]])
-            due = (t for t, _, v, _, _, m in events if is_pending(nodes[v], m))
+            due = (t for t, v, _ in due_timers(simulation) if simulation.sim.alive[v])
             self._last_s, self._until_s = last_s, max(due, default=-1.0)
         return len(held) if run.now <= self._until_s else 0

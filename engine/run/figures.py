@@ -119,15 +119,16 @@ def _healings(run: Run, published: list[Publication], waiting: list[Publication]
             causes.setdefault(event.t, []).append(event)
     recoveries = list(run.recoveries.all) if run.layers else []
     for t, following in list(pairwise([*causes, run.now]))[-LATEST:]:
-        ends = (r.end for r in recoveries if t == r.t or t < r.t < following)
-        end = next((end for end in ends if end is not None), None)
+        own = [r for r in recoveries if t == r.t or t < r.t < following]
+        is_judged = bool(run.layers) and all(r.is_judged(run.protocol) for r in own)
+        end = next((r.end for r in own if is_judged and r.end is not None), None)
         until = following if end is None else end
         faults = list(map(_plain, causes[t]))
         yield {
             "t": t,
             "cause": faults[0] if faults else None,
             "more": len(faults[1:]),
-            "healed": end is not None if run.layers else None,
+            "healed": end is not None if is_judged else None,
             "promised": None if end is not None else outlook(run, t).state != "unpromised",
             "seconds": until - t,
             # A fault may take a round to show, so a shorter time of correct layers does not count yet.

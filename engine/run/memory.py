@@ -11,7 +11,6 @@ from engine.core.declare import NONE, Env, Input, Layer, ProtocolSpec, fields
 from engine.core.errors import ScenarioError
 from engine.core.storage import entries
 from engine.documents import limits
-from engine.plain.held import count_values
 
 ENTRY = 8
 """Bytes of an entry in a list; in the compiled engine it takes that or less."""
@@ -94,7 +93,7 @@ def values_in_use(layer: Layer, st: Any) -> int:
     power-on, the row is free. Of objects, the values in their attributes count.
     """
     if layer.objects is not None:
-        return sum(count_values(layer.objects.variables(st, v).values()) for v in range(st.env.n))
+        return sum(layer.objects.count_values(st, v) for v in range(st.env.n))
     tables: dict[tuple[str, ...], list[str]] = {}
     starts = {}
     for field in fields(layer.state):

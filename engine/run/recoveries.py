@@ -37,11 +37,13 @@ class Recovery:
         times = [t for t in self.since if t is not None]
         return max(times, default=None) if len(times) == len(self.since) else None
 
+    def is_judged(self, spec: ProtocolSpec) -> bool:
+        """Whether the judges can see the damage. No judge sees the attributes of a corrupted class."""
+        return spec.objects is None or "corrupt" not in self.caused_by
+
     def healed_s(self, spec: ProtocolSpec) -> float | None:
-        """From the fault to `end`; None also after a corruption of a class, because no judge sees its attributes."""
-        if self.end is None or (spec.objects is not None and "corrupt" in self.caused_by):
-            return None
-        return self.end - self.t
+        """From the fault to `end`; None: it has not healed, or that is unknown."""
+        return self.end - self.t if self.end is not None and self.is_judged(spec) else None
 
     def seconds(self) -> list[float | None]:
         """From the fault to legitimacy, by layer."""

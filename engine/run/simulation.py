@@ -305,6 +305,8 @@ class InterpretedSimulation(Simulation):
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
         sim = self.sim
         queued = (event for event in sim.event_queue if event[1] >= sim.crash_seq[event[2]])
+        if (objects := self.spec.objects) is not None:
+            queued = (event for event in queued if not objects.is_cancelled(sim.st, event[2], event[5]))
         events = chain(sim.frames_in_flight, queued)
         found = [event[5] for event in events if event[5] is not None and event[4] in kinds]
         found += [copy.message for copy in sim.delayed if copy.kind in kinds]

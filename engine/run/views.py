@@ -1,5 +1,6 @@
 """What readers see of a simulation: wire columns, the inspector, the parts of a report. Nothing here changes anything."""
 
+from collections.abc import Iterator
 from math import inf
 from typing import Any
 
@@ -145,14 +146,26 @@ def facts(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, 
     return found if layer.objects is None else found + _timer_facts(simulation, v)
 
 
+def due_timers(simulation: Simulation) -> Iterator[tuple[float, int, Any]]:
+    """The time, node and message of each pending timer of an object."""
+    if (objects := simulation.spec.objects) is None:
+        return
+    sim = simulation.readable()
+    for t, seq, v, _, _, m in sim.event_queue:
+        if (
+            type(m) is objects.timer_type
+            and seq >= sim.crash_seq[v]
+            and not objects.is_cancelled(sim.st, v, m)
+        ):
+            yield t, v, m
+
+
 def pending_timers(simulation: Simulation, v: int) -> list[tuple[Call, str]]:
     """The timers of the object of node v, the next first, each with its time in words. A crash has cancelled them."""
     objects = simulation.spec.objects
     if objects is None or not simulation.sim.alive[v] or not (calls := objects.timers(simulation.state(), v)):
         return []
-    sim = simulation.readable()
-    own = (e for e in sim.event_queue if e[2] == v and type(e[5]) is objects.timer_type)
-    due = {m: t for t, seq, _, _, _, m in own if seq >= sim.crash_seq[v]}
+    due = {m: t for t, w, m in due_timers(simulation) if w == v}
 
     def when(m: Any) -> str:
         at, period_s = [f"at {due[m]:.3f} s"] if m in due else [], calls[m].period_s

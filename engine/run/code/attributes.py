@@ -6,7 +6,6 @@ from typing import Any
 
 from engine.core.contents import Call
 from engine.core.value_text import attributes_of, text_of
-from engine.plain.protocol import Protocol
 from engine.run import views
 from engine.run.code.tables import MOST_ROWS
 from engine.run.simulation import Simulation
@@ -36,20 +35,20 @@ class ObjectState:
 
     def effects(self, handled: Any) -> tuple[list[dict[str, str]], list[dict[str, Any]]]:
         """The changes so far and the tables, as plain data. `handled`: the rule's message, which may be a timer's."""
+        if (objects := self._simulation.spec.objects) is None:
+            return [], []
         (new, timers), old = self._read(copied=False), self._old
         pairs = {name: (old.get(name, _MISSING), new.get(name, _MISSING)) for name in new | old}
-        by_name = {name: list(_differences(name, *pair, 0)) for name, pair in pairs.items()}
+        by_name = {name: list(_differences(name, *pair, 0, objects.cls)) for name, pair in pairs.items()}
         changes = [change for own in by_name.values() for change in own]
         for m, call in self._old_timers.items():
             if m not in timers and not (type(m) is type(handled) and m == handled and call.period_s is None):
                 changes.append(
                     {"name": f"timer {call.number}", "label": str(call), "old": "pending", "new": "cancelled"}
                 )
-        tables = []
-        if pairs:
-            names = sorted(pairs, key=lambda name: not by_name[name])
-            rows = ((name, [_cell(*pairs[name], is_changed=bool(by_name[name]))]) for name in names)
-            tables.append(_table(self._simulation.spec.title, "attribute", ["value"], rows, len(names)))
+        names = sorted(pairs, key=lambda name: not by_name[name])
+        rows = ((name, [_cell(*pairs[name], is_changed=bool(by_name[name]))]) for name in names)
+        tables = [_table(self._simulation.spec.title, "attribute", ["value"], rows, len(names))]
         if pending := views.pending_timers(self._simulation, self._v):
             rows = (
                 (str(call.number), [{"value": str(x), "old": None} for x in (when, call)])
@@ -81,13 +80,16 @@ def _text(value: Any, room: int) -> str:
     return "not set" if value is _MISSING else text_of(value, room)
 
 
-def _differences(name: str, old: Any, new: Any, depth: int) -> Iterator[dict[str, str]]:
-    """Each entry of a dictionary or a list, and each attribute of an object, is a change of its own."""
+def _differences(name: str, old: Any, new: Any, depth: int, node: type) -> Iterator[dict[str, str]]:
+    """Each entry of a dictionary or a list, and each attribute of an object, is a change of its own.
+
+    A helper may refer back to its node, whose class is `node`. That reference is not followed.
+    """
     if _is_equal(old, new):
         return
-    if depth < DEEPEST and type(old) is type(new) and (parts := _parts(old, new)) is not None:
+    if depth < DEEPEST and type(old) is type(new) is not node and (parts := _parts(old, new)) is not None:
         for step, pair in parts.items():
-            yield from _differences(name + step, *pair, depth + 1)
+            yield from _differences(name + step, *pair, depth + 1, node)
     elif (label := _membership(old, new)) or _text(old, _WHOLE) != _text(new, _WHOLE):
         yield {
             "name": name,
@@ -114,7 +116,7 @@ def _parts(old: Any, new: Any) -> dict[str, tuple[Any, Any]] | None:
             {f"[{text_of(key)}]": x for key, x in a.items() if not _is_equal(x, b.get(key, _MISSING))}
             for a, b in ((old, new), (new, old))
         )
-    elif hasattr(new, "__dict__") and attributes_of(new) is not None and not isinstance(new, Protocol):
+    elif hasattr(new, "__dict__") and attributes_of(new) is not None:
         before, after = ({f".{key}": x for key, x in vars(value).items()} for value in (old, new))
     else:
         return None

@@ -659,7 +659,7 @@ export interface HealingFigures {
   cause: Record<string, unknown> | null;
   /** other faults of the same moment */
   more: number;
-  /** whether all layers were correct then; null: no layer has a judge */
+  /** whether all layers were correct then; null: no judge can tell */
   healed: boolean | null;
   /** whether the protocol promises to heal this; null: it has healed */
   promised: boolean | null;

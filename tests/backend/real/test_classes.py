@@ -10,7 +10,8 @@ import ringcast
 from backend.real import host as host_module
 from backend.real import testbed
 from backend.real.frames import ROOM, encode
-from backend.real.packed import DEEPEST, MOST_WORDS
+from backend.real.packed import MOST_WORDS
+from engine.plain.messages import DEEPEST
 from engine.plain.values import node_id
 from engine.plugins.found import VARIABLE
 from engine.registry import register

@@ -3,6 +3,7 @@
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.run.figures import figures
 from engine.run.metrics import Results
 from engine.run.run import Run
 from engine.run.worst_start import worst
@@ -85,4 +86,6 @@ def test_the_search_of_a_worst_start_does_not_take_the_neighbourhood_for_the_pro
 
 def test_a_correct_neighbourhood_does_not_count_as_the_healing_of_a_corrupted_class():
     assert Results(finished(WITH, {"do": "subscribe", "node": "b", "channel": "x"})).healed_s is not None
-    assert Results(finished(WITH, corrupt("*"))).healed_s is None
+    run = finished(WITH, corrupt("*"))
+    assert Results(run).healed_s is None
+    assert [healing["healed"] for healing in figures(run)["healings"]] == [True, None]

@@ -10,6 +10,7 @@ from engine.core.errors import ScenarioError
 from engine.plain.held import count_values
 from engine.registry import register
 from engine.run.batch import play_one
+from engine.run.copies import find_copies
 from engine.run.figures import figures
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -169,3 +170,19 @@ def test_counters_that_cannot_be_columns_are_refused(names):
 def test_a_sweep_on_the_compiled_engine_is_refused():
     with pytest.raises(ScenarioError, match="MyFlood is written in ordinary Python"):
         sweep_of(MyFlood, method="compiled")
+
+
+@pytest.mark.parametrize(("cancels", "travelling"), [(False, [1]), (True, [])])
+def test_a_cancelled_timer_is_no_copy_on_its_way(cancels, travelling):
+    class Hesitant(Protocol):
+        cancels: bool = False
+
+        def publish(self, p):
+            timer = self.after(1000, self.deliver, p)
+            if self.cancels:
+                timer.cancel()
+
+    publish = {"t": 1, "do": "publish", "node": "0", "channel": "a"}
+    run = Run(load_scenario(document(Hesitant, {"cancels": cancels}) | {"events": [publish]}))
+    run.advance(2)
+    assert list(find_copies(run.simulation)) == travelling
