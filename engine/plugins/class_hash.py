@@ -32,7 +32,7 @@ def describe_classes(objects: NodeObjects, is_foreign: Callable[[Any], bool]) ->
 class _Description:
     def __init__(self, objects: NodeObjects, is_foreign: Callable[[Any], bool]) -> None:
         self._modules, self._is_foreign = {cls.__module__ for cls in objects.classes}, is_foreign
-        self._globals = {f.__globals__["__name__"]: f.__globals__ for f in objects.functions}
+        self._globals = {f.__globals__.get("__name__", "builtins"): f.__globals__ for f in objects.functions}
         self._classes = {cls.__name__: cls for cls in objects.classes}
         self._seen: dict[int, tuple[int, Any]] = {}  # it keeps the values alive, so their ids stay unique
 
