@@ -120,7 +120,7 @@ def _restored(cls: type[Protocol], members: list[tuple[type, str, Any]]) -> Prot
 
 def _evaluate_annotations(objects: NodeObjects) -> None:
     """An annotation that cannot be evaluated stays as it is, because the protocol has loaded without it."""
-    modules = {f.__globals__["__name__"]: f.__globals__ for f in objects.functions}
+    modules = {f.__globals__.get("__name__", "builtins"): f.__globals__ for f in objects.functions}
     classes = {cls.__name__: cls for cls in objects.classes}
     for thing in (*objects.classes, *objects.functions):
         names = modules.get(thing.__module__) or getattr(sys.modules.get(thing.__module__), "__dict__", {})

@@ -30,9 +30,7 @@ def test_the_second_protocol_prints_what_the_guide_shows(tmp_path, capsys):
 
 
 def test_a_class_without_source_keeps_its_counters_and_warns_of_its_sets():
-    namespace = {}
-    exec(
-        SECOND.replace("print(", "(").replace("self.known = {}", "self.known = {}; 'a'.count('b')"), namespace
-    )
+    source = SECOND.replace("self.known = {}", "self.known = {}; 'a'.count('b')")
+    with pytest.warns(UserWarning, match="has not kept the source"):
+        exec(source, {})
     assert ringcast.protocols()["repairing"].counters == ("repairs",)
-    assert any("has not kept the source" in warning for warning in namespace["report"]["warnings"])
