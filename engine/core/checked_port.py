@@ -110,7 +110,8 @@ class CheckedPort(Port):
         return origin is not None and origin.in_editor
 
     def unicast(self, v: int, j: int, m: Any) -> None:
-        self._check_message(v, m)
+        if not self._is_made_by_ringcast:
+            self._check_message(v, m)
         sim = self._sim
         if j < -1 and not sim.spec.has_far_messages:  # the underlay has such slots for clients
             raise ProtocolBug(f"there is no slot {j}", remedy="Use a slot from 0 on, or net.broadcast(v, m)")
@@ -123,7 +124,7 @@ class CheckedPort(Port):
                 self._count_repeat(self.repeats, v, j, m)
             if self._is_made_by_ringcast and getattr(m, "publication", 0) > 0:
                 self._count_echo(v, j, m)
-        super().unicast(v, j, m)
+        Port.unicast(self, v, j, m)  # faster than super()
 
     def _count_repeat(self, repeats: Counter[Any], v: int, j: int, m: Any) -> None:
         """End a message storm while it is small, which the number of messages in flight cannot tell from heavy traffic.
@@ -163,7 +164,8 @@ class CheckedPort(Port):
         super().send(v, m)
 
     def after(self, v: int, delay: float, m: Any) -> None:
-        self._check_message(v, m)
+        if not self._is_made_by_ringcast:
+            self._check_message(v, m)
         sim = self._sim
         most = MAX_IN_FLIGHT * (sim.n + 100)
         self._timers += 1
@@ -187,8 +189,6 @@ class CheckedPort(Port):
         kind = self._sim.kinds.get(type(m))
         if kind is None:
             raise _no_message(m)
-        if self._is_made_by_ringcast:
-            return
         numbers = (*m[:-1], *m[-1]) if self._sim.listed[kind] else m
         for x in (v, *numbers):
             if type(x) is not int or not -LARGEST <= x <= LARGEST:

@@ -37,7 +37,7 @@ class Port:
         row, size, entry = sim.sizes[kind]
         if sim.listed[kind]:
             if sim.packed[kind]:
-                size = sim.frame_bytes(kind, m)
+                size += entry * m.fields + sim.payload_bytes * m.payloads
             else:
                 m = self._own_list(m, kind)
                 size += entry * m.size

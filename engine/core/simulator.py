@@ -155,7 +155,7 @@ class Simulator(SimulatorState):
         fused = [self.fused.get(handler) for handler in handlers]
         last_event = None if budget is None else self.events + budget
         undisturbed, observing = not (self.lossy or self.delayed), self.observing
-        words, traced = self.digest.words, self.traced
+        words, most_words, traced = self.digest.words, 16 * CHUNK, self.traced
         shortest, span = 1 - JITTER, 2 * JITTER
         events = finished = self.events
         try:
@@ -211,14 +211,14 @@ class Simulator(SimulatorState):
                             if not near:
                                 event_queue.refill()
                         self.seq += 1
-                        if len(words) >= 16 * CHUNK:
-                            self.digest.settle()
                     else:
                         event_queue.pop()
                         if j == FRAME_DUE and self.radio is not None:
                             events += self.radio.play(kind, t)
                         else:
                             self._handle_local(v, j, kind, m)
+                    if len(words) >= most_words:
+                        self.digest.settle()
                 else:
                     break
                 if last_event is not None and events >= last_event:
