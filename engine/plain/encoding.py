@@ -9,7 +9,7 @@ import struct
 from collections import Counter, OrderedDict, abc, defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import fields, is_dataclass
-from enum import Enum
+from enum import Enum, Flag
 from inspect import formatannotation
 from itertools import islice
 from types import NoneType, UnionType
@@ -139,6 +139,8 @@ class Types:
             yield from (form for choice in choices for form in self._forms(choice))
         elif hasattr(hint, "__supertype__"):  # a NewType
             yield from self._forms(hint.__supertype__)
+        elif hasattr(hint, "__value__"):  # from a `type` statement
+            yield from self._forms(hint.__value__)
         elif hint in _SIMPLE:
             yield from _SIMPLE[hint]
         elif origin is tuple and given and given[-1] is not ...:
@@ -235,6 +237,8 @@ def _record(
 
 
 def _enumeration(kind: type[Enum]) -> Form:
+    if issubclass(kind, Flag):  # its members can be combined
+        return Form((kind,), lambda x, out: _write_int(x.value, out), lambda source: kind(_read_int(source)))
     members = list(kind)
     return Form(
         (kind,), lambda x, out: _write_word(members.index(x), out), lambda source: members[next(source.words)]

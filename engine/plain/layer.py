@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.contents import Call
-from engine.core.declare import NONE, Column, Handler, Input, Layer, Message, Param
+from engine.core.declare import NONE, Column, Handler, Input, Layer, Message
 from engine.core.errors import ProtocolBug
 from engine.core.value_text import text_of
 from engine.layers import neighbourhood
@@ -107,12 +107,7 @@ class Objects:
 
 
 def layers_of(
-    name: str,
-    title: str,
-    objects: Objects,
-    signatures: Sequence[Signature],
-    own: OwnCode,
-    params: tuple[Param, ...],
+    name: str, title: str, objects: Objects, signatures: Sequence[Signature], own: OwnCode
 ) -> tuple[Layer, ...]:
     """The layers of the protocol, from the bottom up. The neighbourhood is included only if the class uses it."""
     cls = objects.cls
@@ -132,7 +127,7 @@ def layers_of(
         state=Own,
         on=rules,
         messages=(*(x.message for x in signatures), *local),
-        params=(*params, CHANNELS),
+        params=(CHANNELS,),
         overlays={"subscriptions": {"wants": "wants"}},
         facts=objects.facts,
         requests=REQUESTS,

@@ -152,7 +152,9 @@ class _Arguments(Packed):
 
     def corrupted(self: Any, stream: Stream, env: Env) -> Any:
         values = self.signature.unpack(self, str)
-        return self.signature.pack([_scrambled(value, stream, env) for value in values])
+        m = self.signature.pack([_scrambled(value, stream, env) for value in values])
+        m.shared_values = None  # the nodes among them lack their names
+        return m
 
 
 def _scrambled(value: Any, stream: Stream, env: Env) -> Any:

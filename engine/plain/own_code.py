@@ -4,7 +4,9 @@ import builtins
 import dis
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from enum import Enum
 from functools import cached_property, partial
+from itertools import pairwise
 from types import CodeType, FunctionType
 from typing import Any
 
@@ -13,7 +15,10 @@ from engine.plain.protocol import Protocol
 
 
 class OwnCode:
-    """The order of `functions`, `classes` and `codes` is the same in every process. `more`: further classes."""
+    """The order of all lists is the same in every process. `more`: further classes.
+
+    `markers` are constants that equal only themselves, such as `NOBODY = object()`.
+    """
 
     def __init__(self, cls: type[Protocol], more: Iterable[type] = ()) -> None:
         self._modules = {base.__module__ for base in cls.__mro__ if issubclass(base, Protocol)} - {
@@ -21,6 +26,7 @@ class OwnCode:
         }
         self.functions: list[FunctionType] = []
         self.classes: list[type] = []
+        self.markers: list[object] = []
         ahead: list[Any] = [cls, *more]
         seen: set[int] = set()
         for thing in ahead:
@@ -50,6 +56,11 @@ class OwnCode:
             return [thing.func]
         if isinstance(thing, dict | list | tuple):  # such as a table of handlers
             return [x for x in (thing.values() if isinstance(thing, dict) else thing) if callable(x)]
+        kind: Any = type(thing)
+        is_own = kind is object or kind.__module__ in self._modules - {"builtins"}
+        if is_own and not isinstance(thing, Protocol | Enum):
+            self.markers += [thing] * (kind.__eq__ is object.__eq__)
+            return [kind, getattr(thing, "__dict__", {}).get("__wrapped__")]
         return [thing.__wrapped__] if callable(thing) and hasattr(thing, "__wrapped__") else _method_of(thing)
 
     @property
@@ -105,7 +116,7 @@ def _is_node(load: dis.Instruction) -> bool:
 
 
 def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) -> list[str]:
-    """The string constants between the parentheses after a method's name, unless the call formats a string."""
+    """The string constants between the parentheses after a method's name, except operands and formatted strings."""
 
     def span(step: dis.Instruction) -> tuple[tuple[int, int], tuple[int, int]]:
         at = step.positions or dis.Positions()
@@ -117,5 +128,10 @@ def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) 
     inside = [step for step in following if opening <= span(step)[0] and span(step)[1] < closing]
     if any(step.opname.startswith("FORMAT") for step in inside):
         return []
-    first = [step.argval for step in inside if step.opname == "LOAD_CONST"]
-    return [value for value in first if isinstance(value, str)]
+    operands = {
+        step.offset for step, then in pairwise(inside) if then.opname.startswith(("BINARY", "COMPARE"))
+    }
+    constants = [
+        step.argval for step in inside if step.opname == "LOAD_CONST" and step.offset not in operands
+    ]
+    return [value for value in constants if isinstance(value, str)]

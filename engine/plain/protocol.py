@@ -41,9 +41,9 @@ class Timer:
     """A call that waits for its time."""
 
     _fire: Fire
-    _node: Protocol = field(repr=False)
-    _function: Callable[..., object]
-    _arguments: tuple[Any, ...]
+    _node: Protocol = field(compare=False)  # a set sorts timers by their numbers alone
+    _function: Callable[..., object] = field(compare=False)
+    _arguments: tuple[Any, ...] = field(compare=False)
     _period_s: float | None
 
     def cancel(self) -> None:

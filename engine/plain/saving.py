@@ -1,14 +1,16 @@
 """Saves a node's object, for snapshots and for the checker. What is saved here never crosses a network.
 
 Pickle stores classes and functions by their names, which fails for a lambda in a timer, and for a class that a notebook has
-defined again. So the protocol's own classes, functions and code are stored by their place in a list.
+defined again. So the protocol's own classes, functions, code and markers are stored by their place in a list.
 """
 
 import io
 import pickle
+from ast import literal_eval
 from collections.abc import Sequence
 from functools import partial
-from types import CellType, FunctionType
+from itertools import count
+from types import CellType, FunctionType, MethodType
 from typing import Any
 
 from engine.core.errors import ProtocolBug
@@ -29,7 +31,7 @@ class Saver:
     """For the nodes of one protocol. `more`: classes that Ringcast has made for it."""
 
     def __init__(self, own: OwnCode, more: Sequence[type]) -> None:
-        self._things: list[Any] = [*more, *own.classes, *own.functions]
+        self._things: list[Any] = [*more, *own.classes, *own.functions, *own.markers]
         self._things += [(code, f.__globals__) for f in own.functions for code in nested_codes(f.__code__)]
         self._places = {id(x[0] if isinstance(x, tuple) else x): k for k, x in enumerate(self._things)}
 
@@ -77,6 +79,13 @@ class _Pickler(pickle.Pickler):
         if isinstance(value, FunctionType) and (place := self._places.get(id(value.__code__))) is not None:
             defaults = value.__defaults__, value.__kwdefaults__
             return _function, (_Place(place), value.__closure__), defaults, None, None, _set_defaults
+        if isinstance(value, MethodType) and id(value.__func__) in self._places:
+            return _method, (
+                value.__func__,
+                value.__self__,
+            )  # its name may lead to another method, or to none
+        if type(value) is count:  # Python 3.14 no longer pickles it
+            return count, literal_eval(repr(value).removeprefix("count").replace(")", ",)"))
         if isinstance(value, _Place):
             return _own, (int(value),)
         if isinstance(value, CellType) and value != CellType():
@@ -111,6 +120,10 @@ def _function(
     code_and_globals: tuple[Any, dict[str, Any]], closure: tuple[CellType, ...] | None
 ) -> FunctionType:
     return FunctionType(*code_and_globals, closure=closure)
+
+
+def _method(function: FunctionType, owner: object) -> MethodType:
+    return MethodType(function, owner)
 
 
 def _set_defaults(function: FunctionType, defaults: tuple[Any, Any]) -> None:

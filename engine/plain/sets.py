@@ -44,9 +44,12 @@ def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
         items = set.__iter__(value) if isinstance(value, set) else frozenset.__iter__(value)
         return ("a set", sorted(_rank(x, depth) for x in items))
     if is_dataclass(value) and not isinstance(value, type):
-        parts = [getattr(value, field.name) for field in fields(value)]
+        parts = [getattr(value, field.name) for field in fields(value) if field.compare]
     else:
-        parts = list(getattr(value, "__dict__", {}).values())
+        state: Any = object.__getstate__(value)  # with slots, it is a pair of dictionaries
+        parts = [
+            x for held in (state if isinstance(state, tuple) else [state]) for x in (held or {}).values()
+        ]
     ranks = [_rank(x, depth + 1) for x in parts] if depth < _DEEPEST_OBJECT else []
     return (f"class {type(value).__name__}", ranks)
 
@@ -85,6 +88,11 @@ class GivenSet(SortedSet):
     """A set that Ringcast keeps, such as `self.neighbours`. Its operators return sets that can be changed."""
 
     __slots__ = ()
+
+
+def sorted_kind(meaning: Any) -> Any:
+    """The class that takes the place of `set` or `frozenset`. Anything else stays as it is."""
+    return SortedSet if meaning is set else SortedFrozenSet if meaning is frozenset else meaning
 
 
 def _returning(result: type, operation: Callable[..., Any]) -> Callable[..., Any]:

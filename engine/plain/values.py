@@ -1,7 +1,7 @@
 """The values that Ringcast gives to a protocol: nodes and publications."""
 
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Any, NoReturn
 
 from engine.core.errors import ProtocolBug
@@ -10,7 +10,10 @@ from engine.core.errors import ProtocolBug
 class NodeId(int):
     """A node. It compares and sorts like its number, prints as its name, and is never false."""
 
-    name: str
+    @cached_property
+    def name(self) -> str:
+        """`node_id` sets the name. A node that the protocol makes itself, as in NodeId(0), shows its number."""
+        return str(int(self))
 
     def __bool__(self) -> bool:
         return True  # otherwise `if self.parent:` would be wrong for node 0 alone

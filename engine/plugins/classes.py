@@ -88,7 +88,7 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
     without_source = [] if rewrite(code) else [_WITHOUT_SOURCE.format(cls.__name__)]
     name, title = name_of(cls), vars(cls).get("title", cls.__name__)
     objects = _Objects(cls, signatures, code, parameters)
-    layers = layers_of(name, title, objects, signatures, code, parameters.declared)
+    layers = layers_of(name, title, objects, signatures, code)
     if len(layers) > 1 and is_message(own.get("hello")):
         problem = "the neighbourhood layer behind self.neighbours already has a message HELLO"
         raise PluginError(*place_of(cls, "hello"), problem, "Rename this message, for example to beacon")
@@ -97,6 +97,7 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
         name,
         title,
         layers=layers,
+        params=parameters.declared,
         stabilises=stabilises,
         compiled=False,
         check=_Warnings(without_source),

@@ -8,6 +8,7 @@ from dataclasses import replace
 from hashlib import blake2b
 from importlib.util import decode_source
 from pathlib import Path
+from traceback import walk_tb
 from types import ModuleType
 
 from engine.core.declare import ProtocolSpec
@@ -93,10 +94,15 @@ def from_source(
         exec(compile(source, path, "exec", dont_inherit=True), vars(module))
     except (Exception, SystemExit) as error:
         raise blame.while_loading(error, path, text) from error
-    specs = [
-        with_origin(spec, Origin(path, _line_of(spec, text, name), "", text))
-        for name, spec in protocols_in(module, imported).items()
-    ]
+    try:
+        specs = [
+            with_origin(spec, Origin(path, _line_of(spec, text, name), "", text))
+            for name, spec in protocols_in(module, imported).items()
+        ]
+    except Exception as error:  # Python 3.14, as in the browser, evaluates an annotation only when it is read
+        if not any(frame.f_code.co_name == "__annotate__" for frame, _ in walk_tb(error.__traceback__)):
+            raise
+        raise blame.while_loading(error, path, text) from error
     if not specs:
         for value in vars(module).values():
             if isinstance(value, type) and value.__module__ == module.__name__:

@@ -5,19 +5,21 @@ installed package and a notebook's cell. `engine.plain.sets` and `engine.plugins
 """
 
 import ast
+import dis
 import linecache
 from collections import defaultdict
 from contextlib import suppress
+from enum import Enum
 from types import CodeType, FunctionType
 from typing import Any
 
-from engine.core.source import names
+from engine.core.source import global_names
 from engine.plain.own_code import OwnCode, nested_codes
-from engine.plain.sets import SortedFrozenSet, SortedSet
+from engine.plain.sets import SortedSet, sorted_kind
 from engine.plugins import loops, node_names
 
-_SORTED: dict[Any, type] = {set: SortedSet, frozenset: SortedFrozenSet}
-_GLOBALS = {"sorted set": SortedSet, "sorted frozenset": SortedFrozenSet}  # no source can have these names
+_GLOBALS = {"sorted set": SortedSet, "sorted kind": sorted_kind}  # no source can have these names
+_DEEPEST_CONSTANT = 4
 _REWRITTEN = "rewritten by Ringcast"  # a constant of the new code
 
 
@@ -40,7 +42,7 @@ def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType
     except SyntaxError:
         return functions
     tree = ast.parse(text, path)
-    rewritten = _codes(ast.fix_missing_locations(loops.counted(_SortedSets(tree).visit(tree))), path)
+    rewritten = _codes(ast.fix_missing_locations(loops.counted(_SortedSets().visit(tree))), path)
     missing = []
     for function in functions:
         old, namespace = function.__code__, function.__globals__
@@ -74,11 +76,12 @@ def _key(code: CodeType) -> tuple[Any, ...]:
 
 
 def _same(a: CodeType, b: CodeType) -> bool:
-    """Whether two pieces of code have the same names and constants. A notebook's bytecode may differ otherwise."""
+    """Whether two pieces of code have the same names, constants and operators. A notebook's may differ otherwise."""
 
     def content(code: CodeType) -> list[Any]:
         constants = [x for x in code.co_consts if not isinstance(x, CodeType)]
-        return [code.co_names, code.co_varnames, constants]
+        operators = [step.arg for step in dis.get_instructions(code) if step.opname.endswith(("_OP", "_INT"))]
+        return [code.co_names, code.co_varnames, constants, operators]
 
     return list(map(content, nested_codes(a))) == list(map(content, nested_codes(b)))
 
@@ -88,41 +91,64 @@ def _columns(code: CodeType) -> set[Any]:
 
 
 def _sort_constants(own: OwnCode) -> None:
-    """Sets that exist before a run: constants of a module or a class, and `field(default_factory=set)` of a dataclass."""
+    """Sets that exist before a run: constants, default values, and `field(default_factory=set)` of a dataclass."""
     for function in own.functions:
-        for name in names(function.__code__):
-            if type(value := function.__globals__.get(name)) in _SORTED:
-                function.__globals__[name] = _SORTED[type(value)](value)
+        namespace = function.__globals__
+        namespace |= {
+            name: _sorted(namespace[name]) for name in global_names(function.__code__) & namespace.keys()
+        }
+        function.__defaults__, function.__kwdefaults__ = _sorted(
+            (function.__defaults__, function.__kwdefaults__)
+        )
     for cls in own.classes:
         for name, value in list(vars(cls).items()):
-            if type(value) in _SORTED and not name.startswith("_"):
-                setattr(cls, name, _SORTED[type(value)](value))
-        for cell in getattr(vars(cls).get("__init__"), "__closure__", None) or ():
+            is_pythons = name.endswith("_") or issubclass(cls, Enum)
+            if not is_pythons and (new := _sorted(value)) is not value:
+                setattr(cls, name, new)
+    for holder in (*own.functions, *(vars(cls).get("__init__") for cls in own.classes)):
+        for cell in getattr(holder, "__closure__", None) or ():
             with suppress(ValueError):  # an empty cell
-                if cell.cell_contents is set or cell.cell_contents is frozenset:
-                    cell.cell_contents = _SORTED[cell.cell_contents]
+                cell.cell_contents = _sorted(sorted_kind(cell.cell_contents))
+
+
+def _sorted(value: Any, depth: int = 0) -> Any:
+    """The value with sorted sets. A list or a dictionary is changed in place."""
+    kind = type(value)
+    if kind is set or kind is frozenset:
+        return sorted_kind(kind)(value)
+    if kind not in (dict, list, tuple) or depth == _DEEPEST_CONSTANT:
+        return value
+    entries = value.items() if kind is dict else enumerate(value)
+    changes = {key: new for key, x in entries if (new := _sorted(x, depth + 1)) is not x}
+    if kind is tuple and changes:
+        return tuple(changes.get(k, x) for k, x in enumerate(value))
+    for key, new in changes.items():
+        value[key] = new
+    return value
+
+
+def _call(name: str, argument: Any) -> ast.expr:
+    return ast.copy_location(ast.Call(ast.Name(name, ast.Load()), [argument], []), argument)
 
 
 class _SortedSets(ast.NodeTransformer):
-    """Replaces each way to make a set, unless the source gives the name `set` or `frozenset` another meaning."""
-
-    def __init__(self, tree: ast.Module) -> None:
-        nodes = list(ast.walk(tree))
-        taken = {x.id for x in nodes if isinstance(x, ast.Name) and not isinstance(x.ctx, ast.Load)}
-        taken |= {x.arg for x in nodes if isinstance(x, ast.arg)}
-        taken |= {x.name for x in tree.body if isinstance(x, ast.FunctionDef | ast.ClassDef)}
-        self._names = {"set", "frozenset"} - taken
+    """Replaces each way to make a set. A test for the type stays as it is, so it also accepts the sets of a library."""
 
     def visit_Name(self, node: ast.Name) -> ast.expr:
-        return (
-            ast.copy_location(ast.Name(f"sorted {node.id}", ast.Load()), node)
-            if node.id in self._names
-            else node
-        )
+        is_kind = node.id in ("set", "frozenset") and isinstance(node.ctx, ast.Load)
+        return _call("sorted kind", node) if is_kind else node  # the name may have another meaning here
+
+    def visit_Call(self, node: ast.Call) -> Any:
+        if getattr(node.func, "id", "") == "isinstance" and node.args:
+            node.args[0] = self.visit(node.args[0])
+            return node
+        return self.generic_visit(node)
+
+    def visit_MatchClass(self, node: ast.MatchClass) -> ast.MatchClass:
+        return node
 
     def visit_Set(self, node: ast.expr) -> ast.expr:
-        made: Any = self.generic_visit(node)
-        return ast.copy_location(ast.Call(ast.Name("sorted set", ast.Load()), [made], []), node)
+        return _call("sorted set", self.generic_visit(node))
 
     visit_SetComp = visit_Set  # noqa: N815
 
