@@ -8,6 +8,7 @@ INFINITY = 32  # hops
 class DVMRP(Protocol):
     """Distance vectors give a reverse-path tree for each publisher, which is pruned and grafted."""
 
+    stabilises = True
     report_s: float = 2.0
     prune_s: float = 30.0
 

@@ -70,11 +70,12 @@ class SweepResults:
 
     def scenario(self, run: int) -> dict[str, Any]:
         """The scenario of the run with this number, for `ringcast.run`. Raises: IndexError"""
+        document = self._sweep.document(int(run))
         try:
-            self._sweep.check_plugins()
+            self._sweep.check_plugins([document["protocol"]["name"]])
         except ScenarioError as error:
             warnings.warn(f"{error.problem}, so this scenario may not reproduce its row", stacklevel=2)
-        return self._sweep.document(int(run))
+        return document
 
     def __repr__(self) -> str:
         return f"<SweepResults {self._sweep.name!r}: {len(self.rows):,} of {self._sweep.runs:,} runs>"

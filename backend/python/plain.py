@@ -82,6 +82,11 @@ class Converter:
 
     def _registered(self, value: Any, path: str) -> Any:
         """The name of a class or a ProtocolSpec, which is then registered. Any other value stays as it is."""
+        if is_protocol_class(type(value)):
+            name = type(value).__name__
+            raise ScenarioError(
+                path, f"{name}()", f"{name}, without parentheses", "an object instead of its class"
+            )
         if not (isinstance(value, ProtocolSpec) or is_protocol_class(value)):
             return value
         name = register(value)[0].name

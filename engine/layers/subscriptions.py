@@ -79,7 +79,8 @@ def sharing_requests(spec: ProtocolSpec) -> ProtocolSpec:
         (Subscribe, Subscribed, pass_subscribe_on),
         (Unsubscribe, Unsubscribed, pass_unsubscribe_on),
     ):
-        having = [k for k, x in enumerate(layers) if isinstance(x.on, Mapping) and request in x.on]
+        rules: list[object] = [x.on for x in layers]  # the declaration has not been checked yet
+        having = [k for k, on in enumerate(rules) if isinstance(on, Mapping) and request in on]
         own = [k for k in having if layers[k].on[request] is HANDLERS[request]]
         if len(having) == 2 and own == having[:1]:
             lower, upper = (layers[k] for k in having)

@@ -15,6 +15,7 @@ from itertools import islice
 from types import NoneType, UnionType
 from typing import Any, Literal, NamedTuple, Union, get_args, get_origin, get_type_hints
 
+from engine.core.errors import ProtocolBug
 from engine.plain.sets import GivenSet, SortedFrozenSet, SortedSet, in_order
 from engine.plain.values import NodeId, Publication, node_id
 
@@ -37,7 +38,9 @@ _COLLECTIONS: dict[Any, tuple[tuple[type, ...], Callable[..., Any]]] = {
     frozenset: ((frozenset, SortedFrozenSet), SortedFrozenSet),
 }
 """By annotation: the types that may be sent, and the type that arrives."""
-_DICTIONARIES: dict[type, type] = {dict: dict, defaultdict: dict, OrderedDict: OrderedDict, Counter: Counter}
+_DICTIONARIES = (dict, defaultdict, OrderedDict, Counter)
+_FACTORIES = (None, int, float, bool, str, list, tuple, dict, SortedSet, Counter, deque)
+"""Of a `defaultdict`. Like the `maxlen` of a deque, the factory belongs to the type, and costs nothing on the air."""
 
 
 class CannotSend(Exception):
@@ -150,7 +153,7 @@ class Types:
             yield from (_collection(*_COLLECTIONS[kind], item) for kind in _ABSTRACT.get(origin, (origin,)))
         elif origin in _DICTIONARIES or origin is abc.Mapping:
             key, value = map(self.declared, (*given, Any, Any)[:2])
-            yield from (_dictionary(sent, arrives, key, value) for sent, arrives in _DICTIONARIES.items())
+            yield from (_dictionary(kind, key, value) for kind in _DICTIONARIES)
         else:
             yield self._own_form(hint)
 
@@ -172,9 +175,16 @@ class Types:
                 object.__setattr__(made, name, value)
             return made
 
-        return _record(
-            kind, parts, lambda x: (getattr(x, name) for name in names), own._make if is_tuple else build
-        )
+        def split(record: Any) -> list[Any]:
+            for name in getattr(record, "__dict__", ()):
+                if name not in names and not hasattr(kind, name):  # the class has a cached property
+                    remedy = f"Declare {name} as a field of {kind.__name__}"
+                    raise ProtocolBug(
+                        f"the attribute {name} of this {kind.__name__} would not be sent", remedy=remedy
+                    )
+            return [getattr(record, name) for name in names]
+
+        return _record(kind, parts, split, own._make if is_tuple else build)
 
 
 def _as_written(hint: Any) -> str:
@@ -196,28 +206,40 @@ def _classes_in(hint: Any) -> list[type]:
 def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Declared) -> Form:
     def write(values: Any, out: Writer) -> None:
         out.has_containers = True
+        if arrives is deque:
+            out.words.append(-1 if values.maxlen is None else values.maxlen)
         _write_word(len(values), out)
         for value in in_order(values) if type(values) in (set, frozenset) else values:
             item.write(value, out)
 
     def read(source: Reader) -> Any:
-        return arrives([item.read(source) for _ in range(next(source.words))])
+        limit = [maxlen] if arrives is deque and (maxlen := next(source.words)) >= 0 else []
+        return arrives([item.read(source) for _ in range(next(source.words))], *limit)
 
     return Form(types, write, read)
 
 
-def _dictionary(sent: type, arrives: type, keys: Declared, values: Declared) -> Form:
+def _dictionary(kind: type, keys: Declared, values: Declared) -> Form:
     def write(entries: Any, out: Writer) -> None:
         out.has_containers = True
+        if kind is defaultdict:
+            factory = SortedSet if entries.default_factory is set else entries.default_factory
+            if factory not in _FACTORIES:
+                remedy = "Send dict(…) of it, or use a built-in type such as int or list as its factory"
+                raise ProtocolBug(
+                    "a message cannot carry the function that fills this defaultdict", remedy=remedy
+                )
+            out.words.append(_FACTORIES.index(factory))
         _write_word(len(entries), out)
         for key, value in entries.items():
             keys.write(key, out)
             values.write(value, out)
 
     def read(source: Reader) -> Any:
-        return arrives({keys.read(source): values.read(source) for _ in range(next(source.words))})
+        factory = [_FACTORIES[next(source.words)]] if kind is defaultdict else []
+        return kind(*factory, {keys.read(source): values.read(source) for _ in range(next(source.words))})
 
-    return Form((sent,), write, read)
+    return Form((kind,), write, read)
 
 
 def _record(

@@ -135,7 +135,7 @@ def layers_of(
     )
     if cls.neighbour_up is not Protocol.neighbour_up or cls.neighbour_down is not Protocol.neighbour_down:
         return replace(NEIGHBOURHOOD, every={hello: "hello_s"}, on={Hello: on_hello}), layer
-    return (NEIGHBOURHOOD, layer) if own.reads("neighbours") else (layer,)
+    return (NEIGHBOURHOOD, layer) if own.needs_neighbours() else (layer,)
 
 
 _LOCAL = {Start: "start", Fire: "timer", Corrupt: "corrupt"}

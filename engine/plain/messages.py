@@ -3,7 +3,7 @@
 import inspect
 import reprlib
 from collections import namedtuple
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, MappingView, Sequence
 from dataclasses import fields, is_dataclass
 from types import FunctionType
 from typing import Any, get_type_hints
@@ -101,6 +101,10 @@ class Signature:
         name, value, kind = self.names[k], error.value, type(error.value).__name__
         found = f"{reprlib.repr(value)} ({kind})" if value is not None else "None"
         problem = f"the argument {name} of {self.method.__name__} has the value {found}"
+        if isinstance(value, MappingView | Iterator | range):
+            return ProtocolBug(
+                f"{problem}, which cannot be sent", remedy="Turn it into a container with list(…) or set(…)"
+            )
         if error.declared != "Any":
             change = f"{error.declared} | None" if value is None else f"an annotation with {kind}"
             remedy = f"Send a value of that type, or declare {change} in the method {self.method.__name__}"
@@ -169,7 +173,8 @@ def _scrambled(value: Any, stream: Stream, env: Env) -> Any:
     if kind is Publication:
         return Publication(0, stream.below(env.channels), _scrambled(value.publisher, stream, env))
     if isinstance(value, dict):
-        return kind({key: _scrambled(x, stream, env) for key, x in value.items()})
+        for key, x in value.items():  # like a dataclass, this is the receiver's own copy
+            value[key] = _scrambled(x, stream, env)
     if is_dataclass(value) and not isinstance(value, type):
         for field in fields(value):  # this is the receiver's own copy
             object.__setattr__(value, field.name, _scrambled(getattr(value, field.name), stream, env))

@@ -24,6 +24,7 @@ class OwnCode:
         self._modules = {base.__module__ for base in cls.__mro__ if issubclass(base, Protocol)} - {
             Protocol.__module__
         }
+        self._bases = cls.__mro__
         self.functions: list[FunctionType] = []
         self.classes: list[type] = []
         self.markers: list[object] = []
@@ -73,6 +74,27 @@ class OwnCode:
         steps = (step for code in self.codes for step in dis.get_instructions(code))
         return any(step.opname in ("LOAD_ATTR", "LOAD_METHOD") and step.argval == name for step in steps)
 
+    def needs_neighbours(self) -> bool:
+        """Whether the code reads a node's `neighbours`. An attribute of that name in another class does not count."""
+        own_scopes = tuple(f"{base.__qualname__}." for base in self._bases)
+        others = [cls for cls in self.classes if cls not in self._bases]
+        other_scopes = tuple(f"{cls.__qualname__}." for cls in others)
+        is_taken = any(
+            hasattr(x, "neighbours") or "neighbours" in getattr(x, "__dataclass_fields__", ()) for x in others
+        )
+        is_read = False
+        for code in self.codes:
+            is_method = code.co_qualname.startswith(own_scopes) and not code.co_qualname.startswith(
+                other_scopes
+            )
+            for load, step in pairwise(dis.get_instructions(code)):
+                if step.argval == "neighbours" and step.opname in ("LOAD_ATTR", "STORE_ATTR"):
+                    if is_method and _loaded_name(load) == "self":
+                        return True
+                    is_read |= step.opname == "LOAD_ATTR"
+                    is_taken |= step.opname == "STORE_ATTR"
+        return is_read and not is_taken
+
     def counted_names(self) -> list[str]:
         """The strings that are written in calls of `self.count` or `node.count`. This needs no source."""
         found = set()
@@ -82,7 +104,7 @@ class OwnCode:
                 if (
                     step.opname in ("LOAD_ATTR", "LOAD_METHOD")
                     and step.argval == "count"
-                    and _is_node(steps[k - 1])
+                    and _loaded_name(steps[k - 1]) in ("self", "node")
                 ):
                     found.update(_strings_of_call(steps[k + 1 :], step))
         return sorted(found)
@@ -107,12 +129,9 @@ def _method_of(thing: Any) -> list[Any]:
     return [thing.__func__] if isinstance(thing, classmethod | staticmethod) else []
 
 
-def _is_node(load: dis.Instruction) -> bool:
+def _loaded_name(load: dis.Instruction) -> object:
     """Later versions of Python load two variables with one instruction."""
-    return (load.argval[-1] if isinstance(load.argval, tuple) and load.argval else load.argval) in (
-        "self",
-        "node",
-    )
+    return load.argval[-1] if isinstance(load.argval, tuple) and load.argval else load.argval
 
 
 def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) -> list[str]:

@@ -43,7 +43,7 @@ def node_id(number: int, name: str) -> NodeId:
     return node
 
 
-@dataclass(frozen=True, order=True, slots=True)
+@dataclass(frozen=True, order=True)
 class Publication:
     """What an application has published. `id` is unique in a run, and channels are numbered from 0."""
 

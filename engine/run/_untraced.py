@@ -26,8 +26,10 @@ def _sends_only_unseen(spec: ProtocolSpec) -> bool:
     """Whether the layer that publishes has messages, although the protocol has no message for a publication."""
     shapes = {m.type: m.shape for m in spec.messages}
     publishing = [layer for layer in spec.layers if spec.services.get("publish") in layer.on]
-    return "publication" not in shapes.values() and any(
-        shapes[m] != "local" for layer in publishing for m in layer.on
+    return (
+        spec.objects is None
+        and "publication" not in shapes.values()
+        and any(shapes[m] != "local" for layer in publishing for m in layer.on)
     )
 
 

@@ -36,7 +36,7 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
         "events": run.events,
         "messages": run.counts,
         **({"travel": run.travel} if run.protocol.by_content else {}),
-        **({"counters": counters(simulation)} if run.protocol.counters else {}),
+        **({"counters": counters(simulation)} if run.protocol.objects is not None else {}),
         "dropped": dropped(simulation),
         "overflows": run.overflows(),
         "radio_use": radios(simulation, split=not books.untraced),

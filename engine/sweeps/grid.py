@@ -6,7 +6,7 @@ the grid is never expanded. All points use the same seeds, and with them the sam
 axis changes these.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from math import prod
@@ -72,11 +72,11 @@ class Sweep:
         """The hash of the source of each plug-in among its protocols."""
         return dict(self.plain.get("plugins", {}))
 
-    def check_plugins(self) -> None:
-        """Raises: ScenarioError unless the plug-ins are loaded with the source that the sweep was begun with."""
+    def check_plugins(self, among: Container[str] | None = None) -> None:
+        """Raises: ScenarioError unless the plug-ins, or those `among` these names, have the source that the sweep had."""
         loaded = plugins_among(self.plugins)
         for name, digest in self.plugins.items():
-            if loaded.get(name) != digest:
+            if loaded.get(name) != digest and (among is None or name in among):
                 problem = f"the plug-in {name} {'has changed' if name in loaded else 'is not loaded'}"
                 allowed = "--plugin with the file as it was, or a new sweep; the old results stay readable"
                 raise ScenarioError("plugins", name, allowed, problem)

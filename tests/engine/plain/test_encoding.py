@@ -1,6 +1,6 @@
 """The arguments of a message arrive as equal copies, have the documented size, and obey their annotations."""
 
-from collections import Counter, deque
+from collections import Counter, defaultdict, deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum
@@ -38,6 +38,11 @@ class Tree:
     children: list["Tree"]
 
 
+def with_attribute(record, **attributes):
+    vars(record).update(attributes)
+    return record
+
+
 def signature(hint):
     def method(self, sender, x): ...
 
@@ -67,6 +72,8 @@ SIZES = [  # annotation, value, fields on the air, publications
     (tuple[int, ...], (1, 2), 3, []),
     (Sequence[int], deque([1, 2]), 3, []),
     (Mapping[NodeId, Route], {B: Route(1, A)}, 4, []),
+    (deque[int], deque([1, 2], maxlen=2), 3, []),
+    (dict[int, list[int]], defaultdict(list, {1: [2]}), 4, []),
     (Counter[NodeId], Counter({A: 2}), 3, []),
     (Publication, P, 3, [1]),
     (Publication | None, None, 1, []),
@@ -116,6 +123,9 @@ def test_an_argument_without_annotation_carries_any_plain_value(value):
         (Any, P, "`x: Publication`"),
         (list, [Route(1, None)], "`x: list[Route]`"),
         (Any, object(), "cannot be sent"),
+        (list[int], {1: 2}.keys(), "with list(…)"),
+        (dict, defaultdict(lambda: 1), "Send dict(…) of it"),
+        (Tree, with_attribute(Tree(P, []), ttl=4), "Declare ttl as a field of Tree"),
     ],
 )
 def test_a_value_that_does_not_fit_is_refused(hint, value, words):

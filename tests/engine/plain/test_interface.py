@@ -11,6 +11,7 @@ import pytest
 
 import ringcast
 from engine.run.energy import radio_use
+from engine.run.report import run_report
 from engine.run.run import Run
 from ringcast import Protocol, Publication, message
 from tests.engine.support import document_of, play, publish, subscribe
@@ -124,6 +125,66 @@ def test_the_hooks_follow_the_neighbours():
     # Hellos come each second, and their timeout is 3.2 s.
     assert all(low < t < high for t, (low, high) in zip(times, [(0, 4), (12, 14.4), (20, 24)], strict=True))
     assert all(nodes(run)[1].neighbours), "node 0 is not false"
+
+
+@dataclass
+class Hello:
+    neighbours: list[int]
+
+
+class Table:
+    def __init__(self):
+        self.neighbours = []
+
+    def size(self):
+        return len(self.neighbours)
+
+
+def degree(node):
+    return len(node.neighbours)
+
+
+class WithField(Logging):
+    def publish(self, p):
+        self.note(Hello([]).neighbours)
+
+
+class WithAttribute(Logging):
+    def publish(self, p):
+        self.note(Table().size())
+
+
+class ThroughHelper(Logging):
+    def publish(self, p):
+        self.note(degree(self))
+
+
+class WithBoth(WithField):
+    def subscribe(self, channel):
+        self.note([peer for peer in range(3) if peer in self.neighbours])
+
+
+@pytest.mark.parametrize(
+    ("cls", "has_hellos"),
+    [(WithField, False), (WithAttribute, False), (ThroughHelper, True), (WithBoth, True)],
+)
+def test_only_a_node_s_own_neighbours_start_the_hellos(cls, has_hellos):
+    assert ("HELLO" in simulate(cls, [publish("0", 1)], 2).counts) == has_hellos
+
+
+def test_a_class_that_sends_no_publication_has_empty_counters_and_no_warning():
+    class Silent(Logging):
+        @message
+        def unused(self, sender):
+            pass
+
+    report = run_report(simulate(Silent, [subscribe("1"), publish("0", 1)]))
+    assert (report["counters"], report["warnings"], report["delivery"]["missed"]) == ({}, [], 1)
+
+
+def test_an_object_in_place_of_its_class_is_refused():
+    with pytest.raises(ringcast.ScenarioError, match="MyFlood, without parentheses"):
+        ringcast.run(protocol=MyFlood(), topology={"kind": "line", "n": 2}, duration_s=1)
 
 
 def test_each_receiver_gets_its_own_copy_of_the_arguments():
