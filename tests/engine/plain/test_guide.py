@@ -29,6 +29,15 @@ def test_the_second_protocol_prints_what_the_guide_shows(tmp_path, capsys):
     assert f"```text\n{capsys.readouterr().out}```" in GUIDE
 
 
+@pytest.mark.slow
+def test_the_second_protocol_runs_on_the_radio_that_the_guide_shows(tmp_path):
+    _, with_faults = re.findall(r"```py\n(.*?)```", GUIDE, re.DOTALL)
+    program = SECOND + with_faults.replace("ringcast.run", "run = ringcast.run")
+    (tmp_path / "repairing.py").write_text(program, "utf-8")
+    delivery = runpy.run_path(str(tmp_path / "repairing.py"))["run"].report["delivery"]
+    assert delivery["delivered"] == delivery["expected"] > 0
+
+
 def test_a_class_without_source_keeps_its_counters_and_warns_of_its_sets():
     source = SECOND.replace("self.known = {}", "self.known = {}; 'a'.count('b')")
     with pytest.warns(UserWarning, match="has not kept the source"):
