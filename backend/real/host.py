@@ -380,6 +380,9 @@ class Host:
         self._context.counters["not a neighbour"] += 1
         return None
 
+    def note_hops(self, v: int, publication: int, hops: int) -> None:
+        pass
+
     def repeat(self, v: int, period_s: float, m: Any) -> None:
         self.after(v, period_s, m)
 

@@ -4,6 +4,7 @@ from collections import Counter
 from numbers import Integral
 from typing import Any, NamedTuple
 
+from engine.core.contents import Packed, without_hops
 from engine.core.errors import ProtocolBug
 from engine.core.port import Port
 from engine.core.simulator_state import SimulatorState
@@ -66,8 +67,9 @@ class _Echoes:
         self._sent[sim.seq] = subject = type(m), m.publication
         if self._sent.get(sim.cause) != subject:
             return 0
-        self._counts[v, j, subject, m] += 1
-        return self._counts[v, j, subject, m]
+        key = v, j, subject, without_hops(m) if isinstance(m, Packed) else m
+        self._counts[key] += 1
+        return self._counts[key]
 
 
 class CheckedPort(Port):
@@ -138,6 +140,7 @@ class CheckedPort(Port):
             self._second = int(sim.now)
             repeats.clear()
         content = (*m[:-1], *m[-1][: m.size]) if sim.listed[kind] else m
+        content = without_hops(m) if sim.packed[kind] else content
         same, generous = (v, j, kind, content), 5 * MOST_REPEATS + 4 * sim.n
         number = getattr(m, "publication", 0)
         limits = (

@@ -15,7 +15,8 @@ from engine.core.value_text import text_of
 class Packed:
     """The base of a message that encodes its arguments in the list `words`.
 
-    On the air it has `fields` numbers and `payloads` payloads. The first words are the numbers of its publications. If its
+    On the air it has `fields` numbers and `payloads` payloads. The first words are the numbers of its publications,
+    and the last words are their hops. If its
     type can carry publications, the field `publication` has the first number, or NONE. `signature.names` are its arguments.
     """
 
@@ -50,6 +51,20 @@ def publications_in(m: Any) -> Sequence[int]:
         packed: Any = m
         return tuple(dict.fromkeys(packed.words[: packed.payloads]))
     return (m.publication,) if "publication" in m._fields else ()
+
+
+def hops_in(m: Any) -> dict[int, int]:
+    """By publication: the hops that its copy will have made on arrival, as far as the message itself tells."""
+    if not isinstance(m, Packed):
+        return {}
+    packed: Any = m
+    hops = packed.words[len(packed.words) - packed.payloads :]
+    return dict(zip(packed.words, hops, strict=False))
+
+
+def without_hops(m: Any) -> tuple[Any, ...]:
+    """The numbers of a `Packed` message that its protocol can see."""
+    return *m[:-1], *m.words[: len(m.words) - m.payloads]
 
 
 def arguments_of(m: Any, name_of: Callable[[int], str] = str) -> dict[str, Any]:

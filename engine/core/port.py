@@ -6,7 +6,7 @@ from engine.core.errors import ProtocolBug
 from engine.core.meter import count_access
 from engine.core.rng import P_PROTOCOL
 from engine.core.simulator_state import SimulatorState
-from engine.core.trace import DEAD_LINK, DELIVER, ROUTE, SEND
+from engine.core.trace import DEAD_LINK, DELIVER, ROUTE, SEND, UNTRACED
 from engine.core.underlay import ACCESS, HOPS, ROUTED, access_slot
 
 LOCAL = -1  # in place of a slot: the node itself, or its application
@@ -146,6 +146,11 @@ class Port:
         whom = "itself" if w == v else f"{self.node_name(w)}, which is not its neighbour"
         remedy = "self.to() reaches only a neighbour, such as `sender` or a node in self.neighbours"
         raise ProtocolBug(f"node {self.node_name(v)} sends to {whom}", remedy=remedy)
+
+    def note_hops(self, v: int, publication: int, hops: int) -> None:
+        """The copy that node v is about to deliver has made so many hops."""
+        if self._sim.observing and hops < UNTRACED:
+            self._sim.delivered_hops.setdefault((v, publication), hops)
 
     def repeat(self, v: int, period_s: float, m: Any) -> None:
         """The same as `after`, for the next period of a timer whose arguments have been checked."""

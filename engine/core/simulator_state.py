@@ -60,6 +60,8 @@ class SimulatorState:
         self.digest = Digest()
         self.counts = [0] * len(spec.messages)
         self.counters: dict[str, float] = dict.fromkeys(spec.counters, 0)  # the protocol's own metrics
+        # By node and publication: the hops of a delivered copy that has counted them, until the trace is read.
+        self.delivered_hops: dict[tuple[int, int], int] = {}
         self.sent_by = [0] * self.n
         self.traffic, self.radio_s = Meter.starting(0.0, self.alive)
         self.travel = [[0, 0, 0] for _ in spec.messages]

@@ -16,8 +16,9 @@ from types import NoneType, UnionType
 from typing import Any, Literal, NamedTuple, Union, get_args, get_origin, get_type_hints
 
 from engine.core.errors import ProtocolBug
+from engine.core.trace import UNTRACED
 from engine.plain.sets import GivenSet, SortedFrozenSet, SortedSet, in_order
-from engine.plain.values import NodeId, Publication, node_id
+from engine.plain.values import NodeId, Publication, copy_after, node_id
 
 FIELD_BITS = 16
 SMALL = 1 << FIELD_BITS
@@ -56,7 +57,7 @@ class Unfit(Exception):
 
 
 class Writer:
-    """What has been written: `words`, their size on the air in `fields`, and the numbers of the `publications`.
+    """What has been written: `words`, their size on the air in `fields`, and the `publications` as they will arrive.
 
     `has_containers`: whether a receiver needs its own copy of the values.
     """
@@ -65,17 +66,17 @@ class Writer:
 
     def __init__(self) -> None:
         self.words: list[int] = []
-        self.publications: list[int] = []
+        self.publications: list[Publication] = []
         self.fields, self.has_containers = 0, False
 
 
 class Reader:
-    """Gives word after word, and the names of nodes."""
+    """Gives word after word, the hops of each publication, and the names of nodes."""
 
-    __slots__ = ("name_of", "words")
+    __slots__ = ("hops", "name_of", "words")
 
-    def __init__(self, words: Iterable[int], name_of: Callable[[int], str]) -> None:
-        self.words, self.name_of = iter(words), name_of
+    def __init__(self, words: Iterable[int], hops: Iterable[int], name_of: Callable[[int], str]) -> None:
+        self.words, self.hops, self.name_of = iter(words), iter(hops), name_of
 
 
 class Form(NamedTuple):
@@ -322,12 +323,12 @@ def _write_publication(p: Publication, out: Writer) -> None:
     if not all(isinstance(x, int) and 0 <= x < 1 << 63 for x in parts):
         raise Unfit(p, "a publication that `publish` or a message has given")
     out.words += (int(p.id), int(p.channel), int(p.publisher))
-    out.publications.append(int(p.id))
+    out.publications.append(copy_after(min(p._hops + 1, UNTRACED), int(p.id), p.channel, p.publisher))
     out.fields += 3
 
 
 def _read_publication(source: Reader) -> Publication:
-    return Publication(next(source.words), next(source.words), _read_node(source))
+    return copy_after(next(source.hops), next(source.words), next(source.words), _read_node(source))
 
 
 _BOOL = Form((bool,), _write_word, lambda source: bool(next(source.words)))

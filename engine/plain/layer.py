@@ -19,7 +19,7 @@ from engine.plain.own_code import OwnCode
 from engine.plain.parameters import Parameters
 from engine.plain.protocol import Fire, Protocol, Recipients
 from engine.plain.saving import Saver
-from engine.plain.values import Publication, node_id
+from engine.plain.values import copy_after, node_id
 
 
 class Own(NamedTuple):
@@ -201,7 +201,7 @@ def _receiver(signature: Signature) -> Handler:
 
 def on_publish(st: Any, net: Any, v: int, j: int, m: Publish) -> None:
     node = _node(st, net, v)
-    type(node).publish(node, Publication(m.publication, m.channel, node.id))
+    type(node).publish(node, copy_after(0, m.publication, m.channel, node.id))
 
 
 def on_subscribe(st: Any, net: Any, v: int, j: int, m: Subscribe) -> None:

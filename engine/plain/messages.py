@@ -8,10 +8,11 @@ from dataclasses import fields, is_dataclass
 from types import FunctionType
 from typing import Any, get_type_hints
 
-from engine.core.contents import Packed
+from engine.core.contents import Packed, without_hops
 from engine.core.declare import NONE, Env, Ints, Message
 from engine.core.errors import ProtocolBug
 from engine.core.rng import Stream
+from engine.core.trace import UNTRACED
 from engine.plain.encoding import SMALL, Declared, Reader, Types, Unfit, Writer
 from engine.plain.held import values_in
 from engine.plain.values import NodeId, Publication, node_id
@@ -86,15 +87,20 @@ class Signature:
                 self.declared[k].write(value, out)
             except Unfit as error:
                 raise self._wrong_argument(k, error) from None
-        carried, words = out.publications, (*out.publications, *out.words)
+        carried = [p.id for p in out.publications]
+        words = (*carried, *out.words, *[p._hops for p in out.publications])
         first = (carried[0] if carried else NONE,) if self.carries else ()
         m = _new_tuple(self.type, (*first, len(carried), out.fields, len(words), words))
-        m.shared_values = None if out.has_containers else values
+        copies = iter(out.publications)
+        m.shared_values = (
+            None if out.has_containers else [next(copies) if type(x) is Publication else x for x in values]
+        )
         return m
 
     def unpack(self, m: Any, name_of: Callable[[int], str]) -> list[Any]:
         """New copies of the arguments."""
-        source = Reader(m.words[m.payloads :], name_of)
+        end = len(m.words) - m.payloads
+        source = Reader(m.words[m.payloads : end], m.words[end:], name_of)
         return [declared.read(source) for declared in self.declared]
 
     def _wrong_argument(self, k: int, error: Unfit) -> ProtocolBug:
@@ -133,7 +139,9 @@ class _Arguments(Packed):
 
     def is_well_formed(self: Any) -> bool:
         try:
-            return bool(self.signature.pack(self.signature.unpack(self, str)) == self)
+            again = self.signature.pack(self.signature.unpack(self, str))
+            hops = self.words[len(self.words) - self.payloads :]
+            return without_hops(again) == without_hops(self) and all(0 < x <= UNTRACED for x in hops)
         except Exception:  # the words may be anything
             return False
 

@@ -88,7 +88,7 @@ class OwnCode:
                 other_scopes
             )
             for load, step in pairwise(dis.get_instructions(code)):
-                if step.argval == "neighbours" and step.opname in ("LOAD_ATTR", "STORE_ATTR"):
+                if step.argval == "neighbours" and step.opname in ("LOAD_ATTR", "LOAD_METHOD", "STORE_ATTR"):
                     if is_method and _loaded_name(load) == "self":
                         return True
                     is_read |= step.opname == "LOAD_ATTR"

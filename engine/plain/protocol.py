@@ -71,6 +71,11 @@ class Recipients:
     def __getattr__(self, name: str) -> Any:
         if name.startswith("_"):
             raise AttributeError(name)
+        if any(hasattr(vars(base).get(name), "is_message") for base in type(self._node).__mro__):
+            where = f"{type(self._node).__name__}.{name} replaces an inherited message"
+            raise ProtocolBug(
+                f"{where}, but is not a message itself", remedy="Write @message above the new method too"
+            )
         known = ", ".join(key for key in vars(type(self)) if not key.startswith("_")) or "none"
         remedy = f"Write @message above `def {name}(self, sender, …)`. The messages so far are: {known}"
         raise ProtocolBug(f"{name} is not a message of {type(self._node).__name__}", remedy=remedy)
@@ -189,6 +194,7 @@ class Protocol:
             )
         v = self._ringcast_id
         if p.publisher != v and self._ringcast_st.own.wants[v] >> p.channel & 1:
+            self._ringcast_net.note_hops(v, p.id, p._hops)
             self._ringcast_net.deliver(v, p.channel, p.id)
 
     def after(self, seconds: float, function: Callable[..., object], *arguments: Any) -> Timer:

@@ -5,6 +5,7 @@ from functools import cached_property, lru_cache
 from typing import Any, NoReturn
 
 from engine.core.errors import ProtocolBug
+from engine.core.trace import UNTRACED
 
 
 class NodeId(int):
@@ -50,9 +51,17 @@ class Publication:
     id: int
     channel: int
     publisher: NodeId
+    _hops = UNTRACED  # of this copy, for the statistics; unknown if the protocol has made the object itself
 
     def __hash__(self) -> int:
         return self.id
 
     def __repr__(self) -> str:
         return f"p{self.id}"
+
+
+def copy_after(hops: int, number: int, channel: int, publisher: NodeId) -> Publication:
+    """A copy of a publication that has crossed so many links."""
+    p = Publication(number, channel, publisher)
+    vars(p)["_hops"] = hops
+    return p

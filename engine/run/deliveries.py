@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from engine.core.contents import publications_in
+from engine.core.contents import hops_in, publications_in
 from engine.core.declare import NONE
 from engine.core.trace import DELIVER, RECV, ROUTE, SEND, UNTRACED, Record
 
@@ -141,14 +141,19 @@ class DeliveryLog:
         """Note the first delivery of a publication to node v."""
         entry.delivered[v] = (t, hops if self._all_carry and hops < UNTRACED else None)
 
-    def feed(self, record: Record) -> None:
-        """Take one SEND, RECV, DELIVER or ROUTE record into account; others are ignored."""
+    def feed(self, record: Record, delivered_hops: Mapping[tuple[int, int], int] | None = None) -> None:
+        """Take one SEND, RECV, DELIVER or ROUTE record into account; others are ignored.
+
+        Hops that a copy has counted itself, in its message or in `delivered_hops`, replace those that the trace suggests.
+        """
         entry: Publication | None
         if record[0] == SEND and record[6] in self.kinds:
             _, t, seq, cause, v, to, kind, m = record
+            counted = {number: hops for number, hops in hops_in(m).items() if hops < UNTRACED}
             for entry in filter(None, map(self.get, publications_in(m))):
                 subscriber = max(getattr(m, self._only_for[kind]), NONE) if kind in self._only_for else NONE
-                self._note_frame(seq, entry.number, self._hops(entry, v, cause, subscriber) + 1, subscriber)
+                hops = counted.get(entry.number) or self._hops(entry, v, cause, subscriber) + 1
+                self._note_frame(seq, entry.number, hops, subscriber)
                 entry.messages += 1
                 entry.last = t
                 if len(entry.sends) < KEPT_SENDS:
@@ -170,7 +175,8 @@ class DeliveryLog:
                 if v in entry.delivered:
                     entry.duplicates += 1
                 else:
-                    self.note_first(entry, v, t, self._hops(entry, v, cause, v))
+                    hops = (delivered_hops or {}).get((v, number)) or self._hops(entry, v, cause, v)
+                    self.note_first(entry, v, t, hops)
 
 
 def _without_list(m: Any) -> Any:

@@ -368,9 +368,10 @@ class InterpretedSimulation(Simulation):
     def log_deliveries(self, records: Iterable[Record]) -> None:
         deliveries = self.deliveries
         for record in records:
-            deliveries.feed(record)
+            deliveries.feed(record, self.sim.delivered_hops)
             if record[0] == SEND and record[6] in deliveries.kinds and deliveries.get(record[7].publication):
                 self.last_send[record[4]] = record[7].publication
+        self.sim.delivered_hops.clear()
 
     def _links_in_use(self) -> list[list[bool]]:
         sim, up = self.sim, self.overlay("neighbourhood", "up") or []

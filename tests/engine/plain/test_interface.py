@@ -234,6 +234,37 @@ def test_each_publication_of_a_batch_has_its_payload_and_its_hops(pause_s):
     assert radio_use(run.simulation).bytes[2] == 17 + 2 + 3 * (3 * 2 + 20)
 
 
+class Walk(Protocol):
+    """Each node broadcasts, and only the next node of the route keeps the copy, until its timer expires."""
+
+    def publish(self, p):
+        self.step(None, p, [0, 1, 0, 1, 2])
+
+    @message
+    def step(self, sender, p: Publication, route: list[int]):
+        if route[0] == self.id:
+            self.after(0.5, self.go_on, p, route[1:])
+
+    def go_on(self, p, route):
+        self.all.step(p, route) if route else self.deliver(p)
+
+
+@pytest.mark.parametrize("pause_s", [2.015, 2.3, 9])
+def test_a_copy_that_waits_keeps_the_hops_of_its_own_route(pause_s):
+    run = Run.resume(simulate(Walk, [subscribe("2"), publish("0", 1)], until=pause_s).snapshot())
+    run.advance(10)
+    assert run.publications[0].delivered == {2: (pytest.approx(1 + 5 * 0.5 + 4 * 0.01), 4)}
+
+
+def test_a_method_that_replaces_a_message_must_be_a_message():
+    class Quiet(MyFlood):
+        def flood(self, sender, p):
+            super().flood(sender, p)
+
+    with pytest.raises(ringcast.ScenarioError, match=r"Quiet\.flood replaces an inherited message"):
+        simulate(Quiet, [publish("0", 1)])
+
+
 def test_annotated_attributes_with_a_default_are_parameters():
     class Tuned(Logging):
         wait_s: Annotated[float, "How long to wait.", (0.5, 2)] = 1
