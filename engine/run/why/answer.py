@@ -168,7 +168,8 @@ def _watch_sends(run: Run, number: int, files: Files) -> tuple[dict[int, Place],
             m = output.message
             # A message with a list ends with its size and its entries. The sender reuses that list.
             targets = tuple(m[-1][: m.size]) if sim.listed[sim.kinds[type(m)]] else ()
-            unroutable.append(Unroutable(sim.cause, output.sender, output.to, m, targets, is_off))
+            is_removed = output.to in run.network.removed_nodes
+            unroutable.append(Unroutable(sim.cause, output.sender, output.to, m, targets, is_off, is_removed))
 
     watch_outputs(sim, files, note)
     return places, unroutable

@@ -52,6 +52,7 @@ class Unroutable:
     message: Any
     targets: tuple[int, ...]
     is_off: bool
+    is_removed: bool = False
 
 
 @dataclass
@@ -123,4 +124,9 @@ def how_lost(case: Case, hop: Hop) -> str:
     link = (min(hop.node, hop.to), max(hop.node, hop.to))
     if hop.outcome == "dead-link" and case.network is not None and link not in case.network.links:
         return f"{node} sent it to {to}. They had no link at the time of the publication."
+    removed = case.left.removed_at(hop.end or 0.0)
+    if hop.outcome == "dead-node" and hop.to in removed.nodes:
+        return f"{node} sent it to {to}. {to} had been removed."
+    if hop.outcome == "dead-link" and (link in removed.links or not removed.nodes.isdisjoint(link)):
+        return f"{node} sent it to {to}. The link had been removed."
     return f"{node} sent it to {to}. {LOST[hop.outcome].format(node=node, to=to, end=hop.end)}"

@@ -19,6 +19,14 @@ class Departure:
     after_s: float
 
 
+@dataclass(frozen=True)
+class Removed:
+    """The nodes and links that are no longer part of the network. Links are given as (smaller, larger)."""
+
+    nodes: frozenset[int] = frozenset()
+    links: frozenset[tuple[int, int]] = frozenset()
+
+
 @dataclass
 class Departures:
     """By subscriber: when it went `off`, when it `unsubscribed`, and the node that went off as `holder` of its copy."""
@@ -27,11 +35,19 @@ class Departures:
     unsubscribed: dict[int, Departure] = field(default_factory=dict)
     holder: dict[int, Departure] = field(default_factory=dict)
     _seen_off: set[int] = field(default_factory=set)
+    _removals: list[tuple[float, Removed]] = field(default_factory=list)
+
+    def removed_at(self, t: float) -> Removed:
+        """What had been removed by time t, which is not before the publication."""
+        return next((removed for since, removed in reversed(self._removals) if since <= t), Removed())
 
     def note(self, simulation: Simulation, publication: Publication, waiting: Collection[int]) -> None:
         """To be called after the commands of a moment. `waiting`: who could still get it right before them."""
         now, alive = simulation.sim.now, simulation.sim.alive
         after_s, subscribers = now - publication.t, simulation.topics.matching(publication.channel)
+        removed = Removed(frozenset(simulation.network.removed_nodes), frozenset(simulation.network.removed))
+        if removed != self.removed_at(now):
+            self._removals.append((now, removed))
         went_off = [w for w, is_on in enumerate(alive) if not is_on and w not in self._seen_off]
         self._seen_off = {w for w, is_on in enumerate(alive) if not is_on}
         for v in waiting:

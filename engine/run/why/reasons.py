@@ -51,17 +51,15 @@ def _cause_unknown(case: Case, v: int) -> Reason:
 
 def left(case: Case, v: int) -> Reason | None:
     """The subscriber failed or unsubscribed while the publication was on its way, and had not missed it before."""
-    ways = (
-        ("off", "was switched off", case.left.off),
-        ("unsubscribed", "unsubscribed", case.left.unsubscribed),
-    )
-    found = [(kind, did, by_node[v]) for kind, did, by_node in ways if v in by_node]
+    ways = (("off", case.left.off), ("unsubscribed", case.left.unsubscribed))
+    found = [(kind, by_node[v]) for kind, by_node in ways if v in by_node]
     if not found:
         return None
-    kind, did, departure = min(found, key=lambda way: way[2].t)
+    kind, departure = min(found, key=lambda way: way[1].t)
     chances = _heard(case, v) | ({case.rescued[v]} if v in case.rescued else set())
     if any((case.story.hops[k].end or 0.0) <= departure.t for k in chances):
         return None
+    did = _went_off(case, departure) if kind == "off" else "unsubscribed"
     return Reason(kind, f"{case.names[v]} {did}.", _when(departure))
 
 
@@ -70,9 +68,14 @@ def holder_went_off(case: Case, v: int) -> Reason | None:
     departure = case.left.holder.get(v)
     if departure is None:
         return None
-    title = f"{case.names[departure.node]} was switched off while it held the copy for {case.names[v]}."
+    did = _went_off(case, departure)
+    title = f"{case.names[departure.node]} {did} while it held the copy for {case.names[v]}."
     text = f"The copy waited there for a route. {_when(departure)}"
     return Reason("holder-off", title, text, (departure.node,))
+
+
+def _went_off(case: Case, departure: Departure) -> str:
+    return "was removed" if departure.node in case.left.removed_at(departure.t).nodes else "was switched off"
 
 
 def _when(departure: Departure) -> str:

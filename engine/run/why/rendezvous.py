@@ -21,6 +21,8 @@ def unroutable(case: Case, v: int) -> Reason | None:
         if (is_only_search or is_for_v) and 0 <= unsent.to < len(case.names):
             node, to = case.names[unsent.node], case.names[unsent.to]
             problem = "was off" if unsent.is_off else "could not be reached"
+            if unsent.is_removed:
+                problem = "had been removed"
             text = f"{node} tried to send it to {to}, which {problem}."
             return Reason("unroutable", f"It did not get beyond {node}.", text, (unsent.node, unsent.to))
     return None

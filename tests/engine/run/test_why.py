@@ -102,7 +102,7 @@ CLIENTS = {"clients": {"at": ["0", "3", "5", "7"]}}
 @pytest.mark.parametrize("protocol", ["psvr2", "aodv", "mft", "hash"])
 @pytest.mark.parametrize(
     ("do", "did"),
-    [("unsubscribe", "unsubscribed"), ("fail-node", "was switched off"), ("remove-node", "was switched off")],
+    [("unsubscribe", "unsubscribed"), ("fail-node", "was switched off"), ("remove-node", "was removed")],
 )
 def test_a_subscriber_leaves_while_the_message_travels(protocol: str, do: str, did: str) -> None:
     publisher, v, more = ("c0", "c2", CLIENTS) if protocol == "mft" else ("0", "5", {})
@@ -122,6 +122,25 @@ def test_a_message_to_a_broker_dies_at_a_failed_node() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("faults", "how"),
+    [
+        (at(50, "remove-node", "1"), "Node 1 had been removed."),
+        (at(50.15, "remove-node", "1"), "Node 1 had been removed."),
+        (at(50, "fail-node", "1") + at(50.25, "remove-node", "1"), "Node 1 was off."),
+        (
+            [{"t": 50, "do": "remove-link", "link": ["0", "1"]}],
+            "They had no link at the time of the publication.",
+        ),
+        ([{"t": 50.15, "do": "remove-link", "link": ["0", "1"]}], "The link had been removed."),
+    ],
+)
+def test_what_was_removed_is_not_said_to_have_failed(faults: list[dict[str, Any]], how: str) -> None:
+    found = on_grid("hash", at(1, "subscribe", "3") + at(50.1, "publish", "0") + faults, 55)
+    assert found["3"].endswith(f"ode 0 sent it to node 1. {how}")
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("later", [[], at(40.7, "unsubscribe", "c2")])
 def test_a_message_from_a_broker_dies_at_a_failed_node(later: list[dict[str, Any]]) -> None:
     events = at(15, "subscribe", "c1", "c2", "c3") + at(40, "publish", "c0") + at(40.2, "fail-node", "1")
@@ -131,13 +150,16 @@ def test_a_message_from_a_broker_dies_at_a_failed_node(later: list[dict[str, Any
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("until", [47.15, 47.3, 60])
-def test_a_node_fails_while_a_copy_waits_for_a_route(until: float) -> None:
+@pytest.mark.parametrize(
+    ("until", "do", "did"),
+    [*((t, "fail-node", "switched off") for t in (47.15, 47.3, 60)), (60, "remove-node", "removed")],
+)
+def test_a_node_fails_while_a_copy_waits_for_a_route(until: float, do: str, did: str) -> None:
     """The copies for 3 and 7 pass through 5."""
     events = at(15, "subscribe", "3", "5", "7") + at(40, "publish", "0") + at(40.2, "fail-node", "1")
-    events += at(42, "publish", "0") + at(47, "publish", "0") + at(47.15, "fail-node", "0")
+    events += at(42, "publish", "0") + at(47, "publish", "0") + at(47.15, do, "0")
     assert on_grid("aodv", events, until)["5"] == (
-        "Node 0 was switched off while it held the copy for node 5. The copy waited there for a route. "
+        f"Node 0 was {did} while it held the copy for node 5. The copy waited there for a route. "
         "That was 0.1 s after the publication."
     )
 

@@ -15,10 +15,10 @@ from engine.run.why.origin import Start
 PERHAPS = r"(A message was lost, perhaps one for others: (?P<a>.+) sent it to (?P<b>.+?)\. (?P<how>.+))?"
 SENTENCES = {
     "unsubscribed": r"(?P<v>.+) unsubscribed\. That was (?P<s>[\d.]+) s after the publication\.",
-    "holder-off": r"(?P<a>.+) was switched off while it held the copy for (?P<v>.+)\. The copy waited there for a route\. "
-    r"That was (?P<s>[\d.]+) s after the publication\.",
+    "holder-off": r"(?P<a>.+) was (?P<did>switched off|removed) while it held the copy for (?P<v>.+)\. "
+    r"The copy waited there for a route\. That was (?P<s>[\d.]+) s after the publication\.",
     "stuck": r"It did not get beyond (?P<a>.+)\. The message for (?P<v>.+) came there, but (?P=a) did not send it on\.",
-    "off": r"(?P<v>.+) was switched off\. That was (?P<s>[\d.]+) s after the publication\.",
+    "off": r"(?P<v>.+) was (?P<did>switched off|removed)\. That was (?P<s>[\d.]+) s after the publication\.",
     "forgotten": r"(?P<v>.+) had lost its subscription\. The message from (?P<a>.+) came, "
     r"but .+ did not know that it subscribes\.",
     "not-delivered": r"(?P<v>.+) did not deliver it\. The message from (?P<a>.+) came\.",
@@ -37,7 +37,7 @@ SENTENCES = {
     "other-ring": r"(?P<v>.+) was not on the publisher's ring\. It took (?P<a>.+) for the root, "
     r"but the publisher, (?P<p>.+), took (?P<b>.+) for the root\.",
     "unroutable": r"It did not get beyond (?P<a>.+)\. (?P=a) tried to send it to (?P<b>.+), "
-    r"which (?P<how>was off|could not be reached)\.",
+    r"which (?P<how>was off|had been removed|could not be reached)\.",
     "no-record": r"(?P<a>.+) did not know of (?P<v>.+)\. The search for subscribers ended there, "
     r"and its table had no subscription of (?P=v)\.",
     "apart": r"(?P<v>.+) was in another tree\. Its tree ended at (?P<a>.+), that of (?P<p>.+) at (?P<b>.+)\.",
@@ -129,9 +129,11 @@ class Facts:
 
     # --- one for each kind of sentence
 
-    def is_off(self, v: int, _: Reason, s: str) -> bool:
+    def is_off(self, v: int, _: Reason, did: str, s: str) -> bool:
         run = self.start(nextafter(self.p.t, 0.0))
         run.advance(self.p.t + float(s) + 0.051)
+        if did == "removed" and v not in run.network.removed_nodes:
+            return False
         return not run.simulation.sim.alive[v] or run.now > self.answer.until
 
     def is_unsubscribed(self, v: int, _: Reason, s: str) -> bool:
@@ -142,7 +144,7 @@ class Facts:
             for t in times
         )
 
-    def is_holder_off(self, v: int, _: Reason, a: str, s: str) -> bool:
+    def is_holder_off(self, v: int, _: Reason, a: str, did: str, s: str) -> bool:
         w = self.names.index(a)
         for t in {c.t for c in self.commands if f"{c.t - self.p.t:.1f}" == s}:
             before = self.after(nextafter(t, 0.0), None)
@@ -151,7 +153,7 @@ class Facts:
                 copies is not None and v in copies.travelling | copies.kept and before.simulation.sim.alive[w]
             )
             if (had or t == self.p.t) and not self.after(t, None).simulation.sim.alive[w]:
-                return True
+                return (w in self.after(t, None).network.removed_nodes) == (did == "removed")
         return False
 
     def is_stuck(self, v: int, _: Reason, a: str) -> bool:
@@ -216,6 +218,8 @@ class Facts:
     def is_unroutable(self, v: int, _: Reason, a: str, b: str, how: str) -> bool:
         node, to = self.names.index(a), self.names.index(b)
         times = {r[1] for r in self.unsent if (r[4], r[3]) == (node, to)} & self.had_it_at(node).keys()
+        if how == "had been removed":
+            return any(to in self.after(t, None).network.removed_nodes for t in times)
         return any(self.after(t, None).simulation.sim.alive[to] != (how == "was off") for t in times)
 
     def is_no_record(self, v: int, _: Reason, a: str) -> bool:
@@ -324,6 +328,13 @@ class Facts:
             k = then.network.link(v, w)
             if k is None or then.link_bytes()[k] & 16 or not then.network.can_link(v, w):
                 return "They had no link at the time of the publication."
+        removes_link = any(command.do == "remove-link" for command in self.commands)
+        if reason in ("dead-node", "dead-link") and (self.run.network.removed_nodes or removes_link):
+            network = self.after(drop[1], None).network
+            if reason == "dead-node" and w in network.removed_nodes:
+                return f"{self.names[w]} had been removed."
+            if reason == "dead-link" and network.is_removed((min(v, w), max(v, w))):
+                return "The link had been removed."
         return LOST[reason].format(node=self.names[v], to=self.names[w], end=drop[1])
 
     # --- the run at a moment
