@@ -61,6 +61,7 @@ test('links are added and removed by pointer and keys, and undone, where they fo
   await clickBetween(page, ['b', 'c'])
   await menuItem(page, 'Remove')
   await expect.poll(() => links(page)).toEqual(['a–b', 'a–e', 'c–d', 'd–e'])
+  await expect(card(page)).toHaveCount(0)
 
   // By keys: K, then on to the other end with arrows, then Enter.
   await clickNode(page, 'a')

@@ -1,6 +1,7 @@
 <!-- A node as the pictures draw it, with its name inside if that is short. -->
 <script lang="ts">
   import { FLAG } from '../run/model'
+  import { drawnRoots } from '../run/roots'
   import type { Run } from '../run/run.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
@@ -8,12 +9,13 @@
 
   const name = $derived(shown.world.names[v] ?? '')
   const flags = $derived((void shown.summary, shown.model.state.flags[v] ?? 0))
+  const root = $derived((void shown.summary, drawnRoots(shown.model).has(v)))
   const alive = $derived(flags & FLAG.alive)
 </script>
 
 <span
   class={{
-    root: flags & FLAG.root,
+    root,
     subscriber: alive && flags & FLAG.subscriber,
     failed: !alive,
     long: name.length > 2,

@@ -31,7 +31,7 @@ import { divideLayers } from './measures/healing'
 import { factsOf, headlineOf, type Headline } from './measures/headline'
 import { previewEvent } from './measures/history'
 import { Measures } from './measures/measures.svelte'
-import { clearFlights, createCurves, createFlights, createState } from './model'
+import { clearFlights, createCurves, createFlights, createState, LINK } from './model'
 import type { MessageKind, World } from './model'
 import { carryOver, emptyWorld, toWorld } from './network'
 import { radioOf, asEvent, asScenario, type Scenario, type ScenarioEvent } from './scenario'
@@ -231,11 +231,31 @@ export class Run {
     this.show(this.shownMessages)
   }
 
-  select(selection: Selection): void {
+  select(wanted: Selection): void {
+    const selection = this.isRemoved(wanted) ? null : wanted
     this.selection = selection
     const id = selection && 'node' in selection ? (this.world.ids[selection.node] ?? null) : null
     if (this.inspect && this.inspect.node !== id) this.inspect = null
     this.send({ type: 'select', node: id, channel: this.channel })
+  }
+
+  /** A link can also be away because its nodes are out of range. That link still exists. */
+  private isRemoved(target: Selection): boolean {
+    if (!target) return false
+    const { world, state } = this.model
+    if ('node' in target) return world.removed?.has(target.node) ?? false
+    if (!((state.link[target.link] ?? 0) & LINK.away)) return false
+    const ends = [world.from[target.link]!, world.to[target.link]!]
+    return (
+      ends.some((node) => this.isRemoved({ node })) ||
+      this.events.some(
+        (e) => e.do === 'remove-link' && e.link?.every((id) => ends.includes(this.indexOf(id))),
+      )
+    )
+  }
+
+  private deselectRemoved(): void {
+    if (this.isRemoved(this.selection)) this.select(null)
   }
 
   chooseChannel(channel: string | null): void {
@@ -362,6 +382,7 @@ export class Run {
 
   private setEvents(events: ScenarioEvent[]): void {
     if (this.scenario) this.scenario = { ...this.scenario, events }
+    this.deselectRemoved()
   }
 
   private receive(message: ServerMessage): void {
@@ -437,6 +458,7 @@ export class Run {
     const { deliveries } = frame
     // In the past, the curves have the samples already.
     apply(this.looksBack ? { ...frame, samples: null } : frame, this.model)
+    this.deselectRemoved()
     if (this.builds('brokers')) this.attachments.follow(this.model.state)
     this.measures.addFrame(frame)
     if (this.cleared && frame.full) this.restoreDeliveries()

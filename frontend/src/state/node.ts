@@ -3,6 +3,7 @@ import type { Glyph } from '../run/symbols'
 import type { Hit } from '../canvas/types'
 import { plural } from '../util/format'
 import { FLAG, LINK } from '../run/model'
+import { drawnRoots } from '../run/roots'
 import { run } from '../run/run.svelte'
 import type { Run } from '../run/run.svelte'
 
@@ -11,7 +12,7 @@ const has = (shown: Run, v: number, flag: number): boolean => ((shown.model.stat
 export function glyphOf(v: number, shown = run): Glyph {
   if (!has(shown, v, FLAG.alive)) return 'failed'
   const wrong = has(shown, v, FLAG.anyWrong)
-  if (has(shown, v, FLAG.root))
+  if (has(shown, v, FLAG.root) && drawnRoots(shown.model).has(v))
     return wrong ? 'wrong-root' : has(shown, v, FLAG.subscriber) ? 'root-subscriber' : 'root'
   if (has(shown, v, FLAG.corrupted)) return 'corrupted'
   if (wrong) return has(shown, v, FLAG.subscriber) ? 'wrong-subscriber' : 'wrong'
@@ -52,8 +53,17 @@ export function describeNode(v: number, shown: Run): string {
     const touches = world.from[k] === v || world.to[k] === v
     if (touches && byte & (LINK.forth | LINK.back) && !(byte & LINK.away)) neighbours++
   }
-  const verdict = has(shown, v, FLAG.anyWrong) ? ', not correct yet' : ', all correct'
-  return `${name}, ${plural(neighbours, 'neighbour')}${run.hunting ? '' : verdict}`
+  return `${name}, ${plural(neighbours, 'neighbour')}${run.hunting ? '' : `, ${verdictOn(v, shown)}`}`
+}
+
+/** It says nothing in favour of layers that have no judge. */
+function verdictOn(v: number, shown: Run): string {
+  if (has(shown, v, FLAG.anyWrong)) return 'not correct yet'
+  const { summary } = shown
+  if (!summary?.checked || !summary.layers.length) return 'not checked'
+  return summary.judgedUpTo
+    ? `correct up to the layer ${summary.judgedUpTo}, higher layers not checked`
+    : 'all correct'
 }
 
 /** "Node a", "Link a–b" */

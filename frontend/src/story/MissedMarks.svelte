@@ -12,7 +12,7 @@
   import { ui } from '../state/openPanels.svelte'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
-  import { missedSubscribers, type Missed } from './misses'
+  import { inButtonOrder, missedSubscribers, type Missed } from './misses'
   import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
   let { view }: { view: Picture } = $props()
@@ -86,7 +86,7 @@
   function arrange(): void {
     const [before, taken, spots] = [sides, obstacles(), view.spots()]
     const cards = boxesOf(document.querySelectorAll('.card.floating'))
-    const tried = missed.toSorted((a, b) => Number(before.has(b.id)) - Number(before.has(a.id)))
+    const tried = inButtonOrder(missed, (id) => before.has(id))
     sides = new Map()
     for (const mark of tried.slice(0, MOST_TRIED)) {
       const v = shown.indexOf(mark.id)

@@ -1,6 +1,7 @@
 <!-- Words in which short names of nodes look like the nodes on the map. -->
 <script lang="ts">
   import { FLAG } from '../run/model'
+  import { drawnRoots } from '../run/roots'
   import { run } from '../run/run.svelte'
   import type { Words } from './words'
 
@@ -10,8 +11,10 @@
   const [MOST_NODES, MOST_LETTERS] = [40, 2]
 
   function roleOf(id: string): string[] {
-    const flags = run.model.state.flags[run.indexOf(id)] ?? 0
-    return [flags & FLAG.subscriber ? 'subscriber' : '', flags & FLAG.root ? 'root' : '']
+    void run.summary // The model is not reactive. The summary follows it.
+    const v = run.indexOf(id)
+    const flags = run.model.state.flags[v] ?? 0
+    return [flags & FLAG.subscriber ? 'subscriber' : '', drawnRoots(run.model).has(v) ? 'root' : '']
   }
 </script>
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { boxAround } from '../canvas/room'
 import type { Publication } from '../wire/messages.gen'
-import { hasSubscriptions, missedSubscribers } from './misses'
+import { hasSubscriptions, inButtonOrder, missedSubscribers } from './misses'
 import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
 const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>
@@ -63,4 +63,15 @@ it('does not put a label directly under another node', () => {
   const neighbour = { x: 170, y: 66, r: 20 }
   expect(freeSide(node, size, picture, [boxOf(neighbour)], 2)).toBe(2)
   expect(freeSide(node, size, picture, [roomOfOther(neighbour)], 2)).toBe(0)
+})
+
+it('gives buttons to the latest misses first, and then keeps the buttons that are there', () => {
+  const missed = Object.entries({ a: 9, b: 9, c: 8, d: 7 }).map(([id, publication]) => ({
+    id,
+    publication,
+    count: 1,
+    earlier: false,
+  }))
+  const order = inButtonOrder(missed, (id) => id === 'b' || id === 'd')
+  expect(order.map(({ id }) => id)).toEqual(['b', 'a', 'd', 'c'])
 })

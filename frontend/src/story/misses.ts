@@ -54,3 +54,10 @@ export function missedSubscribers(publications: readonly Publication[], t: numbe
     }
   return [...found.values()]
 }
+
+/** The order in which marks get a button: those of the latest missed publication, and then those that have one already. */
+export function inButtonOrder(missed: readonly Missed[], hasButton: (id: string) => boolean): Missed[] {
+  const rank = ({ id, publication }: Missed): number =>
+    2 * Number(publication === missed[0]?.publication) + Number(hasButton(id))
+  return missed.toSorted((a, b) => rank(b) - rank(a))
+}

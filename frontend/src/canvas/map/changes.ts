@@ -1,5 +1,6 @@
 /** Finds the looks, links and regions that have changed since the last painting. */
 import { FLAG, LINK, type State } from '../../run/model'
+import { drawnRoots } from '../../run/roots'
 import { TRAIT, traitsOf } from '../named'
 import type { Paths } from '../paths'
 import { badgeOf, WRONG_BADGE } from './badges'
@@ -53,13 +54,11 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
   const { publisher, delivered } = paths
   // Who only has something to learn is no triangle: that is painted as a wave.
   const shown = (~FLAG.anyWrong | state.healing.place) & ~(scene.quiet ? FLAG.publisher : 0)
-  const claims = new Map<number, number>()
-  for (let v = 0; v < world.n; v++)
-    if (state.flags[v]! & FLAG.root) claims.set(state.part[v]!, (claims.get(state.part[v]!) ?? 0) + 1)
+  const roots = drawnRoots(scene)
   for (let v = 0; v < world.n; v++) {
     serves[v] = hasClients && state.broker[v] === v ? 1 : 0
     const standing = {
-      root: (state.flags[v]! & FLAG.root) !== 0 && (v === world.root || claims.get(state.part[v]!) === 1),
+      root: roots.has(v),
       publisher: v === publisher,
       delivered: !scene.quiet && delivered.has(v),
       inner: subtree[v]! > 1,

@@ -1,5 +1,6 @@
 /** Paints the nodes of a structure: with their names where there is room, else with the symbols of the network. */
 import { FLAG } from '../../run/model'
+import { drawnRoots } from '../../run/roots'
 import type { Box } from '../../util/box'
 import { isAlive } from '../failures'
 import { isRoot, LOOK, lookOf, partsOf, reach } from '../map/scene'
@@ -116,6 +117,7 @@ export class Marks {
   /** The radius of a plain symbol, and of the symbols that stand out from a crowd, px. */
   private readonly r: number
   private readonly large: number
+  private roots: Set<number> | undefined
   /** The marks that are drawn, and the publication that they were chosen for. */
   private chosen: { key: string; marked: Focus['marked'] | null; marks: Mark[] } = {
     key: '',
@@ -186,7 +188,7 @@ export class Marks {
     const shown = this.drawing.showsWrong ? 0 : this.named ? state.healing.place : FLAG.anyWrong
     const flags = state.flags[node]! & (~FLAG.anyWrong | shown) & ~FLAG.publisher
     const standing = {
-      root: (flags & FLAG.root) !== 0,
+      root: (this.roots ??= drawnRoots(this.scene)).has(node),
       publisher: node === publisher,
       delivered: delivered.has(node),
       inner: true,
