@@ -232,7 +232,7 @@ class Report(Part):
     counters: dict[str, int | float] | None = Field(
         default=None,
         exclude_if=lambda counters: counters is None,
-        description="the sums of `self.count` over all nodes, by name; only for protocols that count",
+        description="the sums of `self.count` over all nodes, by name; only for protocols in ordinary Python",
     )
     dropped: dict[str, int] = Field(description="receivers that a message did not reach, by reason")
     overflows: dict[str, int] = Field(

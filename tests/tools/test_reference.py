@@ -2,6 +2,7 @@
 
 import json
 import re
+from pathlib import Path
 from types import SimpleNamespace
 from typing import get_args
 
@@ -14,7 +15,7 @@ from engine.core.trace import REASONS
 from engine.documents import content
 from engine.documents.field_types import Time
 from engine.radios.ideal import ORDERS
-from engine.registry import PROTOCOLS
+from engine.registry import PROTOCOLS, register
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -129,9 +130,10 @@ def reported(value, path=""):
 
 
 @pytest.mark.slow
-def test_the_report_has_exactly_the_listed_fields():
+def test_the_report_has_exactly_the_listed_fields(own_registry):
     found = set()
-    for name in ("psvr", "flooding", "hash", "mft", "aodv"):
+    register(Path(__file__).parents[2] / "examples" / "plumtree.py")
+    for name in ("psvr", "flooding", "hash", "mft", "aodv", "plumtree"):
         report = play(
             {
                 "version": 1,
