@@ -1,8 +1,8 @@
 /** What the map and the structures write and mark, and clicks on messages. */
 import { test } from './fixtures.ts'
-import { card, expect, legitimate, rested, speed, until } from './page.ts'
+import { card, expect, rested, speed, until } from './page.ts'
 import { runCommand } from './palette.ts'
-import { caughtUp, drawn, openExampleFile, textsOf, written } from './pictures.ts'
+import { caughtUp, drawn, drawnHealed, openExampleFile, textsOf, written } from './pictures.ts'
 import { pause, play } from './time.ts'
 
 test('nodes keep their names, and messages carry their type and can be clicked @slow', async ({ page }) => {
@@ -69,7 +69,7 @@ test('each partition has its own ring @slow', async ({ page }) => {
   await openExampleFile(page, 'psvr-fig5', { events })
   await speed(page, 20)
   await play(page)
-  await legitimate(page)
+  await drawnHealed(page)
   await expect
     .poll(async () => (await drawn(page, 'overlay')).map(({ id }) => id).join(''))
     .toMatch(/^redbde(ca|ac)$/)

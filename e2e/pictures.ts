@@ -1,7 +1,7 @@
 /** The examples' scenarios, and what the pictures draw. */
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { openSession } from './page.ts'
+import { legitimate, openSession } from './page.ts'
 
 /** Opens the scenario of an example in a new page, paused at its start. `changes` replace fields of the scenario. */
 export async function openExampleFile(page: Page, name: string, changes: object = {}): Promise<void> {
@@ -25,6 +25,14 @@ export async function caughtUp(page: Page): Promise<void> {
       !window.ringcast.replaying &&
       Math.abs(window.ringcast.drawn - window.ringcast.t) < 1e-6,
   )
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+}
+
+/** Waits until a running network is correct, and the pictures, which lag behind the run, show that too. */
+export async function drawnHealed(page: Page): Promise<void> {
+  await legitimate(page)
+  const healed = await page.evaluate(() => window.ringcast.t)
+  await page.waitForFunction((t) => window.ringcast.drawn > t, healed)
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 }
 

@@ -14,7 +14,7 @@ import {
   until,
 } from './page.ts'
 import { findNode, runCommand } from './palette.ts'
-import { caughtUp, drawn, openExampleFile as openExample } from './pictures.ts'
+import { caughtUp, drawn, drawnHealed, openExampleFile as openExample } from './pictures.ts'
 import { expectPane, paneSwitch, showPane } from './stage.ts'
 import { pause, play } from './time.ts'
 
@@ -115,8 +115,13 @@ test('nodes and links are failed and restored on the ring @slow', async ({ page 
     await page.keyboard.press('Escape')
     await expect(card(page)).toHaveCount(0)
   }
-  const hasWalk = (walk: string): Promise<void> =>
-    expect.poll(async () => (await ids(page, 'overlay')).join(''), { timeout: 30_000 }).toBe(walk)
+  const drawnWalk = async (): Promise<string> => (await ids(page, 'overlay')).join('')
+  // The final order can appear during the healing, while the positions still change.
+  const hasWalk = async (walk: string): Promise<void> => {
+    await expect.poll(drawnWalk, { timeout: 30_000 }).toBe(walk)
+    await drawnHealed(page)
+    await expect.poll(drawnWalk).toBe(walk)
+  }
 
   await hasWalk(WALK.join(''))
 
