@@ -127,6 +127,11 @@ class Guard(Port):
             self._refuse("net.uniform")
         return self._net.uniform(v)
 
+    def note_hops(self, v: int, publication: int, hops: int) -> None:
+        if v != self.acting:
+            self._refuse("net.note_hops")
+        self._net.note_hops(v, publication, hops)
+
     def repeat(self, v: int, period_s: float, m: Any) -> None:
         if v != self.acting:
             self._refuse("net.repeat")
