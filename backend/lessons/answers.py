@@ -4,6 +4,11 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
+ScreenPart = Literal[
+    "map", "ring", "unfolding", "tree", "positions", "control", "count",
+    "story", "legend", "switch", "time", "layers", "messages",
+]  # fmt: skip
+
 
 class LessonTitle(BaseModel):
     """A lesson to choose."""
@@ -41,6 +46,13 @@ class Prediction(BaseModel):
     right: int = Field(description="the option that the run showed")
 
 
+class LessonLabel(BaseModel):
+    """A few words beside a node or a link of the map."""
+
+    at: list[str] = Field(description="the id of a node, or the ids of both ends of a link")
+    text: str
+
+
 class LessonStep(BaseModel):
     """A part of a run, and what to say about it."""
 
@@ -56,6 +68,8 @@ class LessonStep(BaseModel):
     source: LessonCode | None = Field(
         None, description="the location of `code`; null: the step shows no code"
     )
+    show: list[ScreenPart] = Field(default_factory=list, description="the parts of the screen that it needs")
+    labels: list[LessonLabel] = Field(default_factory=list)
 
 
 class Challenge(BaseModel):

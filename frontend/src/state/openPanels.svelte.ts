@@ -2,6 +2,7 @@
 import type { Mark } from '../run/model'
 import type { Tint } from '../run/tints'
 import type { CommandName } from '../run/scenario'
+import type { LessonLabel, LessonStep } from '../wire/messages.gen'
 
 /** A command that waits for its place in the picture; node: null for a new one. */
 export type Placing = { do: CommandName; node: number | null } | null
@@ -20,6 +21,7 @@ export interface LessonAsked {
   /** Back or Forward has led here, so the step continues with the run that it was left with. */
   returns?: boolean
 }
+export type ScreenPart = LessonStep['show'][number]
 export type Setup = 'network' | 'protocol' | 'radio' | 'traffic' | 'mobility' | 'seed'
 
 /** An address that is shown as a QR code; `url` null: the one to watch the run live. */
@@ -71,6 +73,10 @@ class Ui {
   lessonTitle = $state('')
   /** Ids of the nodes that the lesson is about. */
   pointed = $state.raw<readonly string[]>([])
+  /** The parts of the screen that the lesson's step needs; null: everything is shown. */
+  parts = $state.raw<readonly ScreenPart[] | null>(null)
+  /** The words that the lesson's step writes beside nodes and links. */
+  labels = $state.raw<readonly LessonLabel[]>([])
   /** The presenter writes a question to the hall. */
   asking = $state(false)
   /** The viewer's own commands in the words of the story line, which the timeline uses as their labels. */
@@ -86,6 +92,10 @@ class Ui {
   set why(publication: number | null) {
     this.explained = publication
     this.whyAbout = ''
+  }
+
+  shows(part: ScreenPart): boolean {
+    return this.parts?.includes(part) ?? true
   }
 
   openPalette(page: PalettePage | null = null): void {

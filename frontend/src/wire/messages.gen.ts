@@ -866,6 +866,13 @@ export interface LessonCode {
   ran: number[];
 }
 
+/** A few words beside a node or a link of the map. */
+export interface LessonLabel {
+  /** the id of a node, or the ids of both ends of a link */
+  at: string[];
+  text: string;
+}
+
 /** A part of a run, and what to say about it. */
 export interface LessonStep {
   title: string;
@@ -884,6 +891,9 @@ export interface LessonStep {
   code: SourceLine[];
   /** the location of `code`; null: the step shows no code */
   source: LessonCode | null;
+  /** the parts of the screen that it needs */
+  show: ('map' | 'ring' | 'unfolding' | 'tree' | 'positions' | 'control' | 'count' | 'story' | 'legend' | 'switch' | 'time' | 'layers' | 'messages')[];
+  labels: LessonLabel[];
 }
 
 /** A lesson to choose. */
