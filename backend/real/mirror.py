@@ -54,7 +54,7 @@ class Process:
     """The process of one node."""
 
     def __init__(self, briefing: Briefing, sock: socket.socket) -> None:
-        self._name = briefing.names[briefing.v]
+        self._name = briefing.name
         ours, theirs = socket.socketpair()
         watched_end, self._lifeline = Pipe(duplex=False)
         with theirs, watched_end:
@@ -103,7 +103,7 @@ class Mirror(Simulator):
         super().__init__(*args, **options)
         self.event_queue.replace([])
         self.processes: dict[int, Process] = {}
-        self.node_counters: Counter[str] = Counter()
+        self.counters: Counter[str] = Counter()
         self.lag_s = 0.0  # the longest time by which a command or sample was late
         self.travelling: dict[
             int, tuple[float, Any]
@@ -145,12 +145,13 @@ class Mirror(Simulator):
             (st.env.n, st.env.root, st.env.channels),
             {name: getattr(st.par, name) for name in st.par._fields},
             v,
-            list(self.names),
+            self.names[v],
             {f.name: column[v] for (_, f), column in declared if f.name in chosen},
             self.peers,
             [sock.getsockname() for sock in self._sockets],
             self._key,
             self._spawned * MARKS_PER_PROCESS,
+            list(self.names),
         )
         self.processes[v] = Process(briefing, self._sockets[v])
 
@@ -160,7 +161,7 @@ class Mirror(Simulator):
             while True:
                 self._sockets[v].recv(1)
                 if not self.alive[v]:  # at the start, neighbours may be a moment ahead
-                    self.node_counters["lost at failed nodes"] += 1
+                    self.counters["lost at failed nodes"] += 1
 
     def _go(self, v: int) -> None:
         self._discard_frames(v)
@@ -205,7 +206,7 @@ class Mirror(Simulator):
             else:
                 self._discard_frames(v)
         for name, reason in DROP_COUNTERS.items():
-            self.dropped[reason] = self.node_counters[name]
+            self.dropped[reason] = self.counters[name]
         self._held.sort(key=lambda record: record[1])
 
     def _take(self, v: int, report: Report) -> None:
@@ -222,16 +223,16 @@ class Mirror(Simulator):
                 record = (*record[:7], m)
                 self._note_travel(record[1], m)
             self._held.append(record)
-        sums = zip(report.sent, report.entries, report.payloads, strict=True)
+        sums = zip(report.sent, report.entries, report.payloads or [0] * len(report.sent), strict=True)
         for kind, (count, entries, payloads) in enumerate(sums):
             row, size, entry = self.sizes[kind]
             self.counts[kind] += count
             self.traffic[row][v] += count * size + entries * entry + payloads * self.payload_bytes
         self.sent_by[v] += sum(report.sent)
         self.events += sum(report.sent)
-        self.node_counters.update(report.counters)
+        self.counters.update(report.counters)
         for name, amount in report.own_counters.items():
-            self.counters[name] += amount
+            self.own_counters[name] += amount
 
     def _note_travel(self, t: float, m: Any) -> None:
         for publication in publications_in(m):

@@ -92,7 +92,7 @@ def mirror_of(run: Run) -> Mirror:
 def real_report(run: Run) -> dict[str, Any]:
     """The usual report without a digest, because a real run cannot be replayed, and with the nodes' counters."""
     mirror = mirror_of(run)
-    testbed = {"lag_s": round(mirror.lag_s, 3), "counters": dict(sorted(mirror.node_counters.items()))}
+    testbed = {"lag_s": round(mirror.lag_s, 3), "counters": dict(sorted(mirror.counters.items()))}
     return run_report(run) | {"digest": None, "testbed": testbed}
 
 

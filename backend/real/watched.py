@@ -9,10 +9,12 @@ import marshal
 import socket
 import sys
 from collections import namedtuple
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from importlib import import_module
 from inspect import getmembers
 from multiprocessing.connection import Connection
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from backend.lifeline import end_with_parent
@@ -43,12 +45,13 @@ class Briefing(NamedTuple):
     env: tuple[int, int, int]
     par: dict[str, Any]
     v: int
-    names: list[str]
+    name: str
     inputs: dict[str, int]
     peers: list[list[int]]
     addresses: list[Address]
     key: bytes
     marks: int
+    names: Sequence[str] = ()  # of all nodes
 
 
 class Report(NamedTuple):
@@ -58,9 +61,9 @@ class Report(NamedTuple):
     records: list[Record]
     sent: list[int]  # messages, by kind
     entries: list[int]  # of their lists, or the fields of packed messages
-    payloads: list[int]  # of packed messages
     counters: dict[str, int]
-    own_counters: dict[str, float]  # of the protocol
+    payloads: Sequence[int] = ()  # of packed messages
+    own_counters: Mapping[str, float] = MappingProxyType({})  # of the protocol
 
 
 def plain(value: Any) -> bytes:
@@ -83,9 +86,7 @@ class Watched(Host):
         self._datagrams = Datagrams(context, sock)
         listed = [briefing.addresses[w] for w in briefing.peers[briefing.v]]
         self._names = briefing.names
-        link = Link(
-            context, briefing.v, self._names[briefing.v], {}, briefing.key, self._datagrams.send, listed
-        )
+        link = Link(context, briefing.v, briefing.name, {}, briefing.key, self._datagrams.send, listed)
         par = namedtuple("Par", list(briefing.par))(**briefing.par)
         program = Program(spec, Env(*briefing.env), par, CONTENTS)
         super().__init__(context, program, briefing.v, link, briefing.inputs, briefing.peers)
@@ -139,8 +140,8 @@ class Watched(Host):
                     self._records,
                     self._sent,
                     self._entries,
-                    self._carried,
                     dict(counters),
+                    self._carried,
                     self.counters,
                 )
             )

@@ -51,7 +51,7 @@ def save(sim: Simulator) -> dict[str, Any]:
         else [list(x) for x in sim.pending_receivers],
         "radio": radio,
         "columns": storage.save(sim.spec, sim.st),
-        **({"counters": sim.counters} if sim.counters else {}),
+        **({"counters": sim.own_counters} if sim.own_counters else {}),
     }
 
 
@@ -89,6 +89,6 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
         None if saved["pending_receivers"] is None else [(w, i) for w, i in saved["pending_receivers"]]
     )
     storage.refill(sim.spec, sim.st, saved["columns"], sim.net)
-    sim.counters.update(saved.get("counters", {}))
+    sim.own_counters.update(saved.get("counters", {}))
     for v in range(sim.n):
         sim.update_receivers(v)

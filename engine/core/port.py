@@ -160,7 +160,7 @@ class Port:
 
     def add_to_counter(self, name: str, amount: float) -> None:
         """Add to one of the protocol's own metrics. Raises ProtocolBug."""
-        add_to_counter(self._sim.counters, name, amount)
+        add_to_counter(self._sim.own_counters, name, amount)
 
 
 def add_to_counter(counters: dict[str, float], name: object, amount: object) -> None:

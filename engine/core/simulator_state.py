@@ -59,7 +59,7 @@ class SimulatorState:
         self.cause = NONE
         self.digest = Digest()
         self.counts = [0] * len(spec.messages)
-        self.counters: dict[str, float] = dict.fromkeys(spec.counters, 0)  # the protocol's own metrics
+        self.own_counters: dict[str, float] = dict.fromkeys(spec.counters, 0)  # the protocol's metrics
         # By node and publication: the hops of a delivered copy that has counted them, until the trace is read.
         self.delivered_hops: dict[tuple[int, int], int] = {}
         self.sent_by = [0] * self.n

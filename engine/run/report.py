@@ -64,7 +64,7 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
 def counters(simulation: Simulation) -> dict[str, float]:
     """The sums of `self.count` over all nodes, by name."""
     sim = simulation.sim
-    return dict(sim.counters) if isinstance(sim, Simulator) else {}
+    return dict(sim.own_counters) if isinstance(sim, Simulator) else {}
 
 
 def radios(simulation: Simulation, *, split: bool = True) -> dict[str, Any]:

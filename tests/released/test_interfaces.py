@@ -9,6 +9,7 @@ from typing import get_args
 import pytest
 
 from backend.live import messages
+from backend.real.watched import Briefing, Report
 from backend.settings import ROOT, Settings
 from engine.registry import BUILT_IN, protocol
 from tests.backend.support import kind
@@ -150,3 +151,10 @@ def test_python_names_take_the_same_arguments(version, name, then):
     assert [p.name for p in now if "POSITIONAL" in p.kind.name][: len(positional)] == positional
     required = {p.name for p in now if p.default is p.empty and "VAR" not in p.kind.name}
     assert required <= {key for key, _, was_required in then if was_required}
+
+
+def test_the_records_of_a_testbed_begin_with_their_released_fields():
+    briefing = "protocol is_plugin env par v name inputs peers addresses key marks"
+    for record, fields in ((Briefing, briefing), (Report, "rows records sent entries counters")):
+        required = [name for name in record._fields if name not in record._field_defaults]
+        assert required == fields.split()

@@ -113,7 +113,7 @@ class Bench:
         self._guard = None if spec.origin is None else Guard(sim)
         columns = storage.plain(sim.st)
         self._nodes = [] if self._objects is None else columns.pop(f"{spec.layers[-1].key}.node")
-        self._columns = list(columns.values())
+        self.columns = list(columns.values())
         self.round_s, self.hop_s = self._run.round_s, sim.delay_s
         self.timer_names = timer_names(spec)
         self._carriers = [k for k, m in enumerate(spec.messages) if "publication" in m.type.__annotations__]
@@ -306,15 +306,15 @@ class Bench:
 
     def save_node(self, v: int) -> bytes:
         """The variables of node v, followed by its object if it has one. Raises PluginError."""
-        values = [column[v] for column in self._columns]
+        values = [column[v] for column in self.columns]
         return marshal.dumps(values + self._texts(self._nodes[v : v + 1]), 2)
 
     def restore_node(self, v: int, saved: bytes) -> None:
         """The reverse of `save_node`."""
         values = marshal.loads(saved)
-        for column, value in zip(self._columns, values, strict=False):
+        for column, value in zip(self.columns, values, strict=False):
             column[v] = value
-        self._nodes[v : v + 1] = self._restored(values[len(self._columns) :])
+        self._nodes[v : v + 1] = self._restored(values[len(self.columns) :])
 
     def _texts(self, nodes: Sequence[Any]) -> list[str]:
         if self._objects is None:
@@ -333,7 +333,7 @@ class Bench:
         """The present state. Raises PluginError."""
         sim = self.sim
         # In version 2, equal values give equal bytes.
-        columns = marshal.dumps((self._columns, self._texts(self._nodes)), 2)
+        columns = marshal.dumps((self.columns, self._texts(self._nodes)), 2)
         queue = sorted(sim.event_queue, key=lambda event: event[:2])
         drawn = tuple(tuple(sim.streams[purpose].drawn) for purpose in (P_TIMER, P_PROTOCOL))
         return Saved(sim.now, columns, queue, list(sim.frames_in_flight), drawn, self.subscriptions)
@@ -343,7 +343,7 @@ class Bench:
         sim = self.sim
         sim.now, sim.delay_s = saved.now, self.hop_s
         columns, texts = marshal.loads(saved.columns)
-        for column, values in zip(self._columns, columns, strict=True):
+        for column, values in zip(self.columns, columns, strict=True):
             column[:] = values
         self._nodes[:] = self._restored(texts)
         for purpose, drawn in zip((P_TIMER, P_PROTOCOL), saved.drawn, strict=True):

@@ -231,7 +231,7 @@ def test_a_testbed_counts_what_the_simulator_counts(name, sent):
         until(
             run,
             lambda: (
-                mirror.counters == expected["counters"] and run.counts[sent] == expected["messages"][sent]
+                mirror.own_counters == expected["counters"] and run.counts[sent] == expected["messages"][sent]
             ),
         )
         until(run, lambda: all(p.delivered and p.messages == 3 for p in run.publications))
@@ -253,10 +253,10 @@ def test_a_testbed_restarts_and_corrupts_objects():
         nodes = mirror.st.own.node
         until(run, lambda: nodes[0] and "1" in nodes[0].met)
         run.command({"do": "corrupt", "node": "*", "layer": "handover"})
-        until(run, lambda: mirror.counters["corrupted"] == 2)
+        until(run, lambda: mirror.own_counters["corrupted"] == 2)
         run.command({"do": "fail-node", "node": "1"})
         until(run, lambda: not nodes[0].neighbours)
         before = len(nodes[0].met)
         run.command({"do": "restore-node", "node": "1"})
         until(run, lambda: len(nodes[0].met) > before and nodes[1].subscriptions == {0})
-    assert not {"rule failed", "malformed"} & mirror.node_counters.keys()
+    assert not {"rule failed", "malformed"} & mirror.counters.keys()

@@ -295,7 +295,7 @@ def test_each_kind_of_protocol_works_in_a_testbed(protocol):
         if BUILT_IN[protocol].services:
             run.command({"do": "subscribe", "node": "3", "channel": "news"})
             until(run, lambda: delivers(run))
-    assert not {"rule failed", "malformed"} & testbed.mirror_of(run).node_counters.keys()
+    assert not {"rule failed", "malformed"} & testbed.mirror_of(run).counters.keys()
 
 
 @pytest.mark.slow

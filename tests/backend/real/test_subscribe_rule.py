@@ -21,4 +21,4 @@ def test_a_restarted_process_gets_its_subscriptions_once(tmp_path):
         run.command({"do": "fail-node", "node": "1"})
         run.command({"do": "restore-node", "node": "1"})
         until(run, lambda: delivers(run))
-    assert not {"rule failed", "malformed"} & testbed.mirror_of(run).node_counters.keys()
+    assert not {"rule failed", "malformed"} & testbed.mirror_of(run).counters.keys()

@@ -56,11 +56,11 @@ def test_a_fault_that_cannot_work_is_refused_with_the_reason(source, event, fiel
 
 @pytest.mark.parametrize(("layer", "hits"), [("*", 2), ("my-flood", 2), ("neighbourhood", 0)])
 def test_corruption_calls_the_method_once_at_each_node(layer, hits):
-    assert finished(WITH, corrupt(layer)).simulation.sim.counters == {"hits": hits}
+    assert finished(WITH, corrupt(layer)).simulation.sim.own_counters == {"hits": hits}
 
 
 def test_a_storm_calls_the_method():
-    assert finished(WITH, STORM).simulation.sim.counters["hits"] > 0
+    assert finished(WITH, STORM).simulation.sim.own_counters["hits"] > 0
 
 
 def test_the_neighbourhood_and_messages_can_be_hit_without_the_method():
