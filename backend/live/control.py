@@ -138,8 +138,8 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
             case Link():
                 first, present_s = track.shared.first_command, session.main.present.now
                 viewer.send(Linked(fragment=link_to_current_moment(session.run, first, present_s)))
-            case Look(box=box, pane=pane):
-                session.hall.look(viewer, box, pane)
+            case Look():
+                session.hall.look(viewer, message)
             case Follow(value=follows):
                 session.hall.follow(viewer, follows)
             case Lead(session=other):

@@ -1,4 +1,4 @@
-"""What a presenter shares with the watchers beside the run: pointer, map, the way to the next run, and polls.
+"""What a presenter shares with the watchers beside the run: pointer, view, the way to the next run, and polls.
 
 None of it is part of the document, and only the way to the next run is written to disk.
 """
@@ -10,7 +10,7 @@ from weakref import WeakKeyDictionary
 from pydantic import BaseModel
 
 from backend.live.broadcast import Broadcast
-from backend.live.messages import Ask, Led, Looked, Pane, Pointed, Poll, Polled, Tally, Vote
+from backend.live.messages import Ask, Led, Look, Looked, Pointed, Poll, Polled, Tally, Vote
 from backend.live.viewer import Viewer
 from engine.core.errors import ScenarioError
 
@@ -49,9 +49,9 @@ class Hall:
         """Show everybody else where the presenter points."""
         self._send(None, Pointed(x=x, y=y), "pointed", but=presenter)
 
-    def look(self, presenter: Viewer, box: list[float] | None, pane: Pane = None) -> None:
-        """Tell the viewers which pictures the presenter sees, and which part of the network the map shows."""
-        self._looked = Looked(box=box, pane=pane)
+    def look(self, presenter: Viewer, look: Look) -> None:
+        """Tell the viewers what the presenter sees, also those who come later."""
+        self._looked = Looked(box=look.box, pane=look.pane, selected=look.selected, lesson=look.lesson)
         self._send(None, self._looked, "looked", but=presenter)
 
     def follow(self, watcher: Viewer, follows: bool) -> None:

@@ -222,12 +222,27 @@ class Point(Strict):
 Box = Annotated[list[float], Field(min_length=4, max_length=4, description="left, top, right, bottom")]
 
 
+Selected = Annotated[
+    list[Short], Field(max_length=2, description="the id of the selected node, or the ends of the link")
+]
+
+
+class ShownStep(Strict):
+    """The step of a lesson that the owner shows. Watchers get its text from GET /api/lessons/{name}."""
+
+    name: Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,100}$", description="of the lesson")]
+    step: Annotated[int, Field(ge=1, le=1_000, description="1 is the first")]
+    over: bool = Field(description="whether the step has run, so that its result is shown")
+
+
 class Look(Strict):
-    """Which part of the network the owner's map shows, in its coordinates; null: all of it."""
+    """What the owner sees. `box` is the part of the network on the map, in its coordinates; null: all of it."""
 
     type: Literal["look"]
     box: Box | None
     pane: Pane = None
+    selected: Selected = []
+    lesson: ShownStep | None = None
 
 
 class Follow(Strict):
@@ -794,11 +809,13 @@ class Pointed(Outgoing):
 
 
 class Looked(Outgoing):
-    """Which part of the network the owner's map shows, for watchers; null: all of it."""
+    """What the owner sees, for watchers: see `Look`."""
 
     type: Literal["looked"] = "looked"
     box: Box | None
     pane: Pane = None
+    selected: Selected = []
+    lesson: ShownStep | None = None
 
 
 class Linked(Outgoing):

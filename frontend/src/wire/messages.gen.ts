@@ -932,20 +932,26 @@ export interface Log {
   lines: (SendLine | ReceiveLine | LossLine | DeliveryLine | LayerLine | PublicationLine | CompletionLine)[];
 }
 
-/** Which part of the network the owner's map shows, in its coordinates; null: all of it. */
+/** What the owner sees. `box` is the part of the network on the map, in its coordinates; null: all of it. */
 export interface Look {
   type: 'look';
   box: number[] | null;
   /** whether the owner sees the map, the protocol's structure or both; null: the default */
   pane?: 'network' | 'both' | 'overlay' | null;
+  /** the id of the selected node, or the ends of the link */
+  selected?: string[];
+  lesson?: ShownStep | null;
 }
 
-/** Which part of the network the owner's map shows, for watchers; null: all of it. */
+/** What the owner sees, for watchers: see `Look`. */
 export interface Looked {
   type: 'looked';
   box: number[] | null;
   /** whether the owner sees the map, the protocol's structure or both; null: the default */
   pane: 'network' | 'both' | 'overlay' | null;
+  /** the id of the selected node, or the ends of the link */
+  selected: string[];
+  lesson: ShownStep | null;
 }
 
 /** A message did not reach the node. */
@@ -1710,6 +1716,16 @@ export interface Show {
   totals?: boolean;
   /** the same, with this number of each node */
   tint?: 'bytes' | 'air_time_s' | 'energy_j' | null;
+}
+
+/** The step of a lesson that the owner shows. Watchers get its text from GET /api/lessons/{name}. */
+export interface ShownStep {
+  /** of the lesson */
+  name: string;
+  /** 1 is the first */
+  step: number;
+  /** whether the step has run, so that its result is shown */
+  over: boolean;
 }
 
 /** A file of a protocol or of one of its layers. */

@@ -164,9 +164,9 @@ export const SHAPES = {
 
   Log: {"type": {"is": ["log"]}, "lines": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}},
 
-  Look: {"type": {"is": ["look"]}, "box": {"any": [{"list": "number"}, "null"]}, "pane": {"any": [{"is": ["network", "both", "overlay"]}, "null"]}},
+  Look: {"type": {"is": ["look"]}, "box": {"any": [{"list": "number"}, "null"]}, "pane": {"any": [{"is": ["network", "both", "overlay"]}, "null"]}, "selected": {"list": "string"}, "lesson": {"any": ["ShownStep", "null"]}},
 
-  Looked: {"type": {"is": ["looked"]}, "box": {"any": [{"list": "number"}, "null"]}, "pane": {"any": [{"is": ["network", "both", "overlay"]}, "null"]}},
+  Looked: {"type": {"is": ["looked"]}, "box": {"any": [{"list": "number"}, "null"]}, "pane": {"any": [{"is": ["network", "both", "overlay"]}, "null"]}, "selected": {"list": "string"}, "lesson": {"any": ["ShownStep", "null"]}},
 
   LossLine: {"t": "number", "node": "number", "kind": {"is": ["loss"]}, "message": "string", "sender": "number", "reason": "number"},
 
@@ -293,6 +293,8 @@ export const SHAPES = {
   ShortLink: {"hash": "string", "path": "string", "kept_until": "string"},
 
   Show: {"type": {"is": ["show"]}, "messages": {"list": "string"}, "losses": "boolean", "totals": "boolean", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j"]}, "null"]}},
+
+  ShownStep: {"name": "string", "step": "number", "over": "boolean"},
 
   SourceFile: {"file": "string", "text": "string", "layers": {"list": "string"}},
 

@@ -77,3 +77,27 @@ def test_watchers_are_led_on_until_the_presenter_is_back(own_server: Callable[..
     with server.viewer(session), server.viewer(session, owner=False) as late:
         late.until("looked")
         assert not late.all("led")
+
+
+def test_watchers_get_the_step_and_the_selection_of_the_owner_only(server: Serving) -> None:
+    session = server.create()
+    step = {"name": "why-a-ring", "step": 2, "over": False}
+    view = {"box": None, "pane": "both", "selected": ["1", "2"], "lesson": step}
+    with server.viewer(session) as presenter, server.viewer(session, owner=False) as watcher:
+        presenter.send(type="look", **view)
+        assert watcher.until(lambda m: kind(m) == "looked" and m["lesson"]) == {"type": "looked", **view}
+        watcher.send(type="look", box=None)
+        assert watcher.until("error")["message"] == "only the owner can do that"
+        for wrong in [
+            {"selected": ["1", "2", "3"]},
+            {"selected": ["x" * 201]},
+            {"lesson": {**step, "name": "../health"}},
+            {"lesson": {**step, "name": "x" * 101}},
+            {"lesson": {**step, "step": 0}},
+            {"lesson": {**step, "step": 1_001}},
+            {"lesson": {**step, "text": "Hello"}},
+        ]:
+            presenter.send(type="look", box=None, **wrong)
+            assert next(iter(wrong)) in presenter.until("error")["path"]
+        with server.viewer(session, owner=False) as late:
+            assert late.until("looked") == {"type": "looked", **view}

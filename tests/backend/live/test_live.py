@@ -150,13 +150,14 @@ def test_two_viewers_see_the_same_and_only_the_owner_acts(server: Serving) -> No
 def test_watchers_see_what_the_owner_looks_at_and_are_counted(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
-        assert watcher.until("looked") == {"type": "looked", "box": None, "pane": None}
+        usual = {"type": "looked", "box": None, "pane": None, "selected": [], "lesson": None}
+        assert watcher.until("looked") == usual
         owner.send(type="look", box=[0.0, 1.0, 2.0, 3.0])
         assert watcher.until("looked")["box"] == [0.0, 1.0, 2.0, 3.0]
         owner.send(type="look", box=[0.0, 1.0, 2.0, 3.0], pane="overlay")
         assert watcher.until("looked")["pane"] == "overlay"
         with server.viewer(session, owner=False) as late:
-            assert late.until("looked") == {"type": "looked", "box": [0.0, 1.0, 2.0, 3.0], "pane": "overlay"}
+            assert late.until("looked") == {**usual, "box": [0.0, 1.0, 2.0, 3.0], "pane": "overlay"}
             late.send(type="follow", value=False)
             state = owner.until(lambda m: kind(m) == "run" and m["viewers"] == 3 and m["followers"] == 1)
             assert not state["playing"]
