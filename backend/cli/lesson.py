@@ -89,6 +89,9 @@ def _print(lesson: Lesson) -> None:
     print(f"# {lesson.title}\n\n{lesson.summary}")
     for step in lesson.steps:
         print(f"\n## {step.title}\n")
+        print(f"  Shows: {' '.join(step.show)}")
+        for label in step.labels:
+            print(f"  Label at {'–'.join(label.at)}: {label.text}")
         _print_text(step.before)
         if step.prediction is not None:
             print(step.prediction.question)

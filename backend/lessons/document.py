@@ -11,7 +11,7 @@ from difflib import get_close_matches
 from hashlib import sha256
 from typing import Any
 
-from backend.lessons.limits import LONGEST_CONDITION, LONGEST_PARAGRAPH, MOST_LINES, MOST_STEPS
+from backend.lessons.limits import LONGEST_CONDITION, LONGEST_PARAGRAPH, MOST_LABELS, MOST_LINES, MOST_STEPS
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import check_tree
 from engine.documents.limits import MAX_DEPTH
@@ -30,6 +30,12 @@ KEYS_OF_FORMAT_2 = {
     "Fails": "the commands of an attempt that must be refused, such as `publish node=a channel=news`",
 }
 """Without `Format: 2` above the title, a line that begins with one of these is text."""
+KEYS_OF_FORMAT_5 = {
+    "Show": "the parts of the screen that the step needs, such as `map ring story`",
+    "Label": "a few words beside a node or a link, such as `a = the publisher` or `a–b = a shortcut`",
+}
+"""In earlier formats, a line that begins with one of these is text. The formats 3 and 4 are those of exercises."""
+_KEYS_BY_FORMAT = {1: KEYS, 2: KEYS | KEYS_OF_FORMAT_2, 5: KEYS | KEYS_OF_FORMAT_2 | KEYS_OF_FORMAT_5}
 _KEY_LINE = re.compile(r"(\*\*|)([A-Za-z]+)(?:\1\s*:|:\1)\s*(.+)")
 _RULE = re.compile(r"([-*_])(\s*\1){2,}|[–—][-–—]*")
 """A thematic break of Markdown, or the dash that a word processor makes of one."""
@@ -66,6 +72,8 @@ class Step:
     point: Text | None = None
     code: Text | None = None
     best: Text | None = None
+    show: Text | None = None
+    labels: list[Text] = field(default_factory=list)
     goal: list[Text] = field(default_factory=list)
     fails: list[Text] = field(default_factory=list)
     before: list[Text] = field(default_factory=list)
@@ -158,9 +166,9 @@ class LessonFile:
         match = _KEY_LINE.fullmatch(text)
         if match is None or match[2].capitalize() != "Format":
             raise self.error(self._at, "text before the title", "`# Title` in the first line")
-        if match[3] not in ("1", "2"):
+        if match[3] not in map(str, _KEYS_BY_FORMAT):
             raise self.error(
-                self._at, "unknown format", "`Format: 2`, 4 for an exercise, or a newer Ringcast"
+                self._at, "unknown format", "`Format: 5`, 4 for an exercise, or a newer Ringcast"
             )
         self.format = int(match[3])
 
@@ -222,7 +230,7 @@ class LessonFile:
 
     def _key(self, key: str, value: Text, line: str) -> None:
         step = self.steps[-1]
-        keys = KEYS | KEYS_OF_FORMAT_2 if self.format > 1 else KEYS
+        keys = _KEYS_BY_FORMAT[self.format]
         match key:
             case "Do":
                 step.do.append(value)
@@ -240,6 +248,19 @@ class LessonFile:
                 step.goal.append(value)
             case "Fails" if key in keys:
                 step.fails.append(value)
+            case "Show" if key in keys:
+                self._limit(len(value.text), LONGEST_CONDITION, "characters in a list of parts")
+                if step.show is not None:
+                    raise self.error(
+                        value.line, "a second line `Show:`", f"all parts in line {step.show.line}"
+                    )
+                step.show = value
+            case "Label" if key in keys:
+                self._limit(len(value.text), LONGEST_CONDITION, "characters in a line `Label:`")
+                self._limit(len(step.labels) + 1, MOST_LABELS, "labels in a step")
+                if len(self.steps) == 1:
+                    raise self.error(value.line, "a label outside a step", "a heading `## …` above it")
+                step.labels.append(value)
             case "Answer" if step.question is not None:
                 step.question.answer = value
             case "Answer":

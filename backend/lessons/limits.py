@@ -5,7 +5,11 @@ MOST_LINES = 5_000
 LONGEST_PARAGRAPH = 10_000
 """Characters, also of any other line outside those blocks."""
 LONGEST_CONDITION = 1_000
-"""Characters of a line `Until:` or `Goal:`. A condition is evaluated twenty times per virtual second."""
+"""Characters of a line `Until:`, `Goal:`, `Show:` or `Label:`. A condition is evaluated twenty times per virtual second."""
+LONGEST_LABEL = 40
+"""Characters of the text of a label, which stands on the map in one line."""
+MOST_LABELS = 12
+"""In one step."""
 MOST_STEPS = 200
 MOST_S = 300.0
 """A step that takes longer will never end."""

@@ -9,15 +9,25 @@ import re
 from collections.abc import Callable
 from contextlib import nullcontext
 from dataclasses import replace
+from functools import partial
 from itertools import takewhile
 from typing import Any, NamedTuple, TypeVar
 
 from backend import examples
 from backend.errors import Refusal
-from backend.lessons.answers import Challenge, Lesson, LessonStep, Prediction, Result, SourceLine
+from backend.lessons.answers import (
+    Challenge,
+    Lesson,
+    LessonLabel,
+    LessonStep,
+    Prediction,
+    Result,
+    ScreenPart,
+    SourceLine,
+)
 from backend.lessons.document import LessonFile, Step, Text
 from backend.lessons.goal import Requirement, first_unmet, in_figures, parts, requirements
-from backend.lessons.limits import MOST_EVENTS, MOST_S
+from backend.lessons.limits import LONGEST_LABEL, MOST_EVENTS, MOST_S
 from backend.lessons.measures import (
     MEASURES,
     Moment,
@@ -31,6 +41,7 @@ from backend.lessons.measures import (
     quantity,
 )
 from backend.lessons.reordering import breaks_fifo
+from backend.lessons.screen import check_ring, declared_parts, label_of, usual_parts
 from backend.lessons.source import Function
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import check_tree
@@ -79,6 +90,7 @@ class Player:
         self.warnings: list[str] = []  # for the author, each with file and line
         self.seen: list[dict[str, Value]] = []  # all measures at the end of each step
         self._events = 0  # of the engine, so far
+        self._show = lesson.intro.show  # the latest line `Show:`, which holds until the next
         self._start(lesson.intro)
         summary = " ".join(self._filled(lesson.intro.before, self._now(0.0)))
         self.steps: list[LessonStep] = []
@@ -90,6 +102,10 @@ class Player:
             if step.scenario is not None:
                 self._start(step)
             self.steps.append(self._played(step))
+        solutions = [] if self.challenge is None else [load_scenario(self.challenge.solution)]
+        usual = usual_parts([*(run.scenario for run in self.runs), *solutions])
+        for played in self.steps:
+            played.show = played.show or usual
         self.lesson = Lesson(
             name=lesson.name,
             title=lesson.intro.title.text,
@@ -156,7 +172,7 @@ class Player:
         while pending := [name for name in names if is_pending(name, now)]:
             problem = f"`{pending[0]}` is not final, because a publication is still on its way"
             if self.file.format == 1:
-                remedy = "With `Format: 2` above the title, the step waits for it"
+                remedy = "With `Format: 5` above the title, the step waits for it"
                 self.warnings.append(f"{self.file.file}:{until.line}: {problem}. {remedy}.")
                 return
             if now.run.now - now.begin >= MOST_S:
@@ -171,11 +187,13 @@ class Player:
         number = len(self.steps) + 1
         later, texts = self.file.steps[number:], step.read_after
         for other in takewhile(lambda other: other.scenario is None, later):
-            texts += [*other.before, *other.goal]  # read before anything else runs
+            texts += [*other.before, *other.labels, *other.goal]  # read before anything else runs
             if other.until is not None:
                 break
         names = [name for text in texts for of, name in _PLACEHOLDER.findall(text.text) if not of]
-        for text in (text for other in later for text in (*other.before, *other.goal, *other.read_after)):
+        for text in (
+            text for other in later for text in (*other.before, *other.labels, *other.goal, *other.read_after)
+        ):
             names += [name for of, name in _PLACEHOLDER.findall(text.text) if of and int(of) == number]
         if step.question is not None and step.question.answer is not None:
             names.append(step.question.answer.text)
@@ -225,6 +243,8 @@ class Player:
                 allowed = f"{did_you_mean(node, run.network.ids)}ids of this network"
                 raise self.file.error(step.point.line, "there is no such node", allowed, node)
         code = self._attempt(step.code, lambda: Function(step.code.text)) if step.code is not None else None  # type: ignore[union-attr]
+        show = self._parts(step)
+        labels = self._labels(step, show, self._now(begin))
         now = self._now(begin, fresh=step.best is not None)
         if step.best is not None:
             self._solve(step, now)
@@ -243,7 +263,32 @@ class Player:
             prediction=self._prediction(step, now),
             code=[SourceLine(text=text, ran=ran) for text, ran in code.marked()] if code is not None else [],
             source=None if code is None else code.place(),
+            show=show,
+            labels=labels,
         )
+
+    def _parts(self, step: Step) -> list[ScreenPart]:
+        """The parts of the screen that this step or an earlier step declares; empty if none does."""
+        line = self._show = step.show or self._show
+        if line is None:
+            return []
+        show = self._attempt(line, lambda: declared_parts(line.text))
+        self._attempt(line, lambda: check_ring(show, self.runs[-1], step.title.text))
+        return show
+
+    def _labels(self, step: Step, show: list[ScreenPart], now: Moment) -> list[LessonLabel]:
+        labels: list[LessonLabel] = []
+        for line in step.labels:
+            if show and "map" not in show:
+                raise self.file.error(line.line, "a label in a step without the map", "`Show:` with map")
+            at, text = self._attempt(line, partial(label_of, line.text, now.run))
+            (text,) = self._filled([Text(line.line, text)], now)
+            if len(text) > LONGEST_LABEL:
+                raise self.file.error(line.line, "too many characters in a label", f"at most {LONGEST_LABEL}")
+            if any(set(other.at) == set(at) for other in labels):
+                raise self.file.error(line.line, "a second label here", "one label for each node or link")
+            labels.append(LessonLabel(at=at, text=text))
+        return labels
 
     def _words(self, name: str, value: Value) -> str:
         return figure(name, value) if self.file.format > 1 else in_words(value)

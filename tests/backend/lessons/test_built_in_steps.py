@@ -1,0 +1,93 @@
+"""What can be checked mechanically in every step of the built-in lessons."""
+
+import re
+
+import pytest
+
+from backend import lessons
+
+NAMES = [lesson.name for lesson in lessons.titles()]
+
+# If the text before the simulation, or the question, has these words, the step must show one of these parts.
+NEEDS = {
+    r"\b(on|around|across|into|cut|form) (the|a) ring|its ring": {"ring", "unfolding"},
+    r"\bpositions? \d": {"positions"},
+    r"\b(tree|root|parent|brokers?)\b": {"tree"},
+    r"\bunfolding": {"unfolding"},
+    r"\bPress Ring": {"switch"},
+    r"\btimeline": {"layers"},
+    r"\bin flight": {"messages"},
+    r"\bhas healed|up to date": {"story"},
+}
+# A step may show one of these parts only if its text speaks of it. A challenge shows what its solution needs.
+REASONS = {
+    "ring": r"\bring\b|positions",
+    "unfolding": r"unfolding",
+    "positions": r"position|farthest ahead",
+    "layers": r"layer",
+    "messages": r"in flight|messages back",
+    "switch": r"Press Ring",
+    "legend": r"legend",
+}
+TERMS = [
+    *("node", "transmission", "publication", "channel", "hop", "flooding", "ring", "PSVR", "root", "parent"),
+    *("tree", "position", "shortcut", "duplicate", "lease", "layer", "broker", "adversary", "FIFO"),
+]
+THREE_LINES = 240
+"""Characters that fit above the question on a projector of 1024×768."""
+
+
+def told_first(step):
+    asked = [step.prediction.question] if step.prediction else []
+    return re.sub(r"\*\*|`", "", " ".join([*step.before, *asked]))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", NAMES)
+def test_a_step_shows_what_it_talks_about_and_little_else(name):
+    *steps, challenge = lessons.played(name).lesson.steps
+    for step in (*steps, challenge):
+        for words, parts in NEEDS.items():
+            assert not re.search(words, told_first(step)) or parts & set(step.show), (step.title, words)
+        assert len(re.sub(r"\*\*|`", "", " ".join(step.before))) <= THREE_LINES, step.title
+    for step in steps:
+        told = " ".join([told_first(step), *step.after])
+        for part in REASONS.keys() & step.show:
+            assert re.search(REASONS[part], told), (step.title, part)
+        assert "amber" not in told or "control" in step.show, step.title
+        assert ("In the code" in told) == (step.source is not None), step.title
+    assert "time" in challenge.show
+
+
+def texts(step):
+    asked = [step.question.title, *step.question.options] if step.question else []
+    return [re.sub(r"\{.*?\}", "", text.text) for text in (*step.before, *asked, *step.after)]
+
+
+@pytest.mark.parametrize("term", TERMS)
+def test_the_first_paragraph_that_uses_a_term_introduces_it_in_bold(term):
+    files = lessons.files(None)
+    paragraphs = (text for name in NAMES for step in files[name].steps for text in texts(step))
+    first = next(text for text in paragraphs if re.search(rf"\b{term}s?\b", text))
+    assert re.search(rf"\*\*{term}s?\*\*", first)
+
+
+def test_every_step_declares_its_parts_and_every_summary_fits_a_card():
+    for title in lessons.titles():
+        assert len(title.summary) <= 72, title.name
+        assert all(step.show for step in lessons.files(None)[title.name].steps), title.name
+
+
+@pytest.mark.slow
+def test_the_first_lessons_show_one_picture_at_a_time():
+    first = lessons.played("publish-subscribe").steps[0]
+    assert (first.show, [label.at for label in first.labels]) == (["map"], [["D"], ["E", "D"], ["G"]])
+    assert lessons.played("why-a-ring").steps[1].show == ["ring", "count"]
+    assert "unfolding" in lessons.played("from-tree-to-ring").steps[2].show
+
+
+def test_results_that_browsers_stored_under_version_2_2_0_still_count():
+    assert [title.rules for title in lessons.titles()] == [
+        *("8034fad4", "df999b3b", "6c921ce5", "9da97060", "989bc259", "2a9bab72", "bec4ca48"),
+        *("36d969d1", "80417d87", "970f6a12", "16dcb2fe", "c9ee7875", "f5bd5fd1"),
+    ]
