@@ -214,6 +214,7 @@ class Broadcast:
             dropped=views.dropped(run.simulation),
             ended=playback.state is State.ENDED,
             until=None if playback.breakpoint is None else playback.breakpoint.until,
+            at_breakpoint=playback.at_breakpoint,
             replaying=playback.goal if playback.replaying else self.goal,
             verified=None if self.expected is None else self.expected.verified,
             changed=len(main.present.scenario.events) > self.first_command,

@@ -4,10 +4,12 @@ from typing import Any
 
 from backend.live import edits, limits, time_controls
 from backend.live.find import find
+from backend.live.line_breakpoints import LineBreakpoints
 from backend.live.links import link_to_current_moment
 from backend.live.messages import (
     WATCHERS_MAY,
     Ask,
+    Breakpoints,
     ClosePoll,
     Command,
     Compare,
@@ -85,7 +87,17 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                     message.type, session.run.now, "another attempt when the replay has finished", problem
                 )
             return
+        if isinstance(message, TAKE_OVER) and not isinstance(message, Pause | Speed):
+            session.playback.at_breakpoint = False
+        if (
+            isinstance(message, TAKE_OVER)
+            and not isinstance(message, Command | Speed)
+            and session.breakpoints
+        ):
+            session.breakpoints.forget_course()
         match message:
+            case Breakpoints(lines=lines):
+                session.breakpoints = LineBreakpoints(session, viewer, message) if lines else None
             case Play() | Pause():
                 time_controls.play(session, isinstance(message, Play))
             case Until():

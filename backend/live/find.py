@@ -1,4 +1,4 @@
-"""The debugger's Step and Continue: search a copy of a track, then move the session to the step that was found."""
+"""The debugger's steps: search a copy of a track, then move the session to the step that was found."""
 
 import asyncio
 from collections.abc import Mapping
@@ -6,7 +6,7 @@ from math import inf, nextafter
 
 from backend.live import time_controls
 from backend.live.clock import cpu_time
-from backend.live.messages import Find
+from backend.live.messages import Breakpoints, Find
 from backend.live.session import Session
 from backend.live.state_machine import State, Trigger
 from backend.live.track import EVENTS_AT_ONCE, Track
@@ -23,11 +23,9 @@ CPU_S = 3.0
 
 async def find(session: Session, asked: Find) -> None:
     """Pause, and go to the step that matches. Raises ScenarioError if there is none; the run then stays where it is."""
-    if asked.run >= len(session.tracks):
-        raise ScenarioError("find.run", asked.run, f"0 to {len(session.tracks) - 1}", "there is no such run")
-    track = session.tracks[asked.run]
+    track = track_of(session, asked)
     files = shown_files(track)
-    target = _target(track, files.texts, asked)
+    target = target_of(track, files.texts, asked)
     if session.playback.state is not State.ENDED or not asked.back:
         session.playback.check(Trigger.STEP)
     time_controls.play(session, playing=False)
@@ -49,24 +47,41 @@ async def find(session: Session, asked: Find) -> None:
     if found.fails and track is session.main:
         await _go_to_error(session, found.reached)
     elif found.fails:
-        await _go(session, found.reached, None, back=False)  # the compared run follows, and reports its error
+        await go_to_step(
+            session, found.reached, None, back=False
+        )  # the compared run follows, and reports its error
     elif found.hit is None:
         raise _not_found(here.t, found)
     else:
-        await _go(session, found.hit.t, found.hit.events if track is session.main else None, asked.back)
+        await go_to_step(
+            session, found.hit.t, found.hit.events if track is session.main else None, asked.back
+        )
 
 
-def _target(track: Track, texts: Mapping[str, str], asked: Find) -> Target:
+def track_of(session: Session, asked: Find | Breakpoints) -> Track:
+    """The track whose rules are meant. Raises ScenarioError."""
+    if asked.run >= len(session.tracks):
+        allowed = f"0 to {len(session.tracks) - 1}"
+        raise ScenarioError(f"{asked.type}.run", asked.run, allowed, "there is no such run")
+    return session.tracks[asked.run]
+
+
+def target_of(track: Track, texts: Mapping[str, str], asked: Find | Breakpoints) -> Target:
+    """What to stop at. Raises ScenarioError."""
     run = track.present
     for file in asked.lines:
         if file not in texts:
-            raise ScenarioError("find.lines", file, ", ".join(texts), "the protocol has no such file")
+            raise ScenarioError(
+                f"{asked.type}.lines", file, ", ".join(texts), "the protocol has no such file"
+            )
     names = [message.name for message in run.protocol.messages]
-    target = Target(dict(asked.lines), asked.sends, asked.node)
+    target = Target(dict(asked.lines), asked.sends if isinstance(asked, Find) else None, asked.node)
     if unknown := [name for name in target.messages if name not in names]:
         raise ScenarioError("find.sends", unknown[0], ", ".join(names), "there is no such message")
     if asked.node is not None and asked.node not in run.network:
-        raise ScenarioError("find.node", asked.node, "a node of this network", "there is no such node")
+        raise ScenarioError(
+            f"{asked.type}.node", asked.node, "a node of this network", "there is no such node"
+        )
     if not asked.lines and not target.messages:
         raise ScenarioError("find.lines", {}, "at least one file, or `sends`", "there is nothing to look for")
     return target
@@ -108,7 +123,7 @@ async def _go_to_error(session: Session, t: float) -> None:
         session.block(error)
 
 
-async def _go(session: Session, t: float, events: int | None, back: bool) -> None:
+async def go_to_step(session: Session, t: float, events: int | None, back: bool) -> None:
     """Show the step that ends with this number of events. None: show the end of the instant t."""
     main, present = session.main, session.main.present
     # A present that was not reached by a step shows its whole instant, so even its last step needs a replay.

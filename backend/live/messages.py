@@ -99,12 +99,24 @@ class Step(Strict):
     back: bool = Field(default=False, description="towards the past")
 
 
+Lines = dict[Annotated[str, Field(max_length=300)], Annotated[list[int], Field(max_length=2000)]]
+
+
+class Breakpoints(Strict):
+    """From now on, pause a playing run after each event in which a rule executes one of these lines."""
+
+    type: Literal["breakpoints"]
+    lines: Lines = Field(max_length=50, description="as in `find`; without a file, there are no breakpoints")
+    node: Short | None = Field(default=None, description="as in `find`")
+    run: Annotated[int, Field(ge=0)] = Field(default=0, description="as in `find`")
+
+
 class Find(Strict):
     """Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message."""
 
     type: Literal["find"]
     ref: Ref
-    lines: dict[Annotated[str, Field(max_length=300)], Annotated[list[int], Field(max_length=2000)]] = Field(
+    lines: Lines = Field(
         default={}, max_length=50, description="line numbers by file; an empty list means any line"
     )
     sends: Short | Annotated[list[Short], Field(max_length=256)] | None = Field(
@@ -309,6 +321,7 @@ ClientMessage: TypeAlias = Annotated[
     | Speed
     | Step
     | Find
+    | Breakpoints
     | Command
     | Fork
     | Undo
@@ -463,6 +476,7 @@ class RunState(Outgoing):
         None,
         description="the breakpoint that the run continues to; while paused, the breakpoint that was reached",
     )
+    at_breakpoint: bool = Field(default=False, description="the run has paused at a line of `breakpoints`")
     replaying: float | None = Field(None, description="the server is replaying the document up to this time")
     verified: bool | None = Field(
         None,

@@ -15,7 +15,7 @@ from collections import deque
 from collections.abc import Awaitable, Callable
 from dataclasses import asdict
 from math import inf
-from typing import Any
+from typing import Any, Protocol
 
 from backend.errors import Refusal
 from backend.live import messages
@@ -47,6 +47,17 @@ FRAME_SHARE = 4.0
 """Frames may take a quarter of the time; on a big network they come less often."""
 CROWD = 100
 """With more sockets, a message to all of them delays the presenter noticeably."""
+
+
+class Stops(Protocol):
+    """What keeps a playing session from passing a breakpoint; see `backend.live.line_breakpoints`."""
+
+    @property
+    def limit(self) -> float: ...
+
+    async def check(self) -> None: ...
+
+    def forget_course(self) -> None: ...
 
 
 class Session(Actor):
@@ -91,6 +102,7 @@ class Session(Actor):
         self.set_back: float | None = None  # where it was found after the server had been killed
         self.latest_seek: messages.Seek | None = None
         self.latest_find: messages.Find | None = None
+        self.breakpoints: Stops | None = None
         self._next_frame = 0.0
         self._replay_key = replay_key  # of the replay that others may do, too; None: it is over
         self._arrived: Callable[[], None] | None = None  # called once a replay has arrived
@@ -141,6 +153,8 @@ class Session(Actor):
                 busy = False
                 if not self.comparison.is_behind():
                     await self.main.end_fast_forward(self.playback.goal if self.playback.replaying else None)
+                    if self.breakpoints is not None:
+                        await self.breakpoints.check()
                     busy = self.play_slice()
                 busy = await self.comparison.follow() or busy
                 self._slices.busy(busy)
@@ -242,6 +256,10 @@ class Session(Actor):
         target = playback.target(self.clock(), run.now)
         if target is None:
             return False
+        if self.breakpoints is not None:
+            if self.breakpoints.limit < run.now:  # even the rest of this instant may reach a breakpoint
+                return True
+            limit = min(limit, self.breakpoints.limit)
         target = min(target, limit)
         if self._replay_key is not None:
             self.prepared.may_replay(self._replay_key, self.id)

@@ -148,6 +148,7 @@ class Playback:
         self.goal: float | None = None
         self.present: Present | None = None  # None: it is shown
         self.breakpoint: Breakpoint | None = None  # None from the next transition on
+        self.at_breakpoint = False  # paused at a line of code, until the owner moves the run
         self.problem = ""  # why the run is blocked; empty from the next attempt to continue on
         self.sockets: Counter[str] = Counter()  # by track
         self.left_at = wall  # when the last viewer went, or somebody asked for the run

@@ -84,6 +84,13 @@ class Search:
             return Outcome(None, failed.t, fails=True)
         return Outcome(None, until)
 
+    def ahead(self, here: Position, until: float) -> Iterator[tuple[Position, bool]]:
+        """Each step after `here`, and whether it is a hit. The steps end at the time `until`, or before an error."""
+        with suppress(_OutOfTime, _RuleFailed, ScenarioError):
+            for step, hit in self._steps(here.t, until):
+                if step > here:
+                    yield step, hit < inf
+
     def backwards(self, here: Position, events_per_s: float, *, partly: bool = False) -> Outcome:
         """The last hit that ends at or before `here`. Raises ScenarioError.
 

@@ -52,6 +52,17 @@ export interface Branches {
   others: Branch[];
 }
 
+/** From now on, pause a playing run after each event in which a rule executes one of these lines. */
+export interface Breakpoints {
+  type: 'breakpoints';
+  /** as in `find`; without a file, there are no breakpoints */
+  lines: Record<string, number[]>;
+  /** as in `find` */
+  node?: string | null;
+  /** as in `find` */
+  run?: number;
+}
+
 /** A built-in network, written out. */
 export interface BuiltinNetwork {
   name: string;
@@ -1570,6 +1581,8 @@ export interface RunState {
   ended: boolean;
   /** the breakpoint that the run continues to; while paused, the breakpoint that was reached */
   until: Until | null;
+  /** the run has paused at a line of `breakpoints` */
+  at_breakpoint: boolean;
   /** the server is replaying the document up to this time */
   replaying: number | null;
   /** whether the digest at a link's or a sweep run's end was the expected one; null: not compared (yet) */
@@ -2307,6 +2320,7 @@ export type ClientMessage =
   | Speed
   | Step
   | Find
+  | Breakpoints
   | Command
   | Fork
   | Undo

@@ -1,0 +1,120 @@
+"""Breakpoints on lines of code, at which a playing session pauses.
+
+Theory of operation. Watching the rules of the run itself would notice a breakpoint only after the slice that contains it.
+So a copy of the run with traced rules stays a little ahead, and the session plays only as far as that copy has found no
+breakpoint. When the session has come up to a hit, it goes to that step as `find` does. The copy is dropped whenever the run
+may take another course: after a pause, a jump or a command. The run itself is never traced, so its digest cannot change.
+"""
+
+from collections.abc import Iterator
+from math import inf, nextafter
+
+from backend.live.clock import MAX_LAG_S, cpu_time
+from backend.live.find import go_to_step, target_of, track_of
+from backend.live.messages import Breakpoints
+from backend.live.session import Session
+from backend.live.state_machine import State, Trigger
+from backend.live.viewer import Viewer
+from backend.live.why import ANSWERING, Past, shown_files
+from engine.core.errors import ScenarioError
+from engine.run.code.search import Position, Search
+
+SLICE_S = 0.05
+"""The CPU time for which the copy runs before the session answers its viewers again."""
+
+
+class _Lookahead:
+    """The copy. No step before the time `clear_until` reaches a breakpoint; `hit` is the first step that does."""
+
+    def __init__(self, steps: Iterator[tuple[Position, bool]]) -> None:
+        self._steps = steps
+        self.clear_until = -inf
+        self.hit: Position | None = None
+
+    def advance(self, until: float) -> None:
+        """Look beyond this time, or as far as one slice allows. For a worker thread."""
+        deadline = cpu_time() + SLICE_S
+        for step, is_hit in self._steps:
+            self.clear_until = nextafter(step.t, -inf)
+            if is_hit:
+                self.hit = step
+            if is_hit or step.t > until or cpu_time() > deadline:
+                return
+        self.clear_until = inf
+
+
+class LineBreakpoints:
+    """The breakpoints of one viewer, which end when that viewer leaves. Raises ScenarioError for an unknown target."""
+
+    def __init__(self, session: Session, viewer: Viewer, asked: Breakpoints) -> None:
+        self._session, self._viewer = session, viewer
+        self._track = track_of(session, asked)
+        self._files = shown_files(self._track)
+        self._target = target_of(self._track, self._files.texts, asked)
+        self._ahead: _Lookahead | None = None
+        self._scenario, self._jumps = self._track.present.scenario, self._track.broadcast.jumps
+        self._checked = self._position()
+
+    def _position(self) -> Position:
+        return Position(self._track.run.now, self._track.run.events)
+
+    def _applies(self) -> bool:
+        session = self._session
+        return (
+            session.playback.state is State.PLAYING
+            and self._track in session.tracks
+            and any(self._viewer in track.broadcast.viewers for track in session.tracks)
+        )
+
+    def forget_course(self) -> None:
+        """The owner has moved the run, so the search begins again at the moment shown."""
+        self._ahead = None
+
+    @property
+    def limit(self) -> float:
+        """The virtual time up to which the session may play now."""
+        if not self._applies():
+            return inf
+        is_current = self._scenario is self._track.present.scenario
+        return self._ahead.clear_until if self._ahead and is_current else -inf
+
+    async def check(self) -> None:
+        """Look ahead of the next slice, and pause at a breakpoint if the session has come up to it."""
+        if not self._applies():
+            self._ahead = None
+            return
+        session, ahead = self._session, self._lookahead()
+        pace, now = session.playback.pace, session.run.now
+        slice_s = MAX_LAG_S * (pace.hurrying or pace.speed)
+        if ahead.hit is None and ahead.clear_until < now + slice_s:
+            token = ANSWERING.set(True)
+            try:
+                await session.load.build(lambda: ahead.advance(now + 2 * slice_s))
+            finally:
+                ANSWERING.reset(token)
+        if ahead.hit is None or now < ahead.clear_until:
+            return
+        self._ahead = None
+        session.stop_hurrying()
+        session.playback.fire(Trigger.PAUSE)
+        session.playback.at_breakpoint = True
+        events = ahead.hit.events if self._track is session.main else None
+        try:
+            await go_to_step(session, ahead.hit.t, events, back=False)
+        except ScenarioError as error:  # the main track stops before a compared run's breakpoint
+            session.playback.at_breakpoint = False
+            session.playback.fire(Trigger.PLAY)
+            session.block(error)
+
+    def _lookahead(self) -> _Lookahead:
+        """A copy that follows the present course of the run."""
+        track = self._track
+        scenario, jumps = track.present.scenario, track.broadcast.jumps
+        went_on = self._ahead is not None and jumps == self._jumps
+        if self._ahead is None or not went_on or scenario is not self._scenario:
+            # A command runs its rules at once, so they lie between the previous check and the moment shown.
+            here = self._checked if went_on else self._position()
+            search = Search(Past(scenario, track.snapshots).start, self._files, self._target, lambda: False)
+            self._ahead = _Lookahead(search.ahead(here, self._session.playback.end_s))
+        self._scenario, self._jumps, self._checked = scenario, jumps, self._position()
+        return self._ahead

@@ -1,0 +1,92 @@
+"""The message `breakpoints`: a playing session pauses at them, as a client sees it."""
+
+import pytest
+
+from tests.backend.live.test_find import at
+from tests.backend.live.test_past import play_to
+from tests.backend.support import kind
+from tests.engine.run.test_code import FLOODING, LINE
+from tests.engine.run.test_code_search import line_of
+
+DELIVER = {FLOODING: [line_of("net.deliver(")]}
+PUBLISH = {FLOODING: [line_of("m.publication, 1))")]}
+
+
+def stop(viewer):
+    """The state in which the run has paused at its next breakpoint."""
+    return viewer.until(lambda m: kind(m) == "run" and m["at_breakpoint"] and not m["playing"])
+
+
+def answered(viewer):
+    """Skips what the session has sent before it handles the next message."""
+    viewer.send(type="find", ref=9)
+    viewer.until(lambda m: kind(m) == "error" and m["ref"] == 9)
+
+
+def play(viewer):
+    answered(viewer)
+    viewer.send(type="speed", value=100)
+    viewer.send(type="play")
+    return stop(viewer)
+
+
+@pytest.mark.slow
+@pytest.mark.hosts("local", "processes")
+def test_play_stops_at_each_breakpoint_in_the_present_and_in_the_past(server):
+    session, plain = (server.create({"scenario": LINE, "play": False}) for _ in range(2))
+    # Node 0 publishes at 10 s. Both neighbours of node 1 get its broadcast in one instant.
+    rules = {FLOODING: [*PUBLISH[FLOODING], line_of("if is_known(")]}
+    stops = [(10, ["0"]), (10.001, ["1"]), (10.002, ["0"]), (10.002, ["2"])]
+    with server.viewer(session) as viewer, server.viewer(plain) as other:
+        for present in (None, 12):
+            viewer.send(type="breakpoints", lines=rules)
+            for expected in stops:
+                assert play(viewer)["present"] == present
+                assert at(server, session["id"]) == expected
+            viewer.send(type="breakpoints", lines={})
+            if present is None:
+                reached = play_to(viewer, 12)
+                assert not reached["at_breakpoint"]
+                assert reached["digest"] == play_to(other, 12)["digest"]
+                viewer.send(type="seek", t=9)
+
+
+@pytest.mark.slow
+@pytest.mark.hosts("local")
+def test_a_command_in_a_playing_run_reaches_a_breakpoint_at_the_chosen_node(server):
+    session = server.create({"scenario": LINE, "play": False})
+    with server.viewer(session) as viewer:
+        viewer.send(type="breakpoints", lines=PUBLISH, node="1")
+        play_to(viewer, 11)
+        viewer.send(type="speed", value=1)
+        viewer.send(type="play")
+        viewer.until(lambda m: kind(m) == "run" and m["playing"] and m["t"] > 11)
+        viewer.send(type="command", ref=1, event={"do": "publish", "node": "1", "channel": "c"})
+        stop(viewer)
+        assert at(server, session["id"])[1] == ["1"]
+
+
+@pytest.mark.slow
+@pytest.mark.hosts("local")
+def test_a_breakpoint_in_a_compared_run_pauses_all_runs(server):
+    scenario = LINE | {"protocol": {"name": "psvr"}, "compare": [{"protocol": {"name": "flooding"}}]}
+    with server.viewer(server.create({"scenario": scenario, "play": False})) as viewer:
+        viewer.send(type="breakpoints", lines=DELIVER, run=1)
+        assert play(viewer)["t"] == pytest.approx(10.002)
+
+
+@pytest.mark.slow
+@pytest.mark.hosts("local")
+def test_breakpoints_are_validated_and_end_with_their_connection(server):
+    session = server.create({"scenario": LINE, "play": False})
+    with server.viewer(session) as viewer:
+        viewer.send(type="breakpoints", lines=DELIVER)
+        for fields, path in [
+            ({"lines": {"other.py": [1]}}, "breakpoints.lines"),
+            ({"lines": DELIVER, "node": "z"}, "breakpoints.node"),
+            ({"lines": DELIVER, "run": 1}, "breakpoints.run"),
+        ]:
+            viewer.send(type="breakpoints", **fields)
+            assert viewer.until(lambda m: kind(m) == "error")["path"] == path
+    with server.viewer(session) as viewer:
+        assert play_to(viewer, 12)["t"] == 12
