@@ -139,6 +139,7 @@ extra:
     wire.md#runs-that-are-compared: wire.md#compared-runs
     write-a-lesson.md#before-you-are-done: write-a-lesson.md#from-a-file-to-the-web-ui
     write-a-lesson.md#final-figures: write-a-lesson.md#final-results
+    write-a-lesson.md#the-parts: write-a-lesson.md#the-structure-of-the-file
 
 plugins: [search, offline]
 

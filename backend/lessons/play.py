@@ -102,10 +102,7 @@ class Player:
             if step.scenario is not None:
                 self._start(step)
             self.steps.append(self._played(step))
-        solutions = [] if self.challenge is None else [load_scenario(self.challenge.solution)]
-        usual = usual_parts([*(run.scenario for run in self.runs), *solutions])
-        for played in self.steps:
-            played.show = played.show or usual
+        self._complete_parts()
         self.lesson = Lesson(
             name=lesson.name,
             title=lesson.intro.title.text,
@@ -275,6 +272,15 @@ class Player:
         show = self._attempt(line, lambda: declared_parts(line.text))
         self._attempt(line, lambda: check_ring(show, self.runs[-1], step.title.text))
         return show
+
+    def _complete_parts(self) -> None:
+        """Give the usual parts to the steps that have none. They depend on the commands of the whole lesson."""
+        scenarios = [run.scenario for run in self.runs]
+        if self.challenge is not None:
+            scenarios.append(load_scenario(self.challenge.solution))
+        usual = usual_parts(scenarios)
+        for step in self.steps:
+            step.show = step.show or usual
 
     def _labels(self, step: Step, show: list[ScreenPart], now: Moment) -> list[LessonLabel]:
         labels: list[LessonLabel] = []
