@@ -72,6 +72,25 @@ class VariableChange(BaseModel):
     new: str
 
 
+class RepeatedValue(BaseModel):
+    """A value that a line has produced once or several times in a row."""
+
+    value: str
+    times: int
+
+
+class LineValue(BaseModel):
+    """The values that one line has given to one name, each as it was directly after the line."""
+
+    file: str
+    line: int = Field(description="the first line of the statement; for an argument, the line of `def`")
+    name: str = Field(
+        description="a variable or an entry as in the code, `returned`, `raised` or `not delivered`; empty: a condition"
+    )
+    values: list[RepeatedValue] = Field(description="in order of time")
+    omitted: int = Field(description="how many values are left out before the last value")
+
+
 class StateCell(BaseModel):
     """An entry of a variable."""
 
@@ -97,6 +116,7 @@ class StateTable(BaseModel):
     """The variables of one layer that have the same axes."""
 
     title: str = Field(description="of the layer")
+    files: list[str] = Field(description="the files that declare the layer's state or one of its rules")
     index: str = Field(description="what the rows stand for, such as `slot`; empty: there is only one row")
     columns: list[StateColumn]
     rows: list[StateRow]
@@ -119,6 +139,10 @@ class RuleCall(BaseModel):
         description="where it begins; null: not in a file that is shown, or the node only forwarded"
     )
     lines: list[FileLines] = Field(description="in the order in which the files were entered")
+    values: list[LineValue]
+    lines_without_values: int = Field(
+        description="how many lines ran after the limit for `values` was reached"
+    )
     outputs: list[RuleOutput]
     more_outputs: int = Field(description="how many are left out")
     changes: list[VariableChange]

@@ -7,7 +7,7 @@ from functools import cache
 from types import CodeType, FrameType, FunctionType, ModuleType
 from typing import Any, NamedTuple
 
-from engine.core.declare import ProtocolSpec
+from engine.core.declare import Layer, ProtocolSpec
 from engine.core.source import names
 
 PACKAGES = ("engine.protocols.", "engine.layers.")
@@ -64,6 +64,15 @@ class Files:
         code = rule.__code__
         file = self._file(code, rule.__globals__)
         return None if file is None else Place(file, code.co_name, code.co_firstlineno)
+
+    def of_layer(self, layer: Layer) -> list[str]:
+        """The files that declare a layer's state or one of its rules."""
+        places = map(self.place_of_rule, (*layer.every, *layer.on.values(), *layer.back.values()))
+        found = {place.file for place in places if place} | {self._modules.get(layer.state.__module__)}
+        path = getattr(sys.modules.get(layer.state.__module__), "__file__", None)
+        if self._plugin is not None and (layer.objects is not None or path == self._plugin.path):
+            found.add(self._plugin.file)
+        return [file for file in self.texts if file in found]
 
 
 def file_of_module(module: str) -> str:

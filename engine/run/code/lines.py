@@ -13,11 +13,13 @@ from engine.core.simulator import Simulator
 
 @contextmanager
 def recorded(
-    file_of: Callable[[FrameType], str | None], on_first: Callable[[FrameType], None] = lambda _: None
+    file_of: Callable[[FrameType], str | None],
+    on_first: Callable[[FrameType], None] = lambda _: None,
+    on_event: Callable[[FrameType, str, Any], None] | None = None,
 ) -> Iterator[dict[str, set[int]]]:
     """Note the lines that run meanwhile in this thread, by file. Frames without a file are left out.
 
-    `on_first` is called at the start of the first frame that has a file.
+    `on_first` is called at the start of the first frame that has a file, and `on_event` for each event of such frames.
     """
     found: dict[str, set[int]] = {}
 
@@ -31,9 +33,11 @@ def recorded(
         def note(frame: FrameType, event: str, arg: Any) -> Any:
             if event == "line":
                 lines.add(frame.f_lineno)
+            if on_event is not None:
+                on_event(frame, event, arg)
             return note
 
-        return note
+        return note(frame, event, arg)
 
     before = sys.gettrace()
     sys.settrace(enter)

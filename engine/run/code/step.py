@@ -22,6 +22,7 @@ from engine.run.code.files import Files, Place
 from engine.run.code.lines import recorded, unfused, whole_statements
 from engine.run.code.outputs import Output, watch_outputs
 from engine.run.code.tables import changed_first, tables
+from engine.run.code.values import LineValues
 from engine.run.code.variables import NodeState
 from engine.run.run import Progress, Run
 
@@ -170,20 +171,22 @@ class _Calls:
             call |= {"slot": None, "neighbours": []} if type(m) in self._for_object else {}
             before = NodeState(self.sim, v), ObjectState(self.simulation, v)
             entered: list[Place | None] = []
+            values = LineValues(self.simulation, self._files, v, rule)
 
             def enter(frame: FrameType) -> None:
                 entered.append(self._files.place_of_frame(frame))
 
             self.has_failed = True
             try:
-                with recorded(self._files.of_frame, enter) as lines:
+                with recorded(self._files.of_frame, enter, values.trace) as lines:
                     handler(st, net, v, *received)
                 self.has_failed = False
             finally:
                 place = self._files.place_of_rule(rule) if lines else None
                 if lines and self._for_object:  # Ringcast's own rules call the hooks and timers of an object
                     place = place or entered[0]
-                self.found.append(call | {"rule": _plain(place)} | self._effects(v, m, lines, *before))
+                call |= {"rule": _plain(place), **values.as_plain()}
+                self.found.append(call | self._effects(v, m, lines, *before))
 
         return handle
 
@@ -200,6 +203,8 @@ class _Calls:
     ) -> dict[str, Any]:
         texts, outputs, changes = self._files.texts, self._outputs, list(state.changes())
         own_changes, own_tables = own.effects(m)
+        for table in own_tables:
+            table["files"] = self._files.of_layer(self.simulation.spec.layers[-1])
         listed = [words.change(self.simulation, v, change) for change in changes[:MOST_LISTED]] + own_changes
         return {
             "lines": [
@@ -217,7 +222,7 @@ class _Calls:
             "more_outputs": len(outputs[MOST_LISTED:]),
             "changes": listed[:MOST_LISTED],
             "more_changes": max(0, len(changes) + len(own_changes) - MOST_LISTED),
-            "tables": changed_first(own_tables + tables(self.simulation, v, changes)),
+            "tables": changed_first(own_tables + tables(self.simulation, v, changes, self._files)),
         }
 
     def _id(self, v: int) -> str | None:

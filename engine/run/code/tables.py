@@ -13,6 +13,7 @@ from engine.core.declare import Field, fields
 from engine.layers.virtual_ring import Ring
 from engine.plugins.parts import is_foreign
 from engine.run.code import words
+from engine.run.code.files import Files
 from engine.run.code.variables import Change
 from engine.run.simulation import Simulation
 
@@ -23,7 +24,7 @@ MEANINGFUL = {"slot", "channel", "pos", "near"}
 """Along these axes, each row is about something that exists, so its initial values are information too."""
 
 
-def tables(simulation: Simulation, v: int, changes: Sequence[Change]) -> list[dict[str, Any]]:
+def tables(simulation: Simulation, v: int, changes: Sequence[Change], files: Files) -> list[dict[str, Any]]:
     """The declared tables of node v as plain data: those with a change first, then the layers from the top down."""
     found = []
     for layer in reversed(simulation.spec.layers):
@@ -35,7 +36,7 @@ def tables(simulation: Simulation, v: int, changes: Sequence[Change]) -> list[di
             table = _table(simulation, v, layer.key, axes, group, own)
             is_studied = layer is simulation.spec.layers[-1] or is_foreign(layer.state)
             if table["rows"] or (table["has_unused"] and is_studied):
-                found.append({"title": layer.title, **table})
+                found.append({"title": layer.title, "files": files.of_layer(layer), **table})
     return changed_first(found)
 
 

@@ -46,7 +46,7 @@ def brief(simulation: Simulation, v: int, m: Any, shown: Sequence[str]) -> dict[
     for name in shown:
         value = found[name] = getattr(m, name)
         if isinstance(value, Integral) and name in kinds:
-            found[name] = _meaning(simulation, v, _stands_for(name, kinds[name]), int(value)) or value
+            found[name] = _meaning(simulation, v, stands_for(name, kinds[name]), int(value)) or value
     return found
 
 
@@ -81,14 +81,18 @@ def _value(simulation: Simulation, v: int, name: str, kind: Kind, value: Any) ->
         return repr(round(float(value), 9))
     if not isinstance(value, Integral):
         return ascii(value)[:MOST_LETTERS]
-    number = int(value)
-    if number.bit_length() > MOST_LETTERS:
-        return f"a number of {number.bit_length()} bits"
-    meaning = _meaning(simulation, v, _stands_for(name, kind), number)
+    if (bits := int(value).bit_length()) > MOST_LETTERS:
+        return f"a number of {bits} bits"
+    return number(simulation, v, stands_for(name, kind), value)
+
+
+def number(simulation: Simulation, v: int, kind: str, value: Any) -> str:
+    """An integer at node v, with the name of what it stands for, such as `2 (c)`. `kind` is a result of `stands_for`."""
+    meaning = _meaning(simulation, v, kind, int(value))
     return f"{value} ({meaning})" if meaning not in ("", str(value)) else str(value)
 
 
-def _stands_for(name: str, kind: Kind) -> str:
+def stands_for(name: str, kind: Kind) -> str:
     """What the values of a field mean. A number without a unit that ranges over exactly the nodes is a node."""
     if name in _TOPICS:
         return name

@@ -916,6 +916,19 @@ export interface LessonTitle {
   rules: string;
 }
 
+/** The values that one line has given to one name, each as it was directly after the line. */
+export interface LineValue {
+  file: string;
+  /** the first line of the statement; for an argument, the line of `def` */
+  line: number;
+  /** a variable or an entry as in the code, `returned`, `raised` or `not delivered`; empty: a condition */
+  name: string;
+  /** in order of time */
+  values: RepeatedValue[];
+  /** how many values are left out before the last value */
+  omitted: number;
+}
+
 /** Ask for a share link to the moment shown. Answered by `linked`. */
 export interface Link {
   type: 'link';
@@ -1483,6 +1496,12 @@ export interface Reordering {
   scenario: Record<string, unknown> | null;
 }
 
+/** A value that a line has produced once or several times in a row. */
+export interface RepeatedValue {
+  value: string;
+  times: number;
+}
+
 /** Deprecated: `seek` to 0, and `play` if the run was playing. */
 export interface Reset {
   type: 'reset';
@@ -1523,6 +1542,9 @@ export interface RuleCall {
   rule: CodePlace | null;
   /** in the order in which the files were entered */
   lines: FileLines[];
+  values: LineValue[];
+  /** how many lines ran after the limit for `values` was reached */
+  lines_without_values: number;
   outputs: RuleOutput[];
   /** how many are left out */
   more_outputs: number;
@@ -1800,6 +1822,8 @@ export interface StateRow {
 export interface StateTable {
   /** of the layer */
   title: string;
+  /** the files that declare the layer's state or one of its rules */
+  files: string[];
   /** what the rows stand for, such as `slot`; empty: there is only one row */
   index: string;
   columns: StateColumn[];

@@ -158,6 +158,8 @@ export const SHAPES = {
 
   LessonTitle: {"name": "string", "title": "string", "summary": "string", "rules": "string"},
 
+  LineValue: {"file": "string", "line": "number", "name": "string", "values": {"list": "RepeatedValue"}, "omitted": "number"},
+
   Link: {"type": {"is": ["link"]}},
 
   Linked: {"type": {"is": ["linked"]}, "fragment": "string"},
@@ -264,13 +266,15 @@ export const SHAPES = {
 
   Reordering: {"states": "number", "sentence": "string", "scenario": {"any": [{"map": "unknown"}, "null"]}},
 
+  RepeatedValue: {"value": "string", "times": "number"},
+
   Reset: {"type": {"is": ["reset"]}},
 
   Result: {"state": {"is": ["open", "solved", "refused", "other run"]}, "value": "number", "text": "string", "reason": "string"},
 
   Row: {"cells": {"list": "string"}, "wrong": "boolean", "in_use": "boolean", "key": "number"},
 
-  RuleCall: {"node": "string", "cause": {"is": ["message", "timer", "command", "own-message", "returned", "start"]}, "sender": {"any": ["string", "null"]}, "message": {"any": ["MessageValue", "null"]}, "rule": {"any": ["CodePlace", "null"]}, "lines": {"list": "FileLines"}, "outputs": {"list": "RuleOutput"}, "more_outputs": "number", "changes": {"list": "VariableChange"}, "more_changes": "number", "slot": {"any": ["number", "null"]}, "neighbours": {"list": "string"}, "tables": {"list": "StateTable"}},
+  RuleCall: {"node": "string", "cause": {"is": ["message", "timer", "command", "own-message", "returned", "start"]}, "sender": {"any": ["string", "null"]}, "message": {"any": ["MessageValue", "null"]}, "rule": {"any": ["CodePlace", "null"]}, "lines": {"list": "FileLines"}, "values": {"list": "LineValue"}, "lines_without_values": "number", "outputs": {"list": "RuleOutput"}, "more_outputs": "number", "changes": {"list": "VariableChange"}, "more_changes": "number", "slot": {"any": ["number", "null"]}, "neighbours": {"list": "string"}, "tables": {"list": "StateTable"}},
 
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "timer", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
@@ -312,7 +316,7 @@ export const SHAPES = {
 
   StateRow: {"label": "string", "cells": {"list": "StateCell"}},
 
-  StateTable: {"title": "string", "index": "string", "columns": {"list": "StateColumn"}, "rows": {"list": "StateRow"}, "has_more": "boolean", "has_unused": "boolean"},
+  StateTable: {"title": "string", "files": {"list": "string"}, "index": "string", "columns": {"list": "StateColumn"}, "rows": {"list": "StateRow"}, "has_more": "boolean", "has_unused": "boolean"},
 
   Step: {"type": {"is": ["step"]}, "what": {"is": ["event", "round", "second"]}, "back": "boolean"},
 

@@ -107,7 +107,7 @@ def test_tables_list_only_the_ring_positions_that_a_node_has():
     run = played(LINE | {"topology": topology, "protocol": {"name": "psvr"}, "events": events}, 19)
     own, known, routes = [], 0, 0
     for v in range(3):
-        rows = {table["index"]: table["rows"] for table in tables(run.simulation, v, [])}
+        rows = {table["index"]: table["rows"] for table in tables(run.simulation, v, [], Files(run.protocol))}
         own += [row["cells"][0]["value"] for row in rows["own position k"]]
         known += len(rows["slot, position of the neighbour"])
         routes += len(rows["channel, own position k"])
@@ -116,7 +116,8 @@ def test_tables_list_only_the_ring_positions_that_a_node_has():
 
 def test_a_store_lists_only_the_rows_that_were_written():
     def stores(t):
-        found = tables(played(LINE, t).simulation, 1, [])
+        run = played(LINE, t)
+        found = tables(run.simulation, 1, [], Files(run.protocol))
         return [(len(x["rows"]), x["has_more"]) for x in found if x["has_unused"]]
 
     assert (stores(9), stores(11)) == ([(0, False)], [(1, False)])

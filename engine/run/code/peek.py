@@ -1,0 +1,162 @@
+"""Read and describe values in the middle of a rule, without running any of the protocol's code.
+
+`engine.core.value_text` calls `repr`, which is harmless after a rule. Between two lines, a `__repr__`, a property or a
+`defaultdict` could change what the rule does next. So this module uses only the methods of Python's own types.
+"""
+
+import ast
+import operator
+from collections import deque
+from collections.abc import Callable, Iterable, Mapping
+from enum import Enum
+from itertools import islice
+from types import FunctionType, GetSetDescriptorType, MemberDescriptorType
+from typing import Any
+
+from engine.core.long_row import LongRow
+from engine.plain.protocol import Protocol, Timer
+from engine.plain.values import NodeId, Publication
+
+MISSING: Any = object()
+ROOM, DEEPEST = 60, 3
+MOST_BITS = 200
+MOST_SORTED = 4096
+"""Numbers in a set whose items are shown. Other items cost more, because they are sorted by their text."""
+_SEQUENCES: tuple[Any, ...] = (list, tuple, deque)
+_OPERATORS: dict[type, Callable[[int, int], int]] = {ast.Add: operator.add, ast.Sub: operator.sub}
+
+
+def look_up(path: ast.expr, variables: Mapping[str, Any], keys: list[Any]) -> Any:
+    """The value of an expression such as `self.seen[p.id]`, or MISSING. Its indices are appended to `keys`."""
+    match path:
+        case ast.Name(name):
+            return variables.get(name, MISSING)
+        case ast.Constant(value):
+            return value
+        case ast.Attribute(owner, name):
+            return _attributes(look_up(owner, variables, keys)).get(name, MISSING)
+        case ast.Subscript(owner, index):
+            container, key = look_up(owner, variables, keys), look_up(index, variables, keys)
+            if _is_plain(key):
+                keys.append(key)
+                return _entry(container, key)
+        case ast.Tuple(parts):
+            return tuple(look_up(part, variables, keys) for part in parts)
+        case ast.UnaryOp(ast.USub(), ast.Constant(int(number))):
+            return -number
+        case ast.BinOp(left, sign, right) if type(sign) in _OPERATORS:
+            a, b = look_up(left, variables, keys), look_up(right, variables, keys)
+            return _OPERATORS[type(sign)](a, b) if type(a) is type(b) is int else MISSING
+    return MISSING
+
+
+def _is_plain(key: Any) -> bool:
+    """Whether Python or Ringcast hashes and compares this key."""
+    if type(key) is tuple:
+        return all(map(_is_plain, key))
+    if type(key) is Publication:
+        return _is_plain((key.id, key.channel, key.publisher))
+    return key is None or type(key) in (int, bool, float, str, NodeId)
+
+
+def _entry(container: Any, key: Any) -> Any:
+    kind = type(container)
+    base = next((x for x in (dict, LongRow, *_SEQUENCES) if issubclass(kind, x)), None)
+    if base is None or (kind.__getitem__.__class__ is FunctionType and kind is not LongRow):
+        return MISSING
+    try:
+        return dict.get(container, key, MISSING) if base is dict else base.__getitem__(container, key)
+    except (IndexError, TypeError):
+        return MISSING
+
+
+def _attributes(value: Any) -> dict[str, Any]:
+    """What an object or a named tuple stores."""
+    found: dict[str, Any] = {}
+    for base in type(value).__mro__[:-1]:
+        members = vars(base)
+        if issubclass(base, tuple) and type(names := members.get("_fields")) is tuple:
+            return dict(zip(names, tuple.__iter__(value), strict=False))
+        for name in ("__dict__", *(members if "__slots__" in members else ())):
+            member: Any = members.get(name)
+            if type(member) in (GetSetDescriptorType, MemberDescriptorType) and name != "__weakref__":
+                try:
+                    held = member.__get__(value)
+                except AttributeError:  # an empty slot
+                    continue
+                found.update(held if name == "__dict__" else {name: held})
+    return found
+
+
+def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, depth: int = 0) -> str:
+    """The value in about `room` letters. `number` gives the text of an integer, also within a list."""
+
+    def inner(entry: Any, free: int = room) -> str:
+        return describe(entry, number, free, depth + 1)
+
+    def listed(left: str, items: Iterable[Any], count: int, right: str, text: Any = inner) -> str:
+        shown, free = list[str](), room
+        for item in items if depth < DEEPEST else ():
+            if free <= 0 and count - len(shown) > 1:
+                break
+            shown.append(text(item, free))
+            free -= len(shown[-1]) + 2
+        return left + ", ".join(shown + [f"… {count - len(shown):,} more"] * (count > len(shown))) + right
+
+    kind = type(value)
+    if (text := _single(value, number, max(room, 20))) is not None:
+        return text
+    if kind.__module__ == "numpy" and hasattr(kind, "tolist"):
+        return inner(value.item()) if value.ndim == 0 else listed("[", value, len(value), "]")
+    if issubclass(kind, dict):
+        pairs = value.items() if kind.__module__ == "collections" else dict.items(value)
+        return listed("{", pairs, dict.__len__(value), "}", lambda x, n: f"{inner(x[0])}: {inner(x[1], n)}")
+    if issubclass(kind, set | frozenset):
+        base: Any = set if issubclass(kind, set) else frozenset
+        count, items = base.__len__(value), list(islice(base.__iter__(value), MOST_SORTED))
+        if count <= MOST_SORTED and all(type(x) in (int, NodeId) for x in items):
+            return listed("{", sorted(items), count, "}") if count else "set()"
+        if count > 256 >> 3 * depth:
+            return f"a set of {count:,} items"
+        return listed("{", sorted(map(inner, items), key=lambda x: (len(x), x)), count, "}", lambda x, _: x)
+    if kind is LongRow:
+        return listed("[", value, len(value), "]")
+    held = _attributes(value)
+    for base in _SEQUENCES:
+        if issubclass(kind, base) and not (base is tuple and held):
+            count = base.__len__(value)
+            left, right = ("(", ",)" if count == 1 else ")") if base is tuple else "[]"
+            return listed(left, base.__iter__(value), count, right)
+    if issubclass(kind, BaseException):
+        arguments = vars(BaseException)["args"].__get__(value)
+        return listed(f"{kind.__name__}(", arguments, len(arguments), ")")
+    if not held or issubclass(kind, Protocol | type) or kind.__module__ == "builtins":
+        return f"<{kind.__name__}>"
+    named = [pair for pair in held.items() if type(pair[0]) is str]
+    return listed(f"{kind.__name__}(", named, len(named), ")", lambda x, n: f"{x[0][:ROOM]}={inner(x[1], n)}")
+
+
+def _single(value: Any, number: Callable[[int], str], room: int) -> str | None:
+    """The text of a value that has no parts; None for other values."""
+    kind = type(value)
+    if issubclass(kind, Enum):
+        return f"{kind.__name__}.{describe(_attributes(value).get('_name_')).strip(chr(39))}"
+    if value is None or kind in (bool, NodeId):
+        return repr(value)
+    if issubclass(kind, int):
+        whole = int.__index__(value)
+        return (
+            number(whole) if whole.bit_length() <= MOST_BITS else f"a number of {whole.bit_length():,} bits"
+        )
+    if issubclass(kind, float):
+        real = float.__float__(value)
+        return repr(round(real, 9) if abs(real) > 1e-3 else real)
+    if kind in (str, bytes, bytearray):
+        return repr(value[:room]) + f"… {len(value) - room:,} more" * (len(value) > room)
+    if kind is range:
+        return f"range({', '.join(map(describe, (value.start, value.stop, value.step)[: 2 + (value.step != 1)]))})"
+    if kind is Publication:
+        return f"p{describe(value.id)}"
+    if kind is Timer:
+        return "<pending timer>" if value.is_pending else "<ended timer>"
+    return f"<function {value.__name__}>" if kind is FunctionType else None

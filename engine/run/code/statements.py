@@ -1,0 +1,148 @@
+"""What each statement of a function can do, according to its source.
+
+A tracer learns only the numbers of lines, so all code that shares a line counts as one statement. Of `if`, `for` and
+other compound statements, only the head counts. The line that runs next tells whether the body was entered.
+"""
+
+import ast
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import Any
+
+_SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef, ast.Lambda, ast.GeneratorExp)
+_COMPREHENSIONS = (ast.ListComp, ast.SetComp, ast.DictComp)
+_JUMPS = (ast.Return, ast.Continue, ast.Break)
+_PATHS = (ast.Name, ast.Attribute, ast.Subscript)
+
+
+@dataclass(eq=False)
+class Statement:
+    """A simple statement, or the head of a compound statement. Expressions are listed by their labels."""
+
+    node: Any
+    line: int
+    body: range | None = None
+    """The lines of its body, if that begins on a line of its own."""
+    otherwise: range | None = None
+    """For `if …: return` in one line: the lines of the statement that runs if the condition is false."""
+    assigned: dict[str, ast.expr] = field(default_factory=dict)
+    """What it certainly assigns, if it completes and enters its body."""
+    watched: dict[str, ast.expr] = field(default_factory=dict)
+    """What it may change, such as the list in `queue.append(p)`."""
+    rebound: set[str] = field(default_factory=set)
+    """The variables that it may assign."""
+    calls: list[ast.Call] = field(default_factory=list)
+    yields: bool = False
+
+    def enters(self, line: int | None) -> bool | None:
+        """Whether the body has run or runs now, if this line is the next; None: that is unknown."""
+        if self.otherwise is not None:
+            return line not in self.otherwise
+        return None if self.body is None else line in self.body
+
+    def include(self, node: Any, *, is_certain: bool) -> None:
+        """Add a statement or a head that stands in the same line."""
+        parts = list(_own_parts(node))
+        optional = [x.target for x in parts if isinstance(x, ast.NamedExpr)]
+        for x in parts:
+            if isinstance(x, _PATHS) and not isinstance(x.ctx, ast.Load):
+                is_assigned = is_certain and isinstance(x.ctx, ast.Store) and x not in optional
+                if isinstance(x.ctx, ast.Store):
+                    (self.assigned if is_assigned else self.watched)[label_of(x)] = x
+                if isinstance(x, ast.Name) and not is_assigned:
+                    self.rebound.add(x.id)
+                if isinstance(x, ast.Subscript):  # in case the entry is deleted, or cannot be looked up
+                    self.watched[label_of(x.value)] = x.value
+            elif isinstance(x, ast.Call):
+                self.calls.append(x)
+                given = [getattr(x.func, "value", None), *x.args, *(named.value for named in x.keywords)]
+                self.watched |= {label_of(path): path for path in given if isinstance(path, _PATHS)}
+            elif isinstance(x, ast.ExceptHandler | ast.MatchAs | ast.MatchStar) and x.name:
+                (self.assigned if is_certain else self.watched)[x.name] = ast.Name(x.name, ast.Load())
+        self.yields |= any(isinstance(x, ast.Yield | ast.YieldFrom | ast.Await) for x in parts)
+
+
+@dataclass
+class Function:
+    """`line` is that of `def`. `statements` has each statement under each of its lines."""
+
+    line: int
+    parameters: list[str]
+    statements: dict[int, Statement]
+
+
+def label_of(path: ast.expr) -> str:
+    """The expression as it is written, but only `seen[v][k]` for `st.flood.seen[v][k]`."""
+    return re.sub(r"^st\.\w+\.(?=\w+\[)", "", ast.unparse(path))
+
+
+@lru_cache(maxsize=1024)
+def function_at(text: str, first_line: int) -> Function | None:
+    """The function of a source that begins in this line, with its first decorator."""
+    if (node := _definitions(text).get(first_line)) is None:
+        return None
+    given = node.args
+    parameters = [*given.posonlyargs, *given.args, given.vararg, *given.kwonlyargs, given.kwarg]
+    statements: dict[int, Statement] = {}
+    _add_block(node.body, statements)
+    return Function(node.lineno, [x.arg for x in parameters if x], statements)
+
+
+@lru_cache(maxsize=64)
+def _definitions(text: str) -> dict[int, ast.FunctionDef]:
+    return {_lines(x).start: x for x in ast.walk(ast.parse(text)) if isinstance(x, ast.FunctionDef)}
+
+
+def _add_block(block: list[Any], found: dict[int, Statement]) -> None:
+    block = _with_code(block)
+    for node, following in zip(block, [*block[1:], None], strict=False):
+        if not isinstance(node, ast.Try | ast.TryStar):
+            _add(node, following, found)
+        for name in () if isinstance(node, _SCOPES) else ("body", "cases", "handlers", "orelse", "finalbody"):
+            _add_block(getattr(node, name, []), found)
+
+
+def _add(node: Any, following: Any, found: dict[int, Statement]) -> None:
+    lines = _lines(node)
+    inner = [] if isinstance(node, _SCOPES) else getattr(node, "body", getattr(node, "cases", []))
+    if inner:
+        ends = (getattr(x, "end_lineno", 0) for child in _own_children(node) for x in ast.walk(child))
+        lines = range(lines.start, max(lines.start, _lines(inner[0]).start - 1, *ends) + 1)
+    is_first = lines.start not in found
+    statement = found.get(lines.start) or Statement(node, lines.start)
+    if (body := _with_code(inner)) and _lines(body[0]).start not in lines:
+        statement.body = range(_lines(body[0]).start, _lines(body[-1]).stop)
+    elif body and isinstance(node, ast.If) and isinstance(body[-1], _JUMPS) and following and not node.orelse:
+        statement.otherwise = _lines(following)
+    statement.include(node, is_certain=is_first and (not inner or statement.body is not None))
+    found.update(dict.fromkeys(lines, statement))
+
+
+def _with_code(block: list[Any]) -> list[Any]:
+    """A declaration has no code, so it never runs."""
+    return [
+        x
+        for x in block
+        if not isinstance(x, ast.Global | ast.Nonlocal) and not (isinstance(x, ast.AnnAssign) and not x.value)
+    ]
+
+
+def _lines(node: Any) -> range:
+    if isinstance(node, ast.match_case):
+        return range(node.pattern.lineno, _lines(node.body[-1]).stop)
+    return range(min(x.lineno for x in [node, *getattr(node, "decorator_list", ())]), node.end_lineno + 1)
+
+
+def _own_children(node: ast.AST) -> Iterator[ast.AST]:
+    blocks = ast.stmt | ast.ExceptHandler | ast.match_case
+    return (child for child in ast.iter_child_nodes(node) if not isinstance(child, blocks))
+
+
+def _own_parts(node: ast.AST) -> Iterator[ast.AST]:
+    """A node and what it contains, without its blocks, and without code in which names have another meaning."""
+    if not isinstance(node, _SCOPES + _COMPREHENSIONS):
+        yield node
+        for child in _own_children(node):
+            yield from _own_parts(child)

@@ -1,0 +1,242 @@
+"""The values that the lines of a rule have computed.
+
+Python reports a line before it runs. So a statement is described when its function reaches another statement or returns,
+and each call of a function has its own open statement. The values become text at once, because later lines may change
+them. A statement that raises an exception shows only that. Lambdas and comprehensions count as part of their statement.
+"""
+
+import ast
+import dis
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from types import FrameType
+from typing import Any
+
+from engine.core.contents import Packed
+from engine.plain.protocol import Protocol
+from engine.plain.values import Publication
+from engine.run import views
+from engine.run.code import words
+from engine.run.code.files import Files
+from engine.run.code.meanings import Meaning, Meanings, declared_meanings
+from engine.run.code.outputs import WatchedNet
+from engine.run.code.peek import MISSING, describe, look_up
+from engine.run.code.statements import Function, Statement, function_at
+from engine.run.simulation import Simulation
+
+MOST_STATEMENTS = 2_000
+"""Executed statements that are described in one call of a rule."""
+MOST_VALUES = 4
+"""Values of one name in one line: the first ones and the last."""
+_ITERATING = ("FOR_ITER", "END_FOR", "SEND", "END_SEND")  # here, StopIteration only ends a loop
+
+
+@dataclass
+class _Series:
+    """The values of a name in a line. Equal values in a row are counted."""
+
+    values: list[dict[str, Any]] = field(default_factory=list)
+    omitted: int = 0
+
+    def add(self, text: str) -> None:
+        if self.values and self.values[-1]["value"] == text:
+            self.values[-1]["times"] += 1
+            return
+        if len(self.values) == MOST_VALUES:
+            self.omitted += self.values.pop()["times"]
+        self.values.append({"value": text, "times": 1})
+
+
+@dataclass
+class _Call:
+    """One call of a function. `before` has the indices and the texts from before its open statement, by label."""
+
+    file: str
+    function: Function
+    meanings: Meanings
+    site: tuple["_Call", ast.Call] | None
+    statement: Statement | None = None
+    before: dict[str, tuple[list[Any], str | None]] = field(default_factory=dict)
+    has_raised: bool = False
+
+
+class LineValues:
+    """Follows one call of `rule` at node v. `trace` must get the events of all frames in the protocol's files."""
+
+    def __init__(self, simulation: Simulation, files: Files, v: int, rule: object) -> None:
+        self._simulation, self._files, self._v = simulation, files, v
+        self._rule = getattr(rule, "__code__", None)
+        spec, st = simulation.spec, simulation.sim.st
+        self._declared, self._messages = declared_meanings(spec, st), set(spec.message_types)
+        self._hidden = (WatchedNet, Protocol, type(st), *(type(getattr(st, x.key)) for x in spec.layers))
+        self._calls: dict[FrameType, _Call] = {}
+        self._found: dict[tuple[str, int, str], _Series] = {}
+        self._left, self._skipped = MOST_STATEMENTS, 0
+
+    def as_plain(self) -> dict[str, Any]:
+        """The values so far, and the number of executed lines that were not described."""
+        values = [
+            {"file": file, "line": line, "name": name, "values": series.values, "omitted": series.omitted}
+            for (file, line, name), series in self._found.items()
+        ]
+        return {"values": values, "lines_without_values": self._skipped}
+
+    def trace(self, frame: FrameType, event: str, arg: Any) -> None:
+        """Takes the arguments of a trace function of `sys.settrace`."""
+        if self._left < 0:
+            self._skipped += event == "line"
+            return
+        try:
+            if (call := self._calls.get(frame)) is not None:
+                self._follow(call, frame, event, arg)
+            elif event == "call":
+                self._enter(frame)
+        except (
+            RecursionError
+        ):  # the rule itself is close to the limit, and must not fail because it is traced
+            self._left = -1
+
+    def _enter(self, frame: FrameType) -> None:
+        code, file = frame.f_code, self._files.of_frame(frame)
+        if file is None or code.co_name.startswith("<"):
+            return
+        if (function := function_at(self._files.texts[file], code.co_firstlineno)) is None:
+            return
+        if frame.f_lineno > function.line:  # a generator from an earlier rule continues
+            return
+        call = _Call(file, function, Meanings(self._declared), self._site_of(frame))
+        given: list[Meaning] = ["", "", "node", "slot"] if code is self._rule and not self._calls else []
+        if call.site and frame.f_back and isinstance(call.site[1].func, ast.Name):
+            caller, arguments, outer = call.site[0], call.site[1].args, frame.f_back.f_locals
+            if not any(isinstance(x, ast.Starred) for x in arguments):
+                given = [caller.meanings.of(x, outer) for x in arguments]
+        call.meanings.of_names.update(zip(function.parameters[: code.co_argcount], given, strict=False))
+        self._calls[frame], variables = call, frame.f_locals
+        for name in function.parameters:
+            paths: dict[str, ast.expr] = {name: ast.Name(name, ast.Load())}
+            if type(m := variables.get(name)) in self._messages and not isinstance(m, Packed):
+                paths = {
+                    f"{name}.{x}": ast.Attribute(paths[name], x, ast.Load()) for x in self._declared[type(m)]
+                }
+            for label, path in paths.items():
+                self._note(call, function.line, label, self._read(call, path, variables)[1])
+
+    def _site_of(self, frame: FrameType) -> tuple[_Call, ast.Call] | None:
+        """The caller and its expression that has called this function, if there is no doubt."""
+        caller = self._calls.get(frame.f_back) if frame.f_back else None
+        if caller is None or caller.statement is None:
+            return None
+        name = frame.f_code.co_name
+        calls = [
+            x for x in caller.statement.calls if getattr(x.func, "id", getattr(x.func, "attr", "")) == name
+        ]
+        return (caller, calls[0]) if len(calls) == 1 else None
+
+    def _follow(self, call: _Call, frame: FrameType, event: str, arg: Any) -> None:
+        statement = call.statement
+        if event == "line":
+            following = call.function.statements.get(frame.f_lineno)
+            if following is not statement:
+                self._finish(call, frame.f_locals, frame.f_lineno)
+                self._begin(call, following, frame.f_locals)
+        elif event == "exception" and statement is not None:
+            if not (issubclass(arg[0], StopIteration) and _instruction(frame) in _ITERATING):
+                call.has_raised = True
+                self._note(
+                    call, statement.line, "raised", None if arg[0] is GeneratorExit else arg[0].__name__
+                )
+        elif event == "return" and statement is not None:
+            has_returned = _instruction(frame).startswith("RETURN")
+            if statement.yields and not has_returned:
+                return
+            self._finish(call, frame.f_locals, None)
+            result = statement.node.value if isinstance(statement.node, ast.Return) else None
+            meaning = call.meanings.of(result, frame.f_locals)
+            if has_returned and result is not None and not isinstance(result, ast.Constant):
+                self._note(call, statement.line, "returned", self._text(arg, meaning))
+            if call.site:
+                call.site[0].meanings.of_results[call.site[1]] = meaning
+            del self._calls[frame]
+
+    def _begin(self, call: _Call, statement: Statement | None, variables: Mapping[str, Any]) -> None:
+        self._left -= 1
+        self._skipped += self._left < 0
+        call.statement, call.has_raised, call.before = statement, False, {}
+        if statement is not None:
+            paths = statement.assigned if statement.yields else statement.watched | statement.assigned
+            call.before = {label: self._read(call, path, variables) for label, path in paths.items()}
+
+    def _finish(self, call: _Call, variables: Mapping[str, Any], next_line: int | None) -> None:
+        if (statement := call.statement) is None or call.has_raised:
+            return
+        node, line, enters = statement.node, statement.line, statement.enters(next_line)
+        if (
+            enters is not None
+            and isinstance(node, ast.If | ast.While)
+            and not isinstance(node.test, ast.Constant)
+        ):
+            self._note(call, line, "", str(enters))
+        assigned = {} if enters is False else statement.assigned
+        given = call.meanings.given_by(node, variables) if assigned else {}
+        for label in [*assigned, *statement.rebound]:
+            call.meanings.of_names[label] = "" if label in statement.rebound else given.get(label, "")
+        shown = [label for label, path in assigned.items() if self._show(call, line, label, path, variables)]
+        for label, path in statement.watched.items():
+            is_covered = label in assigned or any(x.startswith(f"{label}[") for x in shown)
+            if label in call.before and not is_covered:
+                self._show(call, line, label, path, variables, unless=call.before[label][1])
+        self._note(call, line, "not delivered", self._refusal(node, variables))
+
+    def _show(
+        self,
+        call: _Call,
+        line: int,
+        label: str,
+        path: ast.expr,
+        variables: Mapping[str, Any],
+        unless: Any = None,
+    ) -> bool:
+        """Note a value after its statement. If the statement has changed an index, the entry is another one."""
+        keys, text = self._read(call, path, variables)
+        is_shown = text not in (None, unless) and keys == call.before[label][0]
+        self._note(call, line, label, text if is_shown else None)
+        return is_shown
+
+    def _refusal(self, node: Any, variables: Mapping[str, Any]) -> str | None:
+        """Why the statement `self.deliver(p)` has done nothing; None for any other statement."""
+        match node:
+            case ast.Expr(ast.Call(ast.Attribute(ast.Name(name), "deliver"), [argument])):
+                p, own = look_up(argument, variables, []), type(variables.get(name))
+                if type(p) is Publication and getattr(own, "deliver", None) is Protocol.deliver:
+                    simulation, v = self._simulation, self._v
+                    if p.publisher == v:
+                        return f"{views.node_name(simulation, v)} is the publisher"
+                    if not simulation.sim.st.own.wants[v] >> p.channel & 1:
+                        return f"{views.node_name(simulation, v)} does not subscribe"
+        return None
+
+    def _read(
+        self, call: _Call, path: ast.expr, variables: Mapping[str, Any]
+    ) -> tuple[list[Any], str | None]:
+        keys: list[Any] = []
+        value = look_up(path, variables, keys)
+        return keys, self._text(value, call.meanings.of(path, variables))
+
+    def _text(self, value: Any, meaning: Meaning) -> str | None:
+        """None for what is no value of this node, such as `st` and `net`."""
+        if value is MISSING or issubclass(type(value), self._hidden):
+            return None
+        if isinstance(meaning, tuple) and type(value) is tuple and len(value) == len(meaning) > 1:
+            return f"({', '.join(self._text(*pair) or '…' for pair in zip(value, meaning, strict=True))})"
+        return describe(value, self._numbers(meaning if isinstance(meaning, str) else ""))
+
+    def _numbers(self, meaning: str) -> Callable[[int], str]:
+        return (lambda number: words.number(self._simulation, self._v, meaning, number)) if meaning else str
+
+    def _note(self, call: _Call, line: int, name: str, text: str | None) -> None:
+        if text is not None:
+            self._found.setdefault((call.file, line, name), _Series()).add(text)
+
+
+def _instruction(frame: FrameType) -> str:
+    return dis.opname[frame.f_code.co_code[frame.f_lasti]]
