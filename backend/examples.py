@@ -1,5 +1,5 @@
-"""What to start from: `backend/examples/*.json`, each a title, a sentence and a scenario document, and the sweeps that the
-command line takes too. `from_s` is the virtual time at which a session begins, shortly before the example's point.
+"""What to start from: `backend/examples/*.json`, each with a title, two summaries and a scenario document, and the sweeps
+that the command line takes too. `from_s` is the virtual time at which a session begins, shortly before the example's point.
 """
 
 import json
@@ -98,6 +98,11 @@ def scenario(name: str) -> dict[str, Any]:
         raise Refusal(404, "example", name, one_of(name, ORDER), "there is no such example")
     found: dict[str, Any] = _all()[name]["scenario"]
     return found
+
+
+def brief(name: str) -> str:
+    """A summary that is short enough for the example's card in Learn."""
+    return str(_all()[name]["brief"])
 
 
 def from_s(name: str) -> float:

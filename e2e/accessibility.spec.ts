@@ -111,7 +111,9 @@ const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
     await showView(page, 'Metrics')
     await expect(page.getByTestId('figures')).toBeVisible()
   },
-  lessons: openLearn,
+  Learn: async (page) => {
+    await expect((await openLearn(page)).getByRole('region')).toHaveCount(4)
+  },
   'a lesson': async (page) => {
     await page.getByRole('button', { name: 'Why a ring?' }).first().click()
     await page.getByRole('button', { name: 'Run it' }).click()

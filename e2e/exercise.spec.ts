@@ -82,7 +82,7 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await expect(panel).toContainText('Your best answer so far needed 33 messages.')
   await expect(page.getByTestId('editor').getByRole('button', { name: 'Reset' })).toBeEnabled()
   await panel.getByRole('button', { name: 'Exercise 1 of 4' }).click()
-  await expect(panel.getByRole('button', { name: 'Write flooding' })).toContainText('33 messages')
+  await expect(page.getByRole('listitem').filter({ hasText: 'Write flooding' })).toContainText('33 messages')
 })
 
 test('the exercise on the forwarding rule shows the ring, and the tables of a node @slow', async ({

@@ -219,7 +219,7 @@ test.describe('a newcomer', () => {
     const code = page.getByTestId('editor').locator('.cm-content')
     const marks = {
       introduction: button(page, 'Skip introduction'),
-      lessons: lessons.getByRole('heading', { name: 'Learn', exact: true }),
+      lessons: page.getByRole('main', { name: 'Learn' }).getByRole('heading', { name: 'Lessons' }),
       step1: lessons.getByRole('group', { name: 'Step 1' }),
       step2: lessons.getByRole('group', { name: 'Step 2' }),
       exercise: lessons.getByRole('group', { name: 'Exercise' }),
@@ -299,13 +299,13 @@ test.describe('a newcomer', () => {
     await arrive(/^(?!Network editor)/, [], await sameRun())
     await openLearn(page)
     await arrive(/^Learn/, ['lessons'], await sameRun())
-    await lessons.locator('ol').getByRole('button', { name: 'Publish and subscribe' }).click()
+    await page.getByRole('button', { name: 'Publish and subscribe' }).click()
     await arrive(/^Publish and subscribe, step 1/, ['step1'])
     await lessons.getByRole('button', { name: /^Step 2/ }).click()
     await arrive(/^Publish and subscribe, step 2/, ['step2'])
     await lessons.getByRole('button', { name: /^Lesson 1 of/ }).click()
     await arrive(/^Learn/, ['lessons'])
-    await lessons.locator('ol').getByRole('button', { name: 'Write flooding' }).click()
+    await page.getByRole('button', { name: 'Write flooding' }).click()
     await code.click()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText('# mine\n')

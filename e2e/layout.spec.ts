@@ -24,7 +24,7 @@ import {
 } from './page.ts'
 import { openPalette, runCommand } from './palette.ts'
 import { RELEASED_SWEEP } from './server.ts'
-import { compareWith, goTo, openExample, openLearn, openSweepPage, seePsvr } from './setup.ts'
+import { compareWith, goTo, openExample, openLesson, openSweepPage, seePsvr } from './setup.ts'
 import { expectPane, paneSwitch, showPane } from './stage.ts'
 import { sentence, story } from './story.ts'
 import { openTimeline, pause } from './time.ts'
@@ -257,12 +257,10 @@ test('long names and a warning are uncovered, and do not follow into a lesson @s
   await expect(conditions).toBeHidden()
   await button(page, 'Edit').click()
   await expect(page.getByTestId('editor')).toBeVisible()
-  const lesson = (await openLearn(page)).getByRole('button', { name: 'From a tree to a ring' })
-  await expect(lesson).toBeVisible()
   await expect(story(page)).toContainText('warning')
   await expect.poll(async () => (await story(page).boundingBox())?.width).toBeGreaterThan(300)
 
-  await newRun(page, () => lesson.click())
+  await newRun(page, async () => void (await openLesson(page, 'From a tree to a ring')))
   await expect(page.getByTestId('editor')).toBeHidden()
   expect(await page.getByText('This run has a warning').count()).toBe(0)
 })
@@ -314,7 +312,7 @@ test('four runs with mobile nodes are uncovered, with their brokers and their ro
   await page.setViewportSize({ width: 1024, height: 768 })
   await page.goto('/')
   await live(page)
-  await openExample(page, /^A passenger from/)
+  await openExample(page, /^A passenger/)
   await speed(page, 10)
   await until(page, () => window.ringcast.t > 84.9)
   await pause(page)

@@ -1,10 +1,10 @@
+import { readdir } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
 import {
   clickNode,
   conditions,
-  drawer,
   expect,
   newRun,
   openCondition,
@@ -12,7 +12,6 @@ import {
   openNetworks,
   openScenario,
   setupPanel,
-  showView,
   until,
 } from './page.ts'
 import { runCommand } from './palette.ts'
@@ -20,15 +19,12 @@ import {
   chooseProtocol,
   entry,
   goTo,
-  openExample,
-  openLearn,
   openParameters,
   openSweepPage,
   seePsvr,
   selectProtocol,
   startButton,
   startRun,
-  viewLink,
 } from './setup.ts'
 import { pause } from './time.ts'
 import { expectUncovered } from './uncovered.ts'
@@ -232,45 +228,18 @@ test('the panel is usable on a projector and on a phone @slow', async ({ page })
   await expect(conditions(page)).toBeFocused()
 })
 
-test('the header leads to the examples, the demos and the prepared sweeps @slow', async ({ page }) => {
-  await openExample(page, 'Three messages for two subscribers')
-  await expect(conditions(page)).toContainText('PSVR on Fig. 5 with an ideal radio')
-  await expect(viewLink(page, 'Play')).toHaveAttribute('aria-current', 'page')
-
-  const learn = await openLearn(page)
-  await expect(viewLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
-  await learn.getByRole('button', { name: 'Protocols', exact: true }).click()
-  await expect(learn.getByRole('heading', { name: /^Protocols/ })).toBeInViewport()
-  const { length } = (await (await page.request.get('/api/protocols')).json()) as object[]
-  await expect(learn.getByRole('button', { name: /^Break it/ })).toHaveCount(length)
-  await newRun(page, () => learn.getByRole('button', { name: 'Show me: Flooding' }).click())
-  await expect(conditions(page)).toContainText(/^\s*Flooding/)
-
+test('the sweep page lists every prepared sweep @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openSweepPage(page)
+  const files = (await readdir(new URL('../examples/sweeps', import.meta.url))).filter((name) =>
+    name.endsWith('.json'),
+  )
+  await expect(page.getByRole('region', { name: 'Prepared sweeps' }).getByRole('button')).toHaveCount(
+    files.length,
+  )
   await page.getByRole('button', { name: /^All protocols on 64 nodes/ }).click()
   await expect(page.getByRole('main', { name: 'Sweep' })).toContainText('Prepared sweep')
   await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeVisible()
   await goTo(page, 'Play')
   await expect(page.getByRole('application', { name: 'Network', exact: true })).toBeVisible()
-})
-
-test('Learn stays open if it is clicked while an example loads, and a lesson closes the drawer @slow', async ({
-  page,
-}) => {
-  await pause(page)
-  let release = (): void => undefined
-  const held = new Promise<void>((resolve) => (release = resolve))
-  await page.route('**/api/sessions', (route) => held.then(() => route.continue()))
-  const learn = await openLearn(page)
-  const example = learn.locator('ul').getByRole('button', { name: 'Three messages for two subscribers' })
-  await example.click()
-  await goTo(page, 'Learn')
-  await newRun(page, async () => release())
-  await expect(example).toBeEnabled()
-
-  await showView(page, 'Events')
-  await learn.locator('ol').getByRole('button', { name: 'Publish and subscribe' }).click()
-  await expect(learn.getByRole('group', { name: 'Step 1' })).toBeVisible()
-  await expect(drawer(page)).toHaveCount(0)
 })

@@ -25,29 +25,39 @@ export const openSweepPage = (page: Page): Promise<void> =>
 
 export async function openLearn(page: Page): Promise<Locator> {
   await goTo(page, 'Learn')
+  return page.getByRole('main', { name: 'Learn' })
+}
+
+/** The button of a card in the open gallery, by a part of its name. It expands the sections that may hold the card. */
+export async function learnCard(page: Page, sections: RegExp, name: string | RegExp): Promise<Locator> {
+  const rows = page.getByRole('main', { name: 'Learn' }).getByRole('region', { name: sections })
+  await expect(rows.first()).toBeVisible()
+  const card = rows.getByRole('button', { name })
+  const collapsed = rows.getByRole('button', { expanded: false })
+  while (!(await card.count()) && (await collapsed.count())) await collapsed.first().click()
+  return card
+}
+
+/** Opens a lesson or an exercise by a part of its title. Returns its column. */
+export async function openLesson(page: Page, title: string | RegExp): Promise<Locator> {
+  await openLearn(page)
+  await (await learnCard(page, /Lessons|Exercises/, title)).click()
   return page.getByRole('complementary', { name: 'Lessons' })
 }
 
-/** Opens a lesson or an exercise by a part of its title. */
-export async function openLesson(page: Page, title: string | RegExp): Promise<Locator> {
+async function openPreparedRun(page: Page, section: RegExp, name: string | RegExp): Promise<void> {
   const learn = await openLearn(page)
-  await learn.locator('ol').getByRole('button', { name: title }).click()
-  return learn
+  const card = await learnCard(page, section, name)
+  await newRun(page, () => card.click())
+  await expect(learn).toBeHidden()
 }
 
 /** Opens an example by a part of its title, and waits for its run. */
-export async function openExample(page: Page, title: string | RegExp): Promise<void> {
-  const learn = await openLearn(page)
-  await newRun(page, () => learn.locator('ul').getByRole('button', { name: title }).click())
-  await expect(learn).toBeHidden()
-}
+export const openExample = (page: Page, title: string | RegExp): Promise<void> =>
+  openPreparedRun(page, /Examples/, title)
 
 /** Opens PSVR on Fig. 5, and waits for its run. */
-export async function seePsvr(page: Page): Promise<void> {
-  const learn = await openLearn(page)
-  await newRun(page, () => learn.getByRole('button', { name: 'See PSVR' }).click())
-  await expect(learn).toBeHidden()
-}
+export const seePsvr = (page: Page): Promise<void> => openPreparedRun(page, /Protocols/, /^Show me: PSVR$/)
 
 /** An entry in the list of the open section, by its whole title. A note such as "unavailable" may follow the title. */
 export const entry = (page: Page, title: string): Locator =>

@@ -14,7 +14,7 @@ from typing import Any, get_args
 from pydantic import BaseModel
 from pydantic.json_schema import models_json_schema
 
-from backend import demos, errors, examples, file_formats, networks, protocols
+from backend import demos, errors, examples, file_formats, gallery, networks, protocols
 from backend.choices import answers as choices
 from backend.http import bodies, check_bodies, code_answer, run_figures, why_answer
 from backend.jobs import schemas
@@ -56,6 +56,7 @@ def models() -> list[type[BaseModel]]:
             demos,
             lessons,
             exercise_task,
+            gallery,
             workbench,
             choices,
             errors,

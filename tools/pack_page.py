@@ -56,7 +56,13 @@ ENCODINGS = re.compile(r"encodings/(?!__init__|aliases|ascii|charmap|cp1252|cp43
 """Those that no file in use has."""
 DOCUMENTED = ("_pyodide/", "pyodide/")
 """Pyodide reads its own documentation while it starts."""
-ANSWERS = ("/api/networks", "/api/networks/leipzig", "/api/protocols", "/api/schemas/scenario")
+ANSWERS = (
+    "/api/gallery",
+    "/api/networks",
+    "/api/networks/leipzig",
+    "/api/protocols",
+    "/api/schemas/scenario",
+)
 """What the page asks for first, and what never changes."""
 
 

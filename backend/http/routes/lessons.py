@@ -5,7 +5,7 @@ from typing import Annotated
 
 from fastapi import Path
 
-from backend import lessons
+from backend import gallery, lessons
 from backend.http.bodies import FragmentBody
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
@@ -16,6 +16,12 @@ from engine.scenario import share_link
 
 router = Router(prefix="/api", tags=["lessons"])
 Name = Annotated[str, Path(max_length=100, description="from GET /api/lessons")]
+
+
+@router.get("/gallery", Where.SERVER, Cost.FREE)
+async def all_cards(server: Server) -> gallery.Gallery:
+    """The cards of Learn, with their pictures. This simulates nothing."""
+    return await asyncio.to_thread(gallery.cards, server.settings.lessons)
 
 
 @router.get("/lessons", Where.SERVER, Cost.FREE)

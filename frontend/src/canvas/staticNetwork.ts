@@ -4,13 +4,15 @@ import { FLAG, LINK, createState, type State, type World } from '../run/model'
 import { emptyWorld } from '../run/network'
 import type { StaticNetwork } from '../wire/api'
 import { Camera } from './camera'
+import { glyph } from './glyphs'
 import { Layout } from './layout'
+import { paint } from './paint'
 import { Paths } from './paths'
 import { mix, type Theme } from './theme'
 import { absorbState, noChanges } from './map/changes'
 import { paintLinks } from './map/links'
 import { paintNodes } from './map/nodes'
-import { createScene, project } from './map/scene'
+import { createScene, project, type Scene } from './map/scene'
 import type { Padding } from './types'
 
 const ACCEPTED = LINK.forth | LINK.back | LINK.acceptedForth | LINK.acceptedBack
@@ -39,11 +41,39 @@ export function columnsOf({ x, y, links, parent, roots }: StaticNetwork): { worl
   const state = createState(n, m)
   state.link.fill(ACCEPTED)
   if (parent) state.parent.set(parent)
-  roots.forEach((v, part) => {
+  roots?.forEach((v, part) => {
     state.flags[v]! |= FLAG.root
     state.part[v] = part // one of each part is its root; more would be a claim in dispute
   })
   return { world, state }
+}
+
+/** Paints the links, the route and the symbols of a card's picture, which is `height` px high. */
+function paintMarks(
+  ctx: CanvasRenderingContext2D,
+  { theme, sx, sy, world }: Scene,
+  { links, structure = [], route = [], symbols = [] }: StaticNetwork,
+  height: number,
+): void {
+  const size = Math.min(1.5, Math.max(0.9, height / 130)) * Math.min(1, (24 / world.n) ** 0.42)
+  for (const [ends, color, width] of [
+    [links, theme.color.link, 0.9 * size],
+    [structure, theme.color.twig, size],
+    [route, theme.color.pub, 1 + 1.3 * size],
+  ] as const) {
+    ctx.strokeStyle = color
+    ctx.lineWidth = width
+    ctx.beginPath()
+    ends.forEach((v, k) => ctx[k % 2 ? 'lineTo' : 'moveTo'](sx[v]!, sy[v]!))
+    ctx.stroke()
+  }
+  // Plain nodes come first, so that they cover no other symbol.
+  for (const isPlain of [true, false])
+    symbols.forEach((name, v) => {
+      if ((name === 'forwards') !== isPlain) return
+      const parts = glyph(name, isPlain || name === 'broker' ? 3.6 : 3)
+      paint(ctx, parts, theme, sx[v]!, sy[v]!, 0, isPlain ? size : Math.sqrt(size) * 0.9)
+    })
 }
 
 /** Paints the network as large as fits; `width` and `height` in CSS pixels. */
@@ -63,10 +93,13 @@ export function paintStaticNetwork(
   const [camera, layout] = [new Camera(), new Layout()]
   ;[camera.width, camera.height] = [width, height]
   layout.setWorld(world, 0, false)
-  camera.fit(layout.box, padding)
-  const scene = createScene(world, state, camera, layout, quiet(theme, still.parent !== null))
+  // `fit` stretches a network to fill its frame, but a ring must stay round.
+  if (still.is_ring) camera.show(layout.box, padding, 0, 0, Infinity)
+  else camera.fit(layout.box, padding)
+  const scene = createScene(world, state, camera, layout, quiet(theme, Boolean(still.parent)))
   absorbState(scene, state, new Paths(), noChanges())
   project(scene)
+  if (still.symbols) return paintMarks(ctx, scene, still, height)
   const bounds = { left: 0, top: 0, right: width, bottom: height }
   paintLinks(ctx, scene, bounds)
   paintNodes(ctx, scene, bounds, null, true)

@@ -1,7 +1,6 @@
-<!-- Learn, beside the run: the list of lessons, exercises and prepared runs, or the open lesson. -->
+<!-- The column beside the run, with the open lesson or exercise. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { capitalise } from '../util/format'
   import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { LessonAsked } from '../state/openPanels.svelte'
@@ -11,16 +10,13 @@
   import type { Scenario } from '../run/scenario'
   import { api, asProblem } from '../wire/api'
   import type { Exercise, ExerciseTitle, LessonTitle } from '../wire/messages.gen'
-  import { solved } from '../state/challenge'
-  import { EXERCISE, allExercises, exerciseOf, solvedExercises } from '../state/exercises.svelte'
-  import { showIntroduction, showPublishedPsvr } from '../state/demos'
+  import { EXERCISE, allExercises, exerciseOf } from '../state/exercises.svelte'
+  import { learn, saveLeftLesson } from '../state/learn.svelte'
   import Lesson from './Lesson.svelte'
-  import PreparedRuns from './PreparedRuns.svelte'
   import { OpenLesson, current } from './lesson.svelte.js'
 
   let titles = $state.raw<LessonTitle[]>([])
   let exercises = $state.raw<ExerciseTitle[]>([])
-  let problem = $state('')
 
   const lesson = $derived(current.lesson)
   const number = $derived(titles.findIndex(({ name }) => name === lesson?.lesson.name) + 1)
@@ -29,21 +25,20 @@
   const exercise = $derived(current.exercise)
   const place = $derived(exercises.findIndex(({ name }) => name === exercise?.name) + 1)
 
-  const listed = Promise.all([api.lessons(), allExercises()]).then(
-    (found) => ([titles, exercises] = found),
-    (error: unknown) => (problem = asProblem(error).message),
-  )
+  const listed = Promise.all([api.lessons(), allExercises()]).then((found) => ([titles, exercises] = found))
+  // `open` reports the error.
+  listed.catch(() => undefined)
 
   $effect(() => {
     const asked = ui.lesson
-    if (!asked || asked === 'all') {
-      current.lesson = current.exercise = current.asked = null
-      ui.pointed = []
-    } else if (asked !== current.asked) untrack(() => void open(asked))
+    if (asked && asked !== 'all' && asked !== current.asked) untrack(() => void open(asked))
   })
 
   $effect(() => {
     ui.lessonTitle = lesson ? `${lesson.lesson.title}, step ${lesson.at + 1}` : ''
+    if (!lesson) return
+    const { name, steps } = lesson.lesson
+    saveLeftLesson({ name, step: lesson.at + 1, isLast: lesson.at === steps.length - 1 })
   })
 
   async function open(asked: LessonAsked): Promise<void> {
@@ -54,7 +49,6 @@
     current.asked = asked
     if (known !== current.lesson) current.lesson = null
     current.exercise = null
-    problem = ''
     // A lesson that needs the drawer opens it itself.
     if (!returns) ui.drawer = null
     introduction.end()
@@ -73,7 +67,7 @@
       if (current.asked === placed) current.lesson = opened
     } catch (error) {
       if (isLeft()) return
-      problem = asProblem(error).message
+      learn.problem = asProblem(error)
       ui.lesson = 'all'
     } finally {
       // The page was opened with this lesson, which has failed or was closed before it had a run.
@@ -96,36 +90,13 @@
     ui.lesson = { name, step: 1, result: null }
   }
 
-  async function jumpTo(section: string): Promise<void> {
-    // The sections appear one frame after their lists have arrived.
-    await Promise.allSettled([listed, api.examples(), api.serverProtocols()])
-    await new Promise(requestAnimationFrame)
-    const heading = document.getElementById(`learn-${section.toLowerCase()}`)
-    heading?.focus({ preventScroll: true })
-    heading?.parentElement?.scrollTo(0, heading.offsetTop)
-  }
-
   // The lesson stays open behind a sweep or an answer.
   onDestroy(() => {
-    if (ui.lesson === null) ui.pointed = []
+    if (ui.lesson && ui.lesson !== 'all') return
+    current.lesson = current.exercise = current.asked = null
+    ui.pointed = []
   })
 </script>
-
-{#snippet list(entries: LessonTitle[], bestOf: (entry: LessonTitle) => string)}
-  <ol>
-    {#each entries as entry, i (entry.name)}
-      {const best = $derived(bestOf(entry))}
-      <li>
-        <button onclick={() => choose(entry.name)}>
-          <span class="number">{i + 1}</span>
-          <b>{entry.title}</b>
-          <span class="summary">{entry.summary}</span>
-          {#if best}<span class="done"><Icon name="tick" small />{best}</span>{/if}
-        </button>
-      </li>
-    {/each}
-  </ol>
-{/snippet}
 
 <aside class="lessons" aria-label="Lessons">
   <div class="top">
@@ -135,7 +106,7 @@
     {:else if exercise}
       <button class="link" onclick={() => (ui.lesson = 'all')}>Exercise {place} of {exercises.length}</button>
       <span class="name">{exercise.title}</span>
-    {:else}<h2>Learn</h2>{/if}
+    {/if}
     <button
       class="icon"
       aria-label="Close the lessons"
@@ -157,42 +128,7 @@
       <p class="problem" role="alert">The exercise could not be loaded. Reload the page.</p>
     {/await}
   {:else}
-    {#if ui.lesson === 'all'}
-      <nav aria-label="Sections of Learn">
-        {#each ['Lessons', 'Exercises', 'Examples', 'Protocols'] as section (section)}
-          <button class="chip" onclick={() => void jumpTo(section)}>{section}</button>
-        {/each}
-      </nav>
-    {/if}
-    <div class="list scroll">
-      {#if problem}<p class="problem" role="alert">{capitalise(problem)}.</p>{/if}
-      {#if ui.lesson !== 'all' && !problem}<p class="mute" role="status">Simulating the lesson…</p>
-      {:else}
-        <div class="first">
-          <button class="outline" disabled={opening.busy} onclick={showIntroduction}>Introduction</button>
-          <button
-            class="outline"
-            title="PSVR as published: its SUB and PUB messages on the six nodes of the paper's Fig. 5"
-            disabled={opening.busy}
-            onclick={() => void showPublishedPsvr()}
-          >
-            See PSVR
-          </button>
-        </div>
-        <h3 id="learn-lessons" tabindex="-1">
-          Lessons <span>Predict what the network will do, and then watch it.</span>
-        </h3>
-        {@render list(titles, solved)}
-        {#if exercises.length}
-          <h3 id="learn-exercises" tabindex="-1">
-            Exercises <span>Write or fix a protocol in Python, in your browser.</span>
-          </h3>
-          {@render list(exercises, (one) => solvedExercises.best(one))}
-        {/if}
-        <!-- They come last, so that no entry moves when the lessons arrive. -->
-        {#await listed then}<PreparedRuns />{/await}
-      {/if}
-    </div>
+    <p class="mute" role="status">Simulating the lesson…</p>
   {/if}
 </aside>
 
@@ -215,35 +151,6 @@
     color: var(--ink-3);
     font-size: var(--t0);
   }
-  h2 {
-    font-size: var(--t3);
-    font-weight: 700;
-    color: var(--ink);
-  }
-  nav {
-    display: flex;
-    flex-wrap: wrap;
-    padding: 0 15px 8px;
-    border-bottom: 1px solid var(--line);
-  }
-  .first {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 8px;
-    padding: 14px 12px 0;
-  }
-  .list :global(h3) {
-    padding: 20px 12px 4px;
-    font-size: 17px;
-    font-weight: 700;
-    outline: none;
-  }
-  .list :global(h3 span) {
-    display: block;
-    font-size: var(--t1);
-    font-weight: 400;
-    color: var(--ink-3);
-  }
   .top .link {
     white-space: nowrap;
   }
@@ -253,47 +160,11 @@
   .name {
     line-height: 1.2;
   }
-  .list {
-    position: relative;
-    flex: 1;
-    min-height: 0;
-    padding: 0 12px 16px;
-  }
-  .list > p {
-    padding: 8px 12px;
+  p {
+    padding: 8px 24px;
   }
   .problem {
     color: var(--verdict);
-  }
-  li button {
-    display: grid;
-    grid-template-columns: 26px 1fr auto;
-    width: 100%;
-    padding: 9px 12px;
-    text-align: left;
-    align-items: baseline;
-  }
-  li button:hover {
-    background: var(--sunk);
-  }
-  .number {
-    color: var(--ink-3);
-  }
-  b {
-    font-size: var(--t2);
-    font-weight: 600;
-  }
-  .summary {
-    grid-area: 2 / 2 / 3 / 4;
-    color: var(--ink-2);
-  }
-  .done {
-    grid-area: 1 / 3;
-    display: flex;
-    gap: 4px;
-    align-items: center;
-    font-size: var(--t0);
-    color: var(--legit);
   }
   @media (max-width: 899px) {
     .lessons {

@@ -3,7 +3,7 @@ import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { TINTS, type Tint } from '../run/tints'
 import { comparison } from '../state/comparison.svelte'
-import { showIntroduction, showPublishedPsvr } from '../state/demos'
+import { playDemoOf, showIntroduction } from '../state/demos'
 import { ui, type DrawerTab, type Pane, type Setup } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { controlRefusal, untilChoices, untilText } from '../state/timeActions'
@@ -165,7 +165,7 @@ function placeCommands(): Command[] {
         label: 'See PSVR as published',
         icon: 'play',
         words: 'small example demo paper',
-        does: showPublishedPsvr,
+        does: () => playDemoOf('psvr', 'show'),
       },
       {
         label: 'Show the introduction',

@@ -18,8 +18,8 @@ import { group, type Command } from './command'
 
 export const [BACK, FORWARD] = ['Jump back', 'Jump forward']
 
-/** Whether the stage is in sight. While a sweep or an explanation covers it, no command changes the run. */
-export const showsRun = (): boolean => !sweepPage.sweep && ui.why === null
+/** Whether the stage is in sight. While Learn, a sweep or an explanation covers it, no command changes the run. */
+export const showsRun = (): boolean => !sweepPage.sweep && ui.why === null && ui.lesson !== 'all'
 
 export function timeCommands(): Command[] {
   if (run.real || !showsRun()) return []

@@ -2,7 +2,7 @@
 import { radioModels } from '../run/radios'
 import type { Catalogue } from '../run/suited'
 import { api } from '../wire/api'
-import type { CatalogueEntry, Protocol } from '../wire/messages.gen'
+import type { CatalogueEntry, Gallery, GalleryCard, Protocol } from '../wire/messages.gen'
 import { fieldsOf, resolve, variants } from '../wire/schema'
 import type { Schema, SchemaField, Variant } from '../wire/schema'
 import { generatorsOf } from './network/generators'
@@ -13,17 +13,25 @@ export interface Offers extends Catalogue {
   generators: readonly Generator[]
   traffic: readonly SchemaField[]
   mobilities: readonly Variant[]
+  /** The cards of the built-in protocols, for their pictures. */
+  cards: readonly GalleryCard[]
 }
 
-export const offersOf = (protocols: Protocol[], networks: CatalogueEntry[], schema: Schema): Offers => ({
+export const offersOf = (
+  protocols: Protocol[],
+  networks: CatalogueEntry[],
+  schema: Schema,
+  gallery?: Gallery,
+): Offers => ({
   protocols,
   networks,
   models: radioModels(schema),
   generators: generatorsOf(schema),
   traffic: fieldsOf(resolve(schema, 'Workload')),
   mobilities: variants(schema, schema.properties?.['mobility']),
+  cards: gallery?.protocols ?? [],
 })
 
 /** Raises ApiError. */
 export const loadOffers = async (): Promise<Offers> =>
-  offersOf(...(await Promise.all([api.protocols(), api.networks(), api.schema('scenario')])))
+  offersOf(...(await Promise.all([api.protocols(), api.networks(), api.schema('scenario'), api.gallery()])))

@@ -35,9 +35,9 @@
   let stage = $state<ReturnType<typeof Stage>>()
   let dragging = $state(0)
   const polling = $derived(ui.asking || session.poll !== null)
-  /** A poll, a lesson or the list of lessons stands beside the run. */
+  /** A poll or a lesson stands beside the run. */
   const learning = $derived(
-    (polling || (ui.lesson !== null && !(ui.presenting && media.compact))) &&
+    (polling || (ui.lesson !== null && ui.lesson !== 'all' && !(ui.presenting && media.compact))) &&
       !sweepPage.sweep &&
       ui.why === null,
   )
@@ -95,6 +95,7 @@
   const focusView = keepFocus(() => {
     if (sweepPage.sweep) return 'main.sweep'
     if (ui.why !== null) return 'main.why'
+    if (ui.lesson === 'all') return 'main.learn'
     if (ui.lesson !== null) return 'aside.lessons'
     return introduction.chapter && '#next-step'
   })
@@ -206,6 +207,12 @@
           publication={ui.why}
           onleave={() => (ui.why = null)}
         />{/key}
+    {:catch}
+      <NotLoaded />
+    {/await}
+  {:else if ui.lesson === 'all' && !polling}
+    {#await import('../learn/Learn.svelte') then { default: Learn }}
+      <Learn />
     {:catch}
       <NotLoaded />
     {/await}

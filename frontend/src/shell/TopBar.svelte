@@ -19,8 +19,6 @@
 
   const introduces = $derived(introduction.chapter !== null && !sweepPage.sweep)
   let isMenuOpen = $state(false)
-
-  const showExample = async (): Promise<void> => (await import('../state/demos')).showPublishedPsvr()
 </script>
 
 <header
@@ -39,14 +37,7 @@
   </div>
   {#if introduces}
     <span class="grow"></span>
-    <button
-      class="ghost"
-      title="PSVR as published: its SUB and PUB messages on the six nodes of the paper's Fig. 5"
-      disabled={opening.busy}
-      onclick={() => void showExample()}
-    >
-      See a small example
-    </button>
+    <button class="ghost" onclick={() => showView('Learn')}>Learn</button>
     <button class="ghost" onclick={() => introduction.end()}>Skip introduction</button>
   {:else}
     <div class="menu">
@@ -67,7 +58,7 @@
         </button>
       {/each}
     </nav>
-    {#if !sweepPage.sweep?.id}<SetupButton />{/if}
+    {#if !sweepPage.sweep?.id && (sweepPage.sweep || ui.lesson !== 'all')}<SetupButton />{/if}
     <span class="grow"></span>
     {#if sweepPage.sweep}
       <button class="ghost" aria-label="Back to the run" onclick={() => sweepPage.leave()}>

@@ -1,57 +1,50 @@
 /** Opens the prepared runs: the examples, the small runs that explain a protocol, and the introduction. */
 import { introduction } from './introduction.svelte'
+import { learn } from './learn.svelte'
 import { notices } from './notices.svelte'
 import { ui } from './openPanels.svelte'
 import { sweepPage } from './sweepPage.svelte'
 import { api, asProblem } from '../wire/api'
-import type { Demo, NewSession } from '../wire/messages.gen'
+import type { Demo, GalleryCard, NewSession } from '../wire/messages.gen'
 import { opening } from './open.svelte'
 
-const FAILED = 'The run could not be started'
+/** Learn covers the story line, so it shows the error itself. */
+function report(error: unknown): void {
+  if (ui.lesson === 'all') learn.problem = asProblem(error)
+  else notices.showError('The run could not be started', asProblem(error))
+}
 
-/** false: the run has failed to start, or a later request has overtaken it. */
-async function play(asked: NewSession): Promise<boolean> {
+/** Opens a run, with a notice that says what to look for. */
+async function play(asked: NewSession, title: string, lookFor: string): Promise<void> {
   const [{ viewTurn, lesson }, { sweep }] = [ui, sweepPage]
   ui.setup = null
   try {
-    if (!(await opening.replace(asked))) return false
+    if (!(await opening.replace(asked))) return
   } catch (error) {
-    notices.showError(FAILED, asProblem(error))
-    return false
+    return report(error)
   }
   introduction.end()
   // The user may have gone somewhere else while the run was being opened.
   if (sweepPage.sweep === sweep) sweepPage.leave()
   if (ui.viewTurn === viewTurn && ui.lesson === lesson) ui.lesson = null
-  return true
+  notices.describeRun(title, lookFor, { label: 'Again', run: () => void play(asked, title, lookFor) })
 }
 
-export async function playExample(name: string): Promise<void> {
-  await play({ example: name })
-}
+export const playExample = ({ name, title, description }: GalleryCard): Promise<void> =>
+  play({ example: name }, title, description)
 
-/** Plays it from just before its point, with a line that says what to look for. */
-export async function playDemo(demo: Demo): Promise<void> {
-  if (!(await play({ scenario: demo.scenario, from_s: demo.from_s }))) return
-  notices.describeRun(String(demo.scenario.name), demo.look_for, {
-    label: 'Again',
-    run: () => void playDemo(demo),
-  })
-}
+export const playDemo = ({ scenario, from_s, look_for }: Demo): Promise<void> =>
+  play({ scenario, from_s }, String(scenario.name), look_for)
 
 export async function playDemoOf(protocol: string, which: 'show' | 'break_it'): Promise<void> {
   try {
     const demo = (await api.demos(protocol))[which]
+    // The text of a demo may refer to the protocol's structure, which the usual pictures include.
+    ui.pane = null
     if (demo) await playDemo(demo)
   } catch (error) {
-    notices.showError(FAILED, asProblem(error))
+    report(error)
   }
-}
-
-/** PSVR as its paper has it, with the ring beside the network. */
-export async function showPublishedPsvr(): Promise<void> {
-  await playDemoOf('psvr', 'show')
-  ui.pane = null
 }
 
 export function showIntroduction(): void {

@@ -12,7 +12,7 @@ import { leavePlace, reloadedPlace } from './reloadedPlace'
 import { followRun } from './runLink.svelte'
 import { followView, restoreView, shownView } from './shownView.svelte'
 import { sweepPage } from './sweepPage.svelte'
-import { addressKey, readAddress, readSweepPath, saveSession } from './url'
+import { LEARN, addressKey, readAddress, readSweepPath, saveSession } from './url'
 import { readView } from './view'
 import { newRunKey, visitedRuns } from './visitedRuns'
 
@@ -48,7 +48,7 @@ function placeOfAddress(): Place {
   if (address.kind === 'watch' && address.token)
     saveSession({ id: address.session, token: address.token, from: addressKey(address) })
   const sweep = readSweepPath(location.pathname)
-  const lesson = address.kind === 'lesson' ? address : null
+  const lesson = address.kind === 'lesson' ? address : location.hash === LEARN ? 'all' : null
   const keepsRun = opening.key !== '' && (sweep ?? lesson) !== null
   // The tab's own address, entered again, leads to its session instead of a copy.
   const { latest } = visitedRuns

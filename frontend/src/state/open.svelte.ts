@@ -200,11 +200,12 @@ class Opening {
     const again = this.introducing
     // The introduction would take the faults of a run that is still shown for the visitor's first action.
     const waits = run.session !== ''
-    if (!embedding && !waits) introduction.begin(again)
+    const introduces = (): boolean => !embedding && ui.lesson !== 'all'
+    if (introduces() && !waits) introduction.begin(again)
     const created = await this.create({ example: FIRST_VISIT }, isWanted)
     if (!created) return
     this.openCreated(created)
-    if (!embedding && waits) introduction.begin(again)
+    if (introduces() && waits) introduction.begin(again)
     this.introducing = false
   }
 

@@ -67,7 +67,7 @@ class Ui {
   whyAbout = $state('')
   /** For a projector: large type, and only what can be read from the back row. */
   presenting = $state(false)
-  /** The lesson beside the run; 'all': the list of lessons. */
+  /** The lesson beside the run; 'all': the gallery of Learn, in place of the run. */
   lesson = $state.raw<LessonAsked | 'all' | null>(null)
   /** The lesson and its step, for the title of the tab; empty: the run's name is the title. */
   lessonTitle = $state('')

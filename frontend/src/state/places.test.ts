@@ -185,7 +185,7 @@ describe('the address of a place', () => {
   const read = (place: Partial<Place>): URL => new URL(addressOf({ ...RUN, ...place }, '/'), 'http://host')
 
   it.each(['', '#s1.x', '#c1.x.s1.y', '/s/abc', '#watch.abc'])('is the link %j of its run', (from) => {
-    const { pathname, hash } = read({ from, lesson: 'all', why: 3 })
+    const { pathname, hash } = read({ from, why: 3 })
     expect(addressKey(readAddress(pathname, hash))).toBe(from)
   })
 
@@ -203,6 +203,7 @@ describe('the address of a place', () => {
     [{ from: '#watch.abc' }, '/#watch.abc'],
     [{ link: 's1.y', introduction: true }, '/'],
     [{ link: 's1.y', lesson: lesson('leases') }, '/#lesson.leases'],
+    [{ link: 's1.y', from: '#s1.x', lesson: 'all' as const }, '/#learn'],
     [{}, '/'],
   ])('%j with a view is %s', (place, address) => {
     expect(addressOf({ ...RUN, ...place, view }, '/')).toBe(address)

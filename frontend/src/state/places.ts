@@ -7,6 +7,7 @@
  */
 import { publicPath } from '../util/rootPath'
 import type { LessonAsked } from './openPanels.svelte'
+import { LEARN } from './url'
 import { withView, type View } from './view'
 
 /** Some servers, proxies and apps refuse longer addresses. */
@@ -39,7 +40,8 @@ export interface Place {
 export function addressOf(place: Place, home: string): string {
   const { sweep, chart, lesson, from, link, view, introduction } = place
   if (sweep) return publicPath(sweep.id === null ? '/sweep' : `/sweep/${sweep.id}${chart && `#${chart}`}`)
-  if (lesson && lesson !== 'all') {
+  if (lesson === 'all') return home + LEARN
+  if (lesson) {
     const more = lesson.result ?? (lesson.step > 1 && lesson.step)
     return `${home}#lesson.${lesson.name}${more ? `.${more}` : ''}`
   }

@@ -36,6 +36,9 @@ export function readAddress(pathname: string, hash: string): Address {
   return { kind: 'none' }
 }
 
+/** The hash of the gallery. It names no run, so `readAddress` finds none in it. */
+export const LEARN = '#learn'
+
 /** Where others watch a session live. */
 export const watchPath = (session: string): string => publicPath(`/#watch.${session}`)
 

@@ -1,4 +1,5 @@
 /** The three views between which the header leads. */
+import { introduction } from './introduction.svelte'
 import { ui } from './openPanels.svelte'
 import { sweepPage } from './sweepPage.svelte'
 
@@ -11,12 +12,13 @@ export function currentView(): ViewName | null {
   return ui.source ? 'Code' : ui.lesson ? 'Learn' : 'Play'
 }
 
-/** The code opens beside a lesson, so Learn first leads back to that lesson, and then to the list. */
+/** The code opens beside a lesson, so Learn first leads back to that lesson, and then to the gallery. */
 export function showView(view: ViewName): void {
   const isLessonInFront = currentView() === 'Learn' && ui.why === null
   ui.viewTurn++
   sweepPage.leave()
   ui.why = null
+  if (view === 'Learn') introduction.end()
   if ((view === 'Code') !== (ui.source !== null)) ui.toggleSource()
   if (view === 'Play' || (view === 'Code' && ui.lesson === 'all')) ui.lesson = null
   else if (view === 'Learn' && (isLessonInFront || !ui.lesson)) ui.lesson = 'all'

@@ -13,6 +13,7 @@ import type {
   Demos,
   Example,
   FilePreview,
+  Gallery,
   Health,
   Lesson,
   LessonTitle,
@@ -28,20 +29,22 @@ import type {
   SharedLink,
   ShortLink,
   StoredLink,
+  Thumbnail,
   Unlinked,
   UploadedNetwork,
   Why,
 } from './messages.gen'
 
-export interface StaticNetwork {
+/** The picture of a card also has symbols and a route. */
+export interface StaticNetwork extends Partial<Omit<Thumbnail, 'x' | 'y' | 'links'>> {
   /** y grows downwards. */
   x: readonly number[]
   y: readonly number[]
   /** Both ends of each link in turn. */
   links: readonly number[]
   /** In the tree, -1: none; null: no tree is drawn. */
-  parent: readonly number[] | null
-  roots: readonly number[]
+  parent?: readonly number[] | null
+  roots?: readonly number[]
 }
 
 /** An error of the server, or no answer (status 0). */
@@ -238,6 +241,7 @@ export const api = {
   examples: () => once<Example[]>('/api/examples'),
   /** The document of an example. */
   example: (name: string) => json<unknown>(`/api/examples/${part(name)}`),
+  gallery: () => once<Gallery>('/api/gallery'),
   lessons: () => once<LessonTitle[]>('/api/lessons'),
   lesson: (name: string) => once<Lesson>(`/api/lessons/${part(name)}`),
   /** How a session does in the challenge of a lesson, or the run of a link. */

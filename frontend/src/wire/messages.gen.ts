@@ -653,6 +653,28 @@ export interface FragmentBody {
   fragment: string;
 }
 
+/** The cards of Learn, in order. Only the built-in protocols have prepared runs, so plug-ins have no card. */
+export interface Gallery {
+  lessons: GalleryCard[];
+  exercises: GalleryCard[];
+  protocols: GalleryCard[];
+  examples: GalleryCard[];
+}
+
+/** Something to open from Learn. */
+export interface GalleryCard {
+  name: string;
+  title: string;
+  summary: string;
+  picture: Thumbnail | null;
+  /** what happens in the run of an example or a protocol */
+  description: string;
+  /** as in the lists of lessons and exercises */
+  rules: string;
+  /** a line of an exercise's starting code */
+  code: string;
+}
+
 /** The point on the Earth at x = 0, y = 0. From there x increases to the east, and y to the south. */
 export interface GeoOrigin {
   /** positive in the north */
@@ -2044,6 +2066,20 @@ export interface Table {
 export interface Tally {
   answer: string[];
   votes: number;
+}
+
+/** A still picture. Each list of lines holds both ends of each line in turn. */
+export interface Thumbnail {
+  x: number[];
+  y: number[];
+  symbols: ('forwards' | 'subscriber' | 'broker' | 'special' | 'publisher' | 'delivered' | 'missed' | 'wrong' | 'failed')[];
+  links: number[];
+  /** the links of the tree, or the steps of the ring */
+  structure: number[];
+  /** the links that a publication has crossed */
+  route: number[];
+  /** whether the points are the positions of a virtual ring */
+  is_ring: boolean;
 }
 
 /** What messages between any two nodes cost, in messages. */

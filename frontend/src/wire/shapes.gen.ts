@@ -120,6 +120,10 @@ export const SHAPES = {
 
   FragmentBody: {"fragment": "string"},
 
+  Gallery: {"lessons": {"list": "GalleryCard"}, "exercises": {"list": "GalleryCard"}, "protocols": {"list": "GalleryCard"}, "examples": {"list": "GalleryCard"}},
+
+  GalleryCard: {"name": "string", "title": "string", "summary": "string", "picture": {"any": ["Thumbnail", "null"]}, "description": "string", "rules": "string", "code": "string"},
+
   GeoOrigin: {"latitude": "number", "longitude": "number", "globe": "boolean"},
 
   HealingFigures: {"t": "number", "cause": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "healed": {"any": ["boolean", "null"]}, "promised": {"any": ["boolean", "null"]}, "seconds": "number", "final": "boolean", "pending": "number", "expected": "number", "delivered": "number"},
@@ -355,6 +359,8 @@ export const SHAPES = {
   Table: {"title": "string", "columns": {"list": "string"}, "rows": {"list": "Row"}, "note": "string"},
 
   Tally: {"answer": {"list": "string"}, "votes": "number"},
+
+  Thumbnail: {"x": {"list": "number"}, "y": {"list": "number"}, "symbols": {"list": {"is": ["forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"]}}, "links": {"list": "number"}, "structure": {"list": "number"}, "route": {"list": "number"}, "is_ring": "boolean"},
 
   Travel: {"overlay": "number", "underlay": "number", "access": "number"},
 

@@ -3,13 +3,13 @@
   import type { StaticNetwork } from '../../wire/api'
   import NetworkPicture from './NetworkPicture.svelte'
 
-  let { network }: { network: StaticNetwork | null } = $props()
+  let { network, label = 'The network' }: { network: StaticNetwork | null; label?: string } = $props()
 
   const PADDING = { top: 28, right: 28, bottom: 28, left: 28 }
 </script>
 
-<div role="img" aria-label="The network">
-  {#key network}<NetworkPicture {network} padding={PADDING} />{/key}
+<div role="img" aria-label={label} class={{ small: network?.symbols }}>
+  {#key network}<NetworkPicture {network} padding={network?.symbols ? undefined : PADDING} />{/key}
 </div>
 
 <style>
@@ -20,5 +20,8 @@
     border: 1px solid var(--line);
     border-radius: var(--r2);
     overflow: hidden;
+  }
+  .small {
+    height: min(150px, 20dvh);
   }
 </style>

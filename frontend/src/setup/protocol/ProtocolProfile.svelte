@@ -1,4 +1,4 @@
-<!-- A protocol explains itself: a sketch, a sentence, the runs that show and break it, and three folded parts. -->
+<!-- A protocol explains itself: a picture, a sentence, the runs that show and break it, and three folded parts. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { playDemoOf } from '../../state/demos'
@@ -6,27 +6,30 @@
   import DocsLink from '../../ui/DocsLink.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { api, asProblem } from '../../wire/api'
-  import type { Protocol } from '../../wire/messages.gen'
+  import type { GalleryCard, Protocol } from '../../wire/messages.gen'
   import Fold from '../Fold.svelte'
+  import NetworkThumbnail from '../network/NetworkThumbnail.svelte'
   import Promises from './Promises.svelte'
-  import Sketch from './Sketch.svelte'
-  import { SKETCHES } from './sketches'
 
-  /** `children`: the folded parameters. */
-  let { protocol, children }: { protocol: Protocol; children: Snippet } = $props()
+  interface Props {
+    protocol: Protocol
+    /** Only the built-in protocols have a card in Learn, prepared runs and a page in the manual. */
+    card: GalleryCard | undefined
+    /** The folded parameters. */
+    children: Snippet
+  }
+  let { protocol, card, children }: Props = $props()
   const { name, title, summary, source } = $derived(protocol)
-  /** Only the built-in protocols have a sketch, prepared runs and a page in the manual. */
-  const sketch = $derived(SKETCHES.get(name))
   /** "SSS 2015", or only the year. */
   const published = $derived(/\(((?:\w+ )?\d{4})\)/.exec(source)?.[1] ?? '')
 </script>
 
-{#if sketch}<Sketch {sketch} />{/if}
+{#if card}<NetworkThumbnail network={card.picture} label={card.description} />{/if}
 <div>
   <h2 class="heading">{title}</h2>
   <p class="about">{summary}</p>
 </div>
-{#if sketch}
+{#if card}
   <div class="demos">
     <button
       type="button"
@@ -59,7 +62,7 @@
     <Fold title="Source" note={published}>
       <div class="source">
         <p class="about">{source}</p>
-        {#if sketch}<DocsLink page="systems/{name}.html" label="More about {title}" />{/if}
+        {#if card}<DocsLink page="systems/{name}.html" label="More about {title}" />{/if}
       </div>
     </Fold>
   {/if}

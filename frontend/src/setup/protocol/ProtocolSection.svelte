@@ -47,7 +47,9 @@
 
 <Section label="Protocols" {groups} isIncomplete={!draft.choice}>
   {#key chosen.name}
-    <ProtocolProfile protocol={chosen}><Parameters {draft} /></ProtocolProfile>
+    <ProtocolProfile protocol={chosen} card={draft.offers.cards.find(({ name }) => name === chosen.name)}>
+      <Parameters {draft} />
+    </ProtocolProfile>
   {/key}
   {#each choice.cautions.filter(({ params }) => !params.length) as { text } (text)}
     <Warning text={warningText(text, chosen.params)} />

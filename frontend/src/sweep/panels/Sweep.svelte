@@ -1,7 +1,6 @@
 <!-- The page of a sweep: a new one, or a result. -->
 <script lang="ts">
-  import { run } from '../../run/run.svelte'
-  import { session } from '../../run/session.svelte'
+  import { pauseHiddenRun } from '../../state/hiddenRun.svelte'
   import { sweepKey } from '../key.svelte'
   import { Result } from '../result.svelte'
   import DraftPage from './DraftPage.svelte'
@@ -17,17 +16,7 @@
     return () => made?.close()
   })
 
-  // Pause the hidden run, unless somebody else watches it.
-  let held = ''
-  $effect(() => {
-    if (run.live && session.owner && run.state?.playing && run.state.viewers <= 1) {
-      held = run.session
-      session.pause()
-    }
-  })
-  $effect(() => () => {
-    if (held && held === run.session) session.play()
-  })
+  pauseHiddenRun()
   $effect(() => () => sweepKey.answer(null))
 </script>
 

@@ -1,0 +1,131 @@
+"""The small picture of a card: a network or its virtual ring, with the route of one publication."""
+
+from collections.abc import Iterable, Sequence
+from math import cos, sin, tau
+from typing import Literal
+
+from pydantic import BaseModel, Field
+
+from engine.core.declare import NONE
+from engine.run import views
+from engine.run.deliveries import Publication
+from engine.run.run import Run
+from engine.scenario.scenario import Scenario
+
+SIZE = 500
+"""Coordinates are whole numbers up to this size, which keeps the stored pictures small."""
+MOST_NODES = 300
+"""A larger network takes too long to lay out, and its nodes could not be told apart on a card."""
+
+Symbol = Literal[
+    "forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"
+]
+Pair = tuple[int, int]
+
+
+class Thumbnail(BaseModel):
+    """A still picture. Each list of lines holds both ends of each line in turn."""
+
+    x: list[int]
+    y: list[int]
+    symbols: list[Symbol]
+    links: list[int]
+    structure: list[int] = Field(description="the links of the tree, or the steps of the ring")
+    route: list[int] = Field(description="the links that a publication has crossed")
+    is_ring: bool = Field(description="whether the points are the positions of a virtual ring")
+
+
+def of_scenario(scenario: Scenario) -> Thumbnail | None:
+    """The network and its subscribers, without a simulation; None if it is too large. Raises ScenarioError."""
+    if scenario.network(drawn=False).n > MOST_NODES:
+        return None
+    network = scenario.network()
+    subscribers = {getattr(event, "node", None) for event in scenario.events if event.do == "subscribe"}
+    symbols: list[Symbol] = ["subscriber" if node in subscribers else "forwards" for node in network.ids]
+    links = [(v, w) for v in range(network.n) for w in network.neighbours(v)]
+    return _thumbnail(network.x, network.y, symbols, [*links, *enumerate(network.home)])
+
+
+def of_map(run: Run, publication: Publication | None, special: Iterable[int] = ()) -> Thumbnail:
+    """The network as it is now. `special`: the nodes at which subscriptions and publications meet."""
+    network, columns = run.network, views.node_columns(run.simulation)
+    symbols = _symbols(run, publication)
+    for v in special:
+        if symbols[v] == "forwards":
+            symbols[v] = "special"
+    neighbours = [run.simulation.receivers(v) for v in range(len(symbols))]
+    links = [(v, w) for v, row in enumerate(neighbours) for w in row]
+    tree = [(v, parent) for v, parent in enumerate(columns.get("parent", [])) if parent in neighbours[v]]
+    sends = publication.sends if publication else []
+    route = [(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to])]
+    return _thumbnail(network.x, network.y, symbols, [*links, *enumerate(network.home)], tree, route)
+
+
+def of_ring(run: Run, publication: Publication | None) -> Thumbnail:
+    """The virtual ring, which must be complete. A node has its symbol at one of its positions only."""
+    positions = views.positions(run.simulation)
+    n = sum(map(len, positions))
+    route = [(m.from_pos, m.goal) for *_, m in publication.sends] if publication else []
+    starts, goals = [a for a, _ in route], [b for _, b in route]
+    symbols: list[Symbol] = ["forwards"] * n
+    for own, symbol in zip(positions, _symbols(run, publication), strict=True):
+        used = [p for p in (starts if symbol == "publisher" else goals) if p in own]
+        symbols[(used or own)[0]] = symbol
+    parent = views.node_columns(run.simulation)["parent"]
+    shortcuts = [
+        (own[0], positions[w][0])
+        for v, own in enumerate(positions)
+        for w in run.simulation.receivers(v)
+        if w != parent[v] and v != parent[w]
+    ]
+    x, y = [sin(tau * p / n) for p in range(n)], [-cos(tau * p / n) for p in range(n)]
+    steps = [(p, (p + 1) % n) for p in range(n)]
+    return _thumbnail(x, y, symbols, shortcuts, steps, route, is_ring=True)
+
+
+def _symbols(run: Run, publication: Publication | None) -> list[Symbol]:
+    columns = views.node_columns(run.simulation)
+
+    def symbol(v: int, flags: int) -> Symbol:
+        if not flags & views.ALIVE:
+            return "failed"
+        if publication and v == publication.node:
+            return "publisher"
+        if publication and v in publication.delivered:
+            return "delivered"
+        if flags & views.SUBSCRIBER:
+            return "missed" if publication else "subscriber"
+        # Beside a route, the marks of wrong variables would only distract.
+        if flags >> views.WRONG and not (publication and publication.delivered):
+            return "wrong"
+        return "broker" if "broker" in columns and columns["broker"][v] == v else "forwards"
+
+    return [symbol(v, flags) for v, flags in enumerate(columns["flags"])]
+
+
+def _thumbnail(
+    x: Sequence[float],
+    y: Sequence[float],
+    symbols: list[Symbol],
+    links: Iterable[Pair],
+    structure: Iterable[Pair] = (),
+    route: Iterable[Pair] = (),
+    *,
+    is_ring: bool = False,
+) -> Thumbnail:
+    left, top = min(x), min(y)
+    scale = SIZE / (max(max(x) - left, max(y) - top) or 1)
+    return Thumbnail(
+        x=[round(scale * (value - left)) for value in x],
+        y=[round(scale * (value - top)) for value in y],
+        symbols=symbols,
+        links=_lines(links),
+        structure=_lines(structure),
+        route=_lines(route),
+        is_ring=is_ring,
+    )
+
+
+def _lines(pairs: Iterable[Pair]) -> list[int]:
+    lines = {(min(v, w), max(v, w)) for v, w in pairs if v != w}
+    return [end for line in sorted(lines) for end in line]

@@ -1,0 +1,164 @@
+<!-- A card of the gallery. A click anywhere on it opens it. -->
+<script lang="ts">
+  import NetworkPicture from '../setup/network/NetworkPicture.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import type { GalleryCard } from '../wire/messages.gen'
+
+  interface Props {
+    card: GalleryCard
+    number?: number
+    /** The best result in words; empty: it is not solved. */
+    best?: string
+    continues?: boolean
+    open: () => unknown
+    /** Only the card of a protocol has this second action. */
+    breakIt?: () => unknown
+  }
+  let { card, number, best, continues, open, breakIt }: Props = $props()
+
+  const PADDING = { top: 13, right: 22, bottom: 13, left: 22 }
+
+  let isOpening = $state(false)
+
+  async function follow(action: () => unknown): Promise<void> {
+    isOpening = true
+    await action()
+    isOpening = false
+  }
+</script>
+
+<li class={{ continues }}>
+  <div class="figure">
+    <div class="picture">
+      {#key card.picture}<NetworkPicture network={card.picture} padding={PADDING} />{/key}
+    </div>
+    {#if card.code}<code class="mono">{card.code}</code>{/if}
+  </div>
+  <div class="text">
+    <h3>
+      {#if breakIt}{card.title}
+      {:else}
+        <button class="opens" onclick={() => follow(open)}>
+          <span class="mute">{number}</span>
+          {card.title}
+          {#if continues}<span class="badge">Continue</span>{/if}
+        </button>
+      {/if}
+    </h3>
+    <p>{card.summary}</p>
+    {#if best}<p class="best"><Icon name="tick" small />Solved: {best}</p>{/if}
+    {#if breakIt}
+      <div class="buttons">
+        <button class="outline opens" aria-label="Show me: {card.title}" onclick={() => follow(open)}>
+          Show me
+        </button>
+        <button class="outline breaks" aria-label="Break it: {card.title}" onclick={() => follow(breakIt)}>
+          Break it
+        </button>
+      </div>
+    {/if}
+    {#if isOpening}<span class="badge opening" role="status">Opening…</span>{/if}
+  </div>
+</li>
+
+<style>
+  li {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    background: var(--panel);
+    border: 1px solid var(--line);
+    border-radius: var(--r2);
+  }
+  li:hover {
+    border-color: var(--ink-3);
+    box-shadow: var(--shadow);
+  }
+  .continues {
+    border-color: var(--ink);
+    outline: 1px solid var(--ink);
+  }
+  .figure {
+    display: grid;
+    grid-template: 1fr auto / minmax(0, 1fr);
+    height: 10.1em;
+    border-bottom: 1px solid var(--line);
+  }
+  .picture {
+    position: relative;
+  }
+  code {
+    padding: 5px 12px;
+    background: var(--sunk);
+    color: var(--ink-2);
+    font-size: 0.85em;
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .text {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    gap: 2px;
+    min-height: 6.4em;
+    padding: 9px 12px;
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    font-size: 1.08em;
+    font-weight: 600;
+  }
+  h3 button {
+    width: 100%;
+    text-align: left;
+    outline: none;
+  }
+  .opens::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+    border-radius: var(--r2);
+  }
+  h3 :focus-visible::after {
+    outline: 2px solid var(--focus);
+    outline-offset: 3px;
+  }
+  p {
+    color: var(--ink-2);
+    font-size: 0.93em;
+    line-height: 1.35;
+  }
+  .best {
+    display: flex;
+    gap: 4px;
+    align-items: center;
+    color: var(--legit);
+    font-weight: 550;
+  }
+  .opening {
+    position: absolute;
+    top: 8px;
+    right: 8px;
+  }
+  .badge {
+    float: right;
+    padding: 1px 9px;
+    border-radius: 1em;
+    background: var(--ink);
+    color: var(--paper);
+    font-size: var(--t0);
+  }
+  .buttons {
+    margin-top: auto;
+    gap: 6px;
+  }
+  .outline {
+    flex: 1;
+    height: 2em;
+    padding: 0;
+  }
+  .breaks {
+    position: relative;
+  }
+</style>

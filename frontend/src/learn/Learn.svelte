@@ -1,0 +1,128 @@
+<!-- Learn: one gallery of lessons, exercises, protocols and examples. The run waits behind it. -->
+<script lang="ts">
+  import { onDestroy } from 'svelte'
+  import { solved } from '../state/challenge'
+  import { playDemoOf, playExample, showIntroduction } from '../state/demos'
+  import { pauseHiddenRun } from '../state/hiddenRun.svelte'
+  import { learn, readLeftLesson } from '../state/learn.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import { api, asProblem } from '../wire/api'
+  import type { GalleryCard } from '../wire/messages.gen'
+  import Card from './Card.svelte'
+  import Row from './Row.svelte'
+
+  /** The least width of a card with its gap, px. */
+  const CARD = 216
+  const INTRODUCTION = { title: 'Introduction', summary: 'Switch a node off, and watch the network heal.' }
+
+  let loading = $state.raw(api.gallery())
+  let width = $state(innerWidth)
+  const columns = $derived(Math.max(2, Math.min(6, Math.floor((width - 32) / CARD))))
+
+  const left = readLeftLesson()
+  const continues = (card: GalleryCard): boolean => card.name === left?.name && !(left.isLast && solved(card))
+
+  function openLesson(card: GalleryCard): void {
+    const returns = continues(card)
+    ui.lesson = { name: card.name, step: returns && left ? left.step : 1, result: null, returns }
+  }
+
+  /** The introduction takes place in the first example and has its picture, so that example moves to the end. */
+  const withIntroduction = ([first, ...others]: GalleryCard[]): GalleryCard[] =>
+    first ? [{ ...first, ...INTRODUCTION }, ...others, first] : []
+
+  pauseHiddenRun()
+  // These panels belong to the run, so opening one of them leaves Learn.
+  ui.source = ui.setup = null
+  $effect(() => {
+    if (ui.lesson === 'all' && (ui.source ?? ui.setup ?? ui.drawing)) ui.lesson = null
+  })
+  onDestroy(() => (learn.problem = null))
+</script>
+
+{#snippet lesson(card: GalleryCard, i: number)}
+  <Card {card} number={i + 1} best={solved(card)} continues={continues(card)} open={() => openLesson(card)} />
+{/snippet}
+
+<main class="learn scroll" aria-label="Learn" bind:offsetWidth={width}>
+  {#if learn.problem}<div class="error"><ErrorMessage problem={learn.problem} /></div>{/if}
+  {#await loading}
+    <p class="mute" role="status">Loading…</p>
+  {:then { lessons, exercises, protocols, examples }}
+    <!-- The protocols stand beside the exercises if at least two cards fit there, until they are expanded. -->
+    {const rest = $derived(
+      columns - exercises.length >= 2 && !learn.expanded['Protocols'] ? columns - exercises.length : 0,
+    )}
+    <div class="rows" style:--columns={columns}>
+      <Row
+        title="Lessons"
+        about="Predict what the network will do, and then watch it."
+        cards={lessons}
+        {columns}
+        needed={lessons.findIndex(continues)}
+        card={lesson}
+      />
+      <Row
+        title="Exercises"
+        about="Write or fix a protocol in Python, in your browser."
+        cards={exercises}
+        columns={columns - rest}
+        card={lesson}
+      />
+      <Row
+        title="Protocols"
+        about="See each one work, and break it."
+        cards={protocols}
+        columns={rest || columns}
+      >
+        {#snippet card(card)}
+          <Card
+            {card}
+            open={() => playDemoOf(card.name, 'show')}
+            breakIt={() => playDemoOf(card.name, 'break_it')}
+          />
+        {/snippet}
+      </Row>
+      <Row
+        title="Examples"
+        about="Prepared runs, which open in Play."
+        cards={withIntroduction(examples)}
+        {columns}
+      >
+        {#snippet card(card, i)}
+          <Card {card} open={i ? () => playExample(card) : showIntroduction} />
+        {/snippet}
+      </Row>
+    </div>
+  {:catch error}
+    <div class="error">
+      <ErrorMessage problem={asProblem(error)} />
+      <button class="outline" onclick={() => (loading = api.gallery())}>Try again</button>
+    </div>
+  {/await}
+</main>
+
+<style>
+  .learn {
+    position: relative;
+    padding: 18px max(clamp(12px, 2.2vw, 32px), 50% - 930px);
+    font-size: clamp(13px, 0.86vw, 17px);
+    outline: none;
+  }
+  .rows {
+    display: grid;
+    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+    gap: 20px clamp(10px, 1.1vw, 20px);
+  }
+  /* It stays in sight, because the card that has failed may be far down. */
+  .error {
+    position: sticky;
+    top: 0;
+    z-index: 2;
+    display: grid;
+    gap: var(--s2);
+    justify-items: start;
+    margin-bottom: var(--s4);
+  }
+</style>

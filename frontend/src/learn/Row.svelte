@@ -1,0 +1,91 @@
+<!-- A section of the gallery. It shows one row of cards, or two on a phone, until it is expanded. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import { learn } from '../state/learn.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { media } from '../util/media.svelte'
+  import type { GalleryCard } from '../wire/messages.gen'
+
+  interface Props {
+    title: string
+    about: string
+    cards: GalleryCard[]
+    columns: number
+    /** The index of a card that is shown unless the user collapses the section. */
+    needed?: number
+    card: Snippet<[GalleryCard, number]>
+  }
+  let { title, about, cards, columns, needed = 0, card }: Props = $props()
+
+  const few = $derived(media.phone ? 2 * columns : columns)
+  const isExpanded = $derived(learn.expanded[title] ?? needed >= few)
+</script>
+
+<section aria-label={title} style:grid-column="span {columns}">
+  <div class="top">
+    <h2>{title}</h2>
+    <p class="mute">{about}</p>
+    {#if cards.length > few}
+      <button aria-expanded={isExpanded} onclick={() => (learn.expanded[title] = !isExpanded)}>
+        All {cards.length}
+        <span class={{ aloud: columns < 3 }}>{title.toLowerCase()}</span><Icon name="chevron" small />
+      </button>
+    {/if}
+  </div>
+  <ul>
+    {#each isExpanded ? cards : cards.slice(0, few) as one, i (i)}{@render card(one, i)}{/each}
+  </ul>
+</section>
+
+<style>
+  section,
+  ul {
+    display: grid;
+    grid-template-columns: subgrid;
+    row-gap: 8px;
+  }
+  section {
+    grid-template-rows: auto 1fr;
+  }
+  .top,
+  ul {
+    grid-column: 1 / -1;
+  }
+  ul {
+    row-gap: 14px;
+  }
+  .top {
+    display: flex;
+    align-items: baseline;
+    column-gap: 10px;
+  }
+  h2 {
+    font-size: 1.54em;
+    font-weight: 700;
+    letter-spacing: -0.02em;
+  }
+  button {
+    display: flex;
+    align-items: center;
+    gap: 0.3em;
+    margin-left: auto;
+    padding: 4px 0 4px 8px;
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  button:hover {
+    color: var(--ink-2);
+  }
+  [aria-expanded='false'] :global(.ic) {
+    rotate: -90deg;
+  }
+  @media (max-width: 640px) {
+    .top {
+      flex-wrap: wrap;
+    }
+    p {
+      order: 1;
+      width: 100%;
+    }
+  }
+</style>

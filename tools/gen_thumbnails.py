@@ -1,0 +1,136 @@
+"""Draw the pictures of the built-in cards of Learn from real runs, and store them in backend/gallery/thumbnails.json.
+
+    python -m tools.gen_thumbnails          # the pictures whose scenarios have changed
+    python -m tools.gen_thumbnails --all    # every picture, after a change of the drawing or of a protocol
+
+Each picture is stored with a fingerprint of its scenario and commands, which a test compares. Texts are not part of it.
+"""
+
+import json
+import sys
+from collections.abc import Callable
+from functools import partial
+from hashlib import sha256
+from typing import Any, NamedTuple
+
+from backend import examples, lessons
+from backend.demos.show import SHOW
+from backend.gallery import STORED
+from backend.gallery.thumbnail import Thumbnail, of_map, of_ring
+from backend.lessons.exercise_file import ExerciseFile
+from backend.live.roles import special_nodes
+from engine.run import views
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+RINGS = {
+    *(f"lessons/{name}" for name in ("why-a-ring", "from-tree-to-ring", "shortcuts", "side-by-side")),
+    *(f"protocols/{name}" for name in ("psvr", "ringps", "token-ring")),
+    *(f"examples/{name}" for name in ("end-point", "ringps-walk")),
+}
+"""The cards whose subject is the virtual ring."""
+LATER_S = {
+    "protocols/psvr2": 45,
+    "examples/same-fault-psvr": 42,
+    "examples/same-fault-psvr2": 47,
+    "examples/shen-loss": 40,
+    "examples/out-of-reach": 32,
+}
+"""The runs whose point comes after their first publication, and the time from which to look for a publication."""
+BEFORE_PUBLISHING = {"lessons/from-tree-to-ring", "lessons/subscribing"}
+"""The lessons that are not about a publication."""
+STEP_S = 0.5
+
+
+class Source(NamedTuple):
+    """How to draw a picture, and the data on which it depends."""
+
+    inputs: object
+    draw: Callable[[str], Thumbnail]
+
+
+def sources() -> dict[str, Source]:
+    """By the key of the picture. This simulates nothing."""
+    found = {}
+    for name, file in lessons.files(None).items():
+        if isinstance(file, ExerciseFile):
+            found[f"lessons/{name}"] = _prepared(file.exercise.task.scenario, file.exercise.from_s)
+        else:
+            steps = [
+                (step.scenario, [line.text for line in step.do], step.until and step.until.text)
+                for step in (file.intro, *file.steps)
+                if step.scenario or step.until
+            ]
+            found[f"lessons/{name}"] = Source(steps, partial(_draw_lesson, name))
+    for name, demo in SHOW.items():
+        found[f"protocols/{name}"] = _prepared(demo.scenario, demo.from_s)
+    for name in examples.ORDER:
+        found[f"examples/{name}"] = _prepared(examples.scenario(name), examples.from_s(name))
+    return found
+
+
+def fingerprint(key: str, source: Source) -> str:
+    """A digest that changes with the scenario, and with the choices above."""
+    inputs = [source.inputs, key in RINGS, key in BEFORE_PUBLISHING, LATER_S.get(key)]
+    return sha256(json.dumps(inputs, sort_keys=True).encode()).hexdigest()[:12]
+
+
+def _prepared(scenario: dict[str, Any], from_s: float) -> Source:
+    return Source([scenario, from_s], partial(_draw_prepared, scenario, from_s))
+
+
+def _draw_prepared(scenario: dict[str, Any], from_s: float, key: str) -> Thumbnail:
+    """The first publication after the run opens, when it has stopped moving."""
+    run = Run(load_scenario(scenario))
+    run.advance(LATER_S.get(key, from_s))
+    k = len(run.publications)
+    while len(run.publications) == k and run.now < run.scenario.duration_s:
+        run.advance(run.now + STEP_S)
+    if len(run.publications) == k:
+        return _draw(key, run, None)
+    while run.now < max(run.publications[k].t, run.publications[k].last) + 2 * STEP_S:
+        run.advance(run.now + STEP_S)
+    return _draw(key, run, k)
+
+
+def _draw_lesson(name: str, key: str) -> Thumbnail:
+    """The end of the first step whose publication reaches a few subscribers, or else of the step that comes closest."""
+    lesson, runs = lessons.played(name).lesson, []
+    for step in lesson.steps:
+        run = Run(load_scenario(lesson.scenarios[step.run]))
+        run.advance(step.end)
+        has_ring = all(views.positions(run.simulation)) and not any(views.wrong_bits(run.simulation))
+        if has_ring or key not in RINGS:
+            runs.append(run)
+    if key in BEFORE_PUBLISHING:
+        return _draw(key, max(runs, key=lambda run: min(2, _subscribers(run))), None)
+    best = max(runs, key=lambda run: min(2, len(run.publications[-1].delivered)) if run.publications else -1)
+    return _draw(key, best, -1 if best.publications else None)
+
+
+def _subscribers(run: Run) -> int:
+    return sum(bool(flags & views.SUBSCRIBER) for flags in views.node_columns(run.simulation)["flags"])
+
+
+def _draw(key: str, run: Run, k: int | None) -> Thumbnail:
+    publication = None if k is None else run.publications[k]
+    if key in RINGS:
+        return of_ring(run, publication)
+    return of_map(run, publication, [run.network.ids.index(found.node) for found in special_nodes(run)])
+
+
+def main() -> None:
+    """Write the file, with one line for each picture."""
+    stored = {} if "--all" in sys.argv[1:] else json.loads(STORED.read_text("utf-8"))
+    lines = []
+    for key, source in sources().items():
+        entry, wanted = stored.get(key, {}), fingerprint(key, source)
+        if entry.get("fingerprint") != wanted:
+            print(key)
+            entry = {"fingerprint": wanted, "picture": source.draw(key).model_dump()}
+        lines.append(f"{json.dumps(key)}: {json.dumps(entry, separators=(',', ':'))}")
+    STORED.write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")
+
+
+if __name__ == "__main__":
+    main()
