@@ -10,14 +10,35 @@ export const codeField = (page: Page): Locator => page.getByRole('textbox', { na
 export async function openEditor(page: Page): Promise<void> {
   await live(page)
   await page.keyboard.press('v')
-  await page.getByRole('button', { name: 'Edit', exact: true }).click()
   await expect(codeField(page)).toBeVisible()
 }
+
+export const fileButton = (page: Page): Locator => page.getByRole('button', { name: /^File / })
+
+/** Opens the file's menu, and returns it. */
+export async function fileMenu(page: Page): Promise<Locator> {
+  await fileButton(page).click()
+  return page.getByRole('dialog', { name: 'File' })
+}
+
+/** Chooses a file, a rule or an action in the file's menu. */
+export async function fromFileMenu(page: Page, name: string | RegExp): Promise<void> {
+  await (await fileMenu(page)).getByRole('button', { name, exact: true }).click()
+}
+
+/** Opens the draft with this name or label. */
+export async function startFrom(page: Page, draft: string): Promise<void> {
+  await (await fileMenu(page)).getByLabel('Start from').selectOption(draft)
+  await page.keyboard.press('Escape')
+}
+
+/** The sentence about the event that is shown. */
+export const eventSentence = (page: Page): Locator => page.getByTestId('step').getByRole('status')
 
 export const pythonReady = (page: Page): Promise<void> =>
   expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
 
-/** For tests that open the editor but run no code. Python's download never ends, which saves its expensive start. */
+/** For a test with `python: true` that runs no more code. After the next reload, Python's download never ends. */
 export async function withoutPython(context: BrowserContext): Promise<void> {
   await context.route('**/page/', () => undefined)
 }

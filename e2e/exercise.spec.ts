@@ -7,6 +7,8 @@ import { openLesson } from './setup.ts'
 import { story, whyLink } from './story.ts'
 import { clock, play } from './time.ts'
 
+test.use({ python: true })
+
 test('a student fails an exercise, looks at the failing run, and solves it @slow', async ({ page }) => {
   test.setTimeout(300_000)
   await page.goto('/')

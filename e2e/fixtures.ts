@@ -30,6 +30,15 @@ function skipIntroduction(): void {
   }
 }
 
+/** Opening the code downloads Python and starts it, which takes 10 s of CPU time. This download never ends. */
+function withholdPython(): void {
+  const { fetch } = window
+  window.fetch = (resource, options) =>
+    typeof resource === 'string' && resource.endsWith('/page/')
+      ? new Promise(() => undefined)
+      : fetch(resource, options)
+}
+
 interface PerTest {
   /** A server of the test's own, to be started and stopped at will: `await ownServer.up()`. */
   ownServer: Server
@@ -37,6 +46,8 @@ interface PerTest {
   expectedErrors: RegExp[]
   /** The browser has never been here: the page introduces itself. */
   newcomer: boolean
+  /** The test runs edited code, so the Code view may start Python: `test.use({ python: true })`. */
+  python: boolean
   quiet: undefined
 }
 
@@ -96,7 +107,10 @@ export const test = base.extend<PerTest, PerWorker>({
 
   newcomer: [false, { option: true }],
 
-  context: async ({ context, newcomer }, use) => {
+  python: [false, { option: true }],
+
+  context: async ({ context, newcomer, python }, use) => {
+    if (!python) await context.addInitScript(withholdPython)
     if (!newcomer) await context.addInitScript(skipIntroduction)
     if (!MEASURING) await context.addInitScript(paintSeldom, PAINT_MS)
     await use(context)

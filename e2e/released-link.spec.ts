@@ -3,6 +3,8 @@ import { test } from './fixtures.ts'
 import { expect } from './page.ts'
 import { patch, runsIdentically } from './releasedPatch.ts'
 
+test.use({ python: true })
+
 test('a released patch runs after its original was rewritten', { tag: '@slow' }, async ({ page }) => {
   test.setTimeout(300_000)
   await page.route('**/psvr/editable', (route) =>

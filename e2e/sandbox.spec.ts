@@ -137,7 +137,7 @@ function notePorts(): void {
   }
 }
 
-test.use({ expectedErrors: [/from-edited-code|404.*\/page\//] })
+test.use({ python: true, expectedErrors: [/from-edited-code|404.*\/page\//] })
 test.describe.configure({ timeout: 300_000 })
 
 test('edited code reaches neither tokens, storage nor the server @firefox @slow', async ({

@@ -4,7 +4,7 @@ import { expect } from './fixtures.ts'
 
 export const timeButton = (
   page: Page,
-  name: 'Play' | 'Pause' | 'One message back' | 'One message forward',
+  name: 'Play' | 'Pause' | `One ${'message' | 'rule'} ${'back' | 'forward'}`,
 ): Locator => page.getByRole('toolbar', { name: 'Time' }).getByRole('button', { name, exact: true })
 
 /** Presses Play. It does not wait for a playing run, because the run may pause again at once. */

@@ -1,18 +1,24 @@
-<!-- The frame of the Code view: beside or below what precedes it, with an edge to drag. -->
+<!-- The frame of the Code view: to the left of its sibling or below it, with an edge to drag. -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte'
   import { inBrowser, readText, saveText } from '../util/storage'
   import { claimSwipes } from '../util/swipes'
 
-  /** `focused`: it takes the focus when it opens. */
-  let { below, focused, children }: { below: boolean; focused: boolean; children: Snippet } = $props()
+  interface Props {
+    below: boolean
+    /** It takes the focus when it opens. */
+    focused: boolean
+    editing: boolean
+    children: Snippet
+  }
+  let { below, focused, editing, children }: Props = $props()
 
   /** Of the parent, in percent. */
   const [LEAST, MOST, STEP] = [20, 85, 5]
   const STEPS: Readonly<Record<string, number>> = {
-    ArrowLeft: STEP,
+    ArrowLeft: -STEP,
     ArrowUp: STEP,
-    ArrowRight: -STEP,
+    ArrowRight: STEP,
     ArrowDown: -STEP,
     Home: -100,
     End: 100,
@@ -47,7 +53,7 @@
   function drag(e: PointerEvent & { currentTarget: HTMLElement }): void {
     const box = frame?.parentElement?.getBoundingClientRect()
     if (!box || !e.currentTarget.hasPointerCapture(e.pointerId)) return
-    resize(100 * (below ? (box.bottom - e.clientY) / box.height : (box.right - e.clientX) / box.width))
+    resize(100 * (below ? (box.bottom - e.clientY) / box.height : (e.clientX - box.left) / box.width))
   }
 
   function press(e: KeyboardEvent): void {
@@ -59,7 +65,8 @@
 </script>
 
 <section
-  class={['code-view', below ? 'under' : 'beside']}
+  class={['code-view', below ? 'under' : 'beside', editing && 'editor']}
+  data-testid={editing ? 'editor' : null}
   aria-label="Code"
   tabindex="-1"
   style:flex-basis={chosen ? `calc(${limited(chosen)}% - ${below ? 'var(--lent, 0px)' : '0px'})` : null}
@@ -87,7 +94,8 @@
 
 <style>
   .code-view {
-    --code-size: 12px;
+    --code-size: 13px;
+    --around: 4px 12px;
     --ran: color-mix(in srgb, var(--pub-soft) 55%, var(--panel));
     position: relative;
     display: flex;
@@ -97,33 +105,37 @@
     background: var(--panel);
     outline: none;
   }
-  /* 110 characters and the line numbers, where the map keeps two fifths. */
+  /* 110 characters and the line numbers, where the stage keeps two fifths. */
   .beside {
+    order: -1;
     flex: 0 0 min(calc(66 * var(--code-size) + 76px), 60.5%);
-    border-left: 1px solid var(--line);
+    border-right: 1px solid var(--line);
   }
   .under {
-    --share: 58%;
+    --share: 50%;
+    order: 1;
     flex: 0 0 calc(var(--share) - var(--lent, 0px));
     border-top: 1px solid var(--line);
   }
-  /* On a phone, a structure is only as wide as the stage is high. A comparison needs the room for its tabs. */
-  @media (max-width: 640px) {
-    :global(:where(.split:has(.maps:not(.compared) .pictures[data-pane='overlay']))) .under {
-      --share: 46%;
-    }
-  }
-  :global(.learning) .under {
-    --share: 50%;
-  }
-  .under:has(:global(.editor)) {
-    --share: 68%;
+  .under.editor {
+    --share: 62%;
   }
   :global(:has(> .code-view.under)) {
     flex-direction: column;
   }
+  @media (max-width: 1279px) {
+    .code-view {
+      --code-size: 12px;
+    }
+  }
   :global(.presenting) .code-view {
     --code-size: 16px;
+  }
+  /* On a phone, a structure is only as wide as the stage is high. */
+  @media (max-width: 640px) {
+    :global(.split:has(.maps:not(.compared) .pictures[data-pane='overlay'])) > .under {
+      --share: 46%;
+    }
   }
   .edge {
     position: absolute;
@@ -135,6 +147,8 @@
   }
   .edge::before {
     content: '';
+    width: 4px;
+    height: 36px;
     border-radius: 2px;
     background: var(--line-2);
   }
@@ -142,16 +156,12 @@
     background: var(--ink-3);
   }
   .beside > .edge {
-    inset: 0 auto 0 -6px;
+    inset: 0 -9px 0 auto;
     width: 11px;
     cursor: col-resize;
   }
-  .beside > .edge::before {
-    width: 4px;
-    height: 36px;
-  }
   .under > .edge {
-    inset: -10px 0 auto;
+    inset: -14px 0 auto;
     height: 19px;
     cursor: row-resize;
   }

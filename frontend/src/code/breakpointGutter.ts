@@ -30,19 +30,13 @@ const markers = (state: EditorState): RangeSet<GutterMarker> =>
   )
 
 const look = EditorView.theme({
-  '.cm-lineNumbers .cm-gutterElement': { position: 'relative', paddingLeft: '18px', cursor: 'pointer' },
-  '.cm-lineNumbers .cm-gutterElement:is(:hover, .cm-breakpoint)::before': {
-    content: '""',
-    position: 'absolute',
-    left: '5px',
-    top: 'calc(0.8em - 5px)',
-    width: '10px',
-    height: '10px',
-    borderRadius: '50%',
-    background: 'var(--line-2)',
+  '.cm-lineNumbers .cm-gutterElement': { padding: '0 10px 0 14px', cursor: 'pointer' },
+  '.cm-lineNumbers .cm-gutterElement:is(:hover, .cm-breakpoint)': {
+    clipPath: 'polygon(6px 0.1lh, calc(100% - 8px) 0.1lh, 100% 0.5lh, calc(100% - 8px) 0.9lh, 6px 0.9lh)',
+    background: 'var(--pub-soft)',
+    color: 'var(--ink)',
   },
-  '.cm-lineNumbers .cm-gutterElement.cm-breakpoint': { color: 'var(--ink)', fontWeight: '700' },
-  '.cm-lineNumbers .cm-gutterElement.cm-breakpoint::before': { background: 'var(--sub)' },
+  '.cm-lineNumbers .cm-gutterElement.cm-breakpoint': { background: 'var(--pub)', color: 'var(--panel)' },
 })
 
 export interface BreakpointListener {

@@ -6,6 +6,10 @@ export const ownKey = (origin: string): string => `own:${origin}`
 
 class Breakpoints {
   private files = $state.raw<Record<string, { text: string; lines: readonly number[] }>>({})
+  /** The id of the session that has been told the present breakpoints. */
+  sentTo = $state('')
+
+  readonly any = $derived(Object.values(this.files).some(({ lines }) => lines.length > 0))
 
   linesIn(key: string, text: string): readonly number[] {
     const stored = this.files[key]

@@ -1,9 +1,18 @@
 /** How CodeMirror shows Python, for reading and for editing. Its colours are the page's, so they follow the theme. */
+import { cursorLineDown, cursorLineUp } from '@codemirror/commands'
 import { pythonLanguage } from '@codemirror/lang-python'
 import { HighlightStyle, indentUnit, syntaxHighlighting } from '@codemirror/language'
 import { EditorState, type Extension } from '@codemirror/state'
-import { Decoration, EditorView, highlightSpecialChars, lineNumbers } from '@codemirror/view'
+import {
+  Decoration,
+  EditorView,
+  highlightActiveLine,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view'
 import { tags } from '@lezer/highlight'
+import { unfold } from './folding'
 
 /** Characters that cannot be seen, look like a space or reorder the text around them. */
 export const HIDDEN = /(?![\t\n ])[\p{Cc}\p{Cf}\p{Cs}\p{Z}\p{Default_Ignorable_Code_Point}\u2800]/gu
@@ -22,7 +31,7 @@ const colours = HighlightStyle.define([
 const look = EditorView.theme({
   '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--panel)', fontSize: 'var(--t0)' },
   '&.cm-focused': { outline: '2px solid var(--focus)', outlineOffset: '-2px' },
-  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6', scrollbarWidth: 'thin' },
+  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.75', scrollbarWidth: 'thin' },
   '.cm-content': { caretColor: 'var(--ink)', fontVariantLigatures: 'none' },
   '.cm-gutters': { backgroundColor: 'var(--panel)', color: 'var(--ink-3)', border: 'none' },
   '.cm-specialChar': {
@@ -73,4 +82,24 @@ export const readOnly: Extension = [
   EditorState.readOnly.of(true),
   EditorView.editable.of(false),
   EditorView.contentAttributes.of({ tabindex: '0' }),
+]
+
+/** In a file that is only read, the arrow keys choose a line, for a breakpoint or to unfold it with Enter. */
+export const lineKeys: Extension = [
+  highlightActiveLine(),
+  EditorView.theme({
+    '.cm-activeLine:not(.cm-ran)': { backgroundColor: 'transparent' },
+    '.cm-content:focus-visible .cm-activeLine': { outline: '1px solid var(--focus)', outlineOffset: '-1px' },
+  }),
+  keymap.of([
+    { key: 'ArrowDown', run: cursorLineDown },
+    { key: 'ArrowUp', run: cursorLineUp },
+    {
+      key: 'Enter',
+      run(view) {
+        const { from, to } = view.state.doc.lineAt(view.state.selection.main.head)
+        return unfold(view, from, to)
+      },
+    },
+  ]),
 ]

@@ -8,7 +8,7 @@ import { run, type Run } from '../run/run.svelte'
 import { asProblem, json, part, patiently } from '../wire/api'
 import type { FileLines, ProtocolSource, StepTrace } from '../wire/messages.gen'
 import { momentOf } from './moment'
-import { entryOf, nearestCall, type Sought } from './sought'
+import { entryOf, nearestCall, soughtIn, type Sought } from './sought'
 
 /** Lines that a lesson or a hop of Why? points at, instead of those of the latest event. */
 export interface Pointed extends FileLines {
@@ -23,8 +23,10 @@ const stepOf = ({ session }: Run): Promise<StepTrace> =>
 
 class Reading {
   pointed = $state.raw<Pointed | null>(null)
-  /** What Step or Continue has looked for last. */
+  /** What the latest step or breakpoint was looking for. */
   sought = $state.raw<Sought>({})
+  /** What a playing run stops at. */
+  breakpoints: Sought = {}
   private sources = $state.raw<Record<string, ProtocolSource | string>>({})
   private answer = $state.raw<{ moment: string; trace: StepTrace | string; call: number } | null>(null)
   private asking = $state(false)
@@ -32,7 +34,7 @@ class Reading {
   private commands = 0
 
   /** A lesson may point into the protocol of any track. */
-  private readonly track = $derived.by(() => {
+  readonly track = $derived.by(() => {
     const has = ({ session }: Run): boolean => {
       const source = this.sources[session]
       return typeof source === 'object' && source.files.some(({ file }) => file === this.pointed?.file)
@@ -63,6 +65,15 @@ class Reading {
           untrack(() => this.sought),
         )),
   )
+
+  /** The line of the breakpoint that has led to this call. */
+  readonly breakpointLine = $derived(
+    this.call && Object.values(this.sought.lines ?? {}).some((lines) => lines.length > 0)
+      ? soughtIn(this.call, this.sought)?.line
+      : undefined,
+  )
+  /** Whether the source and the calls of the moment shown have arrived. */
+  readonly isCurrent = $derived(this.source !== undefined && (this.moment === '' || this.trace !== null))
 
   /** Shows another of the calls of this moment. */
   choose(call: number): void {
@@ -125,6 +136,7 @@ class Reading {
     // Undo returns to the end of a moment, so its last call matches the state that is shown.
     if (run.events.length < this.commands)
       this.sought = { lines: Object.fromEntries(this.files.map(({ file }) => [file, []])), back: true }
+    if (run.state?.at_breakpoint) this.sought = this.breakpoints
     this.commands = run.events.length
     this.asking = true
     try {

@@ -1,86 +1,84 @@
-/** Step and Continue: asks the session for the next or previous event that runs certain lines. */
-import type { Extension } from '@codemirror/state'
+/** The debugger: it gives the session its breakpoints, and asks it for the next or previous event that runs certain lines. */
+import { onDestroy, untrack } from 'svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import { sandbox } from '../sandbox/sandbox.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { whenTrue } from '../util/whenTrue.svelte'
 import type { Find } from '../wire/messages.gen'
-import { breakpointGutter } from './breakpointGutter'
-import { breakpoints, ownKey } from './breakpoints.svelte'
-import { trial } from './edit/trial.svelte'
+import { breakpoints } from './breakpoints.svelte'
+import { openFile } from './openFile.svelte'
 import { stopLines } from './outline'
 import { reading } from './reading.svelte'
 import { baseName } from './rules'
 
 type Query = Pick<Find, 'lines' | 'sends' | 'back' | 'from_s'>
 
-const NO_BREAKPOINT = 'Set a breakpoint first: click a line number, or press F9 in the code.'
-
 class Stepping {
-  /** The file that the reader shows. The editor always shows the protocol's own file. */
-  openFile = $state('')
   /** Only the rules of the selected node count. */
   onlySelected = $state(false)
   busy = $state(false)
   private note = $state.raw({ text: '', moment: '' })
+  /** The moment that the latest search has led to. */
+  private found = $state('')
 
   /** The id of the selected node; null: none is selected. */
   readonly selected = $derived(run.world.ids[comparison.inspected.node] ?? null)
+  private readonly scope = $derived({
+    node: this.onlySelected ? this.selected : null,
+    run: comparison.runs.indexOf(comparison.inspected),
+  })
   private readonly moment = $derived(`${run.session} ${run.state?.t} ${run.state?.events}`)
   /** Why the latest request did nothing, until the run moves on. */
   readonly message = $derived(this.note.moment === this.moment ? this.note.text : '')
+  /** Whether a step or a breakpoint has led to the moment shown. */
+  readonly hasStopped = $derived(this.found === this.moment || run.state?.at_breakpoint === true)
   /** The name of the message that carries publications. */
   readonly publication = $derived(comparison.inspected.messageOf('publication'))
 
-  /** The key of a file's breakpoints. */
-  keyOf(file: string): string {
-    if (file !== reading.files[0]?.file) return file
-    const name = comparison.inspected.protocol?.name ?? ''
-    return ownKey(run.edited && name === sandbox.protocol?.name ? (trial.code?.origin ?? name) : name)
-  }
-
-  /** The gutter in which the breakpoints of this key are set. */
-  gutter(key: () => string): Extension {
-    return breakpointGutter({
-      changed: (text, lines) => {
-        breakpoints.set(key(), text, lines)
-        this.say('')
-      },
-      refused: (line) =>
-        this.say(`Line ${line} is not part of a rule. Set the breakpoint inside a function.`),
-    })
-  }
-
   /** The breakpoints in the files of the inspected protocol, as lines that Python executes. */
-  stops(): Record<string, number[]> {
-    const found = reading.files.map(({ file, text }) => {
-      const lines = breakpoints.linesIn(this.keyOf(file), text).flatMap((line) => stopLines(text, line))
+  private readonly stops = $derived.by(() => {
+    const files = reading.track === comparison.inspected ? reading.files : []
+    const found = files.map(({ file, text }) => {
+      const lines = breakpoints.linesIn(openFile.keyOf(file), text).flatMap((line) => stopLines(text, line))
       return [file, lines] as const
     })
     return Object.fromEntries(found.filter(([, lines]) => lines.length))
-  }
+  })
 
-  step(back: boolean): Promise<void> {
-    return this.find(() => {
-      const file = (!ui.source?.editing && this.openFile) || (reading.files[0]?.file ?? '')
-      return [
-        { lines: { [file]: [] }, back },
-        `No ${back ? 'earlier' : 'later'} rule of ${baseName(file)} runs`,
-      ]
+  /** Lets the time controls step by rules and stop at breakpoints, for as long as the calling component lives. */
+  follow(): void {
+    let hasAny = false
+    const send = (lines: Record<string, number[]>): void => {
+      const had = hasAny
+      hasAny = Object.keys(lines).length > 0
+      reading.breakpoints = { lines, node: this.scope.node }
+      if (had || hasAny) run.send({ type: 'breakpoints', lines, ...this.scope })
+    }
+    // A connection's breakpoints end with it, so each new connection gets them again.
+    const isReady = $derived(session.owner && run.live && run.welcomed && reading.source !== undefined)
+    const wanted = $derived(isReady && JSON.stringify([run.session, this.stops, this.scope]))
+    $effect(() => {
+      if (!wanted) return
+      untrack(() => send(this.stops))
+      breakpoints.sentTo = run.session
+    })
+    $effect(() => {
+      session.stepRule = (back) => this.step(back)
+    })
+    onDestroy(() => {
+      session.stepRule = null
+      if (session.owner) send({})
     })
   }
 
-  continue(back: boolean): Promise<void> {
-    return this.find(() => {
-      const lines = this.stops()
-      return Object.keys(lines).length ? [{ lines, back }, 'No breakpoint is reached'] : NO_BREAKPOINT
-    })
+  /** Goes to the previous or the next breakpoint at once. */
+  toBreakpoint(back: boolean): Promise<boolean> {
+    return this.find(() => [{ lines: this.stops, back }, 'No breakpoint is reached'])
   }
 
   /** Goes to the line that sends the first publication of the run. */
-  firstPublication(): Promise<void> {
+  firstPublication(): Promise<boolean> {
     return this.find(() => {
       const times = [...run.events.filter((event) => event.do === 'publish'), ...run.publications]
       const first = times.reduce((least, { t = 0 }) => Math.min(least, t), Infinity)
@@ -89,46 +87,55 @@ class Stepping {
     })
   }
 
-  private say(text: string): void {
+  say(text: string): void {
     this.note = { text, moment: this.moment }
   }
 
-  /** `ask` returns the query and how to begin the sentence if nothing is found, or else why there is no query. */
-  private async find(ask: () => [Query, string] | string): Promise<void> {
-    if (this.busy) return
+  private step(back: boolean): Promise<boolean> {
+    return this.find(() => {
+      const file = (openFile.ofRun ?? reading.files[0])?.file ?? ''
+      return [
+        { lines: { [file]: [] }, back },
+        `No ${back ? 'earlier' : 'later'} rule of ${baseName(file)} runs`,
+      ]
+    })
+  }
+
+  /** `ask` returns the query, and how to begin the sentence if nothing is found. false: the run has not moved. */
+  private async find(ask: () => [Query, string]): Promise<boolean> {
+    if (this.busy) return false
     this.busy = true
     this.say('')
     try {
       // The run of the new code pauses at the end of the instant, but the search continues from the step that was shown.
       const { state } = comparison.inspected
       const origin = session.otherCode && state ? { from_s: state.t, from_events: state.events } : {}
-      if (session.otherCode && !(await session.otherCode.load())) return
-      await whenTrue(() => Boolean(reading.source) || !run.live)
-      const asked = ask()
-      if (typeof asked === 'string') return this.say(asked)
-      const [query, nothing] = asked
-      const node = this.onlySelected ? this.selected : null
+      if (session.otherCode && !(await session.otherCode.load())) return false
+      await whenTrue(() => reading.isCurrent || !run.live || !ui.source)
+      const [query, nothing] = ask()
+      const { node } = this.scope
       reading.sought = { ...query, node }
-      if (query.lines && reading.chooseSought()) return
-      const outcome = await session.find({
-        ...(query.lines && origin),
-        ...query,
-        node,
-        run: comparison.runs.indexOf(comparison.inspected),
-      })
-      if (outcome.ok) return
-      const { message } = outcome.problem
-      const range =
-        /no event matches (between .*? s and .*? s)(, where the search reached its time limit)?/.exec(message)
-      const where = node === null ? '' : ` at node ${run.name(node)}`
-      const more = range?.[2]
-        ? ' The search ended at its time limit. To search further, move to that time.'
-        : ''
-      this.say(range ? `${nothing}${where} ${range[1]}.${more}` : message)
+      const isHere = query.lines && !('from_s' in origin) && reading.chooseSought()
+      const outcome = isHere
+        ? null
+        : await session.find({ ...(query.lines && origin), ...query, ...this.scope })
+      if (outcome?.ok === false) this.say(notFound(outcome.problem.message, nothing, node))
+      else this.found = this.moment
+      return outcome?.ok ?? true
     } finally {
       this.busy = false
     }
   }
+}
+
+/** The server's refusal of a search, in the words of the request. */
+function notFound(message: string, nothing: string, node: string | null): string {
+  const [, range, wasCut] =
+    /no event matches (between .*? s and .*? s)(, where the search reached its time limit)?/.exec(message) ??
+    []
+  const where = node === null ? '' : ` at node ${run.name(node)}`
+  const more = wasCut ? ' The search ended at its time limit. To search further, move to that time.' : ''
+  return range ? `${nothing}${where} ${range}.${more}` : message
 }
 
 export const stepping = new Stepping()

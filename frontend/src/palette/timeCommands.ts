@@ -3,17 +3,7 @@ import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
-import {
-  controlRefusal,
-  faster,
-  fork,
-  jump,
-  redo,
-  replaySlowly,
-  stepMessage,
-  undo,
-  undoes,
-} from '../state/timeActions'
+import { controlRefusal, faster, fork, jump, redo, stepTime, undo, undoes } from '../state/timeActions'
 import { group, type Command } from './command'
 
 export const [BACK, FORWARD] = ['Jump back', 'Jump forward']
@@ -38,9 +28,14 @@ export function timeCommands(): Command[] {
           keys: ['Space'],
           does: () => session.toggle(),
         },
-        { label: 'Slower', icon: 'minus', words: 'speed', keys: ['['], does: () => faster(-1) },
+        {
+          label: 'Slower',
+          icon: 'minus',
+          words: 'speed slow motion replay slowly',
+          keys: ['['],
+          does: () => faster(-1),
+        },
         { label: 'Faster', icon: 'plus', words: 'speed', keys: [']'], does: () => faster(1) },
-        { label: 'Replay slowly', icon: 'play', words: 'slow motion', idle: needsPast, does: replaySlowly },
         {
           label: 'Back to now',
           icon: 'step',
@@ -91,7 +86,8 @@ export function timeCommands(): Command[] {
         },
         { label: 'One second back', keys: ['Shift+J'], does: () => session.step('second', true) },
         { label: 'One round back', keys: ['Shift+,'], does: () => session.step('round', true) },
-        { label: 'One message back', does: () => stepMessage(true) },
+        { label: 'One message back', does: () => stepTime(true, 'message') },
+        session.stepRule !== null && { label: 'One rule back', does: () => stepTime(true) },
         { label: 'One event back', keys: ['Shift+.'], does: () => session.step('event', true) },
       ],
       { refusal, icon: 'stepBack', words: 'jump to step rewind previous' },
@@ -116,7 +112,8 @@ export function timeCommands(): Command[] {
           keys: [','],
           does: () => session.step('round'),
         },
-        { label: 'One message forward', does: () => stepMessage(false) },
+        { label: 'One message forward', does: () => stepTime(false, 'message') },
+        session.stepRule !== null && { label: 'One rule forward', does: () => stepTime(false) },
         { label: 'One event forward', keys: ['.'], does: () => session.step('event') },
       ],
       { refusal, icon: 'step', words: 'jump to step skip next' },

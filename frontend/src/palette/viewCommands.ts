@@ -13,9 +13,7 @@ import { showsRun } from './timeCommands'
 export const [LOOK, PLACES, CLASS, HELP] = ['Look', 'Go to', 'In class', 'Help']
 
 function inspect(): void {
-  ui.openDrawer(
-    comparison.inspected.selection ? 'selection' : ui.showsDrawer && ui.drawer ? ui.drawer : 'events',
-  )
+  ui.openDrawer(comparison.inspected.selection ? 'selection' : (ui.drawer ?? 'events'))
 }
 
 export function viewCommands(): Command[] {

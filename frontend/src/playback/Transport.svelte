@@ -4,7 +4,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { onTick } from '../state/animationLoop'
-  import { SPEEDS, controlRefusal, stepMessage, untilText } from '../state/timeActions'
+  import { SPEEDS, controlRefusal, stepTime, stepUnit, untilText } from '../state/timeActions'
   import Icon from '../ui/Icon.svelte'
   import { clock, secondsText, times } from '../util/format'
 
@@ -34,10 +34,10 @@
   {#if !run.real}
     <button
       class="icon"
-      aria-label="One message back"
-      title={refusal || 'One message back'}
+      aria-label="One {stepUnit()} back"
+      title={refusal || `One ${stepUnit()} back`}
       disabled={refusal !== ''}
-      onclick={() => stepMessage(true)}
+      onclick={() => stepTime(true)}
     >
       <Icon name="stepBack" />
     </button>
@@ -52,10 +52,10 @@
     </button>
     <button
       class="icon"
-      aria-label="One message forward"
-      title={forwardRefusal || 'One message forward'}
+      aria-label="One {stepUnit()} forward"
+      title={forwardRefusal || `One ${stepUnit()} forward`}
       disabled={forwardRefusal !== ''}
-      onclick={() => stepMessage(false)}
+      onclick={() => stepTime(false)}
     >
       <Icon name="step" />
     </button>

@@ -73,6 +73,8 @@ class Session {
    * repeats the run with it up to the moment shown, and returns false if that fails.
    */
   otherCode = $state.raw<{ run(): void; load(): Promise<boolean> } | null>(null)
+  /** Set while the Code view is open: goes to the previous or the next rule, and returns false if there is none. */
+  stepRule = $state.raw<((back: boolean) => Promise<boolean>) | null>(null)
 
   /** Called with errors that answer no command. */
   onError: (problem: Problem) => void = () => undefined

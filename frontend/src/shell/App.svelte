@@ -50,9 +50,9 @@
       (!(learning && media.compact) || ui.source?.editing === true),
   )
 
-  // The drawer and the code share their place. The drawer hides the code while it is open, and asking for code closes it.
+  // Asking for code closes a drawer that would hide it.
   $effect.pre(() => {
-    if (ui.source && untrack(() => ui.showsDrawer)) ui.drawer = null
+    if (ui.source && untrack(() => ui.hidesCode)) ui.drawer = null
   })
 
   comparison.start()
@@ -137,7 +137,7 @@
     else if (ui.drawer === 'selection') ui.drawer = null
     else if (comparison.inspected.selection || run.selection) comparison.select(null)
     else if (ui.drawer) ui.drawer = null
-    else if (ui.source && !ui.source.editing) ui.source = null
+    else if (ui.source && !(ui.source.editing && ui.lesson)) ui.source = null
     else ui.present(false)
   }
 
@@ -224,14 +224,8 @@
         <NotLoaded />
       {/await}
     {/if}
-    <main class={['work', ui.showsDrawer && 'with-drawer']}>
+    <main class={['work', ui.hidesCode && 'with-drawer']}>
       <div class="split">
-        <div class="middle">
-          {#if run.welcomed && run.state?.hunt}
-            {#await import('../hall/HuntBar.svelte') then { default: HuntBar }}<HuntBar />{/await}
-          {/if}
-          <Stage bind:this={stage} switches={!(media.phone && hasTimeRow)} />
-        </div>
         {#if ui.source}
           {#await loadCode() then { default: CodeView }}
             <CodeView below={codeBelow} />
@@ -239,8 +233,14 @@
             <NotLoaded />
           {/await}
         {/if}
+        <div class="middle">
+          {#if run.welcomed && run.state?.hunt}
+            {#await import('../hall/HuntBar.svelte') then { default: HuntBar }}<HuntBar />{/await}
+          {/if}
+          <Stage bind:this={stage} switches={!(media.phone && hasTimeRow)} />
+        </div>
       </div>
-      {#if ui.showsDrawer}
+      {#if ui.drawer}
         <div class="drawer">
           {#await loadDrawer() then { default: Drawer }}
             <Drawer />

@@ -15,7 +15,7 @@
   /** If the runs do not fit beside the code or above a phone's drawer, only the run that the panel is about remains. */
   const crowded = $derived(
     (ui.source !== null && comparison.runs.length > 2 && width < NARROWEST * comparison.runs.length) ||
-      (ui.showsDrawer && media.phone),
+      (ui.drawer !== null && media.phone),
   )
   const runs = $derived(crowded ? [comparison.inspected] : comparison.runs)
 

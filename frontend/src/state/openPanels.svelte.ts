@@ -2,6 +2,8 @@
 import type { Mark } from '../run/model'
 import type { Tint } from '../run/tints'
 import type { CommandName } from '../run/scenario'
+import { embedding } from '../util/embedding'
+import { media } from '../util/media.svelte'
 import type { LessonLabel, LessonStep } from '../wire/messages.gen'
 
 /** A command that waits for its place in the picture; node: null for a new one. */
@@ -28,10 +30,10 @@ export type Setup = 'network' | 'protocol' | 'radio' | 'traffic' | 'mobility' | 
 export type Code = { url: string | null; title: string }
 export const WATCH_CODE: Code = { url: null, title: 'Watch live' }
 
-/** Where the Code view opens: without a file at the protocol's own. `editing`: it shows the editor. */
+/** Where the Code view opens: without a file at the protocol's own. `editing`: a draft takes that file's place. */
 export interface SourceAsked {
-  file?: string
-  line?: number
+  file?: string | undefined
+  line?: number | undefined
   editing?: boolean
 }
 
@@ -117,15 +119,15 @@ class Ui {
     else if (document.fullscreenElement) void document.exitFullscreen()
   }
 
-  /** The Code view has its own place for the messages in flight. */
-  get showsDrawer(): boolean {
-    return this.drawer !== null && !(this.drawer === 'flight' && this.source)
+  /** The drawer takes the place of the code, unless the window has room for both. */
+  get hidesCode(): boolean {
+    return this.drawer !== null && (!media.wide || this.lesson !== null)
   }
 
   /** Opens a tab of the drawer, and moves the focus to that tab. */
   openDrawer(tab: DrawerTab): void {
     this.drawer = tab
-    this.focusDrawer = this.showsDrawer
+    this.focusDrawer = true
   }
 
   /** Closes the drawer if it shows this tab. */
@@ -139,8 +141,8 @@ class Ui {
 
   toggleSource(): void {
     // Code that the drawer hides comes back.
-    if (this.source && this.showsDrawer) this.drawer = null
-    else this.source = this.source ? null : {}
+    if (this.source && this.hidesCode) this.drawer = null
+    else this.source = this.source ? null : { editing: !embedding && this.why === null }
   }
 
   place(placing: Placing): void {

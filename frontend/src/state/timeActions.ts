@@ -9,8 +9,6 @@ import { session } from '../run/session.svelte'
 import type { Find, Until } from '../wire/messages.gen'
 
 export const SPEEDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100]
-/** For "Replay slowly". */
-const SLOW = 0.2
 
 /** Why this viewer cannot control the run; empty: the viewer can. */
 export function controlRefusal(): string {
@@ -53,13 +51,6 @@ export async function undo(): Promise<void> {
 export const redo = (): Promise<void> => go('redo', 'Nothing was redone')
 export const fork = (): Promise<void> => go('fork', 'The run cannot continue from here')
 
-export function replaySlowly(): void {
-  session.withShownCode(() => {
-    session.speed(SLOW)
-    session.play()
-  })
-}
-
 /** Shows an earlier moment, and what followed. */
 export function replayFrom(t: number): void {
   session.withShownCode(() => {
@@ -79,12 +70,12 @@ function drawnMessages(): Sought {
 }
 
 let sought = drawnMessages
-/** The steps that are asked for and not yet shown, in order. true is a step back. */
-const waitingSteps: boolean[] = []
+/** The steps that are asked for and not yet shown, in order. Each resolves to whether the run has moved. */
+const waitingSteps: (() => Promise<boolean>)[] = []
 /** A key that is held down must not keep the server searching long after its release. */
 const MOST_WAITING = 5
 
-/** Lets `stepMessage` look for other messages, until the returned function is called. */
+/** Lets a step look for other messages, until the returned function is called. */
 export function stepOver(messages: () => Sought): () => void {
   sought = messages
   return () => {
@@ -92,27 +83,33 @@ export function stepOver(messages: () => Sought): () => void {
   }
 }
 
-/** Pauses right after the next or the previous message is sent. Presses during a search are carried out after it. */
-export function stepMessage(back: boolean): void {
-  if (waitingSteps.length < MOST_WAITING && waitingSteps.push(back) === 1)
+/** What a step of the time controls passes over. */
+export const stepUnit = (): 'rule' | 'message' => (session.stepRule ? 'rule' : 'message')
+
+/** Pauses right after the next or the previous rule or message. Presses during a search are carried out after it. */
+export function stepTime(back: boolean, unit = stepUnit()): void {
+  const step = async (): Promise<boolean> =>
+    unit === 'rule' ? (session.stepRule?.(back) ?? false) : stepMessage(back)
+  if (waitingSteps.length < MOST_WAITING && waitingSteps.push(step) === 1)
     void takeSteps().finally(() => (waitingSteps.length = 0))
 }
 
 async function takeSteps(): Promise<void> {
-  if (session.otherCode && !(await session.otherCode.load())) return
-  for (let back = waitingSteps[0]; back !== undefined; back = waitingSteps[0]) {
-    // oxlint-disable-next-line no-await-in-loop -- each search begins where the last one has ended
-    const outcome = await session.find({
-      ...sought(),
-      back,
-      run: comparison.runs.indexOf(comparison.inspected),
-    })
-    if (!outcome.ok) {
-      const reason = outcome.problem.message.replace('no event matches', 'no such message is sent')
-      return notices.show(`There is no ${back ? 'earlier' : 'later'} message`, `${capitalise(reason)}.`)
-    }
-    waitingSteps.shift()
-  }
+  // oxlint-disable-next-line no-await-in-loop -- each search begins where the last one has ended
+  while (await waitingSteps[0]?.()) waitingSteps.shift()
+}
+
+async function stepMessage(back: boolean): Promise<boolean> {
+  if (session.otherCode && !(await session.otherCode.load())) return false
+  const outcome = await session.find({
+    ...sought(),
+    back,
+    run: comparison.runs.indexOf(comparison.inspected),
+  })
+  if (outcome.ok) return true
+  const reason = outcome.problem.message.replace('no event matches', 'no such message is sent')
+  notices.show(`There is no ${back ? 'earlier' : 'later'} message`, `${capitalise(reason)}.`)
+  return false
 }
 
 /** What a run can play until. */

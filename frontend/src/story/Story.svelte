@@ -13,6 +13,7 @@
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { embedding } from '../util/embedding'
   import Announcer from './Announcer.svelte'
+  import { codeStory } from './codeStory.svelte'
   import { undoTitle } from './deeds'
   import { fitSentence } from './fit'
   import NobodySubscribes from './NobodySubscribes.svelte'
@@ -34,7 +35,7 @@
   /** Changing words would move a button away from under the pointer. */
   let held = $state.raw<Story | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined
-  const story = $derived(held ?? latest())
+  const story = $derived(held ?? codeStory.told ?? latest())
   const hasVerdict = $derived(run.welcomed && !run.real && isCounterexample(run.scenario))
 
   /** If there are other branches, the last step that can be undone may be the fork, which is no command. */
@@ -54,7 +55,7 @@
   function aim({ target, movementX, movementY }: PointerEvent): void {
     if (!movementX && !movementY) return
     if (!(target instanceof Element) || !target.closest('button')) return release()
-    held ??= latest()
+    held = story
     clearTimeout(timer)
     timer = setTimeout(release, AIM_MS)
   }

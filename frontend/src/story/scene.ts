@@ -65,7 +65,7 @@ export interface Told {
 
 /** The second line. */
 export interface Status {
-  glyph: Glyph | 'branch'
+  glyph: Glyph | 'branch' | 'info'
   /** A warning that comes first, such as "Healing for 2.0 s."; empty: none. */
   lead: string
   text: string

@@ -45,8 +45,8 @@
     const left = Math.max(12, Math.min(box.left, innerWidth - width - 12))
     const vertical =
       box.bottom < innerHeight / 2
-        ? `top: ${box.bottom + 6}px`
-        : `bottom: ${innerHeight - box.top + 6}px; top: auto`
+        ? `top: ${box.bottom + 6}px; max-height: ${innerHeight - box.bottom - 14}px`
+        : `bottom: ${innerHeight - box.top + 6}px; top: auto; max-height: ${box.top - 14}px`
     place = `position: fixed; inset: auto; left: ${left}px; ${vertical};`
   }
 
@@ -66,7 +66,8 @@
     panel?.focus()
   }
 
-  function close(back: boolean): void {
+  /** `back`: the focus returns to the button. */
+  export function close(back: boolean): void {
     if (!open) return
     open = false
     if (back) trigger?.focus()

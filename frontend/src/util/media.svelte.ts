@@ -8,12 +8,15 @@ class Media {
   /** A phone on its side. */
   flat = $state(false)
   low = $state(false)
+  /** The code, the stage and the drawer fit side by side. */
+  wide = $state(false)
 
   constructor() {
     this.follow('(max-width: 640px)', (is) => (this.phone = is))
     this.follow('(max-width: 899px), (max-height: 499px)', (is) => (this.compact = is || embedding !== null))
     this.follow('(max-height: 499px)', (is) => (this.flat = is && !embedding))
     this.follow('(max-height: 760px)', (is) => (this.low = is))
+    this.follow('(min-width: 1280px)', (is) => (this.wide = is))
   }
 
   private follow(query: string, set: (matches: boolean) => void): void {

@@ -26,10 +26,8 @@
 
 <style>
   section {
-    flex: none;
     max-height: min(96px, 9dvh);
-    padding: 4px 12px;
-    border-top: 1px solid var(--line);
+    padding: 4px 16px;
     background: var(--sunk);
   }
   p {

@@ -10,7 +10,7 @@
   import { HIDDEN, python, readOnly } from '../codemirror'
   import { decodeChange } from './changeLink'
   import { draft } from './draft.svelte'
-  import { difference, sentence } from './extensions'
+  import { advice, difference } from './extensions'
   import { restore } from './origins'
   import PythonState from './PythonState.svelte'
   import { trial } from './trial.svelte'
@@ -103,13 +103,7 @@
     <div class="code" {@attach show(shared)}></div>
     {#if tried}
       {#if trial.mistake}
-        <div role="alert">
-          <Warning
-            text="Line {trial.mistake.line}: {sentence(trial.mistake.message)} {sentence(
-              trial.mistake.remedy,
-            )}"
-          />
-        </div>
+        <p role="alert">Line {trial.mistake.line}: <span {@attach advice(trial.mistake)}></span></p>
       {/if}
       {#if trial.problem}<ErrorMessage problem={trial.problem} />{/if}
       <PythonState />

@@ -32,6 +32,8 @@ class Draft {
   saved = $state(true)
   /** The names of all drafts. */
   names = $state.raw<string[]>([])
+  /** The editor shows only the lines that differ from the original. */
+  showsDifference = $state(false)
   /** What a reset has replaced, until the next change. */
   beforeReset = $state.raw<{ text: string; base: string } | null>(null)
 
@@ -74,7 +76,8 @@ class Draft {
   /** Opens the draft of this name; without one, the original. */
   begin(name: string, original: string, file = 'my-protocol.py'): void {
     this.asked++
-    if (name !== this.name) this.beforeReset = null
+    // The code of a link opens with its changes, because they are what its author wants to show.
+    if (name !== this.name) Object.assign(this, { beforeReset: null, showsDifference: FROM_LINK.test(name) })
     Object.assign(this, { name, file, original })
     this.restore()
   }

@@ -19,8 +19,26 @@ export function changesBetween(a: string, b: string): ChangeSet {
 }
 
 /** A message as a sentence. A name from the code at its start keeps its case. */
-export const sentence = (text: string): string =>
+const sentence = (text: string): string =>
   text.replace(/^(this|there|the|an?) /, capitalise).replace(/[^.!?…]$/, '$&.')
+
+const element = (tag: string, ...children: (Node | string)[]): HTMLElement => {
+  const made = document.createElement(tag)
+  made.append(...children)
+  return made
+}
+
+/** A sentence in which the words between backticks are code. */
+const withCode = (text: string): (Node | string)[] =>
+  sentence(text)
+    .split(/`([^`]+)`/)
+    .map((part, k) => (k % 2 ? Object.assign(element('code', part), { className: 'mono' }) : part))
+
+/** Fills an element with what is wrong, and what to do about it. */
+export const advice =
+  ({ message, remedy }: Mistake) =>
+  (host: HTMLElement): void =>
+    host.replaceChildren(element('b', ...withCode(message)), ' ', ...withCode(remedy))
 
 class MistakeNote extends WidgetType {
   constructor(private readonly mistake: Mistake) {
@@ -28,11 +46,10 @@ class MistakeNote extends WidgetType {
   }
 
   toDOM(): HTMLElement {
-    const note = Object.assign(document.createElement('div'), { className: 'cm-mistake' })
+    const note = Object.assign(element('div'), { className: 'cm-mistake' })
     note.dataset.testid = 'mistake'
-    note.append(Object.assign(document.createElement('b'), { textContent: sentence(this.mistake.message) }))
-    note.append(sentence(this.mistake.remedy))
-    note.append(Object.assign(document.createElement('small'), { textContent: this.mistake.detail }))
+    advice(this.mistake)(note)
+    note.append(element('small', this.mistake.detail))
     return note
   }
 }
@@ -79,6 +96,7 @@ const editingLook = EditorView.theme({
     overflowWrap: 'anywhere',
   },
   '.cm-mistake b': { display: 'block' },
+  '.cm-mistake code': { padding: '1px 4px', borderRadius: '4px', backgroundColor: 'var(--panel)' },
   '.cm-mistake small': { display: 'block', color: 'var(--ink-2)', fontFamily: 'var(--mono)' },
   '.cm-panels': {
     backgroundColor: 'var(--sunk)',

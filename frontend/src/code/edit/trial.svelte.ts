@@ -13,11 +13,24 @@ import { session } from '../../run/session.svelte'
 import { sandbox } from '../../sandbox/sandbox.svelte'
 import { asProblem } from '../../wire/api'
 import type { Mistake, NewSession, Output, Printed, Problem, Protocol } from '../../wire/messages.gen'
+import { breakpoints } from '../breakpoints.svelte'
 import type { ChangedCode } from './changeLink'
 import { draft } from './draft.svelte'
 import { carryOver, startOf, under } from './scenario'
 
 const POLL_MS = 400
+
+/** Opens a run of the loaded code. It plays only once it has its breakpoints, so that it cannot pass the first of them. */
+async function openRun(asked: NewSession): Promise<boolean> {
+  // A counterexample pauses by itself until its verdict has arrived.
+  const waits = asked.play === true && breakpoints.any && !asked.scenario?.expect
+  if (!(await sandbox.play(waits ? { ...asked, play: false } : asked))) return false
+  const id = run.session
+  const isReady = (): boolean => run.live && (breakpoints.sentTo === id || !session.stepRule)
+  if (waits)
+    void whenTrue(() => run.session !== id || isReady()).then(() => run.session === id && session.play())
+  return true
+}
 
 class Trial {
   /** The code that was tried last. */
@@ -50,6 +63,7 @@ class Trial {
   readonly isAboutDraft = $derived(
     this.code?.origin === draft.origin && (this.code !== this.discarded || this.code.text === draft.text),
   )
+  readonly draftMistake = $derived(this.isAboutDraft ? this.mistake : null)
 
   constructor() {
     globalThis.addEventListener?.('pagehide', () => {
@@ -59,6 +73,14 @@ class Trial {
       const beside = draft.protocol || this.beforeReload
       keepEditedRun(isEdited && scenario && name ? { draft: name, scenario, t: state?.t ?? 0, beside } : null)
     })
+  }
+
+  readonly report = (error: unknown): void => void (this.problem = asProblem(error))
+
+  /** Opens another draft. */
+  choose(name: string): void {
+    this.problem = null
+    draft.choose(name).catch(this.report)
   }
 
   /** Restores the original code in the editor. */
@@ -153,7 +175,7 @@ class Trial {
       const isOvertaken = opening.turn !== turn && (opening.busy || opening.key !== key)
       if (protocol === null || isOvertaken) return false
       this.played = source
-      return await sandbox.play(ask(protocol))
+      return await openRun(ask(protocol))
     } catch (error) {
       await this.readOutput()
       // The sandbox says itself why it was stopped.

@@ -73,10 +73,8 @@
 </script>
 
 <section class="flight" aria-label="Messages in flight">
-  <div class="bar">
-    <!-- The drawer has a title and a close button of its own. -->
-    {#if !ui.showsDrawer}<h2 class="heading">In flight</h2>{/if}
-    <label class="quiet filter">
+  <div class="row">
+    <label class="quiet">
       <span class="aloud">Which messages</span>
       <select value={filter} onchange={(e) => (flightList.chosen = e.currentTarget.value as Filter)}>
         {#each filters as [one, title] (one)}
@@ -85,14 +83,6 @@
       </select>
       <Icon name="chevron" small />
     </label>
-    {#if !ui.showsDrawer}<button
-        class="icon"
-        aria-label="Close the messages in flight"
-        title="Close the messages in flight (H)"
-        onclick={() => (ui.drawer = null)}
-      >
-        <Icon name="close" small />
-      </button>{/if}
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
   <div
@@ -144,7 +134,7 @@
       {/if}
       {#if list.matching > PAGE}
         {const { offset, matching } = $derived(list)}
-        <p class="pages">
+        <p class="row mute">
           <button class="ghost" disabled={!offset} onclick={() => turnTo(Math.max(0, offset - PAGE))}>
             Earlier
           </button>
@@ -165,24 +155,13 @@
   </div>
   <p class={['status', note?.isError && 'error']} role="status">{note?.text || remark}</p>
   {#if mayAct}
-    <div class="foot">
-      <button
-        class="icon"
-        aria-label="Undo the latest action"
-        title="Undo the latest action (U)"
-        disabled={!run.state?.undoable}
-        onclick={() => void flightList.undo()}
-      >
-        <Icon name="undo" />
-      </button>
-      <label class="quiet hold">
-        <span class="aloud">How long Hold delays a message</span>
-        <select bind:value={flightList.holdS}>
-          {#each HOLDS_S as seconds (seconds)}<option value={seconds}>Hold for {seconds} s</option>{/each}
-        </select>
-        <Icon name="chevron" small />
-      </label>
-    </div>
+    <label class="quiet">
+      <span class="aloud">How long Hold delays a message</span>
+      <select bind:value={flightList.holdS}>
+        {#each HOLDS_S as seconds (seconds)}<option value={seconds}>Hold for {seconds} s</option>{/each}
+      </select>
+      <Icon name="chevron" small />
+    </label>
   {/if}
 </section>
 {#if pointedRow}<Marker row={pointedRow} {shown} />{/if}
@@ -194,34 +173,19 @@
     flex-direction: column;
     min-width: 0;
     min-height: 0;
-    container-type: inline-size;
   }
-  .bar,
-  .foot {
-    flex: none;
-    display: flex;
-    align-items: center;
-    gap: 4px;
-    padding: 2px 4px;
-  }
-  .bar {
-    padding-left: 12px;
+  .row {
     border-bottom: 1px solid var(--line);
   }
-  h2 {
-    flex: none;
-  }
   .quiet {
-    min-width: 0;
+    align-self: start;
     height: 34px;
+    min-width: 0;
+    margin: 2px 4px;
     color: var(--ink-2);
   }
   select {
     field-sizing: content;
-  }
-  .bar > .icon,
-  .hold {
-    margin-left: auto;
   }
   .body {
     position: relative;
@@ -238,12 +202,6 @@
     padding: 8px 12px;
     color: var(--ink-2);
   }
-  .pages {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    color: var(--ink-2);
-  }
   .status {
     flex: none;
     padding: 4px 12px;
@@ -257,8 +215,5 @@
   }
   .error {
     color: var(--wrong-ink);
-  }
-  .foot .icon:disabled {
-    color: var(--line-2);
   }
 </style>

@@ -124,15 +124,6 @@
     font-weight: 650;
     color: var(--wrong-ink);
   }
-  @container (min-width: 700px) {
-    li {
-      grid-template-columns: 15em minmax(0, 1fr) auto;
-      padding-block: 3px;
-    }
-    .more {
-      grid-area: 1 / 2;
-    }
-  }
   @media (pointer: coarse) {
     button {
       height: 36px;

@@ -116,11 +116,6 @@ class FlightList {
     return outcome.ok
   }
 
-  async undo(): Promise<void> {
-    const outcome = await session.go('undo')
-    this.say(outcome.ok ? '' : `${capitalise(outcome.problem.message)}.`, !outcome.ok)
-  }
-
   /** The messages that a step of the time controls stops at: those that the filter lets through. */
   get sought(): { sends: string[]; node: string | null } {
     return { sends: namesOf(this.filter, this.kinds), node: this.node }

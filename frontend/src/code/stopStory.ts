@@ -1,0 +1,30 @@
+/** What the story line says when a step or a breakpoint has stopped the run at a rule. */
+import type { Story } from '../story/scene'
+import { nodeWords, say, sentence, type Name } from '../story/words'
+import type { MessageValue, RuleCall } from '../wire/messages.gen'
+import { callText } from './calls'
+
+/** The declared style has the number of a publication in a field of that name, and a class prints it as `p3`. */
+function publicationIn(message: MessageValue | null): string | undefined {
+  const numbers = message?.fields.map(({ name, value }) =>
+    (name === 'publication' ? /^([1-9]\d*)$/ : /^p(\d+)$/).exec(value),
+  )
+  return numbers?.find((match) => match)?.[1]
+}
+
+/** `line`: of the breakpoint at which the run has stopped. `canReturn`: the owner is looking at the past. */
+export function stopStory(call: RuleCall, name: Name, line: number | undefined, canReturn: boolean): Story {
+  const { node, cause, sender, message, rule } = call
+  const number = publicationIn(message)
+  const what = number ? `publication ${number}` : (message?.name ?? 'a message')
+  const words =
+    cause === 'message' && sender !== null
+      ? sentence(say`${nodeWords(node, name)} got ${what} from ${nodeWords(sender, name)}`)
+      : [callText(call, name)]
+  const text = line
+    ? `The run stopped at your breakpoint in line ${line}.`
+    : `The run is paused after ${rule ? `the rule ${rule.function}` : 'this event'}.`
+  const link = canReturn ? ({ label: 'Back to now' } as const) : undefined
+  // The Code view announces the event, so the story has no key of its own.
+  return { main: { key: '', words }, status: { glyph: 'info', lead: '', text, details: [], link } }
+}
