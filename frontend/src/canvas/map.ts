@@ -167,7 +167,7 @@ export class TopologyView extends Picture {
     }
     if (!this.world || !this.state || size.width < 8 || size.height < 8) return
     const { panned, gliding } = view.step(wall)
-    if (this.flights) paths.read(this.flights, this.kinds, now)
+    this.read(now)
     this.absorb()
     const { scene } = this
     if (!scene) return
@@ -209,6 +209,7 @@ export class TopologyView extends Picture {
     const fresh = this.scene === null
     const scene = (this.scene ??= createScene(world, state, view.camera, view.layout, this.theme))
     scene.quiet = this.quiet
+    scene.control = this.details.control
     scene.marked = this.marked
     const print = fingerprint(state)
     if (state.places && state.places !== this.places) {

@@ -193,8 +193,8 @@ export class OverlayView extends Picture {
         this.painted = -Infinity // a resized canvas is black, so it cannot wait for its turn
       }
     if (!this.world || !this.state || width < 40 || height < 40) return
-    const { paths, flights, sprites } = this
-    if (flights) paths.read(flights, this.kinds, now)
+    const { paths, sprites } = this
+    this.read(now)
     this.absorb(this.world, this.state, width, height)
     const { figure } = this
     if (!figure) return
@@ -279,6 +279,7 @@ export class OverlayView extends Picture {
       ),
       history: this.options.history ?? new Attachments(),
       wrongMask: this.wrongMask,
+      numbered: this.details.positions,
       box: {
         left: x + PADDING,
         top: y + PADDING,

@@ -1,7 +1,8 @@
 /** What the pictures of a network and of an overlay share: the columns they read, and the paths of publications. */
 import { endsAt, type Flights, type MessageKind, type State, type World } from '../run/model'
+import { ALL_DETAILS, reduced, type Details } from './details'
 import { linkBetween } from './failures'
-import type { Focus } from './map/names'
+import type { Focus, Note } from './map/names'
 import type { DrawnMessage, MessageSprites } from './messageSprites'
 import { UNMARKED, type Marked } from './named'
 import { along, apart, distanceToCurve, type Curve } from './overlay/curve'
@@ -21,7 +22,10 @@ export abstract class Picture {
   readonly paths = new Paths()
   protected theme = readTheme(null)
   protected world: World | null = null
+  /** The state as it is drawn: that of the run, or a copy without some details. */
   protected state: State | null = null
+  private source: State | null = null
+  protected details = ALL_DETAILS
   flights: Flights | null = null
   kinds: readonly MessageKind[] = []
   protected selected: Pointed | null = null
@@ -35,6 +39,7 @@ export abstract class Picture {
   /** What the pointer is on in this picture, as JSON. */
   private underPointer = 'null'
   private pointed: readonly number[] = []
+  private notes: readonly Note[] = []
 
   /** Reads the colours again after a change of the theme. */
   abstract setTheme(): void
@@ -93,9 +98,10 @@ export abstract class Picture {
     this.refocus()
   }
 
-  /** Names these nodes, however small the picture is. */
-  name(nodes: readonly number[]): void {
+  /** Names these nodes, however small the picture is. The map also writes the `notes`. */
+  name(nodes: readonly number[], notes: readonly Note[]): void {
     this.pointed = nodes
+    this.notes = notes
     this.refocus()
   }
 
@@ -197,6 +203,7 @@ export abstract class Picture {
       message: hovered?.message ?? selected?.message ?? -1,
       publisher: this.paths.publisher,
       pointed: this.pointed,
+      notes: this.notes,
     }
   }
 
@@ -214,8 +221,24 @@ export abstract class Picture {
   }
 
   setState(state: State): void {
-    this.state = state
+    const { details } = this
+    this.source = state
+    this.state = details.tree && details.control ? state : reduced(state, details)
     this.seen.state = -1
+  }
+
+  setDetails(details: Details): void {
+    this.details = details
+    if (this.source) this.setState(this.source)
+    this.setTheme()
+  }
+
+  /** Reads what the run has received since the last frame. */
+  protected read(now: number): void {
+    const { state, source, flights } = this
+    if (state && source && state.version !== source.version)
+      Object.assign(state, reduced(source, this.details))
+    if (flights) this.paths.read(flights, this.kinds, now)
   }
 
   setFlights(flights: Flights, kinds: readonly MessageKind[]): void {

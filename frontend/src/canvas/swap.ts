@@ -22,6 +22,7 @@ export class SwapView {
   private shown: { frame: Frame; moment: Moment } | null = null
   private wall = performance.now()
   private waited = 0
+  private inputs: unknown[] = []
 
   /** @param progress 0 at the map, 1 at the ring */
   constructor(
@@ -47,6 +48,9 @@ export class SwapView {
     this.wall = wall
     const step = goal === null ? 0 : ((goal ? 1 : -1) * passed) / LASTS[goal]
     const progress = clamp(this.progress + step)
+    // A lesson holds the swap for minutes, so a frame is painted only if it differs from the previous frame.
+    const inputs = [progress, now, map.scene, map.framing, ring.figure, ring.paths.version]
+    if (inputs.every((input, i) => input === this.inputs[i])) return
     const frame = frameOf(map, ring, progress)
     if (!frame) {
       this.waited += passed
@@ -54,6 +58,7 @@ export class SwapView {
       return
     }
     this.progress = progress
+    this.inputs = inputs
     const moment = { now, speed, reducedMotion: false }
     this.shown = { frame, moment }
     layer.resize(map.size.width, map.size.height, Math.min(2, devicePixelRatio || 1))

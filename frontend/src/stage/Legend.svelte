@@ -1,11 +1,14 @@
 <!-- The symbols that the pictures use at the moment. The palette opens the list of all symbols. -->
 <script lang="ts">
+  import { hasGreen } from '../canvas/map/wave'
   import { lossReasons } from '../run/measures/losses'
   import { outcomeOf } from '../run/measures/outcome'
   import { FLAG, nodeCount } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import type { Glyph } from '../run/symbols'
   import { comparison } from '../state/comparison.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { showsTree } from '../state/picture.svelte'
   import { panes } from '../structure/panes.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
@@ -15,27 +18,41 @@
   const hasCorrupted = ({ summary, model }: Run): boolean =>
     Boolean(summary) && model.state.flags.some((flags) => flags & FLAG.alive && flags & FLAG.corrupted)
 
+  const marksWrong = ({ hunting }: Run): boolean => !hunting && ui.shows('control')
+  const hasMap = $derived(panes.shown !== 'overlay')
+  const hasTree = (shown: Run): boolean => shown.builds('tree') && (panes.shown !== 'network' || showsTree())
+
   /** In the order in which they stay when the row is too short. */
   const SYMBOLS: [Glyph, string, isUsed: (shown: Run) => unknown][] = [
     ['subscriber', 'subscriber', ({ summary }) => summary?.subscribers],
     ['delivered', 'got the publication', hasDelivered],
     ['corrupted', 'corrupted', hasCorrupted],
-    ['wrong', 'wrong state', ({ summary, hunting }) => !hunting && summary?.lost],
+    ['wrong', 'wrong state', (shown) => marksWrong(shown) && shown.summary?.lost],
     [
       'learning',
       'wrong in an upper layer',
-      ({ summary, hunting }) => !hunting && summary && summary.wrong > summary.lost,
+      (shown) => marksWrong(shown) && shown.summary && shown.summary.wrong > shown.summary.lost,
+    ],
+    [
+      'learned',
+      'just updated',
+      (shown) =>
+        marksWrong(shown) &&
+        hasMap &&
+        shown.summary &&
+        !shown.world.corners?.length &&
+        hasGreen(shown.model.state),
     ],
     ['failed', 'switched off', ({ summary, world }) => summary && summary.alive < nodeCount(world)],
-    ['broker', 'broker', (shown) => shown.builds('brokers')],
-    ['root', 'root', (shown) => shown.builds('tree')],
+    ['broker', 'broker', (shown) => shown.builds('brokers') && showsTree()],
+    ['root', 'root', hasTree],
     [
       'step',
       'a step between two positions of one node',
       (shown) => shown.builds('ring') && panes.shown !== 'network' && shown.publications.length,
     ],
-    ['tree', 'tree link', (shown) => shown.builds('tree')],
-    ['quality', 'link quality', ({ world }) => world.quality],
+    ['tree', 'tree link', hasTree],
+    ['quality', 'link quality', ({ world }) => hasMap && world.quality],
   ]
   const used = $derived(SYMBOLS.filter(([, , isUsed]) => comparison.runs.some(isUsed)))
   /** What the radio has lost in this run. */

@@ -14,11 +14,12 @@
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { countOf, panes } from '../structure/panes.svelte'
   import PaneFrame from '../structure/PaneFrame.svelte'
   import Annotations from './Annotations.svelte'
   import StillNetwork from './StillNetwork.svelte'
   import { wrongNodesText } from './wrongNodes'
-  import { describePicture, followPage, inputOf, paintRun, tinting } from '../state/picture.svelte'
+  import { describePicture, followPage, inputOf, paintRun, showsTree, tinting } from '../state/picture.svelte'
 
   interface Props {
     hidden?: boolean
@@ -93,6 +94,7 @@
   followPage(
     () => view,
     () => shown,
+    showsTree,
   )
   $effect(() => {
     if (host && view) describePicture(host, shown === run ? 'network' : shown.session, label, `${uid}-text`)
@@ -107,6 +109,7 @@
     return (
       `${size}, ${count(summary.alive)} up; ${plural(summary.links, 'link')}; ${summary.subscribers} subscribe; ` +
       (run.hunting ? 'a fault is hidden. ' : `${wrongNodesText(summary)}. `) +
+      ui.labels.map((note) => `${note.at.map((id) => shown.name(id)).join('–')}: ${note.text}. `).join('') +
       'Arrow keys move between nodes, Enter goes to the actions, ? lists the keys.'
     )
   })
@@ -122,9 +125,10 @@
 <PaneFrame
   kind="map"
   {label}
-  title="Network"
-  hint={explains ? hint : size}
-  brief={explains && !ui.drawer && !media.phone ? brief : size}
+  title={ui.parts && panes.shown !== 'both' && !ui.shows('count') ? '' : 'Network'}
+  count={countOf(shown)}
+  hint={ui.parts ? '' : explains ? hint : size}
+  brief={ui.parts ? '' : explains && !ui.drawer ? brief : size}
   onfit={zoomed ? () => view?.fit() : null}
   {hidden}
 >

@@ -2,26 +2,24 @@
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
   import type { Picture } from '../canvas/picture'
-  import type { Point } from '../canvas/types'
+  import type { Anchor } from '../canvas/types'
   import { run } from '../run/run.svelte'
 
   let { id, view, fails = false }: { id: string; view: Picture; fails?: boolean } = $props()
 
-  let at = $state.raw<Point | null>(null)
-  let radius = $state(0)
+  let at = $state.raw<Anchor | null>(null)
   $effect(() =>
     onTick(() => {
       const node = run.indexOf(id)
-      const now = node < 0 ? null : view.screenOf(node)
-      radius = view.spots().find((spot) => spot.node === node)?.r ?? 0
-      if (now === null || at === null || Math.hypot(now.x - at.x, now.y - at.y) > 0.5) at = now
+      const now = node < 0 ? null : view.anchorOf({ node })
+      if (!now || !at || Math.hypot(now.x - at.x, now.y - at.y, now.r - at.r) > 0.5) at = now
     }),
   )
 </script>
 
 {#if at}<i
     style:translate="{at.x}px {at.y}px"
-    style:--radius="{radius}px"
+    style:--radius="{at.r}px"
     class={{ fails }}
     data-testid={fails ? 'failing-node' : 'pointed'}
     aria-hidden="true"
@@ -29,14 +27,13 @@
 
 <style>
   i {
-    --least: 56px;
-    --size: max(var(--least), 2 * var(--radius) + 12px);
+    --size: max(36px, 2 * var(--radius) + 2px);
     position: absolute;
     z-index: 3;
     width: var(--size);
     height: var(--size);
     margin: calc(var(--size) / -2);
-    border: 3px solid var(--sub);
+    border: 2.5px solid var(--sub);
     border-radius: 50%;
     pointer-events: none;
   }
@@ -44,11 +41,5 @@
     border-color: var(--wrong-ink);
     border-style: dashed;
     scale: 1.15;
-  }
-  @media (max-width: 899px) {
-    i {
-      --least: 26px;
-      border-width: 2px;
-    }
   }
 </style>

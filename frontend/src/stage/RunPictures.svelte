@@ -18,7 +18,7 @@
   import Annotations from './Annotations.svelte'
   import NetworkPane from './NetworkPane.svelte'
   import { sideBySide } from './sideBySide'
-  import { unfoldingOf, type Unfolding } from './unfolding'
+  import { HALFWAY, unfoldingOf, type Unfolding } from './unfolding'
 
   /** `shown` stays the same. */
   let { shown }: { shown: Run } = $props()
@@ -36,7 +36,10 @@
 
   let started = $state.raw<Unfolding | null>(null)
   let progress = $state(0)
-  const unfolding = $derived(started && progress !== started.goal ? started : null)
+  const holds = $derived(panes.holdsUnfolding && overlay === 'ring')
+  const unfolding = $derived(
+    holds ? unfoldingOf('network', 'overlay') : started && progress !== started.goal ? started : null,
+  )
   /** The panes move to their new places instead of jumping. */
   let glides = $state(false)
 
@@ -61,6 +64,12 @@
     if (held === null) return
     untrack(() => unfold(unfoldingOf('network', 'both')))
     progress = held
+  })
+  $effect.pre(() => {
+    if (!holds) return
+    untrack(() => unfold(unfoldingOf('network', 'overlay')))
+    progress = HALFWAY
+    return () => (started = null)
   })
   $effect(() => {
     introduction.unfolded = unfolding ? progress : 1
@@ -104,9 +113,9 @@
 </script>
 
 <div
-  class={['pictures', split && 'split', height > width && 'upright', glides && 'glides']}
+  class={['pictures', split && 'split', height > width && 'upright', glides && 'glides', holds && 'held']}
   data-pane={pane}
-  data-swap={unfolding && (progress < 0.5 ? 'network' : 'overlay')}
+  data-swap={unfolding && (progress <= HALFWAY ? 'network' : 'overlay')}
   data-place={unfolding?.place}
   bind:clientWidth={width}
   bind:clientHeight={height}
@@ -125,7 +134,7 @@
         {shown}
         {map}
         ring={structure}
-        goal={introduction.held === null ? unfolding.goal : null}
+        goal={introduction.held === null && !holds ? unfolding.goal : null}
         bind:progress
         bind:view={swap}
       />
@@ -178,7 +187,8 @@
     border-width: 1px 0 0;
   }
   /* Below the animation only the nearer picture is visible, and beside the other pane only the pane's own picture. */
-  [data-place='whole'] > :global(.pane),
+  [data-place='whole']:not(.held) > :global(.pane),
+  .held > :global(.pane.structure),
   [data-place='map'] > :global(.pane.map),
   [data-place='structure'] > :global(.pane.structure),
   .unfolding {

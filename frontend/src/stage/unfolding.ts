@@ -8,6 +8,9 @@ export interface Unfolding {
   place: 'map' | 'structure' | 'whole'
 }
 
+/** A lesson holds the unfolding here: the walk around the tree is complete, and has not opened yet. */
+export const HALFWAY = 0.52
+
 /** Beside a picture that stays, the other pane begins or ends as a copy of that picture. */
 export function unfoldingOf(from: Pane, to: Pane): Unfolding {
   if (to === 'overlay') return { goal: 1, place: 'whole' }

@@ -45,13 +45,17 @@ export function describePicture(host: HTMLElement, id: string, label: string, te
   surface.setAttribute('aria-describedby', text)
 }
 
-/** In the first minute and for a projector, only publications are drawn in flight, and none while the introduction hides them. */
+/** A lesson's step needs the tree to show how it unfolds. */
+export const showsTree = (): boolean => ui.shows('tree') || ui.shows('unfolding')
+
+/**
+ * A lesson's step says whether control messages are drawn in flight. Otherwise only publications are drawn in the first
+ * minute and for a projector, and no messages while the introduction hides them.
+ */
 function shownKinds({ kinds }: Run): MessageKind[] {
-  const calm = ui.presenting || introduction.chapter !== null
-  return kinds.map((kind) => ({
-    ...kind,
-    hidden: introduction.hidesMessages || (calm && kind.shape !== 'publication'),
-  }))
+  const calm = !ui.parts && (ui.presenting || introduction.chapter !== null)
+  const drawn = { publication: true, subscription: !calm, structure: !calm && ui.shows('control') }
+  return kinds.map((kind) => ({ ...kind, hidden: introduction.hidesMessages || !drawn[kind.shape] }))
 }
 
 /** The picture that got the latest press of a key or of the pointer. */
@@ -105,8 +109,14 @@ export const inputOf = (shown: Run): Required<Pick<PictureOptions, 'onPick' | 'o
   },
 })
 
-/** Keeps theme, highlights and publication of a picture up to date. Called while a component is set up. */
-export function followPage(view: () => Picture | undefined, shown: () => Run): void {
+/**
+ * Keeps the theme, the details, the highlights and the publication of a picture up to date. Call it while a component is
+ * set up. `tree` says whether the picture shows the tree and the roles of nodes.
+ */
+export function followPage(view: () => Picture | undefined, shown: () => Run, tree = () => true): void {
+  $effect(() =>
+    view()?.setDetails({ tree: tree(), positions: ui.shows('positions'), control: ui.shows('control') }),
+  )
   $effect(() => {
     void [theme.name, ui.presenting]
     view()?.setTheme()
@@ -115,15 +125,19 @@ export function followPage(view: () => Picture | undefined, shown: () => Run): v
   $effect(() => view()?.select(picked.message?.shown === shown() ? picked.pointed : shown().selection))
   $effect(() => {
     void shown().world
-    view()?.name(ui.pointed.map((id) => shown().indexOf(id)))
+    const nodes = (ids: readonly string[]): number[] => ids.map((id) => shown().indexOf(id))
+    view()?.name(
+      nodes(ui.pointed),
+      ui.labels.map(({ at, text }) => ({ at: nodes(at), text })),
+    )
   })
   $effect(() => {
     const { state, world } = shown()
-    const special = world.n ? (state?.special ?? []) : []
+    const special = world.n && tree() ? (state?.special ?? []) : []
     view()?.setRoles(special.map(({ node, role, of }) => [shown().indexOf(node), `${role} for ${of}`]))
   })
   $effect(() => view()?.setPlaying(run.state?.playing ?? false))
   $effect(() => view()?.setKinds(shownKinds(shown())))
-  $effect(() => view()?.paths.showOlder(introduction.chapter === null))
+  $effect(() => view()?.paths.showOlder(!introduction.chapter && !ui.parts))
   $effect(() => view()?.setPublication(run.shownPublication))
 }

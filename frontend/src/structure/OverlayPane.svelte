@@ -7,9 +7,11 @@
   import { comparison } from '../state/comparison.svelte'
   import { FLAG } from '../run/model'
   import type { Run } from '../run/run.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { describePicture, followPage, inputOf, paintRun } from '../state/picture.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import PaneFrame from './PaneFrame.svelte'
+  import { countOf, panes } from './panes.svelte'
   import { STRUCTURE_WORDS } from './words'
 
   interface Props {
@@ -77,6 +79,7 @@
     if (hasAside && name === 'ring' && shown.world.n <= LARGE)
       return 'Nodes inside the circle have no position on the ring.'
     if (partitioned && name === 'ring') return 'Each partition has its own ring.'
+    if (ui.parts) return ''
     return large && size && shown.world.n > LARGE ? `${size}. ${large}` : usual
   })
 </script>
@@ -85,8 +88,9 @@
   kind="structure"
   {label}
   title={structure.title}
+  count={panes.shown === 'overlay' ? countOf(shown) : ''}
   {hint}
-  brief={size}
+  brief={ui.shows('positions') ? size : ''}
   onfit={zoomed ? () => view?.fit() : null}
 >
   <div class="host" bind:this={host}></div>

@@ -8,6 +8,8 @@
     /** The name for screen readers, which also says to which run the pane belongs. */
     label: string
     title: string
+    /** A result that stands beside the title, however narrow the pane is. */
+    count: string
     hint: string
     /** Replaces the hint in a narrow pane. */
     brief: string
@@ -16,12 +18,13 @@
     hidden?: boolean
     children: Snippet
   }
-  let { kind, label, title, hint, brief, onfit, hidden = false, children }: Props = $props()
+  let { kind, label, title, count, hint, brief, onfit, hidden = false, children }: Props = $props()
 </script>
 
 <section class={['pane', kind]} aria-label={label} {hidden}>
   <p class="caption">
     <b>{title}</b>
+    {#if count}<b class="count" data-testid="count">{count}</b>{/if}
     <span class="hint">{hint}</span>
     <span class="brief">{brief}</span>
   </p>
@@ -51,6 +54,9 @@
   }
   b {
     font-weight: 650;
+  }
+  .count {
+    color: var(--pub);
   }
   span {
     min-width: 0;

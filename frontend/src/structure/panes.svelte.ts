@@ -1,4 +1,6 @@
 /** Which pictures the stage shows. `ui.pane` holds only the user's choice, and everything else is derived here. */
+import { sendsText } from '../run/measures/outcome'
+import type { Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { introduction } from '../state/introduction.svelte'
@@ -32,9 +34,22 @@ class Panes {
     if (!this.structures.length) return 'network'
     if (introduction.chapter) return introduction.chapter === 'ring' ? 'both' : 'network'
     // A node is placed on the map.
-    if (ui.placing && ui.pane === 'overlay') return 'network'
-    return ui.pane ?? (comparison.compares || (this.cramped && !embedding) ? 'network' : 'both')
+    const pane = ui.pane ?? this.usual()
+    return ui.placing && pane === 'overlay' ? 'network' : pane
   })
+
+  /** A lesson's step holds the unfolding halfway, until the user chooses a picture. */
+  readonly holdsUnfolding = $derived(
+    Boolean(ui.parts?.includes('unfolding')) && !ui.pane && !ui.placing && this.structures[0] === 'ring',
+  )
+
+  /** The pictures that are shown until the user chooses. */
+  private usual(): Pane {
+    if (!ui.parts) return comparison.compares || (this.cramped && !embedding) ? 'network' : 'both'
+    // The unfolding lies above the map, which takes the clicks.
+    if (!ui.shows('ring') || this.holdsUnfolding) return 'network'
+    return ui.shows('map') ? 'both' : 'overlay'
+  }
 
   /** Chooses the next option of the switch; false: there is no switch. */
   next(): boolean {
@@ -47,3 +62,10 @@ class Panes {
 }
 
 export const panes = new Panes()
+
+/** The transmissions of the latest publication, if a lesson's step asks for that count. */
+export function countOf({ publications }: Run): string {
+  if (!ui.parts?.includes('count')) return ''
+  const latest = publications.at(-1)
+  return latest ? sendsText(latest) : '0 transmissions so far'
+}

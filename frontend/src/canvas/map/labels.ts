@@ -105,7 +105,7 @@ export class Labels {
     let least = Infinity
     // Among symbols the publisher is hard to find, so its name moves out of a crowd instead of being left out.
     const staysNear = label.optional && (scene.font > 0 || label.ink !== 'pub')
-    for (const place of candidates(gap, scene.font > 0)) {
+    for (const place of candidates(gap, scene.font > 0, label.size)) {
       let cost = place.far ? 10 + place.far / 8 : 0
       if (cost - KEEP >= least || (staysNear && place.far)) break
       const wanted = boxOf(x, y, place, width, label.size)
@@ -145,14 +145,15 @@ function keptFree(scene: Scene): Box[] {
 }
 
 /** The places for a name, the nearest first. The captions of named nodes stand `below` them if they can. */
-function candidates(gap: number, below: boolean): Place[] {
+function candidates(gap: number, below: boolean, size: number): Place[] {
   const near = gap * 0.7
+  const under = { dx: 0, dy: gap + Math.max(10, size), align: 'center' } as const
   return [
-    ...(below ? [{ dx: 0, dy: gap + 10, align: 'center' } as const] : []),
+    ...(below ? [under] : []),
     { dx: gap, dy: 4, align: 'left' },
     { dx: -gap, dy: 4, align: 'right' },
     { dx: 0, dy: -gap, align: 'center' },
-    { dx: 0, dy: gap + 10, align: 'center' },
+    under,
     { dx: near, dy: -near, align: 'left' },
     { dx: -near, dy: near + 9, align: 'right' },
     { dx: -near, dy: -near, align: 'right' },

@@ -16,6 +16,15 @@ export interface Name {
   optional?: boolean
 }
 
+/** A lesson's words beside a node, or beside the link between two nodes. */
+export interface Note {
+  at: readonly number[]
+  text: string
+}
+
+/** The size of a note, px. */
+export const noteSize = ({ r, font, theme }: Scene): number => (font && r > 16 ? 16 : 13) * theme.scale
+
 export interface Focus {
   /** -1: none. */
   node: number
@@ -27,6 +36,7 @@ export interface Focus {
   publisher: number
   /** The nodes that a lesson is about. */
   pointed?: readonly number[]
+  notes?: readonly Note[]
 }
 
 /** Below this width only selected, pointed, hovered and failed nodes are named. */
@@ -51,6 +61,15 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     const name = namedInside(scene, node) ? '' : (world.names[node] ?? '')
     const px = (font ? captionSize(r) : size) * scene.theme.scale
     if (caption || name) names.set(node, { node, name, caption, ink, size: px, weight, optional })
+  }
+  for (const {
+    at: [node = -1, other],
+    text,
+  } of focus.notes ?? []) {
+    if (node < 0 || other !== undefined) continue
+    const name = namedInside(scene, node) ? '' : world.names[node]!
+    const ink = focus.pointed?.includes(node) ? 'sub' : 'ink-2'
+    names.set(node, { node, name, caption: text, ink, size: noteSize(scene), weight: 700 })
   }
   add(focus.node, 13, 700)
   for (const v of focus.pointed ?? []) add(v, 13, 700)

@@ -21,7 +21,7 @@ import type { Scene, TintPainter } from './scene'
 import { collectMessages, messageSizes, paintTrails } from './traffic'
 import type { Walking } from './walking'
 import { paintWave, waveState } from './wave'
-import { nodeBoxes, paintWords, shortcutWord } from './words'
+import { nodeBoxes, paintLinkNotes, paintWords, shortcutWord } from './words'
 
 const OVERSCAN = 64
 /** Milliseconds that a link takes at least. Browsers paint later, so most of that cannot be measured. */
@@ -228,12 +228,13 @@ export class Painter {
     const { scene, paths, focus } = m
     const { messageSprites } = this
     paintLinkMarks(ctx, scene, focus)
+    paintLinkNotes(ctx, scene, focus.notes)
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
     if (m.carried) paintCarried(ctx, scene, m.carried)
     const names = this.labels.paint(ctx, scene, namesToShow(scene, focus), m.grid, paths.path, choosePlaces)
     const taken = [...names, ...nodeBoxes(scene)]
-    if (changed) this.word = shortcutWord(scene, taken)
+    if (changed) this.word = focus.notes?.length ? undefined : shortcutWord(scene, taken)
     paintWords(ctx, m, messageSprites, this.word, taken)
     messageSprites.highlight(ctx, scene.theme, focus.message ?? -1)
   }

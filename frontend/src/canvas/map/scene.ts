@@ -43,6 +43,8 @@ export interface Scene {
   walks: boolean
   /** Trails, deliveries and the healing wave are hidden. */
   quiet: boolean
+  /** The losses of control messages are shown. */
+  control: boolean
   /** 1: a broker, where others are clients. */
   serves: Uint8Array
   /** What is marked at each node that moves, and at the publisher: see `badgeOf`. */
@@ -76,6 +78,7 @@ export function createScene(world: World, state: State, camera: Camera, layout: 
     cuts: '',
     walks: world.corners?.length === 4,
     quiet: false,
+    control: true,
     serves: new Uint8Array(n),
     badge: new Int32Array(n),
   }

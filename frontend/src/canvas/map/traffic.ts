@@ -112,6 +112,7 @@ export function collectMessages(
     const angle = Math.atan2(sy[at]! - sy[other]!, sx[at]! - sx[other]!)
     const away = r + arrow + 2
     const of = kinds[losses.kind[k]!]?.shape ?? 'structure'
+    if (of === 'structure' && !scene.control) return
     const reason = LOSSES[losses.reason[k]!] ?? 'loss'
     messageSprites.burst(
       of,

@@ -3,7 +3,7 @@
  * A node that has become correct gets a green flash and then a tint, darker the longer it took.
  * Where nodes are only dots, squares replace both.
  */
-import { FLAG } from '../../run/model'
+import { FLAG, type State } from '../../run/model'
 import { isBlocked } from '../failures'
 import { waitRadius } from '../named'
 import { DOTS, reachOf, type Scene } from './scene'
@@ -12,6 +12,10 @@ import { DOTS, reachOf, type Scene } from './scene'
 const FLASH_S = 0.9
 /** The tint stays so long after everybody has learned, virtual s; a start leaves none. */
 const TINT_S = 12
+
+/** Whether some node has its green flash or tint at the moment of this state. */
+export const hasGreen = ({ t, healing: { learnedAt, since } }: State): boolean =>
+  learnedAt.some((at) => at >= 0 && at <= t && t - at < FLASH_S + (since > 0 ? TINT_S : 0))
 
 export interface WaveState {
   /** Opacity of the tints, 0 … 1; below 0: there is nothing to paint. */

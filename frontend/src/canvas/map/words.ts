@@ -1,11 +1,11 @@
-/** The words on the map that belong to no node: "shortcut" beside a shortcut, and the types of the messages. */
+/** The words on the map that belong to no node: "shortcut", a lesson's notes on links, and the types of the messages. */
 import type { MessageKind } from '../../run/model'
 import type { Box } from '../../util/box'
 import { pillsBeside, type MessageSprites } from '../messageSprites'
 import { boxAround, paintShortcutWord, placeShortcutWord } from '../room'
 import { LinkKind } from '../tree'
 import { drawnLink } from './links'
-import { captionSize } from './names'
+import { captionSize, noteSize, type Note } from './names'
 import { LOOK, type Scene } from './scene'
 
 /** A network with more links is too crowded for the word "shortcut". */
@@ -41,6 +41,30 @@ export function shortcutWord(scene: Scene, taken: readonly Box[]): Box | undefin
   const lines = Array.from(kind, (_, k) => drawnLink(scene, k).curve)
   const shortcuts = lines.filter((_, k) => kind[k] === LinkKind.shortcut)
   return placeShortcutWord(shortcuts, lines, captionSize(scene.r) * theme.scale, boundsOf(scene), taken)
+}
+
+/** Writes each note on a link along the upper side of that link. */
+export function paintLinkNotes(
+  ctx: CanvasRenderingContext2D,
+  scene: Scene,
+  notes: readonly Note[] = [],
+): void {
+  const { sx, sy, theme } = scene
+  for (const {
+    at: [a = -1, b = -1],
+    text,
+  } of notes) {
+    if (a < 0 || b < 0) continue
+    ctx.save()
+    ctx.translate((sx[a]! + sx[b]!) / 2, (sy[a]! + sy[b]!) / 2)
+    ctx.rotate(Math.atan((sy[b]! - sy[a]!) / (sx[b]! - sx[a]!)))
+    ctx.font = `${noteSize(scene)}px ${theme.sans}`
+    ctx.textAlign = 'center'
+    ctx.textBaseline = 'middle'
+    ctx.fillStyle = theme.color['ink-2']
+    ctx.fillText(text, 0, -noteSize(scene))
+    ctx.restore()
+  }
 }
 
 export function paintWords(

@@ -18,6 +18,8 @@ export interface Scene {
   history: Attachments
   /** FLAG.wrong bits of the layer that builds the structure. */
   wrongMask: number
+  /** The positions of a ring have their numbers. */
+  numbered: boolean
   /** The room for it, px. */
   box: Box
 }

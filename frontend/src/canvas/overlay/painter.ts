@@ -102,7 +102,7 @@ function paintOutlines(ctx: CanvasRenderingContext2D, figure: Figure, node: numb
   ctx.font = `700 ${12 * scale}px ${sans}`
   const widthOf = (text: string): number => ctx.measureText(text).width
   const name = scene.world.names[node] ?? ''
-  const labels = drawing.labels?.(own, widthOf) ?? [marks.beside(first, name)]
+  const labels = (scene.numbered && drawing.labels?.(own, widthOf)) || [marks.beside(first, name)]
   const wanted = labels.map((label) => ({ ...label, otherY: label.y, width: widthOf(label.text) }))
   for (const label of apart(wanted, 15 * scale)) writeLabel(ctx, scene, label)
 }

@@ -67,7 +67,7 @@ function draw(scene: Scene): Drawing {
   const room = { width: side, height: side }
   const mark = markSize(scene, room)
   const font = fontOf(scene)
-  const texts = rings.flatMap((one) => textsOf(one, font, mark))
+  const texts = rings.flatMap((one) => textsOf(one, font, mark, scene.numbered))
   const [steps, chords] = [inSeats((one) => one.steps), inSeats((one) => one.chords)]
   const taken: Box[] = texts.map(({ box }) => box)
   const curves = (ways: SeatLink[]): Curve[] => ways.map(({ from, to }) => curve(from, to))

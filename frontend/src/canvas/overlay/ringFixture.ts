@@ -90,5 +90,6 @@ export const sceneOf = (
   nodes: [...world.ids.keys()].filter((v) => state.part[v] === 0),
   history: new Attachments(),
   wrongMask: FLAG.anyWrong,
+  numbered: true,
   box: { left: 10, top: 10, right: width - 10, bottom: height - 10 },
 })

@@ -110,6 +110,7 @@ export function textsOf(
   { g, title }: DrawnRing,
   font: number,
   mark: MarkSize | null,
+  numbered: boolean,
 ): (Label & { box: Box })[] {
   if (!font) return []
   const labels: Label[] = []
@@ -117,7 +118,7 @@ export function textsOf(
   const step = mark && g.pitch > 2 * font ? 1 : tickStep(g.length)
   // On a small circle without names, the numbers would run into each other.
   const every = step * g.pitch < 1.5 * font ? g.length : step
-  for (let p = 0; p < g.length && g.radius; p += every) {
+  for (let p = 0; p < g.length && g.radius && numbered; p += every) {
     // The last number must not run into the 0.
     if (p > 0 && g.length - p < step * 0.4) continue
     const flat = Math.abs(Math.cos(g.angle(p)))

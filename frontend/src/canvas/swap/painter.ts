@@ -215,7 +215,7 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'
   ctx.fillStyle = mixColours(color.focus, color['ink-3'], shape.opened)
-  const numbered = marks.named && drawing.seats.length <= 40 ? drawing.seats.length : 0
+  const numbered = scene.numbered && marks.named && drawing.seats.length <= 40 ? drawing.seats.length : 0
   shape.seats.slice(0, numbered).forEach((seat, at) => {
     const { centre, start, length } = lapOf(drawing.laps, at)!
     if (!seat || length < 2) return

@@ -1,0 +1,30 @@
+/** The details that a lesson's step may leave out of the pictures, and the state as it looks without them. */
+import { FLAG, LINK, type State } from '../run/model'
+
+export interface Details {
+  /** Tree links, the root and other roles. */
+  tree: boolean
+  /** The numbers of a ring's positions. */
+  positions: boolean
+  /** The marks of layers that are not correct yet, and the losses of control messages. */
+  control: boolean
+}
+
+export const ALL_DETAILS: Details = { tree: true, positions: true, control: true }
+
+/** A copy of a state in which nothing is wrong, or which has no tree. The painters then need no special cases. */
+export function reduced(state: State, { tree, control }: Details): State {
+  const { flags, parent, link, broker, ringLength, healing } = state
+  const hidden = (tree ? 0 : FLAG.root) | (control ? 0 : FLAG.anyWrong)
+  return {
+    ...state,
+    flags: flags.map((bits) => bits & ~hidden),
+    ...(!control && { healing: { ...healing, learnedAt: healing.learnedAt.map(() => -1) } }),
+    ...(!tree && {
+      parent: parent.map(() => -1),
+      link: link.map((bits) => bits | LINK.acceptedForth | LINK.acceptedBack),
+      broker: broker.map((_, v) => v),
+      ringLength: ringLength.map(() => 0),
+    }),
+  }
+}
