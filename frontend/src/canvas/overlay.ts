@@ -3,7 +3,7 @@ import { Attachments } from '../run/attachments'
 import { FLAG, type State, type World } from '../run/model'
 import { Camera, zoomed, type Frame } from './camera'
 import { neighbourInDirection } from './direction'
-import type { DrawnLink } from './failures'
+import { isAlive, type DrawnLink } from './failures'
 import { fingerprint } from './fingerprint'
 import { Layer } from './layer'
 import { pressKey } from './map/keyboard'
@@ -11,6 +11,7 @@ import { MessageSprites, pillsBeside } from './messageSprites'
 import type { Curve } from './overlay/curve'
 import type { Drawing, Overlay, Seat } from './overlay/drawing'
 import { Figure } from './overlay/figure'
+import { FEW_NODES } from './overlay/nodes'
 import { paintGround, paintLive } from './overlay/painter'
 import { paintParts, ROW, type OtherPart, type PlacedPiece } from './overlay/parts'
 import { partsOf, type Part } from './overlay/positions'
@@ -23,14 +24,16 @@ import type { Anchor, Direction, Hit, PictureOptions, Point, Spot, Via } from '.
 /** Free space at the edges, px. */
 const PADDING = 10
 const CLOSEST = 24
+/** A smaller picture stays empty, px. */
+const SMALLEST = 40
 /** Each further component needs so much of the picture's shorter side, px. */
 const CELL = 100
 const WHOLE: Frame = { scale: 1, x: 0, y: 0 }
 
 export interface OverlayOptions extends PictureOptions {
   history?: Attachments
-  /** Receives the size of the structure that is shown, in words, and whether some nodes stand aside from it. */
-  onSize?(size: string, hasAside: boolean): void
+  /** Receives the size of the structure that is shown, in words, and why some running nodes stand aside from it. */
+  onSize?(size: string, remark: string): void
 }
 
 export class OverlayView extends Picture {
@@ -53,6 +56,8 @@ export class OverlayView extends Picture {
   private framed = ''
   private wrongMask = FLAG.anyWrong
   private parts: Part[] = []
+  /** The components that the figure was asked to show. */
+  private wantedParts = ''
   private connecting = false
   /** The seat that was picked last. The arrow keys go on from it. */
   private seat = -1
@@ -192,7 +197,7 @@ export class OverlayView extends Picture {
         this.stale.drawing = true
         this.painted = -Infinity // a resized canvas is black, so it cannot wait for its turn
       }
-    if (!this.world || !this.state || width < 40 || height < 40) return
+    if (!this.world || !this.state || Math.min(width, height) < SMALLEST) return
     const { paths, sprites } = this
     this.read(now)
     this.absorb(this.world, this.state, width, height)
@@ -237,12 +242,10 @@ export class OverlayView extends Picture {
     this.drawLive(ctx, figure)
   }
 
-  /** The largest components, as many as the structure can show, but always with that of the selected node or link. */
-  private partsToShow({ from, to }: World, state: State, width: number, height: number): number[] {
+  /** The `most` largest components, but always with that of the selected node or link. */
+  private partsToShow({ from, to }: World, state: State, most: number): number[] {
     const { node, link } = this.focus
     const chosen = (link < 0 ? [node] : [from[link]!, to[link]!]).map((v) => state.part[v])
-    const room = this.connecting ? 1 : Math.floor(Math.min(width, height) / CELL)
-    const most = Math.max(1, Math.min(room, this.overlay.mostParts ?? 1))
     const shown = this.parts.slice(0, most).map(({ part }) => part)
     const wanted = this.parts.find(({ part }) => chosen.includes(part))?.part
     if (wanted !== undefined && !shown.includes(wanted)) shown[shown.length - 1] = wanted
@@ -250,33 +253,48 @@ export class OverlayView extends Picture {
   }
 
   private absorb(world: World, state: State, width: number, height: number): void {
-    if (state.flags.length !== world.n || state.link.length !== world.m) return
+    const side = Math.min(width, height)
+    if (state.flags.length !== world.n || state.link.length !== world.m || side < SMALLEST) return
     const print = this.overlay.timed ? state.version : fingerprint(state)
     const changed = print !== this.seen.state || this.stale.drawing
     if (changed) this.parts = this.overlay.whole ? [] : partsOf(state)
-    const parts = this.partsToShow(world, state, width, height)
-    if (!changed && parts.join() === this.figure?.scene.parts.join()) return
+    const room = this.connecting ? 1 : Math.floor(side / CELL)
+    let parts = this.partsToShow(world, state, Math.max(1, Math.min(room, this.overlay.mostParts ?? 1)))
+    if (!changed && parts.join() === this.wantedParts) return
+    this.wantedParts = parts.join()
+    this.figure = this.layOut(world, state, parts)
+    // A small network rather shows fewer components than nodes that cover each other.
+    while (parts.length > 1 && world.n <= FEW_NODES && this.figure.marks.isCramped) {
+      parts = this.partsToShow(world, state, parts.length - 1)
+      this.figure = this.layOut(world, state, parts)
+    }
+    const { size = '', remark = '' } = this.figure.drawing
+    this.options.onSize?.(size, remark)
+    this.seen.state = print
+    this.stale = { drawing: false, ground: true, live: true }
+  }
+
+  private layOut(world: World, state: State, parts: readonly number[]): Figure {
+    const { width, height } = this.size
     // A low picture has no room for the row of the other components.
     const split = this.parts.length > parts.length && height > 5 * ROW
     const others = new Map<number, OtherPart>()
     for (const one of split ? this.parts : [])
       if (!parts.includes(one.part)) others.set(one.part, { root: one.root, names: [] })
     world.names.forEach((name, v) => {
-      if (state.flags[v]! & FLAG.alive) others.get(state.part[v]!)?.names.push(name)
+      if (isAlive(state, v)) others.get(state.part[v]!)?.names.push(name)
     })
     this.others = [...others.values()]
     const { scale, x, y } = this.zoom
     const framed = [scale, x, y, width, height].join()
     if (framed !== this.framed) this.framing++
     this.framed = framed
-    this.figure = new Figure(this.overlay, {
+    return new Figure(this.overlay, {
       world,
       state,
       theme: this.theme,
       parts,
-      nodes: [...world.ids.keys()].filter(
-        (v) => parts.includes(state.part[v]!) && state.flags[v]! & FLAG.alive,
-      ),
+      nodes: [...world.ids.keys()].filter((v) => parts.includes(state.part[v]!) && isAlive(state, v)),
       history: this.options.history ?? new Attachments(),
       wrongMask: this.wrongMask,
       numbered: this.details.positions,
@@ -287,10 +305,6 @@ export class OverlayView extends Picture {
         bottom: y + height * scale - (split ? ROW : PADDING),
       },
     })
-    const { drawing, seats } = this.figure
-    this.options.onSize?.(drawing.size ?? '', seats.length > drawing.seats.length)
-    this.seen.state = print
-    this.stale = { drawing: false, ground: true, live: true }
   }
 
   private drawGround(ctx: CanvasRenderingContext2D, figure: Figure): void {

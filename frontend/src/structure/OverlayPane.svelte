@@ -3,6 +3,7 @@
   import { onMount, untrack, type Snippet } from 'svelte'
   import { OverlayView } from '../canvas/overlay'
   import type { Overlay } from '../canvas/overlay/drawing'
+  import { FEW_NODES } from '../canvas/overlay/nodes'
   import { OVERLAYS } from '../canvas/overlay/overlays'
   import { comparison } from '../state/comparison.svelte'
   import { FLAG } from '../run/model'
@@ -24,16 +25,12 @@
   let { shown, name, view = $bindable(), children }: Props = $props()
   const uid = $props.id()
 
-  /** The nodes of a larger network have no room for their names. */
-  const LARGE = 40
-
   const structure = $derived(OVERLAYS[name]!)
   const label = $derived(structure.title + (comparison.compares ? ` of ${comparison.titleOf(shown)}` : ''))
   let host: HTMLElement
   let overlay = $state.raw<Overlay | null>()
   let zoomed = $state(false)
-  let size = $state('')
-  let hasAside = $state(false)
+  let [size, remark] = $state(['', ''])
 
   onMount(() => {
     structure.load().then(
@@ -46,10 +43,7 @@
     const made: OverlayView = new OverlayView(host, loaded, {
       ...inputOf(shown),
       history: shown.attachments,
-      onSize: (text, aside) => {
-        size = text
-        hasAside = aside
-      },
+      onSize: (...words) => ([size, remark] = words),
       onCamera: () => (zoomed = made.isMoved),
     })
     view = made
@@ -76,11 +70,10 @@
   const caption = $derived((partitioned && structure.partitioned) || structure.caption)
   const hint = $derived.by(() => {
     const { hint: usual = '', large } = STRUCTURE_WORDS[name] ?? {}
-    if (hasAside && name === 'ring' && shown.world.n <= LARGE)
-      return 'Nodes inside the circle have no position on the ring.'
+    if (remark) return remark
     if (partitioned && name === 'ring') return 'Each partition has its own ring.'
     if (ui.parts) return ''
-    return large && size && shown.world.n > LARGE ? `${size}. ${large}` : usual
+    return large && size && shown.world.n > FEW_NODES ? `${size}. ${large}` : usual
   })
 </script>
 
@@ -95,7 +88,10 @@
 >
   <div class="host" bind:this={host}></div>
   {#if overlay === null}<NotLoaded />{/if}
-  <p id="{uid}-text" class="aloud">{size && `${size}. `}{caption} Arrow keys move from node to node.</p>
+  <p id="{uid}-text" class="aloud">
+    {size && `${size}. `}{caption}
+    {remark} Arrow keys move from node to node.
+  </p>
   {@render children?.()}
 </PaneFrame>
 

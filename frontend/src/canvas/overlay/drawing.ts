@@ -77,6 +77,8 @@ export interface Drawing {
   shortcutWord?: Box | undefined
   /** The size of the structure in words. */
   size?: string
+  /** A sentence that says why some running nodes stand aside. */
+  remark?: string
   /** The room at each seat, px. */
   room: { width: number; height: number }
   /** The ground shows which nodes are wrong. */
@@ -87,8 +89,8 @@ export interface Drawing {
   links?: readonly SeatLink[]
   /** The seats that a link would join if it worked, from its first node to its second; default: the nearest seats. */
   seatsOfLink?(link: number): readonly [number, number] | undefined
-  /** Seats for nodes that the structure does not contain, such as failed nodes, away from `avoid`; default: a row below it. */
-  aside?(nodes: readonly number[], avoid: readonly Point[]): Seat[]
+  /** Seats for the nodes that the structure does not contain, away from `avoid`; default: failed nodes in a row below it. */
+  aside?(avoid: readonly Point[]): Seat[]
   /** Lines and areas below the nodes. */
   paintGround(ctx: CanvasRenderingContext2D): void
   /** Lines and areas that belong to some nodes. */

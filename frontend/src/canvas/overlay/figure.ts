@@ -8,12 +8,10 @@ import type { Hit, Point, Via } from '../types'
 import { FEW_POSITIONS } from './circle'
 import { along, apart, distanceToCurve, straight, type Curve } from './curve'
 import type { Drawing, Overlay, Scene, Seat, SeatLink } from './drawing'
-import { Marks, scaleOf } from './nodes'
+import { FEW_NODES, Marks, MOST_LABELS, scaleOf } from './nodes'
 
 /** Height of the row of nodes below a structure that has no place for them, px. */
 const ROW = 64
-/** Up to so many working nodes that wait for a seat are shown aside. */
-const MOST_WAITING = 12
 /** How far from a seat and from a link the pointer may be, px. */
 const REACH = { mouse: [18, 5], touch: [28, 14], keyboard: [0, 0] } as const
 
@@ -38,9 +36,8 @@ export class Figure {
   ) {
     const { world, box } = scene
     let drawing = overlay.draw(scene)
-    const absent = absentFrom(scene, drawing)
-    const inRow = absent.length > 0 && !drawing.aside
-    if (inRow) drawing = overlay.draw({ ...scene, box: { ...box, bottom: box.bottom - ROW } })
+    const absent = drawing.aside ? [] : absentFrom(scene, drawing)
+    if (absent.length) drawing = overlay.draw({ ...scene, box: { ...box, bottom: box.bottom - ROW } })
     this.ends = overlay.ends
     this.drawing = drawing
     this.sign = 5 * scaleOf(scene)
@@ -49,7 +46,7 @@ export class Figure {
     const others = [...world.from.keys()].filter((k) => hasFailed(scene, k) && !listed.has(k))
     this.seat(drawing.seats)
     const signs = others.flatMap((k) => this.usual(k)).map(({ from, to }) => along(this.curve(from, to), 0.5))
-    this.seat(drawing.aside?.(absent, signs) ?? rowBelow(scene, absent))
+    this.seat(drawing.aside?.(signs) ?? rowBelow(scene, absent))
     for (const k of others) this.failed.push(...this.usual(k))
     this.loose = this.ends === 'positions' ? this.looseLinks() : []
     this.marks = new Marks(scene, drawing, this.seats, (node) => this.seatsOf(node))
@@ -68,7 +65,9 @@ export class Figure {
       const kind = linkKind(world, state, k)
       return kind === LinkKind.tree || kind === LinkKind.shortcut
     }
-    const isAside = (v: number): boolean => (this.seatsOf(v)[0] ?? -1) >= length
+    // On a large ring, the links of many nodes that stand aside would hide these nodes.
+    const fewAside = this.seats.length - length <= MOST_LABELS
+    const isAside = (v: number): boolean => fewAside && (this.seatsOf(v)[0] ?? -1) >= length
     const isWanted = (k: number): boolean => {
       const [a, b] = [world.from[k]!, world.to[k]!]
       return parts.includes(state.part[a]!) && (length <= FEW_POSITIONS || isAside(a) || isAside(b))
@@ -142,7 +141,10 @@ export class Figure {
       reach: number,
     ): number => ways[nearest(ways, distance, reach)]?.link ?? -1
     let seat = nearest(seats, (s) => (s && !isAlive(scene.state, s.node) ? toSeat(s) : Infinity), 8)
-    let k = seat < 0 ? link(this.failed, toSign, this.sign + 2) : -1
+    // A sign may lie on a node, which must still be within reach at its centre.
+    const toNearest = seats.reduce((least, one) => Math.min(least, toSeat(one)), Infinity)
+    const isSmall = marks.named || scene.world.n <= FEW_NODES
+    let k = seat < 0 ? link(this.failed, toSign, Math.min(this.sign + 2, isSmall ? toNearest : Infinity)) : -1
     if (k < 0 && seat < 0) seat = marks.symbolAt(at)
     if (k < 0 && seat < 0) seat = nearest(seats, toSeat, marks.radius + linkReach / 2)
     if (k < 0 && seat < 0) {
@@ -156,13 +158,11 @@ export class Figure {
   }
 }
 
-/** The nodes to show that have no seat: failed nodes, the ends of cut links, and a few that wait for a seat. */
-function absentFrom(scene: Scene, { seats, aside }: Drawing): number[] {
+/** The nodes to show that have no seat: failed nodes, and the ends of cut links. */
+function absentFrom(scene: Scene, { seats }: Drawing): number[] {
   const { world, state, parts } = scene
   const seated = new Set(seats.map((seat) => seat?.node))
-  // On a large ring, a few waiting nodes would only clutter the picture.
-  const waiting = aside && seats.length <= FEW_POSITIONS ? scene.nodes.filter((v) => !seated.has(v)) : []
-  const wanted = new Set(waiting.length > MOST_WAITING ? [] : waiting)
+  const wanted = new Set<number>()
   for (let v = 0; v < world.n; v++) if (!isAlive(state, v)) wanted.add(v)
   for (let k = 0; k < world.m; k++) {
     if (!isCut(scene, k)) continue

@@ -33,6 +33,8 @@ const SMALL = 2
 /** More special nodes than this are drawn as dots. */
 const MOST_SYMBOLS = 80
 const SHORT_RING = 16
+/** A network with up to so many nodes is small: each of its nodes can be followed by eye. */
+export const FEW_NODES = 40
 const DOTS: Partial<Record<number, Ink>> = {
   [LOOK.subscriber]: 'ink',
   [LOOK.wrong]: 'wrong',
@@ -44,7 +46,7 @@ const DOTS: Partial<Record<number, Ink>> = {
 }
 
 /** Up to so many failed nodes and nodes that stand aside are labelled. */
-const MOST_LABELS = 12
+export const MOST_LABELS = 12
 
 /** How much larger than in a thumbnail marks and lines may be, 1 … 2. */
 export function scaleOf({ box, theme }: Scene): number {
@@ -54,7 +56,7 @@ export function scaleOf({ box, theme }: Scene): number {
 
 /** The width of a shortcut, px. */
 export const thinLine = (scene: Scene): number =>
-  scene.nodes.length > 40 ? 0.8 : 0.5 + 0.55 * scaleOf(scene)
+  scene.nodes.length > FEW_NODES ? 0.8 : 0.5 + 0.55 * scaleOf(scene)
 
 /** Writes a label in the current font, with a halo, and moves it sideways into the box if necessary. */
 export function writeLabel(
@@ -117,6 +119,9 @@ export class Marks {
   /** The radius of a plain symbol, and of the symbols that stand out from a crowd, px. */
   private readonly r: number
   private readonly large: number
+  /** The nodes that stand aside are so few that they have labels, or so many that they are dots. */
+  readonly namesAside: boolean
+  private readonly isCrowded: boolean
   private roots: Set<number> | undefined
   /** The marks that are drawn, and the publication that they were chosen for. */
   private chosen: { key: string; marked: Focus['marked'] | null; marks: Mark[] } = {
@@ -134,12 +139,22 @@ export class Marks {
   ) {
     this.size = markSize(scene, drawing.room)
     this.r = Math.min(5, drawing.room.width / 5, drawing.room.height / 5)
-    this.large = Math.max(this.r, (drawing.laps ? 2.2 : 1.4) * scaleOf(scene))
+    // In a small network, a symbol that stands out must not cover the next position.
+    const most = drawing.laps && scene.world.n <= FEW_NODES ? drawing.room.width / 3.5 : Infinity
+    this.large = Math.max(this.r, Math.min(most, (drawing.laps ? 2.2 : 1.4) * scaleOf(scene)))
+    const aside = seats.length - drawing.seats.length
+    this.namesAside = aside <= MOST_LABELS / 2
+    this.isCrowded = this.r < SMALL && aside > MOST_SYMBOLS
     this.radius = this.size?.r ?? Math.max(3, this.r)
   }
 
   get named(): boolean {
     return this.size !== null
+  }
+
+  /** The seats are so close together that plain nodes have no marks. */
+  get isCramped(): boolean {
+    return this.r < SMALL
   }
 
   private get half(): number {
@@ -173,10 +188,19 @@ export class Marks {
     )
   }
 
+  /** Paints a crowd of nodes that stand aside as dots. They belong to the ground, which is painted less often. */
+  paintCrowd(ctx: CanvasRenderingContext2D): void {
+    const side = Math.max(2, Math.min(5, 3 * this.drawing.room.width))
+    ctx.fillStyle = this.scene.theme.color['ink-3']
+    for (const seat of this.isCrowded ? this.seats.slice(this.drawing.seats.length) : [])
+      ctx.fillRect(seat!.x - side / 2, seat!.y - side / 2, side, side)
+  }
+
   /** Whether a seat stands aside, or belongs to a short ring beside a crowded ring. */
   private hasRoom(at: number): boolean {
     const { seats, laps } = this.drawing
-    return at >= seats.length || (this.r < SMALL && (lapOf(laps, at)?.length ?? Infinity) <= SHORT_RING)
+    if (at >= seats.length) return !this.isCrowded
+    return this.r < SMALL && (lapOf(laps, at)?.length ?? Infinity) <= SHORT_RING
   }
 
   /** A ring without names marks each node once, at its first position. The other positions of the node look plain. */
@@ -251,7 +275,7 @@ export class Marks {
     if (
       !this.named &&
       !(traits & (TRAIT.failed | TRAIT.special | TRAIT.publisher)) &&
-      at < this.drawing.seats.length
+      (at < this.drawing.seats.length || !this.namesAside)
     )
       return undefined
     const name = this.named ? '' : `${this.scene.world.names[seat.node]} `

@@ -17,6 +17,7 @@ export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void
   const failed = figure.failed.map((way) => figure.drawn(way))
   figure.drawing.paintGround(ctx)
   paintFailedLines(ctx, figure.scene.theme, failed, thinLine(figure.scene))
+  figure.marks.paintCrowd(ctx)
 }
 
 /** The links that are not part of the ring yet, in the colours of tree links and shortcuts. */
@@ -97,12 +98,13 @@ function paintOutlines(ctx: CanvasRenderingContext2D, figure: Figure, node: numb
     marks.outline(ctx, seat, seat === first)
     ctx.stroke()
   }
+  const isAside = own[0]! >= drawing.seats.length
   // These seats have their names already.
-  if (marks.named || !alive || own[0]! >= drawing.seats.length) return
+  if (marks.named || !alive || (isAside && marks.namesAside)) return
   ctx.font = `700 ${12 * scale}px ${sans}`
   const widthOf = (text: string): number => ctx.measureText(text).width
   const name = scene.world.names[node] ?? ''
-  const labels = (scene.numbered && drawing.labels?.(own, widthOf)) || [marks.beside(first, name)]
+  const labels = (scene.numbered && !isAside && drawing.labels?.(own, widthOf)) || [marks.beside(first, name)]
   const wanted = labels.map((label) => ({ ...label, otherY: label.y, width: widthOf(label.text) }))
   for (const label of apart(wanted, 15 * scale)) writeLabel(ctx, scene, label)
 }

@@ -4,9 +4,8 @@ import { plural } from '../../util/format'
 import { isAlive, linkBetween } from '../failures'
 import { boxAround, placeShortcutWord } from '../room'
 import { LinkKind, linkKind } from '../tree'
-import type { Point } from '../types'
-import { Circle, FEW_POSITIONS } from './circle'
-import { apart, distanceToCurve, straight, trace, type Curve } from './curve'
+import { FEW_POSITIONS, type Circle } from './circle'
+import { straight, trace, type Curve } from './curve'
 import {
   lapOf,
   type Drawing,
@@ -16,6 +15,7 @@ import {
   type Seat,
   type SeatLink,
 } from './drawing'
+import { describeInside, gapInside, placeInside } from './inside'
 import { markSize, scaleOf } from './nodes'
 import { chordOf, ringOf, shortcuts, sizeOf, stepBetween } from './positions'
 import { paintRing, textsOf, type DrawnRing } from './ringGround'
@@ -25,10 +25,6 @@ import { cellsOf, circleIn, fontOf, roomOn } from './ringLayout'
 const ALL_CHORDS = 500
 const SAMPLE = 90
 
-/** The radii of the circles for nodes inside the ring, as shares of its radius, and the places on each circle. */
-const INNER = [0.55, 0.66, 0.4]
-const PLACES = 48
-
 export const RING: Overlay = { ends: 'positions', mostParts: 5, draw }
 
 function draw(scene: Scene): Drawing {
@@ -37,23 +33,32 @@ function draw(scene: Scene): Drawing {
   const several = found.length > 1
   const cells = cellsOf(scene, found)
   const seats: (Seat | undefined)[] = []
+  // The first ring also takes in the failed nodes, and the nodes of components that have no ring in the picture.
+  const guests = [...world.ids.keys()].filter(
+    (v) => !world.removed?.has(v) && !(isAlive(state, v) && parts.includes(state.part[v]!)),
+  )
   const rings = found.map((ring, i): DrawnRing => {
     // A single node beside other components has no ring, whichever positions it still remembers.
-    const alone = several && ring.members === 1
-    const owner = alone ? Int32Array.of(state.part.indexOf(ring.part)) : withFailed(scene, ring.owner)
-    const g = circleIn(scene, cells[i]!, owner.length, several)
+    const alone = several && ring.members === 1 && (i > 0 || !guests.length)
+    const owner = alone
+      ? Int32Array.of(scene.nodes.find((v) => state.part[v] === ring.part)!)
+      : withFailed(scene, ring.owner)
+    const g = circleIn(scene, cells[i]!, owner.length, several, alone)
     const start = seats.length
     owner.forEach((node, p) => seats.push(node < 0 ? undefined : { node, ...g.at(p) }))
     const title = several ? (alone ? 'isolated' : plural(ring.members, 'node')) : ''
-    return { ring, g, owner, start, title, ...linksOf(scene, ring, owner) }
+    return { ring, g, owner, inside: [], start, title, ...linksOf(scene, ring, owner) }
   })
+  const ringWith = (node: number): DrawnRing | undefined => rings[parts.indexOf(state.part[node]!)]
+  const seated = new Set(seats.map((seat) => seat?.node))
+  rings[0]!.inside = guests.filter((v) => !seated.has(v))
+  for (const v of scene.nodes) if (!seated.has(v)) ringWith(v)!.inside.push(v)
   const laps = rings.map(({ ring, g, start }) => ({
     part: ring.part,
     start,
     length: g.length,
     centre: { x: g.cx, y: g.cy },
   }))
-  const ringWith = (node: number): DrawnRing | undefined => rings[parts.indexOf(state.part[node]!)]
   const inSeats = (ways: (ring: DrawnRing) => SeatLink[]): SeatLink[] =>
     rings.flatMap((one) =>
       ways(one).map(({ link, from, to }) => ({ link, from: one.start + from, to: one.start + to })),
@@ -63,7 +68,11 @@ function draw(scene: Scene): Drawing {
     if (!lap || lap !== lapOf(laps, to)) return straight(seats[from]!, seats[to]!)
     return rings[laps.indexOf(lap)]!.g.between(from - lap.start, to - lap.start)
   }
-  const side = Math.min(...rings.map(({ g }) => roomOn(g).width))
+  const pitch = Math.min(...rings.map(({ g }) => roomOn(g).width))
+  const usual = markSize(scene, { width: pitch, height: pitch })
+  const wanted = Math.max(36 * scaleOf(scene), 3.8 * (usual?.half ?? 0))
+  const gaps = rings.map((one) => gapInside(one, wanted))
+  const side = Math.min(pitch, ...gaps.filter((gap) => gap < wanted))
   const room = { width: side, height: side }
   const mark = markSize(scene, room)
   const font = fontOf(scene)
@@ -85,6 +94,7 @@ function draw(scene: Scene): Drawing {
     size: several
       ? plural(new Set(state.part.filter((part) => part >= 0)).size, 'partition')
       : sizeOf(found[0]!),
+    remark: describeInside(scene, rings),
     texts: word ? [...taken, word] : taken,
     shortcutWord: word,
     showsWrong: !mark,
@@ -95,13 +105,10 @@ function draw(scene: Scene): Drawing {
       const [p, q] = (one && chordOf(world, state, one.ring, link)) ?? []
       return one && p !== undefined && q !== undefined ? [one.start + p, one.start + q] : undefined
     },
-    aside: (nodes, avoid) =>
-      placeInside(
-        scene,
-        rings[0]!,
-        nodes,
-        word ? [...avoid, { x: word.left, y: word.top }, { x: word.right, y: word.top }] : avoid,
-      ),
+    aside(signs) {
+      const avoid = word ? [...signs, { x: word.left, y: word.top }, { x: word.right, y: word.top }] : signs
+      return rings.flatMap((one, i) => placeInside(scene, one, gaps[i]!, avoid))
+    },
     paintGround(ctx) {
       for (const one of rings) paintRing(ctx, scene, one, mark !== null)
       ctx.font = `${font}px ${theme.sans}`
@@ -170,47 +177,6 @@ function withFailed({ world, state }: Scene, owner: Int32Array): Int32Array {
     const sides = [owner.at(p - 1)!, owner[(p + 1) % owner.length]!]
     if (sides.includes(-1)) return -1
     return failed.find((v) => sides.every((side) => linkBetween(world, v, side) >= 0)) ?? -1
-  })
-}
-
-/** Seats on smaller circles, each as near as possible to a position of one of the node's neighbours. */
-function placeInside(
-  scene: Scene,
-  { g, owner, chords }: DrawnRing,
-  nodes: readonly number[],
-  avoid: readonly Point[],
-): Seat[] {
-  const { world } = scene
-  if (!nodes.length) return []
-  const near = new Map(nodes.map((v) => [v, 0]))
-  const first = new Map([...owner].map((v, p) => [v, p] as const).reverse())
-  world.from.forEach((a, k) => {
-    const b = world.to[k]!
-    if (near.has(a) && first.has(b)) near.set(a, first.get(b)!)
-    if (near.has(b) && first.has(a)) near.set(b, first.get(a)!)
-  })
-  const gap = 36 * scaleOf(scene)
-  const circles = INNER.map((share) => new Circle(g.cx, g.cy, share * g.radius, PLACES))
-  // A node on a shortcut would seem to be linked to its ends. A large ring has no space between its shortcuts.
-  const lines = g.length > FEW_POSITIONS ? [] : chords.map(({ from, to }) => g.chord(from, to))
-  const places = circles.flatMap((circle, depth) =>
-    Array.from({ length: PLACES }, (_, i) => {
-      const at = circle.at(i)
-      const covers = avoid.some((sign) => apart(sign, at) < (2 * gap) / 3)
-      const onLine = lines.some((line) => distanceToCurve(line, at) < 0.4 * gap)
-      return { at, turn: i / PLACES, cost: (covers ? 4 : 0) + (onLine ? 1 : 0) + 0.05 * depth }
-    }),
-  )
-  return nodes.map((node) => {
-    const wanted = near.get(node)! / Math.max(1, g.length)
-    const costOf = ({ turn, cost }: (typeof places)[number]): number =>
-      cost + Math.min(Math.abs(turn - wanted), 1 - Math.abs(turn - wanted))
-    const { at } = places.reduce((best, place) => (costOf(place) < costOf(best) ? place : best))
-    for (const place of places) {
-      const overlap = 1 - apart(place.at, at) / gap
-      if (overlap > 0) place.cost += 8 * (1 + overlap)
-    }
-    return { node, ...at }
   })
 }
 

@@ -12,7 +12,7 @@ export interface Example {
   walk: number[]
 }
 
-function place(state: State, positions: readonly (readonly number[])[]): void {
+export function place(state: State, positions: readonly (readonly number[])[]): void {
   state.pos = Int32Array.from(positions.flat())
   positions.forEach((own, v) => (state.posStart[v + 1] = state.posStart[v]! + own.length))
 }

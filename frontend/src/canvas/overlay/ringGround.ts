@@ -16,6 +16,8 @@ export interface DrawnRing {
   g: Circle
   /** The node at each position, including failed nodes; -1: none. */
   owner: Int32Array
+  /** The nodes that stand inside the circle. */
+  inside: number[]
   /** The seat of position 0. */
   start: number
   /** What is written below the ring. */
@@ -118,7 +120,8 @@ export function textsOf(
   const step = mark && g.pitch > 2 * font ? 1 : tickStep(g.length)
   // On a small circle without names, the numbers would run into each other.
   const every = step * g.pitch < 1.5 * font ? g.length : step
-  for (let p = 0; p < g.length && g.radius && numbered; p += every) {
+  const end = numbered && g.radius ? g.length : 0
+  for (let p = 0; p < end; p += every) {
     // The last number must not run into the 0.
     if (p > 0 && g.length - p < step * 0.4) continue
     const flat = Math.abs(Math.cos(g.angle(p)))

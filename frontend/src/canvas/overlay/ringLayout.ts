@@ -50,13 +50,16 @@ export function roomOn({ radius, length }: Circle): Drawing['room'] {
 export const rimOf = (mark: MarkSize | null): number =>
   mark ? haloRadius(mark.r) + mark.half - 0.8 * mark.r - 1 : 9
 
-/** The largest circle whose marks and numbers stay inside a cell. With `titled`, it leaves room for a line below. */
-export function circleIn(scene: Scene, cell: Box, length: number, titled: boolean): Circle {
+/**
+ * The largest circle whose marks and numbers stay inside a cell. With `titled`, it leaves room for a line below. The circle
+ * of a node that is `alone` is a point.
+ */
+export function circleIn(scene: Scene, cell: Box, length: number, titled: boolean, alone: boolean): Circle {
   const font = fontOf(scene)
   const { left, top, right } = cell
   const bottom = cell.bottom - (titled ? 1.8 * font : 0)
   const circle = (radius: number): Circle =>
-    new Circle((left + right) / 2, (top + bottom) / 2, length < 2 && titled ? 0 : Math.max(4, radius), length)
+    new Circle((left + right) / 2, (top + bottom) / 2, alone ? 0 : Math.max(4, radius), length)
   // Above and below the circle a number needs its height, and beside the circle its width.
   const wide = 0.62 * font * String(length - 1).length
   const outer = Math.min((right - left) / 2 - wide, (bottom - top) / 2 - font) - (font && 3)

@@ -1,0 +1,140 @@
+/** The ring's pane in every kind of state that a start-up, a healing or a corruption can produce. */
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { contactsOf, FLAG } from '../../run/model'
+import { FakeBrowser } from '../browserFixture'
+import { OverlayView } from '../overlay'
+import { apart } from './curve'
+import { lapOf } from './drawing'
+import { RING } from './ring'
+import { example, failNode, place, type Example } from './ringFixture'
+
+let browser: FakeBrowser
+beforeEach(() => {
+  browser = new FakeBrowser()
+})
+afterEach(() => {
+  vi.unstubAllGlobals()
+  vi.restoreAllMocks()
+})
+
+/** What node v claims instead of its own positions. */
+const CLAIMS: Record<string, (own: number[], v: number) => number[]> = {
+  'their own positions': (own) => own,
+  'no positions': () => [],
+  'position 0': () => [0],
+  'positions of a shorter ring': (own) => [...new Set(own.map((p) => p >> 1))],
+  'impossible positions': (own, v) => (v % 2 ? [1e6] : own),
+  'a mixture': (own, v) => [own, [], [0], [-4, 999], own.map((p) => p + 2)][v % 5]!,
+}
+const PARTS: Record<string, (v: number, n: number) => number> = {
+  connected: () => 0,
+  'two partitions': (v, n) => +(v > 0.6 * n),
+  'seven partitions': (v, n) => (v < n / 2 ? 0 : 1 + (v % 6)),
+  isolated: (v) => v,
+}
+
+function* statesOf(n: number, claims: string): Generator<[string, Example]> {
+  for (const [parts, partOf] of Object.entries(PARTS))
+    for (const length of [0, n, 2 * n - 2, 2e9])
+      for (const failed of [-1, 0]) {
+        const made = example(n)
+        const { world, state } = made
+        state.part.set(world.ids.map((_, v) => partOf(v, n)))
+        world.from.forEach((v, k) => (state.link[k]! &= state.part[v] === state.part[world.to[k]!] ? ~0 : 0))
+        state.ringLength.fill(length)
+        if (failed >= 0) failNode(made, failed)
+        place(
+          state,
+          world.ids.map((_, v) => (v === failed ? [] : CLAIMS[claims]!([...contactsOf(state, v)], v))),
+        )
+        yield [`${parts}, length ${length}, failed ${failed}`, made]
+      }
+}
+
+function shown({ world, state }: Example, width: number, height: number, connecting = false) {
+  browser.resize(width, height)
+  let remark = ''
+  const view = new OverlayView(browser.element(), RING, { onSize: (_, text) => (remark = text) })
+  view.setWorld(world)
+  view.setState(state)
+  view.setConnecting(connecting)
+  view.frame(5)
+  return { view, remark, figure: view.figure!, spots: view.spots() }
+}
+
+const cases = [2, 6, 17, 24].flatMap((n) => Object.keys(CLAIMS).map((claims) => [n, claims] as const))
+
+it.each(cases)(
+  'shows all of %i nodes that claim %s, where their cards say, with a true caption',
+  (n, claims) => {
+    for (const [name, made] of statesOf(n, claims))
+      for (const [width, height, connecting] of [
+        [700, 640, false],
+        [390, 420, false],
+        [700, 640, true],
+      ] as const) {
+        const { state } = made
+        const { view, remark, figure, spots } = shown(made, width, height, connecting)
+        const faults: string[] = []
+        const check = (holds: boolean, fault: string): unknown => holds || faults.push(fault)
+        check(new Set(spots.map(({ node }) => node)).size === n, 'a node is missing')
+        spots.forEach((spot, i) => {
+          const { node, x, y, r } = spot
+          check(Math.min(x, y, width - x, height - y) >= r, `${node} is cut off`)
+          check(JSON.stringify(view.pick(x, y)) === JSON.stringify({ node }), `${node} cannot be clicked`)
+          check(
+            spots.slice(0, i).every((other) => apart(spot, other) >= 2 * r),
+            `${node} hides a node`,
+          )
+        })
+        let anyInside = false
+        figure.seats.forEach((seat, at) => {
+          if (!seat || !(state.flags[seat.node]! & FLAG.alive)) return
+          const own = [...contactsOf(state, seat.node)]
+          const [lap, home] = [
+            lapOf(figure.drawing.laps, at),
+            figure.drawing.laps!.find(({ part }) => part === state.part[seat.node]),
+          ]
+          // An isolated node is a point without a number.
+          if (lap)
+            return check(
+              lap === home && (own.includes(at - lap.start) || !apart(seat, lap.centre)),
+              `${seat.node} is misplaced`,
+            )
+          anyInside = true
+          const holders = own
+            .filter((p) => home && p >= 0 && p < home.length)
+            .map((p) => figure.seats[home!.start + p])
+          check(
+            holders.every((holder) => holder && holder.node !== seat.node),
+            `${seat.node} has a free position`,
+          )
+          const truths = {
+            'no position yet': home && !own.length,
+            'position of another node': holders.length,
+            'beyond the end': home && own.length && !holders.length,
+            'not connected': !home,
+            'no position that fits': home,
+            'no place': true,
+          }
+          return check(
+            Object.entries(truths).some(([words, holds]) => holds && remark.includes(words)),
+            `“${remark}” is false for ${seat.node}`,
+          )
+        })
+        check(anyInside === (remark !== ''), `the caption is “${remark}”`)
+        expect(faults, `${name}, ${width} px`).toEqual([])
+      }
+  },
+)
+
+it.each([210, 2000])('gives each of %i nodes that claim one position a place of its own', (n) => {
+  const made = example(n)
+  place(
+    made.state,
+    made.world.ids.map(() => [0]),
+  )
+  const { view, spots } = shown(made, 700, 640)
+  expect(new Set(spots.map(({ x, y }) => `${Math.round(x / 3)} ${Math.round(y / 3)}`)).size).toBe(n)
+  for (const { node, x, y } of spots.filter((_, i) => i % 50 === 0)) expect(view.pick(x, y)).toEqual({ node })
+})
