@@ -44,6 +44,8 @@
 
   /** The few nodes of a small network are large. */
   function padding(nodes = shown.world.n): Padding {
+    // With room for the walk around the tree, a held unfolding leaves the nodes where they take the clicks.
+    if (panes.holdsUnfolding) return { top: 110, right: 88, bottom: 88, left: 88 }
     const side = (nodes <= 40 ? 44 : 26) - (media.compact ? 8 : 0)
     return { top: side - (media.compact ? 0 : 10), right: side, bottom: side - 4, left: side }
   }
