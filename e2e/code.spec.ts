@@ -94,16 +94,10 @@ test('read the rules, step through them, and find the one that sent a hop @slow'
   await expect(marks.filter({ hasText: forward })).toBeInViewport()
   await expect(marks.filter({ hasText: 'remember(st, v, m.publication, net.now())' })).toHaveCount(1)
   await expect(marks.filter({ hasText: 'net.deliver' })).toHaveCount(0)
-  await expect(view.getByTestId('got')).toContainText('hops = 1')
-  await expect(view.getByTestId('sent')).toContainText(/PUB to all neighbours .*hops\s=\s2/)
-  const next = view.getByTestId('changed').filter({ hasText: 'st.flood.next[v]' })
-  await expect(next).toContainText(/from 0\s+→\s+to 1/)
-  await expect(
-    view
-      .getByTestId('changed-cell')
-      .filter({ hasText: /from 0\s+→\s+1$/ })
-      .first(),
-  ).toBeVisible()
+  await expect(head.getByRole('note')).toContainText('m.hops 1')
+  await expect(marks.filter({ hasText: forward }).getByRole('note')).toHaveText('sent PUB to all neighbours')
+  const next = view.getByRole('cell', { name: '1 was 0', exact: true })
+  await expect(next).toHaveCount(1)
   await expect(page.locator('i', { hasText: /^m$/ })).toHaveCount(0)
   await checkInBothThemes(page, 'the Code view')
 
@@ -121,6 +115,7 @@ test('read the rules, step through them, and find the one that sent a hop @slow'
   await page.keyboard.press('End')
   await page.keyboard.type('  # mine')
   await expect(marks.filter({ hasText: forward })).toHaveCount(0)
+  await expect(view.locator('.cm-values')).toHaveCount(0)
   await expect(marks.filter({ hasText: 'if m.hops < st.env.n:' })).toHaveCount(1)
   await view.getByRole('button', { name: 'Close the editor' }).click()
 

@@ -53,10 +53,16 @@ test('the line that sends the first PUB is two clicks from See PSVR, and breakpo
   await button(page, 'First PUB').click()
   await expect(said(page)).toHaveText(/^Node d got the command/)
   await expect(line(page, SEND)).toBeInViewport()
-  await expect(line(page, SEND)).toHaveAttribute('data-sent', /^PUB to /)
+  // In Fig. 5 of the paper, d has the positions 6 and 8, and the subscribers b and a have 7 and 3.
+  await expect(line(page, SEND).getByRole('note')).toHaveText('sent PUB to b and c')
+  await expect(line(page, 'p, after = ').getByRole('note')).toHaveText('p 6, then 8 after 8, then 6')
+  await expect(line(page, 'ns = st.pubsub.ns[v][c][k]').getByRole('note')).toHaveText('ns 7, then 3')
   for (const picture of await page.locator('[data-picture]').all()) await expect(picture).toBeInViewport()
   await expect(page.locator('[data-picture]')).toHaveCount(2)
-  await expect(page.getByRole('group', { name: 'Variables of node d' })).toBeInViewport()
+  const remembered = page.getByRole('group', { name: 'Node d remembers' })
+  await expect(remembered).toBeInViewport()
+  await expect(remembered.getByRole('columnheader', { name: 'spare', exact: true })).toHaveCount(1)
+  await expect(remembered.getByRole('columnheader', { name: 'theirs' })).toHaveCount(0)
 
   await button(page, 'Continue').click()
   await expect(said(page)).toContainText('Set a breakpoint first')
@@ -65,7 +71,7 @@ test('the line that sends the first PUB is two clicks from See PSVR, and breakpo
   await button(page, 'Continue').click()
   await expect(said(page)).toHaveText(/^Node [ab] got PUB from/)
   const first = (await said(page).textContent()) ?? ''
-  await expect(page.getByTestId('slots')).toContainText(/\d, the slot of neighbour [cd]\./)
+  await expect(line(page, 'def on_pub(').getByRole('note')).toContainText(/j\s\d \([cd]\)/)
   await button(page, 'Continue').click()
   await expect(said(page)).toHaveText(first.includes('Node a') ? /^Node b got PUB/ : /^Node a got PUB/)
   await button(page, 'Continue backwards').click()
@@ -205,7 +211,7 @@ test('Play, Step and Deliver run the code in the editor, and a reload offers it 
 
   await test.step('a class is edited, debugged, rewound and shared, with the digest of the command line', async () => {
     await page.getByTestId('step').getByRole('button', { name: 'Messages in flight' }).click()
-    await expect(page.getByRole('group', { name: 'What the event did' })).toBeVisible()
+    await expect(page.getByRole('group', { name: /remembers$/ })).toBeVisible()
     await followLink(page, TWO_IN_FLIGHT)
     await expect(codeField(page)).toBeHidden()
     await goTo(page, 'Code')

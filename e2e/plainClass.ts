@@ -53,12 +53,11 @@ export async function editPlainClass(page: Page, folder: string): Promise<void> 
   await button('Continue').click()
   await expect(said).toHaveText('Node 0 got FLOOD from 1.')
   await expect(page.getByLabel('Printed by the code')).toContainText('p1 from 1')
-  await expect(page.getByTestId('got')).toContainText("['grid', 'line', 'mesh', 'ring', 'star', 'tree']")
-  await expect(page.getByTestId('changed')).toHaveText(/self\.seen\s+from set\(\)\s+→\s+to \{1\}\s+added 1/)
-  await expect(page.locator('.cm-ran', { hasText: 'self.after(' })).toHaveAttribute(
-    'data-sent',
-    'a timer for self.all.flood',
-  )
+  const values = (hasText: string): Locator => page.locator('.cm-line', { hasText }).getByRole('note')
+  await expect(values('def flood(')).toContainText("['grid', 'line', 'mesh', 'ring', 'star', 'tree']")
+  await expect(values('self.seen.add(')).toHaveText('seen {1}')
+  await expect(values('self.after(')).toHaveText('started a timer for all.flood')
+  await expect(page.getByRole('group', { name: 'Node 0 remembers' })).toContainText('{1} added 1')
   await button('Continue').click()
   await expect(said).toHaveText('Node 2 got FLOOD from 1.')
   await button('Continue backwards').click()

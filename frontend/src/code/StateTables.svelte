@@ -1,96 +1,65 @@
-<!-- The variables of the node that acted, with the entries that its rule changed. -->
+<!-- Variables of the node that acted, with the entries that its rule changed. -->
 <script lang="ts">
-  import type { StateTable } from '../wire/messages.gen'
+  import type { StateTable, VariableChange } from '../wire/messages.gen'
+  import { shortName } from './calls'
 
-  let { tables, node }: { tables: StateTable[]; node: string } = $props()
+  let { tables, changes }: { tables: StateTable[]; changes: VariableChange[] } = $props()
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
-<div class="tables scroll" tabindex="0" role="group" aria-label="Variables of node {node}">
-  {#each tables as { title, index, columns, rows, has_more, has_unused }, k (k)}
-    <table>
-      <caption>{title} <span class="mute">at {node}</span></caption>
+{#each tables as { index, columns, rows, has_more, has_unused }, k (k)}
+  <table>
+    {#if index !== 'attribute'}
       <thead>
         <tr>
-          {#if index}<th scope="col" class="index">{index}</th>{/if}
+          {#if index}<th scope="col">{index}</th>{/if}
           {#each columns as { name, label }, i (i)}<th scope="col" title={label}>{name}</th>{/each}
         </tr>
       </thead>
-      <tbody>
-        {#each rows as { label, cells }, r (r)}
-          <tr>
-            {#if index}<th scope="row">{label}</th>{/if}
-            {#each cells as { value, old }, i (i)}
-              {#if old === null}<td>{value}</td>
-              {:else}
-                <td class="changed" data-testid="changed-cell">
-                  <span class="old"><span class="aloud">changed from</span> {old}</span> → {value}
-                </td>
+    {/if}
+    <tbody>
+      {#each rows as { label, cells }, r (r)}
+        <tr>
+          {#if index}<th scope="row">{shortName(label)}</th>{/if}
+          {#each cells as { value, old }, i (i)}
+            <td>
+              {#if old === null}{value}{:else}
+                <mark>{value}</mark>
+                <span class="mute">{changes.find(({ name }) => name === label)?.label || `was ${old}`}</span>
               {/if}
-            {/each}
-          </tr>
-        {/each}
-        {#if has_more || has_unused}
-          <tr>
-            <td colspan={columns.length + 1} class="mute note">
-              {#if has_more}More rows are not shown.
-              {:else}All {rows.length ? 'other ' : ''}rows have their initial values.{/if}
             </td>
-          </tr>
-        {/if}
-      </tbody>
-    </table>
-  {/each}
-</div>
+          {/each}
+        </tr>
+      {/each}
+      {#if has_more || has_unused}
+        <tr>
+          <td colspan={columns.length + 1} class="mute">
+            {#if has_more}More rows are not shown.
+            {:else}All {rows.length ? 'other ' : ''}rows have their initial values.{/if}
+          </td>
+        </tr>
+      {/if}
+    </tbody>
+  </table>
+{/each}
 
 <style>
-  .tables {
-    position: relative;
-    display: flex;
-    flex-wrap: wrap;
-    align-content: start;
-    align-items: start;
-    gap: 8px 20px;
-    padding: 6px 12px;
-    overflow: auto;
-    outline-offset: -2px;
-  }
-  table {
-    border-collapse: collapse;
-  }
-  caption {
-    font-weight: 600;
-  }
-  caption,
   th,
   td {
-    padding: 0 5px;
+    padding: 0 14px 0 0;
+    font: 400 1em/1.45 var(--mono);
+    font-variant-ligatures: none;
     text-align: left;
     white-space: nowrap;
   }
-  th,
-  td {
-    font-family: var(--mono);
-    font-variant-ligatures: none;
+  th {
+    color: var(--ink-2);
   }
-  th,
   .mute {
-    font-weight: 400;
-    color: var(--ink-3);
-  }
-  .index,
-  .note {
     font-family: var(--sans);
   }
-  tbody tr {
-    border-top: 1px solid var(--line);
-  }
-  .changed {
-    background: var(--pub-soft);
+  mark {
+    background: none;
+    color: var(--pub);
     font-weight: 700;
-  }
-  .old {
-    font-weight: 400;
-    color: var(--ink-2);
   }
 </style>

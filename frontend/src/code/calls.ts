@@ -1,5 +1,5 @@
 /** What a node did in one event, in words. */
-import type { MessageValue, RuleCall, RuleOutput } from '../wire/messages.gen'
+import type { LineValue, MessageValue, RuleCall, RuleOutput } from '../wire/messages.gen'
 
 type NameOf = (id: string) => string
 
@@ -27,25 +27,47 @@ export function callText({ node, cause, sender, message, rule }: RuleCall, name:
 export const fieldsText = ({ fields }: MessageValue): string =>
   fields.map(({ name, value }) => `${name}\u00a0=\u00a0${value}`).join(', ')
 
-/** What the call sent from each line of a file, such as "PUB to b". */
-export function sentByLine(
-  call: RuleCall | undefined,
-  file: string | undefined,
-  name: NameOf,
-): Map<number, string> {
-  const found = new Map<number, string>()
-  for (const output of call?.outputs ?? []) {
-    const { place } = output
-    if (!place || place.file !== file) continue
-    found.set(place.line, [found.get(place.line) ?? [], outputText(output, name)].flat().join(', '))
-  }
-  return found
+/** What one line did, such as `peer` and `d, then f`. `detail` appears when the pointer rests on it. */
+export type Note = readonly { name: string; value: string; detail?: string }[]
+export type Notes = ReadonlyMap<number, Note>
+
+/** `seen` for `self.seen`. */
+export const shortName = (name: string): string => name.replace(/^self\./, '')
+
+/** "0, 1, 2, … 12 more, then 15" */
+function seriesText({ values, omitted }: LineValue): string {
+  const texts = values.map(({ value, times }) => (times > 1 ? `${value} (${times} times)` : value))
+  const last = texts.pop() ?? ''
+  if (omitted) texts.push(`… ${omitted} more`)
+  return texts.length ? `${texts.join(', ')}, then ${last}` : last
 }
 
-/** "PUB to b" */
-export function outputText({ how, to, message }: RuleOutput, name: NameOf): string {
-  if (how === 'deliver') return 'to its application'
-  if (how === 'timer') return `a timer for ${message.name}`
-  if (how === 'after') return `${message.name} to itself, later`
-  return `${message.name} to ${to === null ? 'all neighbours' : name(to)}`
+/** ["sent PUB to", "b"] */
+function outputWords({ how, to, message }: RuleOutput, name: NameOf): [string, string] {
+  if (how === 'deliver') return ['delivered', `publication ${message.fields.at(-1)?.value}`]
+  if (how === 'timer') return ['started a timer for', shortName(message.name)]
+  if (how === 'after') return ['scheduled', message.name]
+  return [`sent ${message.name} to`, to === null ? 'all neighbours' : name(to)]
+}
+
+/** The values and the outputs of a call, by the lines of a file. */
+export function notesByLine(call: RuleCall | undefined, file: string | undefined, name: NameOf): Notes {
+  const found = new Map<number, Note>()
+  const add = (line: number, part: Note[number]): unknown =>
+    found.set(line, [...(found.get(line) ?? []), part])
+  for (const one of call?.values ?? [])
+    if (one.file === file) add(one.line, { name: shortName(one.name), value: seriesText(one) })
+  const outputs = (call?.outputs ?? []).flatMap((output) => {
+    const [did, whom] = outputWords(output, name)
+    const { place, message } = output
+    return place && place.file === file ? [{ line: place.line, did, whom, message }] : []
+  })
+  for (const first of outputs) {
+    const alike = outputs.filter(({ line, did }) => line === first.line && did === first.did)
+    if (alike[0] !== first) continue
+    const value = new Intl.ListFormat('en-GB').format(alike.map(({ whom }) => whom))
+    const detail = alike.map(({ whom, message }) => `${whom}: ${fieldsText(message)}`).join('\n')
+    add(first.line, { name: first.did, value, detail })
+  }
+  return found
 }

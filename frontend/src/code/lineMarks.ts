@@ -1,7 +1,8 @@
 /** Marks of lines that ran, in CodeMirror. A mark moves with its line, and goes when the line is changed. */
 import { diff } from '@codemirror/merge'
 import { EditorSelection, StateEffect, StateField, Text } from '@codemirror/state'
-import { Decoration, EditorView, type DecorationSet } from '@codemirror/view'
+import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view'
+import type { Note, Notes } from './calls'
 import { unfold } from './folding'
 import { ruleAt, rulesOf } from './rules'
 
@@ -21,10 +22,27 @@ export function unchangedLines(before: string, after: string, lines: readonly nu
   })
 }
 
-type Notes = ReadonlyMap<number, string>
+const element = (tag: string, properties: Partial<HTMLElement>): HTMLElement =>
+  Object.assign(document.createElement(tag), properties)
 
-const ran = (note?: string): Decoration =>
-  Decoration.line({ class: 'cm-ran', attributes: note ? { 'data-sent': note } : {} })
+/** A widget is no part of the document, so it is not copied with the code. */
+class Chip extends WidgetType {
+  readonly note: Note
+  constructor(note: Note) {
+    super()
+    this.note = note
+  }
+  override toDOM(): HTMLElement {
+    const chip = element('span', { className: 'cm-values', role: 'note' })
+    for (const { name, value, detail: title = '' } of this.note)
+      chip.append(name && `${name}\u00a0`, element('b', { textContent: value, title }), ' ')
+    return chip
+  }
+  override ignoreEvent = (): boolean => false
+}
+
+const ran = Decoration.line({ class: 'cm-ran' })
+const pointed = Decoration.line({ class: 'cm-ran cm-pointed' })
 const setLines = StateEffect.define<[lines: readonly number[], notes?: Notes | undefined]>()
 
 const marked = StateField.define<DecorationSet>({
@@ -32,7 +50,14 @@ const marked = StateField.define<DecorationSet>({
   update(marks, { effects, changes, docChanged, startState, state }) {
     const at = (lines: readonly number[], notes?: Notes): DecorationSet =>
       Decoration.set(
-        lines.map((line) => ran(notes?.get(line)).range(state.doc.line(line).from)),
+        [
+          ...lines.map((line) => (notes?.size === 0 ? pointed : ran).range(state.doc.line(line).from)),
+          ...[...(notes ?? [])]
+            .filter(([line]) => Number.isInteger(line) && line >= 1 && line <= state.doc.lines)
+            .map(([line, note]) =>
+              Decoration.widget({ widget: new Chip(note), side: 1 }).range(state.doc.line(line).to),
+            ),
+        ],
         true,
       )
     for (const effect of effects) if (effect.is(setLines)) return at(...effect.value)
@@ -40,7 +65,8 @@ const marked = StateField.define<DecorationSet>({
     const kept: number[] = []
     for (const mark = marks.iter(); mark.value; mark.next()) {
       const line = state.doc.lineAt(changes.mapPos(mark.from, 1))
-      if (line.text === startState.doc.lineAt(mark.from).text) kept.push(line.number)
+      if (!mark.value.spec.widget && line.text === startState.doc.lineAt(mark.from).text)
+        kept.push(line.number)
     }
     return at(kept)
   },
@@ -55,19 +81,23 @@ const marked = StateField.define<DecorationSet>({
       return true
     }),
     EditorView.theme({
-      '.cm-line.cm-ran': { backgroundColor: 'var(--ran)', boxShadow: 'inset 3px 0 var(--pub)' },
-      '.cm-line[data-sent]::after': {
-        content: '"→ " attr(data-sent)',
+      '.cm-line.cm-ran': { boxShadow: 'inset 3px 0 var(--pub)' },
+      // Without values, as in a lesson, the marked lines need more emphasis.
+      '.cm-line.cm-pointed': { backgroundColor: 'var(--ran)' },
+      '.cm-values': {
         display: 'inline-block',
-        marginLeft: '2ch',
-        padding: '0 6px',
+        margin: '1px 0 1px 1.5ch',
+        padding: '0 0 0 6px',
+        borderRadius: 'var(--r1)',
+        background: 'var(--sunk)',
+        color: 'var(--ink-2)',
+        fontSize: '0.9em',
+        lineHeight: '1.5',
         textIndent: '0',
-        borderRadius: '4px',
-        background: 'var(--ink)',
-        color: 'var(--panel)',
-        fontFamily: 'var(--sans)',
-        fontWeight: '600',
+        whiteSpace: 'normal',
+        userSelect: 'none',
       },
+      '.cm-values b': { marginRight: '6px', color: 'var(--ink)' },
     }),
   ],
 })
@@ -76,7 +106,7 @@ function install(view: EditorView): void {
   if (!view.state.field(marked, false)) view.dispatch({ effects: StateEffect.appendConfig.of(marked) })
 }
 
-/** Marks these lines and no others. `notes`: what a line has sent. */
+/** Marks these lines and no others. `notes` stand at the ends of their lines until the text is edited. */
 export function markLines(view: EditorView, lines: readonly number[], notes?: Notes): void {
   install(view)
   view.dispatch({ effects: setLines.of([lines, notes]) })
