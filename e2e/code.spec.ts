@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
-import { withoutPython } from './editor.ts'
+import { codeField, expectRoomForCode, fileButton, fromFileMenu } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, openSession, speed, until } from './page.ts'
 import { goTo, viewLink } from './setup.ts'
-import { pause, play } from './time.ts'
+import { pause, play, timeButton } from './time.ts'
 
 /** An id that would be an element, if it were not shown as text. */
 const MIDDLE = '<i>m</i>'
@@ -50,7 +50,7 @@ async function stepTo(page: Page, sentence: string): Promise<void> {
   await expect(said).not.toBeEmpty()
   for (let steps = 0; steps < 20 && (await said.textContent()) !== sentence; steps++) {
     const answered = page.waitForResponse(/\/step$/)
-    await viewOf(page).getByRole('button', { name: 'Step', exact: true }).click()
+    await timeButton(page, 'One rule forward').click()
     await answered
     await expect(said).not.toBeEmpty()
   }
@@ -64,13 +64,12 @@ async function boxOf(locator: Locator): Promise<{ x: number; y: number; width: n
 }
 
 test('read the rules, step through them, and find the one that sent a hop @slow', async ({ page }) => {
-  await withoutPython(page.context())
   await page.setViewportSize({ width: 1440, height: 900 })
   await openSession(page, LINE)
   const [view, marks] = [viewOf(page), marksOf(page)]
   await goTo(page, 'Code')
 
-  await view.getByLabel('Go to a rule').selectOption({ label: 'on_pub' })
+  await fromFileMenu(page, 'on_pub')
   const head = view.locator('.cm-line', { hasText: 'def on_pub(' })
   await expect(head).toBeInViewport()
   await expect(head).toHaveText(linesOf('engine/protocols/flooding.py', 'on_pub')[0] ?? '')
@@ -80,13 +79,13 @@ test('read the rules, step through them, and find the one that sent a hop @slow'
   expect(Math.max(...heights), 'no line wraps').toBeLessThan(1.5 * Math.min(...heights))
 
   const { width } = await boxOf(view)
-  await view.getByRole('separator').press('ArrowRight')
+  await view.getByRole('separator').press('ArrowLeft')
   expect((await boxOf(view)).width).toBeLessThan(width - 50)
 
-  await view.getByLabel('File').selectOption('engine/layers/neighbourhood.py')
+  await fromFileMenu(page, /^neighbourhood\.py/)
   await expect(view.getByRole('textbox', { name: 'engine/layers/neighbourhood.py' })).toBeVisible()
-  await view.getByLabel('File').selectOption('engine/protocols/flooding.py')
-  await view.getByRole('textbox').focus()
+  await fromFileMenu(page, /^my-flooding\.py/)
+  await expect(codeField(page)).toBeVisible()
 
   // The middle node does not subscribe, and has not seen the publication.
   await stepTo(page, `Node ${MIDDLE} got PUB from a.`)
@@ -103,30 +102,27 @@ test('read the rules, step through them, and find the one that sent a hop @slow'
 
   await page.keyboard.press('.')
   await expect(view.getByTestId('step').getByRole('status')).toHaveText(/^Node (?!<i>m<\/i> got PUB from a)/)
-  await view.getByLabel('File').selectOption('engine/protocols/flooding.py')
-  await view.getByRole('button', { name: 'Step back' }).click()
+  await timeButton(page, 'One rule back').click()
   await expect(view.getByTestId('step').getByRole('status')).toHaveText(`Node ${MIDDLE} got PUB from a.`)
   await expect(next).toHaveCount(1)
 
-  // The editor marks the same lines, but not one that is changed.
-  await view.getByRole('button', { name: 'Edit', exact: true }).click()
-  await expect(view.getByRole('textbox', { name: 'Your code' })).toBeVisible()
-  await marks.filter({ hasText: forward }).click()
+  // A line that is changed loses its mark.
+  await marks.filter({ hasText: forward }).click({ position: { x: 20, y: 8 } })
   await page.keyboard.press('End')
   await page.keyboard.type('  # mine')
   await expect(marks.filter({ hasText: forward })).toHaveCount(0)
   await expect(view.locator('.cm-values')).toHaveCount(0)
   await expect(marks.filter({ hasText: 'if m.hops < st.env.n:' })).toHaveCount(1)
-  await view.getByRole('button', { name: 'Close the editor' }).click()
+  await fromFileMenu(page, 'Reset')
 
   await page.keyboard.press('n')
   await until(page, () => window.ringcast.present === null)
   await play(page)
-  await expect(view.getByTestId('step').getByRole('status')).toHaveText('Step to see which lines run.')
+  await expect(view.getByTestId('step').getByRole('status')).toHaveText(/^Step, or click a line number/)
   await expect(marks).toHaveCount(0)
   await until(page, () => window.ringcast.t > 6)
   await pause(page)
-  await view.getByRole('button', { name: 'Close the code' }).press('Enter')
+  await fileButton(page).press('v')
   await expect(view).toHaveCount(0)
   await expect(viewLink(page, 'Code')).toBeFocused()
 
@@ -142,9 +138,9 @@ test('the code is that of the compared run that is inspected @slow', async ({ pa
   await openSession(page, { ...LINE, compare: [{ protocol: { name: 'psvr' } }] })
   await page.keyboard.press('v')
   const view = viewOf(page)
-  await expect(view.getByLabel('File')).toHaveValue('engine/protocols/flooding.py')
+  await expect(fileButton(page)).toContainText('my-flooding.py')
   await view.getByRole('group', { name: 'In which run' }).getByRole('button').last().click()
-  await expect(view.getByLabel('File').getByRole('option').first()).toHaveText(/^psvr\.py/)
+  await expect(fileButton(page)).toHaveAccessibleName('File psvr.py')
   await expect(view.getByRole('textbox')).toContainText('def route(')
   await view.locator('.cm-scroller').evaluate((element) => (element.scrollTop = 0))
   await expect(view.getByRole('textbox')).toContainText('PSVR: self-stabilising publish/subscribe')
@@ -163,6 +159,7 @@ test('a lesson marks its function only, and fits with code and map on every scre
     timeout: 60_000,
   })
   await expect(marks.first()).toBeInViewport()
+  await expect(page.getByTestId('python'), 'a lesson starts no Python').toHaveCount(0)
   const clean = linesOf('engine/protocols/psvr.py', 'clean')
   for (const line of await marks.allTextContents()) expect(clean).toContain(line.trim())
 
@@ -180,7 +177,7 @@ test('a lesson marks its function only, and fits with code and map on every scre
   }
 
   // One event on, the lesson's marks no longer belong to the moment shown.
-  await view.getByRole('button', { name: 'Step', exact: true }).click()
+  await timeButton(page, 'One rule forward').click()
   await expect(view.getByTestId('step').getByRole('status')).toHaveText(/^(Node |No rule ran)/)
   await lesson.getByRole('button', { name: 'Show the lines that ran' }).click()
   await expect(view.getByTestId('step').getByRole('status')).toContainText('Lines of clean that ran')
@@ -199,5 +196,10 @@ test.describe('on a phone', () => {
     await expect(page.locator('[data-picture=network]')).toBeInViewport()
     const scroller = viewOf(page).locator('.cm-scroller')
     expect(await scroller.evaluate((element) => element.scrollWidth)).toBeLessThanOrEqual(390)
+
+    await page.goto('/#lesson.mend-the-rule')
+    await expect(fileButton(page)).toContainText('mend-the-rule.py', { timeout: 60_000 })
+    await expect(page.getByTestId('python')).toContainText('Loading Python')
+    await expectRoomForCode(page, 'in an exercise, while Python loads')
   })
 })

@@ -1,11 +1,32 @@
 /** The Code view as a debugger, the play buttons beside the editor, and counterexamples. */
 import type { Locator, Page } from '@playwright/test'
-import { PYTHON_MS, codeField, openEditor, pythonReady } from './editor.ts'
+import {
+  PYTHON_MS,
+  codeField,
+  eventSentence as said,
+  expectRoomForCode,
+  fileMenu,
+  fromFileMenu,
+  openEditor,
+  pythonReady,
+} from './editor.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, followLink, live, menuItem, newRun, openSession, until } from './page.ts'
+import {
+  clickNode,
+  expect,
+  followLink,
+  live,
+  menuItem,
+  newRun,
+  openSession,
+  showView,
+  closeDrawer,
+  until,
+} from './page.ts'
 import { editPlainClass } from './plainClass.ts'
 import { goTo, seePsvr } from './setup.ts'
-import { story } from './story.ts'
+import { sentence, status, story, undo } from './story.ts'
+import { play, timeButton } from './time.ts'
 
 const SEND = 'net.unicast(v, j, Pub(p, goal, new_ep'
 const LINE = {
@@ -30,7 +51,6 @@ const TWO_IN_FLIGHT = {
 }
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true })
-const said = (page: Page): Locator => page.getByTestId('step').getByRole('status')
 const line = (page: Page, hasText: string): Locator => page.locator('.cm-line', { hasText })
 
 async function clickLineNumber(page: Page, text: string): Promise<void> {
@@ -42,7 +62,7 @@ async function clickLineNumber(page: Page, text: string): Promise<void> {
   await page.mouse.click((gutter?.x ?? 0) + 24, (row?.y ?? 0) + 8)
 }
 
-test('the line that sends the first PUB is two clicks from See PSVR, and breakpoints work both ways @slow', async ({
+test('the line that sends the first PUB is in the menu of the file, and Play stops at breakpoints @slow', async ({
   page,
 }) => {
   await page.goto('/')
@@ -50,7 +70,7 @@ test('the line that sends the first PUB is two clicks from See PSVR, and breakpo
   await seePsvr(page)
   await goTo(page, 'Code')
   await expect(line(page, 'def on_pub(')).toBeInViewport()
-  await button(page, 'First PUB').click()
+  await fromFileMenu(page, 'First PUB')
   await expect(said(page)).toHaveText(/^Node d got the command/)
   await expect(line(page, SEND)).toBeInViewport()
   // In Fig. 5 of the paper, d has the positions 6 and 8, and the subscribers b and a have 7 and 3.
@@ -64,45 +84,60 @@ test('the line that sends the first PUB is two clicks from See PSVR, and breakpo
   await expect(remembered.getByRole('columnheader', { name: 'spare', exact: true })).toHaveCount(1)
   await expect(remembered.getByRole('columnheader', { name: 'theirs' })).toHaveCount(0)
 
-  await button(page, 'Continue').click()
-  await expect(said(page)).toContainText('Set a breakpoint first')
-  await page.getByLabel('Go to a rule').selectOption({ label: 'on_pub' })
+  await fromFileMenu(page, 'on_pub')
   await clickLineNumber(page, 'net.deliver(')
-  await button(page, 'Continue').click()
-  await expect(said(page)).toHaveText(/^Node [ab] got PUB from/)
-  const first = (await said(page).textContent()) ?? ''
-  await expect(line(page, 'def on_pub(').getByRole('note')).toContainText(/j\s\d \([cd]\)/)
-  await button(page, 'Continue').click()
-  await expect(said(page)).toHaveText(first.includes('Node a') ? /^Node b got PUB/ : /^Node a got PUB/)
-  await button(page, 'Continue backwards').click()
-  await expect(said(page)).toHaveText(first)
-  await button(page, 'Continue backwards').click()
+  const number = await page.locator('.cm-lineNumbers .cm-breakpoint').textContent()
+  // The subscriber b is a neighbour of d, and a is one hop further away.
+  const stopsAt = async (node: string, sender: string): Promise<void> => {
+    await expect(sentence(page)).toHaveText(`Node ${node} got publication 1 from node ${sender}.`)
+    await expect(status(page)).toBeVisible()
+    await expect(status(page)).toContainText(`The run stopped at your breakpoint in line ${number}.`)
+    expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
+  }
+  await play(page)
+  await stopsAt('b', 'd')
+  await expect(line(page, 'def on_pub(').getByRole('note')).toContainText(/j\s\d \(d\)/)
+  await expect(page.getByTestId('python')).toContainText('Loading Python')
+  await expectRoomForCode(page, 'at a breakpoint, while Python loads')
+  await play(page)
+  await stopsAt('a', 'c')
+  await fromFileMenu(page, 'Previous breakpoint')
+  await stopsAt('b', 'd')
+  await fromFileMenu(page, 'Previous breakpoint')
   await expect(said(page)).toHaveText(/^No breakpoint is reached between 0\.0 s and/)
 
+  await test.step('Play also stops in the past', async () => {
+    await fromFileMenu(page, 'First PUB')
+    await expect(said(page)).toHaveText(/^Node d got the command/)
+    await play(page)
+    await stopsAt('b', 'd')
+    await expect(button(page, 'Back to now')).toBeVisible()
+  })
+
   // By keyboard, and for one node.
-  await button(page, 'Clear breakpoints').click()
-  await page.getByLabel('Go to a rule').selectOption({ label: 'on_sub' })
-  await page.getByRole('textbox').focus()
-  await page.keyboard.press('ArrowDown')
+  await fromFileMenu(page, 'Clear breakpoints')
+  await fromFileMenu(page, 'on_sub')
+  await codeField(page).focus()
   await page.keyboard.press('F9')
   await expect(page.locator('.cm-lineNumbers .cm-breakpoint')).toHaveCount(1)
   await clickNode(page, 'e')
-  await page.getByLabel('Stop at').selectOption({ label: 'Only e' })
-  await button(page, 'Continue backwards').click()
+  const menu = await fileMenu(page)
+  await menu.getByLabel('Stop only at e').check()
+  await menu.getByRole('button', { name: 'Previous breakpoint' }).click()
   await expect(said(page)).toHaveText(/^Node e got SUB from/)
 })
 
 test('a dropped message runs no rule, and Undo returns to the latest rule @slow', async ({ page }) => {
   await openSession(page, { ...LINE, radio: { kind: 'ideal', delay_s: 0.5 } })
   await goTo(page, 'Code')
-  await button(page, 'First PUB').click()
+  await fromFileMenu(page, 'First PUB')
   await expect(said(page)).toHaveText(/^Node 0 got the command/)
-  await button(page, 'Messages in flight').first().click()
+  await showView(page, 'In flight')
   await button(page, 'Deliver PUB from 0 to 1').click()
   await expect(said(page)).toHaveText(/^Node 1 got PUB/)
   await button(page, 'Drop PUB from 1 to 2').click()
   await expect(said(page)).toHaveText('No rule ran for the latest action.')
-  await button(page, 'Undo the latest action').click()
+  await undo(page)
   await expect(said(page)).toHaveText(/^Node 1 got PUB/)
 })
 
@@ -126,96 +161,101 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
   await expect(page.getByTestId('verdict')).toBeVisible()
 })
 
-test('Play, Step and Deliver run the code in the editor, and a reload offers it again @slow', async ({
-  page,
-  context,
-}, info) => {
-  test.setTimeout(400_000) // Python starts twice
-  const sent: string[] = []
-  context.on('request', (request) => sent.push(`${request.url()} ${request.postData()}`))
-  await openSession(page, LINE)
-  await openEditor(page)
-  await expect(line(page, 'def on_pub(')).toBeInViewport()
-  await pythonReady(page)
-  const append = async (text: string): Promise<void> => {
-    await line(page, 'net.deliver(').click()
-    await page.keyboard.press('End')
-    await page.keyboard.insertText(text)
-    await expect(page.getByTestId('other-code')).toBeVisible()
-  }
-  await append('; print("my secret")')
-  await clickLineNumber(page, 'net.deliver(')
-  await button(page, 'Continue').click()
-  await expect(said(page)).toHaveText('Node 2 got PUB from 1.')
-  await expect(page.locator('.cm-ran', { hasText: 'my secret' })).toBeInViewport()
-  await expect(page.getByRole('banner')).toContainText('your code')
+test.describe('with Python', () => {
+  test.use({ python: true })
 
-  await append('; print("second")')
-  await button(page, 'Run').focus()
-  await page.evaluate(() => (document.activeElement as HTMLElement).blur())
-  await newRun(page, () => page.keyboard.press('Space'))
-  await expect(page.getByLabel('Printed by the code')).toContainText('second')
-
-  // Refused code pauses the earlier run, and the note stays. Without the mistake, Play starts a new run.
-  await append('; (')
-  expect(await page.evaluate(() => window.ringcast.playing)).toBe(true)
-  await button(page, 'Run').click()
-  await expect(page.getByRole('button', { name: /^Error in line/ })).toBeVisible()
-  await expect(page.getByTestId('other-code')).toContainText('an earlier run')
-  await until(page, () => !window.ringcast.playing)
-  await line(page, 'net.deliver(').click()
-  await page.keyboard.press('End')
-  for (const _ of '; (') await page.keyboard.press('Backspace')
-  await newRun(page, () => button(page, 'Play').click())
-  await expect(page.getByRole('button', { name: /^Error in line/ })).toBeHidden()
-  await expect(page.getByLabel('Printed by the code')).toContainText('second')
-
-  await page.reload()
-  await expect(button(page, 'Run my code again')).toBeVisible()
-  expect(page.frames()).toHaveLength(1)
-  await button(page, 'Run my code again').click()
-  await until(page, () => window.ringcast.protocol === 'my-flooding' && window.ringcast.t > 5, PYTHON_MS)
-  await expect(page.getByTestId('other-code')).toBeHidden()
-
-  await page.goBack()
-  await until(page, () => window.ringcast.protocol === 'flooding')
-  await expect(page.getByRole('textbox', { name: 'engine/protocols/flooding.py' })).toBeVisible()
-  expect(sent.filter((request) => request.startsWith('http') && request.includes('my secret'))).toEqual([])
-
-  await test.step('Deliver runs the code in the editor, and Step stops at its rule in both directions', async () => {
-    await live(page)
-    await followLink(page, TWO_IN_FLIGHT)
-    await button(page, 'First PUB').click()
-    await expect(said(page)).toHaveText(/^Node 1 got the command/)
-    await button(page, 'Edit').click()
-    await button(page, 'Reset').click()
-    await expect(page.getByTestId('other-code')).toBeHidden()
-    await append('; print("my code")')
-    await button(page, 'Messages in flight').first().click()
-    await button(page, 'Deliver PUB from 1 to 2').click()
-    await expect(page.getByLabel('Printed by the code')).toContainText('my code')
-    await expect(said(page)).toHaveText('Node 2 got PUB from 1.')
-
-    const [publishes, gets] = [/^Node 1 got the command/, 'Node 2 got PUB from 1.']
-    await button(page, 'Step back').click()
-    await expect(said(page)).toHaveText(publishes)
-    await button(page, 'Step').click()
-    await expect(said(page)).toHaveText(gets)
-    await button(page, 'Step').click()
-    await expect(said(page)).toHaveText(publishes) // for the second time
-    for (const text of [gets, publishes]) {
-      await button(page, 'Step back').click()
-      await expect(said(page)).toHaveText(text)
+  test('Play, a step and Deliver run the code in the editor, and a reload offers it again @slow', async ({
+    page,
+    context,
+  }, info) => {
+    test.setTimeout(400_000) // Python starts twice
+    const sent: string[] = []
+    context.on('request', (request) => sent.push(`${request.url()} ${request.postData()}`))
+    await openSession(page, LINE)
+    await openEditor(page)
+    await expect(line(page, 'def on_pub(')).toBeInViewport()
+    await pythonReady(page)
+    const append = async (text: string): Promise<void> => {
+      await line(page, 'net.deliver(').click({ position: { x: 20, y: 8 } })
+      await page.keyboard.press('End')
+      await page.keyboard.insertText(text)
+      await expect(page.getByTestId('other-code')).toBeVisible()
     }
-  })
+    await append('; print("my secret")')
+    await clickLineNumber(page, 'net.deliver(')
+    await newRun(page, () => play(page))
+    await expect(said(page)).toHaveText('Node 2 got PUB from 1.')
+    await expect(status(page)).toContainText('The run stopped at your breakpoint in line 77.')
+    await expect(page.locator('.cm-ran', { hasText: 'my secret' })).toBeInViewport()
+    await expect(page.getByRole('banner')).toContainText('your code')
 
-  await test.step('a class is edited, debugged, rewound and shared, with the digest of the command line', async () => {
-    await page.getByTestId('step').getByRole('button', { name: 'Messages in flight' }).click()
-    await expect(page.getByRole('group', { name: /remembers$/ })).toBeVisible()
-    await followLink(page, TWO_IN_FLIGHT)
-    await expect(codeField(page)).toBeHidden()
-    await goTo(page, 'Code')
-    await button(page, 'Edit').click()
-    await editPlainClass(page, info.outputDir)
+    await fromFileMenu(page, 'Clear breakpoints')
+    await append('; print("second")')
+    await button(page, 'Run').focus()
+    await page.evaluate(() => (document.activeElement as HTMLElement).blur())
+    await newRun(page, () => page.keyboard.press('Space'))
+    await expect(page.getByLabel('Printed by the code')).toContainText('second')
+
+    // Refused code pauses the earlier run, and the note stays. Without the mistake, Play starts a new run.
+    await append('; (')
+    expect(await page.evaluate(() => window.ringcast.playing)).toBe(true)
+    await button(page, 'Run').click()
+    await expect(page.getByRole('button', { name: /^Error in line/ })).toBeVisible()
+    await expect(page.getByTestId('other-code')).toContainText('an earlier run')
+    await until(page, () => !window.ringcast.playing)
+    await line(page, 'net.deliver(').click({ position: { x: 20, y: 8 } })
+    await page.keyboard.press('End')
+    for (const _ of '; (') await page.keyboard.press('Backspace')
+    await newRun(page, () => play(page))
+    await expect(page.getByRole('button', { name: /^Error in line/ })).toBeHidden()
+    await expect(page.getByLabel('Printed by the code')).toContainText('second')
+
+    await page.reload()
+    await expect(button(page, 'Run my code again')).toBeVisible()
+    expect(page.frames()).toHaveLength(1)
+    await button(page, 'Run my code again').click()
+    await until(page, () => window.ringcast.protocol === 'my-flooding' && window.ringcast.t > 5, PYTHON_MS)
+    await expect(page.getByTestId('other-code')).toBeHidden()
+
+    await page.goBack()
+    await until(page, () => window.ringcast.protocol === 'flooding')
+    await expect(page.getByRole('textbox', { name: 'engine/protocols/flooding.py' })).toBeVisible()
+    expect(sent.filter((request) => request.startsWith('http') && request.includes('my secret'))).toEqual([])
+
+    await test.step('Deliver runs the code in the editor, and a step stops at its rule in both directions', async () => {
+      await live(page)
+      await followLink(page, TWO_IN_FLIGHT)
+      await fromFileMenu(page, 'First PUB')
+      await expect(said(page)).toHaveText(/^Node 1 got the command/)
+      await button(page, 'Edit').click()
+      await fromFileMenu(page, 'Reset')
+      await expect(page.getByTestId('other-code')).toBeHidden()
+      await append('; print("my code")')
+      await showView(page, 'In flight')
+      await button(page, 'Deliver PUB from 1 to 2').click()
+      await expect(page.getByLabel('Printed by the code')).toContainText('my code')
+      await expect(said(page)).toHaveText('Node 2 got PUB from 1.')
+
+      const [publishes, gets] = [/^Node 1 got the command/, 'Node 2 got PUB from 1.']
+      await timeButton(page, 'One rule back').click()
+      await expect(said(page)).toHaveText(publishes)
+      await timeButton(page, 'One rule forward').click()
+      await expect(said(page)).toHaveText(gets)
+      await timeButton(page, 'One rule forward').click()
+      await expect(said(page)).toHaveText(publishes) // for the second time
+      for (const text of [gets, publishes]) {
+        await timeButton(page, 'One rule back').click()
+        await expect(said(page)).toHaveText(text)
+      }
+    })
+
+    await test.step('a class is edited, debugged, rewound and shared, with the digest of the command line', async () => {
+      await closeDrawer(page)
+      await expect(page.getByRole('group', { name: /remembers$/ })).toBeVisible()
+      await followLink(page, TWO_IN_FLIGHT)
+      await expect(codeField(page)).toBeHidden()
+      await goTo(page, 'Code')
+      await editPlainClass(page, info.outputDir)
+    })
   })
 })

@@ -5,7 +5,18 @@ import { resolve } from 'node:path'
 import { promisify } from 'node:util'
 import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
-import { PYTHON_MS, codeField, openEditor, pythonReady, withoutPython, writeCode } from './editor.ts'
+import {
+  PYTHON_MS,
+  codeField,
+  expectRoomForCode,
+  fileButton,
+  fileMenu,
+  fromFileMenu,
+  openEditor,
+  pythonReady,
+  startFrom,
+  writeCode,
+} from './editor.ts'
 import { test } from './fixtures.ts'
 import { clickNode, expect, followLink, menuItem, newRun, openScenario, openSession, until } from './page.ts'
 
@@ -25,7 +36,6 @@ const GRID = {
 const RULE = /^def on_pub\(.*\n(?: +""".*"""\n)?/m
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
-const startFrom = (page: Page): Locator => page.getByRole('combobox', { name: 'Start from' })
 
 /** PSVR's copy, and a function that puts a statement at the top of its rule for publications. */
 async function psvr(
@@ -36,14 +46,14 @@ async function psvr(
   return { text, adding, line: adding('HERE').split('\n').indexOf('    HERE') + 1 }
 }
 
-async function download(page: Page, name: string | RegExp, folder: string): Promise<string> {
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()])
+async function download(page: Page, start: () => Promise<void>, folder: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), start()])
   const path = resolve(folder, file.suggestedFilename())
   await file.saveAs(path)
   return path
 }
 
-test.use({ expectedErrors: [/404.*\/api\/originals\//] })
+test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//] })
 
 test('a change is run, found again by Back, mended, compared, downloaded and shared @slow', async ({
   page,
@@ -58,15 +68,34 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     await codeField(page).click()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText('# my edit\n')
+    const T0 = Date.now() // TEMP
     await newRun(page, () => page.keyboard.press('Control+Enter'))
+    console.log('WAIT', Date.now() - T0) // TEMP
     await openScenario(page, GRID)
-    await expect(startFrom(page)).toHaveValue('psvr')
+    await expect(fileButton(page)).toContainText('my-psvr.py')
     await newRun(page, async () => void (await page.goBack()))
-    await expect(startFrom(page)).toHaveValue('flooding')
+    await expect(fileButton(page)).toContainText('my-flooding.py')
     // The editor draws only the lines in view.
     await codeField(page).click()
     await page.keyboard.press('ControlOrMeta+Home')
     await expect(codeField(page)).toContainText('# my edit')
+  })
+
+  await test.step('advice shows its code as code, and a check leaves the editor its room', async () => {
+    const { text } = (await (await page.request.get('/api/protocols/flooding/editable')).json()) as {
+      text: string
+    }
+    const delivery = 'net.deliver(v, m.channel, m.publication)'
+    await writeCode(page, text.replace(delivery, 'st.flood.seen[v] = set()'))
+    await page.keyboard.press('Control+Enter')
+    await expect(page.getByTestId('mistake').locator('code').first()).toBeVisible()
+    await expect(page.getByTestId('mistake')).not.toContainText('`')
+    await writeCode(page, text.replace(delivery, 'pass'))
+    await button(page, 'Check').click()
+    await expect(page.getByRole('region', { name: 'Check' })).toContainText('Broken promise', {
+      timeout: PYTHON_MS,
+    })
+    await expectRoomForCode(page, 'after a check')
   })
 
   await followLink(page, GRID)
@@ -74,7 +103,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
   const { adding, line } = await psvr(page)
   const changed = adding('if v == 11: return print("<b>lost</b> at", v)  # secret \u202e')
   await openEditor(page)
-  await expect(startFrom(page)).toHaveValue('psvr')
+  await expect(fileButton(page)).toContainText('my-psvr.py')
   const sent: string[] = []
   context.on('request', (request) => sent.push(`${request.url().split('#')[0]} ${request.postData()}`))
 
@@ -105,7 +134,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     await clickNode(page, '2')
     await menuItem(page, 'Switch off')
     await until(page, () => window.ringcast.commands.includes('fail-node'))
-    await newRun(page, () => button(page, 'Compare with the original').click())
+    await newRun(page, () => fromFileMenu(page, 'Compare with the original'))
     expect(await page.evaluate(() => window.ringcast.commands)).toEqual(['subscribe', 'publish', 'fail-node'])
     await expect(page.getByTestId('comparison').getByRole('heading')).toHaveText(['My PSVR', 'PSVR'])
     await until(page, () => window.ringcast.t > 31)
@@ -122,9 +151,9 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     const cited = await page.getByTestId('bibtex').inputValue()
     const [, digest, end_s = ''] = /Digest (\w+) .*until ([\d.]+) -\{\}-plugin my-psvr\.py/.exec(cited) ?? []
     expect(digest).toBe(await page.evaluate(() => window.ringcast.digest))
-    const scenario = await download(page, 'Scenario', info.outputDir)
+    const scenario = await download(page, () => button(page, 'Scenario').click(), info.outputDir)
     await page.keyboard.press('Escape')
-    const plugin = await download(page, 'Download my-psvr.py', info.outputDir)
+    const plugin = await download(page, () => fromFileMenu(page, 'Download my-psvr.py'), info.outputDir)
     const flags = ['--until', end_s, '--plugin', plugin, '--report', resolve(info.outputDir, 'report.json')]
     const { stderr } = await promisify(execFile)(
       '.venv/bin/python',
@@ -150,12 +179,12 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     await button(page, 'Run this code').click()
     await until(page, () => window.ringcast.verified === true, PYTHON_MS)
     await expect(page.getByLabel('Printed by the code')).toContainText('lost')
-    await expect(startFrom(page)).toHaveValue(/^link\./)
+    await expect((await fileMenu(page)).getByLabel('Start from')).toHaveValue(/^link\./)
+    await page.keyboard.press('Escape')
     await newRun(page, () =>
       page.getByTestId('editor').getByRole('button', { name: 'Run', exact: true }).click(),
     )
-    await startFrom(page).selectOption('psvr')
-    await button(page, 'Difference').click()
+    await startFrom(page, 'psvr')
     await expect(codeField(page)).toHaveText('# my own draft')
   })
   const payload = link.split('#c1.')[1]?.slice(0, 30) ?? ''
@@ -187,7 +216,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
 })
 
 test.describe('without Python', () => {
-  test.beforeEach(({ context }) => withoutPython(context))
+  test.use({ python: false })
 
   test('drafts survive a reload, a second tab, a reset and a newer original @slow', async ({
     page,
@@ -197,7 +226,7 @@ test.describe('without Python', () => {
     await openEditor(page)
     await expect(page.getByTestId('python')).toContainText('Loading Python')
     await writeCode(page, '# of PSVR')
-    await startFrom(page).selectOption('template')
+    await startFrom(page, 'template')
     await expect(codeField(page)).toContainText('passes each publication')
 
     await test.step('keys go into the code, and Tab can leave it', async () => {
@@ -209,11 +238,11 @@ test.describe('without Python', () => {
       await page.keyboard.press('Shift+Tab')
       await page.keyboard.press('Escape')
       await page.keyboard.press('Tab')
-      await expect(button(page, 'Run')).toBeFocused()
+      await expect(page.getByRole('group', { name: 'Below the code' })).toBeFocused()
       await page.keyboard.press('Shift+Tab')
       await expect(codeField(page)).toBeFocused()
       await page.keyboard.press('Shift+Tab')
-      await expect(button(page, 'Close the editor')).toBeFocused()
+      await expect(button(page, 'Check')).toBeFocused()
       expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
     })
 
@@ -225,22 +254,22 @@ test.describe('without Python', () => {
     )
     await page.reload()
     await openEditor(page)
-    await button(page, 'Difference').click()
+    await fromFileMenu(page, 'Show the difference')
     await expect(page.locator('.cm-deletedLine')).toHaveText('# newer')
     await button(page, 'Apply my change to the new original').click()
     await expect(page.locator('.cm-deletedLine')).toHaveCount(0)
     await expect(page.locator('.cm-changedLine')).toHaveText('# v t ? w')
-    await button(page, 'Reset').click()
+    await fromFileMenu(page, 'Reset')
     await expect(codeField(page)).not.toContainText('# v t ? w')
-    await button(page, 'Undo the reset').click()
+    await fromFileMenu(page, 'Undo the reset')
     await expect(codeField(page)).toContainText('# v t ? w')
-    await button(page, 'Difference').click()
+    await fromFileMenu(page, 'Hide the difference')
 
     const other = await context.newPage()
     await openSession(other, GRID)
     await openEditor(other)
     await expect(codeField(other)).toHaveText('# of PSVR')
-    await startFrom(page).selectOption({ label: 'PSVR (edited)' })
+    await startFrom(page, 'PSVR (edited)')
     await writeCode(other, '# from the other tab')
     await expect(codeField(page)).toHaveText('# from the other tab')
 
@@ -254,9 +283,9 @@ test.describe('without Python', () => {
     })
     await writeCode(page, `# ${'long '.repeat(30)}`)
     await expect(page.getByRole('alert')).toContainText('This draft is not saved')
-    await startFrom(page).selectOption('template')
+    await startFrom(page, 'template')
     await expect(codeField(page)).toContainText('# v t ? w')
-    await startFrom(page).selectOption('psvr')
+    await startFrom(page, 'psvr')
     await expect(codeField(page)).toContainText('long long')
   })
 })

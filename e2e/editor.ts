@@ -49,3 +49,21 @@ export async function writeCode(page: Page, text: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.insertText(text)
 }
+
+/** On a projector and on a phone, the text of the code has more than half of the height of the Code view. */
+export async function expectRoomForCode(page: Page, when: string): Promise<void> {
+  const before = page.viewportSize()
+  const share = (view: HTMLElement): number =>
+    view.querySelector('.cm-scroller')!.clientHeight / view.clientHeight
+  for (const size of [
+    { width: 1024, height: 768 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(size)
+    const view = page.getByTestId('editor')
+    await expect(view).toContainClass(size.width < 640 ? 'under' : 'beside')
+    await expect.poll(() => view.evaluate(share), `${when}, at ${size.width}`).toBeGreaterThan(0.5)
+    expect((await view.boundingBox())?.height, `${when}, at ${size.width}`).toBeGreaterThan(300)
+  }
+  if (before) await page.setViewportSize(before)
+}

@@ -3,7 +3,6 @@ import { writeFile } from 'node:fs/promises'
 import { pathToFileURL } from 'node:url'
 import type { Locator, Page } from '@playwright/test'
 import { isRecorded } from './address.ts'
-import { withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import { card, clickNode, expect, live, newRun, openMesh, openNetworks, switchOff } from './page.ts'
 import { openScenario, openSession, until, watcherOf } from './page.ts'
@@ -214,7 +213,6 @@ test.describe('a newcomer', () => {
     test.setTimeout(300_000)
     await ownServer.addReleasedSweep()
     await ownServer.up()
-    await withoutPython(page.context())
     const lessons = page.getByRole('complementary', { name: 'Lessons' })
     const code = page.getByTestId('editor').locator('.cm-content')
     const marks = {

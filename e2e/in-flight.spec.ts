@@ -1,5 +1,6 @@
 /** The list of messages in flight, and the lesson in which a student reorders two of them. */
 import type { Locator, Page } from '@playwright/test'
+import { codeField } from './editor.ts'
 import { test } from './fixtures.ts'
 import { clickNode, expect, live, newRun, openSession, rested, showView, until, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
@@ -91,7 +92,7 @@ test('a shared medium says why it has no list @slow', async ({ page }) => {
   await expect(list(page)).toContainText('the shared channel decides when a message arrives')
 })
 
-test('the list covers nothing, alone and in the Code view @slow', async ({ page }) => {
+test('the list covers nothing, alone and beside the code @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await seePsvr(page)
@@ -101,8 +102,9 @@ test('the list covers nothing, alone and in the Code view @slow', async ({ page 
   await expect(rows(page).first()).toContainText('PUB')
   await expectUncovered(page, 'messages in flight')
   await goTo(page, 'Code')
-  await expect(page.getByRole('region', { name: 'Code' }).getByRole('listitem').first()).toContainText('PUB')
-  await expectUncovered(page, 'messages in flight in the Code view')
+  await expect(codeField(page)).toBeVisible()
+  await expect(rows(page).first()).toContainText('PUB')
+  await expectUncovered(page, 'messages in flight beside the code', [[1440, 900]])
 })
 
 test('a student reorders two messages, and the checker finds the same schedule @slow', async ({ page }) => {
@@ -129,7 +131,7 @@ test('Undo removes the warning about reordering, and a drop repaints the paused 
   const warning = page.getByText('a command has reordered them')
   await button(page, 'Deliver SUB from B to A').click()
   await expect(warning.first()).toBeVisible()
-  await button(page, 'Undo the latest action').click()
+  await page.keyboard.press('u')
   await expect(rows(page)).toHaveCount(2)
   await expect(warning).toHaveCount(0, { timeout: 5000 }) // sooner than the notice would expire
 

@@ -1,6 +1,5 @@
 /** In every view and at every size, no control, caption or drawn node is covered or cut off. */
 import type { Locator, Page } from '@playwright/test'
-import { withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import {
   card,
@@ -233,7 +232,6 @@ test('captions, selections, Present and the code are uncovered @slow', async ({ 
 })
 
 test('long names and a warning are uncovered, and do not follow into a lesson @slow', async ({ page }) => {
-  await withoutPython(page.context())
   await openSession(page, {
     version: 1,
     topology: { kind: 'geometric', n: 20, range_m: 300, side_m: 600 },
@@ -255,7 +253,6 @@ test('long names and a warning are uncovered, and do not follow into a lesson @s
   const conditions = await openCondition(page, 'Radio')
   await page.keyboard.press('Escape')
   await expect(conditions).toBeHidden()
-  await button(page, 'Edit').click()
   await expect(page.getByTestId('editor')).toBeVisible()
   await expect(story(page)).toContainText('warning')
   await expect.poll(async () => (await story(page).boundingBox())?.width).toBeGreaterThan(300)
@@ -346,7 +343,7 @@ test('the story line stays beside the code, and the ring has the room of the sta
 }) => {
   await openFigure(page)
   await page.keyboard.press('v')
-  await expect(button(page, 'Edit')).toBeVisible()
+  await expect(button(page, 'Check')).toBeVisible()
   for (const [width, height] of SIZES) {
     await page.setViewportSize({ width, height })
     await expect(sentence(page)).toBeVisible()
@@ -394,7 +391,6 @@ test('a lesson is uncovered, also with its code @slow', async ({ page }) => {
 })
 
 test('an exercise is uncovered @slow', async ({ page }) => {
-  await withoutPython(page.context())
   await page.goto('/#lesson.mend-the-rule')
   await expect(page.getByTestId('editor').locator('.cm-content')).toBeVisible({ timeout: 60_000 })
   await expectBothUncovered(page, 'an exercise')

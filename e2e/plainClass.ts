@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { promisify } from 'node:util'
 import type { Locator, Page } from '@playwright/test'
-import { PYTHON_MS, codeField, writeCode } from './editor.ts'
+import { PYTHON_MS, codeField, eventSentence, fromFileMenu, startFrom, writeCode } from './editor.ts'
 import { expect, newRun, until } from './page.ts'
 
 /** The order of the sets decides the content of the messages, and so the digest. */
@@ -38,19 +38,19 @@ class MyFlood(Protocol):
 /** The editor must be open beside a paused run on a line of three nodes, in which node 1 publishes twice for node 2. */
 export async function editPlainClass(page: Page, folder: string): Promise<void> {
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true })
-  const said = page.getByTestId('step').getByRole('status')
-  await page.getByRole('combobox', { name: 'Start from' }).selectOption({ label: 'New protocol' })
+  const said = eventSentence(page)
+  await startFrom(page, 'New protocol')
   await expect(codeField(page)).toContainText('class MyFlood(Protocol):')
   await writeCode(page, CODE)
 
-  await button('First PUB').click()
+  await fromFileMenu(page, 'First PUB')
   await until(page, () => window.ringcast.protocol === 'my-flood', PYTHON_MS)
   await expect(said).toHaveText('Node 1: a timer called self.all.flood.')
 
-  await page.getByLabel('Go to a rule').selectOption({ label: 'flood' })
+  await fromFileMenu(page, 'flood')
   await page.locator('.cm-line', { hasText: 'self.deliver(p)' }).click()
   await page.keyboard.press('F9')
-  await button('Continue').click()
+  await fromFileMenu(page, 'Next breakpoint')
   await expect(said).toHaveText('Node 0 got FLOOD from 1.')
   await expect(page.getByLabel('Printed by the code')).toContainText('p1 from 1')
   const values = (hasText: string): Locator => page.locator('.cm-line', { hasText }).getByRole('note')
@@ -58,12 +58,13 @@ export async function editPlainClass(page: Page, folder: string): Promise<void> 
   await expect(values('self.seen.add(')).toHaveText('seen {1}')
   await expect(values('self.after(')).toHaveText('started a timer for all.flood')
   await expect(page.getByRole('group', { name: 'Node 0 remembers' })).toContainText('{1} added 1')
-  await button('Continue').click()
+  await fromFileMenu(page, 'Next breakpoint')
   await expect(said).toHaveText('Node 2 got FLOOD from 1.')
-  await button('Continue backwards').click()
+  await fromFileMenu(page, 'Previous breakpoint')
   await expect(said).toHaveText('Node 0 got FLOOD from 1.')
 
-  await button('Share').click()
+  await fromFileMenu(page, 'Clear breakpoints')
+  await fromFileMenu(page, 'Share the change')
   const link = await page.getByTestId('share-url').inputValue()
   await button('Cite').click()
   const cited = await page.getByTestId('bibtex').inputValue()

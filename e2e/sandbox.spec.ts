@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net'
 import type { Locator, Page } from '@playwright/test'
-import { PYTHON_MS, openEditor, pythonReady, writeCode } from './editor.ts'
+import { PYTHON_MS, fromFileMenu, openEditor, pythonReady, writeCode } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, followLink, live, newRun, openScenario, openSession, until } from './page.ts'
 import { patch, runsIdentically } from './releasedPatch.ts'
@@ -292,7 +292,7 @@ test('in the one file a released patch runs, and code is confined and can be sto
   await newRun(page, async () => void (await page.goto(`${staticHost.file}#${fragment}`)))
   const original = await sessionOf(page)
   await openEditor(page)
-  await page.getByRole('button', { name: 'Difference', pressed: true }).click() // the draft is still the patch
+  await fromFileMenu(page, 'Hide the difference') // the draft is still the patch
   await play(page, prying(server.url))
   await expectConfined(page)
 

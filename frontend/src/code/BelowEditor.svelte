@@ -50,6 +50,7 @@
   $effect(() => {
     if (!isTold || !call) return
     codeStory.told = stopStory(call, name, reading.breakpointLine, session.owner && run.looksBack)
+    codeStory.isUrgent = reading.breakpointLine !== undefined
     return () => (codeStory.told = null)
   })
 
@@ -127,7 +128,7 @@
       </label>
     {/if}
   </div>
-  {#if call}<CallFacts {call} {name} />{/if}
+  {#if call}<CallFacts {call} {name} file={openFile.ofRun?.file} />{/if}
   {#if openFile.editing && !(isExercise(draft.origin) && ui.lesson)}<div class="notes"><Check /></div>{/if}
 </div>
 

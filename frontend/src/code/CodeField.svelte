@@ -6,7 +6,7 @@
   import { untrack } from 'svelte'
   import { breakpointGutter, showBreakpoints } from './breakpointGutter'
   import { breakpoints } from './breakpoints.svelte'
-  import { sentByLine } from './calls'
+  import { notesByLine } from './calls'
   import { lineKeys, python, readOnly } from './codemirror'
   import { draft } from './edit/draft.svelte'
   import { changesBetween, difference, editing, showMistake } from './edit/extensions'
@@ -99,7 +99,7 @@
       // A line that the draft has changed did not run, so it has no mark.
       const inText = (lines: readonly number[]): number[] =>
         unchangedLines(openFile.ofRun?.text ?? '', text, lines)
-      const notes = [...sentByLine(call, path, (id) => reading.track.name(id))]
+      const notes = [...notesByLine(call, path, (id) => reading.track.name(id))]
       markLines(
         shown,
         inText(marks.find((one) => one.file === path)?.lines ?? []),

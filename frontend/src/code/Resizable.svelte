@@ -94,7 +94,7 @@
 
 <style>
   .code-view {
-    --code-size: 13px;
+    --code-size: 12px;
     --around: 4px 12px;
     --ran: color-mix(in srgb, var(--pub-soft) 55%, var(--panel));
     position: relative;
@@ -123,12 +123,13 @@
   :global(:has(> .code-view.under)) {
     flex-direction: column;
   }
-  @media (max-width: 1279px) {
-    .code-view {
-      --code-size: 12px;
+  /* The lines of an exercise are short. */
+  @media (min-width: 1280px) {
+    :global(:where(.learning)) .editor {
+      --code-size: 13.5px;
     }
   }
-  :global(.presenting) .code-view {
+  :global(.page.presenting) .code-view {
     --code-size: 16px;
   }
   /* On a phone, a structure is only as wide as the stage is high. */

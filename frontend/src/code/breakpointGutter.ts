@@ -1,11 +1,20 @@
 /** Breakpoints in CodeMirror: a click on a line number or F9 toggles one, and it moves with its line. */
-import { RangeSet, StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state'
-import { EditorView, GutterMarker, gutterLineClass, keymap, lineNumbers } from '@codemirror/view'
+import {
+  RangeSet,
+  StateEffect,
+  StateField,
+  type EditorState,
+  type Extension,
+  type RangeValue,
+} from '@codemirror/state'
+import { Decoration, EditorView, GutterMarker, gutterLineClass, keymap, lineNumbers } from '@codemirror/view'
 import { stopLines } from './outline'
 
 const MARKER = new (class extends GutterMarker {
   override elementClass = 'cm-breakpoint'
 })()
+
+const LINE = Decoration.line({ class: 'cm-stopLine' })
 
 const setLines = StateEffect.define<readonly number[]>()
 
@@ -23,13 +32,16 @@ const field = StateField.define<readonly number[]>({
   },
 })
 
-const markers = (state: EditorState): RangeSet<GutterMarker> =>
-  RangeSet.of(
-    state.field(field).map((line) => MARKER.range(state.doc.line(line).from)),
-    true,
-  )
+const atBreakpoints =
+  <T extends RangeValue>(mark: T) =>
+  (state: EditorState): RangeSet<T> =>
+    RangeSet.of(
+      state.field(field).map((line) => mark.range(state.doc.line(line).from)),
+      true,
+    )
 
 const look = EditorView.theme({
+  '.cm-ran.cm-stopLine': { backgroundColor: 'var(--ran)' },
   '.cm-lineNumbers .cm-gutterElement': { padding: '0 10px 0 14px', cursor: 'pointer' },
   '.cm-lineNumbers .cm-gutterElement:is(:hover, .cm-breakpoint)': {
     clipPath: 'polygon(6px 0.1lh, calc(100% - 8px) 0.1lh, 100% 0.5lh, calc(100% - 8px) 0.9lh, 6px 0.9lh)',
@@ -63,7 +75,8 @@ export function breakpointGutter({ changed, refused }: BreakpointListener): Exte
   return [
     field,
     look,
-    gutterLineClass.compute([field, 'doc'], markers),
+    gutterLineClass.compute([field, 'doc'], atBreakpoints<GutterMarker>(MARKER)),
+    EditorView.decorations.compute([field, 'doc'], atBreakpoints(LINE)),
     lineNumbers({ domEventHandlers: { click: (view, { from }) => toggle(view, from) } }),
     keymap.of([{ key: 'F9', run: (view) => toggle(view, view.state.selection.main.head) }]),
     EditorView.updateListener.of(

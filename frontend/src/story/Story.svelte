@@ -8,6 +8,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { undo, undoes } from '../state/timeActions'
   import NotLoaded from '../ui/NotLoaded.svelte'
@@ -36,6 +37,9 @@
   let held = $state.raw<Story | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined
   const story = $derived(held ?? codeStory.told ?? latest())
+  const hidesNotes = $derived(
+    codeStory.told !== null && codeStory.isUrgent && !notices.list.some(({ problem }) => problem),
+  )
   const hasVerdict = $derived(run.welcomed && !run.real && isCounterexample(run.scenario))
 
   /** If there are other branches, the last step that can be undone may be the fork, which is no command. */
@@ -91,7 +95,7 @@
   </p>
   <div class="second">
     <!-- Only the first note is visible. -->
-    <div class="notes" role="status" aria-atomic="false">
+    <div class="notes" role="status" aria-atomic="false" hidden={hidesNotes}>
       <Reconnecting />
       <Notices />
       <OnDisk />
@@ -177,7 +181,7 @@
   }
   .notes:has(:global(.note)) > :global(.offer),
   .notes > :global(.note ~ .note),
-  .notes:has(:global(.note)) + :global(.note) {
+  .notes:not([hidden]):has(:global(.note)) + :global(.note) {
     display: none;
   }
   /* The padding makes a target of 24 px. */

@@ -41,6 +41,7 @@
 
   function float(): void {
     const box = trigger?.getBoundingClientRect()
+    place = ''
     if (!floats || !box) return
     const left = Math.max(12, Math.min(box.left, innerWidth - width - 12))
     const vertical =
