@@ -3,6 +3,8 @@ import { test } from './fixtures.ts'
 import { conditions, drawer, expect, live, newRun, showView, until } from './page.ts'
 import { goTo, learnCard, openLearn, openLesson, viewLink } from './setup.ts'
 
+test.use({ expectedErrors: [/404.*\/api\/lessons\/nonsense/] })
+
 test.describe('a newcomer', () => {
   test.use({ newcomer: true })
 

@@ -39,6 +39,8 @@ LATER_S = {
 """The runs whose point comes after their first publication, and the time from which to look for a publication."""
 BEFORE_PUBLISHING = {"lessons/from-tree-to-ring", "lessons/subscribing"}
 """The lessons that are not about a publication."""
+AT_FAULT = {"lessons/healing"}
+"""The lessons whose picture shows the first moment at which variables are wrong."""
 STEP_S = 0.5
 
 
@@ -71,7 +73,7 @@ def sources() -> dict[str, Source]:
 
 def fingerprint(key: str, source: Source) -> str:
     """A digest that changes with the scenario, and with the choices above."""
-    inputs = [source.inputs, key in RINGS, key in BEFORE_PUBLISHING, LATER_S.get(key)]
+    inputs = [source.inputs, key in RINGS, key in BEFORE_PUBLISHING, key in AT_FAULT, LATER_S.get(key)]
     return sha256(json.dumps(inputs, sort_keys=True).encode()).hexdigest()[:12]
 
 
@@ -98,7 +100,9 @@ def _draw_lesson(name: str, key: str) -> Thumbnail:
     lesson, runs = lessons.played(name).lesson, []
     for step in lesson.steps:
         run = Run(load_scenario(lesson.scenarios[step.run]))
-        run.advance(step.end)
+        run.advance(step.start + STEP_S if key in AT_FAULT else step.end)
+        if key in AT_FAULT and any(views.wrong_bits(run.simulation)):
+            return _draw(key, run, None)
         has_ring = all(views.positions(run.simulation)) and not any(views.wrong_bits(run.simulation))
         if has_ring or key not in RINGS:
             runs.append(run)

@@ -43,7 +43,7 @@ def of_scenario(scenario: Scenario) -> Thumbnail | None:
     subscribers = {getattr(event, "node", None) for event in scenario.events if event.do == "subscribe"}
     symbols: list[Symbol] = ["subscriber" if node in subscribers else "forwards" for node in network.ids]
     links = [(v, w) for v in range(network.n) for w in network.neighbours(v)]
-    return _thumbnail(network.x, network.y, symbols, [*links, *enumerate(network.home)])
+    return _thumbnail(network.x, network.y, symbols, [*links, *enumerate(network.home or ())])
 
 
 def of_map(run: Run, publication: Publication | None, special: Iterable[int] = ()) -> Thumbnail:
@@ -54,11 +54,13 @@ def of_map(run: Run, publication: Publication | None, special: Iterable[int] = (
         if symbols[v] == "forwards":
             symbols[v] = "special"
     neighbours = [run.simulation.receivers(v) for v in range(len(symbols))]
-    links = [(v, w) for v, row in enumerate(neighbours) for w in row]
+    links = {(v, w) for v, row in enumerate(neighbours) for w in row}
+    links |= {pair for v, home in enumerate(network.home or ()) for pair in ((v, home), (home, v))}
     tree = [(v, parent) for v, parent in enumerate(columns.get("parent", [])) if parent in neighbours[v]]
     sends = publication.sends if publication else []
-    route = [(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to])]
-    return _thumbnail(network.x, network.y, symbols, [*links, *enumerate(network.home)], tree, route)
+    route = {(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to])}
+    # A mobile node may have left the range of its sender since.
+    return _thumbnail(network.x, network.y, symbols, links, tree, route & links)
 
 
 def of_ring(run: Run, publication: Publication | None) -> Thumbnail:

@@ -93,9 +93,11 @@ export function paintStaticNetwork(
   const [camera, layout] = [new Camera(), new Layout()]
   ;[camera.width, camera.height] = [width, height]
   layout.setWorld(world, 0, false)
-  // `fit` stretches a network to fill its frame, but a ring must stay round.
-  if (still.is_ring) camera.show(layout.box, padding, 0, 0, Infinity)
-  else camera.fit(layout.box, padding)
+  // The camera stretches a network to fill its frame. A ring stays round if its box already has the frame's shape.
+  const { box } = layout
+  const aspect = (width - padding.left - padding.right) / (height - padding.top - padding.bottom)
+  const more = still.is_ring ? (aspect * (box.bottom - box.top) - (box.right - box.left)) / 2 : 0
+  camera.fit({ ...box, left: box.left - more, right: box.right + more }, padding)
   const scene = createScene(world, state, camera, layout, quiet(theme, Boolean(still.parent)))
   absorbState(scene, state, new Paths(), noChanges())
   project(scene)
