@@ -11,6 +11,7 @@ NAMES = [lesson.name for lesson in lessons.titles()]
 # If the text before the simulation, or the question, has these words, the step must show one of these parts.
 NEEDS = {
     r"\b(on|around|across|into|cut|form) (the|a) ring|its ring": {"ring", "unfolding"},
+    r"\bsecond picture": {"ring"},
     r"\bpositions? \d": {"positions"},
     r"\b(tree|root|parent|brokers?)\b": {"tree"},
     r"\bunfolding": {"unfolding"},
@@ -21,7 +22,7 @@ NEEDS = {
 }
 # A step may show one of these parts only if its text speaks of it. A challenge shows what its solution needs.
 REASONS = {
-    "ring": r"\bring\b|positions",
+    "ring": r"\bring\b|positions|second picture",
     "unfolding": r"unfolding",
     "positions": r"position|farthest ahead",
     "layers": r"layer",
