@@ -75,7 +75,7 @@ def test_the_first_paragraph_that_uses_a_term_introduces_it_in_bold(term):
 
 def test_every_step_declares_its_parts_and_every_summary_fits_a_card():
     for title in lessons.titles():
-        assert len(title.summary) <= 72, title.name
+        assert len(title.summary) <= 60, title.name
         assert all(step.show for step in lessons.files(None)[title.name].steps), title.name
 
 
