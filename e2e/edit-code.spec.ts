@@ -68,9 +68,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     await codeField(page).click()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText('# my edit\n')
-    const T0 = Date.now() // TEMP
     await newRun(page, () => page.keyboard.press('Control+Enter'))
-    console.log('WAIT', Date.now() - T0) // TEMP
     await openScenario(page, GRID)
     await expect(fileButton(page)).toContainText('my-psvr.py')
     await newRun(page, async () => void (await page.goBack()))
