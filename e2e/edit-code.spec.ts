@@ -83,12 +83,11 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     const { text } = (await (await page.request.get('/api/protocols/flooding/editable')).json()) as {
       text: string
     }
-    const delivery = 'net.deliver(v, m.channel, m.publication)'
-    await writeCode(page, text.replace(delivery, 'st.flood.seen[v] = set()'))
+    await writeCode(page, 'from ringcast import Protocol\n\nclass Shared(Protocol):\n    seen = set()\n')
     await page.keyboard.press('Control+Enter')
-    await expect(page.getByTestId('mistake').locator('code').first()).toBeVisible()
+    await expect(page.getByTestId('mistake').locator('code').first()).toHaveText('start')
     await expect(page.getByTestId('mistake')).not.toContainText('`')
-    await writeCode(page, text.replace(delivery, 'pass'))
+    await writeCode(page, text.replace('net.deliver(v, m.channel, m.publication)', 'pass'))
     await button(page, 'Check').click()
     await expect(page.getByRole('region', { name: 'Check' })).toContainText('Broken promise', {
       timeout: PYTHON_MS,
