@@ -32,6 +32,10 @@
   /** The story line tells this event, so the sentence here is only read aloud. */
   const isTold = $derived(call && stepping.hasStopped && run.live && !run.state?.stopped && ui.shows('story'))
 
+  /** Between two steps the panel keeps its height, so that the code does not jump. */
+  const awaitsEvent = $derived(stepping.busy || !reading.isCurrent)
+  let height = $state(0)
+
   const sentence = $derived.by(() => {
     if (stepping.message) return stepping.message
     if (pointed) return pointed.caption
@@ -69,7 +73,14 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
-<div class="results scroll" tabindex="0" role="group" aria-label="Below the code">
+<div
+  class="results scroll"
+  tabindex="0"
+  role="group"
+  aria-label="Below the code"
+  style:min-height={awaitsEvent ? `${height}px` : null}
+  bind:offsetHeight={height}
+>
   {#if openFile.editing}
     <div class="notes">
       {#if mistake}
