@@ -119,6 +119,15 @@ const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
     await page.getByRole('button', { name: 'Run it' }).click()
     await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeVisible({ timeout: 30_000 })
   },
+  'a lesson with a poll in Present': async (page) => {
+    await page.getByRole('button', { name: 'Next', exact: true }).click()
+    await expect(page.getByRole('button', { name: 'Run it' })).toBeEnabled()
+    await page.keyboard.press('t')
+    await page.getByRole('button', { name: 'Ask', exact: true }).click()
+    await page.getByRole('button', { name: /^Ask: / }).click()
+    await page.getByRole('button', { name: 'Show the answers' }).click()
+    await expect(page.getByTestId('votes').first()).toBeVisible()
+  },
   sweep: async (page) => {
     await page.keyboard.press('w')
     await expect(page.getByRole('main', { name: 'Sweep' })).toBeVisible()

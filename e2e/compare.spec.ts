@@ -270,7 +270,8 @@ test('four runs fit the table, the projector and a phone @slow', async ({ page }
   await expect(columns.nth(3)).toBeInViewport({ ratio: 1 })
   await play(page)
   await page.keyboard.press('t')
-  await expect(page.getByTestId('present-strip').locator('span')).toHaveText([
+  await page.getByRole('toolbar', { name: 'Present' }).getByRole('button', { name: 'Layers' }).click()
+  await expect(page.getByRole('list', { name: 'Layers' }).locator('li > b')).toHaveText([
     /^Flooding/,
     /^PSVR/,
     /^Shen/,

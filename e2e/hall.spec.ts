@@ -1,32 +1,49 @@
 /** A lecturer and a class: questions to everybody, and hidden faults. */
 import type { Locator, Page } from '@playwright/test'
+import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, grown, live, newRun, node, openMesh, until, watcherOf } from './page.ts'
-import { openForm } from './palette.ts'
-import { openLesson } from './setup.ts'
+import {
+  MESH,
+  card,
+  clickNode,
+  expect,
+  grown,
+  live,
+  newRun,
+  node,
+  openMesh,
+  openSession,
+  until,
+  watcherOf,
+} from './page.ts'
+import { goTo, openLesson } from './setup.ts'
+import { choosePane, expectPane } from './stage.ts'
 import { status, story } from './story.ts'
 
-const poll = (page: Page): Locator => page.getByRole('complementary', { name: 'Question for the audience' })
+const poll = (page: Page): Locator => page.getByRole('region', { name: 'Question for the audience' })
 
 test('the hall chooses a link, and the presenter cuts it @slow', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
   await student.setViewportSize({ width: 390, height: 844 })
   await page.keyboard.press('a')
-  await poll(page).getByRole('textbox').fill('<img src=x> Which link?')
+  await page
+    .getByRole('dialog', { name: 'Ask the audience' })
+    .getByRole('textbox')
+    .fill('<img src=x> Which link?')
   await page.keyboard.press('Enter')
   await expect(poll(student).getByRole('heading')).toHaveText('<img src=x> Which link?')
   await expect(student.getByRole('button', { name: 'Share' })).toBeInViewport({ ratio: 1 })
   await clickNode(student, 'G')
-  const link = await poll(student).getByRole('button').first().innerText()
-  await poll(student).getByRole('button', { name: link }).click()
+  const link = (await poll(student).locator('label').first().innerText()).trim()
+  await poll(student).getByRole('radio', { name: link }).check()
   await expect(poll(page)).toContainText('1 of 1 have answered')
   await student.reload()
   await expect(poll(student)).toContainText(`Your answer: ${link}`)
 
   await page.getByRole('button', { name: 'Show the answers' }).click()
   for (const each of [page, student]) {
-    await expect(poll(each).getByRole('listitem')).toHaveText([/G.* 1\s*$/])
+    await expect(poll(each).locator('label')).toHaveText([/G.* 1 vote\s*$/])
     await expect(each.getByTestId('heat-map').locator('path')).toHaveAttribute('d', /^M.+L.+Z$/)
   }
   await page.getByRole('button', { name: 'Run it: cut' }).click()
@@ -34,25 +51,74 @@ test('the hall chooses a link, and the presenter cuts it @slow', async ({ page }
   await expect(poll(student)).toBeHidden()
 })
 
-test('the class comes along into a lesson, and predicts @slow', async ({ page }) => {
-  await openMesh(page)
+test('a lecturer gives a lesson with a clicker, and the phones follow and vote @slow', async ({ page }) => {
+  const { steps } = (await (await page.request.get('/api/lessons/why-a-ring')).json()) as Lesson
+  const title = (of: Page, step: number): Locator =>
+    of.getByRole('heading', { name: steps[step]!.title, exact: true })
+  const { options, right } = steps[0]!.prediction!
+  const wrong = (right + 1) % options.length
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await openSession(page, MESH)
   const student = await watcherOf(page)
+  await student.setViewportSize({ width: 390, height: 844 })
   await expect(page.getByText('1 following your map')).toBeVisible()
-  await newRun(page, async () => void (await openLesson(page, 'Healing from garbage')))
-  await page.getByRole('button', { name: 'Ask the audience' }).click()
-  await student.getByRole('button', { name: 'about 15 seconds' }).click()
+  await newRun(page, async () => void (await openLesson(page, 'Why a ring?')))
+  await expect(title(student, 0)).toBeVisible()
+  await expect(story(student)).toBeHidden()
+
+  await page.getByRole('button', { name: 'Present' }).click()
+  const bar = page.getByRole('toolbar', { name: 'Present' })
+  await expect(bar.getByRole('button', { name: 'Invite 1 watching' })).toBeVisible()
+  await expect(bar.getByRole('button', { name: 'Next' })).toBeEnabled()
+  await bar.getByRole('button', { name: 'Ask', exact: true }).click()
+  await page.getByRole('button', { name: /^Ask: / }).click()
+  await poll(student).getByRole('radio').nth(wrong).check()
   await expect(poll(page)).toContainText('1 of 1 have answered')
-  await page.getByRole('button', { name: 'Show the answers' }).click()
-  await expect(poll(page).getByRole('listitem').locator('b')).toHaveText(['0', '1', '0'])
-  await page.getByRole('button', { name: 'Run it' }).click()
-  await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeVisible({ timeout: 30_000 })
+  await expect(title(page, 0)).toBeVisible()
+  await expect(page.getByTestId('votes'), 'the votes are secret so far').toHaveCount(0)
+
+  await page.keyboard.press('PageDown')
+  for (const each of [page, student]) {
+    await expect(each.getByTestId('votes')).toHaveText(
+      options.map((_, i) => (i === wrong ? '1 vote' : '0 votes')),
+    )
+    await expect(poll(each)).not.toContainText('the right answer')
+  }
+  await page.keyboard.press('ArrowRight')
+  for (const each of [page, student])
+    await expect(poll(each).locator('label').nth(right)).toContainText('the right answer', {
+      timeout: 30_000,
+    })
+  await expect(bar).toContainText('Paused')
+
+  // The second step has another protocol, and so another run.
+  await newRun(page, () => page.keyboard.press('PageDown'))
+  await expect(title(student, 1)).toBeVisible()
+  await expect(poll(student)).toBeHidden()
+  await choosePane(page, 'network')
+  await expectPane(page, 'network')
+  await clickNode(page, 'K')
+  await expect(card(student)).toHaveAccessibleName('Node K')
+  await choosePane(page, 'overlay')
+  await student.reload()
+  await expect(title(student, 1), 'a late joiner gets the view').toBeVisible()
+  await expectPane(student, 'overlay')
+  await expect(card(student)).toHaveAccessibleName('Node K')
+
+  await page.keyboard.press('PageUp')
+  await expect(title(student, 0)).toBeVisible()
+  await bar.getByRole('button', { name: 'Exit' }).click()
+  await goTo(page, 'Play')
+  await expect(title(student, 0)).toBeHidden()
+  await expect(story(student)).toBeVisible()
 })
 
 test('a student finds the fault that a link hides @slow', async ({ page, context }) => {
   await openMesh(page)
   await grown(page)
   await clickNode(page, 'G')
-  await openForm(page, 'Hide a fault')
+  await page.keyboard.press('a')
+  await page.getByRole('button', { name: 'Hide a fault' }).click()
   await page.getByRole('button', { name: 'A node is silent' }).click()
   await expect(status(page)).toContainText('hidden until the fault is found')
   await expect(story(page)).not.toContainText(/node G|Healing|isolated|partitions/i)

@@ -6,7 +6,7 @@ import { isRecorded } from './address.ts'
 import { test } from './fixtures.ts'
 import { card, clickNode, expect, live, newRun, openMesh, openNetworks, switchOff } from './page.ts'
 import { openScenario, openSession, until, watcherOf } from './page.ts'
-import { openLearn, openSweepPage } from './setup.ts'
+import { goTo, goToStep, openLearn, openSweepPage } from './setup.ts'
 import { sentence, story, undo, whyLink } from './story.ts'
 import { clickMark, pause, play } from './time.ts'
 
@@ -174,8 +174,7 @@ test('a frame adds no entry to the history of its host page @slow', async ({ pag
   await page.goto(pathToFileURL(host).href)
   const before = await entries(page)
   const frame = page.frameLocator('iframe')
-  await frame.getByRole('button', { name: /^Step 2/ }).click()
-  await expect(frame.getByRole('group', { name: 'Step 2' })).toBeVisible()
+  await goToStep(frame, 2)
   await frame.getByRole('button', { name: 'Start again' }).click()
   await expect(frame.getByRole('group', { name: 'Step 1' })).toBeVisible()
   await frame.getByRole('button', { name: 'Close the lessons' }).click()
@@ -189,7 +188,7 @@ test(
   async ({ page, home }) => {
     await page.goto(`${home}#lesson.publish-subscribe`)
     await live(page)
-    await button(page, 'Close the lessons').click()
+    await goTo(page, 'Play')
     await openScenario(page, line('First'))
     const isAsLeft = await leaveWithFault(page, '1')
     await openScenario(page, line('Second'))
@@ -299,7 +298,7 @@ test.describe('a newcomer', () => {
     await arrive(/^Learn/, ['lessons'], await sameRun())
     await page.getByRole('button', { name: 'Publish and subscribe' }).click()
     await arrive(/^Publish and subscribe, step 1/, ['step1'])
-    await lessons.getByRole('button', { name: /^Step 2/ }).click()
+    await goToStep(lessons, 2)
     await arrive(/^Publish and subscribe, step 2/, ['step2'])
     await lessons.getByRole('button', { name: /^Lesson 1 of/ }).click()
     await arrive(/^Learn/, ['lessons'])

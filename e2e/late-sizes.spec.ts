@@ -26,9 +26,9 @@ test('a timeline that has just appeared keeps a valid time axis when it is scrol
   await openMesh(page)
   await page.setViewportSize({ width: 390, height: 844 })
   await openTimeline(page)
-  await page.keyboard.press('t')
+  await page.keyboard.press('w')
   await expect(slider(page)).toBeHidden()
-  await page.keyboard.press('t') // creates a new timeline
+  await page.keyboard.press('w') // creates a new timeline
   await slider(page).dispatchEvent('wheel', { deltaY: -200 })
   await slider(page).dispatchEvent('wheel', { deltaX: 50 })
   expect(await page.evaluate(() => Number.isFinite(window.ringcast.timeX(1)))).toBe(true)

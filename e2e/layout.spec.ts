@@ -1,4 +1,4 @@
-/** In every view and at every size, no control, caption or drawn node is covered or cut off. */
+/** In every view and at every size, no control, caption or drawn node is covered or cut off, and none that is needed is missing. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
@@ -23,11 +23,19 @@ import {
 } from './page.ts'
 import { openPalette, runCommand } from './palette.ts'
 import { RELEASED_SWEEP } from './server.ts'
-import { compareWith, goTo, openExample, openLesson, openSweepPage, seePsvr } from './setup.ts'
+import { compareWith, goTo, goToStep, openExample, openLesson, openSweepPage, seePsvr } from './setup.ts'
 import { expectPane, paneSwitch, showPane } from './stage.ts'
 import { sentence, story } from './story.ts'
-import { openTimeline, pause } from './time.ts'
-import { SIZES, coveredOrCut, drawingShare, expectUncovered, visibleControls } from './uncovered.ts'
+import { openTimeline, pause, slider, timeButton } from './time.ts'
+import {
+  PROJECTORS,
+  SIZES,
+  coveredOrCut,
+  drawingShare,
+  expectUncovered,
+  missing,
+  visibleControls,
+} from './uncovered.ts'
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
 const nodesOn = (page: Page): Promise<string> =>
@@ -58,12 +66,27 @@ async function compareAll(page: Page, protocols: string[]): Promise<void> {
 }
 
 /** Checks a view with the pictures that it shows, and then with the structure alone. */
-async function expectBothUncovered(page: Page, view: string): Promise<void> {
-  await expectUncovered(page, view)
+async function expectBothUncovered(page: Page, view: string, needs: Locator[] = []): Promise<void> {
+  await expectUncovered(page, view, SIZES, [paneSwitch(page), ...needs])
   const usual = await page.locator('.pictures').first().getAttribute('data-pane')
   await showPane(page, 'overlay')
   await expectUncovered(page, `${view}, with the structure alone`)
   await showPane(page, usual === 'both' ? 'both' : 'network')
+}
+
+const bar = (page: Page): Locator => page.getByRole('toolbar', { name: 'Present' })
+
+/** Checks a view in Present, which needs its bar and a picture in addition to what the view `needs`. */
+async function expectPresented(page: Page, view: string, needs: Locator[]): Promise<void> {
+  const controls = [/^Back/, /^(Play|Pause)$/, /^Next/, /^Invite/, /^Ask/, /^Exit/].map((name) =>
+    bar(page).getByRole('button', { name }),
+  )
+  await page.mouse.move(0, 0)
+  await expectUncovered(page, `Present with ${view}`, PROJECTORS, [
+    ...controls,
+    page.getByRole('application'),
+    ...needs,
+  ])
 }
 
 /** At each size, selects a node and brings up a hint. No node may move, and the actions must appear once. */
@@ -145,6 +168,16 @@ test('the check finds planted faults, and allows scrolling and opened menus @slo
     await page.evaluate(() => document.body.lastElementChild?.remove())
     await rested(page)
   }
+  const needs = [button(page, 'Share')]
+  expect(await missing(needs)).toEqual([])
+  for (const rule of ['display: none;', 'visibility: hidden;', 'translate: 0 -40px;']) {
+    await page.evaluate(
+      (text) => document.body.insertAdjacentHTML('beforeend', text),
+      css(`.share-button { ${rule} }`),
+    )
+    expect.soft(await missing(needs), rule).toEqual([expect.stringMatching(/Share.* is missing/)])
+    await page.evaluate(() => document.body.lastElementChild?.remove())
+  }
   await expect((await openPalette(page)).getByRole('option').first()).toBeVisible()
   expect(await coveredOrCut(page)).toEqual([])
 })
@@ -200,14 +233,19 @@ test('a run on Leipzig has few controls and most of the window, and is uncovered
     expect([map?.x, ring?.x, map?.width, ring?.width]).toEqual([0, width / 2, width / 2, width / 2])
   }
   await expectUncovered(page, 'the run on a phone that lies on its side', [[844, 390]])
-  await expectBothUncovered(page, 'the run')
+  await expectBothUncovered(page, 'the run', [
+    timeButton(page, 'Play'),
+    button(page, 'Share'),
+    sentence(page),
+  ])
   await clickNode(page, await clickable(page))
   await expect((await showDetails(page)).getByRole('table').first()).toBeVisible()
   await expectUncovered(page, 'the details of a node')
   await closeDrawer(page)
   await page.keyboard.press('Escape')
   await page.keyboard.press('t')
-  await expectBothUncovered(page, 'Present')
+  await expectPresented(page, 'the run', [sentence(page), paneSwitch(page)])
+  await expectUncovered(page, 'Present on a phone', [[390, 844]], [button(page, 'Exit')])
 })
 
 test('captions, selections, Present and the code are uncovered @slow', async ({ page }) => {
@@ -226,9 +264,27 @@ test('captions, selections, Present and the code are uncovered @slow', async ({ 
   await page.keyboard.press('Escape')
   await page.keyboard.press('t')
   await expect(sentence(page)).toBeVisible()
-  await expectUncovered(page, 'Present with the code')
+  await expectPresented(page, 'the code', [page.locator('.cm-editor')])
   await page.keyboard.press('v')
-  await expectUncovered(page, 'Present with a caption')
+  await button(page, 'Layers').click()
+  await expectPresented(page, 'a caption and the layers', [
+    sentence(page),
+    slider(page),
+    page.locator('[data-layer=tree]'),
+  ])
+  await button(page, 'Layers').click()
+  await button(page, 'Ask').click()
+  await button(page, 'A choice').click()
+  const form = page.getByRole('dialog', { name: 'Ask the audience' })
+  const ask = form.getByRole('button', { name: 'Ask', exact: true })
+  await expectPresented(page, 'the form of a poll', [ask, form.getByRole('button', { name: 'Hide a fault' })])
+  await ask.click()
+  const question = page.getByRole('heading', { name: 'Will the next publication' })
+  await expectPresented(page, 'a poll', [
+    question,
+    page.getByText('No', { exact: true }),
+    button(page, 'Show the answers'),
+  ])
 })
 
 test('long names and a warning are uncovered, and do not follow into a lesson @slow', async ({ page }) => {
@@ -300,7 +356,7 @@ test('comparisons of two and four runs are uncovered @slow', async ({ page }) =>
   await expect(page.getByTestId('figures').getByRole('row').last()).toBeInViewport({ ratio: 0.99 })
   await closeDrawer(page)
   await page.keyboard.press('t')
-  await expectUncovered(page, 'Present with a comparison')
+  await expectPresented(page, 'a comparison', [paneSwitch(page), page.getByTestId('compared').last()])
 })
 
 test('four runs with mobile nodes are uncovered, with their brokers and their routes @slow', async ({
@@ -365,35 +421,66 @@ test('the story line stays beside the code, and the ring has the room of the sta
 test('a lesson is uncovered, also with its code @slow', async ({ page }) => {
   await page.goto('/#lesson.leases')
   await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })
-  await expectPane(page, 'both')
   await expectSteady(page, 'B')
-  await page.keyboard.press('t')
-  await expect(page.getByTestId('present-strip')).toBeVisible()
-  await page.setViewportSize({ width: 1024, height: 768 })
-  await expect(button(page, 'Run it')).toBeInViewport({ ratio: 1 })
-  await expectUncovered(page, 'a lesson on a projector', [[1024, 768]])
-  await page.keyboard.press('t')
   await page.setViewportSize({ width: 1440, height: 900 })
   await clickNode(page, 'B')
-  await expectUncovered(page, 'a lesson with a selected node')
+  await expectUncovered(page, 'a lesson with a selected node', SIZES, [button(page, 'Run it')])
   await expect((await showDetails(page)).getByRole('table').first()).toBeVisible()
   await expectUncovered(page, 'a lesson with the details of a node')
   await closeDrawer(page)
   await page.keyboard.press('Escape')
-  await expectBothUncovered(page, 'a lesson')
   await button(page, 'Run it').click()
   await speed(page, 100)
-  await expect(page.getByTestId('step')).toContainText('Lines of clean that ran', { timeout: 60_000 })
-  await expectUncovered(page, 'a lesson with code')
+  await expect(page.getByText('Lines of clean that ran')).toBeVisible({ timeout: 60_000 })
+  await expectUncovered(page, 'a lesson with code', SIZES, [button(page, 'Next'), page.locator('.cm-editor')])
+  await button(page, 'Present').click()
+  await expectPresented(page, 'a lesson with code', [...(await textsOf(page)), page.locator('.cm-editor')])
+  await button(page, 'Exit').click()
   await runCommand(page, '10 s back')
-  await expect(page.getByTestId('moment')).toBeVisible()
-  await expectUncovered(page, 'the past of a lesson')
+  await expectUncovered(page, 'the past of a lesson', SIZES, [button(page, 'Run it')])
+})
+
+/** The title, the paragraphs and the options that the lesson's step shows now. */
+async function textsOf(page: Page): Promise<Locator[]> {
+  const step = page.getByRole('group', { name: /^Step \d/ })
+  await expect(step).toBeVisible()
+  return step.locator('h2, h3, .text > p, label').filter({ visible: true }).all()
+}
+
+test('lessons are uncovered in Present: with a poll, a challenge and messages @slow', async ({ page }) => {
+  await page.goto('/#lesson.why-a-ring.3')
+  await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })
+  const texts = await textsOf(page)
+  await button(page, 'Present').click()
+  await button(page, 'Ask').click()
+  await page.getByRole('button', { name: /^Ask: / }).click()
+  await expect(button(page, 'Show the answers')).toBeVisible()
+  await expectPresented(page, 'a lesson and its poll', [
+    ...texts,
+    paneSwitch(page),
+    button(page, 'Show the answers'),
+  ])
+
+  await goToStep(page, 4)
+  const challenge = [button(page, 'Run it'), button(page, 'Show a solution')]
+  await expectPresented(page, 'a challenge', [...(await textsOf(page)), ...challenge])
+
+  await page.goto('/#lesson.out-of-order.3')
+  const hold = button(page, 'Hold UNSUB from B to A')
+  await expect(hold).toBeVisible({ timeout: 60_000 })
+  await expectPresented(page, 'the messages in flight', [...(await textsOf(page)), ...challenge, hold])
 })
 
 test('an exercise is uncovered @slow', async ({ page }) => {
   await page.goto('/#lesson.mend-the-rule')
   await expect(page.getByTestId('editor').locator('.cm-content')).toBeVisible({ timeout: 60_000 })
-  await expectBothUncovered(page, 'an exercise')
+  const needs = [button(page, 'Check'), page.locator('.cm-editor')]
+  await expectBothUncovered(page, 'an exercise', needs)
+  await button(page, 'Present').click()
+  await expectPresented(page, 'an exercise', [
+    ...needs,
+    page.getByRole('heading', { name: 'Fix the printed rule' }),
+  ])
 })
 
 test('the form and the result of a sweep are uncovered @slow', async ({ page }) => {

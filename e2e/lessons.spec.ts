@@ -6,7 +6,9 @@ import { test } from './fixtures.ts'
 import { LONG } from './long.ts'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
 import { clickNode, expect, live, menuItem, node, rested, speed } from './page.ts'
-import { openLesson } from './setup.ts'
+import { goToStep, openLesson } from './setup.ts'
+import { story } from './story.ts'
+import { visibleControls } from './uncovered.ts'
 
 const FOLDER = resolve(import.meta.dirname, '../backend/lessons')
 const NAMES = readdirSync(FOLDER)
@@ -65,7 +67,13 @@ test.describe('lessons', () => {
     await page.goto('/')
     await live(page)
     const panel = await openLesson(page, 'Publish and subscribe')
-    await panel.getByRole('button', { name: /^Step 4/ }).click()
+    await expect(panel.getByRole('button', { name: 'Run it' })).toBeEnabled()
+    const controls = await visibleControls(page)
+    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(12)
+    await expect(story(page)).toBeHidden()
+    await expect(page.getByRole('application')).toHaveCount(1)
+
+    await goToStep(panel, 4)
     const challenge = panel.getByTestId('challenge')
     await expect(challenge).toContainText("The lesson's solution: 7 transmissions")
     await challenge.getByRole('button', { name: 'Run it' }).click()

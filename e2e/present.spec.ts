@@ -18,6 +18,11 @@ test('one key presents: large type, and a light that watchers see, too @slow', a
   await expect(page.getByRole('combobox', { name: 'Speed' })).toBeHidden()
   await expect.poll(typeSize).toBeGreaterThan(1.5 * before)
 
+  // Without a lesson, a clicker steps through the run and pauses it.
+  await expect(page.getByRole('toolbar', { name: 'Present' })).toContainText('Running')
+  await page.keyboard.press('PageDown')
+  await expect(page.getByRole('toolbar', { name: 'Present' })).toContainText('Paused')
+
   await rested(page)
   const { screen } = await node(page, 'G')
   if (!screen) throw new Error('G is not on the screen')

@@ -8,6 +8,7 @@ import { test as base } from './fixtures.ts'
 import { expect, live, openMesh, until } from './page.ts'
 import { openForm } from './palette.ts'
 import { RELEASED_SWEEP as SWEEP, type Server } from './server.ts'
+import { goToStep } from './setup.ts'
 
 const PATH = '/teaching/ringcast'
 
@@ -82,7 +83,7 @@ test('links, lessons, documentation and sweeps stay below the root path @slow', 
 
   await page.goto(`${home}#lesson.publish-subscribe`)
   await live(page)
-  await page.getByRole('button', { name: /^Step 4/ }).click()
+  await goToStep(page, 4)
   await expect(page).toHaveURL(`${home}#lesson.publish-subscribe.4`)
 
   await button(page, 'Share').click()

@@ -23,6 +23,12 @@ export const openSweepPage = (page: Page): Promise<void> =>
     ? fromMenu(page, 'Sweep on Spark')
     : page.getByRole('button', { name: 'Sweep on Spark' }).click()
 
+/** Chooses a step of the open lesson; 1 is the first. */
+export async function goToStep(page: Pick<Page, 'getByRole'>, step: number): Promise<void> {
+  await page.getByRole('combobox', { name: 'Step', exact: true }).selectOption({ index: step - 1 })
+  await expect(page.getByRole('group', { name: `Step ${step}`, exact: true })).toBeVisible()
+}
+
 export async function openLearn(page: Page): Promise<Locator> {
   await goTo(page, 'Learn')
   return page.getByRole('main', { name: 'Learn' })

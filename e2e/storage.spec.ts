@@ -12,7 +12,7 @@ import {
   switchOff,
   watcherOf,
 } from './page.ts'
-import { openLesson } from './setup.ts'
+import { goToStep, openLesson } from './setup.ts'
 import { play } from './time.ts'
 
 function denyStorage(): void {
@@ -35,7 +35,7 @@ test('a challenge is solved, and a run is played, broken and shared @static @slo
   await expect(page.evaluate(() => localStorage.length)).rejects.toThrow('denied')
 
   await openLesson(page, 'Publish and subscribe')
-  await page.getByRole('button', { name: /^Step 4/ }).click()
+  await goToStep(page, 4)
   const challenge = page.getByTestId('challenge')
   await challenge.getByRole('button', { name: 'Run it' }).click()
   await speed(page, 1)
@@ -56,14 +56,13 @@ test('a student votes, makes a copy and goes back to watching @slow', async ({ p
   const student = await watcherOf(page)
   const errors: Error[] = []
   student.on('pageerror', (error) => errors.push(error))
-  const name = 'Question for the audience'
   await page.keyboard.press('a')
-  await page.getByRole('complementary', { name }).getByRole('textbox').fill('Which link?')
+  await page.getByRole('dialog', { name: 'Ask the audience' }).getByRole('textbox').fill('Which link?')
   await page.keyboard.press('Enter')
-  const poll = student.getByRole('complementary', { name })
+  const poll = student.getByRole('region', { name: 'Question for the audience' })
   await expect(poll).toContainText('Which link?')
   await clickNode(student, 'G')
-  await poll.getByRole('button').first().click()
+  await poll.getByRole('radio').first().check()
   await expect(poll).toContainText('Your answer')
   await student.getByRole('button', { name: 'Make my own copy' }).click()
   await student.getByRole('button', { name: 'Back to watching' }).click()

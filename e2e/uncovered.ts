@@ -8,12 +8,17 @@
  * Text in the pictures is found by letting each picture draw itself again. The introduction's caption may not scroll, and
  * a heading may not break inside a word.
  */
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { expect } from './fixtures.ts'
 import { ifLong } from './long.ts'
 
 export type Size = readonly [width: number, height: number]
 export const SIZES: readonly Size[] = [[1440, 900], ...ifLong<Size>([1280, 720]), [1024, 768], [390, 844]]
+export const PROJECTORS: readonly Size[] = [
+  [1024, 768],
+  [1280, 720],
+  ...ifLong<Size>([1280, 800], [1920, 1080]),
+]
 
 /* oxlint-disable unicorn/consistent-function-scoping -- the function is sent to the page, with its helpers inside it */
 function findProblems(): string[] {
@@ -244,6 +249,26 @@ function findProblems(): string[] {
 /** Everything that is covered or cut off at this moment, as sentences. */
 export const coveredOrCut = (page: Page): Promise<string[]> => page.evaluate(findProblems)
 
+/** Which of the controls and texts that a view needs are absent, hidden, or in view only after scrolling. */
+export async function missing(needs: readonly Locator[]): Promise<string[]> {
+  const shares = await Promise.all(
+    needs.map((need) =>
+      need.filter({ visible: true }).evaluateAll(
+        ([first]) =>
+          new Promise<number>((resolve) => {
+            if (!first) return resolve(0)
+            const observer = new IntersectionObserver(([entry]) => {
+              observer.disconnect()
+              resolve(entry?.intersectionRatio ?? 0)
+            })
+            observer.observe(first)
+          }),
+      ),
+    ),
+  )
+  return needs.flatMap((need, k) => ((shares[k] ?? 0) < 0.95 ? [`${String(need)} is missing`] : []))
+}
+
 /** The names of the visible controls. Each button, link, menu and slider counts once. */
 export const visibleControls = (page: Page): Promise<string[]> =>
   page
@@ -260,15 +285,22 @@ export const drawingShare = (page: Page): Promise<number> =>
         all.reduce((sum, one) => sum + one.clientWidth * one.clientHeight, 0) / (innerWidth * innerHeight),
     )
 
-/** Resizes the page to each size, and expects that nothing is covered or cut off once the layout has settled. */
-export async function expectUncovered(page: Page, view: string, sizes = SIZES): Promise<void> {
+/** Resizes the page to each size, and expects that nothing is covered or cut off, and that the view has all that it `needs`. */
+export async function expectUncovered(
+  page: Page,
+  view: string,
+  sizes = SIZES,
+  needs: readonly Locator[] = [],
+): Promise<void> {
   const before = page.viewportSize()
   for (const [width, height] of sizes) {
     await page.setViewportSize({ width, height })
     await settled(page)
     await expect
       .configure({ soft: true })
-      .poll(() => coveredOrCut(page), { message: `${view} at ${width} x ${height}` })
+      .poll(async () => [...(await coveredOrCut(page)), ...(await missing(needs))], {
+        message: `${view} at ${width} x ${height}`,
+      })
       .toEqual([])
   }
   if (before) await page.setViewportSize(before)

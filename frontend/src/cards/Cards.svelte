@@ -16,11 +16,14 @@
   const shown = $derived(comparison.inspected)
   /** In a poll, a watcher's click is a vote. */
   const target = $derived(
-    ui.drawer === 'selection' || ui.placing || (session.poll && !session.owner) ? null : shown.selection,
+    ui.drawer === 'selection' || ui.placing || (session.asksForPlace && !session.owner)
+      ? null
+      : shown.selection,
   )
   /** With a reserved row, the pictures stay in place when a card opens. The other views have no height to spare. */
   const reserves = $derived(
-    media.phone && !(ui.lesson || ui.source || ui.drawer || ui.presenting || session.poll || embedding),
+    media.phone &&
+      !(ui.lesson || ui.parts || ui.source || ui.drawer || ui.presenting || session.poll || embedding),
   )
 
   $effect(() => {

@@ -1,8 +1,11 @@
-<!-- The presenter's question. Each kind of answer comes with a question that is ready to ask. -->
+<!-- The presenter's question: that of the lesson's step, or an own question. Each kind of answer comes with a question that is ready to ask. -->
 <script lang="ts">
+  import Inline from '../lessons/Inline.svelte'
+  import { current } from '../lessons/lesson.svelte.js'
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import Icon from '../ui/Icon.svelte'
   import type { Ask } from '../wire/messages.gen'
 
   const MOST_OPTIONS = 8
@@ -33,6 +36,13 @@
     run.send({ type: 'ask', question, about, options })
   }
 
+  function hideFault(): void {
+    ui.asking = false
+    ui.openPalette('hide-fault')
+  }
+
+  const lesson = $derived(ui.lesson ? current.lesson : null)
+
   // The form stays until the server has accepted the question.
   const before = session.poll?.id
   $effect(() => {
@@ -40,32 +50,68 @@
   })
 </script>
 
-<form onsubmit={ask}>
-  <div class="seg" role="group" aria-label="Kind of answer">
-    {#each KINDS as [kind, title] (kind)}
-      <button type="button" aria-pressed={about === kind} onclick={() => (about = kind)}>{title}</button>
-    {/each}
+<div
+  class="ask stack scroll"
+  role="dialog"
+  aria-label="Ask the audience"
+  tabindex="-1"
+  {@attach (box) => (box.querySelector<HTMLElement>('.offer') ?? box).focus()}
+>
+  <div class="row">
+    <h2 class="heading">Ask the audience</h2>
+    <button class="icon" aria-label="Close" onclick={() => (ui.asking = false)}><Icon name="close" /></button>
   </div>
-  <label class="field">
-    <span class="label">Question</span><input class="input" maxlength="200" bind:value={questions[about]} />
-  </label>
-  {#if about === 'option'}
-    <label class="field">
-      <span class="label">2 to {MOST_OPTIONS} choices, one per line</span><textarea
-        class="input"
-        rows="5"
-        bind:value={lines}></textarea>
-    </label>
+  {#if lesson?.question}
+    <button class="solid offer" disabled={!run.live} onclick={() => lesson.ask()}>
+      <span>Ask: <Inline text={lesson.question.question} /></span>
+    </button>
+    <p class="mute">Or ask your own question:</p>
   {/if}
-  <button class="solid" disabled={!ready || !run.live}>Ask</button>
-  <p class="help">The run pauses. Answers are anonymous, and stay hidden until you show them.</p>
-</form>
+  <form class="stack" onsubmit={ask}>
+    <div class="seg" role="group" aria-label="Kind of answer">
+      {#each KINDS as [kind, title] (kind)}
+        <button type="button" aria-pressed={about === kind} onclick={() => (about = kind)}>{title}</button>
+      {/each}
+    </div>
+    <label class="field">
+      <span class="label">Question</span><input class="input" maxlength="200" bind:value={questions[about]} />
+    </label>
+    {#if about === 'option'}
+      <label class="field">
+        <span class="label">2 to {MOST_OPTIONS} choices, one per line</span><textarea
+          class="input"
+          rows="3"
+          bind:value={lines}></textarea>
+      </label>
+    {/if}
+    <button class={lesson?.question ? 'outline' : 'solid'} disabled={!ready || !run.live}>Ask</button>
+    <p class="help">The run pauses. Answers are anonymous, and stay hidden until you show them.</p>
+  </form>
+  {#if !run.hunting}<button class="outline" disabled={!run.live} onclick={hideFault}>
+      <Icon name="search" />Hide a fault…
+    </button>{/if}
+</div>
 
 <style>
-  form {
-    display: grid;
-    gap: 14px;
-    font-size: var(--t1);
+  .ask {
+    position: fixed;
+    z-index: 28;
+    right: min(28px, 2.7vw);
+    bottom: 84px;
+    width: min(400px, 94.6vw);
+    max-height: calc(100dvh - 96px);
+    padding: 10px 18px 18px;
+    font-size: var(--t2);
+    background: var(--panel);
+    border: 1px solid var(--line-2);
+    border-radius: var(--r3);
+    box-shadow: var(--shadow);
+    outline: none;
+  }
+  .offer {
+    height: auto;
+    padding-block: 10px;
+    white-space: normal;
   }
   .input {
     height: auto;

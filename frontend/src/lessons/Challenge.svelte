@@ -128,7 +128,7 @@
     {/if}
   </div>
   {#if isSolved && challenge.reorders}<CheckerSearch {name} conclusion={lesson.step.after} />{/if}
-  <div class="row">
+  <div class="buttons">
     {#if !hasEnded && !run.state?.playing}<button
         class="solid"
         disabled={!lesson.ready}
@@ -157,7 +157,18 @@
     display: grid;
     gap: 10px;
     border-top: 1px solid var(--line);
-    padding-top: 12px;
+    padding-top: var(--gap);
+  }
+  /* The line of the verdict is reserved, so that the pictures below it stay in place. */
+  :global(.learning-above) .challenge {
+    grid-template: auto minmax(calc(1.45 * var(--t2)), auto) / minmax(0, 1fr) auto;
+    gap: 2px 1em;
+  }
+  :global(.learning-above) .challenge > :global(*) {
+    grid-column: 1;
+  }
+  :global(.learning-above) .challenge > .buttons {
+    grid-area: 1 / 2 / 3;
   }
   .solved {
     font-size: var(--t2);
@@ -170,9 +181,8 @@
   .refused > b:first-child {
     color: var(--verdict);
   }
-  .row {
-    display: flex;
-    gap: 14px;
+  .buttons {
+    gap: 8px 14px;
     align-items: center;
   }
 </style>

@@ -10,8 +10,10 @@
     </b>{:else if kind === 'code'}<code>{part}</code>{:else}{part}{/if}{/each}
 
 <style>
-  b {
+  :global(p) > b {
     color: var(--ink);
+  }
+  b {
     font-weight: 650;
   }
   code {

@@ -1,26 +1,32 @@
-<!-- The column beside the run, with the open lesson or exercise. -->
+<!-- Opens the lesson or exercise that was asked for, and shows it. -->
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte'
+  import { onDestroy, untrack, type Snippet } from 'svelte'
   import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { LessonAsked } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
   import { opening } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'
+  import { embedding } from '../util/embedding'
   import { api, asProblem } from '../wire/api'
   import type { Exercise, ExerciseTitle, LessonTitle } from '../wire/messages.gen'
   import { EXERCISE, allExercises, exerciseOf } from '../state/exercises.svelte'
   import { learn, saveLeftLesson } from '../state/learn.svelte'
   import Lesson from './Lesson.svelte'
   import { OpenLesson, current } from './lesson.svelte.js'
+  import { LOADING, showOnly } from './parts.svelte.js'
+  import type { PollSnippet } from './Step.svelte'
+
+  /** `children` show a poll where there is no step to hold it. */
+  let { poll, children }: { poll: PollSnippet; children: Snippet } = $props()
 
   let titles = $state.raw<LessonTitle[]>([])
   let exercises = $state.raw<ExerciseTitle[]>([])
 
   const lesson = $derived(current.lesson)
   const number = $derived(titles.findIndex(({ name }) => name === lesson?.lesson.name) + 1)
-  const next = $derived(number ? titles[number] : undefined)
 
   const exercise = $derived(current.exercise)
   const place = $derived(exercises.findIndex(({ name }) => name === exercise?.name) + 1)
@@ -41,6 +47,11 @@
     saveLeftLesson({ name, step: lesson.at + 1, isLast: lesson.at === steps.length - 1 })
   })
 
+  showOnly(
+    () => lesson?.step ?? (exercise ? undefined : LOADING),
+    () => lesson?.left ?? false,
+  )
+
   async function open(asked: LessonAsked): Promise<void> {
     const { name, step, result, returns } = asked
     const { key } = opening
@@ -56,7 +67,8 @@
       await listed
       const found = exercises.some((one) => one.name === name) && (await exerciseOf(EXERCISE + name))
       if (found) return isLeft() ? undefined : await begin(found, asked)
-      const opened = known ?? new OpenLesson(await api.lesson(name))
+      const next = titles[titles.findIndex((one) => one.name === name) + 1]
+      const opened = known ?? new OpenLesson(await api.lesson(name), next)
       if (result) await opened.challengeWith(result)
       if (isLeft()) return
       current.visited.set(name, opened)
@@ -84,96 +96,68 @@
     if (current.asked === asked) current.exercise = found
   }
 
-  function choose(name: string): void {
-    // A lesson runs a built-in protocol, so the editor would show other code than the code that runs.
-    if (ui.source?.editing && titles.some((title) => title.name === name)) ui.source = null
-    ui.lesson = { name, step: 1, result: null }
-  }
-
   // The lesson stays open behind a sweep or an answer.
   onDestroy(() => {
-    if (ui.lesson && ui.lesson !== 'all') return
-    current.lesson = current.exercise = current.asked = null
-    ui.pointed = []
+    if (!ui.lesson || ui.lesson === 'all') current.lesson = current.exercise = current.asked = null
   })
 </script>
 
-<aside class="lessons" aria-label="Lessons">
-  <div class="top">
-    {#if lesson}
-      <button class="link" onclick={() => (ui.lesson = 'all')}>Lesson {number} of {titles.length}</button>
-      <span class="name">{lesson.lesson.title}</span>
-    {:else if exercise}
-      <button class="link" onclick={() => (ui.lesson = 'all')}>Exercise {place} of {exercises.length}</button>
-      <span class="name">{exercise.title}</span>
+{#snippet link(kind: string, k: number, all: number, rest: string)}
+  <span class="row grow">
+    <span>
+      <button
+        title="All lessons and exercises"
+        aria-label="{kind} {k} of {all}"
+        onclick={() => (ui.lesson = 'all')}
+      >
+        {kind}
+        {k}
+      </button>
+      {rest}
+    </span>
+    <!-- An embedded page has no header that leads to Play. -->
+    {#if embedding}
+      <button class="icon" aria-label="Close the lessons" onclick={() => (ui.lesson = null)}>
+        <Icon name="close" small />
+      </button>
     {/if}
-    <button
-      class="icon"
-      aria-label="Close the lessons"
-      title="Close the lessons"
-      onclick={() => (ui.lesson = null)}
-    >
-      <Icon name="close" small />
-    </button>
-  </div>
-  {#if lesson}
-    {#key lesson}
-      <Lesson {lesson} next={next?.title} onnext={() => next && choose(next.name)} />
+  </span>
+{/snippet}
+
+{#if lesson}
+  {#key lesson}
+    <Lesson {lesson} {poll}>
+      {#snippet name()}{@render link('Lesson', number, titles.length, `· ${lesson.lesson.title}`)}{/snippet}
+    </Lesson>
+  {/key}
+{:else if exercise}
+  {const after = $derived(exercises[place])}
+  <div class="place">{@render link('Exercise', place, exercises.length, `of ${exercises.length}`)}</div>
+  {#await import('./Exercise.svelte') then { default: Panel }}
+    {#key exercise}
+      <Panel
+        {exercise}
+        next={after?.title}
+        onnext={() => after && (ui.lesson = { name: after.name, step: 1, result: null })}
+      />
     {/key}
-  {:else if exercise}
-    {const after = $derived(exercises[place])}
-    {#await import('./Exercise.svelte') then { default: Panel }}
-      {#key exercise}<Panel {exercise} next={after?.title} onnext={() => after && choose(after.name)} />{/key}
-    {:catch}
-      <p class="problem" role="alert">The exercise could not be loaded. Reload the page.</p>
-    {/await}
-  {:else}
-    <p class="mute" role="status">Simulating the lesson…</p>
-  {/if}
-</aside>
+  {:catch}
+    <NotLoaded />
+  {/await}
+  {@render children()}
+{:else}
+  <p class="place" role="status">Simulating the lesson…</p>
+{/if}
 
 <style>
-  .lessons {
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
-    min-width: 0;
-    background: var(--panel);
-    border-right: 1px solid var(--line);
+  .place {
+    padding: var(--top) var(--side) 0;
   }
-  .top {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    height: 48px;
-    padding: 0 8px 0 24px;
-    flex: none;
-    color: var(--ink-3);
-    font-size: var(--t0);
+  button {
+    min-height: 24px;
+    font-weight: 650;
   }
-  .top .link {
-    white-space: nowrap;
-  }
-  .top .icon {
-    margin-left: auto;
-  }
-  .name {
-    line-height: 1.2;
-  }
-  p {
-    padding: 8px 24px;
-  }
-  .problem {
-    color: var(--verdict);
-  }
-  @media (max-width: 899px) {
-    .lessons {
-      border-right: 0;
-      border-top: 1px solid var(--line);
-    }
-    .top {
-      height: 40px;
-      padding-left: 16px;
-    }
+  button:hover {
+    text-decoration: underline;
   }
 </style>

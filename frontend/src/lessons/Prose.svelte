@@ -12,7 +12,7 @@
 <style>
   p {
     font-size: var(--t2);
-    line-height: 1.5;
+    line-height: var(--leading, 1.55);
     color: var(--ink-2);
     text-wrap: pretty;
   }

@@ -2,6 +2,7 @@
  * The open lesson. Its steps are parts of a run that the engine has played before, so the moment shown says how far a
  * step is: wherever the time line leads, the lesson follows.
  */
+import { comparison } from '../state/comparison.svelte'
 import { notices } from '../state/notices.svelte'
 import { ui } from '../state/openPanels.svelte'
 import type { LessonAsked } from '../state/openPanels.svelte'
@@ -11,7 +12,7 @@ import { session } from '../run/session.svelte'
 import type { Scenario } from '../run/scenario'
 import { SPEEDS } from '../state/timeActions'
 import { api, asProblem } from '../wire/api'
-import type { Exercise, Lesson, LessonStep, Result } from '../wire/messages.gen'
+import type { Exercise, Lesson, LessonStep, LessonTitle, Prediction, Result } from '../wire/messages.gen'
 
 /** How long a step takes to watch, about. */
 const WATCH_S = 7
@@ -23,6 +24,8 @@ const SAME_S = 1e-6
 
 export class OpenLesson {
   readonly lesson: Lesson
+  /** The lesson after this one. */
+  readonly next: LessonTitle | undefined
   /** Index of the step. */
   at = $state(0)
   /** The option chosen in each step that asks. */
@@ -32,6 +35,8 @@ export class OpenLesson {
   /** The session that plays the lesson, and which of its scenarios. */
   private session = $state('')
   private scenario = -1
+  /** How many new runs are on their way. The run that is still shown says nothing about the step. */
+  private restarts = $state(0)
   /** The step whose run was shown last. */
   private reached = -1
   /** For each run of the lesson, by its key: the step that it showed last. */
@@ -48,28 +53,65 @@ export class OpenLesson {
   /** The moment shown is the last of the step. */
   readonly atEnd: boolean
 
-  constructor(lesson: Lesson) {
+  constructor(lesson: Lesson, next: LessonTitle | undefined) {
     this.lesson = lesson
+    this.next = next
     this.step = $derived(lesson.steps[this.at] as LessonStep)
     this.isChallenge = $derived(lesson.challenge !== null && this.at === lesson.steps.length - 1)
     this.ready = $derived(!opening.busy && run.live && run.welcomed)
     this.left = $derived(
-      this.session !== '' && (run.session !== this.session || (session.diverged && !this.isChallenge)),
+      this.session !== '' &&
+        !this.restarts &&
+        (run.session !== this.session || (session.diverged && !this.isChallenge)),
     )
     this.phase = $derived.by(() => {
       const { state } = run
-      if (run.session !== this.session || !run.welcomed || !state || state.replaying !== null) return 'before'
+      if (this.step.end <= this.step.start) return 'after'
+      if (this.left || this.restarts || !run.welcomed || state?.replaying !== null) return 'before'
       if (state.t >= this.step.end - NEAR_S) return 'after'
       return state.playing ? 'running' : 'before'
     })
     this.atEnd = $derived(
-      this.phase === 'after' && !this.left && Math.abs((run.state?.t ?? 0) - this.step.end) < SAME_S,
+      this.phase === 'after' &&
+        !this.left &&
+        !this.restarts &&
+        Math.abs((run.state?.t ?? 0) - this.step.end) < SAME_S,
     )
+  }
+
+  get canAdvance(): boolean {
+    return this.left || this.phase !== 'before' || this.ready
+  }
+
+  /** The step's question, as long as it can be asked. */
+  get question(): Prediction | null {
+    return this.phase === 'before' && !this.left ? this.step.prediction : null
+  }
+
+  /** Asks the audience the step's question. */
+  ask(): void {
+    const { question, options } = this.question ?? {}
+    if (question && options) run.send({ type: 'ask', about: 'option', question, options })
+  }
+
+  /** Does what comes next: it runs the step, hurries through the rest of it, or goes on. */
+  advance(): void {
+    if (this.left) void this.restart()
+    else if (this.phase === 'before') this.play()
+    else if (this.phase === 'running') session.speed(SKIP)
+    else if (this.at < this.lesson.steps.length - 1) void this.go(this.at + 1)
+    else ui.lesson = this.next ? { name: this.next.name, step: 1, result: null } : 'all'
   }
 
   /** Shows a step, at the moment when it begins. */
   async go(to: number): Promise<void> {
     this.at = Math.max(0, Math.min(this.lesson.steps.length - 1, to))
+    // What was chosen, selected or asked belongs to the step before.
+    ui.pane = null
+    comparison.select(null)
+    // A lesson runs a built-in protocol, so the editor would show other code than the code that runs.
+    if (ui.source?.editing && current.lesson !== this) ui.source = null
+    if (session.poll && session.owner) session.closePoll(true)
     // The step becomes the place at once, although its run may take a while.
     if (ui.lesson === current.asked)
       ui.lesson = current.asked = { name: this.lesson.name, step: this.at + 1, result: null }
@@ -86,15 +128,17 @@ export class OpenLesson {
   async restart(solution = false): Promise<void> {
     const document = solution ? this.lesson.challenge?.solution : this.lesson.scenarios[this.step.run]
     const scenario = document as unknown as Scenario
+    this.restarts++
     try {
       if (!(await opening.replace({ scenario, from_s: this.step.start, play: solution }))) return
+      this.scenario = this.step.run
+      this.session = run.session
+      this.arrive()
     } catch (error) {
       notices.showError('The lesson cannot continue', asProblem(error))
-      return
+    } finally {
+      this.restarts--
     }
-    this.scenario = this.step.run
-    this.session = run.session
-    this.arrive()
   }
 
   /** Makes a shared run the result to beat in the challenge. Raises ApiError. */
@@ -119,23 +163,21 @@ export class OpenLesson {
   private arrive(): void {
     this.reached = this.at
     if (run.session === this.session) this.stepOfRun.set(opening.key, this.at)
-    if (ui.lesson === current.asked) ui.pointed = this.step.point
   }
 
   /** Plays to the end of the step, at a speed at which one can follow. */
   play(): void {
-    const { end } = this.step
+    const { start, end } = this.step
+    // Nobody votes after the run has given the answer away.
+    if (session.poll && !session.asksForPlace) session.closePoll()
     // The lesson's text is about the original code, so a draft must not stand beside its run.
     if (session.otherCode) ui.source = {}
     // The past ends where the run is, so a step that goes on beyond it continues there.
     if (run.looksBack && end > run.present + NEAR_S) session.seek(null)
-    const speed = (end - (run.state?.t ?? 0)) / WATCH_S
-    session.speed(SPEEDS.find((one) => one >= speed) ?? SKIP)
+    // After a pause, the student keeps the speed that they have chosen in the time row.
+    if (!ui.shows('time') || (run.state?.t ?? 0) < start + NEAR_S)
+      session.speed(SPEEDS.find((one) => one >= (end - start) / WATCH_S) ?? SKIP)
     session.playUntil('time', '', end)
-  }
-
-  skip(): void {
-    session.speed(SKIP)
   }
 }
 

@@ -30,6 +30,10 @@
     [['+', '−', '0'], 'Zoom in, zoom out, show everything'],
     [['Shift', 'arrows'], 'Pan'],
   ]
+  const CLICKER: Row[] = [
+    [['Page ↓', '→'], 'Next: show the answers, run the step of a lesson, or go on'],
+    [['Page ↑', '←'], 'Back'],
+  ]
   const CHART: Row[] = [
     [['←', '→'], 'To the next value along x'],
     [['↑', '↓'], 'To the next seed, by its value'],
@@ -46,6 +50,7 @@
         [['Esc'], 'Deselect, close or cancel'],
       ],
     ],
+    ['Present', run.real ? [] : CLICKER],
     ['Network', PICTURE],
     ['Selected node', onSelection('node')],
     ['Selected link', onSelection('link')],

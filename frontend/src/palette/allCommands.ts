@@ -63,13 +63,12 @@ function lookCommands(): Command[] {
         featured: true,
         does: [BACK, FORWARD, UNTIL],
       },
-      showsPanel('timeline') &&
-        !ui.presenting && {
-          label: ui.timelineOpen ? 'Close the timeline' : 'Open the timeline',
-          icon: 'sweep',
-          words: 'layers delivery ratio branches whole run healing',
-          does: () => (ui.timelineOpen = !ui.timelineOpen),
-        },
+      showsPanel('timeline') && {
+        label: ui.timelineOpen ? 'Close the timeline' : 'Open the timeline',
+        icon: 'sweep',
+        words: 'layers delivery ratio branches whole run healing',
+        does: () => (ui.timelineOpen = !ui.timelineOpen),
+      },
       tab('Events', 'events', 'log history'),
       tab('Totals', 'totals', 'messages counts statistics digest transmissions'),
       comparison.compares && tab('Metrics', 'metrics', 'comparison results'),

@@ -215,6 +215,13 @@
   .about > :first-child {
     margin-top: 6px;
   }
+  :global(.presenting) > :not(.narrow) > .grid {
+    grid-template-columns: 330px minmax(0, 1fr) 166px;
+  }
+  :global(.presenting) > :not(.narrow) .labels {
+    --t0: 16px;
+    font-size: 17px;
+  }
   .flat .remark {
     display: none;
   }

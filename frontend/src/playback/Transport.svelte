@@ -4,6 +4,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { onTick } from '../state/animationLoop'
+  import { ui } from '../state/openPanels.svelte'
   import { SPEEDS, controlRefusal, stepTime, stepUnit, untilText } from '../state/timeActions'
   import Icon from '../ui/Icon.svelte'
   import { clock, secondsText, times } from '../util/format'
@@ -31,7 +32,7 @@
 </script>
 
 <div class="transport" role="toolbar" aria-label="Time">
-  {#if !run.real}
+  {#if !run.real && !ui.presenting}
     <button
       class="icon"
       aria-label="One {stepUnit()} back"

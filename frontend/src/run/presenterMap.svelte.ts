@@ -1,47 +1,57 @@
-/** Which pictures the presenter sees, and which part of the map. Watchers follow until they move their own map. */
+/**
+ * What the presenter sees: the part of the map, the pictures, the selection and the step of a lesson. Watchers follow the
+ * first three until they move their own map.
+ */
 import type { Box } from '../util/box'
 import type { ClientMessage, Looked } from '../wire/messages.gen'
 
+type View = Omit<Looked, 'type'>
+
+const USUAL: View = { box: null, pane: null, selected: [], lesson: null }
 /** Between two messages to the watchers. */
 const PAUSE_MS = 200
+/** How long a watcher keeps the step when the presenter leads to a new run, which knows of no lesson at first. */
+const LEAD_MS = 2000
 
 export class PresenterMap {
-  /** null: all of the network. */
-  box = $state.raw<Box | null>(null)
-  pane = $state<Looked['pane']>(null)
+  /** For a watcher: the latest view of the presenter. */
+  seen = $state.raw(USUAL)
   /** The map of this watcher shows the same. */
   follows = $state(true)
+  /** For the presenter: the view to report. */
+  private own = USUAL
   private timer: ReturnType<typeof setTimeout> | undefined
+  private leading: ReturnType<typeof setTimeout> | undefined
   private sent = ''
+  private isFirst = true
 
-  constructor(private readonly send: (message: ClientMessage) => boolean) {}
+  constructor(
+    private readonly send: (message: ClientMessage) => boolean,
+    private readonly isPresenter: () => boolean,
+  ) {}
 
-  /** The presenter's map shows this now. */
+  /** The presenter's map shows this now; null: all of the network. */
   show(box: Box | null): void {
-    this.box = box
-    this.reportSoon()
+    this.report({ box: box && [box.left, box.top, box.right, box.bottom] })
   }
 
-  /** The presenter has chosen these pictures. */
-  showPane(pane: Looked['pane']): void {
-    this.pane = pane
-    this.reportSoon()
-  }
-
-  private reportSoon(): void {
+  /** Tells the watchers soon what has changed. */
+  report(change: Partial<View>): void {
+    this.own = { ...this.own, ...change }
     if (this.timer !== undefined) return
     this.timer = setTimeout(() => {
       this.timer = undefined
-      this.report()
+      const text = JSON.stringify(this.own)
+      if (text !== this.sent && this.isPresenter() && this.send({ type: 'look', ...this.own }))
+        this.sent = text
     }, PAUSE_MS)
   }
 
-  private report(): void {
-    const { pane } = this
-    const box = this.box && [this.box.left, this.box.top, this.box.right, this.box.bottom]
-    const text = JSON.stringify([box, pane])
-    if (text !== this.sent && this.send({ type: 'look', box, pane })) this.sent = text
-  }
+  /** The part of the network that the presenter's map shows; null: all of it. */
+  readonly box = $derived.by((): Box | null => {
+    const [left = 0, top = 0, right = 0, bottom = 0] = this.seen.box ?? []
+    return this.seen.box && { left, top, right, bottom }
+  })
 
   follow(follows: boolean): void {
     if (follows === this.follows) return
@@ -49,19 +59,23 @@ export class PresenterMap {
     this.send({ type: 'follow', value: follows })
   }
 
-  receive({ box, pane }: Looked): void {
-    this.pane = pane
-    const [left = 0, top = 0, right = 0, bottom = 0] = box ?? []
-    this.box = box && { left, top, right, bottom }
+  receive(view: View): void {
+    clearTimeout(this.leading)
+    if (this.isFirst && this.seen.lesson && !view.lesson)
+      this.leading = setTimeout(() => (this.seen = view), LEAD_MS)
+    else this.seen = view
+    this.isFirst = false
   }
 
   /** The connection is there. `again`: to the same session, which does not know any more whether this watcher follows. */
   connected(again: boolean): void {
-    // The session may remember other pictures from before a reload, or have forgotten them.
+    // The session may remember another view from before a reload, or have forgotten it.
     this.sent = ''
     if (!again) {
-      this.follows = true
-      this.box = this.pane = null
+      this.follows = this.isFirst = true
+      this.own = { ...this.own, box: null }
+      this.seen = { ...USUAL, lesson: this.isPresenter() ? null : this.seen.lesson }
     } else if (!this.follows) this.send({ type: 'follow', value: false })
+    this.report({})
   }
 }

@@ -13,6 +13,7 @@ import type {
   RunState,
   ServerMessage,
   SharedMoment,
+  ShownStep,
   Step,
   Until,
   Welcome,
@@ -33,7 +34,10 @@ const now = (): number => performance.now() / 1000
 
 class Session {
   readonly clock = new ReplayClock(matchMedia('(prefers-reduced-motion: reduce)').matches)
-  readonly presenterMap = new PresenterMap((message) => run.send(message))
+  readonly presenterMap: PresenterMap = new PresenterMap(
+    (message) => run.send(message),
+    () => this.owner && !run.edited,
+  )
   private readonly pending = new PendingCommands()
   private readonly seeking = new Seeking(
     (t) => run.send({ type: 'seek', t }),
@@ -76,12 +80,25 @@ class Session {
   /** Set while the Code view is open: goes to the previous or the next rule, and returns false if there is none. */
   stepRule = $state.raw<((back: boolean) => Promise<boolean>) | null>(null)
 
+  /** Set while a lesson's step waits to be run. It runs the step, and stops at its end. */
+  runsStep: (() => void) | null = null
+
   /** Called with errors that answer no command. */
   onError: (problem: Problem) => void = () => undefined
   /** Called when the presenter has gone on in another session. */
   onLed: (session: string) => void = () => undefined
   /** Called with the link that was asked for. */
   onLinked: (fragment: string) => void = () => undefined
+
+  /** The poll is answered on the map. */
+  get asksForPlace(): boolean {
+    return this.poll !== null && this.poll.asked.about !== 'option'
+  }
+
+  /** For a watcher: the step of a lesson that the presenter shows. */
+  get followedStep(): ShownStep | null {
+    return this.owner ? null : this.presenterMap.seen.lesson
+  }
 
   /** Connects to a session, and closes the one before. */
   open(address: TrackAddress): void {
@@ -118,6 +135,7 @@ class Session {
   /** What every play button does: it runs the code that the user sees. */
   start(): void {
     if (this.otherCode) this.otherCode.run()
+    else if (this.runsStep) this.runsStep()
     else this.play()
   }
   /** Lets time pass by this action, with the code that the user sees. */
@@ -162,6 +180,11 @@ class Session {
   point(at: { x: number; y: number } | null): void {
     this.spotlight = at
     if (this.owner) run.send({ type: 'point', x: at?.x ?? null, y: at?.y ?? null })
+  }
+
+  /** Shows everybody the answers of the poll, or removes it. */
+  closePoll(forget = false): void {
+    run.send({ type: 'close-poll', forget })
   }
 
   /** Applies a scenario event at the current virtual time. `seq`: of the message in flight that it is meant for. */

@@ -6,6 +6,7 @@
   import WhenOpen from '../ui/WhenOpen.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
+  import { count } from '../util/format'
   import { asProblem, publicOrigin } from '../wire/api'
   import { inPage } from '../wire/connection'
   import { asPath, qrCode } from './qr'
@@ -15,6 +16,7 @@
 
   /** Scanners need an empty margin of four modules. */
   const MARGIN = 4
+  const watchers = $derived((run.state?.viewers ?? 1) - 1)
   let box = $state.raw<HTMLElement>()
   $effect(() => box?.focus())
 </script>
@@ -42,7 +44,9 @@
 {/snippet}
 
 <div class="code" role="dialog" aria-modal="true" aria-label="QR code" tabindex="-1" bind:this={box}>
-  <h2>{title}</h2>
+  <h2>
+    {title}{#if url === null && watchers}<span class="mute">{' '}· {count(watchers)} watching</span>{/if}
+  </h2>
   {#if url !== null}{@render code(url)}
   {:else}
     <WhenOpen>

@@ -9,7 +9,6 @@
     loadCode,
     loadDraw,
     loadDrawer,
-    loadLessons,
     loadPalette,
     loadSweep,
     loadWhy,
@@ -17,15 +16,18 @@
   } from './laterPanels'
   import { isPaletteKey, pressKey } from '../palette/keys'
   import { media } from '../util/media.svelte'
+  import { showsRun } from '../palette/timeCommands'
   import { notices } from '../state/notices.svelte'
   import { opening } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { followPresenter } from '../state/shownView.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
   import { takeEditedRun } from '../state/editedRun'
   import { ui } from '../state/openPanels.svelte'
   import { startNavigation, tabTitle } from '../state/navigation.svelte'
   import { picked } from '../state/picked.svelte'
+  import { panes } from '../structure/panes.svelte'
   import PaneSwitch from '../structure/PaneSwitch.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Stage from '../stage/Stage.svelte'
@@ -34,21 +36,20 @@
 
   let stage = $state<ReturnType<typeof Stage>>()
   let dragging = $state(0)
-  const polling = $derived(ui.asking || session.poll !== null)
-  /** A poll or a lesson stands beside the run. */
-  const learning = $derived(
-    (polling || (ui.lesson !== null && ui.lesson !== 'all' && !(ui.presenting && media.compact))) &&
-      !sweepPage.sweep &&
-      ui.why === null,
-  )
+  /** Where a lesson or a poll stands; null: there is none. The editor needs the height, also on a projector. */
+  const column = $derived.by(() => {
+    if (!showsRun() || !(ui.lesson || session.poll || session.followedStep)) return null
+    if (ui.presenting && !ui.source?.editing) return 'learning-above'
+    return media.compact && !media.flat ? 'learning-below' : 'learning'
+  })
   /** A lesson needs the width for its pictures, so its code stands below them. */
-  const codeBelow = $derived(learning && !ui.source?.editing && !media.compact)
-  const hasTimeRow = $derived(
-    showsPanel('timeline') &&
-      !introduction.chapter &&
-      !ui.presenting &&
-      (!(learning && media.compact) || ui.source?.editing === true),
-  )
+  const codeBelow = $derived(column === 'learning' && !ui.source?.editing && !media.compact)
+  const hasTimeRow = $derived.by(() => {
+    if (!showsPanel('timeline') || introduction.chapter) return false
+    if (ui.presenting) return ui.timelineOpen && (ui.shows('time') || ui.shows('layers'))
+    // A phone needs the room for the poll.
+    return ui.source !== null || (ui.shows('time') && !(media.compact && session.poll))
+  })
 
   // Asking for code closes a drawer that would hide it.
   $effect.pre(() => {
@@ -60,6 +61,7 @@
   session.onLed = (id) => opening.follow(id)
   opening.watch()
   startNavigation()
+  followPresenter(() => panes.cramped)
 
   onMount(() => {
     expose()
@@ -87,9 +89,11 @@
       )
   })
 
-  // Why? would cover a poll, or the reason why there is no run.
+  // Why? and Learn would cover a new poll, and Why? would cover the reason why there is no run.
+  const asked = $derived(ui.asking || session.poll?.id)
   $effect(() => {
-    if (polling || opening.obstacle) ui.why = null
+    if (asked || opening.obstacle) ui.why = null
+    if (asked && untrack(() => ui.lesson === 'all')) ui.lesson = null
   })
 
   const focusView = keepFocus(() => {
@@ -109,7 +113,7 @@
 
   const typing = (target: EventTarget | null): boolean =>
     target instanceof HTMLElement &&
-    target.closest('input, select, textarea, [contenteditable=true]') !== null
+    target.closest('input:not([type=radio]), select, textarea, [contenteditable=true]') !== null
 
   /** The focus came by a click, not by keys: then Space pauses instead of clicking again. */
   let clicked = false
@@ -119,7 +123,8 @@
     if (e.key === 'Escape') return escape()
     if (typing(e.target) && !isPaletteKey(e)) return
     const button =
-      e.target instanceof HTMLElement && e.target.closest<HTMLElement>('button, a, [role=menuitem]')
+      e.target instanceof HTMLElement &&
+      e.target.closest<HTMLElement>('button, a, [role=menuitem], [type=radio]')
     if (button && (e.key === 'Enter' || (e.key === ' ' && !clicked))) return
     if (button && e.key === ' ') button.blur()
     if (pressKey(e)) e.preventDefault()
@@ -138,6 +143,12 @@
     else if (comparison.inspected.selection || run.selection) comparison.select(null)
     else if (ui.drawer) ui.drawer = null
     else if (ui.source && !(ui.source.editing && ui.lesson)) ui.source = null
+    else ui.present(false)
+  }
+
+  /** In full screen the browser takes Escape for itself. If that was meant for a dialog, Present goes on in the window. */
+  function leftFullScreen(): void {
+    if (ui.presenting && (ui.palette || ui.code || ui.asking || ui.keys)) escape()
     else ui.present(false)
   }
 
@@ -166,7 +177,7 @@
 
 <svelte:window onkeydown={key} onkeydowncapture={placeByKey} onpointerdowncapture={() => (clicked = true)} />
 <svelte:document
-  onfullscreenchange={() => document.fullscreenElement || ui.present(false)}
+  onfullscreenchange={() => document.fullscreenElement || leftFullScreen()}
   ondragenter={(e) => files(e) && dragging++}
   ondragleave={(e) => files(e) && (dragging = Math.max(0, dragging - 1))}
   ondragover={(e) => files(e) && e.preventDefault()}
@@ -176,15 +187,7 @@
   <title>{tabTitle()}</title>
 </svelte:head>
 
-<div
-  class={[
-    'page',
-    learning && (media.compact && !media.flat ? 'learning-below' : 'learning'),
-    media.flat && 'flat',
-    embedding && 'embedded',
-    ui.presenting && 'presenting',
-  ]}
->
+<div class={['page', column, media.flat && 'flat', embedding && 'embedded', ui.presenting && 'presenting']}>
   {#if !ui.presenting}
     {#if embedding || run.real}
       {#await embedding ? import('./EmbedBar.svelte') : import('./TestbedBar.svelte')}
@@ -210,16 +213,16 @@
     {:catch}
       <NotLoaded />
     {/await}
-  {:else if ui.lesson === 'all' && !polling}
+  {:else if ui.lesson === 'all'}
     {#await import('../learn/Learn.svelte') then { default: Learn }}
       <Learn />
     {:catch}
       <NotLoaded />
     {/await}
   {:else}
-    {#if learning}
-      {#await polling ? import('../hall/Hall.svelte') : loadLessons() then { default: Panel }}
-        <Panel />
+    {#if column}
+      {#await import('./Column.svelte') then { default: Column }}
+        <Column />
       {:catch}
         <NotLoaded />
       {/await}
@@ -251,7 +254,17 @@
       {/if}
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
     </main>
-    {#if hasTimeRow}<Timeline><PaneSwitch brief /></Timeline>{/if}
+    {#if hasTimeRow}<Timeline>
+        {#if ui.shows('switch') && !ui.presenting}<PaneSwitch brief />{/if}
+      </Timeline>{/if}
+  {/if}
+  {#if ui.presenting}
+    {#await import('./PresentBar.svelte') then { default: PresentBar }}<PresentBar />{:catch}<NotLoaded
+      />{/await}
+  {/if}
+  {#if ui.asking}
+    {#await import('../hall/AskForm.svelte') then { default: AskForm }}<AskForm />{:catch}<NotLoaded
+      />{/await}
   {/if}
   {#if ui.palette}
     {#await loadPalette() then { default: Palette }}
@@ -285,63 +298,62 @@
 
 <style>
   .page {
+    --head: 52px;
     --lent: 0px;
     height: 100%;
     display: grid;
-    grid-template: 52px minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: 'top' var(--head) 'work' minmax(0, 1fr) 'time' auto 'bar' auto / minmax(0, 1fr);
   }
   .embedded {
-    grid-template-rows: 40px minmax(0, 1fr);
+    --head: 40px;
   }
-  .flat:not(.presenting) {
-    grid-template-rows: 44px minmax(0, 1fr);
+  .flat {
+    --head: 44px;
   }
-  /* The lesson is as high as the run and its time line. */
+  .presenting {
+    --head: 0px;
+  }
+  .page > :global(header) {
+    grid-area: top;
+  }
+  .page > :global(main) {
+    grid-area: work;
+  }
+  .page > :global(footer) {
+    grid-area: time;
+  }
   .learning {
-    grid-template-columns: clamp(320px, 25vw, 400px) minmax(0, 1fr);
+    grid-template-areas: 'top top' 'side work' 'time time' 'bar bar';
+    grid-template-columns: clamp(320px, 29vw, 420px) minmax(0, 1fr);
   }
-  .learning > :global(header) {
-    grid-column: 1 / -1;
+  .learning-above {
+    grid-template: 'side' fit-content(48%) 'work' minmax(0, 1fr) 'time' auto 'bar' auto / minmax(0, 1fr);
   }
-  .learning > :global(aside) {
-    grid-area: 2 / 1 / span 2 / 2;
+  .learning-below {
+    --column: calc(50dvh - var(--lent));
+    grid-template:
+      'top' var(--head) 'work' minmax(0, 1fr) 'time' auto 'side' var(--column)
+      'bar' auto / minmax(0, 1fr);
+  }
+  /* The code and the time row need more room than the text. */
+  .learning-below:has(> :global(footer)) {
+    --column: calc(40dvh - var(--lent));
+  }
+  .learning-below:has(:global(.code-view)) {
+    --column: 21dvh;
+  }
+  .learning:has(:global(.code-view.beside)) {
+    grid-template-columns: clamp(270px, 21vw, 360px) minmax(0, 1fr);
   }
   /* On a phone the lesson or the code lends the row for a card, so that the pictures stay in place. */
   .page:has(:global(.cards.row > .card)) {
     --lent: 62px;
   }
-  .learning-below:has(:global(.cards.row > .card)) {
+  .learning-below:not(:has(:global(.code-view))):has(:global(.cards.row > .card)) {
     --lent: 100px;
   }
   .page :global(.cards.row:has(> .card)) {
     min-height: var(--lent);
-  }
-  .learning-below {
-    --work: 50dvh;
-    grid-template-rows: 52px calc(var(--work) + var(--lent)) minmax(0, 1fr);
-  }
-  .learning-below.presenting {
-    grid-template-rows: 0 calc(var(--work) + var(--lent)) minmax(0, 1fr);
-  }
-  .learning-below > .work {
-    grid-row: 2;
-  }
-  .learning-below > :global(aside) {
-    grid-row: 3;
-  }
-  .presenting {
-    grid-template-rows: minmax(0, 1fr);
-  }
-  .learning.presenting {
-    grid-template-columns: clamp(380px, 30vw, 640px) minmax(0, 1fr);
-  }
-  .presenting > :global(aside) {
-    --t0: 17px;
-    --t1: 19px;
-    --t2: 23px;
-    --t4: 38px;
-    font-size: var(--t1);
-    grid-area: 1 / 1;
   }
   .work {
     display: flex;

@@ -18,6 +18,8 @@
   import Share from './Share.svelte'
 
   const introduces = $derived(introduction.chapter !== null && !sweepPage.sweep)
+  /** A lesson's step shows only what it talks about. */
+  const isPlain = $derived(ui.parts !== null)
   let isMenuOpen = $state(false)
 </script>
 
@@ -58,29 +60,32 @@
         </button>
       {/each}
     </nav>
-    {#if !sweepPage.sweep?.id && (sweepPage.sweep || ui.lesson !== 'all')}<SetupButton />{/if}
+    {#if !sweepPage.sweep?.id && (sweepPage.sweep || ui.lesson !== 'all') && (!isPlain || ui.setup)}<SetupButton
+      />{/if}
     <span class="grow"></span>
     {#if sweepPage.sweep}
       <button class="ghost" aria-label="Back to the run" onclick={() => sweepPage.leave()}>
         <Icon name="undo" /><span>Back<span class="desk">{' '}to the run</span></span>
       </button>
-    {:else}<RunStatus />{/if}
-    <button
-      class="ghost search"
-      aria-label="Actions and search"
-      aria-haspopup="dialog"
-      aria-keyshortcuts="/"
-      title="Actions and search (/)"
-      onclick={() => (ui.palette = true)}
-    >
-      <Icon name="search" /><span class="words">Actions and search</span><kbd
-        class="words"
-        aria-hidden="true"
+    {:else if !isPlain || !session.owner || opening.watched}<RunStatus />{/if}
+    {#if !isPlain}
+      <button
+        class="ghost search"
+        aria-label="Actions and search"
+        aria-haspopup="dialog"
+        aria-keyshortcuts="/"
+        title="Actions and search (/)"
+        onclick={() => (ui.palette = true)}
       >
-        /
-      </kbd>
-    </button>
-    {#if !sweepPage.sweep}
+        <Icon name="search" /><span class="words">Actions and search</span><kbd
+          class="words"
+          aria-hidden="true"
+        >
+          /
+        </kbd>
+      </button>
+    {/if}
+    {#if !sweepPage.sweep && ui.lesson !== 'all'}
       <button
         class="ghost desk"
         aria-label="Present"
@@ -90,14 +95,14 @@
         <Icon name="present" /><span class="words">Present</span>
       </button>
     {/if}
-    {#if inPage}
+    {#if inPage && !isPlain}
       <div class="desk">
         <Popover label="About this page" align="right" width={400} buttonClass="outline">
           {#snippet button()}Runs in this page{/snippet}
           <PageInfo />
         </Popover>
       </div>
-    {:else}
+    {:else if !isPlain}
       <button
         class="outline desk"
         aria-label="Sweep on Spark"

@@ -16,8 +16,6 @@ export const loadDrawer = () => import('../inspector/Drawer.svelte')
 
 export const loadDraw = () => import('../draw/Draw.svelte')
 
-export const loadLessons = () => import('../lessons/Lessons.svelte')
-
 /** Sweeps need a server. A page without one does not contain them. */
 export const loadSweep =
   import.meta.env.MODE === 'page'

@@ -3,7 +3,6 @@
   the pictures have fixed heights, so that a picture never moves under the pointer.
 -->
 <script lang="ts">
-  import { untrack } from 'svelte'
   import Cards from '../cards/Cards.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
@@ -33,22 +32,21 @@
   let pictures = $state<ReturnType<typeof Pictures>>()
   let [width, height] = $state([innerWidth, innerHeight])
   const narrow = $derived(width < (ui.presenting ? 1.4 * NARROW : NARROW))
-  /** The introduction takes the place of the story line, unless that has an error to tell. */
-  const interrupted = $derived(run.outage !== null || notices.list.some(({ problem }) => problem))
+  /** The story line has an error or an instruction to tell, whatever has taken its place. */
+  const interrupted = $derived(
+    run.outage !== null || ui.placing !== null || notices.list.some(({ problem }) => problem),
+  )
+  /** On a projector, the question of a poll is the headline. */
+  const tells = $derived(interrupted || (ui.parts ? ui.shows('story') : !(ui.presenting && session.poll)))
+  const hasSwitch = $derived(switches && ui.shows('switch') && !introduction.chapter && !ui.presenting)
 
   /** The introduction explains its symbols itself, and a phone shows them in the row of the cards. */
-  const hasLegend = $derived(!introduction.chapter && !ui.presenting && !media.phone && !media.flat)
+  const hasLegend = $derived(
+    ui.shows('legend') && !introduction.chapter && !ui.presenting && !media.phone && !media.flat,
+  )
 
   $effect(() => {
     panes.cramped = Math.min(width, height, Math.max(width, height) / 2) < LEGIBLE
-  })
-
-  // A lesson's text is written for the usual pictures.
-  const lesson = $derived(ui.lesson === 'all' ? undefined : ui.lesson?.name)
-  let lessonBefore = untrack(() => lesson)
-  $effect.pre(() => {
-    if (lesson && lesson !== lessonBefore) ui.pane = null
-    lessonBefore = lesson
   })
 
   export function placeAtSelection(): void {
@@ -64,7 +62,8 @@
     introduction.chapter && 'introducing',
     ui.presenting && 'presenting',
     comparison.compares && 'compares',
-    session.poll && 'polling',
+    hasSwitch && 'switches',
+    !tells && !introduction.chapter && 'silent',
   ]}
   aria-label="Run"
 >
@@ -73,8 +72,8 @@
         {#await import('../guide/Introduction.svelte') then { default: Introduction }}<Introduction
           />{:catch}<NotLoaded />{/await}
       </div>{/if}
-    {#if !introduction.chapter || interrupted}<div class="story"><StoryLine /></div>{/if}
-    {#if switches && !introduction.chapter}<PaneSwitch brief={narrow} />{/if}
+    {#if !introduction.chapter || interrupted}<div class="story" hidden={!tells}><StoryLine /></div>{/if}
+    {#if hasSwitch}<PaneSwitch brief={narrow} />{/if}
   </div>
   <div class="tracks" bind:clientWidth={width} bind:clientHeight={height}>
     <Pictures bind:this={pictures} />
@@ -88,13 +87,6 @@
     {#if !introduction.chapter}<Cards>
         {#if !ui.tint}<Legend />{/if}
       </Cards>{/if}
-    {#if ui.presenting}
-      <div class="strip">
-        {#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}
-          <PresentStrip />
-        {/await}
-      </div>
-    {/if}
   </div>
   {#if !run.summary}
     <p class={['opening', opening.still && 'still']} role="status"><span><OpeningRun /></span></p>
@@ -137,6 +129,7 @@
   .head {
     display: flex;
     align-items: center;
+    justify-content: end;
     gap: 20px;
     min-width: 0;
     padding: 0 var(--inset);
@@ -158,16 +151,11 @@
     min-height: 0;
     min-width: 0;
   }
-  .strip {
-    display: flex;
-    min-height: 76px;
-    padding: 6px var(--inset);
-  }
   /* Read from the back row. */
   .stage.presenting {
     --scale: 1.6;
     --inset: 28px;
-    --story: 136px;
+    --story: 120px;
     --title: 40px;
     --title-size: 19px;
     font-size: var(--t1);
@@ -188,15 +176,17 @@
     --t3: 22px;
     --t4: 26px;
   }
-  .presenting .head > :global([data-testid='pane-switch']) {
-    font-size: 14px;
+  /* Below a lesson's heading, the story line is secondary. */
+  :global(.learning-above) .stage.presenting:not(.narrow) {
+    --story: 72px;
+    --t1: 17px;
+    --t4: 24px;
   }
-  /* The question is the headline. */
-  .stage.presenting.polling:not(.compares) {
+  :global(#app) .stage.silent {
     --story: 0px;
   }
-  .presenting.polling:not(.compares) .head {
-    visibility: hidden;
+  :global(#app) .stage.silent.switches {
+    --story: 48px;
   }
   /* The heading of a compared run is the title of its pictures. */
   .stage.compares .tracks {

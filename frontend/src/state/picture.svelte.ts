@@ -92,7 +92,7 @@ export const inputOf = (shown: Run): Required<Pick<PictureOptions, 'onPick' | 'o
   onPick(hit, at, via) {
     picked.picture = pressed
     picked.at = via === 'keyboard' ? null : at
-    if (hit && !session.poll && picked.pickMessage(hit, shown)) return comparison.select(null, shown)
+    if (hit && !session.asksForPlace && picked.pickMessage(hit, shown)) return comparison.select(null, shown)
     picked.releaseMessage()
     comparison.select(hit && ('node' in hit ? { node: hit.node } : { link: hit.link }), shown)
     ui.focusActions = hit !== null && via === 'keyboard'

@@ -1,4 +1,4 @@
-/** Reads the view from the web UI, shows a view again, and lets watchers follow the presenter's pictures. */
+/** Reads the view from the web UI, shows a view again, and lets watchers follow the presenter's view. */
 import { untrack } from 'svelte'
 import { run, type Selection } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -57,10 +57,23 @@ export function followView(): void {
       waiting = null
     })
   })
+}
+
+/** Called while the page is set up. `isCramped`: this screen has no room for two pictures. */
+export function followPresenter(isCramped: () => boolean): void {
+  const { presenterMap } = session
+  $effect(() => presenterMap.report({ pane: ui.pane, selected: selectedIds() }))
+
+  const follows = $derived(run.live && run.welcomed && !session.owner && presenterMap.follows)
+  // The watcher's own choices last until the presenter makes another one.
+  const pane = $derived(presenterMap.seen.pane)
+  const selected = $derived(JSON.stringify(presenterMap.seen.selected))
   $effect(() => {
-    const { presenterMap } = session
-    if (!run.live || run.edited) return
-    if (session.owner) presenterMap.showPane(ui.pane)
-    else if (presenterMap.follows) ui.pane = presenterMap.pane
+    if (follows) ui.pane = pane === 'both' && isCramped() ? null : pane
+  })
+  $effect(() => {
+    const ids = JSON.parse(selected) as string[]
+    // In a poll, a watcher's selection is a vote.
+    if (follows) untrack(() => session.asksForPlace || comparison.select(selectionOf(ids), run))
   })
 }

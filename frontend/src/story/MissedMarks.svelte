@@ -45,7 +45,7 @@
   const nodes = $derived(missed.map(({ id }) => shown.indexOf(id)).join())
   // While a click on the map means something else, nothing may be in its way.
   const hasButtons = $derived(
-    view instanceof TopologyView && nodes !== '' && !shown.real && !ui.placing && !session.poll,
+    view instanceof TopologyView && nodes !== '' && !shown.real && !ui.placing && !session.asksForPlace,
   )
 
   $effect(() => {

@@ -13,9 +13,11 @@ class Panes {
   /** Two pictures would be too small to read. The stage measures this. */
   cramped = $state(false)
 
-  /** The structures of the shown runs. A poll is answered on the map, so there are none during a poll. */
+  /** The structures of the shown runs. There are none while a poll is answered on the map. */
   private readonly structures = $derived(
-    showsPanel('overlay') && !session.poll ? comparison.runs.flatMap((one) => overlayOf(one) ?? []) : [],
+    showsPanel('overlay') && !session.asksForPlace
+      ? comparison.runs.flatMap((one) => overlayOf(one) ?? [])
+      : [],
   )
 
   /** The options of the switch, with their labels. It is empty if there is only the map. */

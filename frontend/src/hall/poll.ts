@@ -1,0 +1,27 @@
+/** What the presenter can do next with a poll. */
+import { act } from '../commands/actions'
+import { guess, placeName } from '../commands/places'
+import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
+import { ui } from '../state/openPanels.svelte'
+
+/** First the answers are shown, and then the run tries them. null: there is no poll, or a lesson's step goes on. */
+export function pollAction(): { label: string; does: () => void } | null {
+  const { poll } = session
+  if (!poll || !session.owner) return null
+  if (!poll.result) return { label: 'Show the answers', does: () => session.closePoll() }
+  const place = (session.asksForPlace && poll.result[0]?.answer) || []
+  const [a, b] = place
+  if (a === undefined && ui.parts) return null
+  const verb = run.hunting ? 'guess' : b === undefined ? 'switch off' : 'cut'
+  return {
+    label: a === undefined ? 'Run it' : `Run it: ${verb} ${placeName(place)}`,
+    does() {
+      if (a !== undefined && run.hunting) guess(place)
+      else if (a !== undefined)
+        void act(b === undefined ? { do: 'fail-node', node: a } : { do: 'fail-link', link: [a, b] })
+      session.play()
+      session.closePoll(true)
+    },
+  }
+}

@@ -1,0 +1,115 @@
+<!-- The text of a lesson's step: what is about to happen, a question, and what the run has shown. -->
+<script lang="ts" module>
+  import type { Snippet } from 'svelte'
+
+  /** The audience's poll. It gets the step's prediction once the run has shown the right option. */
+  export type PollSnippet = Snippet<[solved: Prediction | null]>
+</script>
+
+<script lang="ts">
+  import { session } from '../run/session.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import type { LessonStep, Prediction } from '../wire/messages.gen'
+  import Options from './Options.svelte'
+  import Prose from './Prose.svelte'
+
+  interface Props {
+    step: LessonStep
+    /** 1 is the first. */
+    number: number
+    /** The step has run. */
+    over: boolean
+    after?: readonly string[]
+    choice: number | undefined
+    /** null: it is too late to predict. */
+    onchoose: ((option: number) => void) | null
+    /** Says where in the lesson the step is. */
+    place: Snippet
+    poll: PollSnippet
+    children?: Snippet
+  }
+  let { step, number, over, after = step.after, choice, onchoose, place, poll, children }: Props = $props()
+
+  /** On a projector the result takes the place of the first text, so that the pictures keep their size. */
+  const swaps = $derived(ui.presenting && step.end > step.start && after.length > 0)
+
+  let body = $state.raw<HTMLElement>()
+  let result = $state.raw<HTMLElement>()
+  $effect(() => {
+    void step
+    body?.scrollTo(0, 0)
+  })
+  $effect(() => {
+    if (over && step.end > step.start) result?.scrollIntoView({ block: 'nearest' })
+  })
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
+<div
+  class={['step', 'scroll', { swaps }]}
+  bind:this={body}
+  tabindex="0"
+  role="group"
+  aria-label="Step {number}"
+>
+  <div class="head">
+    <div>{@render place()}</div>
+    <h2 class="headline">{step.title}</h2>
+  </div>
+  <div class={['text', swaps && over && 'unseen']}><Prose paragraphs={step.before} /></div>
+  {#if session.poll}{@render poll(over ? step.prediction : null)}
+  {:else if step.prediction}
+    {const { question, options, right } = $derived(step.prediction)}
+    <div class="prediction" data-testid="prediction">
+      <Options {question} {options} chosen={choice} right={over ? right : undefined} {onchoose} />
+      {#if over && choice !== undefined}
+        <p class={['heading', ui.presenting && 'aloud']} role="status">
+          {choice === right ? 'You were right.' : 'Not quite.'}
+        </p>
+      {/if}
+    </div>
+  {/if}
+  {#if swaps || (over && after.length)}
+    <div class={['text', !over && 'unseen']} bind:this={result}><Prose paragraphs={after} /></div>
+  {/if}
+  {@render children?.()}
+</div>
+
+<style>
+  .step,
+  .head,
+  .text,
+  .prediction {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: 12px;
+  }
+  .step {
+    position: relative;
+    gap: var(--gap);
+    padding: var(--top) var(--side) 6px;
+    outline-offset: -2px;
+  }
+  .head {
+    gap: var(--gap);
+  }
+  .swaps .text {
+    grid-area: 2 / 1;
+  }
+  .unseen {
+    visibility: hidden;
+  }
+  :global(.learning-above) .head {
+    display: flex;
+    flex-flow: row-reverse wrap;
+    align-items: baseline;
+    gap: 0 1em;
+  }
+  :global(.learning-above) h2 {
+    flex: auto;
+  }
+  :global(.learning-above) .text {
+    gap: 2px;
+  }
+</style>

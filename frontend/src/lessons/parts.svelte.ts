@@ -1,0 +1,45 @@
+/** Reduces the screen to the parts that a lesson's step needs. */
+import { untrack } from 'svelte'
+import { ui, type ScreenPart } from '../state/openPanels.svelte'
+import { media } from '../util/media.svelte'
+import type { LessonStep } from '../wire/messages.gen'
+
+type Needs = Pick<LessonStep, 'show' | 'labels' | 'point'>
+
+/** What is shown until the lesson has arrived. */
+export const LOADING: Needs = { show: ['map'], labels: [], point: [] }
+
+/** Follows `step` while the calling component lives. A student who `explores` gets the whole screen back. */
+export function showOnly(step: () => Needs | undefined, explores: () => boolean = () => false): void {
+  const needs = $derived(explores() ? undefined : step())
+  $effect(() => {
+    if (!needs) return
+    ui.parts = needs.show
+    ui.labels = needs.labels
+    ui.pointed = needs.point
+    return () => {
+      ui.parts = null
+      ui.labels = ui.pointed = []
+    }
+  })
+
+  /** On a small screen a panel takes much of the pictures' room, so the student opens it. */
+  function openFor(part: ScreenPart, open: () => unknown, close: () => unknown): void {
+    const isNeeded = $derived(step()?.show.includes(part))
+    $effect(() => {
+      if (!isNeeded) return
+      untrack(() => media.compact || open())
+      return close
+    })
+  }
+  openFor(
+    'messages',
+    () => (ui.drawer = 'flight'),
+    () => ui.closeDrawer('flight'),
+  )
+  openFor(
+    'layers',
+    () => (ui.timelineOpen = true),
+    () => (ui.timelineOpen = false),
+  )
+}

@@ -1,0 +1,84 @@
+<!-- What stands beside the run, or above it on a projector: a lesson, an exercise, the presenter's step, or a poll. -->
+<script lang="ts">
+  import Followed from '../hall/Followed.svelte'
+  import Poll from '../hall/Poll.svelte'
+  import Lessons from '../lessons/Lessons.svelte'
+  import { session } from '../run/session.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import type { Prediction } from '../wire/messages.gen'
+
+  const followed = $derived(session.followedStep)
+</script>
+
+{#snippet poll(solved: Prediction | null)}
+  {#if session.poll}{#key session.poll.id}<Poll poll={session.poll} {solved} />{/key}{/if}
+{/snippet}
+{#snippet pollAlone()}
+  {#if session.poll}<div class="alone scroll">{@render poll(null)}</div>{/if}
+{/snippet}
+
+<aside class="lessons" aria-label={ui.lesson || followed ? 'Lessons' : 'Poll'}>
+  {#if ui.lesson}<Lessons {poll}>{@render pollAlone()}</Lessons>
+  {:else if followed}<Followed shown={followed} {poll}>{@render pollAlone()}</Followed>
+  {:else}{@render pollAlone()}{/if}
+</aside>
+
+<style>
+  aside {
+    --side: clamp(20px, 2.5vw, 36px);
+    --top: 26px;
+    --control: 46px;
+    --gap: clamp(12px, 2.2vh, 22px);
+    --t2: 16px;
+    --t4: clamp(24px, 2.2vw, 32px);
+    grid-area: side;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+    font-size: 13px;
+    background: var(--panel);
+    outline: none;
+  }
+  :global(.learning) > aside {
+    border-right: 1px solid var(--line);
+  }
+  :global(.learning-below) > aside {
+    border-top: 1px solid var(--line);
+  }
+  aside :global(.place) {
+    color: var(--ink-2);
+  }
+  .alone {
+    --asked: var(--t4);
+    flex: none;
+    max-height: 100%;
+    padding: var(--top) var(--side) var(--gap);
+  }
+  @media (max-width: 899px), (max-height: 499px) {
+    aside {
+      --side: 16px;
+      --top: 6px;
+      --gap: 8px;
+      --t2: 15px;
+      --t4: 20px;
+      --leading: 1.4;
+      --control: 40px;
+    }
+  }
+  :global(.presenting) aside {
+    --t2: clamp(17px, 1.4vw, 26px);
+  }
+  /* Read from the back row. */
+  :global(.learning-above) aside {
+    --side: 28px;
+    --top: 2vh;
+    --gap: 1.1vh;
+    --t2: clamp(15px, min(2.1vw, 2.8vh), 32px);
+    --t4: calc(1.6 * var(--t2));
+    --flow: row wrap;
+    --leading: 1.3;
+    font-size: max(13px, 0.78 * var(--t2));
+    background: none;
+  }
+</style>
