@@ -4,9 +4,7 @@ import { FLAG, LINK, createState, type State, type World } from '../run/model'
 import { emptyWorld } from '../run/network'
 import type { StaticNetwork } from '../wire/api'
 import { Camera } from './camera'
-import { glyph } from './glyphs'
 import { Layout } from './layout'
-import { paint } from './paint'
 import { Paths } from './paths'
 import { mix, type Theme } from './theme'
 import { absorbState, noChanges } from './map/changes'
@@ -48,33 +46,8 @@ export function columnsOf({ x, y, links, parent, roots }: StaticNetwork): { worl
   return { world, state }
 }
 
-/** Paints the links, the route and the symbols of a card's picture, which is `height` px high. */
-function paintMarks(
-  ctx: CanvasRenderingContext2D,
-  { theme, sx, sy, world }: Scene,
-  { links, structure = [], route = [], symbols = [] }: StaticNetwork,
-  height: number,
-): void {
-  const size = Math.min(1.5, Math.max(0.9, height / 130)) * Math.min(1, (24 / world.n) ** 0.42)
-  for (const [ends, color, width] of [
-    [links, theme.color.link, 0.9 * size],
-    [structure, theme.color.twig, size],
-    [route, theme.color.pub, 1 + 1.3 * size],
-  ] as const) {
-    ctx.strokeStyle = color
-    ctx.lineWidth = width
-    ctx.beginPath()
-    ends.forEach((v, k) => ctx[k % 2 ? 'lineTo' : 'moveTo'](sx[v]!, sy[v]!))
-    ctx.stroke()
-  }
-  // Plain nodes come first, so that they cover no other symbol.
-  for (const isPlain of [true, false])
-    symbols.forEach((name, v) => {
-      if ((name === 'forwards') !== isPlain) return
-      const parts = glyph(name, isPlain || name === 'broker' ? 3.6 : 3)
-      paint(ctx, parts, theme, sx[v]!, sy[v]!, 0, isPlain ? size : Math.sqrt(size) * 0.9)
-    })
-}
+/** Paints a network in place of the usual links and nodes. */
+export type StaticPainter = (ctx: CanvasRenderingContext2D, scene: Scene, still: StaticNetwork) => void
 
 /** Paints the network as large as fits; `width` and `height` in CSS pixels. */
 export function paintStaticNetwork(
@@ -83,6 +56,7 @@ export function paintStaticNetwork(
   { width, height, ratio }: { width: number; height: number; ratio: number },
   theme: Theme,
   padding = EDGE,
+  painter?: StaticPainter,
 ): void {
   canvas.width = Math.round(width * ratio)
   canvas.height = Math.round(height * ratio)
@@ -101,7 +75,7 @@ export function paintStaticNetwork(
   const scene = createScene(world, state, camera, layout, quiet(theme, Boolean(still.parent)))
   absorbState(scene, state, new Paths(), noChanges())
   project(scene)
-  if (still.symbols) return paintMarks(ctx, scene, still, height)
+  if (painter) return painter(ctx, scene, still)
   const bounds = { left: 0, top: 0, right: width, bottom: height }
   paintLinks(ctx, scene, bounds)
   paintNodes(ctx, scene, bounds, null, true)

@@ -1,5 +1,6 @@
 <!-- A card of the gallery. A click anywhere on it opens it. -->
 <script lang="ts">
+  import { paintThumbnail } from '../canvas/thumbnail'
   import NetworkPicture from '../setup/network/NetworkPicture.svelte'
   import Icon from '../ui/Icon.svelte'
   import type { GalleryCard } from '../wire/messages.gen'
@@ -30,7 +31,11 @@
 <li class={{ continues }}>
   <div class="figure">
     <div class="picture">
-      {#key card.picture}<NetworkPicture network={card.picture} padding={PADDING} />{/key}
+      {#key card.picture}<NetworkPicture
+          network={card.picture}
+          padding={PADDING}
+          painter={paintThumbnail}
+        />{/key}
     </div>
     {#if card.code}<code class="mono">{card.code}</code>{/if}
   </div>

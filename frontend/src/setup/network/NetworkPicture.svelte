@@ -1,12 +1,16 @@
 <!-- A network as a still picture that fills its surroundings. -->
 <script lang="ts">
-  import { paintStaticNetwork } from '../../canvas/staticNetwork'
+  import { paintStaticNetwork, type StaticPainter } from '../../canvas/staticNetwork'
   import type { StaticNetwork } from '../../wire/api'
   import { readTheme } from '../../canvas/theme'
   import type { Padding } from '../../canvas/types'
   import { theme } from '../../util/theme.svelte'
 
-  let { network, padding }: { network: StaticNetwork | null; padding?: Padding } = $props()
+  let {
+    network,
+    padding,
+    painter,
+  }: { network: StaticNetwork | null; padding?: Padding; painter?: StaticPainter } = $props()
 
   let canvas = $state.raw<HTMLCanvasElement>()
   let [width, height] = $state([0, 0])
@@ -15,7 +19,7 @@
     void theme.name
     if (!canvas || !network || width < 40 || height < 40) return
     const size = { width, height, ratio: devicePixelRatio || 1 }
-    paintStaticNetwork(canvas, network, size, readTheme(canvas), padding)
+    paintStaticNetwork(canvas, network, size, readTheme(canvas), padding, painter)
   })
 </script>
 

@@ -1,5 +1,6 @@
 <!-- The picture of a network in the set-up panel. It keeps its size while the network is loaded. -->
 <script lang="ts">
+  import { paintThumbnail } from '../../canvas/thumbnail'
   import type { StaticNetwork } from '../../wire/api'
   import NetworkPicture from './NetworkPicture.svelte'
 
@@ -9,7 +10,10 @@
 </script>
 
 <div role="img" aria-label={label} class={{ small: network?.symbols }}>
-  {#key network}<NetworkPicture {network} padding={network?.symbols ? undefined : PADDING} />{/key}
+  {#key network}{#if network?.symbols}<NetworkPicture
+        {network}
+        painter={paintThumbnail}
+      />{:else}<NetworkPicture {network} padding={PADDING} />{/if}{/key}
 </div>
 
 <style>
