@@ -5,7 +5,7 @@ import { asSweep } from './document'
 import { findingOf } from './finding'
 import { measureOf, formatMeasure, formatShort, formatMean } from './measures'
 import { fullNames, dimensionsOf, pointName } from './dimensions'
-import { binned, cellsOf, summaryOfDots, defaultView, fixedAxes, assignAxis, rankOf } from './results'
+import { cellsOf, summaryOfDots, defaultView, fixedAxes, assignAxis, rankOf } from './results'
 import type { Dimension } from './dimensions'
 import type { Axis } from './document'
 import type { Cell, View } from './results'
@@ -425,11 +425,6 @@ describe('from the summary to a chart', () => {
   it('ranks a run among its seeds from the best', () => {
     expect(rankOf(6, [1, 4, 6, 5], 'less')).toBe(4)
     expect(rankOf(6, [1, 4, 6, 5], 'more')).toBe(1)
-  })
-
-  it('counts into bins, the largest value into the last', () => {
-    expect(binned([0, 1, 2, 3, 4], 2).counts).toEqual([2, 3])
-    expect(binned([5, 5], 3).counts).toEqual([2, 0, 0])
   })
 })
 

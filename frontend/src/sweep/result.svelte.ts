@@ -12,8 +12,7 @@ import type {
   SweepSummary,
 } from '../wire/messages.gen'
 import { sweepsApi } from './api'
-import type { Chart } from './charts/chart'
-import type { ChartTheme } from './charts/style'
+import type { DrawnChart } from './charts/export'
 import { asSweep } from './document'
 import type { SweepDocument } from './document'
 import { fieldsToVary, titleOfPath } from './fields'
@@ -32,14 +31,6 @@ const RETRY_MS = [500, 1000, 2000, 4000, 8000]
 const FEWEST_SEEDS = 12
 /** Size of the cache of networks. */
 const MOST_NETWORKS = 200
-
-/** The chart on the page, for exports. */
-interface DrawnChart {
-  chart: Chart
-  theme: ChartTheme
-  title: string
-  caption: string
-}
 
 export class Result {
   job = $state.raw<Job | null>(null)

@@ -177,18 +177,3 @@ export function rankOf(value: number, all: readonly number[], better: 'less' | '
   const before = all.filter((v) => (better === 'more' ? v > value : v < value)).length
   return before + 1
 }
-
-/** Counts values in `bins` intervals of equal width. */
-export function binned(
-  values: readonly number[],
-  bins: number,
-): { lo: number; hi: number; counts: number[] } {
-  const lo = Math.min(...values)
-  const hi = Math.max(...values)
-  const counts = Array.from({ length: bins }, () => 0)
-  for (const v of values) {
-    const at = hi > lo ? Math.min(bins - 1, Math.floor(((v - lo) / (hi - lo)) * bins)) : 0
-    counts[at] = (counts[at] ?? 0) + 1
-  }
-  return { lo, hi, counts }
-}

@@ -1,5 +1,5 @@
 /** Computes histograms and cumulative distributions. */
-import { binned } from '../results'
+import { groupsOf, sortBy, sumBy } from '../../util/lists'
 import type { Cell } from '../results'
 
 export interface Dot {
@@ -11,86 +11,61 @@ export interface Dot {
   /** Horizontal offset, −½ … ½, which keeps dots of one value apart. */
   aside: number
 }
-/** One stretch of a histogram, or one step of a distribution. */
-export interface Bin {
+/** One step of a distribution. */
+export interface Step {
   from: number
-  to: number
   /** %, of the series' runs */
   share: number
   s: number
   f: number
 }
+/** One bar of a histogram. */
+export interface Bin extends Step {
+  to: number
+}
 
 const BINS = 24
 
 /** From percentiles: between two of them lies one per cent of the runs. */
-export function stepsOf({ spread, si, fi }: Cell, unit: number): Bin[] {
+function stepsOf({ spread, si, fi }: Cell, unit: number): Step[] {
   const q = (spread.q ?? []).filter((v) => v !== null)
   if (q.length < 2) return []
-  return q.map((v, i) => {
-    const next = q[i + 1] ?? v
-    return { from: v * unit, to: next * unit, share: (100 * i) / (q.length - 1), s: si, f: fi }
-  })
+  return q.map((v, i) => ({ from: v * unit, share: (100 * i) / (q.length - 1), s: si, f: fi }))
 }
+
+/** The dots of each series in each facet. */
+const samplesOf = (dots: readonly Dot[]) => groupsOf(dots, ({ s, f }) => `${s}/${f}`)
 
 /** A histogram, with each dot inside its bar. */
 export function histogram(dots: readonly Dot[]): { bins: Bin[]; dots: Dot[] } {
-  if (!dots.length) return { bins: [], dots: [] }
-  const { lo, hi } = binned(
-    dots.map((d) => d.y),
-    1,
-  )
-  const width = hi > lo ? (hi - lo) / BINS : 1
-  const at = (v: number): number => (hi > lo ? Math.min(BINS - 1, Math.floor((v - lo) / width)) : 0)
-  const totals = new Map<string, number>()
-  const counts = new Map<string, number>()
-  for (const d of dots) {
-    const own = `${d.s}/${d.f}`
-    totals.set(own, (totals.get(own) ?? 0) + 1)
-    counts.set(`${own}/${at(d.y)}`, (counts.get(`${own}/${at(d.y)}`) ?? 0) + 1)
-  }
-  const bins = [...counts].map(([key, n]): Bin => {
-    const [s = 0, f = 0, bin = 0] = key.split('/').map(Number)
-    const from = lo + bin * width
-    return { from, to: from + width, share: (100 * n) / (totals.get(`${s}/${f}`) ?? 1), s, f }
-  })
-  const stacked = new Map<string, number>()
-  const within = dots.map((d): Dot => {
-    const own = `${d.s}/${d.f}`
-    const key = `${own}/${at(d.y)}`
-    const k = stacked.get(key) ?? 0
-    stacked.set(key, k + 1)
-    return { ...d, x: d.y, y: (100 * (k + 0.5)) / (totals.get(own) ?? 1), aside: 0 }
-  })
-  return { bins, dots: within }
-}
-
-/** Whether every run that has a value is there. */
-export const complete = (cells: readonly Cell[], dots: readonly Dot[]): boolean =>
-  dots.length >= cells.reduce((n, c) => n + c.spread.n, 0)
-
-function grouped(dots: readonly Dot[]): Dot[][] {
-  const groups = new Map<string, Dot[]>()
-  for (const d of dots) {
-    const group = groups.get(`${d.s}/${d.f}`)
-    if (group) group.push(d)
-    else groups.set(`${d.s}/${d.f}`, [d])
-  }
-  return [...groups.values()].map((all) => all.toSorted((a, b) => a.y - b.y))
-}
-
-/** Steps from the runs, when all of them are known. */
-export function climbed(dots: readonly Dot[]): Bin[] {
-  return grouped(dots).flatMap((all) => {
-    const step = (i: number): Bin => {
-      const { y, s, f } = all[Math.max(0, i)] as Dot
-      return { from: y, to: all[i + 1]?.y ?? y, share: (100 * (i + 1)) / all.length, s, f }
+  const values = dots.map(({ y }) => y)
+  const lo = Math.min(...values)
+  const width = (Math.max(...values) - lo) / BINS || 1
+  const startOf = ({ y }: Dot): number => lo + width * Math.min(BINS - 1, Math.floor((y - lo) / width))
+  const found = { bins: [] as Bin[], dots: [] as Dot[] }
+  for (const sample of samplesOf(dots))
+    for (const inside of groupsOf(sample, startOf)) {
+      const [from, { s, f }] = [startOf(inside[0]), inside[0]]
+      found.bins.push({ from, to: from + width, share: (100 * inside.length) / sample.length, s, f })
+      found.dots.push(...inside.map((dot, k) => ({ ...dot, x: dot.y, y: (100 * (k + 0.5)) / sample.length })))
     }
-    return [step(-1), ...all.map((_, i) => step(i))]
-  })
+  return found
 }
 
-export const onTheCurve = (dots: readonly Dot[]): Dot[] =>
-  grouped(dots).flatMap((all) =>
-    all.map((d, i): Dot => ({ ...d, x: d.y, y: (100 * (i + 1)) / all.length, aside: 0 })),
+/** A cumulative distribution, with each dot on its curve. The steps come from percentiles unless all runs are known. */
+export function ecdf(
+  dots: readonly Dot[],
+  cells: readonly Cell[],
+  unit: number,
+): { steps: Step[]; dots: Dot[] } {
+  const curves = samplesOf(sortBy(dots, ({ y }) => y)).map((sample) =>
+    sample.map((dot, i) => ({ ...dot, x: dot.y, y: (100 * (i + 1)) / sample.length })),
   )
+  const steps =
+    dots.length < sumBy(cells, ({ spread }) => spread.n)
+      ? cells.flatMap((cell) => stepsOf(cell, unit))
+      : curves
+          .flatMap((curve) => [{ ...curve[0]!, y: 0 }, ...curve])
+          .map(({ x, y, s, f }) => ({ from: x, share: y, s, f }))
+  return { steps, dots: curves.flat() }
+}

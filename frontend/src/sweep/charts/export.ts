@@ -1,50 +1,42 @@
 /** A chart as a file: SVG with its title, or PNG of it at twice the size. */
 import { validXml } from '../../util/xml'
+import type { Chart } from './chart'
 import type { ChartTheme } from './style'
+import { svgElement, svgText } from './svg'
 
-const SVG = 'http://www.w3.org/2000/svg'
 const PAD = 16
 const TITLE = 20
 const CAPTION = 13
 
-/** The picture, complete: title and caption above it, on paper. */
-export function asSvg(inner: SVGSVGElement, title: string, caption: string, theme: ChartTheme): string {
-  const [width, height] = [inner.width.baseVal.value, inner.height.baseVal.value]
-  const lines = [
-    ...wrapped(title, width / (TITLE * 0.56)).map((text) => ({
-      text,
-      size: TITLE,
-      ink: theme.color.ink,
-      weight: 650,
-    })),
-    ...wrapped(caption, width / (CAPTION * 0.52)).map((text) => ({
-      text,
-      size: CAPTION,
-      ink: theme.color['ink-3'],
-      weight: 400,
-    })),
-  ]
-  const outer = document.createElementNS(SVG, 'svg')
-  const paper = document.createElementNS(SVG, 'rect')
-  outer.append(paper)
-  let y = PAD
-  for (const { text, size, ink, weight } of lines) {
-    const node = document.createElementNS(SVG, 'text')
-    y += size * 1.25
-    set(node, { x: PAD, y, 'font-size': size, 'font-weight': weight, fill: ink })
-    node.textContent = text
-    outer.append(node)
-  }
-  const [w, h] = [Math.ceil(width) + 2 * PAD, Math.ceil(y + height) + 2 * PAD]
-  set(outer, { xmlns: SVG, width: w, height: h, viewBox: `0 0 ${w} ${h}`, 'font-family': theme.sans })
-  set(paper, { width: w, height: h, fill: theme.color.paper })
-  set(inner, { x: PAD, y: y + PAD })
-  outer.append(inner)
-  return validXml(new XMLSerializer().serializeToString(outer))
+/** The chart on the page, with the text that belongs to it. */
+export interface DrawnChart extends Chart {
+  theme: ChartTheme
+  title: string
+  caption: string
 }
 
-function set(node: Element, attributes: Record<string, string | number>): void {
-  for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, String(value))
+/** The picture, complete: title and caption above it, on paper. */
+export function asSvg({ layers, title, caption, theme: { color, sans } }: DrawnChart): string {
+  const [width, height] = [layers[0].width.baseVal.value, layers[0].height.baseVal.value]
+  let y = PAD
+  const paragraph = (text: string, size: number, letter: number, fill: string, weight: number): Element[] =>
+    wrapped(text, width / (size * letter)).map((line) => {
+      y += size * 1.25
+      return svgText(line, { x: PAD, y, 'font-size': size, 'font-weight': weight, fill })
+    })
+  const heading = paragraph(title, TITLE, 0.56, color.ink, 650)
+  const below = paragraph(caption, CAPTION, 0.52, color['ink-3'], 400)
+  const copies = layers.map((layer) => layer.cloneNode(true))
+  const size = { width: Math.ceil(width) + 2 * PAD, height: Math.ceil(y + height) + 2 * PAD }
+  const picture = svgElement(
+    'svg',
+    { ...size, viewBox: `0 0 ${size.width} ${size.height}`, 'font-family': sans },
+    svgElement('rect', { ...size, fill: color.paper }),
+    ...heading,
+    ...below,
+    svgElement('g', { transform: `translate(${PAD} ${y + PAD})` }, ...copies),
+  )
+  return validXml(new XMLSerializer().serializeToString(picture))
 }
 
 /** Lines of about so many letters: a file cannot break them by itself. */
@@ -60,24 +52,13 @@ export function wrapped(text: string, most: number): string[] {
 }
 
 /** The same as pixels. Rejects where the browser cannot. */
-export async function asPng(svg: string, scale = 2): Promise<Blob> {
-  const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))
-  try {
-    const image = new Image()
-    image.src = url
-    await image.decode()
-    const canvas = document.createElement('canvas')
-    canvas.width = image.width * scale
-    canvas.height = image.height * scale
-    canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
-    return await new Promise((done, fail) => {
-      canvas.toBlob(
-        (blob) =>
-          blob ? done(blob) : fail(new Error('this browser cannot create a PNG; export an SVG instead')),
-        'image/png',
-      )
-    })
-  } finally {
-    URL.revokeObjectURL(url)
-  }
+export async function asPng(svg: Blob): Promise<Blob> {
+  const image = new Image()
+  image.src = URL.createObjectURL(svg)
+  await image.decode().finally(() => URL.revokeObjectURL(image.src))
+  const canvas = new OffscreenCanvas(2 * image.width, 2 * image.height)
+  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
+  return canvas.convertToBlob().catch((cause: unknown) => {
+    throw new Error('this browser cannot create a PNG; export an SVG instead', { cause })
+  })
 }

@@ -1,227 +1,161 @@
 /** The marks of each kind of chart. */
 import * as Plot from '@observablehq/plot'
+import { luminance, mix } from '../../canvas/theme'
+import { range } from '../../util/lists'
 import type { Dot } from './distributions'
-import type { Mean } from './spec'
-import type { ChartSpec } from './spec'
-import { outline, styleOf } from './style'
-import type { ChartTheme } from './style'
+import type { ChartSpec, Tile } from './spec'
+import { styleOf, type ChartTheme, type SeriesStyle } from './style'
 
-export type Marks = Plot.Markish[]
-/** Where a facet's small chart stands: column and row. */
-export type Placed = (f: number) => { fx: number; fy: number }
-
-/** Where dots were drawn, for hit tests: pixels within a facet. */
-export interface Drawn {
-  x: number[]
-  y: number[]
-  facet: ({ fx?: unknown; fy?: unknown } | null)[]
-  run: number[]
-  series: number[]
-}
-
-const HALO = 5
+type Marks = Plot.Markish[]
 
 export interface Context {
   spec: ChartSpec
   theme: ChartTheme
-  placed: Placed
+  /** The column and the row of a datum's facet, as channels. */
+  facet: Record<'fx' | 'fy', (datum: { f: number }) => number>
   /** Distance between neighbouring values, px. */
   gap: number
 }
 
-const faceted = ({ spec, placed }: Context): ((d: { f: number }) => { fx?: number; fy?: number }) =>
-  spec.facets.length ? ({ f }) => placed(f) : () => ({})
-
-/** Rows with their facet as channels. */
-export function channels<T extends { f: number }>(
-  context: Context,
-  rows: readonly T[],
-): { data: (T & { fx?: number; fy?: number })[]; by: { fx?: string; fy?: string } } {
-  const of = faceted(context)
-  return {
-    data: rows.map((row) => ({ ...row, ...of(row) })),
-    by: context.spec.facets.length ? { fx: 'fx', fy: 'fy' } : {},
-  }
+interface Series extends SeriesStyle {
+  /** The options that select the data of this series and put them into their facets. */
+  own: Context['facet'] & { filter: (datum: { s: number }) => boolean }
+  dx: number
 }
 
-export const numbers = (spec: ChartSpec): number[] => [
-  ...new Set(spec.series.length ? spec.series.keys() : [0]),
-]
+const seriesCount = (spec: ChartSpec): number => Math.max(1, spec.series.length)
 
 /** From one series to the next at the same value, px. */
-export const stride = ({ spec, gap }: Pick<Context, 'spec' | 'gap'>): number =>
-  Math.min(spec.kind === 'box' ? 26 : 10, gap / (Math.max(1, spec.series.length) + 1))
+const stride = ({ spec, gap }: Context): number =>
+  Math.min(spec.kind === 'box' ? 26 : spec.kind === 'lines' ? 10 : 0, gap / (seriesCount(spec) + 1))
 
 /** Horizontal offset of a series, so that series do not overlap, px. */
-export const shift = (context: Pick<Context, 'spec' | 'gap'>, s: number): number =>
-  (s - (Math.max(1, context.spec.series.length) - 1) / 2) * stride(context)
+const shift = (context: Context, s: number): number =>
+  (s - (seriesCount(context.spec) - 1) / 2) * stride(context)
 
-const room = (context: Context): number => Math.min(8, stride(context))
+/** Horizontal offset of a run's dot from its value, px. */
+export const offsetOf = (context: Context, { s, aside }: Dot): number =>
+  shift(context, s) + aside * Math.min(8, stride(context))
 
-/** Records the positions of the dots. They are painted on a canvas, and exports insert them at this group. */
-export function dots(context: Context, drawn: Drawn): Marks {
-  const { spec } = context
-  const { data, by } = channels(context, spec.dots)
-  const side = spec.kind === 'lines' || spec.kind === 'box'
-  return [
-    Plot.dot(data, {
-      x: 'x',
-      y: 'y',
-      ...by,
-      render(index, _scales, values, _dimensions, { document }) {
-        const { fx, fy } = index as { fx?: unknown; fy?: unknown }
-        for (const i of index) {
-          const d = data[i] as Dot
-          drawn.x.push(Number(values.x?.[i]) + (side ? shift(context, d.s) + d.aside * room(context) : 0))
-          drawn.y.push(Number(values.y?.[i]))
-          drawn.run.push(d.run)
-          drawn.series.push(d.s)
-          drawn.facet.push(spec.facets.length ? { fx, fy } : null)
-        }
-        const group = document.createElementNS('http://www.w3.org/2000/svg', 'g')
-        group.setAttribute('class', 'dots')
-        return group
-      },
-    }),
-  ]
+export function marksOf(context: Context): Marks {
+  const { spec, theme, facet } = context
+  if (spec.kind === 'heat') return heat(context)
+  const draw = { lines, box, histogram, ecdf }[spec.kind]
+  const series = range(seriesCount(spec)).map((s) => ({
+    ...styleOf(theme, s),
+    own: { ...facet, filter: (datum: { s: number }) => datum.s === s },
+    dx: shift(context, s),
+  }))
+  return [dots(context), series.map((one) => draw(context, one))]
 }
 
-/** Bands and lines along numbers; whiskers and marks where x has only names. */
-export function lines(context: Context): Marks {
-  const { spec, theme } = context
-  return numbers(spec).flatMap((s): Marks => {
-    const { data, by } = channels(
-      context,
-      spec.means.filter((m) => m.s === s),
-    )
-    const { color, dash, shape } = styleOf(theme, s)
-    const line = { x: 'x', y: 'y', ...by } as const
-    if (spec.x.names || data.length < 2) {
-      const dx = shift(context, s)
-      return [
-        Plot.ruleX(data, { x: 'x', y1: 'low', y2: 'high', dx, stroke: color, strokeWidth: 2, ...by }),
-        point(data, by, dx, theme.color.paper, color, shape),
-      ]
-    }
-    return [
-      Plot.areaY(data, {
-        x: 'x',
-        y1: 'low',
-        y2: 'high',
-        fill: color,
-        fillOpacity: theme.dark ? 0.26 : 0.2,
-        ...by,
-      }),
-      Plot.lineY(data, { ...line, stroke: theme.color.paper, strokeWidth: HALO, strokeOpacity: 0.85 }),
-      Plot.lineY(data, {
-        ...line,
-        stroke: color,
-        strokeWidth: 2.4,
-        strokeDasharray: dash || 'none',
-        strokeLinecap: dash.startsWith('2') ? 'butt' : 'round',
-        strokeLinejoin: 'round',
-      }),
-      point(
-        data.filter(({ biased }) => biased),
-        by,
-        0,
-        theme.color.paper,
-        color,
-        shape,
-      ),
-    ]
-  })
-}
-
-/** Marks at the means; hollow where the value is biased. */
-function point(
-  data: (Mean & { fx?: number; fy?: number })[],
-  by: { fx?: string; fy?: string },
-  dx: number,
-  paper: string,
-  color: string,
-  shape: Parameters<typeof outline>[0],
-): Plot.Markish {
-  return Plot.dot(data, {
+function dots(context: Context): Plot.Markish {
+  const { spec, theme, facet } = context
+  return Plot.dot(spec.dots, {
+    ...facet,
     x: 'x',
     y: 'y',
-    ...by,
-    render(index, _scales, values, _dimensions, { document }) {
-      const group = document.createElementNS('http://www.w3.org/2000/svg', 'g')
-      for (const i of index) {
-        const path = document.createElementNS('http://www.w3.org/2000/svg', 'path')
-        const hollow = data[i]?.biased
-        path.setAttribute('d', outline(shape, Number(values.x?.[i]) + dx, Number(values.y?.[i]), 4.6))
-        path.setAttribute('fill', hollow ? paper : color)
-        path.setAttribute('stroke', hollow ? color : paper)
-        path.setAttribute('stroke-width', hollow ? '2' : '1.5')
-        group.append(path)
-      }
-      return group
+    r: spec.dots.length < 300 ? 3.2 : spec.dots.length < 1500 ? 2.6 : 2.1,
+    symbol: ({ s }: Dot) => styleOf(theme, s).symbol,
+    fill: ({ s }: Dot) => styleOf(theme, s).color,
+    fillOpacity: spec.kind === 'box' ? 0.24 : theme.dark ? 0.42 : 0.34,
+    // The option dx would move all dots by the same distance.
+    render(index, scales, values, dimensions, plot, next) {
+      const x = spec.dots.map((dot, i) => values.x?.[i] + offsetOf(context, dot))
+      return next!(index, scales, Object.assign({}, values, { x }), dimensions, plot)
     },
   })
 }
 
-export function histogram(context: Context): Marks {
-  const { spec, theme } = context
-  return numbers(spec).flatMap((s): Marks => {
-    const { data, by } = channels(
-      context,
-      spec.bins.filter((b) => b.s === s),
-    )
-    const { color, dash } = styleOf(theme, s)
-    const bar = { x1: 'from', x2: 'to', y1: 0, y2: 'share', ...by } as const
+/** Bands and lines along numbers; whiskers and symbols where x has only names. Biased means are hollow. */
+function lines({ spec, theme }: Context, { own, dx, color, dash, symbol }: Series): Marks {
+  const { paper } = theme.color
+  const mean = { ...own, x: 'x', y: 'y' }
+  const interval = { ...own, x: 'x', y1: 'low', y2: 'high' }
+  const point = { ...mean, symbol, r: 4.6 }
+  const hollow = { ...point, fill: paper, stroke: color, strokeWidth: 2 }
+  const biased = spec.means.filter((m) => m.biased)
+  const fair = spec.means.filter((m) => !m.biased)
+  if (spec.x.names || spec.means.filter(own.filter).length < 2)
     return [
-      Plot.rect(data, { ...bar, fill: color, fillOpacity: 0.14 }),
-      Plot.rect(data, {
-        ...bar,
-        stroke: color,
-        strokeWidth: 1.6,
-        strokeDasharray: dash || 'none',
-        fill: 'none',
-      }),
+      Plot.ruleX(spec.means, { ...interval, dx, stroke: color, strokeWidth: 2 }),
+      Plot.dot(fair, { ...point, dx, fill: color, stroke: paper }),
+      Plot.dot(biased, { ...hollow, dx }),
     ]
-  })
-}
-
-export function ecdf(context: Context): Marks {
-  const { spec, theme } = context
-  return numbers(spec).flatMap((s): Marks => {
-    const { data, by } = channels(
-      context,
-      spec.steps.filter((b) => b.s === s),
-    )
-    const { color, dash } = styleOf(theme, s)
-    return [
-      Plot.line(data, {
-        x: 'from',
-        y: 'share',
-        ...by,
-        curve: 'step-after',
-        stroke: color,
-        strokeWidth: 2.2,
-        strokeDasharray: dash || 'none',
-      }),
-    ]
-  })
-}
-
-/** Tiles of one hue from light to dark, with their values. */
-export function heat(context: Context, tones: (mean: number) => { fill: string; text: string }): Marks {
-  const { spec, gap } = context
-  const { data, by } = channels(context, spec.tiles)
-  const place = { x: 'x', y: 'y', ...by } as const
   return [
-    Plot.cell(data, { ...place, fill: (d: { mean: number }) => tones(d.mean).fill, inset: 0.5 }),
-    ...(data.length > 400 || gap < 30
-      ? []
-      : [
-          Plot.text(data, {
-            ...place,
-            text: 'label',
-            fill: (d: { mean: number }) => tones(d.mean).text,
-            fontSize: 11,
-          }),
-        ]),
+    Plot.areaY(spec.means, { ...interval, fill: color, fillOpacity: theme.dark ? 0.26 : 0.2 }),
+    Plot.line(spec.means, { ...mean, stroke: paper, strokeWidth: 5, strokeOpacity: 0.85 }),
+    Plot.line(spec.means, {
+      ...mean,
+      stroke: color,
+      strokeWidth: 2.4,
+      strokeDasharray: dash,
+      strokeLinecap: dash.startsWith('2') ? 'butt' : 'round',
+    }),
+    Plot.dot(biased, hollow),
   ]
+}
+
+/** Middle halves, medians, and whiskers to the fifth and the ninety-fifth percentile. */
+function box(context: Context, { own, dx, color, dash }: Series): Marks {
+  const boxes = context.spec.boxes.map(({ q: [q5, q25, q50, q75, q95], ...place }) => ({
+    ...place,
+    q5,
+    q25,
+    q50,
+    q75,
+    q95,
+  }))
+  const outline = { ...own, dx, stroke: color, strokeWidth: 1.4 }
+  // A negative inset gives a box a width in pixels, on any scale.
+  const inset = -Math.max(2, stride(context) * 0.4)
+  const wide = { ...outline, x1: 'x', x2: 'x', insetLeft: inset, insetRight: inset }
+  const strokeDasharray = dash === 'none' ? dash : dash.startsWith('2') ? '2 2' : '5 2'
+  return [
+    Plot.ruleX(boxes, { ...outline, x: 'x', y1: 'q5', y2: 'q25' }),
+    Plot.ruleX(boxes, { ...outline, x: 'x', y1: 'q75', y2: 'q95' }),
+    Plot.rect(boxes, { ...wide, y1: 'q25', y2: 'q75', fill: context.theme.color.panel, fillOpacity: 0.8 }),
+    Plot.ruleY(boxes, { ...wide, y: 'q50', strokeWidth: 2.6, strokeDasharray }),
+  ]
+}
+
+function histogram({ spec }: Context, { own, color, dash }: Series): Plot.Markish {
+  const bar = { ...own, x1: 'from', x2: 'to', y1: 0, y2: 'share', fill: color, fillOpacity: 0.14 }
+  return Plot.rect(spec.bins, { ...bar, stroke: color, strokeWidth: 1.6, strokeDasharray: dash })
+}
+
+function ecdf({ spec }: Context, { own, color, dash }: Series): Plot.Markish {
+  const steps = { ...own, x: 'from', y: 'share', curve: 'step-after' } as const
+  return Plot.line(spec.steps, { ...steps, stroke: color, strokeWidth: 2.2, strokeDasharray: dash })
+}
+
+/** Tiles of one hue from light to dark, with their values if there is room. */
+function heat({ spec: { tiles }, theme, facet, gap }: Context): Marks {
+  const { ink, panel } = theme.color
+  const means = tiles.map(({ mean }) => mean)
+  const [lo, hi] = [Math.min(...means), Math.max(...means)]
+  const tone = ({ mean }: Tile): string =>
+    mix(panel, styleOf(theme, 1).color, hi > lo ? 0.06 + (0.9 * (mean - lo)) / (hi - lo) : 0.4)
+  const legible = (tile: Tile): string =>
+    contrast(tone(tile), ink) > contrast(tone(tile), panel) ? ink : panel
+  const place = { ...facet, x: 'x', y: 'y' }
+  const labelled = tiles.length > 400 || gap < 30 ? [] : tiles
+  return [
+    Plot.cell(tiles, { ...place, fill: tone, inset: 0.5 }),
+    Plot.text(labelled, { ...place, text: 'label', fill: legible, fontSize: 11 }),
+  ]
+}
+
+/** The contrast ratio of WCAG 2. */
+function contrast(a: string, b: string): number {
+  const ratio = (luminance(a) + 0.05) / (luminance(b) + 0.05)
+  return Math.max(ratio, 1 / ratio)
+}
+
+/** The markup of a short line with the symbol of a series, for legends. */
+export function swatchOf(theme: ChartTheme, series: number): string {
+  const { color, dash, symbol } = styleOf(theme, series)
+  const line = Plot.ruleY([0], { stroke: color, strokeWidth: 2.4, strokeDasharray: dash })
+  const dot = Plot.dotY([0], { symbol, r: 3.4, fill: color, stroke: theme.color.paper, strokeWidth: 1 })
+  return Plot.plot({ width: 26, height: 12, margin: 1, axis: null, marks: [line, dot] }).outerHTML
 }

@@ -1,5 +1,6 @@
 /** Scales and ticks of a chart. */
 import type * as Plot from '@observablehq/plot'
+import { range } from '../../util/lists'
 import { asPercent } from '../dimensions'
 import { formatNumber } from '../document'
 import type { ChartSpec, Scale } from './spec'
@@ -8,8 +9,6 @@ export interface Size {
   width: number
   height: number
 }
-
-export const range = (n: number): number[] => Array.from({ length: n }, (_, i) => i)
 
 export const cut = (text: string, most: number): string =>
   text.length > most ? `${text.slice(0, most - 1)}…` : text
@@ -24,19 +23,29 @@ export function columnsOf(n: number, { width, height }: Size): number {
 export const leftOf = (scale: Scale): number =>
   Math.min(170, 24 + 7 * Math.max(...(scale.names ?? ['']).map((name) => Math.min(22, name.length))))
 
-export function scaleX(spec: ChartSpec): Plot.ScaleOptions {
-  const { names, log, extent } = spec.x
-  if (names) return { type: 'linear', domain: [-0.5, names.length - 0.5] }
-  if (spec.kind === 'histogram') return { type: 'linear', nice: true }
-  const inset = spec.kind === 'ecdf' ? 4 : 20
-  if (!extent) return { type: log ? 'log' : 'linear', inset }
-  const [lo, hi] = extent
-  // Centre a single value.
-  return { type: log ? 'log' : 'linear', domain: lo === hi ? [lo - 1, hi + 1] : [lo, hi], inset }
+export function scalesOf(spec: ChartSpec): Record<'x' | 'y', Plot.ScaleOptions> {
+  const { kind, x, y } = spec
+  if (kind === 'heat') return { x: bands(x), y: bands(y) }
+  const type = y.log ? 'log' : 'linear'
+  const zero = kind === 'histogram'
+  return { x: scaleX(spec), y: { type, nice: true, zero, ...(y.extent && { domain: y.extent }) } }
 }
 
-export const domainOf = ({ extent }: Scale): { domain?: [number, number] } =>
-  extent ? { domain: extent } : {}
+const bands = ({ names }: Scale): Plot.ScaleOptions => ({
+  type: 'band',
+  padding: 0,
+  domain: range(names?.length ?? 1),
+})
+
+function scaleX({ kind, x: { names, log, extent } }: ChartSpec): Plot.ScaleOptions {
+  if (names) return { type: 'linear', domain: [-0.5, names.length - 0.5] }
+  if (kind === 'histogram') return { type: 'linear', nice: true }
+  const scale = { type: log ? 'log' : 'linear', inset: kind === 'ecdf' ? 4 : 20 } as const
+  if (!extent) return scale
+  const [lo, hi] = extent
+  // Centre a single value.
+  return { ...scale, domain: lo === hi ? [lo - 1, hi + 1] : extent }
+}
 
 /** Ticks at the values if they fit; else automatic. */
 export function ticksOf({ names, at, log, share }: Scale, inner: number): Plot.AxisXOptions {

@@ -6,7 +6,6 @@ import type { Cell, ChartKind, View } from '../results'
 import { wrapped } from './export'
 import { specOf } from './spec'
 import type { ChartSpec } from './spec'
-import { outline } from './style'
 
 const spread = (mean: number): SweepSpread => ({
   n: 1,
@@ -128,6 +127,14 @@ describe('the rows of a chart', () => {
       )
   })
 
+  it('the largest value of a histogram is in its last bar', () => {
+    const last = spec('histogram')
+      .bins.filter((b) => b.s === 0)
+      .at(2)
+    expect(last?.to).toBeCloseTo(3)
+    expect(last?.share).toBe(25)
+  })
+
   it('a distribution rises from 0 to 100 %, a step a run, its dots along it', () => {
     const { steps, dots: on } = spec('ecdf')
     const own = steps.filter((b) => b.s === 0)
@@ -158,7 +165,8 @@ describe('the rows of a chart', () => {
   })
 
   it('a heat map has a tile a point, which stands for its median run', () => {
-    const { tiles, y } = spec('heat')
+    const { tiles, y, dots: runs } = spec('heat', { dots: false })
+    expect(runs[0]).toMatchObject({ x: 0, y: 0, run: 1 })
     expect(tiles).toHaveLength(4)
     expect(tiles[0]).toMatchObject({ x: 0, y: 0, mean: 2, label: '2.00', run: 1 })
     expect(y.names).toEqual(['A', 'B'])
@@ -197,11 +205,6 @@ describe('the rows of a chart', () => {
     expect(means).toHaveLength(3)
   })
 })
-
-it.each(['circle', 'diamond', 'square', 'triangle', 'plus', 'cross'] as const)(
-  'a %s is a closed path',
-  (shape) => expect(outline(shape, 10.04, 20, 2)).toMatch(/^M[^N]*(z|0)$/),
-)
 
 it('breaks a title for a file between its words', () => {
   expect(wrapped('a line that is long', 9)).toEqual(['a line', 'that is', 'long'])

@@ -1,12 +1,12 @@
 /** The data of a chart, without pixels and colours. */
 import type { SweepDots } from '../../wire/messages.gen'
-import { titleWithUnit, formatMeasure, formatMean, takesPrefix, unitOf } from '../measures'
+import { formatMeasure, formatMean, takesPrefix, unitOf } from '../measures'
 import type { Measure } from '../measures'
 import { capitalise } from '../../util/format'
 import { fullNames, isShare } from '../dimensions'
 import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'
-import { climbed, complete, histogram, onTheCurve, stepsOf, type Bin, type Dot } from './distributions'
+import { ecdf, histogram, type Bin, type Dot, type Step } from './distributions'
 
 export interface Mean {
   x: number
@@ -38,15 +38,15 @@ export interface Tile {
 
 export interface Scale {
   label: string
-  log: boolean
-  /** Names of the values 0, 1, …; null: a numeric scale. */
-  names: string[] | null
-  /** Values with ticks; null: automatic. */
-  at: number[] | null
+  log?: boolean
+  /** Names of the values 0, 1, …; missing on a numeric scale. */
+  names?: string[]
+  /** Values with ticks; missing: automatic. */
+  at?: number[] | undefined
   /** The values are shares, and their ticks are in per cent. */
   share?: boolean
   /** Lowest and highest value. */
-  extent: [number, number] | null
+  extent?: [number, number] | undefined
 }
 
 export interface ChartSpec {
@@ -59,12 +59,10 @@ export interface ChartSpec {
   means: Mean[]
   boxes: Box[]
   bins: Bin[]
-  steps: Bin[]
+  steps: Step[]
   tiles: Tile[]
+  /** The runs that can be selected. In a heat map they are the median runs of the tiles, and are not drawn. */
   dots: Dot[]
-  /** Factor from values to the axis: 100 for percentages, 0.001 for kB. */
-  unit: number
-  formatMeasure: (value: number) => string
   /** "6.08 ± 0.42" */
   formatMean: (mean: number, half: number) => string
 }
@@ -87,18 +85,14 @@ export function specOf(given: Given): ChartSpec {
     measure,
     cells.map(({ spread }) => spread.mean),
   )
+  // The factor from values to the axis: 100 for percentages, 0.001 for kB.
   const unit = measure.unit === '%' ? 100 : 1 / size
-  const outcome: Scale = {
-    label: label({ ...measure, unit: name }),
-    log: view.logY,
-    names: null,
-    at: null,
-    extent: null,
-  }
+  const outcome = name ? `${measure.title} (${name})` : measure.title
+  const place = (cell: Cell): number => (x ? (x.numeric ? Number(x.values[cell.xi]) : cell.xi) : 0)
   const spec: ChartSpec = {
     kind: view.chart,
     x: alongX(x, view.logX),
-    y: outcome,
+    y: { label: outcome, log: view.logY },
     series: series ? fullNames(series) : [],
     facets: facet ? fullNames(facet).map(capitalise) : [],
     means: [],
@@ -106,49 +100,39 @@ export function specOf(given: Given): ChartSpec {
     bins: [],
     steps: [],
     tiles: [],
-    dots: [],
-    unit,
-    formatMeasure: (value) => formatMeasure(value / unit, measure),
+    dots: dotsOf(given, place, unit),
     formatMean: (mean, half) =>
       formatMean(mean / unit, half / unit, measure, size)
         .filter(Boolean)
         .join(' ± '),
   }
-  const place = (cell: Cell): number => (x ? (x.numeric ? Number(x.values[cell.xi]) : cell.xi) : 0)
-  const dots = dotsOf(given, place, unit)
   switch (view.chart) {
     case 'lines':
       spec.means = cells.flatMap((c) => meanOf(c, place(c), unit))
-      spec.dots = view.dots ? dots : []
       break
     case 'box':
       spec.boxes = cells.flatMap((c) => boxOf(c, place(c), unit))
-      spec.dots = view.dots ? dots : []
       break
     case 'histogram':
-      spec.x = { ...outcome, log: false }
-      spec.y = { ...PERCENT, label: 'share of runs (%)' }
-      Object.assign(spec, histogram(dots))
-      if (!view.dots) spec.dots = []
+      spec.x = { label: outcome }
+      spec.y = { label: 'share of runs (%)' }
+      Object.assign(spec, histogram(spec.dots))
       break
     case 'ecdf':
-      spec.x = { ...outcome, log: view.logX }
-      spec.y = { ...PERCENT, label: 'cumulative share of runs (%)', extent: [0, 100] }
-      spec.steps = complete(cells, dots) ? climbed(dots) : cells.flatMap((c) => stepsOf(c, unit))
-      spec.dots = view.dots ? onTheCurve(dots) : []
+      spec.x = { label: outcome, log: view.logX }
+      spec.y = { label: 'cumulative share of runs (%)', extent: [0, 100] }
+      Object.assign(spec, ecdf(spec.dots, cells, unit))
       break
     case 'heat':
-      spec.y = {
-        label: series?.title ?? '',
-        log: false,
-        names: series?.names ?? [''],
-        at: null,
-        extent: null,
-      }
-      spec.x = { ...alongX(x, false), names: x?.names ?? [''], at: null }
+      spec.x = { label: spec.x.label, names: x?.names ?? [''] }
+      spec.y = { label: series?.title ?? '', names: series?.names ?? [''] }
       spec.tiles = cells.flatMap((c) => tileOf(c, unit, measure))
-      spec.series = []
+      spec.dots = spec.tiles.flatMap(({ run, ...tile }) =>
+        run === null ? [] : { ...tile, run, s: 0, aside: 0 },
+      )
+      return { ...spec, series: [] }
   }
+  if (!view.dots) spec.dots = []
   if (spec.y.log) keepPositive(spec)
   else if (view.chart === 'lines' || view.chart === 'box') spec.y.extent = aroundOne(spec, measure)
   if (spec.kind === 'ecdf' && spec.x.log) {
@@ -158,36 +142,30 @@ export function specOf(given: Given): ChartSpec {
   return spec
 }
 
-/** A range around the only value there is; null: there are several, which make their own. */
-function aroundOne({ means, boxes, dots }: ChartSpec, measure: Measure): [number, number] | null {
+/** A range around the only value there is; undefined: there are several, which make their own. */
+function aroundOne({ means, boxes, dots }: ChartSpec, measure: Measure): [number, number] | undefined {
   const all = new Set([
     ...means.flatMap(({ low, y, high }) => [low, y, high]),
     ...boxes.flatMap(({ q }) => q),
     ...dots.map(({ y }) => y),
   ])
   const [only] = all
-  if (only === undefined || all.size > 1) return null
+  if (only === undefined || all.size > 1) return undefined
   if (measure.unit === '%') return [0, 100]
   return [0, 2 * only || 1]
 }
 
-const PERCENT: Scale = { label: '', log: false, names: null, at: null, extent: null }
-
-const label = (measure: Measure): string =>
-  measure.unit === '%' ? `${measure.title} (%)` : titleWithUnit(measure).replace(/^./, (c) => c.toLowerCase())
-
 function alongX(x: Dimension | null, log: boolean): Scale {
-  if (!x) return { label: '', log: false, names: [''], at: null, extent: null }
+  if (!x) return { label: '', names: [''] }
   const along = x.along.length ? `, with ${x.along.join(', ')}` : ''
   const title = `${x.title}${x.unit ? ` (${x.unit})` : ''}${along}`
-  if (!x.numeric) return { label: title, log: false, names: x.names, at: null, extent: null }
+  if (!x.numeric) return { label: title, names: x.names }
   const values = x.values.map(Number)
   return {
     label: title,
     log: log && values.every((v) => v > 0),
-    names: null,
-    ...(isShare(x.key) ? { share: true } : {}),
-    at: values.length <= MOST_TICKS ? values : null,
+    share: isShare(x.key),
+    at: values.length <= MOST_TICKS ? values : undefined,
     extent: [Math.min(...values), Math.max(...values)],
   }
 }

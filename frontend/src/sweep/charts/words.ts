@@ -1,76 +1,45 @@
-/** Text on a chart: axis titles, names of lines, and the label of the selected run. */
+/** Text on a chart: the names of lines, and the label of the selected run. */
 import type * as Plot from '@observablehq/plot'
-import { cut } from './scales'
-import type { Size } from './scales'
-import type { ChartSpec, Mean } from './spec'
-import { styleOf } from './style'
-import type { ChartTheme } from './style'
+import { groupsOf, maxBy, sortBy } from '../../util/lists'
+import { cut, type Size } from './scales'
+import type { ChartSpec } from './spec'
+import { styleOf, type ChartTheme } from './style'
+import { svgElement, svgText } from './svg'
 
-const SVG = 'http://www.w3.org/2000/svg'
-
-export function write(parent: Element, text: string, attributes: Record<string, string | number>): void {
-  const node = document.createElementNS(SVG, 'text')
-  for (const [name, value] of Object.entries({ 'font-size': 13, 'text-anchor': 'start', ...attributes }))
-    node.setAttribute(name, String(value))
-  node.textContent = text
-  parent.append(node)
+/** The names of the lines at their ends, without overlaps. */
+export function endLabels(spec: ChartSpec, theme: ChartTheme, x: number, scale: Plot.Scale): Element[] {
+  const ends = groupsOf(spec.means, ({ s }) => s).map((line) => maxBy(line, (mean) => mean.x)!)
+  let y = -Infinity
+  return sortBy(ends, (end) => -end.y).flatMap(({ s, y: mean, half }) => {
+    y = Math.max(scale.apply(mean), y + 36)
+    const name = cut(spec.series[s] ?? '', 20)
+    return [
+      svgText(name, { x, y: y - 3, fill: styleOf(theme, s).color, 'font-weight': 650 }),
+      svgText(spec.formatMean(mean, half), { x, y: y + 13, fill: theme.color['ink-2'], 'font-size': 12 }),
+    ]
+  })
 }
 
-/** Writes the names of lines at their ends, without overlaps. */
-export function endLabels(
-  svg: SVGSVGElement & Plot.Plot,
-  spec: ChartSpec,
-  theme: ChartTheme,
-  x: number,
-): void {
-  const y = svg.scale('y')
-  if (!y) return
-  const lasts = spec.series.flatMap((name, s) => {
-    const own = spec.means.filter((m) => m.s === s)
-    const last = own.reduce<Mean | null>((a, b) => (a && a.x > b.x ? a : b), null)
-    return last ? [{ name, s, last, y: Number(y.apply(last.y)) }] : []
-  })
-  lasts.sort((a, b) => a.y - b.y)
-  lasts.forEach((label, i) => (label.y = Math.max(label.y, (lasts[i - 1]?.y ?? -Infinity) + 36)))
-  for (const { name, s, last, y: at } of lasts) {
-    write(svg, cut(name, 20), { x, y: at - 3, fill: styleOf(theme, s).color, 'font-weight': 650 })
-    write(svg, spec.formatMean(last.y, last.half), {
-      x,
-      y: at + 13,
-      fill: theme.color['ink-2'],
+/** A ring around a dot, with words on the side that has room for them. */
+export function ring(x: number, y: number, words: string, theme: ChartTheme, { width }: Size): Element[] {
+  const { ink, paper } = theme.color
+  const circle = svgElement('circle', { cx: x, cy: y, r: 7, fill: 'none', stroke: ink, 'stroke-width': 2 })
+  if (!words) return [circle]
+  const side = x + 46 + words.length * 6.6 < width ? 1 : -1
+  return [
+    circle,
+    svgElement('path', { d: `M${x + 7 * side} ${y}h${29 * side}`, stroke: ink }),
+    svgText(words, {
+      x: x + 41 * side,
+      y: y + 4,
       'font-size': 12,
-    })
-  }
-}
-
-export function ring(
-  overlay: SVGElement,
-  at: { x: number; y: number },
-  words: string,
-  theme: ChartTheme,
-  size: Size,
-): void {
-  const circle = document.createElementNS(SVG, 'circle')
-  const shape = { cx: at.x, cy: at.y, r: 7, fill: 'none', stroke: theme.color.ink, 'stroke-width': 2 }
-  for (const [name, value] of Object.entries(shape)) circle.setAttribute(name, String(value))
-  overlay.append(circle)
-  if (!words) return
-  const right = at.x + 46 + words.length * 6.6 < size.width
-  const [from, to] = right ? [at.x + 7, at.x + 36] : [at.x - 7, at.x - 36]
-  const path = document.createElementNS(SVG, 'path')
-  path.setAttribute('d', `M${from} ${at.y}H${to}`)
-  path.setAttribute('stroke', theme.color.ink)
-  overlay.append(path)
-  write(overlay, words, {
-    x: right ? to + 5 : to - 5,
-    y: at.y + 4,
-    'font-size': 12,
-    'font-weight': 600,
-    fill: theme.color.ink,
-    stroke: theme.color.paper,
-    'stroke-width': 4,
-    'stroke-linejoin': 'round',
-    'paint-order': 'stroke',
-    'text-anchor': right ? 'start' : 'end',
-  })
+      'font-weight': 600,
+      fill: ink,
+      stroke: paper,
+      'stroke-width': 4,
+      'stroke-linejoin': 'round',
+      'paint-order': 'stroke',
+      'text-anchor': side > 0 ? 'start' : 'end',
+    }),
+  ]
 }

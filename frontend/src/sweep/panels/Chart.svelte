@@ -3,7 +3,7 @@
   import { claimSwipes } from '../../util/swipes'
   import { asProblem } from '../../wire/api'
   import { theme } from '../../util/theme.svelte'
-  import type { Chart } from '../charts/chart'
+  import type * as Charts from '../charts/chart'
   import { readChartTheme } from '../charts/style'
   import type { ChartSpec } from '../charts/spec'
   import { formatMeasure } from '../measures'
@@ -22,35 +22,23 @@
 
   let host = $state.raw<HTMLElement>()
   let [width, height] = $state([0, 0])
-  let drawn = $state.raw<Chart | null>(null)
   let hovered = $state.raw<number | null>(null)
-  const library = import('../charts/chart')
+  let charts = $state.raw<typeof Charts>()
+  import('../charts/chart').then(
+    (library) => (charts = library),
+    (error: unknown) => (result.actionError = asProblem(error)),
+  )
 
   $effect(() => {
-    const [element, rows, size] = [host, spec, { width, height }]
     void theme.name // the colours are read anew
-    if (!element || size.width < 80 || size.height < 80) return
-    let late = false
-    const draw = async (): Promise<void> => {
-      const charts = await library.catch((error: unknown) => void (result.actionError = asProblem(error)))
-      if (late || !charts) return
-      const palette = readChartTheme(element)
-      const made = charts.drawChart(rows, size, palette)
-      for (const old of drawn?.layers ?? []) old.remove()
-      element.prepend(...made.layers)
-      drawn = made
-      result.chart = { chart: made, theme: palette, title, caption }
-    }
-    void draw()
-    return () => (late = true)
+    if (!host || !charts || width < 80 || height < 80) return undefined
+    const palette = readChartTheme(host)
+    const chart = charts.drawChart(spec, { width, height }, palette)
+    host.prepend(...chart.layers)
+    result.chart = { ...chart, theme: palette, title, caption }
+    return () => chart.layers.forEach((layer) => layer.remove())
   })
   $effect(() => () => (result.chart = null))
-
-  const stops = $derived(
-    spec.kind === 'heat'
-      ? spec.tiles.flatMap((t) => (t.run === null ? [] : [{ run: t.run, x: t.x, y: t.y, s: 0, f: t.f }]))
-      : spec.dots,
-  )
 
   function wordsOf(run: number): string {
     const i = result.dots?.run.indexOf(run) ?? -1
@@ -65,7 +53,7 @@
   }
   $effect(() => {
     const run = hovered ?? result.selected
-    drawn?.mark(run, run === null ? '' : wordsOf(run))
+    result.chart?.mark(run, run === null ? '' : wordsOf(run))
   })
 
   const spoken = $derived.by(() => {
@@ -76,9 +64,9 @@
       : wordsOf(selected)
   })
 
-  function at(e: PointerEvent | MouseEvent): number | null {
+  function at(e: MouseEvent): number | null {
     const box = host?.getBoundingClientRect()
-    return (box && drawn?.runAt(e.clientX - box.left, e.clientY - box.top)) ?? null
+    return (box && result.chart?.runAt(e.clientX - box.left, e.clientY - box.top)) ?? null
   }
 
   function key(e: KeyboardEvent): void {
@@ -89,7 +77,7 @@
     } else if (isNavigationKey(e.key)) {
       e.preventDefault()
       e.stopPropagation()
-      const to = nextRun(stops, result.selected, e.key)
+      const to = nextRun(spec.dots, result.selected, e.key)
       if (to !== null) void result.select(to)
     }
   }
@@ -106,7 +94,7 @@
   aria-roledescription="chart"
   aria-label="{title}. {caption} Arrow keys move from run to run, Enter opens one."
   data-testid="sweep-chart"
-  data-dots={stops.length}
+  data-dots={spec.dots.length}
   {@attach (chart) => claimSwipes(chart, 'pan-y')}
   onkeydown={key}
   onpointermove={(e) => e.pointerType === 'mouse' && (hovered = at(e))}
@@ -126,11 +114,12 @@
     position: relative;
     border-radius: var(--r1);
   }
-  .chart :global(:is(svg, canvas)) {
+  .chart :global(svg) {
     position: absolute;
     inset: 0;
-    display: block;
     max-width: none;
+    /* Each picture is a layer, so that moving the ring does not repaint thousands of dots. */
+    will-change: transform;
     user-select: none;
     pointer-events: none;
   }

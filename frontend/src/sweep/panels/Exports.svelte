@@ -32,8 +32,8 @@
     const shown = result.chart
     if (!shown) return
     try {
-      const svg = asSvg(shown.chart.complete(), shown.title, shown.caption, shown.theme)
-      save(kind === 'svg' ? new Blob([svg], { type: 'image/svg+xml' }) : await asPng(svg), kind)
+      const svg = new Blob([asSvg(shown)], { type: 'image/svg+xml' })
+      save(kind === 'svg' ? svg : await asPng(svg), kind)
     } catch (error) {
       result.actionError = asProblem(error)
     }

@@ -1,6 +1,5 @@
 <!-- The means of the chart with their confidence intervals, one row per series. -->
 <script lang="ts">
-  import { outline, styleOf } from '../charts/style'
   import { blocksOf } from '../columns'
   import { formatMean, unitOf } from '../measures'
   import { fullNames } from '../dimensions'
@@ -27,7 +26,7 @@
       ? `n\u00a0=\u00a0${counts[0]}`
       : `n = ${Math.min(...counts)} to ${Math.max(...counts)}`,
   )
-  const palette = $derived(result.chart?.theme)
+  const swatches = $derived(result.view?.chart === 'heat' ? undefined : result.chart?.swatches)
   const unit = $derived(
     unitOf(
       result.measure,
@@ -77,18 +76,11 @@
         </thead>
         <tbody>
           {#each rows as row (`${row.fi}/${row.si}`)}
-            {const style = $derived(palette && styleOf(palette, row.si))}
             <tr>
               <th scope="row">
-                {#if style && result.view?.chart !== 'heat'}<svg width="26" height="12" aria-hidden="true">
-                    <path
-                      d="M1 6h24"
-                      stroke={style.color}
-                      stroke-width="2.4"
-                      stroke-dasharray={style.dash || 'none'}
-                    />
-                    <path d={outline(style.shape, 13, 6, 3.4)} fill={style.color} stroke="var(--paper)" />
-                  </svg>{/if}{[
+                {#if swatches}<span class="swatch" aria-hidden="true">
+                    {@html swatches[row.si % swatches.length]}
+                  </span>{/if}{[
                   facet && fullNames(facet)[row.fi],
                   series ? fullNames(series)[row.si] : result.measure.title,
                 ]
@@ -163,7 +155,7 @@
     top: 0;
     background: var(--paper);
   }
-  svg {
+  .swatch {
     display: inline-block;
     vertical-align: middle;
     margin-right: 8px;
