@@ -4,6 +4,7 @@ import type { SweepDifference } from '../wire/messages.gen'
 import { answer } from './answer'
 import type { Answer } from './answer'
 import { whichIsBest } from './best'
+import type { ChartSpec } from './charts/spec'
 import { valueName } from './dimensions'
 import type { Dimension } from './dimensions'
 import { effectOf, trend } from './effect'
@@ -11,7 +12,7 @@ import { HEALING_TIME, whichHealsFastest } from './healing'
 import { few, relating } from './intervals'
 import { DELIVERY_RATIO, formatMeasure, formatMean, unitOf } from './measures'
 import type { Measure } from './measures'
-import type { Cell } from './results'
+import { fixedAxes, type Cell, type View } from './results'
 
 /** Which runs the cells are made of. */
 export interface Progress {
@@ -39,7 +40,7 @@ export interface Shown {
 }
 
 /** The runs that the means leave out because they did not heal. */
-export const unhealedRuns = (cells: readonly Cell[]): number =>
+const unhealedRuns = (cells: readonly Cell[]): number =>
   cells.reduce((sum, { spread }) => sum + (spread.unhealed ?? 0), 0)
 
 /** The finding of the chart. Only all runs give a verdict; what a part of them says stands below the headline. */
@@ -144,28 +145,32 @@ export function coverage({ done, covered = done }: Progress, dots: number | null
 }
 
 /** The text under the finding: what does not vary, and how to read the chart. */
-export function caption(parts: {
-  base: string
-  held: readonly string[]
-  chart: string
-  dots: boolean
-  biased?: boolean
-  unhealed?: boolean
-  /** The means are separate points, not a line. */
-  bars?: boolean
-}): string {
-  const how: Record<string, string> = {
-    lines: `${parts.bars ? 'Error bars' : 'Band'}: 95 % CI of the mean.`,
+export function caption(
+  base: string,
+  view: View,
+  dims: readonly Dimension[],
+  cells: readonly Cell[],
+  { x, means }: ChartSpec,
+): string {
+  const isLine = !x.names && new Set(means.map((mean) => mean.x)).size > 1
+  const how = {
+    lines: `${isLine ? 'Band' : 'Error bars'}: 95 % CI of the mean.`,
     box: 'Box: middle half and median; whiskers: 5 and 95 %.',
     histogram: 'How the values of the runs are distributed.',
     ecdf: 'Share of runs at or below each value.',
     heat: 'Colour: the mean.',
   }
-  const first = [parts.base, ...parts.held].filter(Boolean).join(', ')
-  const end = parts.dots ? 'Each dot is a run you can open.' : ''
-  const why = parts.unhealed
+  const held = fixedAxes(view, dims).map(({ dim, at }) => valueName(dim, at))
+  const first = [base, ...held].filter(Boolean).join(', ')
+  const why = unhealedRuns(cells)
     ? 'runs that did not heal are left out'
     : 'fewer than 90 % of the subscribers are reached, mostly nearby subscribers'
-  const bias = parts.biased ? `Hollow marks and *: ${why}, so the value looks better than it is.` : ''
-  return [first && `${capitalise(first)}.`, how[parts.chart], end, bias].filter(Boolean).join(' ')
+  return [
+    first && `${capitalise(first)}.`,
+    how[view.chart],
+    view.dots && view.chart !== 'heat' && 'Each dot is a run you can open.',
+    cells.some(({ biased }) => biased) && `Hollow marks and *: ${why}, so the value looks better than it is.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

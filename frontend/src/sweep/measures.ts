@@ -34,11 +34,12 @@ const UNKNOWN: Declared = {
 
 /** The measures of a protocol. `names`: those the server offers, once known. */
 export function measuresOf(protocol: Protocol | null, names: readonly string[] = []): Measure[] {
-  if (names.length) return names.filter((name) => name !== 'end_s').map((name) => measureOf(name, protocol))
   const serves = protocol?.services.includes('publish') ?? true
-  return Object.keys(DECLARED)
-    .filter((name) => name !== 'end_s' && !DECLARED[name]?.family)
-    .filter((name) => serves || name === 'messages' || name === 'events')
+  const declared = serves
+    ? Object.keys(DECLARED).filter((name) => !DECLARED[name]?.family)
+    : ['messages', 'events']
+  return (names.length ? names : declared)
+    .filter((name) => name !== 'end_s')
     .map((name) => measureOf(name, protocol))
 }
 
@@ -71,6 +72,12 @@ export function defaultMeasures(protocol: Protocol | null): string[] {
   const healing = protocol.layers.map(({ name }) => `stabilised_s.${name}`)
   return [...(protocol.services.includes('publish') ? outcome : []), 'messages', ...healing]
 }
+
+/** The `available` measures, with the `important` ones first and in their order. Empty: they are not known yet. */
+export const importantFirst = (important: readonly string[], available: readonly string[]): string[] =>
+  available.length
+    ? [...new Set([...important, ...available])].filter((name) => available.includes(name))
+    : [...important]
 
 /** Bytes and joules span many orders of magnitude. */
 export const takesPrefix = ({ unit }: Pick<Measure, 'unit'>): boolean => unit === 'B' || unit === 'J'

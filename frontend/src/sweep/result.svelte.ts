@@ -9,6 +9,7 @@ import type {
   SweepFailure,
   SweepNetwork,
   SweepRun,
+  SweepSpread,
   SweepSummary,
 } from '../wire/messages.gen'
 import { sweepsApi } from './api'
@@ -18,7 +19,7 @@ import type { SweepDocument } from './document'
 import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
 import { sweepPage } from '../state/sweepPage.svelte'
-import { measureOf, defaultMeasures } from './measures'
+import { measureOf, defaultMeasures, importantFirst } from './measures'
 import { dimensionsOf } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, rolesOf } from './results'
 import type { View } from './results'
@@ -78,9 +79,7 @@ export class Result {
   readonly metrics = $derived.by(() => {
     const there = Object.keys(this.summary?.points[0]?.metrics ?? {})
     const wanted = this.document?.metrics.length ? this.document.metrics : defaultMeasures(this.protocol)
-    return there.length
-      ? [...wanted.filter((m) => there.includes(m)), ...there.filter((m) => !wanted.includes(m))]
-      : wanted
+    return importantFirst(wanted, there)
   })
   readonly measure = $derived(measureOf(this.view?.metric ?? '', this.protocol))
   /** The server's summary, or one of the first runs. */
@@ -91,7 +90,12 @@ export class Result {
   readonly cells = $derived(
     this.shownSummary && this.view ? cellsOf(this.shownSummary, this.dims, this.view) : [],
   )
-  readonly roles = $derived(this.view ? rolesOf(this.view) : { x: '', series: '', facet: '' })
+  /** The dimensions that the chart shows. */
+  readonly shown = $derived.by(() => {
+    const roles = this.view && rolesOf(this.view)
+    return { x: this.dim(roles?.x), series: this.dim(roles?.series), facet: this.dim(roles?.facet) }
+  })
+  private readonly firstView = $derived(this.document && defaultView(this.document, this.dims, this.metrics))
   readonly progress = $derived.by((): Progress => {
     const { state = 'queued', runs = 0, done = 0, failed = 0 } = this.job ?? {}
     // The last summary arrives after the news that the sweep is done.
@@ -113,8 +117,13 @@ export class Result {
   }
 
   /** The dimension of this path. */
-  dim(key: string) {
+  dim(key: string | undefined) {
     return this.dims.find((d) => d.key === key) ?? null
+  }
+
+  /** The statistics of the shown measure at a point. */
+  spreadAt(point: number | undefined): SweepSpread | undefined {
+    return this.shownSummary?.points.find((p) => p.point === point)?.metrics[this.measure.name]
   }
 
   title(path: string): string {
@@ -205,7 +214,7 @@ export class Result {
       if (this.closed) return
       this.summary = summary
       this.summaryVersion = version
-      if (!this.view && this.document) this.setInitialView(this.document)
+      if (!this.view && this.firstView) this.readUrl(this.firstView)
       if (this.job.failed) this.failures = await sweepsApi.failures(this.id)
       await this.fetchDots()
     } catch {
@@ -218,13 +227,8 @@ export class Result {
     if (this.job.summary_version !== version && this.summaryVersion >= 0) void this.refresh()
   }
 
-  private setInitialView(document: SweepDocument): void {
-    const { view, run } = parseView(
-      sweepPage.chart,
-      defaultView(document, this.dims, this.metrics),
-      this.dims,
-      this.metrics,
-    )
+  private readUrl(first: View): void {
+    const { view, run } = parseView(sweepPage.chart, first, this.dims, this.metrics)
     this.view = view
     if (run !== null) void this.select(run)
   }
@@ -278,49 +282,35 @@ export class Result {
 
   /** Writes the settings of the chart into the address. */
   private updateUrl(): void {
-    if (!this.view || !this.document || this.closed) return
-    const first = defaultView(this.document, this.dims, this.metrics)
-    const hash = formatView(this.view, first, this.dims, this.selected)
+    if (!this.view || !this.firstView || this.closed) return
+    const hash = formatView(this.view, this.firstView, this.dims, this.selected)
     this.address = `${location.pathname}${hash ? `#${hash}` : ''}`
     sweepPage.chart = hash
   }
 
-  async cancel(): Promise<void> {
-    await this.ask(sweepsApi.cancel(this.id))
+  /** Runs an action of the user, and keeps the reason if it fails. */
+  async attempt(action: () => Promise<void>): Promise<void> {
+    this.actionError = null
+    await action().catch((error: unknown) => (this.actionError = asProblem(error)))
+  }
+
+  cancel(): Promise<void> {
+    return this.attempt(async () => this.receive(await sweepsApi.cancel(this.id)))
   }
 
   async resume(): Promise<void> {
-    await this.ask(sweepsApi.resume(this.id))
+    await this.attempt(async () => this.receive(await sweepsApi.resume(this.id)))
     if (!this.ended) this.connect()
   }
 
-  private async ask(answer: Promise<Job>): Promise<void> {
-    this.actionError = null
-    try {
-      this.receive(await answer)
-    } catch (error) {
-      this.actionError = asProblem(error)
-    }
-  }
-
-  /** Starts the same sweep with more seeds, and opens it with the same chart. */
-  async addSeeds(): Promise<void> {
-    const id = await this.startAgain(this.moreSeeds / (this.document?.repetitions ?? 1))
-    if (id === null || this.closed || !this.document) return
-    const first = defaultView(this.document, this.dims, this.metrics)
-    sweepPage.open(id, formatView(this.view ?? first, first, this.dims, null))
-  }
-
-  /** Starts the same sweep with so many times the seeds. Returns its id; null: refused. */
-  async startAgain(times: number): Promise<string | null> {
-    if (!this.document) return null
-    this.actionError = null
-    try {
-      return (await sweepsApi.start({ ...this.document, repetitions: times * this.document.repetitions })).id
-    } catch (error) {
-      this.actionError = asProblem(error)
-      return null
-    }
+  /** Starts the same sweep anew, by default with the same seeds, and opens it with the same chart. */
+  startAgain(seeds?: number): Promise<void> {
+    return this.attempt(async () => {
+      const { document, firstView } = this
+      if (!document || !firstView) return
+      const { id } = await sweepsApi.start({ ...document, repetitions: seeds ?? document.repetitions })
+      if (!this.closed) sweepPage.open(id, formatView(this.view ?? firstView, firstView, this.dims, null))
+    })
   }
 
   close(): void {

@@ -43,8 +43,7 @@
   function wordsOf(run: number): string {
     const i = result.dots?.run.indexOf(run) ?? -1
     if (!result.dots || i < 0) return ''
-    const point = result.shownSummary?.points.find((p) => p.point === result.dots?.point[i])
-    const spread = point?.metrics[result.view?.metric ?? '']
+    const spread = result.spreadAt(result.dots.point[i])
     const value = formatMeasure(result.dots.value[i], result.measure)
     const extreme = result.measure.better ? 'worst' : 'highest'
     if (hovered !== run && spread?.worst_run === run) return `${value}, ${extreme} of ${spread.n}`

@@ -9,7 +9,6 @@
   const held = $derived(fixedAxes(view, result.dims).filter(({ dim }) => dim.values.length > 1))
   const kinds = $derived(CHARTS.filter(([kind]) => kind !== 'heat' || result.dims.length > 1))
   const spread = $derived(view.chart === 'histogram' || view.chart === 'ecdf')
-  const numeric = $derived(result.dim(roles.x)?.numeric ?? false)
   const many = $derived(result.dims.length > 1)
 
   function chart(kind: View['chart']): void {
@@ -18,21 +17,33 @@
       kind === 'heat' && !roles.series ? result.dims.find((d) => d.key !== view.x)?.key : undefined
     result.setView({ chart: kind, ...(series === undefined ? {} : { series }) })
   }
-  const hold = (key: string, at: number): void => result.setView({ fixed: { ...view.fixed, [key]: at } })
 </script>
 
-{#snippet choose(name: string, value: string, none: boolean, set: (key: string) => void)}
+{#snippet select(name: string, value: string, options: string[][], set: (value: string) => void)}
   <label class="pick">
     <span class="mute">{name}</span>
     <span class="quiet">
       <select {value} onchange={(e) => set(e.currentTarget.value)}>
-        {#if none}<option value="">none</option>{/if}
-        {#each result.dims.filter((d) => !none || d.key !== roles.x) as dim (dim.key)}<option value={dim.key}>
-            {dim.title}
-          </option>{/each}
+        {#each options as [key, title] (key)}<option value={key}>{title}</option>{/each}
       </select><Icon name="chevron" small />
     </span>
   </label>
+{/snippet}
+
+{#snippet axis(name: string, role: keyof typeof roles)}
+  {const all = $derived(result.dims.map(({ key, title }) => [key, title]))}
+  {const options = $derived(role === 'x' ? all : [['', 'none'], ...all.filter(([key]) => key !== roles.x)])}
+  {@render select(name, roles[role], options, (key) => result.setView(assignAxis(view, role, key)))}
+{/snippet}
+
+{#snippet toggle(name: string, option: 'logX' | 'logY' | 'dots')}
+  <button
+    class="chip"
+    aria-pressed={view[option]}
+    onclick={() => result.setView({ [option]: !view[option] })}
+  >
+    {name}
+  </button>
 {/snippet}
 
 <div class="controls" role="group" aria-label="Chart options">
@@ -41,51 +52,23 @@
       <button class="chip" aria-pressed={view.chart === kind} onclick={() => chart(kind)}>{title}</button>
     {/each}
   </div>
-  {#if many && !spread}{@render choose('x', view.x, false, (key) =>
-      result.setView(assignAxis(view, 'x', key)),
-    )}{/if}
-  {#if result.dims.some(({ key }) => key !== roles.x)}{@render choose(
-      view.chart === 'heat' ? 'y' : 'series',
-      roles.series,
-      true,
-      (key) => result.setView(assignAxis(view, 'series', key)),
-    )}{/if}
-  {#if many}{@render choose('facets', roles.facet, true, (key) =>
-      result.setView(assignAxis(view, 'facet', key)),
-    )}{/if}
+  {#if many && !spread}{@render axis('x', 'x')}{/if}
+  {#if result.dims.some(({ key }) => key !== roles.x)}
+    {@render axis(view.chart === 'heat' ? 'y' : 'series', 'series')}
+  {/if}
+  {#if many}{@render axis('facets', 'facet')}{/if}
   {#each held as { dim, at } (dim.key)}
-    <label class="pick">
-      <span class="mute">{dim.title.toLowerCase()}</span>
-      <span class="quiet">
-        <select value={at} onchange={(e) => hold(dim.key, Number(e.currentTarget.value))}>
-          {#each dim.names.slice(0, 1000) as name, i (i)}<option value={i}>{name}</option>{/each}
-        </select><Icon name="chevron" small />
-      </span>
-    </label>
+    {@render select(dim.title.toLowerCase(), String(at), Object.entries(dim.names), (index) =>
+      result.setView({ fixed: { ...view.fixed, [dim.key]: Number(index) } }),
+    )}
   {/each}
-  <div class="kinds">
-    {#if view.chart !== 'heat' && view.chart !== 'histogram'}
-      {#if spread || numeric}<button
-          class="chip"
-          aria-pressed={view.logX}
-          onclick={() => result.setView({ logX: !view.logX })}
-        >
-          log x
-        </button>{/if}
-      {#if !spread}<button
-          class="chip"
-          aria-pressed={view.logY}
-          onclick={() => result.setView({ logY: !view.logY })}
-        >
-          log y
-        </button>{/if}
-    {/if}
-    {#if view.chart !== 'heat'}
-      <button class="chip" aria-pressed={view.dots} onclick={() => result.setView({ dots: !view.dots })}>
-        runs
-      </button>
-    {/if}
-  </div>
+  {#if view.chart !== 'heat'}
+    <div class="kinds">
+      {#if view.chart === 'ecdf' || result.shown.x?.numeric}{@render toggle('log x', 'logX')}{/if}
+      {#if !spread}{@render toggle('log y', 'logY')}{/if}
+      {@render toggle('runs', 'dots')}
+    </div>
+  {/if}
 </div>
 
 <style>

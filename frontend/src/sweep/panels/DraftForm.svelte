@@ -55,7 +55,7 @@
 <form onsubmit={submit(start)}>
   <div class="fields scroll">
     <header>
-      <p class="over">
+      <p class="help">
         {#if draft.scenario.ofThisRun}New sweep from this run{:else}{draft.origin} ·
           <button type="button" class="link" onclick={() => draft.reset()}>
             start from this run instead

@@ -1,6 +1,5 @@
 <!-- Downloads of a sweep: results, chart and document. -->
 <script lang="ts">
-  import { asProblem } from '../../wire/api'
   import Icon from '../../ui/Icon.svelte'
   import Popover from '../../ui/Popover.svelte'
   import { sweepsApi } from '../api'
@@ -31,12 +30,10 @@
   async function picture(kind: 'svg' | 'png'): Promise<void> {
     const shown = result.chart
     if (!shown) return
-    try {
+    await result.attempt(async () => {
       const svg = new Blob([asSvg(shown)], { type: 'image/svg+xml' })
       save(kind === 'svg' ? svg : await asPng(svg), kind)
-    } catch (error) {
-      result.actionError = asProblem(error)
-    }
+    })
   }
 
   function plan(): void {
@@ -50,7 +47,7 @@
   <div class="list">
     {#each files as [file, title] (file)}
       <a
-        class={['item', !some && 'off']}
+        class={['entry', !some && 'mute']}
         aria-disabled={!some}
         href={some ? sweepsApi.file(result.id, `/${file}`) : undefined}
         download="{name}-{file}"
@@ -59,27 +56,25 @@
         {title}
       </a>
     {/each}
-    <button class="item" disabled={!result.chart} onclick={() => void picture('svg')}>This chart, SVG</button>
-    <button class="item" disabled={!result.chart} onclick={() => void picture('png')}>This chart, PNG</button>
-    <button class="item" disabled={!result.document} onclick={plan}>Sweep document, JSON</button>
+    <button class="entry" disabled={!result.chart} onclick={() => void picture('svg')}>
+      This chart, SVG
+    </button>
+    <button class="entry" disabled={!result.chart} onclick={() => void picture('png')}>
+      This chart, PNG
+    </button>
+    <button class="entry" disabled={!result.document} onclick={plan}>Sweep document, JSON</button>
   </div>
 </Popover>
 
 <style>
   .list {
-    display: grid;
     margin: -6px -8px;
   }
-  .item {
-    padding: 7px 8px;
-    text-align: left;
+  a {
     text-decoration: none;
     border-radius: var(--r1);
   }
-  .item:hover:not(:disabled, .off) {
+  a[href]:hover {
     background: var(--sunk);
-  }
-  .off {
-    color: var(--ink-3);
   }
 </style>

@@ -1,12 +1,10 @@
 <!-- A sweep with its results, or why it cannot be shown. -->
 <script lang="ts">
-  import './zones.css'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import { capitalise } from '../../util/format'
   import { sweepPage } from '../../state/sweepPage.svelte'
   import type { Result } from '../result.svelte'
-  import Disconnected from './Disconnected.svelte'
   import ChartPane from './ChartPane.svelte'
-  import OtherEngine from './OtherEngine.svelte'
   import RunPane from './RunPane.svelte'
   import SweepStatus from './SweepStatus.svelte'
 
@@ -30,8 +28,31 @@
 {:else}
   <div class="zone side scroll"><SweepStatus {result} /></div>
   <div class="zone middle scroll">
-    <Disconnected {result} />
-    <OtherEngine {result} />
+    {#if result.offline}
+      <div class="note" role="status" data-testid="sweep-away">
+        <p>
+          {#if result.refusal}
+            <b>{capitalise(result.refusal)}.</b>
+            The sweep continues, and its progress appears as soon as the server accepts the connection.
+          {:else}
+            <b>The server does not answer.</b>
+            The sweep is saved, and continues when the server is back.
+          {/if}
+        </p>
+        <button class="outline" onclick={() => result.retry()}>Try now</button>
+      </div>
+    {/if}
+    {#if result.job?.outdated}
+      <div class="note" role="note" data-testid="other-engine">
+        <p>
+          <b>These results are from engine {result.job.engine}.</b>
+          This server has another version, which may give other results. Run the sweep again to get them. The old
+          results are kept.
+          {result.job.format_warning}
+        </p>
+        <button class="outline" onclick={() => void result.startAgain()}>Run again</button>
+      </div>
+    {/if}
     <ChartPane {result} />
   </div>
   <div class="zone side run scroll"><RunPane {result} /></div>
@@ -51,16 +72,29 @@
     gap: 0;
     padding-bottom: 16px;
   }
+  .note {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px 16px;
+    margin-bottom: 16px;
+    padding: 10px 12px;
+    border: 1px solid var(--line-2);
+    border-radius: var(--r2);
+    background: var(--panel);
+  }
+  .note p {
+    flex: 1 1 260px;
+  }
   @media (max-width: 900px) {
     /* What is tapped on the chart shows up right below it. */
-    .run {
+    .run,
+    .middle {
       order: -1;
       border-bottom: 1px solid var(--line) !important;
     }
     .middle {
-      order: -1;
       background: var(--paper);
-      border-bottom: 1px solid var(--line) !important;
     }
   }
 </style>

@@ -1,25 +1,20 @@
 <!-- The means of the chart with their confidence intervals, one row per series. -->
 <script lang="ts">
+  import { groupsOf, sortBy } from '../../util/lists'
   import { blocksOf } from '../columns'
   import { formatMean, unitOf } from '../measures'
   import { fullNames } from '../dimensions'
+  import type { Cell } from '../results'
   import type { Result } from '../result.svelte'
 
   let { result }: { result: Result } = $props()
-  const x = $derived(result.dim(result.roles.x))
-  const series = $derived(result.dim(result.roles.series))
-  const facet = $derived(result.dim(result.roles.facet))
-  const columns = $derived([...new Set(result.cells.map((c) => c.xi))].toSorted((a, b) => a - b))
-  const rows = $derived(
-    [...new Set(result.cells.map((c) => `${c.fi}/${c.si}`))].map((key) => {
-      const [fi = 0, si = 0] = key.split('/').map(Number)
-      return {
-        fi,
-        si,
-        cells: new Map(result.cells.filter((c) => c.fi === fi && c.si === si).map((c) => [c.xi, c])),
-      }
-    }),
-  )
+  const { x, series, facet } = $derived(result.shown)
+  const columns = $derived(sortBy([...new Set(result.cells.map(({ xi }) => xi))], Number))
+  const rows = $derived(groupsOf(result.cells, ({ fi, si }) => `${fi}/${si}`))
+  const facetNames = $derived(facet && fullNames(facet))
+  const seriesNames = $derived(series && fullNames(series))
+  const nameOf = ({ fi, si }: Cell): string =>
+    [facetNames?.[fi], seriesNames?.[si] ?? result.measure.title].filter(Boolean).join(', ')
   const counts = $derived([...new Set(result.cells.map((c) => c.spread.n))])
   const n = $derived(
     counts.length === 1
@@ -39,20 +34,39 @@
   let width = $state(0)
   const labels_px = $derived(Math.min(160, Math.round(width / 3)))
   const column_px = $derived.by(() => {
-    const texts = rows.flatMap((row) => columns.flatMap((xi) => figures(row, xi) ?? []))
+    const texts = result.cells.flatMap(figures)
     const words = columns.flatMap((xi) => x?.names[xi]?.split(' ') ?? [])
     const longest = (all: string[]): number => all.reduce((most, text) => Math.max(most, text.length), 0)
     return Math.max(72, CHARACTER_PX * Math.max(3 + longest(texts), longest(words)))
   })
   const blocks = $derived(width ? blocksOf(columns, width - labels_px, column_px) : [columns])
 
-  function figures(row: (typeof rows)[number], xi: number): [string, string] | null {
-    const cell = row.cells.get(xi)
-    if (!cell || cell.spread.mean === null) return null
-    const { mean, ci95_high } = cell.spread
-    return formatMean(mean, ci95_high === null ? null : ci95_high - mean, result.measure, unit.size)
+  /** The mean, and half of its interval unless all runs are equal. */
+  function figures({ spread: { mean, ci95_high, min, max } }: Cell): string[] {
+    if (mean === null) return ['–']
+    return formatMean(
+      mean,
+      ci95_high === null || min === max ? null : ci95_high - mean,
+      result.measure,
+      unit.size,
+    )
   }
 </script>
+
+{#snippet entry(cell: Cell)}
+  {const [mean, half] = $derived(figures(cell))}
+  {mean}{#if cell.biased && cell.spread.mean !== null}*{/if}
+  {#if half}<span class="mute">± {half}</span>{/if}
+  {#if cell.spread.unhealed}
+    <button
+      class="unhealed"
+      title="Select the first of them"
+      onclick={() => void result.select(cell.spread.worst_run)}
+    >
+      {cell.spread.unhealed} did not heal
+    </button>
+  {/if}
+{/snippet}
 
 {#if rows.length}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -75,36 +89,17 @@
           </tr>
         </thead>
         <tbody>
-          {#each rows as row (`${row.fi}/${row.si}`)}
+          {#each rows as row (row[0].point)}
             <tr>
               <th scope="row">
                 {#if swatches}<span class="swatch" aria-hidden="true">
-                    {@html swatches[row.si % swatches.length]}
-                  </span>{/if}{[
-                  facet && fullNames(facet)[row.fi],
-                  series ? fullNames(series)[row.si] : result.measure.title,
-                ]
-                  .filter(Boolean)
-                  .join(', ')}
+                    {@html swatches[row[0].si % swatches.length]}
+                  </span>{/if}{nameOf(row[0])}
               </th>
               {#each block as xi (xi)}
-                {const found = $derived(figures(row, xi))}
-                {const spread = $derived(row.cells.get(xi)?.spread)}
+                {const cell = $derived(row.find((one) => one.xi === xi))}
                 <td class="r">
-                  {#if found}{found[0]}{#if row.cells.get(xi)?.biased}*{/if}{#if found[1] && spread?.min !== spread?.max}{' '}<span
-                        class="mute"
-                      >
-                        ± {found[1]}
-                      </span>{/if}{:else}–{/if}
-                  {#if spread?.unhealed}
-                    <button
-                      class="unhealed"
-                      title="Select the first of them"
-                      onclick={() => void result.select(spread.worst_run)}
-                    >
-                      {spread.unhealed} did not heal
-                    </button>
-                  {/if}
+                  {#if cell}{@render entry(cell)}{:else}–{/if}
                 </td>
               {/each}
             </tr>

@@ -58,7 +58,7 @@
         <NetworkPicture network={picture} />
       </div>
     {/if}
-    <figcaption>
+    <figcaption class="help">
       {#if network}The network before any fault or change:<br />{/if}{facts}{#if shape}<br />{shape}{/if}
     </figcaption>
   </figure>
@@ -78,8 +78,6 @@
   }
   figcaption {
     min-height: 2.84em;
-    color: var(--ink-3);
-    font-size: var(--t0);
   }
   @media (max-height: 760px) {
     .picture {

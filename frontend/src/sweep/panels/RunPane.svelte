@@ -3,7 +3,7 @@
   import { clock, count, capitalise } from '../../util/format'
   import { opening } from '../../state/open.svelte'
   import { titleWithUnit, measureOf, formatMeasure, withoutBreaks } from '../measures'
-  import { openMedian, openRun } from '../openRun'
+  import { openRunNumber, openRun } from '../openRun'
   import { pointName } from '../dimensions'
   import { rankOf } from '../results'
   import type { Result } from '../result.svelte'
@@ -13,19 +13,17 @@
   let { result }: { result: Result } = $props()
   const run = $derived(result.run)
   const coming = $derived(result.selected !== null && run === null)
-  const metric = $derived(result.view?.metric ?? '')
+  const metric = $derived(result.measure.name)
   const own = $derived.by(() => {
     const { dots } = result
     if (!dots || !run) return []
-    return dots.run.flatMap((r, i) => {
-      const [value, seed] = [dots.value[i], dots.seed[i]]
-      return dots.point[i] === run.point && value !== undefined && seed !== undefined
-        ? [{ run: r, value, seed }]
-        : []
-    })
+    return dots.run.flatMap((number, i) =>
+      dots.point[i] === run.point ? { run: number, value: dots.value[i]! } : [],
+    )
   })
   const value = $derived(run?.metrics[metric] ?? null)
-  const spread = $derived(result.shownSummary?.points.find((p) => p.point === run?.point)?.metrics[metric])
+  const spread = $derived(result.spreadAt(run?.point))
+  const median = $derived(spread?.median_run ?? null)
   const rank = $derived.by(() => {
     if (value === null || !own.length) return ''
     const at = rankOf(
@@ -33,9 +31,10 @@
       own.map((d) => d.value),
       result.measure.better,
     )
-    const about = spread && own.length < spread.n ? 'about ' : ''
-    const scaled = about && spread ? Math.max(1, Math.round((at / own.length) * spread.n)) : at
-    return `${about}${count(scaled)} of ${count(spread?.n ?? own.length)}`
+    // The dots may be only a sample of the runs.
+    const all = spread?.n ?? own.length
+    if (own.length >= all) return `${count(at)} of ${count(all)}`
+    return `about ${count((at / own.length) * all)} of ${count(all)}`
   })
   const figures = $derived(
     Object.entries(run?.metrics ?? {})
@@ -45,7 +44,7 @@
 </script>
 
 <header>
-  <p class="over">Selected run</p>
+  <p class="help">Selected run</p>
   {#if run}
     <h2 data-testid="sweep-run" data-run={run.run} data-seed={run.seed} data-digest={run.digest}>
       {capitalise(
@@ -66,8 +65,8 @@
     <button class="solid wide" disabled={opening.busy} onclick={() => void openRun(result, run)}>
       {opening.busy ? 'Opening…' : 'Open this run'}
     </button>
-    {#if spread && spread.median_run !== null && spread.median_run !== run.run}
-      <button class="ghost wide" disabled={opening.busy} onclick={() => void openMedian(result, run.point)}>
+    {#if median !== null && median !== run.run}
+      <button class="ghost wide" disabled={opening.busy} onclick={() => void openRunNumber(result, median)}>
         Open the median run
       </button>
     {/if}
@@ -75,7 +74,7 @@
   {#if run.error}
     <p class="error"><b>This run failed.</b> {run.error}</p>
   {:else if own.length > 1}
-    <Seeds {result} {own} selected={run.run} />
+    <Seeds measure={result.measure} {own} selected={run.run} />
   {/if}
   {#if run.warnings}<p class="error" data-testid="run-warnings">{run.warnings}</p>{/if}
   <dl>
@@ -95,7 +94,7 @@
   {#if run.worst_s !== null}
     <p class="worst">{capitalise(run.worst_why ?? 'its worst moment')} at {clock(run.worst_s, 2)}.</p>
   {/if}
-  {#if run.digest}<p class="digest mute">Digest <span class="mono">{run.digest}</span>, {run.method}</p>{/if}
+  {#if run.digest}<p class="help">Digest <span class="mono">{run.digest}</span>, {run.method}</p>{/if}
 {/if}
 
 <style>
@@ -104,15 +103,12 @@
     grid-template-columns: minmax(0, 1fr) auto;
     gap: 7px 12px;
   }
-  dt {
+  dt,
+  .worst {
     color: var(--ink-2);
   }
   dd {
-    margin: 0;
     text-align: right;
-  }
-  .worst {
-    color: var(--ink-2);
   }
   .error {
     border-left: 3px solid var(--wrong);
@@ -123,11 +119,5 @@
   .ways {
     display: grid;
     gap: 4px;
-  }
-  .solid {
-    height: 40px;
-  }
-  .digest {
-    font-size: var(--t0);
   }
 </style>

@@ -1,14 +1,14 @@
 <!-- A dot plot of all seeds of a point, with the selected one marked. -->
 <script lang="ts">
-  import { formatMeasure } from '../measures'
-  import type { Result } from '../result.svelte'
+  import { groupsOf } from '../../util/lists'
+  import { formatMeasure, type Measure } from '../measures'
 
   interface Props {
-    result: Result
-    own: { run: number; value: number; seed: number }[]
+    measure: Measure
+    own: { run: number; value: number }[]
     selected: number
   }
-  let { result, own, selected }: Props = $props()
+  let { measure, own, selected }: Props = $props()
   const WIDTH = 260
   const HEIGHT = 64
   const PAD = 8
@@ -16,63 +16,38 @@
   const lo = $derived(Math.min(...own.map((d) => d.value)))
   const hi = $derived(Math.max(...own.map((d) => d.value)))
   const x = (v: number): number => (hi > lo ? PAD + ((v - lo) / (hi - lo)) * (WIDTH - 2 * PAD) : WIDTH / 2)
-  /** Stacks dots that would overlap. */
+  const [from, to] = $derived([formatMeasure(lo, measure), formatMeasure(hi, measure)])
+  /** Stacks dots that would overlap, and thins out large numbers of them. */
   const placed = $derived.by(() => {
-    const stack = new Map<number, number>()
-    const columns = new Map<number, number>()
-    for (const d of own)
-      columns.set(Math.round(x(d.value) / 6), (columns.get(Math.round(x(d.value) / 6)) ?? 0) + 1)
-    const most = Math.max(...columns.values())
-    const step = Math.min(5.2, (HEIGHT - 22) / most)
     const every = Math.ceil(own.length / MOST)
-    const shown = own.filter((d, i) => i % every === 0 || d.run === selected)
-    return shown.map((d) => {
-      const column = Math.round(x(d.value) / 6)
-      const k = stack.get(column) ?? 0
-      stack.set(column, k + 1)
-      return { ...d, cx: column * 6, cy: HEIGHT - 20 - k * step }
-    })
+    const dots = own
+      .filter(({ run }, i) => i % every === 0 || run === selected)
+      .map(({ run, value }) => ({ run, cx: 6 * Math.round(x(value) / 6) }))
+    const stacks = groupsOf(dots, ({ cx }) => cx)
+    const step = Math.min(5.2, (HEIGHT - 22) / Math.max(...stacks.map(({ length }) => length)))
+    return stacks.flatMap((stack) => stack.map((dot, k) => ({ ...dot, cy: HEIGHT - 20 - k * step })))
   })
-  const current = $derived(placed.find((d) => d.run === selected))
 </script>
 
-<figure>
-  <svg
-    viewBox="0 0 {WIDTH} {HEIGHT}"
-    role="img"
-    aria-label="{own.length} seeds from {formatMeasure(lo, result.measure)} to {formatMeasure(
-      hi,
-      result.measure,
-    )}"
-  >
-    <path d="M{PAD} {HEIGHT - 15}H{WIDTH - PAD}" stroke="var(--line-2)" />
-    {#each placed as d (d.run)}<circle
-        cx={d.cx}
-        cy={d.cy}
-        r="2.2"
-        fill="var(--ink-3)"
-        fill-opacity="0.6"
-      />{/each}
-    {#if current}
-      <circle cx={current.cx} cy={current.cy} r="2.4" fill="var(--ink)" />
-      <circle cx={current.cx} cy={current.cy} r="6" fill="none" stroke="var(--ink)" stroke-width="2" />
+<svg viewBox="0 0 {WIDTH} {HEIGHT}" role="img" aria-label="{own.length} seeds from {from} to {to}">
+  <path d="M{PAD} {HEIGHT - 15}H{WIDTH - PAD}" stroke="var(--line-2)" />
+  {#each placed as { run, cx, cy } (run)}
+    <circle {cx} {cy} r="2.2" fill-opacity="0.6" />
+    {#if run === selected}
+      <circle {cx} {cy} r="2.4" fill="var(--ink)" />
+      <circle {cx} {cy} r="6" fill="none" stroke="var(--ink)" stroke-width="2" />
     {/if}
-    <text x={PAD} y={HEIGHT - 2}>{formatMeasure(lo, result.measure)}</text>
-    <text x={WIDTH - PAD} y={HEIGHT - 2} text-anchor="end">{formatMeasure(hi, result.measure)}</text>
-  </svg>
-</figure>
+  {/each}
+  <text x={PAD} y={HEIGHT - 2}>{from}</text>
+  <text x={WIDTH - PAD} y={HEIGHT - 2} text-anchor="end">{to}</text>
+</svg>
 
 <style>
-  figure {
+  svg {
+    flex: none;
     background: var(--paper);
     border-radius: var(--r2);
     padding: 6px;
-  }
-  svg {
-    width: 100%;
-    height: auto;
-  }
-  text {
     font-size: 11px;
     fill: var(--ink-3);
   }

@@ -1,5 +1,6 @@
 <!-- The page of a sweep: a new one, or a result. -->
 <script lang="ts">
+  import './zones.css'
   import { pauseHiddenRun } from '../../state/hiddenRun.svelte'
   import { sweepKey } from '../key.svelte'
   import { Result } from '../result.svelte'

@@ -7,7 +7,7 @@
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { publicOrigin } from '../../wire/api'
   import { shortAxis } from '../axisText'
-  import { isZip, plainAxes } from '../document'
+  import { isZip, pathsOf, plainAxes } from '../document'
   import type { Axis } from '../document'
   import { draft } from '../draft.svelte'
   import { measureOf } from '../measures'
@@ -22,31 +22,19 @@
   const axes = $derived(result.document?.axes ?? [])
   const compared = (axis: Axis): boolean => !isZip(axis) && axis.path === result.document?.compare
   const title = (axis: Axis): string =>
-    isZip(axis) ? axis.zip.map((a) => result.title(a.path)).join(' with ') : result.title(axis.path)
-  const values = (axis: Axis): string =>
-    plainAxes(axis)
-      .slice(0, 1)
-      .map((first) => shortAxis(first))
-      .join()
-  const groups = $derived([
-    ['Vary', axes.filter((a) => !compared(a))] as const,
-    ['Compare', axes.filter(compared)] as const,
-  ])
+    pathsOf([axis])
+      .map((path) => result.title(path))
+      .join(' with ')
+  const groups = $derived({ Vary: axes.filter((axis) => !compared(axis)), Compare: axes.filter(compared) })
   const share = $derived(job && job.runs ? (100 * job.done) / job.runs : 0)
   const active = $derived(job?.state === 'running' || job?.state === 'queued')
-  let more = $state(false)
   let isCopied = $state(false)
 
   const how = $derived.by(() => {
     if (!job) return ''
     switch (job.state) {
       case 'queued':
-        return [
-          job.queue_place === null ? 'Waiting.' : `Waiting: number ${job.queue_place} in the queue.`,
-          job.reason,
-        ]
-          .filter(Boolean)
-          .join(' ')
+        return `Waiting${job.queue_place === null ? '' : `: number ${job.queue_place} in the queue`}. ${job.reason ?? ''}`
       case 'running':
         return [job.per_s ? paceText(job.per_s) : '', job.doing ?? job.reason].filter(Boolean).join(', ')
       case 'cancelled':
@@ -66,17 +54,19 @@
 </script>
 
 <header>
-  <p class="over">
+  <p class="help">
     Sweep{#if result.protocol && !result.dim('protocol')}{' '}of {result.protocol.title}{/if}
   </p>
   <h2>{job?.name || (job ? 'Untitled sweep' : '…')}</h2>
 </header>
-{#each groups as [name, list] (name)}
+{#each Object.entries(groups) as [name, list] (name)}
   {#if list.length}
     <section>
       <h3>{name}</h3>
       {#each list as axis (title(axis))}
-        <p class="box"><span>{title(axis)}</span><span class="mono">{values(axis)}</span></p>
+        <p class="box">
+          <span>{title(axis)}</span><span class="mono">{shortAxis(plainAxes(axis)[0]!)}</span>
+        </p>
       {/each}
     </section>
   {/if}
@@ -133,21 +123,14 @@
       </p>
     {/if}
     {#if job.failed}
-      <button class="link failed" aria-expanded={more} onclick={() => (more = !more)}>
-        {plural(job.failed, 'run')} failed{more ? '' : ': why?'}
-      </button>
-      {#if more}
-        <ul class="failures">
-          {#each result.failures as failure (failure.run)}
-            <li>
-              <button onclick={() => void result.select(failure.run)}>
-                <b>Seed {failure.seed}</b>
-                {failure.error}
-              </button>
-            </li>
-          {/each}
-        </ul>
-      {/if}
+      <details>
+        <summary class="warned">{plural(job.failed, 'run')} failed: why?</summary>
+        {#each result.failures as { run, seed, error } (run)}
+          <button class="entry" onclick={() => void result.select(run)}>
+            <b>Seed {seed}</b><span class="help">{error}</span>
+          </button>
+        {/each}
+      </details>
     {/if}
     {#if result.summary?.runs_warned}
       <p class="warned" data-testid="sweep-warnings">
@@ -168,7 +151,7 @@
     {#if !active}<button
         class="outline"
         title="Repeat with {count(result.moreSeeds)} seeds, as a new sweep"
-        onclick={() => void result.addSeeds()}
+        onclick={() => void result.startAgain(result.moreSeeds)}
       >
         Add seeds
       </button>{/if}
@@ -182,10 +165,6 @@
 {/if}
 
 <style>
-  section {
-    display: grid;
-    gap: 6px;
-  }
   .box .mono {
     flex: none;
     max-width: 62%;
@@ -224,26 +203,8 @@
   .buttons :global(.popover) {
     position: static;
   }
-  .failed {
-    justify-self: start;
-    color: var(--wrong-ink);
-  }
-  .warned {
-    color: var(--wrong-ink);
+  details {
+    cursor: pointer;
     overflow-wrap: anywhere;
-  }
-  .failures {
-    display: grid;
-    gap: 4px;
-    font-size: var(--t0);
-    color: var(--ink-2);
-  }
-  .failures button {
-    text-align: left;
-    overflow-wrap: anywhere;
-  }
-  .failures button:hover {
-    color: var(--ink);
-    text-decoration: underline;
   }
 </style>
