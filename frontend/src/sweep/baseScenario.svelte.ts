@@ -1,12 +1,12 @@
 /** The scenario that a sweep varies: that of the run on the page or of a copied sweep, with what the form changes in it. */
-import { api } from '../wire/api'
 import { generatorsOf } from '../setup/network/generators'
 import { withoutExpectation } from '../run/counterexample'
 import { run } from '../run/run.svelte'
 import { withoutDefaults } from '../run/scenario'
-import type { Scenario, Topology } from '../run/scenario'
+import type { Scenario } from '../run/scenario'
 import type { Schema } from '../wire/schema'
 import { usualDuration, usualTraffic } from './traffic'
+import { writtenNetwork } from './writtenNetwork.svelte'
 
 export class BaseScenario {
   schema = $state.raw<Schema | null>(null)
@@ -20,9 +20,8 @@ export class BaseScenario {
   eventless = $state(false)
   /** All seeds play on the network of the run. */
   sameNetwork = $state(false)
-  private written = $state.raw<{ from: Topology; topology: Topology } | null>(null)
 
-  private readonly source = $derived(this.copied ?? run.scenario)
+  readonly source = $derived(this.copied ?? run.scenario)
   readonly ofThisRun = $derived(this.copied === null)
   /** Every seed would make another network. */
   readonly random = $derived(
@@ -32,9 +31,7 @@ export class BaseScenario {
   /** Events name links, which the networks of other seeds do not have. */
   readonly namesLinks = $derived(!this.eventless && (this.source?.events ?? []).some(({ link }) => link))
   private readonly keepsNetwork = $derived(this.random && (this.sameNetwork || this.namesLinks))
-  private readonly ownNetwork = $derived(
-    this.written?.from === this.source?.topology ? this.written?.topology : undefined,
-  )
+  private readonly ownNetwork = $derived(this.source && writtenNetwork(this.source))
   /** The network of the run has yet to be written down. */
   readonly lacksNetwork = $derived(this.keepsNetwork && !this.ownNetwork)
 
@@ -68,23 +65,4 @@ export class BaseScenario {
     this.chosenDuration = undefined
     this.traffic = this.eventless = this.sameNetwork = false
   }
-
-  /** Has the server write down the network of the run. Throws ApiError. */
-  async writeNetwork(): Promise<void> {
-    if (!this.source) return
-    const { topology } = this.source
-    this.written = { from: topology, topology: await writtenNetwork(this.source) }
-  }
-}
-
-/** The network of a scenario as a list of nodes and links, which is the same for every seed. Throws ApiError. */
-export async function writtenNetwork({
-  version,
-  seed = 1,
-  topology,
-  protocol,
-  duration_s,
-}: Scenario): Promise<Topology> {
-  const text = JSON.stringify({ version, seed, topology, protocol, duration_s })
-  return (await api.upload(new File([text], 'scenario.json'))).topology as Topology
 }

@@ -1,5 +1,6 @@
 /** The sweep that is being set up, with an estimate of its cost. */
 import { api, asProblem } from '../wire/api'
+import { debounce } from '../util/debounce'
 import { run } from '../run/run.svelte'
 import type { CatalogueEntry, Job, Problem, Protocol, SweepEstimate } from '../wire/messages.gen'
 import { sweepsApi } from './api'
@@ -8,7 +9,7 @@ import { pathOf, pathsOf, runsOf, valueAt } from './document'
 import type { Axis, PlainAxis, SweepDocument } from './document'
 import { fieldsToVary, isComposite, titleOfPath } from './fields'
 import type { SweepField } from './fields'
-import { measureOf, defaultMeasures, withDeliveryRatio } from './measures'
+import { measureOf, defaultMeasures, importantFirst, withDeliveryRatio } from './measures'
 import { candidates, editable, inProportion, proposal } from './proposals'
 import { defaultTitle } from './title'
 import { missingTraffic, withTimeToArrive } from './traffic'
@@ -36,9 +37,9 @@ class Draft {
   /** Other fields of the document. */
   private rest = $state.raw<Partial<SweepDocument>>({})
   /** By path: why the text of its axis cannot be read. */
-  errors = $state.raw<Record<string, string>>({})
+  errors = $state<Record<string, string>>({})
   /** By path: why values of its axis cannot be played, by their names. */
-  unplayable = $state.raw<Record<string, Record<string, string>>>({})
+  unplayable = $state<Record<string, Record<string, string | null | undefined>>>({})
   /** Path of the field whose values are being tried. */
   trying = $state('')
   /** Why a field cannot vary. */
@@ -49,9 +50,7 @@ class Draft {
   measurable = $state.raw<string[]>([])
   /** Why the server rejects the sweep. */
   problem = $state.raw<Problem | null>(null)
-  estimating = $state(false)
   starting = $state(false)
-  private estimateRequest: AbortController | null = null
 
   readonly base = $derived(this.scenario.document)
   readonly protocol = $derived(
@@ -65,17 +64,9 @@ class Draft {
       : [],
   )
   private serverDefaults = $state.raw<string[]>([])
-  readonly measured = $derived.by(() => {
-    if (this.metrics.length) return this.metrics
-    const serverDefaults = defaultMeasures(this.protocol)
-    // The most important first.
-    return this.serverDefaults.length
-      ? [
-          ...serverDefaults.filter((m) => this.serverDefaults.includes(m)),
-          ...this.serverDefaults.filter((m) => !serverDefaults.includes(m)),
-        ]
-      : serverDefaults
-  })
+  readonly measured = $derived(
+    this.metrics.length ? this.metrics : importantFirst(defaultMeasures(this.protocol), this.serverDefaults),
+  )
   readonly defaultTitle = $derived(
     defaultTitle(
       this.axes.map((axis) => this.titleOf(axis)),
@@ -119,15 +110,6 @@ class Draft {
     }
   }
 
-  /** Has the server write down the network of the run. */
-  async writeNetwork(): Promise<void> {
-    try {
-      await this.scenario.writeNetwork()
-    } catch (error) {
-      this.problem = asProblem(error)
-    }
-  }
-
   field(path: string): SweepField | undefined {
     return this.fields.find((field) => field.path === path)
   }
@@ -165,8 +147,7 @@ class Draft {
     const axis = proposal(field, problems)
     if (typeof axis === 'string') this.refusal = { path, reason: axis }
     else this.add(axis, field)
-    const named = field.options.map(({ label }, i) => [label, problems[i] ?? ''])
-    this.unplayable = { ...this.unplayable, [path]: Object.fromEntries(named) as Record<string, string> }
+    this.unplayable[path] = Object.fromEntries(field.options.map(({ label }, i) => [label, problems[i]]))
   }
 
   /** All axes and a new one. Those of whole networks, radios and protocols come first, for others set their fields. */
@@ -194,23 +175,14 @@ class Draft {
   remove(path: string): void {
     this.axes = this.axes.filter((axis) => !pathsOf([axis]).includes(path))
     if (this.compare !== null && !this.has(this.compare)) this.compare = null
-    this.clearError(path)
+    delete this.errors[path]
   }
 
   change(axis: PlainAxis): void {
     const field = this.field(axis.path)
     const changed = field ? inProportion(axis, field) : axis
     this.axes = this.axes.map((old) => (this.editable(old)?.path === axis.path ? changed : old))
-    this.clearError(axis.path)
-  }
-
-  setError(path: string, reason: string): void {
-    this.errors = { ...this.errors, [path]: reason }
-  }
-
-  private clearError(path: string): void {
-    const { [path]: _, ...others } = this.errors
-    this.errors = others
+    delete this.errors[axis.path]
   }
 
   measure(name: string): void {
@@ -254,27 +226,17 @@ class Draft {
   requestEstimate(document: SweepDocument): () => void {
     this.estimate = null
     this.problem = null
-    this.estimating = true
-    const estimateRequest = (this.estimateRequest = new AbortController())
-    const timer = setTimeout(() => void this.fetchEstimate(document, estimateRequest.signal), SETTLED_MS)
-    return () => {
-      clearTimeout(timer)
-      estimateRequest.abort()
-      if (this.estimateRequest === estimateRequest) this.estimating = false
-    }
-  }
-
-  private async fetchEstimate(document: SweepDocument, signal: AbortSignal): Promise<void> {
-    try {
-      const estimate = await sweepsApi.estimate(document, signal)
-      if (signal.aborted) return
-      this.estimate = estimate
-      this.measurable = estimate.measurable
-      this.serverDefaults = this.metrics.length ? this.serverDefaults : estimate.metrics
-    } catch (error) {
-      if (!signal.aborted) this.problem = asProblem(error)
-    }
-    if (!signal.aborted) this.estimating = false
+    return debounce(async (signal) => {
+      try {
+        const estimate = await sweepsApi.estimate(document, signal)
+        if (signal.aborted) return
+        this.estimate = estimate
+        this.measurable = estimate.measurable
+        if (!this.metrics.length) this.serverDefaults = estimate.metrics
+      } catch (error) {
+        if (!signal.aborted) this.problem = asProblem(error)
+      }
+    }, SETTLED_MS)
   }
 
   async start(): Promise<Job | null> {

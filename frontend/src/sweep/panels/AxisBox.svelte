@@ -28,7 +28,7 @@
     typed = text
     const read = parseAxis(axis.path, text, field ?? { lo: -Infinity, hi: Infinity })
     if ('axis' in read) draft.change(read.axis)
-    else draft.setError(axis.path, read.wrong)
+    else draft.errors[axis.path] = read.wrong
   }
 
   const last = $derived(choices.filter(({ on }) => on).length === 1)
@@ -43,7 +43,7 @@
   {#if choices.length}
     <button type="button" class="box" aria-expanded={open} onclick={() => (open = !open)}>
       <span>{title.title}</span>
-      <span class="mute">{shortAxis(axis)}<Icon name="chevron" small /></span>
+      <span class="help">{shortAxis(axis)}<Icon name="chevron" small /></span>
     </button>
   {:else}
     <label class={['box', wrong !== undefined && 'wrong']}>
@@ -78,18 +78,18 @@
   {#if choices.length && open}
     <div class="options">
       {#each choices as { label, note, on }, i (i)}
-        <label title={on && last ? 'At least one value is needed' : undefined}>
+        <label class="check" title={on && last ? 'At least one value is needed' : undefined}>
           <input type="checkbox" checked={on} disabled={on && last} onchange={() => toggle(i)} />
           <span>{label}</span>
-          {#if unplayable[label]}<span class="note problem" title={unplayable[label]}>
+          {#if unplayable[label]}<span class="help note problem" title={unplayable[label]}>
               {unplayable[label]}
             </span>
-          {:else if note}<span class="note">{note}</span>{/if}
+          {:else if note}<span class="help note">{note}</span>{/if}
         </label>
       {/each}
     </div>
   {/if}
-  {#if wrong}<p class="help wrong" role="alert">{wrong}</p>{:else if open && !choices.length}
+  {#if wrong}<p class="help warned" role="alert">{wrong}</p>{:else if open && !choices.length}
     <p class="help">
       {lengthOf(axis)} values. Write 8, 16, 30 or 8…30 step 2 or 10…1000 in 5 values, log.
     </p>
@@ -98,7 +98,7 @@
     <p class="help">{titleOfPath(other.path, draft.fields).title} changes with it: {shortAxis(other, 40)}</p>
   {/each}
   {#if open || compared}
-    <label class="compare">
+    <label class="check help compare">
       <input
         type="checkbox"
         checked={compared}
@@ -127,11 +127,10 @@
     color: var(--ink-3);
     margin-left: 5px;
   }
-  .box .mute {
+  .box .help {
     display: inline-flex;
     align-items: center;
     gap: 6px;
-    font-size: var(--t0);
     flex: none;
   }
   input.mono {
@@ -166,8 +165,6 @@
   }
   .note {
     margin-left: auto;
-    color: var(--ink-3);
-    font-size: var(--t0);
     white-space: nowrap;
   }
   .problem {
@@ -175,18 +172,7 @@
     text-overflow: ellipsis;
     max-width: 55%;
   }
-  .options label,
   .compare {
-    display: flex;
-    gap: 8px;
-    align-items: center;
-  }
-  .compare {
-    font-size: var(--t0);
-    color: var(--ink-2);
     padding-left: 10px;
-  }
-  .help.wrong {
-    color: var(--wrong-ink);
   }
 </style>

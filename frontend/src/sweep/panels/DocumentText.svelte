@@ -22,14 +22,14 @@
   }
 </script>
 
-<div class="document">
+<div class="stack">
   <textarea
     class="input mono scroll"
     rows="16"
     spellcheck="false"
     aria-label="Sweep document"
     bind:value={text}></textarea>
-  {#if wrong}<p class="help wrong" role="alert">{wrong}</p>{/if}
+  {#if wrong}<p class="help warned" role="alert">{wrong}</p>{/if}
   <div class="row">
     <button type="button" class="outline" onclick={apply}>Use this</button>
     <label class="link file">
@@ -40,19 +40,12 @@
 </div>
 
 <style>
-  .document {
-    display: grid;
-    gap: 8px;
-  }
   textarea {
     height: auto;
     resize: vertical;
     white-space: pre;
     font-size: 12px;
     line-height: 1.45;
-  }
-  .wrong {
-    color: var(--wrong-ink);
   }
   .file {
     cursor: pointer;

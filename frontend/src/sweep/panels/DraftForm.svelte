@@ -112,7 +112,7 @@
         {#if draft.scenario.random && draft.scenario.namesLinks}
           <p class="help">All seeds use the network of the run, because its events name links.</p>
         {:else if draft.scenario.random}
-          <label class="same">
+          <label class="check help">
             <input type="checkbox" bind:checked={draft.scenario.sameNetwork} />the same network for all seeds
           </label>
         {/if}
@@ -134,13 +134,13 @@
   </div>
 
   <div class="foot">
-    <section class="cost" aria-live="polite">
+    <section aria-live="polite">
       <p class="row">
         <b data-testid="sweep-runs">{plural(draft.runs, 'run')}</b>
         <span class="mute">
           {#if estimate?.seconds != null}about {durationText(
               estimate.seconds,
-            )}{:else if draft.estimating && draft.ready}estimating…{/if}
+            )}{:else if draft.ready && !estimate && !draft.problem}estimating…{/if}
         </span>
       </p>
       <p class="help">
@@ -149,7 +149,7 @@
             ? 'under 1'
             : count(estimate.disk_mb)} MB{/if}
       </p>
-      {#each estimate?.warnings ?? [] as warning (warning)}<p class="warning">{warning}</p>{/each}
+      {#each estimate?.warnings ?? [] as warning (warning)}<p class="help warned">{warning}</p>{/each}
       {#if draft.problem}<ErrorMessage problem={draft.problem} />{/if}
     </section>
     {#if draft.missingTraffic}
@@ -185,10 +185,6 @@
     gap: 16px;
     padding: 20px 20px 16px;
   }
-  section {
-    display: grid;
-    gap: 6px;
-  }
   section h2 {
     font-size: var(--t2);
   }
@@ -220,13 +216,6 @@
     gap: 10px;
     align-items: start;
   }
-  .same {
-    display: flex;
-    gap: 8px;
-    align-items: center;
-    font-size: var(--t0);
-    color: var(--ink-2);
-  }
   .text {
     justify-self: start;
     font-size: var(--t0);
@@ -236,13 +225,6 @@
     padding: 12px 20px 20px;
     display: grid;
     gap: 10px;
-  }
-  .solid {
-    height: 40px;
-  }
-  .warning {
-    font-size: var(--t0);
-    color: var(--wrong-ink);
   }
   @media (max-width: 900px) {
     form {

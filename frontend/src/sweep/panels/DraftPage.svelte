@@ -1,15 +1,16 @@
 <!-- A new sweep: ready questions or the full form, and earlier sweeps. -->
 <script lang="ts">
-  import './zones.css'
   import { tick } from 'svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import Warning from '../../ui/Warning.svelte'
   import { plural } from '../../util/format'
+  import { asProblem } from '../../wire/api'
   import type { SweepAvailability } from '../../wire/messages.gen'
   import { sweepsApi } from '../api'
   import { draft } from '../draft.svelte'
   import { sweepKey } from '../key.svelte'
+  import { writeNetwork } from '../writtenNetwork.svelte'
   import DraftForm from './DraftForm.svelte'
   import FieldList from './FieldList.svelte'
   import PreparedSweeps from './PreparedSweeps.svelte'
@@ -27,7 +28,9 @@
   )
   sweepPage.title = 'New sweep'
   $effect(() => {
-    if (draft.editing && draft.scenario.lacksNetwork) void draft.writeNetwork()
+    const { source, lacksNetwork } = draft.scenario
+    if (draft.editing && source && lacksNetwork)
+      writeNetwork(source).catch((error: unknown) => (draft.problem = asProblem(error)))
   })
   $effect(() => {
     if (draft.editing && draft.document && draft.ready) return draft.requestEstimate(draft.document)
@@ -70,7 +73,9 @@
   <div class="zone asking scroll">
     <header>
       <h1 class="page-title">What do you want to know?</h1>
-      <p>A sweep simulates many variations of this run and draws a chart. Click a question to start it.</p>
+      <p class="lead">
+        A sweep simulates many variations of this run and draws a chart. Click a question to start it.
+      </p>
     </header>
     {#if availability?.refusal ?? availability?.warning}
       <Warning text={availability.refusal ?? availability.warning ?? ''} />
@@ -93,11 +98,6 @@
   .asking {
     grid-column: span 2;
     padding: clamp(20px, 5vh, 48px) max(20px, calc(50% - 380px)) 24px;
-  }
-  header p {
-    font-size: var(--t2);
-    color: var(--ink-3);
-    margin-top: 6px;
   }
   .fold {
     flex: none;
@@ -122,11 +122,6 @@
   @media (max-width: 900px) {
     .asking {
       padding: 16px;
-    }
-  }
-  @media (max-width: 640px) {
-    h1 {
-      font-size: var(--t3);
     }
   }
 </style>

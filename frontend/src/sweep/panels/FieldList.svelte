@@ -1,7 +1,6 @@
 <!-- The list of parameters that can vary. -->
 <script lang="ts">
   import { rangeOf } from '../../util/numberRange'
-  import type { SchemaField } from '../../wire/schema'
   import Icon from '../../ui/Icon.svelte'
   import { valueText } from '../document'
   import { draft } from '../draft.svelte'
@@ -9,11 +8,10 @@
   import type { SweepField } from '../fields'
 
   let text = $state('')
-  const found = $derived(matchingFields(draft.fields, text))
-  const groups = $derived([...new Set(found.map((f) => f.group))])
+  const groups = $derived(Map.groupBy(matchingFields(draft.fields, text), ({ group }) => group))
 
   const allowed = (f: SweepField): string =>
-    f.kind === 'options' ? f.options.map((o) => o.label).join(', ') : rangeOf(f as unknown as SchemaField)
+    f.kind === 'options' ? f.options.map((o) => o.label).join(', ') : rangeOf(f)
   const now = (f: SweepField): string => {
     if (f.base === undefined || f.base === null) return ''
     return f.options.find((o) => isOption(f.path, o, f.base))?.label ?? valueText(f.base)
@@ -22,7 +20,7 @@
 
 <header>
   <h1 class="page-title">What should vary?</h1>
-  <p>
+  <p class="lead">
     Click a parameter to vary it. Every combination runs with the same seeds: the same networks, faults and
     traffic.
   </p>
@@ -39,10 +37,10 @@
   />
 </label>
 <div class="groups">
-  {#each groups as group (group)}
+  {#each groups as [group, fields] (group)}
     <section aria-label={group}>
       <h2>{group}</h2>
-      {#each found.filter((f) => f.group === group) as field (field.path)}
+      {#each fields as field (field.path)}
         {const chosen = $derived(draft.has(field.path))}
         <button
           class="field"
@@ -52,16 +50,16 @@
           onclick={() => void draft.toggle(field)}
         >
           <Icon name={chosen ? 'tick' : 'plus'} small />
-          <span class="name">
-            {field.title}{#if field.unit}<span class="mute">{' '}{field.unit}</span>{/if}
+          <span>
+            {field.title}{#if field.unit}<span class="help">{' '}{field.unit}</span>{/if}
           </span>
-          <span class="now">{now(field)}</span>
-          <span class={['range', field.options.length > 5 && 'long']}>
+          <span class="now mono">{now(field)}</span>
+          <span class={['range help', field.options.length > 5 && 'long']}>
             {draft.trying === field.path ? 'trying the values…' : allowed(field)}
           </span>
         </button>
         {#if draft.refusal?.path === field.path}
-          <p class="refusal" role="alert">
+          <p class="refusal warned" role="alert">
             {#if field.path === 'topology' && draft.base?.events?.length}
               Other networks lack nodes or links that the events of this run name ({draft.refusal.reason}).
               <button class="link" onclick={() => void draft.replaceEvents(field)}>
@@ -83,9 +81,6 @@
 
 <style>
   header p {
-    font-size: var(--t2);
-    color: var(--ink-3);
-    margin-top: 6px;
     max-width: 62ch;
   }
   .search {
@@ -108,7 +103,7 @@
     gap: 18px;
   }
   section {
-    display: grid;
+    gap: 0;
   }
   h2 {
     color: var(--ink-3);
@@ -122,34 +117,24 @@
     gap: 2px 12px;
     align-items: center;
     text-align: left;
+    overflow-wrap: anywhere;
     padding: 7px 8px;
     margin: 0 -8px;
     border-radius: 0;
     border-bottom: 1px solid color-mix(in srgb, var(--line) 55%, transparent);
   }
-  .field:hover {
+  .field:hover,
+  .field[aria-pressed='true'] {
     background: var(--sunk);
   }
   .field[aria-pressed='true'] {
-    background: var(--sunk);
     font-weight: 600;
   }
-  .field :global(.ic) {
+  [aria-pressed='false'] :global(.ic) {
     color: var(--ink-3);
   }
-  .field[aria-pressed='true'] :global(.ic) {
-    color: var(--ink);
-  }
-  .now {
-    font-family: var(--mono);
-    font-size: 0.94em;
-    overflow-wrap: anywhere;
-  }
-  .range {
-    color: var(--ink-3);
-    font-size: var(--t0);
+  .help {
     font-weight: 400;
-    overflow-wrap: anywhere;
   }
   .long {
     grid-column: 2 / -1;
@@ -157,14 +142,6 @@
   .refusal {
     padding: 6px 8px 8px 28px;
     margin: 0 -8px;
-    color: var(--wrong-ink);
-  }
-  .name {
-    overflow-wrap: anywhere;
-  }
-  .name .mute {
-    font-weight: 400;
-    font-size: var(--t0);
   }
   @media (max-width: 640px) {
     .field {
@@ -176,9 +153,6 @@
     }
     .range {
       display: none;
-    }
-    h1 {
-      font-size: var(--t3);
     }
   }
 </style>

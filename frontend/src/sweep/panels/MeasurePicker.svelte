@@ -5,8 +5,7 @@
   import { measureOf, measuresOf } from '../measures'
 
   let open = $state(false)
-  const all = $derived(measuresOf(draft.protocol, draft.measurable))
-  const groups = $derived([...new Set(all.map((m) => m.group))])
+  const groups = $derived(Map.groupBy(measuresOf(draft.protocol, draft.measurable), ({ group }) => group))
   const glance = $derived.by(() => {
     const [first, ...others] = draft.measured
     const title = measureOf(first ?? '', draft.protocol).title
@@ -19,9 +18,9 @@
 </button>
 {#if open}
   <div class="all scroll">
-    {#each groups as group (group)}
-      <p class="mute">{group}</p>
-      {#each all.filter((m) => m.group === group) as measure (measure.name)}
+    {#each groups as [group, measures] (group)}
+      <p class="help">{group}</p>
+      {#each measures as measure (measure.name)}
         <label class="check" title={measure.help}>
           <input
             type="checkbox"
@@ -45,7 +44,6 @@
     padding: 2px 4px 2px 10px;
   }
   .all p {
-    font-size: var(--t0);
     margin-top: 4px;
   }
 </style>

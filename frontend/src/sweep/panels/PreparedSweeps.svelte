@@ -38,8 +38,6 @@
 
 <style>
   section {
-    display: grid;
-    gap: 4px;
     margin-top: 12px;
   }
   ul {

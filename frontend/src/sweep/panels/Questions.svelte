@@ -9,30 +9,25 @@
   import { asProblem } from '../../wire/api'
   import type { Problem } from '../../wire/messages.gen'
   import { sweepsApi } from '../api'
-  import { writtenNetwork } from '../baseScenario.svelte'
   import { runsOf } from '../document'
   import { draft } from '../draft.svelte'
   import { questionsAbout } from '../questions/questions'
   import type { Question } from '../questions/questions'
   import { needsWriting } from '../questions/setting'
   import { shapeOf } from '../questions/situation'
-  import type { Topology } from '../../run/scenario'
+  import { writeNetwork, writtenNetwork } from '../writtenNetwork.svelte'
 
   /** `refused`: the server cannot run sweeps. */
   let { refused }: { refused: boolean } = $props()
 
-  let written = $state.raw<{ from: Topology; seed: number | undefined; topology: Topology } | null>(null)
   let starting = $state('')
   let problem = $state.raw<Problem | null>(null)
 
   const network = $derived(shapeOf(run.world))
   const schema = $derived(draft.scenario.schema)
-  const lacksNetwork = $derived(
-    run.scenario !== null &&
-      schema !== null &&
-      needsWriting(run.scenario, schema, network.nodes) &&
-      (written?.from !== run.scenario.topology || written.seed !== run.scenario.seed),
-  )
+  const isRandom = $derived(run.scenario && schema && needsWriting(run.scenario, schema, network.nodes))
+  const written = $derived(isRandom && run.scenario ? writtenNetwork(run.scenario) : null)
+  const lacksNetwork = $derived(isRandom && !written)
   const questions = $derived.by(() => {
     const { scenario, protocol } = run
     if (!run.welcomed || !scenario || !protocol || !schema || lacksNetwork) return []
@@ -44,18 +39,14 @@
       judged: run.model.curves.layers.length > 0,
       now: run.present,
       network,
-      written: written?.from === scenario.topology ? written.topology : null,
+      written,
     })
   })
   const loaded = $derived(questions.length > 0)
 
   $effect(() => {
-    const { scenario } = run
-    if (!lacksNetwork || !scenario) return
-    writtenNetwork(scenario).then(
-      (topology) => (written = { from: scenario.topology, seed: scenario.seed, topology }),
-      (error: unknown) => (problem = asProblem(error)),
-    )
+    if (lacksNetwork && run.scenario)
+      writeNetwork(run.scenario).catch((error: unknown) => (problem = asProblem(error)))
   })
   // An estimate makes the server start Spark while the user reads. If it fails, the click reports the reason.
   $effect(() => {

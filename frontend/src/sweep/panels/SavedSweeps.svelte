@@ -59,8 +59,8 @@
       <li>
         <button class="entry" onclick={() => sweepPage.open(job.id)}>
           <b>{job.name || 'Untitled sweep'}</b>
-          <span class="mute"><StateSign state={job.state} />{how(job)} · {when(job.made)}</span>
-          {#if job.outdated}<span class="mute">Engine {job.engine}</span>{/if}
+          <span class="help"><StateSign state={job.state} />{how(job)} · {when(job.made)}</span>
+          {#if job.outdated}<span class="help">Engine {job.engine}</span>{/if}
         </button>
         {#if job.yours}
           <button
@@ -93,8 +93,7 @@
     flex: 1;
     min-width: 0;
   }
-  .entry .mute {
-    font-size: var(--t0);
+  .help {
     display: flex;
     gap: 6px;
     align-items: center;
