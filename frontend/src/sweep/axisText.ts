@@ -2,7 +2,7 @@
 import { rangeOf } from '../util/numberRange'
 import type { NumberRange } from '../util/numberRange'
 import { lengthOf, formatNumber, valueText } from './document'
-import type { CountAxis, PlainAxis, StepAxis, Value } from './document'
+import type { CountAxis, PlainAxis, StepAxis } from './document'
 
 export type Read = { axis: PlainAxis } | { wrong: string }
 
@@ -14,7 +14,7 @@ const RANGE = new RegExp(
 /** A comma before exactly three digits groups thousands. */
 const numberOf = (text: string): number => Number(text.replace(/,(?=\d{3}\b)/g, ''))
 
-export const MOST_VALUES = 1_000_000
+const MOST_VALUES = 1_000_000
 
 /** Parses a list or a range; without a step or count a range has at most eleven values. */
 export function parseAxis(path: string, text: string, limits: NumberRange): Read {
@@ -96,13 +96,11 @@ function rangeError(value: number, limits: NumberRange): string | null {
 
 /** The text of an axis. */
 export function formatAxis(axis: PlainAxis): string {
-  if ('values' in axis) return axis.values.map((v, i) => axis.labels?.[i] ?? formatValue(v)).join(', ')
+  if ('values' in axis) return axis.values.map((v, i) => axis.labels?.[i] ?? valueText(v)).join(', ')
   const range = `${formatNumber(axis.from)}…${formatNumber(axis.to)}`
   if ('step' in axis) return `${range} ${axis.scale === 'log' ? 'times' : 'step'} ${formatNumber(axis.step)}`
   return `${range} in ${axis.count} values${axis.scale === 'log' ? ', log' : ''}`
 }
-
-const formatValue = (v: Value): string => (typeof v === 'number' ? formatNumber(v) : valueText(v))
 
 /** A short text: the values if they fit, else their number. */
 export function shortAxis(axis: PlainAxis, most = 22): string {
@@ -110,5 +108,5 @@ export function shortAxis(axis: PlainAxis, most = 22): string {
   if (!('values' in axis) || text.length <= most) return text
   const numeric = axis.values.every((v) => typeof v === 'number')
   if (!numeric) return `${axis.values.length} values`
-  return `${formatValue(axis.values[0] ?? '')}…${formatValue(axis.values.at(-1) ?? '')}, ${axis.values.length} values`
+  return `${valueText(axis.values[0])}…${valueText(axis.values.at(-1))}, ${axis.values.length} values`
 }

@@ -1,10 +1,11 @@
 /** Answers "Which is best?". In these cells `si` is the compared value and `xi` the place along the other axis. */
+import { groupsOf, maxBy, sortBy, type Group } from '../util/lists'
 import { andList, capitalise } from '../util/format'
 import { NOT_YET, kinds, named, where } from './answer'
 import type { Answer } from './answer'
 import { valueName } from './dimensions'
 import type { Dimension } from './dimensions'
-import { equal, few, groupsOf, mean } from './intervals'
+import { equal, few, linesOf, mean } from './intervals'
 import type { Relate } from './intervals'
 import { formatMeasure } from './measures'
 import type { Measure } from './measures'
@@ -28,7 +29,7 @@ export function ranked(cells: readonly Cell[], measure: Measure, relate: Relate)
   const at = cells[0]?.xi ?? 0
   const sign = measure.better === 'less' ? 1 : -1
   const fair = cells.filter(({ biased }) => !biased)
-  const sorted = fair.toSorted((a, b) => sign * (mean(a) - mean(b)))
+  const sorted = sortBy(fair, (cell) => sign * mean(cell))
   const [top] = sorted
   if (!top || fair.length < 2) return { at, kind: top ? 'alone' : 'none', leaders: fair, beaten: [] }
   const tops = fair.filter((c) => equal(mean(c), mean(top)))
@@ -45,7 +46,7 @@ export function whichIsBest(
   along: Dimension | null,
   relate: Relate,
 ): Answer {
-  const rankings = groupsOf(cells, (c) => c.xi).map((here) => ranked(here, measure, relate))
+  const rankings = linesOf(cells, 'xi').map((here) => ranked(here, measure, relate))
   const best = measure.better ? 'best' : 'highest'
   const who = (of: readonly Cell[]): string => andList(of.map((c) => valueName(compared, c.si)))
   const there = (group: readonly Ranking[]): string =>
@@ -58,7 +59,7 @@ export function whichIsBest(
   const everybody = (of: readonly Cell[]): boolean => of.length === compared.values.length
 
   /** `topic`: " in delivery ratio", unless that is said before. */
-  function clause(group: Group, topic = ''): string {
+  function clause(group: Group<Ranking>, topic = ''): string {
     const [{ kind, leaders }] = group
     if (kind === 'winner') return `${who(leaders)} is ${best}${topic}${there(group)}`
     if (kind === 'alone') return `only ${who(leaders)} can be compared${topic}${there(group)}`
@@ -72,7 +73,7 @@ export function whichIsBest(
     return `${all} tie${topic}${there(group)}`
   }
 
-  const groups = alikeIn(rankings, (r) => (r.kind === 'open' ? 'open' : outcome(r)))
+  const groups = groupsOf(rankings, (r) => (r.kind === 'open' ? 'open' : outcome(r)))
   const clauses = groups.map((group) => clause(group)).join('; ')
   const details: string[] = []
   let headline = `${measure.title}: ${clauses}`
@@ -85,7 +86,7 @@ export function whichIsBest(
   }
 
   const open = rankings.filter(({ kind }) => kind === 'open')
-  const narrowed = alikeIn(
+  const narrowed = groupsOf(
     open.filter(({ beaten }) => beaten.length),
     outcome,
   )
@@ -108,19 +109,7 @@ export function whichIsBest(
   }
 }
 
-type Group = [Ranking, ...Ranking[]]
-
 const outcome = ({ kind, leaders }: Ranking): string => `${kind} ${leaders.map((c) => c.si).join()}`
-
-function alikeIn(rankings: readonly Ranking[], key: (ranking: Ranking) => string): Group[] {
-  const groups = new Map<string, Group>()
-  for (const ranking of rankings) {
-    const group = groups.get(key(ranking))
-    if (group) group.push(ranking)
-    else groups.set(key(ranking), [ranking])
-  }
-  return [...groups.values()]
-}
 
 /** Whether there are two places without a common leader. */
 function changes(rankings: readonly Ranking[]): boolean {
@@ -136,17 +125,15 @@ interface Lead {
 
 /** Where a winner is furthest ahead of the next. */
 function widestLead(rankings: readonly Ranking[]): Lead | undefined {
-  const leads = rankings.flatMap(({ kind, leaders: [first], beaten: [second] }): Lead[] => {
+  const leads = rankings.flatMap(({ kind, leaders: [first], beaten: [second] }) => {
     if (kind !== 'winner' || !first || !second) return []
-    return [
-      {
-        first,
-        second,
-        relative: Math.abs(mean(first) - mean(second)) / (Math.abs(mean(second)) || Infinity),
-      },
-    ]
+    return {
+      first,
+      second,
+      relative: Math.abs(mean(first) - mean(second)) / (Math.abs(mean(second)) || Infinity),
+    }
   })
-  return leads.toSorted((a, b) => b.relative - a.relative)[0]
+  return maxBy(leads, ({ relative }) => relative)
 }
 
 function leadText({ first, second, relative }: Lead, a: string, b: string, measure: Measure): string {

@@ -5,23 +5,24 @@ import type { View } from './results'
 
 /** The fragment: settings that differ from the initial ones. */
 export function formatView(view: View, first: View, dims: readonly Dimension[], run: number | null): string {
-  const parts = new URLSearchParams()
-  const setUnlessDefault = (key: string, value: string, usual: string): void => {
-    if (value !== usual) parts.set(key, value)
-  }
-  setUnlessDefault('chart', view.chart, first.chart)
-  setUnlessDefault('y', view.metric, first.metric)
-  setUnlessDefault('x', view.x, first.x)
-  setUnlessDefault('series', view.series, first.series)
-  setUnlessDefault('facet', view.facet, first.facet)
-  setUnlessDefault('log', logs(view), logs(first))
-  setUnlessDefault('dots', view.dots ? 'on' : 'off', first.dots ? 'on' : 'off')
+  const usual = textsOf(first)
+  const parts = new URLSearchParams(
+    Object.entries(textsOf(view)).filter(([key, text]) => text !== usual[key]),
+  )
   for (const { key } of dims) if (view.fixed[key]) parts.set(`at.${key}`, String(view.fixed[key]))
   if (run !== null) parts.set('run', String(run))
   return parts.toString()
 }
 
-const logs = (view: View): string => `${view.logX ? 'x' : ''}${view.logY ? 'y' : ''}`
+const textsOf = ({ chart, metric, x, series, facet, logX, logY, dots }: View): Record<string, string> => ({
+  chart,
+  y: metric,
+  x,
+  series,
+  facet,
+  log: `${logX ? 'x' : ''}${logY ? 'y' : ''}`,
+  dots: dots ? 'on' : 'off',
+})
 
 /** Reads the fragment; missing and unknown settings have their initial values. */
 export function parseView(
@@ -40,7 +41,7 @@ export function parseView(
       return Number.isInteger(at) && at > 0 && at < values.length ? [[key, at]] : []
     }),
   )
-  const log = parts.get('log') ?? logs(first)
+  const log = parts.get('log') ?? textsOf(first)['log'] ?? ''
   const run = Number(parts.get('run') ?? NaN)
   return {
     view: {

@@ -114,9 +114,7 @@ export const valueKey = (value: unknown): string =>
   typeof value === 'number'
     ? String(Number(value.toPrecision(9)))
     : typeof value === 'boolean'
-      ? value
-        ? 'on'
-        : 'off'
+      ? valueText(value)
       : String(value)
 
 /** "Mean degree 16, PSVR" */

@@ -1,26 +1,33 @@
 /** Answers "How does it change the measure?" and "Does it matter?". In these cells `xi` is the place along the axis. */
+import { maxBy, minBy, sortBy } from '../util/lists'
 import { capitalise, times } from '../util/format'
 import { NOT_YET, SIZE, amid, answer, kinds, named, where } from './answer'
 import type { Answer } from './answer'
 import { valueName, withUnit } from './dimensions'
 import type { Dimension } from './dimensions'
-import { alike, below, few, groupsOf, mean, withInterval } from './intervals'
+import { alike, below, few, linesOf, mean, withInterval } from './intervals'
 import { formatMeasure } from './measures'
 import type { Measure } from './measures'
 import type { Cell } from './results'
 
 type Shape = 'rise' | 'fall' | 'lowest' | 'highest' | 'vary' | 'flat' | 'open'
 
-const ordered = (line: readonly Cell[], x: Dimension): Cell[] =>
-  line.toSorted((a, b) => (Number(x.values[a.xi]) || 0) - (Number(x.values[b.xi]) || 0))
-
-const byMean = (line: readonly Cell[]): Cell[] => line.toSorted((a, b) => mean(a) - mean(b))
+/** The cells of a line, which is never empty, in the order of their values, and the extreme ones. */
+function extremesOf(line: readonly Cell[], x: Dimension) {
+  const along = sortBy(line, ({ xi }) => Number(x.values[xi]) || 0)
+  return {
+    along,
+    first: along[0]!,
+    last: along.at(-1)!,
+    lowest: minBy(line, mean)!,
+    highest: maxBy(line.toReversed(), mean)!,
+  }
+}
 
 function shapeOf(line: readonly Cell[], x: Dimension): Shape {
   if (!line.some((a) => line.some((b) => below(a, b)))) return alike(line) ? 'flat' : 'open'
-  const [along, sorted] = [ordered(line, x), byMean(line)]
-  const [first, last, lowest, highest] = [along[0], along.at(-1), sorted[0], sorted.at(-1)]
-  if (!x.numeric || !first || !last || !lowest || !highest) return 'vary'
+  if (!x.numeric) return 'vary'
+  const { along, first, last, lowest, highest } = extremesOf(line, x)
   if (below(lowest, first) && below(lowest, last)) return 'lowest'
   if (below(first, highest) && below(last, highest)) return 'highest'
   const ever = (step: (a: Cell, b: Cell) => boolean): boolean =>
@@ -35,10 +42,9 @@ const verb = (word: string, { counted }: Measure): string => (counted ? word : `
 /** Describes how a single line changes with a number. */
 export function trend(line: readonly Cell[], measure: Measure, x: Dimension): Answer {
   const found = headlineOf(line, measure, x)
-  const along = ordered(line, x)
-  const [first, last] = [along[0], along.at(-1)]
-  if (!first || !last || line.some(few)) return found
-  const middle = along.length > 2 ? along.slice(along.length >> 1).slice(0, 1) : []
+  if (line.some(few)) return found
+  const { along, first, last } = extremesOf(line, x)
+  const middle = along.length > 2 ? [along[along.length >> 1]!] : []
   const means = [first, ...middle, last].map(
     (cell) =>
       `${withInterval(cell, measure)} ${x.key === SIZE ? `with ${x.names[cell.xi]} nodes` : where(x, [cell.xi])}`,
@@ -53,9 +59,7 @@ export function trend(line: readonly Cell[], measure: Measure, x: Dimension): An
 
 function headlineOf(line: readonly Cell[], measure: Measure, x: Dimension): Answer {
   const name = capitalise(measure.title)
-  const [along, sorted] = [ordered(line, x), byMean(line)]
-  const [first, last, lowest, highest] = [along[0], along.at(-1), sorted[0], sorted.at(-1)]
-  if (!first || !last || !lowest || !highest) return answer(name)
+  const { first, last, lowest, highest } = extremesOf(line, x)
   const value = (cell: Cell): string => formatMeasure(mean(cell), measure)
   const range = `as ${named(x)} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}`
   const shape = shapeOf(line, x)
@@ -88,9 +92,9 @@ export function effectOf(
   other: Dimension,
   it: string,
 ): { text: string; open: boolean } {
-  const lines = groupsOf(cells, (c) => c.si)
+  const lines = linesOf(cells, 'si')
     .filter((line) => line.length > 1)
-    .map((line) => ({ at: line[0]?.si ?? 0, shape: shapeOf(line, x) }))
+    .map((line) => ({ at: line[0].si, shape: shapeOf(line, x) }))
   if (!lines.length) return { text: `too few values can be compared along ${named(x)}`, open: false }
   const there = (some: typeof lines): string =>
     some.length > 2 && some.length < other.values.length

@@ -1,6 +1,5 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
 import { eventTitle } from '../run/commands'
-import { SEED } from '../util/numberRange'
 import { mobilityOf } from '../run/mobility'
 import type { Scenario } from '../run/scenario'
 import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
@@ -178,11 +177,9 @@ function paramField(p: Param, { layers, params }: Protocol, base: Scenario): Swe
 
 /** The numbers of the scenario's events, such as their times. */
 function events(base: Scenario, schema: Schema): SweepField[] {
-  const mapping = Object.fromEntries(
-    variants(schema, { discriminator: eventKinds(schema) }).map(({ name, fields: found }) => [name, found]),
-  )
+  const commands = variants(schema, schema.properties?.['events']?.items)
   return (base.events ?? []).slice(0, MOST_EVENTS).flatMap((event, i) =>
-    (mapping[event.do] ?? [])
+    (commands.find(({ name }) => name === event.do)?.fields ?? [])
       .filter(
         ({ name, kind, optional }) => kind === 'number' && !NOT.has(name) && !(optional && !(name in event)),
       )
@@ -191,11 +188,6 @@ function events(base: Scenario, schema: Schema): SweepField[] {
         return { ...made, title: `${made.title}: ${eventTitle(event, (id) => id)}` }
       }),
   )
-}
-
-type Discriminator = NonNullable<Schema['discriminator']>
-function eventKinds(schema: Schema): Discriminator {
-  return schema.properties?.['events']?.items?.discriminator ?? { mapping: {}, propertyName: 'do' }
 }
 
 /** The fields that contain every word of the search. */
@@ -241,5 +233,4 @@ export function titleOfPath(path: string, all: readonly SweepField[]): { title: 
 }
 
 export const SEEDS = { lo: 1, hi: 1_000_000, integer: true }
-export const FIRST_SEED = SEED
 export const DURATION = { lo: 1, hi: 1_000_000 }

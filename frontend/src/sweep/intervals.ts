@@ -1,4 +1,5 @@
 /** What the confidence intervals of a sweep's points allow one to say about them. */
+import { groupsOf, sortBy, type Group } from '../util/lists'
 import type { SweepDifference } from '../wire/messages.gen'
 import { formatMean, unitOf } from './measures'
 import type { Measure } from './measures'
@@ -57,8 +58,9 @@ export function relating(differences: readonly SweepDifference[], metric: string
   }
 }
 
-/** The cells with the same key, in the order of the keys. */
-export function groupsOf(cells: readonly Cell[], key: (cell: Cell) => number): Cell[][] {
-  const keys = [...new Set(cells.map(key))].toSorted((a, b) => a - b)
-  return keys.map((k) => cells.filter((cell) => key(cell) === k))
-}
+/** The cells with the same index along an axis, in the order of that axis. */
+export const linesOf = (cells: readonly Cell[], axis: 'xi' | 'si'): Group<Cell>[] =>
+  groupsOf(
+    sortBy(cells, (cell) => cell[axis]),
+    (cell) => cell[axis],
+  )

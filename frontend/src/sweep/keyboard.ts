@@ -1,4 +1,5 @@
 /** Moves between the runs of a chart with the keyboard. */
+import { minBy } from '../util/lists'
 
 export interface RunPosition {
   run: number
@@ -9,66 +10,68 @@ export interface RunPosition {
   f: number
 }
 
-const KEYS = ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'PageUp', 'PageDown', 'Home', 'End'] as const
-export type NavigationKey = (typeof KEYS)[number]
-export const isNavigationKey = (key: string): key is NavigationKey =>
-  (KEYS as readonly string[]).includes(key)
+type Dimension = 'x' | 's' | 'f'
+type Move = (stops: readonly RunPosition[], from: RunPosition) => RunPosition | undefined
 
-/** The next run in the direction of a key; null: none. */
-export function nextRun(
-  stops: readonly RunPosition[],
-  selected: number | null,
-  key: NavigationKey,
-): number | null {
-  const from = stops.find((stop) => stop.run === selected)
-  if (!from) return first(stops)
-  switch (key) {
-    case 'ArrowUp':
-    case 'ArrowDown':
-      return beside(stops, from, key === 'ArrowUp' ? 1 : -1)
-    case 'ArrowLeft':
-    case 'ArrowRight': {
-      const series = stops.filter((a) => a.s === from.s && a.f === from.f)
-      return across(series, from, 'x', key === 'ArrowRight' ? 1 : -1)
-    }
-    case 'PageUp':
-    case 'PageDown': {
-      const way = key === 'PageDown' ? 1 : -1
-      const column = stops.filter((a) => a.x === from.x && a.f === from.f)
-      return across(column, from, 's', way) ?? across(stops, from, 'f', way)
-    }
-    case 'Home':
-    case 'End': {
-      const own = stops.filter((a) => together(a, from)).toSorted(byValue)
-      return (key === 'Home' ? own[0] : own.at(-1))?.run ?? null
-    }
-  }
-}
-
-const together = (a: RunPosition, b: RunPosition): boolean => a.x === b.x && a.s === b.s && a.f === b.f
 /** Equal values by run number, so that none is skipped. */
 const byValue = (a: RunPosition, b: RunPosition): number => a.y - b.y || a.run - b.run
 
-const first = (stops: readonly RunPosition[]): number | null =>
-  stops.toSorted((a, b) => a.f - b.f || a.s - b.s || a.x - b.x || byValue(b, a))[0]?.run ?? null
+/** The runs that agree with `from` along these dimensions. */
+const like = (stops: readonly RunPosition[], from: RunPosition, ...dimensions: Dimension[]): RunPosition[] =>
+  stops.filter((stop) => dimensions.every((dimension) => stop[dimension] === from[dimension]))
 
-function beside(stops: readonly RunPosition[], from: RunPosition, way: 1 | -1): number | null {
-  const own = stops.filter((a) => together(a, from)).toSorted(byValue)
-  return own[own.findIndex((a) => a.run === from.run) + way]?.run ?? from.run
-}
+/** The runs at the same point, the lowest first. */
+const column = (stops: readonly RunPosition[], from: RunPosition): RunPosition[] =>
+  like(stops, from, 'x', 's', 'f').toSorted(byValue)
 
 /** The next column, series or facet in a direction, and there the run with the nearest value. */
 function across(
   stops: readonly RunPosition[],
   from: RunPosition,
-  along: 'x' | 's' | 'f',
-  way: 1 | -1,
-): number | null {
-  const distance = (a: RunPosition): number => (a[along] - from[along]) * way
-  const ahead = stops.filter((a) => distance(a) > 0)
-  if (!ahead.length) return null
-  const nearest = ahead.reduce((a, b) => (distance(b) < distance(a) ? b : a))
-  return ahead
-    .filter((a) => a[along] === nearest[along])
-    .reduce((a, b) => (Math.abs(b.y - from.y) < Math.abs(a.y - from.y) ? b : a)).run
+  along: Dimension,
+  way: number,
+): RunPosition | undefined {
+  const distance = (stop: RunPosition): number => (stop[along] - from[along]) * way
+  const next = minBy(
+    stops.filter((stop) => distance(stop) > 0),
+    distance,
+  )
+  return next && minBy(like(stops, next, along), ({ y }) => Math.abs(y - from.y))
+}
+
+const vertically =
+  (way: number): Move =>
+  (stops, from) => {
+    const own = column(stops, from)
+    return own[own.indexOf(from) + way] ?? from
+  }
+const sideways =
+  (way: number): Move =>
+  (stops, from) =>
+    across(like(stops, from, 's', 'f'), from, 'x', way)
+const toOtherSeries =
+  (way: number): Move =>
+  (stops, from) =>
+    across(like(stops, from, 'x', 'f'), from, 's', way) ?? across(stops, from, 'f', way)
+
+const MOVES: Record<string, Move> = {
+  ArrowUp: vertically(1),
+  ArrowDown: vertically(-1),
+  ArrowRight: sideways(1),
+  ArrowLeft: sideways(-1),
+  PageDown: toOtherSeries(1),
+  PageUp: toOtherSeries(-1),
+  Home: (stops, from) => column(stops, from)[0],
+  End: (stops, from) => column(stops, from).at(-1),
+}
+
+export const isNavigationKey = (key: string): boolean => key in MOVES
+
+/** The next run in the direction of a key; null: none. */
+export function nextRun(stops: readonly RunPosition[], selected: number | null, key: string): number | null {
+  const from = stops.find(({ run }) => run === selected)
+  const to = from
+    ? MOVES[key]?.(stops, from)
+    : stops.toSorted((a, b) => a.f - b.f || a.s - b.s || a.x - b.x || byValue(b, a))[0]
+  return to?.run ?? null
 }

@@ -1,4 +1,5 @@
 /** Selects the points of a sweep that a chart shows. */
+import { groupsOf, maxBy, sortBy, sumBy } from '../util/lists'
 import type { SweepDots, SweepPoint, SweepSpread, SweepSummary } from '../wire/messages.gen'
 import { valueKey } from './dimensions'
 import type { Dimension } from './dimensions'
@@ -56,18 +57,13 @@ export function rolesOf(view: View): { x: string; series: string; facet: string 
 
 /** A summary of the dots, until the server sends one: means without intervals. */
 export function summaryOfDots(dots: SweepDots, dims: readonly Dimension[], metric: string): SweepSummary {
-  const byPoint = new Map<number, { run: number; value: number }[]>()
-  dots.point.forEach((point, i) => {
-    const [run = -1, value = NaN] = [dots.run[i], dots.value[i]]
-    const own = byPoint.get(point)
-    if (own) own.push({ run, value })
-    else byPoint.set(point, [{ run, value }])
-  })
-  const points = [...byPoint].map(([point, runs]): SweepPoint => {
-    const sorted = runs.toSorted((a, b) => a.value - b.value)
+  const runs = dots.run.map((run, i) => ({ run, point: dots.point[i]!, value: dots.value[i]! }))
+  const points = groupsOf(runs, ({ point }) => point).map((own): SweepPoint => {
+    const { point } = own[0]
+    const sorted = sortBy(own, ({ value }) => value)
     const spread: SweepSpread = {
-      n: runs.length,
-      mean: runs.reduce((sum, { value }) => sum + value, 0) / runs.length,
+      n: own.length,
+      mean: sumBy(own, ({ value }) => value) / own.length,
       sd: null,
       ci95_low: null,
       ci95_high: null,
@@ -132,7 +128,7 @@ export function defaultView(
 }
 
 const longest = (dims: readonly Dimension[]): Dimension | undefined =>
-  dims.reduce<Dimension | undefined>((a, b) => (a && a.values.length >= b.values.length ? a : b), undefined)
+  maxBy(dims, ({ values }) => values.length)
 
 const isLog = (document: SweepDocument, path: string): boolean =>
   document.axes.some((axis) =>
@@ -157,8 +153,10 @@ export function cellsOf(summary: SweepSummary, dims: readonly Dimension[], view:
     .flatMap((point): Cell[] => {
       const spread = point.metrics[view.metric]
       if (!spread || !held.every(({ dim, at }) => place(point, dim.key) === at)) return []
-      const [xi, si, fi] = [roles.x, roles.series, roles.facet].map((key) => (key ? place(point, key) : 0))
-      if (xi === undefined || si === undefined || fi === undefined || xi < 0 || si < 0 || fi < 0) return []
+      const [xi = 0, si = 0, fi = 0] = [roles.x, roles.series, roles.facet].map((key) =>
+        key ? place(point, key) : 0,
+      )
+      if (Math.min(xi, si, fi) < 0) return []
       const fewReached = of_delivered && (point.metrics[DELIVERY_RATIO]?.mean ?? 1) < ENOUGH
       const biased = fewReached || !!spread.unhealed
       return [{ point: point.point, xi, si, fi, spread, biased }]

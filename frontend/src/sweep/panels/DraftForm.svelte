@@ -6,11 +6,12 @@
   import { pathOf, plainAxes, pointsOf } from '../document'
   import type { Axis } from '../document'
   import { draft } from '../draft.svelte'
-  import { DURATION, FIRST_SEED, SEEDS } from '../fields'
+  import { DURATION, SEEDS } from '../fields'
   import { sweepPage } from '../../state/sweepPage.svelte'
   import AxisBox from './AxisBox.svelte'
   import DocumentText from './DocumentText.svelte'
   import MeasurePicker from './MeasurePicker.svelte'
+  import { SEED } from '../../util/numberRange'
   import { submit } from '../../util/forms'
 
   let text = $state(false)
@@ -104,7 +105,7 @@
           <NumberField
             id="sweep-first"
             label="From seed"
-            {...FIRST_SEED}
+            {...SEED}
             help="then the next ones"
             bind:value={draft.firstSeed}
           />

@@ -1,4 +1,5 @@
 /** The fault that a question about healing repeats: the latest fault of the run, or else a node failure. */
+import { sortBy } from '../../util/lists'
 import { effectOf, eventTitle, fits } from '../../run/commands'
 import type { CommandName, ScenarioEvent } from '../../run/scenario'
 import { plural } from '../../util/format'
@@ -40,6 +41,8 @@ const LISTED = 3
 
 const time = ({ t = 0 }: ScenarioEvent): number => t
 
+export const inOrder = (events: readonly ScenarioEvent[] = []): ScenarioEvent[] => sortBy(events, time)
+
 /** A fault storm may add and remove nodes, which later events may name. With another seed these nodes differ. */
 function reshapes(event: ScenarioEvent): boolean {
   const { joins_per_s, leaves_per_s } = event as { joins_per_s?: number; leaves_per_s?: number }
@@ -48,7 +51,7 @@ function reshapes(event: ScenarioEvent): boolean {
 
 /** The latest fault of the run, or else the first fault that is still to come. */
 export function faultOf({ scenario, now, network }: Situation, protocols: readonly Protocol[]): Fault {
-  const all = (scenario.events ?? []).toSorted((a, b) => time(a) - time(b))
+  const all = inOrder(scenario.events)
   const end = all.findIndex(reshapes)
   const events = end < 0 ? all : all.slice(0, end + 1)
   const faults = events.filter((event) => REPEATABLE.includes(event.do) && effectOf(event) === 'fault')

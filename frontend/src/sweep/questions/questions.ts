@@ -5,6 +5,7 @@
  * A question takes the network, radio, protocol, subscribers and fault from the run, but not its timeline: a run may be
  * one second or one hour old, and its faults would blur the effect of anything else.
  */
+import { maxBy, sumBy } from '../../util/lists'
 import { mobilityOf } from '../../run/mobility'
 import type { Scenario } from '../../run/scenario'
 import { andList, plural } from '../../util/format'
@@ -12,13 +13,13 @@ import type { Protocol } from '../../wire/messages.gen'
 import type { ListAxis, SweepDocument } from '../document'
 import { DELIVERY_RATIO } from '../measures'
 import { axisOfOptions } from '../proposals'
-import { RANDOM_FAILURE, faultOf, scheduled } from './fault'
+import { RANDOM_FAILURE, faultOf, inOrder, scheduled } from './fault'
 import type { Fault } from './fault'
 import { contendersOf } from './rivals'
 import { GENERATED_ROLES, TRAFFIC_S, USUAL_SUBSCRIBERS, rolesOf, trafficOf } from './roles'
 import type { Roles } from './roles'
 import { USUAL_NODES, generated, isMobile, publishes, radioNeeds, risksMessageStorm } from './setting'
-import { randomExtent, randomNetwork, settingOf, withoutLoss } from './setting'
+import { onRandomNetworks, settingOf, withoutLoss } from './setting'
 import type { Setting } from './setting'
 import type { Situation } from './situation'
 import { effortOf, timingOf, workOf } from './timing'
@@ -124,18 +125,14 @@ function costBySize(situation: Situation): Question {
 }
 
 function costBySubscribers(situation: Situation): Question {
-  const settings = SUBSCRIBERS.map(() =>
-    generated(situation, randomNetwork(USUAL_NODES), randomExtent(USUAL_NODES)),
-  )
+  const settings = SUBSCRIBERS.map(() => onRandomNetworks(situation))
   const networks = `random networks of ${USUAL_NODES} nodes, of which ${SUBSCRIBERS[0]} to ${SUBSCRIBERS.at(-1)} subscribe`
   const axis = { path: 'workload.subscribers', values: SUBSCRIBERS }
   return cost(situation, 'How does cost grow with the number of subscribers?', networks, axis, settings)
 }
 
 function costByDensity(situation: Situation): Question {
-  const settings = DEGREES.map((degree) =>
-    generated(situation, randomNetwork(USUAL_NODES), randomExtent(USUAL_NODES, degree)),
-  )
+  const settings = DEGREES.map((degree) => onRandomNetworks(situation, USUAL_NODES, degree))
   const networks = `random networks of ${USUAL_NODES} nodes, with ${DEGREES[0]} to ${DEGREES.at(-1)} neighbours per node`
   const axis = { path: 'topology.mean_degree', values: DEGREES }
   return cost(situation, 'How does cost change with density?', networks, axis, settings)
@@ -151,7 +148,7 @@ function cost(
   const { protocol } = situation
   const slowest = widest(settings)
   const base = withTraffic(slowest, protocol, GENERATED_ROLES)
-  const work = settings.reduce((sum, setting) => sum + workOf(setting, base.duration_s), 0)
+  const work = sumBy(settings, (setting) => workOf(setting, base.duration_s))
   const metrics = [
     'messages',
     'bytes',
@@ -172,7 +169,7 @@ function healingBySize(situation: Situation): Question | null {
   const settings = lossy.map((setting) => withoutLoss(setting, protocol))
   const slowest = widest(settings)
   const { base, healing } = withFault(slowest, [protocol], GENERATED_ROLES, RANDOM_FAILURE)
-  const work = settings.reduce((sum, setting) => sum + workOf(setting, base.duration_s), 0)
+  const work = sumBy(settings, (setting) => workOf(setting, base.duration_s))
   return {
     varies: `A random node fails in ${networks}. ${protocol.title} gets ${healing} s to heal.`,
     notes: slowest.notes,
@@ -189,15 +186,14 @@ function growing(situation: Situation): { settings: Setting[]; axis: ListAxis; n
   const settings = values.map((n) =>
     grid
       ? generated(situation, { kind: 'grid', n }, { nodes: n, links: 2 * n, diameter: 2 * Math.sqrt(n) })
-      : generated(situation, randomNetwork(n), randomExtent(n)),
+      : onRandomNetworks(situation, n),
   )
   const networks = `${grid ? 'grids' : 'random networks'} of ${values[0]} to ${values.at(-1)} nodes`
   return { settings, axis: { path: 'topology.n', values }, networks }
 }
 
 /** All points of a sweep last equally long, so the network with the largest diameter sets the times. */
-const widest = (settings: readonly Setting[]): Setting =>
-  settings.reduce((a, b) => (b.extent.diameter > a.extent.diameter ? b : a))
+const widest = (settings: readonly Setting[]): Setting => maxBy(settings, ({ extent }) => extent.diameter)!
 
 type Timed = Scenario & { duration_s: number }
 
@@ -224,7 +220,7 @@ function withFault(
   const { built, ready, healing } = timingOf(setting, protocols)
   const { events, over } = scheduled(fault, ready)
   const traffic = protocols.every(publishes) ? trafficOf(roles, built, ready) : { events: [] }
-  const all = [...events, ...traffic.events].toSorted((a, b) => (a.t ?? 0) - (b.t ?? 0))
+  const all = inOrder([...events, ...traffic.events])
   const earlier = fault.before.length ? `, after ${plural(fault.before.length, 'earlier change')}` : ''
   const name = nameOf(setting, roles, fault.title + earlier)
   return { base: { ...setting.scenario, name, ...traffic, events: all, duration_s: over + healing }, healing }

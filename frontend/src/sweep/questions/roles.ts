@@ -5,6 +5,7 @@
 import type { NodeChoice, Scenario, ScenarioEvent } from '../../run/scenario'
 import { plural } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
+import { inOrder } from './fault'
 import type { Setting } from './setting'
 import type { Situation } from './situation'
 
@@ -35,7 +36,7 @@ export const usesContent = ({ events = [], workload }: Scenario, { by_content }:
 export function rolesOf(situation: Situation, { own }: Setting, { fewest = 1, at = NaN } = {}): Roles {
   if (!own) return GENERATED_ROLES
   const { scenario, network } = situation
-  const events = (scenario.events ?? []).toSorted((a, b) => (a.t ?? 0) - (b.t ?? 0))
+  const events = inOrder(scenario.events)
   if (events.some((event) => Number((event as { joins_per_s?: number }).joins_per_s) > 0))
     return {
       workload: { publishers: 1, subscribers: { share: 0.3 } },

@@ -20,7 +20,7 @@ export interface Setting {
 }
 
 const IDEAL_DELAY_S = 0.05
-export const MEAN_DEGREE = 7
+const MEAN_DEGREE = 7
 /** The size of the network that stands in for an unsuitable network. */
 export const USUAL_NODES = 30
 /** Larger networks take too long. The cost of mobility and of routed overlays grows with the square of the size. */
@@ -69,7 +69,7 @@ export function settingOf(situation: Situation): Setting {
   const { scenario, protocol, network, written } = situation
   const why = unsuitable(situation)
   if (why) {
-    const other = generated(situation, randomNetwork(USUAL_NODES), randomExtent(USUAL_NODES))
+    const other = onRandomNetworks(situation)
     const note = `This network ${why}, so random networks of ${USUAL_NODES} nodes stand in for it.`
     return { ...other, notes: [note, ...other.notes] }
   }
@@ -85,9 +85,11 @@ export function settingOf(situation: Situation): Setting {
   return { scenario: kept, extent, own: true, notes: [] }
 }
 
-export const randomNetwork = (n: number): Topology => ({ kind: 'geometric', n, mean_degree: MEAN_DEGREE })
+/** `degree`: the mean degree that an axis sets. It only changes the extent. */
+export const onRandomNetworks = (situation: Situation, n = USUAL_NODES, degree = MEAN_DEGREE): Setting =>
+  generated(situation, { kind: 'geometric', n, mean_degree: MEAN_DEGREE }, randomExtent(n, degree))
 
-export const randomExtent = (nodes: number, degree = MEAN_DEGREE): Extent => ({
+const randomExtent = (nodes: number, degree = MEAN_DEGREE): Extent => ({
   nodes,
   links: (nodes * degree) / 2,
   diameter: Math.ceil(3.5 * Math.sqrt(nodes / degree)),
