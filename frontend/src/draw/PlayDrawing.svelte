@@ -34,7 +34,7 @@
   let refused = $state.raw<{ scenario: Scenario; problem: Problem } | null>(null)
 
   const names = $derived(editor.drawing.nodes.map(({ name }) => name))
-  const parts = $derived(partsOf(names.length, linkIndices(names, editor.drawing.links)).length)
+  const parts = $derived(partsOf(names.length, linkIndices(names, editor.drawing.links).flat()).length)
   const publishes = $derived(run.protocol?.services.includes('publish') ?? true)
   const ready = $derived(names.length > 0 && !editor.mistake)
   const scenario = $derived.by(() => {

@@ -90,8 +90,8 @@ export function remove({ nodes, links }: Drawing, item: Item): Drawing {
   }
 }
 
-/** The links as indices of nodes, both ends of each in turn. */
-export function linkIndices(names: readonly string[], links: readonly Link[]): number[] {
+/** The links as indices of nodes. */
+export function linkIndices(names: readonly string[], links: readonly Link[]): [number, number][] {
   const index = new Map(names.map((name, v) => [name, v]))
-  return links.flatMap((link) => link.map((end) => index.get(end)!))
+  return links.map(([a, b]) => [index.get(a)!, index.get(b)!])
 }

@@ -5,6 +5,8 @@
  * starts the clearest result wins. The same input gives the same places.
  */
 import type { Point } from '../canvas/types'
+import { hopsFrom, peersOf } from '../util/hops'
+import { sumBy } from '../util/lists'
 import { linkIndices, placed } from './drawing'
 import type { DrawnNode, Link } from './drawing'
 import { LINK_LENGTH, cross, distance, distanceToLink, usualLength } from './geometry'
@@ -25,8 +27,7 @@ export function layOut(
 ): DrawnNode[] {
   if (!names.length) return []
   const all = [...fixed.map(({ name }) => name), ...names]
-  const ends = linkIndices(all, links)
-  const pairs = links.map((_, k): [number, number] => [ends[2 * k]!, ends[2 * k + 1]!])
+  const pairs = linkIndices(all, links)
   const unit = Math.max(LINK_LENGTH * 0.7, usualLength({ nodes: fixed, links }) ?? LINK_LENGTH)
   const wanted = hops(all.length, pairs).map((row) => row.map((h) => h * unit))
   const middle = centre(fixed)
@@ -44,7 +45,7 @@ export function layOut(
 }
 
 function centre(points: readonly Point[]): Point {
-  const mean = (axis: 'x' | 'y'): number => points.reduce((sum, p) => sum + p[axis], 0) / (points.length || 1)
+  const mean = (axis: 'x' | 'y'): number => sumBy(points, (p) => p[axis]) / (points.length || 1)
   return { x: mean('x'), y: mean('y') }
 }
 
@@ -55,16 +56,8 @@ function spiral({ x, y }: Point, step: number, k: number, turns = 1): Point {
 
 /** Hops between all nodes. Parts without a link between them lie a little farther apart than a part is wide. */
 function hops(n: number, pairs: readonly [number, number][]): number[][] {
-  const around = Array.from({ length: n }, (): number[] => [])
-  for (const [a, b] of pairs) {
-    around[a]!.push(b)
-    around[b]!.push(a)
-  }
-  const rows = around.map((_, from) => {
-    const found = new Map([[from, 0]])
-    for (const [v, h] of found) for (const w of around[v]!) if (!found.has(w)) found.set(w, h + 1)
-    return found
-  })
+  const around = peersOf(n, pairs)
+  const rows = around.map((_, from) => hopsFrom(from, around))
   const apart = Math.max(Math.sqrt(n) * 0.7, 1 + 0.6 * Math.max(...rows.flatMap((row) => [...row.values()])))
   return rows.map((row) => around.map((_, v) => row.get(v) ?? apart))
 }
@@ -119,11 +112,10 @@ function clutter(
 function level(points: readonly Point[]): Point[] {
   const middle = centre(points)
   const around = points.map(({ x, y }) => ({ x: x - middle.x, y: y - middle.y }))
-  const sum = (term: (p: Point) => number): number => around.reduce((total, p) => total + term(p), 0)
   const angle =
     Math.atan2(
-      sum(({ x, y }) => 2 * x * y),
-      sum(({ x, y }) => x * x - y * y),
+      sumBy(around, ({ x, y }) => 2 * x * y),
+      sumBy(around, ({ x, y }) => x * x - y * y),
     ) / 2
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)]
   const turned = around.map(({ x, y }) => ({ x: x * cos + y * sin, y: y * cos - x * sin }))

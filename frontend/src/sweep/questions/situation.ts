@@ -1,6 +1,7 @@
 /** What the ready questions know about a run. */
 import type { World } from '../../run/model'
 import type { Scenario, Topology } from '../../run/scenario'
+import { hopsFrom, peersOf } from '../../util/hops'
 import type { Protocol } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
 
@@ -34,12 +35,10 @@ export interface NetworkShape extends Extent {
 }
 
 export function shapeOf({ n, m, ids, names, from, to }: World): NetworkShape {
-  const peers = Array.from({ length: n }, (): number[] => [])
-  from.forEach((v, link) => {
-    const w = to[link] ?? v
-    peers[v]?.push(w)
-    peers[w]?.push(v)
-  })
+  const peers = peersOf(
+    n,
+    Array.from(from, (v, link) => [v, to[link]!]),
+  )
   const seen = new Set<number>()
   let largest: number[] = []
   for (let v = 0; v < n; v++) {
@@ -52,12 +51,4 @@ export function shapeOf({ n, m, ids, names, from, to }: World): NetworkShape {
   const diameter = [...hopsFrom(largest.at(-1) ?? 0, peers).values()].at(-1) ?? 0
   const connected = largest.map((v) => ids[v] ?? '')
   return { nodes: n, links: m, diameter, connected, nameOf: (id) => names[ids.indexOf(id)] ?? id }
-}
-
-/** Breadth-first search: the distance of each reachable node, the nearest first. */
-function hopsFrom(start: number, peers: readonly (readonly number[])[]): Map<number, number> {
-  const hops = new Map([[start, 0]])
-  for (const [v, distance] of hops)
-    for (const w of peers[v] ?? []) if (!hops.has(w)) hops.set(w, distance + 1)
-  return hops
 }
