@@ -12,8 +12,7 @@
 
   let { runs }: { runs: readonly ComparedFigures[] } = $props()
 
-  const names = $derived(new Map(run.world.ids.map((id, v) => [id, run.world.names[v] ?? id])))
-  const rows = $derived(rowsOf(runs, (id) => names.get(id) ?? id))
+  const rows = $derived(rowsOf(runs, (id) => run.name(id)))
   const finding = $derived(findingOf(runs))
   const totals = $derived(totalsOf(runs))
   const worth = $derived(worthFrom(runs))
@@ -87,9 +86,6 @@
     letter-spacing: -0.015em;
     line-height: 1.25;
     text-wrap: balance;
-  }
-  .scroll {
-    overflow-x: auto;
   }
   table {
     width: 100%;

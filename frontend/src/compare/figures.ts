@@ -1,4 +1,5 @@
 /** The table that compares runs: its rows, which value is the best, and what follows from them in words. */
+import { minBy } from '../util/lists'
 import { andList, count, durationText, momentText, percentOf, plural } from '../util/format'
 import { eventTitle } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
@@ -37,10 +38,12 @@ interface Measured {
   key: string
   label: string
   help: string
-  better: 'less' | 'more'
+  /** By default, less is better. */
+  better?: 'more'
   value: (figures: Figures) => number | null
-  text: (value: number, figures: Figures) => string
-  /** Less for those who reach fewer subscribers. */
+  /** By default, a plain number. */
+  text?: (value: number, figures: Figures) => string
+  /** Less for those who reach fewer subscribers, and final only when the publications are. */
   ofReached?: boolean
   /** If it is not always final. */
   state?: (figures: Figures) => FigureState
@@ -73,19 +76,14 @@ const MEASURED: readonly Measured[] = [
     key: 'publication',
     label: 'Transmissions per publication',
     help: 'The average number of transmissions that all nodes together need for one publication.',
-    better: 'less',
     value: (f) => f.messages_per_publication,
-    state: ofPublications,
-    text: number,
     ofReached: true,
   },
   {
     key: 'last',
     label: 'Last delivery after',
     help: 'The average time until a publication reaches its last subscriber.',
-    better: 'less',
     value: (f) => f.last_delivery_s,
-    state: ofPublications,
     text: seconds,
     ofReached: true,
   },
@@ -93,34 +91,26 @@ const MEASURED: readonly Measured[] = [
     key: 'duplicates',
     label: 'Delivered twice',
     help: 'Deliveries to a subscriber that already had the publication.',
-    better: 'less',
     value: (f) => (f.pending && f.pending === f.publications ? null : f.duplicates),
     state: ofPublications,
-    text: number,
   },
   {
     key: 'upkeep',
     label: 'Control overhead per second',
     help: 'All messages except publications, from all nodes, since the start.',
-    better: 'less',
     value: (f) => f.upkeep_per_s,
-    text: number,
   },
   {
     key: 'subscription',
     label: 'Subscription messages per second',
     help: 'The part of the control overhead that is about subscriptions.',
-    better: 'less',
     value: (f) => f.subscription_upkeep_per_s,
-    text: number,
   },
   {
     key: 'bytes',
     label: 'Total bytes',
     help: 'Publications and control messages that all nodes have sent since the start.',
-    better: 'less',
     value: (f) => f.bytes,
-    state: ofPublications,
     text: (x) => quantityText(x, 'B'),
     ofReached: true,
   },
@@ -128,9 +118,7 @@ const MEASURED: readonly Measured[] = [
     key: 'busiest',
     label: 'Bytes of the busiest node',
     help: 'The most bytes that one node has sent.',
-    better: 'less',
     value: (f) => f.most_bytes,
-    state: ofPublications,
     text: (x) => quantityText(x, 'B'),
     ofReached: true,
   },
@@ -138,9 +126,7 @@ const MEASURED: readonly Measured[] = [
     key: 'air time',
     label: 'Air time',
     help: 'How long all nodes together have been sending.',
-    better: 'less',
     value: (f) => f.air_time_s,
-    state: ofPublications,
     text: (x) => quantityText(x, 's'),
     ofReached: true,
   },
@@ -148,9 +134,7 @@ const MEASURED: readonly Measured[] = [
     key: 'energy',
     label: 'Energy, without listening',
     help: 'The energy that all nodes use to send and receive, assuming a CC2420 radio.',
-    better: 'less',
     value: (f) => f.energy_j,
-    state: ofPublications,
     text: (x) => quantityText(x, 'J'),
     ofReached: true,
   },
@@ -162,18 +146,19 @@ const hasStopped = ({ t }: Figures, runs: readonly ComparedFigures[]): boolean =
 
 function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
   const { key, label, help, better, ofReached } = measured
+  const stateOf = ofReached ? ofPublications : measured.state
   const cells = runs.map(({ figures }): Cell => {
     const value = measured.value(figures)
-    const own = hasStopped(figures, runs) ? 'not comparable' : (measured.state?.(figures) ?? 'final')
+    const own = hasStopped(figures, runs) ? 'not comparable' : (stateOf?.(figures) ?? 'final')
     const atBest = reached({ ...figures, delivered: figures.delivered + figures.awaited }) ?? 1
     const biased = value !== null && ofReached === true && atBest < ENOUGH
     const state = own === 'final' && (biased || value === null) ? 'not comparable' : own
-    const text = value !== null ? measured.text(value, figures) : state === 'pending' ? '…' : '–'
+    const text = value !== null ? (measured.text ?? number)(value, figures) : state === 'pending' ? '…' : '–'
     return { value, text, state, biased, best: false }
   })
   const final = cells.filter(({ state }) => state === 'final')
-  const sign = better === 'less' ? 1 : -1
-  const [top] = final.toSorted((a, b) => sign * (Number(a.value) - Number(b.value)))
+  const sign = better === 'more' ? -1 : 1
+  const top = minBy(final, ({ value }) => sign * Number(value))
   const decided = Number.isFinite(top?.value) && cells.every(({ state }) => state !== 'pending')
   // Values that look the same are a tie, and nobody wins a tie of all.
   const winners = final.filter(({ text }) => text === top?.text)
@@ -209,7 +194,6 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
         key: `healed ${t}`,
         label: cause ? `Healed after ${eventTitle(cause, name)}${others}` : 'Ready after the start',
         help: 'The time until the state of every node was correct.',
-        better: 'less',
         state: (f) => healingState(after(t, f), shortest),
         value: (f) => timeToHeal(after(t, f)),
         text: (value, f) =>
@@ -248,10 +232,8 @@ function counterRows(runs: readonly ComparedFigures[]): Row[] {
         key: `count ${name}`,
         label: `Count of ${name}`,
         help: 'What the protocol counts with self.count, summed over all nodes since the start.',
-        better: 'less',
         value: (f) => counted(f).get(name) ?? null,
         state: () => 'not comparable',
-        text: number,
       },
       runs,
     ),

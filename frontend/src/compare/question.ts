@@ -2,7 +2,7 @@
 import { fits } from '../run/commands'
 import type { Scenario } from '../run/scenario'
 import { isSameValue } from '../sweep/compositeAxes'
-import type { Axis, PlainAxis, SweepDocument, Value } from '../sweep/document'
+import { pathOf, type Axis, type PlainAxis, type SweepDocument, type Value } from '../sweep/document'
 import type { Param, Protocol } from '../wire/messages.gen'
 import type { ComparedFigures } from './figures'
 
@@ -46,7 +46,7 @@ export function questionOf(
     axes,
     repetitions: SEEDS,
     first_seed: 1,
-    ...(axes[0] ? { compare: 'zip' in axes[0] ? (axes[0].zip[0]?.path ?? '') : axes[0].path } : {}),
+    ...(axes[0] ? { compare: pathOf(axes[0]) } : {}),
     metrics: METRICS,
   }
 }
