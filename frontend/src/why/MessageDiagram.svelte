@@ -30,7 +30,7 @@
     pathOf(arrows.filter(({ hop: k }) => wanted(hops[k] as MessageHop, k)))
   const chosen = $derived(shown === null ? undefined : hops[shown])
 
-  function arrowAt(e: PointerEvent | MouseEvent): number | null {
+  function arrowAt(e: MouseEvent): number | null {
     const box = (e.currentTarget as Element).getBoundingClientRect()
     return nearest(arrows, e.clientX - box.left, e.clientY - box.top)?.hop ?? null
   }
@@ -40,9 +40,8 @@
     if (found === null) return
     e.preventDefault()
     onhop(found)
-    const { clientHeight } = e.currentTarget
     const y = rows.get(hops[found]?.sender ?? '') ?? 0
-    const { scrollTop } = e.currentTarget
+    const { scrollTop, clientHeight } = e.currentTarget
     if (y < scrollTop || y > scrollTop + clientHeight - 2 * ROW)
       e.currentTarget.scrollTop = y - clientHeight / 2
   }
@@ -156,7 +155,6 @@
     min-width: 0;
   }
   svg {
-    display: block;
     cursor: pointer;
   }
   path {

@@ -9,7 +9,7 @@
     nameOf: (id: string) => string
     row: number
     hop: number | null
-    onpick: (row: number, hop: number | null) => void
+    onpick: (row: number, hop?: number) => void
   }
   let { why, nameOf, row, hop, onpick }: Props = $props()
 
@@ -26,17 +26,12 @@
     {#each why.rows as subscriber, k (subscriber.node)}
       {const name = $derived(nameOf(subscriber.node))}
       <li class={[missed(subscriber) && 'missed', k === row && 'on']}>
-        <button
-          class="name"
-          aria-pressed={k === row}
-          title={name}
-          onclick={() => onpick(k, subscriber.way.at(-1) ?? null)}
-        >
+        <button class="name" aria-pressed={k === row} title={name} onclick={() => onpick(k)}>
           {name}
         </button>
         <div class="bars">
           {#each bars[k] ?? [] as bar (bar.hop)}
-            {const { sender, receiver } = $derived(why.hops[bar.hop] ?? { sender: '', receiver: null })}
+            {const { sender, receiver } = $derived(why.hops[bar.hop]!)}
             <button
               class={['bar', bar.own && 'own', bar.hop === hop && k === row && 'lit']}
               style:left={left(bar.start)}

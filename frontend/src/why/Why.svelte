@@ -64,7 +64,7 @@
         )
         if (gone) return
         why = answer
-        pick(0, answer.rows[0]?.way.at(-1) ?? null)
+        pick(0)
       } catch (error) {
         if (gone) return
         const { path, message } = asProblem(error)
@@ -88,8 +88,7 @@
     else ui.whyAbout = about
   })
 
-  const names = $derived(new Map(run.world.ids.map((id, v) => [id, run.world.names[v] ?? id])))
-  const nameOf = (id: string): string => names.get(id) ?? id
+  const nameOf = (id: string): string => run.name(id)
   const data = $derived(known?.data)
   const faults = $derived(why && faultsBefore(run.scenario?.events ?? [], why.t, run))
   const lit = $derived(hop === null ? undefined : why?.hops[hop])
@@ -123,7 +122,8 @@
     pick(chosen?.way.includes(one) || own < 0 ? row : own, one)
   }
 
-  function pick(k: number, one: number | null): void {
+  /** Chooses a subscriber, by default with the last hop of its route. */
+  function pick(k: number, one = why?.rows[k]?.way.at(-1) ?? null): void {
     row = k
     hop = one
   }
@@ -133,8 +133,8 @@
   <div class="story">
     <div class="pictures">
       {#if why}
-        <WhyMap {why} {nameOf} {row} {hop} onrow={(k) => pick(k, why?.rows[k]?.way.at(-1) ?? null)} />
-        {#if why.ring}<WhyRing {why} length={why.ring} {row} {hop} />{/if}
+        <WhyMap {why} {nameOf} {chosen} {lit} onrow={pick} />
+        {#if why.ring}<WhyRing {why} length={why.ring} {chosen} {lit} />{/if}
       {/if}
     </div>
     <section class="answer" aria-live="polite">
@@ -160,7 +160,7 @@
                   <button
                     class={[!missed(subscriber) && 'pending']}
                     aria-pressed={k === row}
-                    onclick={() => pick(k, subscriber.way.at(-1) ?? null)}
+                    onclick={() => pick(k)}
                   >
                     <GlyphIcon name={missed(subscriber) ? 'wrong' : 'pub'} size={18} />
                     <span><b>{subscriber.title}</b> {subscriber.text}</span>

@@ -1,20 +1,22 @@
 <!-- The network at the time of one publication, with its routes; the chosen row and hop are lit. -->
 <script lang="ts">
   import { fanOut } from '../run/fanOut'
+  import { range, sortBy } from '../util/lists'
   import { momentText } from '../util/format'
-  import type { Why, WhyHop } from '../wire/messages.gen'
-  import { missed } from './waterfall'
+  import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
+  import { hopsTo, missed } from './waterfall'
 
   interface Props {
     why: Why
     nameOf: (id: string) => string
-    row: number
-    hop: number | null
+    chosen: WhyRow | undefined
+    lit: WhyHop | undefined
     onrow: (row: number) => void
   }
-  let { why, nameOf, row, hop, onrow }: Props = $props()
+  let { why, nameOf, chosen, lit, onrow }: Props = $props()
 
   const PAD = 30
+  const CROSS = 'M-3.5-3.5l7 7m0-7l-7 7'
   /** The size of a name, px. */
   const [NAME, LINE] = [160, 14]
   let width = $state(0)
@@ -22,7 +24,8 @@
 
   const world = $derived({ ...why.network, ...fanOut(why.network) })
   const absent = $derived(new Set(world.absent))
-  const allLinks = $derived([...Array(world.links.length / 2).keys()])
+  const present = $derived(world.ids.filter((_, v) => !absent.has(v)))
+  const off = $derived(new Set(present.filter((id) => why.failed_nodes.includes(id))))
   const index = $derived(new Map(world.ids.map((id, v) => [id, v])))
   const at = $derived.by(() => {
     const left = Math.min(...world.x)
@@ -32,52 +35,34 @@
     const scale = Math.min((width - 2 * PAD) / wide, (height - 2 * PAD) / high)
     const x0 = (width - scale * wide) / 2 - scale * left
     const y0 = (height - scale * high) / 2 - scale * top
-    return (v: number): [number, number] => [
-      x0 + scale * (world.x[v] as number),
-      y0 + scale * (world.y[v] as number),
-    ]
+    return (v: number): [number, number] => [x0 + scale * world.x[v]!, y0 + scale * world.y[v]!]
   })
   const place = (id: string): [number, number] => at(index.get(id) ?? 0)
+  const through = (ids: readonly string[]): string => `M${ids.map(place).join('L')}`
   const line = (hops: readonly WhyHop[]): string =>
-    hops
-      .filter(({ receiver }) => receiver !== null)
-      .map(({ sender, receiver }) => `M${place(sender)}L${place(receiver as string)}`)
-      .join('')
+    hops.map(({ sender, receiver }) => (receiver === null ? '' : through([sender, receiver]))).join('')
 
-  const endsOf = (k: number): [number, number] => [
-    world.links[2 * k] as number,
-    world.links[2 * k + 1] as number,
-  ]
-  const failed = $derived.by(() => {
-    const key = (ends: (number | undefined)[]): string => String(ends.toSorted())
-    const cut = new Set(why.failed_links.map((ends) => key(ends.map((id) => index.get(id)))))
-    return {
-      nodes: new Set(why.failed_nodes.flatMap((id) => index.get(id) ?? []).filter((v) => !absent.has(v))),
-      links: new Set(allLinks.filter((k) => cut.has(key(endsOf(k))))),
-    }
+  const links = $derived.by(() => {
+    const key = (ends: readonly string[]): string => JSON.stringify(ends.toSorted())
+    const cut = new Set(why.failed_links.map(key))
+    return range(world.links.length / 2).map((k) => {
+      const ends = world.links.slice(2 * k, 2 * k + 2).map((v) => world.ids[v]!)
+      const failed = cut.has(key(ends))
+      return { ends, failed, down: failed || ends.some((id) => off.has(id)) }
+    })
   })
-  const isDown = (k: number): boolean => failed.links.has(k) || endsOf(k).some((v) => failed.nodes.has(v))
-  const links = (down: boolean): string =>
-    allLinks
-      .filter((k) => isDown(k) === down)
-      .map((k) => `M${endsOf(k).map(at).join('L')}`)
-      .join('')
-  const cross = (x: number, y: number): string => `M${x - 3.5} ${y - 3.5}l7 7m0-7l-7 7`
-  const used = $derived([...new Set(why.rows.flatMap(({ way }) => way))].map((k) => why.hops[k] as WhyHop))
-  const chosen = $derived(why.rows[row])
-  const way = $derived((chosen?.way ?? []).map((k) => why.hops[k] as WhyHop))
-  const lit = $derived(hop === null ? null : (why.hops[hop] ?? null))
+  const linksPath = (down: boolean): string =>
+    links.map((link) => (link.down === down ? through(link.ends) : '')).join('')
   /** Names of few nodes: the chosen subscriber, the ends of the lit hop, and those that the reason is about. */
-  const named = $derived([
-    ...new Set([
-      ...(chosen ? [chosen.node, ...chosen.about] : []),
-      ...(lit ? [lit.sender, ...(lit.receiver ? [lit.receiver] : [])] : []),
-    ]),
-  ])
+  const named = $derived(
+    [...new Set([chosen?.node, ...(chosen?.about ?? []), lit?.sender, lit?.receiver])].filter(
+      (id) => typeof id === 'string',
+    ),
+  )
   /** Each name stands diagonally above its node, clear of the links of a line or grid, but below a name that is there already. */
   const labels = $derived.by(() => {
     const found: { id: string; x: number; y: number; before: boolean }[] = []
-    for (const id of named.toSorted((a, b) => place(a)[1] - place(b)[1])) {
+    for (const id of sortBy(named, (node) => place(node)[1])) {
       const [nodeX, nodeY] = place(id)
       const before = nodeX > width * 0.7
       const x = nodeX + (before ? -13 : 13)
@@ -91,41 +76,43 @@
 <div class="map" bind:clientWidth={width} bind:clientHeight={height}>
   {#if width > 2 * PAD && height > 2 * PAD}
     <svg {width} {height} role="img" aria-label="The routes of the publication through the network">
-      <path class="link" d={links(false)} />
-      <path class="down" d={links(true)} />
-      <path class="used" d={line(used)} />
-      <path class={['way', chosen && missed(chosen) && 'lost']} d={line(way)} />
-      {#if chosen?.kind === 'circle'}
-        <path class="lit" d={`M${[...chosen.about, ...chosen.about.slice(0, 1)].map(place).join('L')}`} />
-      {/if}
+      <path class="link" d={linksPath(false)} />
+      <path class="link down" d={linksPath(true)} />
+      <path class="used" d={line(hopsTo(why, why.rows))} />
+      {#if chosen}<path class={['way', missed(chosen) && 'lost']} d={line(hopsTo(why, [chosen]))} />{/if}
+      {#if chosen?.kind === 'circle'}<path class="way lit lost" d="{through(chosen.about)}z" />{/if}
       {#if lit}
-        <path class={['lit', chosen && !missed(chosen) && 'arrived']} d={line([lit])} data-testid="lit-hop" />
+        <path
+          class={['way lit', (!chosen || missed(chosen)) && 'lost']}
+          d={line([lit])}
+          data-testid="lit-hop"
+        />
       {/if}
-      {#each world.ids as id, v (id)}
-        {const [x, y] = $derived(at(v))}
-        {#if !absent.has(v)}<circle class="node" cx={x} cy={y} r="2" data-node={id} />{/if}
-      {/each}
-      {#each failed.links as k (k)}
-        {const [a, b] = $derived(endsOf(k))}
-        <path class="cross" d={cross((at(a)[0] + at(b)[0]) / 2, (at(a)[1] + at(b)[1]) / 2)} />
-      {/each}
-      {#each failed.nodes as v (v)}
-        {const [x, y] = $derived(at(v))}
-        <circle class="off" cx={x} cy={y} r="8" />
-        <path class="cross" d={cross(x, y)} />
-      {/each}
-      {#each why.rows as subscriber, k (subscriber.node)}
-        {const [x, y] = $derived(place(subscriber.node))}
-        <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the rows beside it have the keys) -->
-        <g class={['subscriber', missed(subscriber) && 'missed', k === row && 'on']} onclick={() => onrow(k)}>
-          <circle cx={x} cy={y} r="8" />
-          {#if subscriber.t !== null || missed(subscriber)}<circle class="dot" cx={x} cy={y} r="4" />{/if}
+      {#each present as id (id)}
+        <g transform="translate({place(id)})">
+          <circle class="node" r="2" data-node={id} />
+          {#if off.has(id)}<circle class="off" r="8" /><path class="cross" d={CROSS} />{/if}
         </g>
       {/each}
-      {#each [place(why.node)] as [x, y] (why.node)}
-        <circle class="publisher" cx={x} cy={y} r="8" />
-        <path class="arrow" d={`M${x - 3} ${y - 4}l7 4-7 4z`} />
+      {#each links.filter(({ failed }) => failed) as { ends }, k (k)}
+        {const [[ax, ay], [bx, by]] = $derived([place(ends[0]!), place(ends[1]!)])}
+        <path class="cross" transform="translate({(ax + bx) / 2} {(ay + by) / 2})" d={CROSS} />
       {/each}
+      {#each why.rows as subscriber, k (subscriber.node)}
+        <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the rows beside it have the keys) -->
+        <g
+          class={['subscriber', missed(subscriber) && 'missed', subscriber === chosen && 'on']}
+          transform="translate({place(subscriber.node)})"
+          onclick={() => onrow(k)}
+        >
+          <circle r="8" />
+          {#if subscriber.t !== null || missed(subscriber)}<circle class="dot" r="4" />{/if}
+        </g>
+      {/each}
+      <g transform="translate({place(why.node)})">
+        <circle class="publisher" r="8" />
+        <path class="arrow" d="M-3-4l7 4-7 4z" />
+      </g>
       {#each labels as { id, x, y, before } (id)}
         <text {x} {y} text-anchor={before ? 'end' : 'start'}>{nameOf(id)}</text>
       {/each}
@@ -140,6 +127,9 @@
     min-height: 0;
     overflow: hidden;
   }
+  svg {
+    fill: var(--paper);
+  }
   path {
     fill: none;
     stroke-linecap: round;
@@ -150,13 +140,10 @@
     opacity: 0.5;
   }
   .down {
-    stroke: var(--chord);
-    stroke-width: 0.7;
     stroke-dasharray: 3 5;
     opacity: 0.7;
   }
   .off {
-    fill: var(--paper);
     stroke: var(--ink);
     stroke-dasharray: 3 2;
   }
@@ -173,23 +160,17 @@
     stroke: var(--pub);
     stroke-width: 3;
   }
-  .way.lost,
-  .lit {
+  .lost {
     stroke: var(--wrong);
   }
   .lit {
     stroke-width: 6;
   }
-  .arrived {
-    stroke: var(--pub);
-  }
   .node {
-    fill: var(--paper);
     stroke: var(--ink-3);
   }
   .subscriber {
     cursor: pointer;
-    fill: var(--paper);
     stroke: var(--pub);
     stroke-width: 1.8;
   }
@@ -208,7 +189,6 @@
     fill: var(--ink);
   }
   .publisher {
-    fill: var(--paper);
     stroke: var(--pub);
     stroke-width: 2;
   }

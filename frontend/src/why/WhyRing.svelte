@@ -1,9 +1,15 @@
 <!-- The ring with the hops of one publication, from position to position. -->
 <script lang="ts">
-  import type { Why, WhyHop } from '../wire/messages.gen'
+  import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
   import { numberedPositions } from './ringNumbers'
+  import { hopsTo } from './waterfall'
 
-  let { why, length, row, hop }: { why: Why; length: number; row: number; hop: number | null } = $props()
+  let {
+    why,
+    length,
+    chosen,
+    lit,
+  }: { why: Why; length: number; chosen: WhyRow | undefined; lit: WhyHop | undefined } = $props()
 
   const R = 100
   const at = (p: number, r = R): [number, number] => {
@@ -11,25 +17,21 @@
     return [r * Math.sin(angle), -r * Math.cos(angle)]
   }
   /** A curve that bends towards the middle, more for short hops, so that these can be seen. */
-  function curve(hops: readonly (WhyHop | undefined)[]): string {
+  function curve(hops: readonly WhyHop[]): string {
     return hops
-      .flatMap((one) => (one?.positions ? [one.positions as [number, number]] : []))
+      .flatMap((one) => (one.positions ? [one.positions as [number, number]] : []))
       .map(([from, to]) => {
         const steps = (to - from + length) % length
         return `M${at(from)}Q${at(from + steps / 2, steps < length / 4 ? R * 0.72 : 0)} ${at(to)}`
       })
       .join('')
   }
-  const used = $derived([...new Set(why.rows.flatMap(({ way }) => way))].map((k) => why.hops[k]))
-  const way = $derived((why.rows[row]?.way ?? []).map((k) => why.hops[k]))
-  const lit = $derived(hop === null ? undefined : why.hops[hop])
   /** By how many positions the numbers of the lit hop must move away from each other, to be read. */
   const apart = $derived.by(() => {
     const [from = 0, to = 0] = lit?.positions ?? []
     const steps = ((to - from + 1.5 * length) % length) - length / 2
     return Math.abs(steps) < length / 32 ? (Math.sign(steps) * (length / 32 - Math.abs(steps))) / 2 : 0
   })
-  const arrived = $derived(why.rows[row]?.state !== 'missed')
 </script>
 
 <svg viewBox="-130 -116 260 232" role="img" aria-label="The publication on the ring">
@@ -40,10 +42,10 @@
     <circle class="position" cx={x} cy={y} r="2" />
     <text class="number" x={a} y={b + 3}>{p}</text>
   {/each}
-  <path class="used" d={curve(used)} />
-  <path class="way" d={curve(way)} />
+  <path class="used" d={curve(hopsTo(why, why.rows))} />
+  <path class="way" d={curve(hopsTo(why, chosen ? [chosen] : []))} />
   {#if lit?.positions}
-    <path class={['lit', arrived && 'arrived']} d={curve([lit])} />
+    <path class={['lit', chosen?.state === 'missed' && 'lost']} d={curve([lit])} />
     {#each lit.positions as p, end (end)}
       {const [x, y] = $derived(at(p))}
       {const [a, b] = $derived(at(p + (end ? 1 : -1) * apart, R + 13))}
@@ -74,11 +76,10 @@
     stroke-width: 1.8;
   }
   .lit {
-    stroke: var(--wrong);
     stroke-width: 3;
   }
-  .arrived {
-    stroke: var(--pub);
+  .lost {
+    stroke: var(--wrong);
   }
   .end {
     fill: var(--paper);

@@ -1,4 +1,6 @@
 /** The message diagram: a row a node, time to the right, an arrow a message. */
+import { distanceToSegment } from '../canvas/grid'
+import { minBy, range, sortBy } from '../util/lists'
 import type { MessageHop } from '../wire/messages.gen'
 
 export interface Arrow {
@@ -13,8 +15,7 @@ const ARRIVED: ReadonlySet<string> = new Set(['delivered', 'duplicate', 'passed-
 export const isLost = ({ outcome }: MessageHop): boolean => !ARRIVED.has(outcome)
 
 /** The places of the messages by the time they were sent. */
-export const bySending = (hops: readonly MessageHop[]): number[] =>
-  hops.map((_, k) => k).toSorted((a, b) => (hops[a]?.start ?? 0) - (hops[b]?.start ?? 0))
+const bySending = (hops: readonly MessageHop[]): number[] => sortBy(range(hops.length), (k) => hops[k]!.start)
 
 /** The nodes that take part, each below the one that it heard first, so that arrows are short. */
 export function nodesOf(hops: readonly MessageHop[]): string[] {
@@ -60,15 +61,9 @@ export function arrowsOf(
 
 /** The arrow closest to a point, if it is as close as this. */
 export function nearest(arrows: readonly Arrow[], px: number, py: number, most = 12): Arrow | null {
-  let [best, distance] = [null as Arrow | null, most]
-  for (const arrow of arrows) {
-    const [ax, ay] = arrow.from
-    const [dx, dy] = [arrow.to[0] - ax, arrow.to[1] - ay]
-    const share = Math.max(0, Math.min(1, ((px - ax) * dx + (py - ay) * dy) / (dx * dx + dy * dy || 1)))
-    const away = Math.hypot(ax + share * dx - px, ay + share * dy - py)
-    if (away < distance) [best, distance] = [arrow, away]
-  }
-  return best
+  const distance = ({ from, to }: Arrow): number => distanceToSegment(px, py, ...from, ...to)
+  const best = minBy(arrows, distance)
+  return best && distance(best) < most ? best : null
 }
 
 const HEAD = 5
@@ -78,9 +73,9 @@ export function pathOf(arrows: readonly Arrow[]): string {
   return arrows
     .map(({ from, to }) => {
       const angle = Math.atan2(to[1] - from[1], to[0] - from[0])
-      const end = (turn: number): string =>
-        `${(to[0] - HEAD * Math.cos(angle + turn)).toFixed(1)} ${(to[1] - HEAD * Math.sin(angle + turn)).toFixed(1)}`
-      return `M${from[0].toFixed(1)} ${from[1]}L${to[0].toFixed(1)} ${to[1]}M${end(0.45)}L${to[0].toFixed(1)} ${to[1]}L${end(-0.45)}`
+      const barb = (turn: number): string =>
+        `M${to}l${-HEAD * Math.cos(angle + turn)} ${-HEAD * Math.sin(angle + turn)}`
+      return `M${from}L${to}${barb(0.45)}${barb(-0.45)}`
     })
     .join('')
 }
@@ -90,16 +85,11 @@ export function step(hops: readonly MessageHop[], hop: number | null, key: strin
   const order = bySending(hops)
   if (hop === null) return order[0] ?? null
   const place = order.indexOf(hop)
-  switch (key) {
-    case 'ArrowRight':
-      return order[place + 1] ?? hop
-    case 'ArrowLeft':
-      return order[place - 1] ?? hop
-    case 'ArrowUp':
-      return hops[hop]?.parent ?? hop
-    case 'ArrowDown':
-      return order.find((k) => hops[k]?.parent === hop) ?? hop
-    default:
-      return null
+  const targets: Record<string, number | null | undefined> = {
+    ArrowRight: order[place + 1],
+    ArrowLeft: order[place - 1],
+    ArrowUp: hops[hop]?.parent,
+    ArrowDown: order.find((k) => hops[k]?.parent === hop),
   }
+  return key in targets ? (targets[key] ?? hop) : null
 }

@@ -16,6 +16,10 @@ export const missed = (row: WhyRow): boolean => row.state === 'missed'
 export const rowText = ({ t, state }: WhyRow): string =>
   t === null ? state.replaceAll('-', ' ') : seconds(t)
 
+/** The hops on the routes to these subscribers, each once. */
+export const hopsTo = (why: Why, rows: readonly WhyRow[]): WhyHop[] =>
+  [...new Set(rows.flatMap(({ way }) => way))].map((k) => why.hops[k]!)
+
 export function barsOf(why: Why): Bar[][] {
   const known = new Set<number>()
   return why.rows.map(({ way }) =>
