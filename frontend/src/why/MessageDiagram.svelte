@@ -71,7 +71,7 @@
   onkeydown={key}
 >
   <div class="scale" aria-hidden="true">
-    {#each ticks(duration) as t (t)}<span style:left="{x(t)}px">{t === 0 ? 0 : `${t} s`}</span>{/each}
+    {#each ticks(duration) as { t, label } (t)}<span style:left="{x(t)}px">{label}</span>{/each}
   </div>
   <ol>
     {#each nodes as id (id)}<li class={[litNodes.has(id) && 'on']} title={nameOf(id)}>{nameOf(id)}</li>{/each}

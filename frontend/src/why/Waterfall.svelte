@@ -20,7 +20,7 @@
 
 <div class="waterfall scroll" data-testid="waterfall">
   <div class="scale" aria-hidden="true">
-    {#each ticks(end) as t (t)}<span style:left={left(t)}>{t === 0 ? 0 : `${t} s`}</span>{/each}
+    {#each ticks(end) as { t, label } (t)}<span style:left={left(t)}>{label}</span>{/each}
   </div>
   <ol>
     {#each why.rows as subscriber, k (subscriber.node)}

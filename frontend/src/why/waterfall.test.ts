@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { barsOf, duration, question, ticks } from './waterfall'
+import { barsOf, duration, question, seconds, ticks } from './waterfall'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
 
 const hop = (sender: string, receiver: string, start: number, parent: number | null): WhyHop => ({
@@ -50,8 +50,26 @@ test('a hop is solid in the first row that has it', () => {
 
 test('the scale has round times', () => {
   expect(duration(why)).toBeCloseTo(0.2)
-  expect(ticks(0.2)).toEqual([0, 0.05, 0.1, 0.15, 0.2])
-  expect(ticks(1.56)).toEqual([0, 0.5, 1, 1.5])
+  expect(ticks(1.56).map(({ t }) => t)).toEqual([0, 0.5, 1, 1.5])
+})
+
+test.each([
+  [0.2, ['0', '0.05 s', '0.1 s', '0.15 s', '0.2 s']],
+  [1.56, ['0', '0.5 s', '1 s', '1.5 s']],
+  [0.016, ['0', '5 ms', '10 ms', '15 ms']],
+  [0.001, ['0', '0.5 ms', '1 ms']],
+])('a scale of %s s is labelled %s', (end, labels) => {
+  expect(ticks(end).map(({ label }) => label)).toEqual(labels)
+})
+
+test('short times are given in milliseconds', () => {
+  expect([0, 0.0005, 0.0042, 0.05, 0.36].map(seconds)).toEqual([
+    '0.00 s',
+    '0.5 ms',
+    '4.2 ms',
+    '0.050 s',
+    '0.36 s',
+  ])
 })
 
 test('the question says how many missed it', () => {

@@ -38,11 +38,15 @@ export function duration(why: Why): number {
   return Math.max(0.001, ...ends)
 }
 
-/** Round times for the scale, 0 first: at most five. */
-export function ticks(end: number): number[] {
-  const unit = 10 ** Math.floor(Math.log10(end / 4))
-  const step = [1, 2, 5, 10].map((k) => k * unit).find((s) => end / s < 5) ?? end
-  return Array.from({ length: Math.floor(end / step) + 1 }, (_, k) => Number((k * step).toPrecision(6)))
+/** At most five round times for the scale, 0 first. Steps below 10 ms are labelled in milliseconds. */
+export function ticks(end: number): { t: number; label: string }[] {
+  const power = 10 ** Math.floor(Math.log10(end / 4))
+  const step = [1, 2, 5, 10].map((k) => k * power).find((s) => end / s < 5) ?? end
+  const [name, size] = step < 0.01 ? ['ms', 0.001] : ['s', 1]
+  return Array.from({ length: Math.floor(end / step) + 1 }, (_, k) => ({
+    t: k * step,
+    label: k ? `${Number(((k * step) / size).toPrecision(6))} ${name}` : '0',
+  }))
 }
 
 /** The question that the page answers. */
@@ -58,5 +62,8 @@ export function question(why: Why): string {
   return why.out_of_reach ? 'No subscriber was in reach' : 'Nobody had subscribed'
 }
 
-/** 0.36 s; with more digits where all is fast. */
-export const seconds = (t: number): string => `${t < 0.1 && t > 0 ? t.toPrecision(2) : t.toFixed(2)} s`
+/** 0.36 s, or 4.5 ms where all is fast. */
+export const seconds = (t: number): string =>
+  t > 0 && t < 0.01
+    ? `${Number((1000 * t).toPrecision(2))} ms`
+    : `${t < 0.1 && t > 0 ? t.toPrecision(2) : t.toFixed(2)} s`
