@@ -11,12 +11,13 @@ const CAPTION = 13
 /** The chart on the page, with the text that belongs to it. */
 export interface DrawnChart extends Chart {
   theme: ChartTheme
-  title: string
-  caption: string
+  /** The text changes with the progress of a sweep, which does not redraw the chart. */
+  words: () => { title: string; caption: string }
 }
 
 /** The picture, complete: title and caption above it, on paper. */
-export function asSvg({ layers, title, caption, theme: { color, sans } }: DrawnChart): string {
+export function asSvg({ layers, words, theme: { color, sans } }: DrawnChart): string {
+  const { title, caption } = words()
   const [width, height] = [layers[0].width.baseVal.value, layers[0].height.baseVal.value]
   let y = PAD
   const paragraph = (text: string, size: number, letter: number, fill: string, weight: number): Element[] =>

@@ -35,7 +35,7 @@
     const palette = readChartTheme(host)
     const chart = charts.drawChart(spec, { width, height }, palette)
     host.prepend(...chart.layers)
-    result.chart = { ...chart, theme: palette, title, caption }
+    result.chart = { ...chart, theme: palette, words: () => ({ title, caption }) }
     return () => chart.layers.forEach((layer) => layer.remove())
   })
   $effect(() => () => (result.chart = null))
