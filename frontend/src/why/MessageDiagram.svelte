@@ -71,7 +71,12 @@
   onkeydown={key}
 >
   <div class="scale" aria-hidden="true">
-    {#each ticks(duration) as { t, label } (t)}<span style:left="{x(t)}px">{label}</span>{/each}
+    {#each ticks(duration) as { t, label } (t)}<span
+        style:left="{x(t)}px"
+        style:translate="{(-100 * t) / duration}%"
+      >
+        {label}
+      </span>{/each}
   </div>
   <ol>
     {#each nodes as id (id)}<li class={[litNodes.has(id) && 'on']} title={nameOf(id)}>{nameOf(id)}</li>{/each}
@@ -125,11 +130,7 @@
   }
   .scale span {
     position: absolute;
-    translate: -50%;
     white-space: nowrap;
-  }
-  .scale span:first-child {
-    translate: 0;
   }
   ol {
     position: sticky;
