@@ -47,7 +47,9 @@ def next_subscriber(case: Case, v: int) -> Reason | None:
         if hop.lost:
             return lost(case, v, sent[-1], (look, key))
         to = case.names[hop.to]
-        text = f"{node} sent it to {to}, which did not look as far as position {q}."
+        text = (
+            f"{node} sent it to {to}, which did not look for a subscriber at position {q}, where {name} was."
+        )
         goal = getattr(hop.message, "goal", None)
         if hop.end is not None and goal is not None and goal not in positions_of_receiver(case, hop):
             text = f"{node} sent it to position {goal}, which {to} did not have any more."

@@ -92,8 +92,8 @@ def not_delivered(case: Case, v: int) -> Reason | None:
     if look is not None and look.wants is False:
         text = f"The message from {sender} came, but {name} did not know that it subscribes."
         return Reason("forgotten", f"{name} had lost its subscription.", text, hop=hop)
-    text = f"The message from {sender} came."
-    return Reason("not-delivered", f"{name} did not deliver it.", text, hop=hop)
+    text = f"The message from {sender} arrived, but the protocol did not pass it to the application."
+    return Reason("not-delivered", f"{name} received it but did not deliver it.", text, hop=hop)
 
 
 def _heard(case: Case, v: int) -> set[int]:

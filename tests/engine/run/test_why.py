@@ -173,7 +173,8 @@ def test_a_node_takes_a_new_publication_for_one_that_it_has_seen() -> None:
         *at(20, "publish", "0"),
     ]
     assert on_grid("flooding", events, 22) == {
-        "1": "Node 1 did not deliver it. The message from node 0 came."
+        "1": "Node 1 received it but did not deliver it. "
+        "The message from node 0 arrived, but the protocol did not pass it to the application."
     }
 
 

@@ -21,7 +21,8 @@ SENTENCES = {
     "off": r"(?P<v>.+) was (?P<did>switched off|removed)\. That was (?P<s>[\d.]+) s after the publication\.",
     "forgotten": r"(?P<v>.+) had lost its subscription\. The message from (?P<a>.+) came, "
     r"but .+ did not know that it subscribes\.",
-    "not-delivered": r"(?P<v>.+) did not deliver it\. The message from (?P<a>.+) came\.",
+    "not-delivered": r"(?P<v>.+) received it but did not deliver it\. The message from (?P<a>.+) arrived, "
+    r"but the protocol did not pass it to the application\.",
     "lost": r"The message (to|for) (?P<v>.+) was lost( on its way)?\. (?P<a>.+) sent it to (?P<b>.+?)\. (?P<how>.+)",
     "on-its-way": r"It has not reached (?P<v>.+) yet\. "
     r"(Messages are still on their way|(?P<held>A node) may still send it on)\.",
@@ -47,7 +48,7 @@ SENTENCES = {
     r"and no node looked for subscribers at position (?P<q>\d+)\.",
     "ended": r"The message for (?P<v>.+) ended on its way\. (?P<a>.+) sent it to "
     r"(position (?P<x>\d+), which (?P<b>.+) did not have any more"
-    r"|(?P<b2>.+), which did not look as far as position (?P<q>\d+))\.",
+    r"|(?P<b2>.+), which did not look for a subscriber at position (?P<q>\d+), where (?P=v) was)\.",
     "not-sent-on": r"(?P<a>.+) did not send it on\. Its table had position (?P<x>\d+) as the next subscriber "
     r"after position (?P<p>\d+), but it sent nothing there\.",
     "unknown": r"(?P<a>.+) did not know of (?P<v>.+?)\. "
