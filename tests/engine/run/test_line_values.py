@@ -101,3 +101,12 @@ def test_no_method_of_a_subclass_is_called(base):
     value = type("Own", (base,), {name: lambda *_, name=name: called.append(name) for name in names})()
     assert describe([value]).startswith("[")
     assert called == []
+
+
+def test_a_class_that_reads_its_neighbours_lists_them(own_registry):
+    loaded(BATCHER.replace("self.channel = channel", "self.channel = self.neighbours"))
+    events = [{"t": 20, "do": "subscribe", "node": "b", "channel": "news"}]
+    call = traced(played(LINE | {"events": events}, 20))["calls"][-1]
+    own = [table for table in call["tables"] if "mine.py" in table["files"]]
+    assert [table["index"] for table in own] == ["attribute", "timer"]
+    assert {"label": "self.neighbours", "cells": [{"value": "{A, C}", "old": None}]} in own[0]["rows"]
