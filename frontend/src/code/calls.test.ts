@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import type { RuleCall } from '../wire/messages.gen'
+import type { LineValue, RuleCall, RuleOutput } from '../wire/messages.gen'
 import { notesByLine } from './calls'
 
-const series = (file: string, name: string, omitted: number, ...values: [string, number][]) => ({
+const series = (file: string, name: string, omitted: number, ...values: [string, number][]): LineValue => ({
   file,
   line: 1,
   name,
   omitted,
   values: values.map(([value, times]) => ({ value, times })),
 })
-const sent = (to: string) => ({
+const sent = (to: string): RuleOutput => ({
   how: 'unicast',
   to,
   message: { name: 'PUB', fields: [] },
