@@ -195,6 +195,12 @@ def _show(progress: CheckProgress) -> None:
 
 
 def _print(report: CheckReport, file: Path) -> None:
+    _print_result(report, file)
+    for goal in report.goals if report.exercise is not None and report.outcome != "timeout" else ():
+        print(f"{goal.state:<13} {goal.title} {goal.sentence}".rstrip())
+
+
+def _print_result(report: CheckReport, file: Path) -> None:
     if (failure := report.failure) is not None:
         number = sum(promise.cases for promise in report.promises) + 1
         search = next((search for search in report.searches if search.family == failure.search), None)

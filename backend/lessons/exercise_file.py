@@ -27,7 +27,7 @@ KEYS = {
     "Leases": ("leases", "`required` or `optional`"),
     "Line": ("line", "the nodes of the longest line and the largest star, 2 to 24"),
     "Hop": ("hop_s", "seconds that a message may take over a link, up to 2"),
-    "Memory": ("memory", "the most entries that the tables of a node may have, 1 to 4096"),
+    "Memory": ("memory", "the most entries that a node may hold, 1 to 4096"),
 }
 """For each word: the field of the task, and what is allowed."""
 _KEYS_OF_FORMAT_4 = ("Leases", "Line", "Hop", "Memory")

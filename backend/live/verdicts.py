@@ -1,5 +1,6 @@
 """Whether a session's protocol fails in a counterexample. Each session is tested once, however many viewers ask."""
 
+from collections import Counter
 from dataclasses import asdict, dataclass
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -13,6 +14,8 @@ from engine.scenario.scenario import Scenario
 
 MOST_COMMANDS = 2_000
 """The time limit is not checked between the commands of one second, so their number is limited."""
+MOST_IN_ALL = 5_000
+"""It takes more than 4,096 publications to fill the largest memory that an exercise allows."""
 CPU_S = 8.0
 
 
@@ -50,6 +53,11 @@ def verdict_question(track: Track) -> VerdictQuestion:
         scenario = run.scenario.model_copy(
             update={"events": run.scenario.events[: track.shared.first_command]}
         )
-        is_small = len(run.network.ids) <= MOST_NODES and len(scenario.events) <= MOST_COMMANDS
+        events = scenario.events
+        is_small = (
+            len(run.network.ids) <= MOST_NODES
+            and len(events) <= MOST_IN_ALL
+            and max(Counter(int(event.t) for event in events).values(), default=0) <= MOST_COMMANDS
+        )
         _asked[track] = VerdictQuestion(scenario if is_small else None)
     return _asked[track]

@@ -48,7 +48,10 @@ class Counterexample:
     def document(self) -> dict[str, Any]:
         """The scenario, which ends when the failure has shown."""
         failure = self.failure
-        about = {} if failure.ends_run else {"node": failure.node, "publication": failure.publication}
+        about: dict[str, Any] = (
+            {} if failure.ends_run else {"node": failure.node, "publication": failure.publication}
+        )
+        about |= {"at_most": failure.limit}
         expect = {"what": EXPECTED[failure.kind], "by_s": failure.end_s}
         return {
             "name": f"{expectation.NAME}{failure.kind}",

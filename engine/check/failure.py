@@ -19,6 +19,8 @@ class Kind(StrEnum):
     MISJUDGED = "judged correct, but missed"
     UNSETTLED = "never settles"
     STALE = "stale route"
+    MEMORY = "too much memory"
+    COSTLY = "too many messages"
 
     @property
     def rank(self) -> int:
@@ -36,13 +38,18 @@ EXPECTED: dict[Kind, Expected] = {
     Kind.MISJUDGED: "judged-delivery",
     Kind.UNSETTLED: "correct",
     Kind.STALE: "no-route",
+    Kind.MEMORY: "memory",
+    Kind.COSTLY: "budget",
 }
 """What a counterexample of each kind expects of a correct protocol."""
 
 
 @dataclass(frozen=True)
 class Failure:
-    """What went wrong, as a clause. It begins at `t`, and a run up to `end_s` shows it."""
+    """What went wrong, as a clause. It begins at `t`, and a run up to `end_s` shows it.
+
+    limit: the number of entries or messages that has been exceeded.
+    """
 
     kind: Kind
     text: str
@@ -50,6 +57,7 @@ class Failure:
     end_s: float
     node: str | None = field(default=None, compare=False)
     publication: int | None = field(default=None, compare=False)
+    limit: int | None = field(default=None, compare=False)
 
     @property
     def ends_run(self) -> bool:

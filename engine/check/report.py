@@ -5,29 +5,30 @@ from collections.abc import Callable, Generator, Sequence
 from contextlib import closing
 from dataclasses import asdict
 from hashlib import sha256
-from typing import Any, Literal, TypeVar
+from typing import Literal, TypeVar
 
 from pydantic import BaseModel, Field
 
 from engine import ENGINE_VERSION
-from engine.check import budget, exhaustive
+from engine.check import budget, exhaustive, goals
 from engine.check.counterexample import Counterexample
+from engine.check.failure import Failure, Kind
+from engine.check.goals import FailingRun, Goal, failing_run
+from engine.check.grading import Grading
 from engine.check.jobs import CaseJob, Job, Result, Runner, Worker, in_this_process
-from engine.check.leases import lasting_routes
-from engine.check.long_routes import NODES
+from engine.check.memory import declared_entries
 from engine.check.model import Model
 from engine.check.search import Checker
-from engine.check.stale_routes import StaleRoutes
-from engine.check.stated_limits import channel_names
 from engine.check.task import Task
 from engine.core.declare import ProtocolSpec
 from engine.core.promises import TITLES, Promise
-from engine.scenario.share_link import decode
 
 S = TypeVar("S")
 R = TypeVar("R")
 Outcome = Literal["passed", "failed", "over budget", "error", "timeout"]
 Stage = Literal["cases", "search", "budget", "shrinking"]
+LONGEST_TO_SHRINK = 1_000
+"""A case with more events overflows a large memory on three nodes. Shrinking it would take minutes, and gain little."""
 DECLARE_FIFO = (
     "In this run, a message overtakes another message on the same link. If the protocol is meant for links "
     "that keep the order, import Assumption and Promises from ringcast.declare, and declare that: "
@@ -66,22 +67,6 @@ class PromiseResult(BaseModel):
     reason: str = Field(description="why it is not promised, or which failure was excused if it is ok")
     reconstructed: bool = Field(
         default=False, description="whether the weakness is due to Ringcast's reconstruction"
-    )
-
-
-class FailingRun(BaseModel):
-    """The smallest run that was found to fail."""
-
-    kind: str
-    scenario: dict[str, Any]
-    from_s: float = Field(description="shortly before it goes wrong")
-    until_s: float = Field(description="it has gone wrong by then, or cannot be simulated further")
-    link: str = Field(description="the fragment of a share link")
-    search: str | None = Field(
-        default=None, description="the family of the search that found it; null: a random case"
-    )
-    advice: str = Field(
-        default="", description="what to declare if the run is outside the protocol's assumptions"
     )
 
 
@@ -130,6 +115,9 @@ class CheckReport(BaseModel):
     searches: list[SearchResult] = []
     assumptions: dict[str, str] = Field(
         {}, description="what the protocol assumes of the network, with the reasons"
+    )
+    goals: list[Goal] = Field(
+        [], description="all goals of an exercise; otherwise the promises that have passed or failed"
     )
 
 
@@ -187,21 +175,12 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     checker, spec = worker.checker, worker.checker.spec
     text = spec.origin.text if spec.origin else ""
     if objection := task.objection(spec):
-        return unchecked(task, "error", objection, text, spec)
+        return _refused(checker, task, objection, text)
     tally = yield from _run(worker, runner)
-    found, error, count = tally.found, tally.error, None
-    channels = channel_names(spec, task.params)
+    found, error, grading = tally.found, tally.error, None
     if tally.last is None and task.example is not None:
-        checker.stray = ""
-        at_limits = task.limits.cases(spec, task.promises, task.seed, channels, trees=task.trees)
-        for case in (task.example, *at_limits):
-            yield tally.progress("budget")
-            if failure := checker.examine(case)[0]:
-                found = Counterexample(checker.protocol, case, failure)
-                break
-        if found is None and task.budget is not None:
-            sent = budget.messages(task.example, checker.protocol, spec.promised.deliver_s)
-            count = MessageCount(sent=sent, budget=task.budget)
+        checker.stray, grading = "", Grading(checker, task, task.example)
+        found = yield from grading.at_limits(tally.progress("budget"))
         error = checker.stray
     report = unchecked(task, "passed", "", text, spec)
     report.short_cases = tally.short_cases
@@ -210,69 +189,106 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     if found is None and error:
         report.outcome, report.sentence = "error", error
         return report
-    broken = None
-    if found is not None and isinstance(tally.last, exhaustive.Job):  # its counterexample is already minimal
-        broken, report.failure = tally.last.promise, _failing_run(found)
-        report.failure.search = tally.last.family
-        if tally.searched[-1].needs_reordering:
-            report.failure.advice = DECLARE_FIFO if spec.objects is None else DECLARE_FIFO_IN_CLASS
-    elif found is not None:
-        progress = tally.progress("shrinking")
-        yield progress
-        for smaller in checker.shrinking(found):
-            found = smaller
-            yield progress
-        suspect = tally.last.promise if tally.last else Promise.QUIET
-        broken, report.failure = _broken(found, suspect), _failing_run(found)
-    report.messages, report.promises = count, _promises(checker, tally, broken)
     if found is not None:
-        report.outcome, report.sentence = "failed", checker.explained(found).sentence()
-    elif stale := (yield from _stale_route(checker, task, channels, tally.progress("budget"))):
-        report.outcome, report.sentence, report.failure = "failed", stale.failure.text, _failing_run(stale)
-    elif count is not None and count.sent > count.budget:
-        report.outcome = "over budget"
-        report.sentence = (
-            f"Every promise holds, but the exercise's scenario takes {count.sent:,} messages, "
-            f"and the budget is {count.budget:,}."
-        ) + COSTLY_ROUTES * task.leases
-    elif lasting := (yield from _lasting_routes(checker, task, channels, tally.progress("budget"))):
-        report.outcome, report.sentence = "failed", lasting
-    elif tally.doubt:
-        report.outcome, report.sentence = "error", tally.doubt
+        yield from _note_failure(report, checker, tally, found)
     else:
+        report.promises = _promises(checker, tally, None)
+        if report.goals and not tally.doubt:
+            report.goals[0].passes()
+        if grading is not None:
+            yield from _grade(report, grading, tally.progress("budget"))
+    if report.outcome == "passed" and tally.doubt:
+        report.outcome, report.sentence = "error", tally.doubt
+    elif report.outcome == "passed":
         report.sentence = _passes(report, exhaustive.left_out(name, task))
+    report.goals = report.goals or _promises_as_goals(report)
     return report
 
 
-def _stale_route(
-    checker: Checker, task: Task, channels: Sequence[str], progress: CheckProgress
-) -> Generator[CheckProgress, None, Counterexample | None]:
-    if not task.leases or task.example is None:
-        return None
-    promised, nodes = checker.spec.promised, task.limits.line or NODES
-    test = StaleRoutes(
-        checker.protocol, task.example.seed, promised.settle_s, promised.deliver_s, channels, nodes
-    )
-    for found in test.search():
-        if found is not None:
-            return found
-        yield progress
-    return None
+def _refused(checker: Checker, task: Task, objection: str, text: str) -> CheckReport:
+    """The report for an answer that an exercise does not simulate. Tables that are too large fail the goal about memory."""
+    report, most = unchecked(task, "error", objection, text, checker.spec), task.limits.memory
+    if most is not None and task.example is not None and declared_entries(checker.spec) > most:
+        failure = Failure(Kind.MEMORY, objection, 0.0, 1.0, limit=most)
+        goal = next(goal for goal in report.goals if goal.name == goals.MEMORY)
+        run = failing_run(Counterexample(checker.protocol, task.example, failure))
+        goal.fails(task.limits.objection(checker.spec), run)
+    return report
 
 
-def _lasting_routes(
-    checker: Checker, task: Task, channels: Sequence[str], progress: CheckProgress
-) -> Generator[CheckProgress, None, str]:
-    if not task.leases or task.example is None:
-        return ""
-    promised = checker.spec.promised
-    for sentence in lasting_routes(
-        task.example, checker.protocol, promised.settle_s, promised.deliver_s, channels
-    ):
-        if sentence:
-            return sentence
+def _note_failure(
+    report: CheckReport, checker: Checker, tally: _Tally, found: Counterexample
+) -> Generator[CheckProgress, None, None]:
+    """Shrink a broken promise. The other goals stay unchecked, because code that does not deliver meets them easily."""
+    if isinstance(tally.last, exhaustive.Job):  # its counterexample is already minimal
+        broken, report.failure = tally.last.promise, failing_run(found)
+        report.failure.search = tally.last.family
+        if tally.searched[-1].needs_reordering:
+            report.failure.advice = DECLARE_FIFO if checker.spec.objects is None else DECLARE_FIFO_IN_CLASS
+    else:
+        progress = tally.progress("shrinking")
         yield progress
-    return ""
+        if tally.last is not None or len(found.case.events) <= LONGEST_TO_SHRINK:
+            for smaller in checker.shrinking(found):
+                found = smaller
+                yield progress
+        suspect = tally.last.promise if tally.last else Promise.QUIET
+        broken, report.failure = _broken(found, suspect), failing_run(found)
+    report.promises = _promises(checker, tally, broken)
+    report.outcome, report.sentence = "failed", checker.explained(found).sentence()
+    if report.goals:
+        sentence = goals.wrong_delivery(found, broken, checker.spec.promised.deliver_s)
+        report.goals[0].fails(sentence, report.failure)
+
+
+def _grade(
+    report: CheckReport, grading: Grading, progress: CheckProgress
+) -> Generator[CheckProgress, None, None]:
+    """Decide the further goals of an answer that delivers. A failure outranks an exceeded budget in the outcome."""
+    task, goal = grading.task, {goal.name: goal for goal in report.goals}
+    if (cost := grading.cost) is not None and (allowed := task.budget) is not None:
+        report.messages, sentence = (
+            MessageCount(sent=cost.sent, budget=allowed),
+            goals.messages_sent(cost, allowed),
+        )
+        if cost.sent <= allowed:
+            goal[goals.BUDGET].passes(sentence)
+        else:
+            costly = budget.overspent(grading.example, grading.checker.protocol, cost, allowed)
+            goal[goals.BUDGET].fails(sentence, failing_run(costly))
+            report.outcome = "over budget"
+            report.sentence = (
+                f"Every promise holds, but the exercise's scenario takes {cost.sent:,} messages, "
+                f"and the budget is {allowed:,}."
+            ) + COSTLY_ROUTES * task.leases
+    if (full := grading.overfull) is not None:
+        report.outcome, report.sentence, report.failure = "failed", full.sentence(), failing_run(full)
+        goal[goals.MEMORY].fails(goals.memory_exceeded(full), report.failure)
+    elif task.limits.memory is not None:
+        goal[goals.MEMORY].passes()
+    if task.leases and (stale := (yield from grading.stale_route(progress))):
+        report.outcome, report.sentence, report.failure = "failed", stale.failure.text, failing_run(stale)
+        goal[goals.LEASES].fails(report.sentence.removeprefix("A stale route does not end. "), report.failure)
+    elif task.leases and report.outcome == "passed":
+        if lasting := (yield from grading.lasting_routes(progress)):
+            report.outcome, report.sentence = "failed", lasting
+            goal[goals.LEASES].fails(lasting.removeprefix("The routes are not leases. "))
+        else:
+            goal[goals.LEASES].passes()
+
+
+def _promises_as_goals(report: CheckReport) -> list[Goal]:
+    """The failed promise comes first."""
+    found = []
+    for result in report.promises:
+        goal = Goal(name=result.promise, title=f"It delivers when {result.title}.")
+        if result.state == "ok":
+            goal.passes()
+            found.append(goal)
+        elif result.state == "failed" and report.failure is not None:
+            goal.fails(f"{report.sentence} {report.failure.advice}".rstrip(), report.failure)
+            found.insert(0, goal)
+    return found
 
 
 def _run(worker: Worker, runner: Runner) -> Generator[CheckProgress, None, _Tally]:
@@ -328,6 +344,7 @@ def unchecked(
         promises=_untested(),
         exhaustive=task.exhaustive,
         assumptions={str(a): why for a, why in spec.promised.assumptions.items()} if spec else {},
+        goals=goals.goals_of(task),
     )
 
 
@@ -340,19 +357,6 @@ def finished(steps: Generator[S, None, R], on_progress: Callable[[S], None] = la
             except StopIteration as end:
                 result: R = end.value
                 return result
-
-
-def _failing_run(found: Counterexample) -> FailingRun:
-    link = found.link()
-    shared = decode(link)
-    until_s = shared.end_s or 0.0
-    return FailingRun(
-        kind=found.failure.kind,
-        scenario=found.document(),
-        from_s=max(0.0, until_s - (shared.lead_s or 0.0)),
-        until_s=until_s,
-        link=link,
-    )
 
 
 def _broken(found: Counterexample, suspect: Promise) -> Promise:

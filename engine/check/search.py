@@ -27,6 +27,7 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
 from engine.registry import protocol
+from engine.run.run import Run
 
 AFTERMATH_S = 1.0  # how long a brief case goes on after its last event
 OVERDUE_S = 30.0  # how long after its deadline a missed publication is still looked for
@@ -125,10 +126,13 @@ class Checker:
         found = Findings(_without_judges(self.spec), {Promise.QUIET, *self.promises}, model, seen)
         return _gravest(f for f in found.failures if f.kind is Kind.UNWANTED)
 
-    def examine(self, case: Case, sought: Kind | None = None) -> tuple[Failure | None, int]:
+    def examine(
+        self, case: Case, sought: Kind | None = None, on_second: Callable[[Run], None] | None = None
+    ) -> tuple[Failure | None, int]:
         """Play a case: its gravest failure, and how many deliveries it owed. Raises InvalidCase, ScenarioError.
 
         sought: only a failure of this kind is of interest. The case is given up as soon as it cannot have one.
+        on_second: called before each second of the run.
         """
         spec, model = self._spec_for(case), Model(case)
         promised, findings = spec.promised, partial(self._findings, spec, model)
@@ -146,7 +150,12 @@ class Checker:
         document = case.document(self.protocol, max(max(ends) + promised.deliver_s, case.until_s))
         domains = not self._is_judged and Promise.CORRUPTION in self.promises and sought is None
         seen = play(
-            document, guarded=case.guarded, interim=interim, domains=domains, rows=not self._is_judged
+            document,
+            guarded=case.guarded,
+            interim=interim,
+            domains=domains,
+            rows=not self._is_judged,
+            on_second=on_second,
         )
         self.stray = self.stray or seen.stray
         if seen.failure is not None:

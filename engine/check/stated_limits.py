@@ -5,13 +5,12 @@ the most subscribers and channels, the slowest links and the largest memory.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import combinations, pairwise
-from math import prod
 from typing import Any
 
 from engine.check.case import Case, Event, Link
-from engine.check.domains import own_fields
 from engine.check.generate import CHANNELS
 from engine.check.long_routes import GAP_S, long_routes
+from engine.check.memory import caches, declared_entries
 from engine.check.model import BURST
 from engine.check.networks import NAMES
 from engine.core.declare import ProtocolSpec, Role
@@ -28,7 +27,7 @@ class Limits:
 
     line: the nodes of the largest networks, which are a line, a star, and a star with a tail.
     hop_s: the longest time that a message takes over a link.
-    memory: the most entries that the tables of a node may have together.
+    memory: the most entries that the tables of a node may have together, or the attributes and timers of a class.
     has_long_routes: whether its networks include those of `long_routes`.
     """
 
@@ -38,13 +37,13 @@ class Limits:
     has_long_routes: bool = False
 
     def objection(self, spec: ProtocolSpec) -> str:
-        """A sentence about tables that are too large; empty if they are not."""
-        if self.memory is not None and spec.objects is not None:
+        """A sentence about tables that are too large, or about memory that cannot be counted; empty if all is well."""
+        if self.memory is not None and (cache := next(caches(spec), "")):
             return (
-                f"This exercise allows tables of at most {self.memory:,} entries, but the attributes of a class have no "
-                "declared size. Declare the state in a Layer, as the starting code does."
+                f"{cache} has a cache, which all nodes share, but this exercise limits the memory of each node. "
+                "Keep what a node remembers in an attribute of self."
             )
-        if self.memory is None or (entries := _entries(spec)) <= self.memory:
+        if self.memory is None or (entries := declared_entries(spec)) <= self.memory:
             return ""
         return (
             f"The tables of a node have {entries:,} entries, but this exercise allows at most {self.memory:,}. "
@@ -60,10 +59,13 @@ class Limits:
         *,
         trees: bool,
     ) -> Iterator[Case]:
-        """The cases, none of which has a fault. `trees`: no network may have a cycle."""
+        """The cases, none of which has a fault. `trees`: no network may have a cycle.
+
+        The memory of a class is known only during a run, so its cases of `overflow` are not among them.
+        """
         begin = 2 * spec.promised.settle_s  # a settling time that suits the random cases is not to fail here
-        three = tuple(NAMES[:3])
-        small = Case(seed, three, tuple(pairwise(three) if trees else combinations(three, 2)))
+        small = _small(seed, trees=trees)
+        three = small.routers
         has_bursts = Promise.BURST in promises
         if self.has_long_routes:
             yield from long_routes(seed, spec.promised.settle_s, trees=trees)
@@ -82,13 +84,20 @@ class Limits:
             if self.line is not None:
                 publishers = (nodes * LARGEST_BURST)[:LARGEST_BURST] if has_bursts else ends
                 yield self._slow(spec, replace(line, events=_events(nodes, publishers, begin, 0)))
-        if self.memory is not None:
-            gap_s = 1 / BURST
-            if self.hop_s is not None and has_bursts:
-                # A copy returns just before its publication ceases to be one of the latest LARGEST_BURST.
-                gap_s = min(gap_s, max(2 * self.hop_s / (LARGEST_BURST - 0.5), 1 / (2 * BURST)))
-            publishers = three[:1] * (_entries(spec) + 2 * LARGEST_BURST)
-            yield self._slow(spec, replace(small, events=_events(three[1:], publishers, begin, gap_s)))
+        if self.memory is not None and spec.objects is None:
+            yield self.overflow(spec, promises, seed, declared_entries(spec), trees=trees)
+
+    def overflow(
+        self, spec: ProtocolSpec, promises: Sequence[Promise], seed: int, entries: int, *, trees: bool
+    ) -> Case:
+        """A case with more publications than a node with so many entries can remember."""
+        small, gap_s = _small(seed, trees=trees), 1 / BURST
+        if self.hop_s is not None and Promise.BURST in promises:
+            # A copy returns just before its publication ceases to be one of the latest LARGEST_BURST.
+            gap_s = min(gap_s, max(2 * self.hop_s / (LARGEST_BURST - 0.5), 1 / (2 * BURST)))
+        publishers = small.routers[:1] * (entries + 2 * LARGEST_BURST)
+        events = _events(small.routers[1:], publishers, 2 * spec.promised.settle_s, gap_s)
+        return self._slow(spec, replace(small, events=events))
 
     def _slow(self, spec: ProtocolSpec, case: Case) -> Case:
         """The case on the slowest links, with more time to settle and to deliver."""
@@ -139,8 +148,6 @@ def _events(
     )
 
 
-def _entries(spec: ProtocolSpec) -> int:
-    """The entries of a node's own tables. An axis whose size depends on the network counts as 1."""
-    sizes = {p.name: p.default for p in spec.all_params() if isinstance(p.default, int)}
-    tables = (f.axes for _, f in own_fields(spec) if f.axes)
-    return sum(prod(int(axis) if axis.isdigit() else sizes.get(axis, 1) for axis in axes) for axes in tables)
+def _small(seed: int, *, trees: bool) -> Case:
+    three = tuple(NAMES[:3])
+    return Case(seed, three, tuple(pairwise(three) if trees else combinations(three, 2)))

@@ -9,8 +9,10 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from math import inf
 
+from engine.check.budget import cost_from
 from engine.check.failure import EXPECTED, Kind
 from engine.check.findings import CALM_S, wrongly
+from engine.check.memory import MemoryWatch
 from engine.check.play import Delivery, Observed, play
 from engine.core.errors import ScenarioError
 from engine.run.deliveries import Publication
@@ -57,9 +59,12 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
     if expect is None:
         return None
     runs: list[Run] = []
+    watch = MemoryWatch(expect.at_most) if expect.what == "memory" and expect.at_most is not None else None
 
     def look(run: Run) -> None:
         runs[:] = [run]
+        if watch is not None:
+            watch.on_second(run)
         check_time()
 
     document = as_document(scenario) | {"duration_s": max(expect.by_s, BEFORE_S)}
@@ -67,6 +72,10 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
         document, guarded=expect.what == "locality", on_second=look, check_time=check_time, as_shown=True
     )
     found = _outcome(expect, runs[0], seen, check_time)
+    if not found.fails and watch is not None:
+        watch.count()
+        if (full := watch.failure) is not None:
+            found = Verdict(True, full.t, full.node, found.should, f"A{full.text[1:]}.")
     if found.fails and runs[0].broken_assumption():
         return replace(found, happened=f"{found.happened} {OUTSIDE_FIFO}")
     return found
@@ -107,6 +116,8 @@ def _in_general(expect: Expectation) -> str:
         "correct": f"Every layer should be correct at {expect.by_s:g} s.",
         "locality": SHOULD[Kind.NOT_LOCAL],
         "no-error": "The run should have no error and no message storm.",
+        "memory": "The memory of a node should be limited.",
+        "budget": "The nodes should send few messages.",
     }[expect.what]
 
 
@@ -117,6 +128,8 @@ def _verdicts(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
         yield from _unwanted(expect, run, seen)
     elif expect.what == "no-route":
         yield from _stale(expect, run)
+    elif expect.what == "budget":
+        yield from _costly(expect, run)
     elif expect.what in ("delivery", "judged-delivery"):
         arrivals: defaultdict[tuple[str, int], list[Delivery]] = defaultdict(list)
         for delivery in seen.deliveries:
@@ -189,6 +202,13 @@ def _stale(expect: Expectation, run: Run) -> Iterator[Verdict]:
             if v != p.node and (expect.node == node or (expect.node is None and not p.expected)):
                 should = f"No route should lead to node {name} any more, so it should not be sent {_named(run, p)}."
                 yield Verdict(True, expect.by_s, node, should, f"The publication still reaches node {name}.")
+
+
+def _costly(expect: Expectation, run: Run) -> Iterator[Verdict]:
+    if expect.at_most is not None and run.publications:
+        cost = cost_from(run.publications[0].t, as_document(run.scenario))
+        should = f"The nodes should send at most {expect.at_most:,} messages from {cost.begin:g} s to {cost.end:g} s."
+        yield Verdict(cost.sent > expect.at_most, expect.by_s, None, should, f"They send {cost.sent:,}.")
 
 
 def _wrong_layers(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:

@@ -125,6 +125,9 @@ class NodeObjects(Protocol):
     def count_values(self, st: Any, v: int) -> int:
         """How many single values the attributes of node v hold. A publication has three."""
 
+    def entries(self, st: Any, v: int, most: int) -> dict[str, int]:
+        """The memory of node v in entries of a declared table, by where they are. Counting stops above `most`."""
+
     def saved(self, node: Any) -> str:
         """An entry of the field `node` as text. Raises ProtocolBug."""
 

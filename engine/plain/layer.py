@@ -13,6 +13,7 @@ from engine.layers import neighbourhood
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hello
 from engine.plain.calls import call_of
+from engine.plain.entries import entries_of
 from engine.plain.held import count_values, publications_held
 from engine.plain.messages import Signature
 from engine.plain.own_code import OwnCode
@@ -51,6 +52,7 @@ class Objects:
         senders = {x.method.__name__: _sender(x) for x in signatures}
         self._recipients: Any = type("Recipients", (Recipients,), {"__slots__": (), **senders})
         self._saver = Saver(own, [self._recipients])
+        self._names = {name for code in own.codes for name in code.co_names}
 
     def on_start(self, st: Any, net: Any, v: int, j: int, m: Start) -> None:
         """Give node v a new object, and start it."""
@@ -90,6 +92,10 @@ class Objects:
 
     def count_values(self, st: Any, v: int) -> int:
         return count_values(self.variables(st, v).values())
+
+    def entries(self, st: Any, v: int, most: int) -> dict[str, int]:
+        node = st.own.node[v]
+        return {} if node == 0 else entries_of(node, self._names.union(dir(self.cls)), most)
 
     def saved(self, node: Any) -> str:
         return self._saver.saved(node) if isinstance(node, Protocol) else ""

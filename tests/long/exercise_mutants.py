@@ -1,4 +1,4 @@
-"""One-line mutants of the solutions of the exercises, and the grader's verdicts on them.
+"""One-line mutants of the declared solutions of the exercises, and the grader's verdicts on them.
 
     python -m tests.long.exercise_mutants [EXERCISE…]
 
@@ -14,12 +14,13 @@ from engine import registry
 from engine.check.report import check
 from engine.plugins import load
 from engine.plugins.parts import own_functions
+from tests.backend.lessons.test_exercises import code
 from tests.long.mutants import mutants_of
 
 
 def mutants(exercise):
     """The text of each mutant, by its name."""
-    text = lessons.exercise(exercise).code["solution"].text
+    text = code(exercise, "solution")
     spec = load.from_source("solution.py", text, registry.BUILT_IN.values())[-1]
     spans = {
         x.name: (x.lineno - 1, x.end_lineno) for x in ast.parse(text).body if isinstance(x, ast.FunctionDef)

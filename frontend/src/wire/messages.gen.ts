@@ -166,6 +166,8 @@ export interface CheckReport {
   searches: SearchResult[];
   /** what the protocol assumes of the network, with the reasons */
   assumptions: Record<string, string>;
+  /** all goals of an exercise; otherwise the promises that have passed or failed */
+  goals: Goal[];
 }
 
 /** The progress of a check. The check has finished when it has a report. */
@@ -683,6 +685,18 @@ export interface GeoOrigin {
   longitude: number;
   /** the nodes lie on a globe instead of a flat map, and z is measured from the centre of the Earth */
   globe: boolean;
+}
+
+/** One thing that the code must achieve. It has passed only if all its tests were made. */
+export interface Goal {
+  /** in an exercise: delivery, budget, memory or leases; otherwise a promise */
+  name: string;
+  title: string;
+  state: 'passed' | 'failed' | 'not checked';
+  /** what went wrong, or what was measured */
+  sentence: string;
+  /** a run that shows the failure */
+  failure: FailingRun | null;
 }
 
 /** What followed power-on, or a fault. */

@@ -28,7 +28,7 @@ export const SHAPES = {
 
   CheckProgress: {"stage": {"is": ["cases", "search", "budget", "shrinking"]}, "done": "number", "total": "number", "states": "number"},
 
-  CheckReport: {"version": {"is": [1]}, "ringcast": "string", "outcome": {"is": ["passed", "failed", "over budget", "error", "timeout"]}, "sentence": "string", "protocol": {"any": ["string", "null"]}, "title": {"any": ["string", "null"]}, "sha256": {"any": ["string", "null"]}, "exercise": {"any": ["string", "null"]}, "seed": "number", "cases": "number", "promises": {"list": "PromiseResult"}, "failure": {"any": ["FailingRun", "null"]}, "messages": {"any": ["MessageCount", "null"]}, "short_cases": "number", "exhaustive": "boolean", "searches": {"list": "SearchResult"}, "assumptions": {"map": "string"}},
+  CheckReport: {"version": {"is": [1]}, "ringcast": "string", "outcome": {"is": ["passed", "failed", "over budget", "error", "timeout"]}, "sentence": "string", "protocol": {"any": ["string", "null"]}, "title": {"any": ["string", "null"]}, "sha256": {"any": ["string", "null"]}, "exercise": {"any": ["string", "null"]}, "seed": "number", "cases": "number", "promises": {"list": "PromiseResult"}, "failure": {"any": ["FailingRun", "null"]}, "messages": {"any": ["MessageCount", "null"]}, "short_cases": "number", "exhaustive": "boolean", "searches": {"list": "SearchResult"}, "assumptions": {"map": "string"}, "goals": {"list": "Goal"}},
 
   CheckState: {"progress": "CheckProgress", "report": {"any": ["CheckReport", "null"]}, "open": {"any": ["NewSession", "null"]}, "mistake": {"any": ["Mistake", "null"]}},
 
@@ -125,6 +125,8 @@ export const SHAPES = {
   GalleryCard: {"name": "string", "title": "string", "summary": "string", "picture": {"any": ["Thumbnail", "null"]}, "description": "string", "rules": "string", "code": "string"},
 
   GeoOrigin: {"latitude": "number", "longitude": "number", "globe": "boolean"},
+
+  Goal: {"name": "string", "title": "string", "state": {"is": ["passed", "failed", "not checked"]}, "sentence": "string", "failure": {"any": ["FailingRun", "null"]}},
 
   HealingFigures: {"t": "number", "cause": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "healed": {"any": ["boolean", "null"]}, "promised": {"any": ["boolean", "null"]}, "seconds": "number", "final": "boolean", "pending": "number", "expected": "number", "delivered": "number"},
 

@@ -11,8 +11,9 @@ from backend import lessons
 from backend.cli import main
 from backend.lessons.exercise_file import ExerciseFile, read_lesson, without_solution
 from engine.core.errors import ScenarioError
+from tests.backend.lessons.test_exercises import DECLARED
 
-TEXT = (lessons.FOLDER / "exercises" / "01-write-flooding.md").read_text("utf-8")
+TEXT = (DECLARED / "01-write-flooding.md").read_text("utf-8")
 START, SOLUTION = (code.text for code in ExerciseFile("x.md", TEXT).code.values())
 
 

@@ -1,4 +1,4 @@
-"""The four exercises, judged on right and wrong answers."""
+"""The four exercises, judged on right and wrong answers in the declared style."""
 
 import ast
 from dataclasses import replace
@@ -22,6 +22,7 @@ from ringcast import declare
 from tests.engine.support import long_unless
 
 FLOOD, ONCE, RULE, LEASES = NAMES = ["write-flooding", "stop-duplicates", "mend-the-rule", "add-leases"]
+DECLARED = Path(__file__).with_name("declared")
 NOTE = "st.flood.notes[v][m.publication % 256]"
 AT = "st.flood.at[v][m.publication % 256]"
 COUNT_DOWN = "            if st.routes.behind[v][c][j] > 0:\n                st.routes.behind[v][c][j] -= 1\n"
@@ -51,9 +52,19 @@ BITS = (
 pytestmark = pytest.mark.usefixtures("own_registry")
 
 
+@cache
+def declared(name):
+    """The exercise with code in the declared style. Drafts of the flooding exercises began with the code in DECLARED."""
+    earlier = next(DECLARED.glob(f"*{name}.md"), None)
+    return ExerciseFile(earlier.name, earlier.read_bytes()) if earlier else lessons.exercise(name)
+
+
 def code(name, part, *edits):
     """Its start or solution. `edits` are in turn a text and what replaces it."""
-    text = lessons.exercise(name).code[part].text
+    return edited(declared(name).code[part].text, *edits)
+
+
+def edited(text, *edits):
     for old, new in zip(edits[::2], edits[1::2], strict=True):
         assert old in text
         text = text.replace(old, new)
@@ -129,6 +140,7 @@ def test_the_start_of_the_leases_fails_only_by_corruption():
 def test_the_solution_passes(name):
     report, task = graded_in_full(name, code(name, "solution")), lessons.exercise(name).task
     assert report.outcome == "passed", report.sentence
+    assert {goal.state for goal in report.goals} == {"passed"}
     assert {one.promise for one in report.promises if one.state == "ok" and one.deliveries} == {
         *task.promises
     }
@@ -211,7 +223,7 @@ OTHER_SOLUTIONS = {
         "st.routes.behind[v][m.channel][j] > 0", "0 <= net.now() - st.routes.behind[v][m.channel][j] < 6",
     ),
 }  # fmt: skip
-SAMPLE_OF_SOLUTIONS = ("a draft before the answer", "broadcasts that name where they came from", "no hellos")
+SAMPLE_OF_SOLUTIONS = ("a draft before the answer", "no hellos")
 """A right answer goes through every case of the check, so `./test all` grades only these in full."""
 
 
@@ -430,6 +442,7 @@ WRONG = {
 }  # fmt: skip
 
 
+GOAL_OF = {OVER: "budget", STALE: "leases", "not leases": "leases"}
 LONG_TO_SHRINK = "drops duplicates when they arrive"
 """Its message storm takes minutes to shrink. Other wrong answers cause storms on smaller networks."""
 
@@ -441,6 +454,13 @@ def test_a_wrong_answer_is_told_why(title):
     report = graded(name, code(name, *rest))
     assert report.outcome != "passed"
     assert words in report.sentence
+    failed = [goal for goal in report.goals if goal.state == "failed"]
+    if report.outcome == "error":
+        assert {goal.state for goal in report.goals} == {"not checked"}
+    else:
+        assert [goal.name for goal in failed][-1] == GOAL_OF.get(words, "delivery")
+        # No scenario can block the renewals.
+        assert all(goal.failure for goal in failed) == (words != "not leases")
 
 
 @pytest.mark.long
@@ -454,7 +474,7 @@ def test_a_wrong_lease_is_told_why_after_all_random_cases(title):
 
 @pytest.mark.parametrize("name", NAMES)
 @pytest.mark.parametrize("part", ["start", "solution"])
-def test_an_exercise_imports_only_from_one_module(name, part):
+def test_declared_code_imports_only_from_one_module(name, part):
     imports = [x for x in ast.walk(ast.parse(code(name, part))) if isinstance(x, ast.Import | ast.ImportFrom)]
     assert {getattr(x, "module", None) for x in imports} == {"ringcast.declare"}
     assert {alias.name for x in imports for alias in x.names} <= set(declare.__all__)

@@ -5,7 +5,6 @@ from itertools import count
 
 import pytest
 
-from backend import lessons
 from engine import registry
 from engine.check.verdict import verdict
 from engine.core.errors import PluginError
@@ -14,6 +13,7 @@ from engine.plugins.editor_advice import IN_EDITOR
 from engine.plugins.starting_point import copy_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.backend.lessons.test_exercises import declared
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE
 from tests.engine.support import long_unless
 
@@ -490,17 +490,17 @@ def test_an_error_does_not_name_the_class_of_net(sandbox, rule, detail):
     ],
 )
 def test_the_parameters_of_a_helper_may_be_nodes_or_slots(sandbox, helper):
-    text = lessons.exercise("write-flooding").code["solution"].text
+    text = declared("write-flooding").code["solution"].text
     assert sandbox.load(f"{text}\n\n{helper}")["mistake"] is None
 
 
 def test_the_sender_is_not_compared_with_a_slot(sandbox):
-    text = lessons.exercise("write-flooding").code["solution"].text
+    text = declared("write-flooding").code["solution"].text
     mistake = sandbox.load(text.replace("k != j", "k != net.sender(v, j)"))["mistake"]
     assert mistake["message"] == "k is a slot, but it is compared with the node net.sender(v, j)"
 
 
 def test_the_neighbour_at_a_slot_is_not_a_slot(sandbox):
-    text = lessons.exercise("write-flooding").code["solution"].text
+    text = declared("write-flooding").code["solution"].text
     mistake = sandbox.load(text.replace("unicast(v, k, m)", "unicast(v, st.hood.peer[v][k], m)"))["mistake"]
     assert mistake["message"].startswith("st.hood.peer[v][k] is a node")

@@ -27,6 +27,14 @@ LONG = {
     *(OTHER_SOLUTIONS.keys() - {"a draft before the answer"}),
     *(title for title, answer in WRONG.items() if answer[0] in (STALE, "not leases")),
     *(LONG_TO_SHRINK, "never clears a flag", "remembers channels", "corrects only the beginning of a part"),
+    *("solution of mend-the-rule", "solution of write-flooding", "forgets a publication too soon"),
+    *("sends into every branch", "calls its publications something else, and sends them into every branch"),
+    *(
+        "remembers sixteen numbers",
+        "sends only one copy",
+        "forgets that the ring wraps round",
+        "a lower hop limit",
+    ),
 } - {"renews, but never forgets", "repeats its whole table"}
 """These answers take long to grade, and another answer gets the same kind of report."""
 
@@ -44,11 +52,18 @@ def test_the_reports_are_equal(sandbox, title):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("name", NAMES[:2])
+def test_the_reports_on_a_class_are_equal(sandbox, name):
+    text = lessons.exercise(name).code["start"].text
+    assert in_editor(sandbox, usual_form(name), text) == graded(name, text).model_dump(mode="json")
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "title",
     [
         "sends for the other nodes",
-        "forgets a publication too soon",
+        pytest.param("forgets a publication too soon", marks=pytest.mark.long),
         pytest.param("never clears a flag", marks=pytest.mark.long),
     ],
 )

@@ -14,7 +14,6 @@ from engine.check.exhaustive.referee import Referee, Setting
 from engine.check.failure import Kind
 from engine.check.report import check, finished
 from engine.check.search import Checker
-from engine.check.stated_limits import Limits
 from engine.check.task import Task
 from engine.check.verdict import verdict
 from engine.core.errors import PluginError, ScenarioError
@@ -295,8 +294,7 @@ def test_cases_about_corruption_call_the_method(neighbours):
         assert Checker(loaded(source), [Promise.CORRUPTION]).search([number]).failure.kind is Kind.RAISES
 
 
-@pytest.mark.parametrize("demand", [{"promises": (Promise.CORRUPTION,)}, {"limits": Limits(memory=100)}])
-def test_a_class_cannot_evade_an_exercise_about_declared_state(demand):
-    report = report_of(FLOOD + FORGETS, times=Promises(), **demand)
+def test_a_class_cannot_evade_an_exercise_about_corruption():
+    report = report_of(FLOOD + FORGETS, times=Promises(), promises=(Promise.CORRUPTION,))
     assert report.outcome == "error"
     assert report.sentence.endswith("Declare the state in a Layer, as the starting code does.")

@@ -1,0 +1,127 @@
+"""The result of a check goal by goal, in a student's words. The goals of an exercise follow from its task."""
+
+from collections.abc import Sequence
+from typing import Any, Literal
+
+from pydantic import BaseModel, Field
+
+from engine.check.budget import Cost
+from engine.check.counterexample import Counterexample
+from engine.check.failure import Kind
+from engine.check.task import Task
+from engine.core.promises import TITLES, Promise
+from engine.scenario.share_link import decode
+
+DELIVERY, BUDGET, MEMORY, LEASES = "delivery", "budget", "memory", "leases"
+_WITHOUT_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
+_MOST_NAMED_FAULTS = 3
+
+
+class FailingRun(BaseModel):
+    """The smallest run that was found to fail."""
+
+    kind: str
+    scenario: dict[str, Any]
+    from_s: float = Field(description="shortly before it goes wrong")
+    until_s: float = Field(description="it has gone wrong by then, or cannot be simulated further")
+    link: str = Field(description="the fragment of a share link")
+    search: str | None = Field(
+        default=None, description="the family of the search that found it; null: a random case"
+    )
+    advice: str = Field(
+        default="", description="what to declare if the run is outside the protocol's assumptions"
+    )
+
+
+class Goal(BaseModel):
+    """One thing that the code must achieve. It has passed only if all its tests were made."""
+
+    name: str = Field(description="in an exercise: delivery, budget, memory or leases; otherwise a promise")
+    title: str
+    state: Literal["passed", "failed", "not checked"] = "not checked"
+    sentence: str = Field(default="", description="what went wrong, or what was measured")
+    failure: FailingRun | None = Field(default=None, description="a run that shows the failure")
+
+    def passes(self, sentence: str = "") -> None:
+        """Note that all tests of this goal have passed."""
+        self.state, self.sentence = "passed", sentence
+
+    def fails(self, sentence: str, failure: FailingRun | None = None) -> None:
+        """Note a failure."""
+        self.state, self.sentence, self.failure = "failed", sentence, failure
+
+
+def failing_run(found: Counterexample) -> FailingRun:
+    """The counterexample as a part of a report."""
+    link = found.link()
+    shared = decode(link)
+    until_s = shared.end_s or 0.0
+    return FailingRun(
+        kind=found.failure.kind,
+        scenario=found.document(),
+        from_s=max(0.0, until_s - (shared.lead_s or 0.0)),
+        until_s=until_s,
+        link=link,
+    )
+
+
+def goals_of(task: Task) -> list[Goal]:
+    """The goals of an exercise, not yet checked. Any other task has none."""
+    if task.times is None:
+        return []
+    faults = [TITLES[promise] for promise in task.promises if promise not in _WITHOUT_FAULTS]
+    when = "after faults" if len(faults) > _MOST_NAMED_FAULTS else f"after {_listed(faults, 'or')}"
+    titles = {
+        DELIVERY: f"Every subscriber gets each publication exactly once{f', also {when}' * bool(faults)}."
+    }
+    if task.budget is not None:
+        titles[BUDGET] = "The nodes send few messages."
+    if task.limits.memory is not None:
+        titles[MEMORY] = "A node's memory is limited."
+    if task.leases:
+        titles[LEASES] = "A route ends unless it is renewed."
+    return [Goal(name=name, title=title) for name, title in titles.items()]
+
+
+def wrong_delivery(found: Counterexample, broken: Promise, deliver_s: float) -> str:
+    """What goes wrong, and the circumstances that it takes. These name the limit that the code does not meet."""
+    case, failure = found.case, found.failure
+    what = {
+        Kind.MISSED: f"A subscriber does not get a publication within {case.deliver_s or deliver_s:g} s",
+        Kind.TWICE: "A subscriber gets a publication more than once",
+        Kind.UNWANTED: "A node delivers something that it has not subscribed to",
+        Kind.STORM: "The messages do not die down",
+    }.get(failure.kind)
+    if what is None:  # the text names the line
+        return f"{failure.text[0].upper()}{failure.text[1:].rstrip('.')}."
+    made = sum(event["do"] == "publish" and event["t"] <= failure.end_s for event in case.events)
+    size = len(case.nodes)
+    parts = [f"{what} in a network of {size} node{'s' * (size > 1)}"]
+    if case.delay_s is not None:
+        parts.append(f"where a hop takes {case.delay_s:g} s")
+    if made > 1:
+        parts.append(f"with {made:,} publications")
+    if broken not in (Promise.QUIET, Promise.BURST):
+        parts.append(f"after {TITLES[broken]}")
+    return f"{', '.join(parts)}."
+
+
+def messages_sent(cost: Cost, budget: int) -> str:
+    """The cost of the exercise's scenario. If it is too high, the sentence says which messages cause it."""
+    if cost.sent <= budget:
+        return f"They send {cost.sent:,} in this scenario, and {budget:,} are allowed."
+    kinds = _listed([f"{count:,} {name}" for name, count in cost.by_name.most_common()], "and")
+    detail = f" ({kinds})" if len(cost.by_name) > 1 and cost.by_name.total() == cost.sent else ""
+    return f"They send {cost.sent:,} in this scenario{detail}, but only {budget:,} are allowed."
+
+
+def memory_exceeded(found: Counterexample) -> str:
+    """When a node holds too much, and where."""
+    failure = found.failure
+    made = sum(event["do"] == "publish" and event["t"] <= failure.t for event in found.case.events)
+    when = f"After {made:,} publication{'s' * (made > 1)}" if made else "Before the first publication"
+    return f"{when}, a node holds {failure.text.partition(' holds ')[2]}."
+
+
+def _listed(items: Sequence[str], word: str) -> str:
+    return f" {word} ".join(filter(None, (", ".join(items[:-1]), *items[-1:])))

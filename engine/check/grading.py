@@ -1,0 +1,103 @@
+"""The tests that an exercise adds to the random cases: its scenario, its stated limits, its budget and its leases."""
+
+from collections.abc import Generator, Iterator
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import TypeVar
+
+from engine.check import budget
+from engine.check.case import Case
+from engine.check.counterexample import Counterexample
+from engine.check.leases import lasting_routes
+from engine.check.long_routes import NODES
+from engine.check.memory import MemoryWatch
+from engine.check.search import Checker
+from engine.check.stale_routes import StaleRoutes
+from engine.check.stated_limits import channel_names
+from engine.check.targeted import FEWEST
+from engine.check.task import Task
+
+P = TypeVar("P")
+T = TypeVar("T")
+
+
+@dataclass
+class Grading:
+    """The tests of one answer. Each generator yields `progress` after a short step. They raise ScenarioError.
+
+    `cost` and `overfull` are known after `at_limits` has found no failure. `overfull`: a node holds too many entries.
+    """
+
+    checker: Checker
+    task: Task
+    example: Case
+    cost: budget.Cost | None = None
+    overfull: Counterexample | None = None
+
+    def at_limits(self, progress: P) -> Generator[P, None, Counterexample | None]:
+        """The first failure in the scenario, or at the limits that the exercise states."""
+        checker, task, spec = self.checker, self.task, self.checker.spec
+        channels = channel_names(spec, task.params)
+        for case in (
+            self.example,
+            *task.limits.cases(spec, task.promises, task.seed, channels, trees=task.trees),
+        ):
+            yield progress
+            if failure := checker.examine(case)[0]:
+                return Counterexample(checker.protocol, case, failure)
+        if spec.objects is not None and (most := task.limits.memory) is not None:
+            for case, watch in self._series(most):
+                yield progress
+                if failure := checker.examine(case, on_second=watch.on_second)[0]:
+                    return Counterexample(checker.protocol, case, failure)
+                watch.count()
+                if watch.failure is not None:
+                    self.overfull = Counterexample(checker.protocol, case, watch.failure)
+                    break
+        if task.budget is not None:
+            self.cost = budget.cost(self.example, checker.protocol, spec.promised.deliver_s)
+        return None
+
+    def _series(self, most: int) -> Iterator[tuple[Case, MemoryWatch]]:
+        """Cases with more publications than a class has entries, as for declared tables. Each must be run with its watch.
+
+        The entries are known only after a run, so the series get longer until the memory has stopped growing.
+        """
+        task = self.task
+        overflow = partial(
+            task.limits.overflow, self.checker.spec, task.promises, task.seed, trees=task.trees
+        )
+        entries, watch = min(FEWEST, most), MemoryWatch(most)
+        yield overflow(entries), watch
+        if watch.peak > entries:
+            # Endless growth usually shows on two nodes without subscribers, which is much faster to simulate and to show.
+            full, earlier, watch = overflow(most), watch.peak, MemoryWatch(most)
+            events = tuple(event for event in full.events if event["do"] == "publish")
+            yield replace(full, routers=full.routers[:2], links=full.links[:1], events=events), watch
+            watch.peak = max(watch.peak, earlier)
+        while watch.peak > entries:
+            entries, watch = min(most, max(2 * entries, watch.peak)), MemoryWatch(most)
+            yield overflow(entries), watch
+
+    def stale_route(self, progress: P) -> Generator[P, None, Counterexample | None]:
+        """A route that outlives its subscriber."""
+        spec, nodes = self.checker.spec, self.task.limits.line or NODES
+        times = spec.promised.settle_s, spec.promised.deliver_s
+        channels = channel_names(spec, self.task.params)
+        test = StaleRoutes(self.checker.protocol, self.example.seed, *times, channels, nodes)
+        return _first(test.search(), progress)
+
+    def lasting_routes(self, progress: P) -> Generator[P, None, str | None]:
+        """A sentence about routes that do not end when their renewals are blocked."""
+        spec = self.checker.spec
+        times = spec.promised.settle_s, spec.promised.deliver_s
+        channels = channel_names(spec, self.task.params)
+        return _first(lasting_routes(self.example, self.checker.protocol, *times, channels), progress)
+
+
+def _first(results: Iterator[T | None], progress: P) -> Generator[P, None, T | None]:
+    for result in results:
+        if result:
+            return result
+        yield progress
+    return None

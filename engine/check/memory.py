@@ -1,0 +1,72 @@
+"""The memory of a node, for an exercise that limits it.
+
+Declared tables have a size that is known before the run. The attributes of a class can grow, so they are counted
+during a run.
+"""
+
+from collections.abc import Iterator
+from math import prod
+
+from engine.check.domains import own_fields
+from engine.check.failure import Failure, Kind
+from engine.core.declare import ProtocolSpec
+from engine.core.source import global_names
+from engine.run.run import Run
+
+ENTRIES_PER_S = 256
+"""Counting takes time, so a node with more entries than this is counted less often than once a second."""
+
+
+def declared_entries(spec: ProtocolSpec) -> int:
+    """The entries of a node's own tables. An axis whose size depends on the network counts as 1."""
+    sizes = {p.name: p.default for p in spec.all_params() if isinstance(p.default, int)}
+    tables = (f.axes for _, f in own_fields(spec) if f.axes)
+    return sum(prod(int(axis) if axis.isdigit() else sizes.get(axis, 1) for axis in axes) for axes in tables)
+
+
+def caches(spec: ProtocolSpec) -> Iterator[str]:
+    """The functions of a class's code that `functools.cache` has given a memory outside the nodes."""
+    classes, functions = (spec.objects.classes, spec.objects.functions) if spec.objects else ((), ())
+    named = [item for cls in classes for item in vars(cls).items()]
+    named += [(x, f.__globals__.get(x)) for f in functions for x in sorted(global_names(f.__code__))]
+    return (name for name, value in named if hasattr(getattr(value, "__func__", value), "cache_info"))
+
+
+class MemoryWatch:
+    """Counts the entries of the nodes of one run, until a node has more than `most`.
+
+    `peak` is the largest count so far, and `failure` describes the first count that was too large.
+    """
+
+    def __init__(self, most: int) -> None:
+        self.most, self.peak = most, 0
+        self.failure: Failure | None = None
+        self._run: Run | None = None
+        self._next_s = 0.0
+
+    def on_second(self, run: Run) -> None:
+        """To be called before each second of the run."""
+        self._run = run
+        if run.now >= self._next_s:
+            self.count()
+            # Near the limit, frequent counts show the moment at which it is exceeded.
+            self._next_s = run.now + min(self.peak, 16 * (self.most - self.peak)) // ENTRIES_PER_S
+
+    def count(self) -> None:
+        """Count now. To be called once more when the run has ended."""
+        if (run := self._run) is None or self.failure is not None:
+            return
+        sim = run.simulation.interpreted().sim
+        objects = sim.spec.objects
+        for v, node in enumerate(run.network.ids):
+            held = (
+                objects.entries(sim.st, v, self.most)
+                if objects
+                else {"its tables": declared_entries(sim.spec)}
+            )
+            self.peak = max(self.peak, total := sum(held.values()))
+            if total > self.most:
+                largest = max(held, key=held.__getitem__)
+                text = f"at {run.now:g} s {node} holds more than {self.most:,} entries, most of them in {largest}"
+                self.failure = Failure(Kind.MEMORY, text, run.now, run.now, node, limit=self.most)
+                return
