@@ -1,5 +1,6 @@
 /** An exercise, solved as a student would. */
-import { PYTHON_MS, withoutPython } from './editor.ts'
+import { readFileSync } from 'node:fs'
+import { PYTHON_MS, codeField, fileMenu, withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, live, newRun, showDetails, until } from './page.ts'
 import { findNode } from './palette.ts'
@@ -14,21 +15,27 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await page.goto('/')
   await live(page)
   const panel = await openLesson(page, 'Write flooding')
-  const code = page.getByTestId('editor').locator('.cm-content')
+  const code = codeField(page)
   await expect(code).toContainText('Flooding on a network without cycles')
-  await expect(panel).not.toContainText('must pass the publication on')
+  await expect(panel).not.toContainText('must also pass it on')
   await panel.getByRole('button', { name: 'Show a hint' }).click()
-  await expect(panel).toContainText('must pass the publication on')
+  await expect(panel).toContainText('must also pass it on')
 
-  const check = page.getByRole('region', { name: 'Check' })
-  const start = check.getByRole('button', { name: 'Check' })
+  const editor = page.getByTestId('editor')
+  const check = panel.getByRole('region', { name: 'Check' })
+  const start = editor.getByRole('button', { name: 'Check', exact: true })
+  const search = check.getByRole('button', { name: 'Search exhaustively' })
   await start.click()
-  await check.getByRole('button', { name: 'Cancel' }).click()
-  await expect(check.getByRole('progressbar')).toBeHidden()
+  await editor.getByRole('button', { name: 'Cancel' }).click()
+  await expect(check).toBeHidden()
   await start.click()
-  await expect(check).toContainText('Broken promise: delivery when', { timeout: PYTHON_MS })
-  await expect(check).toContainText(/In the network .–., .–.: .* does not get what . publishes on . at 8 s\./)
-  await check.getByRole('button', { name: 'Open the smallest failing run' }).click()
+  await expect(check.getByRole('heading')).toHaveText('Not yet: 0 of 2 goals', { timeout: PYTHON_MS })
+  await expect(check.getByRole('listitem')).toHaveText([
+    /exactly once\.\s+A subscriber does not get a publication within 1 s in a network of 3 nodes\./,
+    /few messages\.\s+Not checked yet\./,
+  ])
+  await expect(search).toBeHidden()
+  await check.getByRole('button', { name: 'Show me' }).click()
   await expect(page).toHaveTitle(/Counterexample: missed/)
   await expect(page.getByTestId('verdict')).toContainText(
     /Node . should deliver what . publishes at 8 s exactly once\.\s+Node . has not delivered it/,
@@ -52,38 +59,29 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
 
   await code.click()
   await page.keyboard.press('ControlOrMeta+End')
-  const passOn = [
-    'def pass_on(st, net, v, j, m):',
-    '    on_pub(st, net, v, j, m)',
-    '    for k in slots(st, v):',
-    '        if k != j:',
-    '            net.unicast(v, k, m)',
-    'FLOOD.on[Pub] = pass_on',
-  ]
-  await page.keyboard.insertText(`${passOn.join('\n')}\n`)
-  await expect(check).toContainText('The code has changed since this check.')
+  await page.keyboard.insertText('        for peer in self.neighbours - {sender}: self.to(peer).flood(p)\n')
+  await expect(check).toContainText('You have changed the code since this check.')
   await start.click()
-  await expect(check.getByRole('status')).toHaveText('Solved', { timeout: PYTHON_MS })
+  await expect(check.getByRole('heading')).toHaveText('Solved', { timeout: PYTHON_MS })
+  await expect(check.getByRole('img', { name: 'passed' })).toHaveCount(2)
   // Two publications over six links, and a hello of seven nodes in each of three seconds.
-  await expect(check.getByRole('listitem')).toHaveText([
-    'Nothing fails',
-    'Many publish at once',
-    'Subscribers come and go',
-    '33 of at most 40 messages',
-  ])
+  await expect(check).toContainText('They send 33 in this scenario, and 40 are allowed.')
+  await expect(check.getByRole('button', { name: 'Next exercise' })).toBeInViewport()
   await check.getByRole('combobox', { name: 'Largest networks' }).selectOption('up to 3 nodes')
-  await check.getByRole('button', { name: 'Search exhaustively' }).click()
-  await expect(check).toContainText(/\d+ of \d+ parts searched/)
-  await check.getByText(/^All networks \(2 to 3 nodes\): [\d,]+ cases/).click({ timeout: PYTHON_MS })
+  await search.click()
+  await expect(check).toContainText(/All networks\s*\(2 to 3 nodes\): [\d,]+ cases/, { timeout: PYTHON_MS })
+  await check.getByText('Details').click()
   await expect(check.getByText(/^Covered: Every tree of up to 3 nodes/)).toBeVisible()
-  await panel.getByRole('button', { name: 'Run the scenario' }).click()
+  await editor.getByRole('button', { name: 'Run', exact: true }).click()
   await expect(page).toHaveTitle(/Exercise: write flooding/)
 
   await withoutPython(page.context())
   await page.reload()
   await expect(panel).toContainText('Your best answer so far needed 33 messages.')
-  await expect(page.getByTestId('editor').getByRole('button', { name: 'Reset' })).toBeEnabled()
-  await panel.getByRole('button', { name: 'Exercise 1 of 4' }).click()
+  await expect(code).toContainText('self.neighbours - {sender}')
+  await panel.getByRole('button', { name: 'Next exercise' }).click()
+  await expect(code).toContainText('Flooding on any network')
+  await panel.getByRole('button', { name: 'Exercise 2 of 4' }).click()
   await expect(page.getByRole('listitem').filter({ hasText: 'Write flooding' })).toContainText('33 messages')
 })
 
@@ -108,23 +106,34 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   await expect((await showDetails(page)).getByRole('table')).toBeVisible()
 })
 
-test('a check leaves the run alone, and a reload keeps the protocol of the exercise @slow', async ({
+test('a declared draft is checked beside its run, and a reload keeps the protocol of the exercise @slow', async ({
   page,
 }) => {
   test.setTimeout(400_000) // Python starts twice
   const editor = page.getByTestId('editor')
   const run = editor.getByRole('button', { name: 'Run', exact: true })
+  const start = editor.getByRole('button', { name: 'Check', exact: true })
   const check = page.getByRole('region', { name: 'Check' })
+
+  // A student began this draft when the exercise still started in the declared style.
+  const earlier = new URL('../tests/backend/lessons/declared/01-write-flooding.md', import.meta.url)
+  const base = /```python\r?\n(.*?)```/s.exec(readFileSync(earlier, 'utf8'))?.[1]
+  await page.addInitScript(
+    (draft) => {
+      if (window === window.top) localStorage['ringcast.draft.exercise:write-flooding'] ??= draft
+    },
+    JSON.stringify({ version: 1, file: 'write-flooding.py', text: `${base}# mine\n`, base }),
+  )
 
   // This step comes first, because Python must still be starting.
   await test.step('a check does not cancel a run that is still starting', async () => {
     await page.goto('/#lesson.write-flooding')
-    await expect(editor).toContainText('Flooding on a network without cycles')
+    await expect(editor).toContainText('from ringcast.declare import')
     await live(page)
     await run.click()
-    await check.getByRole('button', { name: 'Check' }).click()
-    await expect(check).toContainText('Broken promise', { timeout: PYTHON_MS })
-    await expect(page.getByRole('banner')).toContainText('your code')
+    await start.click()
+    await expect(check).toContainText('Not yet: 0 of 2 goals', { timeout: PYTHON_MS })
+    await until(page, () => window.ringcast.live && window.ringcast.protocol === 'my-flood', PYTHON_MS)
   })
 
   await test.step('a check keeps the lines that the run has printed', async () => {
@@ -134,26 +143,30 @@ test('a check leaves the run alone, and a reload keeps the protocol of the exerc
     await newRun(page, () => run.click())
     const printed = page.getByLabel('Printed by the code')
     await expect(printed).toContainText('b delivers', { timeout: PYTHON_MS })
-    const outdated = check.getByText('The code has changed since this check.')
+    const outdated = check.getByText('You have changed the code since this check.')
     await expect(outdated).toBeVisible()
-    await check.getByRole('button', { name: 'Check' }).click()
+    await start.click()
     await expect(outdated).toBeHidden()
-    await expect(check).toContainText('Broken promise', { timeout: PYTHON_MS })
+    await expect(check).toContainText('Not yet: 0 of 2 goals', { timeout: PYTHON_MS })
     await expect(printed).toContainText('b delivers')
   })
 
   await test.step('after a reload, the code is still compared with the protocol of the exercise', async () => {
     await page.getByRole('button', { name: 'Exercise 1 of 4' }).click()
     await newRun(page, () => page.getByRole('button', { name: 'Survive corruption' }).click())
-    await expect(editor.getByRole('button', { name: 'Download add-leases.py' })).toBeVisible()
-    const compare = editor.getByRole('button', { name: /^Compare with/ })
-    await expect(compare).toContainText('Single tree', { timeout: PYTHON_MS })
+    await expect(editor).toContainText('Publications follow a spanning tree')
+    const expectCompared = async (): Promise<void> => {
+      const compare = (await fileMenu(page)).getByRole('button', { name: /^Compare with/ })
+      await expect(compare).toContainText('Single tree', { timeout: PYTHON_MS })
+      await page.keyboard.press('Escape')
+    }
+    await expectCompared()
     const isEdited = (): boolean => window.ringcast.live && window.ringcast.protocol === 'my-leases'
     await run.click()
     await until(page, isEdited, PYTHON_MS)
     await page.reload()
     await page.getByRole('button', { name: 'Run my code again' }).click()
     await until(page, isEdited, PYTHON_MS)
-    await expect(compare).toContainText('Single tree')
+    await expectCompared()
   })
 })

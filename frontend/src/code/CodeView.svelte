@@ -1,6 +1,7 @@
 <!-- The Code view: the file's menu with Run and Check, the open file, and the results below it. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte'
+  import { current } from '../lessons/lesson.svelte.js'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { sandbox } from '../sandbox/sandbox.svelte'
@@ -94,7 +95,10 @@
     ui.why = null
   }
 
-  const runCode = (): void => void trial.run()
+  function runCode(): void {
+    const exercise = inExercise && ui.lesson ? current.exercise : null
+    void (exercise ? checking.runExercise(exercise) : trial.run())
+  }
 
   function runByKey(e: KeyboardEvent): void {
     if (!editing || e.key !== 'Enter' || !(e.ctrlKey || e.metaKey)) return

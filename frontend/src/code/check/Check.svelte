@@ -1,192 +1,162 @@
-<!-- Below the editor: the checker's progress, then a tick for each promise, or the smallest run that fails. -->
+<!-- The checker's progress, and then its verdict goal by goal. `children` follow the goals, or stand alone before a check. -->
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte'
+  import { onDestroy, type Snippet } from 'svelte'
+  import Inline from '../../lessons/Inline.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import GlyphIcon from '../../ui/GlyphIcon.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { draft } from '../edit/draft.svelte'
-  import { isExercise } from '../edit/origins'
-  import { stepping } from '../stepping.svelte'
   import { checking } from './checking.svelte'
-  import { NODES, inWords, type CheckResult } from './result'
+  import { inWords } from './result'
+
+  /** The sizes that `ringcast check --nodes` accepts. */
+  const NODES = [2, 3, 4, 5, 6, 7]
+
+  let { children }: { children?: Snippet } = $props()
 
   /** Python in a browser has one core, so this is fewer than on the command line. */
-  const DEFAULT_NODES = 4
+  let nodes = $state(4)
+  const { busy, progress, problem, result } = $derived(checking)
+  const isStale = $derived(result?.text !== draft.text)
+  const share = $derived(
+    progress?.stage === 'cases' || progress?.stage === 'search'
+      ? { value: progress.done / progress.total || 0 }
+      : {},
+  )
 
-  const isOurs = $derived(checking.code?.origin === draft.origin)
-  const result = $derived(isOurs ? checking.result : null)
-  const isStale = $derived(result !== null && checking.code?.text !== draft.text)
-  const share = $derived.by(() => {
-    const { progress } = checking
-    return progress?.stage === 'cases' || progress?.stage === 'search'
-      ? progress.done / progress.total || 0
-      : null
-  })
-  const isComplete = $derived(result?.searches.every((search) => search.complete))
-  const verdict = $derived.by(() => {
-    if (!result) return ''
-    if (result.passed && isExercise(draft.origin)) return 'Solved'
-    if (result.passed && !result.exhaustive) return 'No case fails'
-    if (result.passed) return isComplete ? 'No failure within the bounds' : 'No failure found, but cut short'
-    if (result.failure?.promise) return `Broken promise: delivery when ${result.failure.promise}`
-    if (result.failure && isExercise(draft.origin)) return 'Not solved yet'
-    if (!result.messages) return 'The code cannot be checked'
-    return result.messages.sent > result.messages.budget ? 'Too many messages' : 'Not solved yet'
-  })
-
-  let nodes = $state(DEFAULT_NODES)
   let panel = $state.raw<HTMLElement>()
   $effect(() => {
-    if (result) panel?.scrollIntoView({ block: 'nearest' })
-  })
-  /** The result that has been folded away, because stepping needs the room for the code. */
-  let folded = $state.raw<CheckResult | null>(null)
-  const isFolded = $derived(result !== null && result === folded)
-  $effect(() => {
-    if (stepping.busy) folded = untrack(() => result)
+    void busy
+    panel?.scrollIntoView({ block: 'nearest' })
   })
   onDestroy(() => checking.cancel())
 </script>
 
-<section class="checker" aria-label="Check" bind:this={panel}>
-  <div class="row">
-    <button
-      class="outline"
-      title={checking.busy ? undefined : 'Tests the code on many small networks.'}
-      disabled={!draft.name}
-      onclick={() => (checking.busy ? checking.cancel() : void checking.start())}
-    >
-      {checking.busy ? 'Cancel' : 'Check'}
-    </button>
-    {#if checking.busy}
-      {#if share === null}<progress aria-label="Checking"></progress>
-      {:else}<progress aria-label="Checking" value={share}></progress>{/if}
-      <span class="help">{inWords(checking.progress)}</span>
-    {:else if !isFolded}
-      <button
-        class="outline"
-        title="Tries all schedules on the smallest networks, and all networks up to the chosen size. This can take minutes."
-        disabled={!draft.name}
-        onclick={() => void checking.start({ exhaustive: true, nodes })}
-      >
-        Search exhaustively
-      </button>
-      <label class="quiet">
-        <select aria-label="Largest networks of the exhaustive search" bind:value={nodes}>
-          {#each NODES as n (n)}<option value={n}>up to {n} nodes</option>{/each}
-        </select>
-        <Icon name="chevron" small />
-      </label>
-    {/if}
-    <span role="status">
-      {#if isStale}<span class="help">The code has changed since this check.</span>
-      {:else if result}<b class={result.passed ? 'good' : 'bad'}>{verdict}</b>{/if}
-    </span>
-    {#if isFolded}<button class="link" onclick={() => (folded = null)}>Details</button>{/if}
-  </div>
-  {#if isOurs && checking.problem}<ErrorMessage problem={checking.problem} />{/if}
-  {#if result && !isFolded}
-    <div class={['result', isStale && 'stale']}>
-      {#if !result.passed}<p>{result.sentence}</p>{/if}
-      {#if !result.failure && result.messages && result.messages.sent > result.messages.budget}
-        <p>Press <i>Run the scenario</i> to see where the messages go.</p>
-      {/if}
-      {#if result.failure}
-        {#if result.failure.advice}<p>{result.failure.advice}</p>{/if}
-        <button class="link" onclick={() => void checking.openFailure()}>
-          Open the smallest failing run
-        </button>
-      {:else}
-        <ul aria-label="It delivers when">
-          {#each result.kept as title, i (i)}<li><Icon name="tick" small />{title}</li>{/each}
-          {#if result.passed && result.messages}
-            {const { sent, budget } = $derived(result.messages)}
-            <li><Icon name="tick" small />{sent} of at most {budget} messages</li>
-          {/if}
-        </ul>
-        {#each result.searches as { summary, details }, i (i)}
-          <details>
-            <summary>{summary}</summary>
-            {#each details as sentences, k (k)}<p>{sentences}</p>{/each}
-          </details>
-        {/each}
-        {#each isExercise(draft.origin) ? [] : result.assumptions as sentences, i (i)}<p>
-            {sentences}
-          </p>{/each}
-      {/if}
+{#if checking.origin === draft.origin && (busy || problem || result)}
+  <section aria-label="Check" class={[isStale && !busy && 'stale']} bind:this={panel}>
+    <div role="status">
+      <p class="help">{busy ? 'Your check' : 'Your last check'}</p>
+      <h3 class={['headline', !busy && (result?.passed ? 'passed' : 'failed')]}>
+        {busy ? 'Checking…' : result?.headline}
+      </h3>
+      {#if result && isStale && !busy}<p>You have changed the code since this check.</p>{/if}
     </div>
-  {/if}
-</section>
+    {#if busy}
+      <progress aria-label="Checking" {...share}></progress>
+      <p class="help">{inWords(progress)}</p>
+    {:else if problem}<ErrorMessage {problem} />
+    {:else if result}
+      {#if result.error}<p><Inline text={result.error} /></p>{/if}
+      <ul aria-label="Goals">
+        {#each result.goals as { title, state, sentence, failure }, i (i)}
+          <li>
+            <span class="mark" role="img" aria-label={state}>
+              {#if state === 'passed'}<Icon name="tick" small />
+              {:else if state === 'failed'}<GlyphIcon name="bad" size={16} />{/if}
+            </span>
+            <div>
+              {title}
+              <p>
+                <Inline text={state === 'not checked' ? 'Not checked yet.' : sentence} />
+                {#if failure}<button class="link" onclick={() => void checking.show(failure)}>
+                    Show me
+                  </button>{/if}
+              </p>
+            </div>
+          </li>
+        {/each}
+      </ul>
+      {@render children?.()}
+      {#if result.passed && !isStale}
+        <div class="buttons">
+          <button
+            class="link"
+            title="Tries all schedules on the smallest networks, and all networks up to the chosen size. This can take minutes."
+            onclick={() => void checking.start({ exhaustive: true, nodes })}
+          >
+            Search exhaustively
+          </button>
+          <label class="quiet">
+            <select aria-label="Largest networks of the exhaustive search" bind:value={nodes}>
+              {#each NODES as n (n)}<option value={n}>up to {n} nodes</option>{/each}
+            </select>
+            <Icon name="chevron" small />
+          </label>
+        </div>
+      {/if}
+      {#if result.details.length}
+        <details>
+          <summary>Details</summary>
+          {#each result.details as text, i (i)}<p><Inline {text} /></p>{/each}
+        </details>
+      {/if}
+    {/if}
+  </section>
+{:else}{@render children?.()}{/if}
 
 <style>
-  .checker {
-    flex: none;
-    padding: 6px 12px;
-    border-top: 1px solid var(--line);
-  }
-  .row {
-    justify-content: start;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 10px;
-  }
-  .quiet {
-    flex: none;
-    height: 30px;
-    border-radius: var(--r1);
-  }
-  summary {
-    cursor: pointer;
-  }
-  details p {
-    margin: 2px 0 4px 14px;
-    color: var(--ink-2);
-  }
-  ul::before {
-    content: 'It delivers when:' / '';
-    color: var(--ink-2);
-  }
-  ul:not(:has(li)) {
-    display: none;
-  }
-  .row button {
-    flex: none;
-  }
-  progress {
-    width: 120px;
-    min-width: 40px;
-    accent-color: var(--ink);
-  }
-  .good,
-  li :global(svg) {
-    color: var(--legit);
-  }
-  .bad {
-    color: var(--wrong-ink);
-  }
-  .result {
+  section,
+  ul {
     display: grid;
-    justify-items: start;
-    gap: 4px;
-    max-height: 25dvh; /* leaves room for the code on a phone */
-    overflow-y: auto;
-    padding: 6px 0 2px;
+    gap: 10px;
+  }
+  section {
+    padding: 16px 0 8px;
+    border-top: 1px solid var(--line);
+    color: var(--ink-2);
     overflow-wrap: anywhere;
   }
-  .stale,
-  .stale li :global(svg) {
-    color: var(--ink-3);
-  }
-  ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 2px 14px;
-    margin: 0;
-    padding: 0;
+  h3 {
+    margin-top: 4px;
   }
   li {
-    display: flex;
-    align-items: center;
-    gap: 4px;
+    display: grid;
+    grid-template-columns: 24px 1fr;
+    font-size: var(--t2);
+    color: var(--ink);
+  }
+  li p,
+  details p {
+    margin-top: 2px;
+    font-size: var(--t1);
+    color: var(--ink-2);
+  }
+  li .link {
+    color: var(--sub);
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  .mark {
+    display: grid;
+    place-content: center;
+    width: 16px;
+    height: 16px;
+    margin-top: 3px;
+    border-radius: 50%;
+  }
+  [aria-label='not checked'] {
+    border: 1.5px dashed var(--ink-3);
+  }
+  [aria-label='passed'] {
+    background: var(--legit);
+    color: var(--panel);
+  }
+  h3.passed {
+    color: var(--legit);
+  }
+  h3.failed {
+    color: var(--wrong-ink);
+  }
+  .stale :is(h3, .mark) {
+    filter: grayscale(1);
+  }
+  .quiet,
+  summary {
+    min-height: 24px;
+    cursor: pointer;
+  }
+  progress {
+    width: 100%;
+    accent-color: var(--ink);
   }
 </style>

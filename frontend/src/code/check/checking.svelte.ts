@@ -6,7 +6,7 @@ import { session } from '../../run/session.svelte'
 import { sandbox } from '../../sandbox/sandbox.svelte'
 import { whenTrue } from '../../util/whenTrue.svelte'
 import { ApiError, asProblem, post } from '../../wire/api'
-import type { CheckProgress, CheckState, Problem } from '../../wire/messages.gen'
+import type { CheckProgress, CheckState, Exercise, FailingRun, Problem } from '../../wire/messages.gen'
 import type { ChangedCode } from '../edit/changeLink'
 import { draft } from '../edit/draft.svelte'
 import { under } from '../edit/scenario'
@@ -18,12 +18,13 @@ const CHECK = '/api/workbench/check'
 const OVERTAKEN = 409
 
 class Checking {
-  /** What was checked last. */
-  code = $state.raw<ChangedCode | null>(null)
+  /** The origin of the draft that was checked last. */
+  origin = $state('')
   busy = $state(false)
   /** null: the code is being loaded. */
   progress = $state.raw<CheckProgress | null>(null)
-  result = $state.raw<CheckResult | null>(null)
+  /** `text`: the code that it is about. It outlasts a check of the same draft that is cancelled. */
+  result = $state.raw<(CheckResult & { text: string }) | null>(null)
   problem = $state.raw<Problem | null>(null)
   private attempts = 0
 
@@ -31,7 +32,8 @@ class Checking {
   async start(search?: { exhaustive: true; nodes: number }): Promise<void> {
     const attempt = ++this.attempts
     const code = draft.code()
-    Object.assign(this, { code, busy: true, progress: null, result: null, problem: null })
+    if (code.origin !== this.origin) this.result = null
+    Object.assign(this, { origin: code.origin, busy: true, progress: null, problem: null })
     try {
       const exercise = await exerciseOf(code.origin)
       // Loading the code now would cancel a run that is still starting.
@@ -46,12 +48,13 @@ class Checking {
         state = await sandbox.request<CheckState>(`${CHECK}/next`, post({}))
       }
       if (attempt !== this.attempts || !state.report) return
-      this.result = readResult(state.report)
-      if (exercise && this.result.passed) solvedExercises.note(exercise, this.result.messages?.sent ?? 0)
+      this.result = { ...readResult(state.report), text: code.text }
+      if (exercise && this.result.passed) solvedExercises.note(exercise, state.report.messages?.sent ?? 0)
     } catch (error) {
       // The editor says why the sandbox was stopped.
       const isKnown = sandbox.stopped || (error instanceof ApiError && error.status === OVERTAKEN)
-      if (attempt === this.attempts && !isKnown) this.problem = asProblem(error)
+      if (attempt === this.attempts && !isKnown)
+        Object.assign(this, { problem: asProblem(error), result: null })
     } finally {
       if (attempt === this.attempts) this.busy = false
     }
@@ -62,11 +65,12 @@ class Checking {
     this.busy = false
   }
 
-  /** Opens the smallest failing run with the code as it is now, and runs it to the failure. */
-  async openFailure(): Promise<void> {
-    const failure = this.result?.failure
-    if (!failure) return
-    const { scenario, from_s } = failure
+  runExercise({ task, from_s }: Exercise): Promise<void> {
+    return this.show({ scenario: { ...task.scenario, protocol: { params: task.params } }, from_s })
+  }
+
+  /** Runs a scenario, such as a counterexample, with the code as it is now. */
+  async show({ scenario, from_s }: Pick<FailingRun, 'scenario' | 'from_s'>): Promise<void> {
     await trial.play(draft.code(), ({ name }) => ({
       scenario: { ...scenario, protocol: { ...(scenario.protocol as object), name } },
       from_s,

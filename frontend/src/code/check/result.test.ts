@@ -3,46 +3,40 @@ import type { CheckReport } from '../../wire/messages.gen'
 import { readResult } from './result'
 
 const report = (parts: object): CheckReport =>
-  ({ promises: [], searches: [], assumptions: {}, sentence: '', ...parts }) as unknown as CheckReport
+  ({ goals: [], searches: [], assumptions: {}, sentence: 'Why.', ...parts }) as unknown as CheckReport
+const goals = (...states: string[]): object[] => states.map((state) => ({ state, title: '', sentence: '' }))
 
-test('only promises whose cases have all passed get a tick', () => {
-  const promises = [
-    { state: 'ok', title: 'nothing fails' },
-    { state: 'not tested', title: 'nodes join' },
-    { state: 'failed', title: 'a link fails' },
-  ]
-  const result = readResult(
-    report({ outcome: 'failed', promises, failure: { scenario: {}, from_s: 7, advice: 'Declare it.' } }),
-  )
-  expect(result).toMatchObject({ passed: false, kept: ['Nothing fails'] })
-  expect(result.failure).toEqual({ promise: 'a link fails', advice: 'Declare it.', scenario: {}, from_s: 7 })
+test.each([
+  ['over budget', goals('passed', 'failed', 'not checked'), 'Not yet: 1 of 3 goals', ''],
+  ['error', goals('not checked', 'failed'), 'Not yet: 0 of 2 goals', ''],
+  ['error', goals('not checked'), 'The code cannot be checked', 'Why.'],
+  ['passed', goals('passed'), 'Solved', ''],
+])('the headline of an exercise counts only passed goals: %s', (outcome, given, headline, error) => {
+  expect(readResult(report({ exercise: 'x', outcome, goals: given }))).toMatchObject({ headline, error })
 })
 
 test('a forged report cannot fill the page', () => {
-  const promises = Array.from({ length: 10_000 }, () => ({ state: 'ok', title: 'x'.repeat(5000) }))
-  const { kept, sentence } = readResult(report({ promises, sentence: 'y'.repeat(1e6) }))
-  expect([kept.length, kept[0]?.length, sentence.length]).toEqual([20, 1000, 1000])
+  const long = 'x'.repeat(5000)
+  const forged = Array.from({ length: 10_000 }, () => ({ title: long, sentence: long }))
+  const result = readResult(report({ outcome: 'error', goals: forged, sentence: long }))
+  const [first] = result.goals
+  expect([result.goals, first?.title, first?.sentence, result.error].map((x) => x?.length)).toEqual([
+    20, 1000, 1000, 1000,
+  ])
 })
 
 test('a search that was cut short says so, and a forged list of searches is limited', () => {
-  const search = {
-    title: 'All schedules',
-    bounds: '2 nodes',
-    cases: 12,
-    states: 34567,
-    covered: 'Orders.',
-    fixed: '',
-  }
+  const search = { title: 'All schedules', bounds: '2 nodes', cases: 12, states: 34567, covered: 'Orders.' }
   const searches = Array.from({ length: 1000 }, () => ({
     ...search,
     state: 'cut short',
     note: 'n'.repeat(5000),
   }))
-  const result = readResult(report({ outcome: 'passed', searches }))
-  expect(result.searches).toHaveLength(8)
-  expect(result.searches[0]).toEqual({
-    summary: 'All schedules (2 nodes): 12 cases, 34,567 states, cut short',
-    complete: false,
-    details: ['Covered: Orders.', 'n'.repeat(1000)],
-  })
+  const { headline, details } = readResult(report({ outcome: 'passed', exhaustive: true, searches }))
+  expect([headline, details.length]).toEqual(['No failure found, but cut short', 1 + 3 * 20])
+  expect(details.slice(1, 4)).toEqual([
+    '**All schedules** (2 nodes): 12 cases, 34,567 states, cut short',
+    'Covered: Orders.',
+    'n'.repeat(1000),
+  ])
 })

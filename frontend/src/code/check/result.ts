@@ -1,72 +1,58 @@
-/** What the page shows of a report. The checked code could have written that, so its size is limited here. */
-import { capitalise, count } from '../../util/format'
-import type { CheckProgress, CheckReport, SearchResult } from '../../wire/messages.gen'
+/** What the web UI shows of a report. The checked code could have written the report, so its size is limited here. */
+import { count, plural } from '../../util/format'
+import type { CheckProgress, CheckReport, Goal, SearchResult } from '../../wire/messages.gen'
 
-const MOST_PROMISES = 20
-const MOST_SEARCHES = 8
+const MOST_ITEMS = 20
 const LONGEST = 1000
-
-/** The sizes that `ringcast check --nodes` accepts. */
-export const NODES = [2, 3, 4, 5, 6, 7]
-
-export interface Search {
-  /** The title, the bounds and the numbers. */
-  summary: string
-  complete: boolean
-  /** What was covered and what was held fixed. */
-  details: string[]
-}
 
 export interface CheckResult {
   passed: boolean
-  exhaustive: boolean
-  searches: Search[]
-  /** Sentences about what the protocol assumes. */
-  assumptions: string[]
-  sentence: string
-  /** The promises that hold. */
-  kept: string[]
-  messages: { sent: number; budget: number } | null
-  /** `promise`: the one that it breaks. */
-  failure: { promise: string; advice: string; scenario: Record<string, unknown>; from_s: number } | null
+  headline: string
+  /** Why the code cannot be checked; empty if it can, or if a goal says why. */
+  error: string
+  goals: Goal[]
+  /** The checker's own account, with what each search covered. */
+  details: string[]
 }
 
 const text = (value: string): string => value.slice(0, LONGEST)
 
-function readSearch({ title, bounds, state, cases, states, covered, fixed, note }: SearchResult): Search {
+function headline({ outcome, exercise, exhaustive, searches, goals }: CheckReport): string {
+  const passed = goals.filter(({ state }) => state === 'passed').length
+  if (outcome === 'error' && !goals.some(({ state }) => state === 'failed'))
+    return 'The code cannot be checked'
+  if (exercise)
+    return outcome === 'passed' ? 'Solved' : `Not yet: ${passed} of ${plural(goals.length, 'goal')}`
+  if (outcome !== 'passed') return 'A promise is broken'
+  if (!exhaustive) return 'No case fails'
+  const isComplete = searches.every(({ state }) => state === 'complete')
+  return isComplete ? 'No failure within the bounds' : 'No failure found, but cut short'
+}
+
+function aboutSearch({ title, bounds, state, cases, states, covered, fixed, note }: SearchResult): string[] {
   const complete = state === 'complete'
   const numbers = complete && !cases ? 'nothing to test' : `${count(cases)} cases, ${count(states)} states`
-  return {
-    summary: text(`${title} (${bounds}): ${numbers}${complete ? '' : `, ${state}`}`),
-    complete,
-    details: [covered && `Covered: ${covered}`, fixed && `Held fixed: ${fixed}`, note]
-      .filter(Boolean)
-      .map(text),
-  }
+  const summary = `**${title}** (${bounds}): ${numbers}${complete ? '' : `, ${state}`}`
+  return [summary, covered && `Covered: ${covered}`, fixed && `Held fixed: ${fixed}`, note]
 }
 
 export function readResult(report: CheckReport): CheckResult {
-  const { outcome, sentence, promises, messages, failure, exhaustive, searches, assumptions } = report
-  const titles = (state: string): string[] =>
-    promises.slice(0, MOST_PROMISES).flatMap((one) => (one.state === state ? [text(one.title)] : []))
+  const { outcome, sentence, goals, searches, assumptions, exercise } = report
+  const isExplained = outcome !== 'error' || goals.some(({ state }) => state === 'failed')
+  const assumed = Object.entries(exercise ? {} : assumptions).slice(0, MOST_ITEMS)
+  const details = [
+    isExplained && !goals.some((goal) => goal.sentence.startsWith(sentence)) ? sentence : '',
+    ...(outcome === 'passed' ? searches.slice(0, MOST_ITEMS).flatMap(aboutSearch) : []),
+    ...assumed.map(([name, reason]) => `Assumes ${name.toUpperCase()} links. ${reason}`),
+  ]
   return {
     passed: outcome === 'passed',
-    exhaustive,
-    searches: searches.slice(0, MOST_SEARCHES).map(readSearch),
-    assumptions: Object.entries(assumptions)
-      .slice(0, MOST_SEARCHES)
-      .map(([name, reason]) => text(`Assumes ${name.toUpperCase()} links. ${reason}`)),
-    sentence: text(sentence),
-    kept: titles('ok').map(capitalise),
-    messages: messages ?? null,
-    failure: failure
-      ? {
-          promise: titles('failed')[0] ?? '',
-          advice: text(failure.advice),
-          scenario: failure.scenario,
-          from_s: failure.from_s,
-        }
-      : null,
+    headline: headline(report),
+    error: isExplained ? '' : text(sentence),
+    goals: goals
+      .slice(0, MOST_ITEMS)
+      .map((goal) => Object.assign(goal, { title: text(goal.title), sentence: text(goal.sentence) })),
+    details: details.filter(Boolean).map(text),
   }
 }
 
