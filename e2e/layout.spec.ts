@@ -444,7 +444,7 @@ test('a lesson is uncovered, also with its code @slow', async ({ page }) => {
 async function textsOf(page: Page): Promise<Locator[]> {
   const step = page.getByRole('group', { name: /^Step \d/ })
   await expect(step).toBeVisible()
-  return step.locator('h2, h3, .text > p, label').filter({ visible: true }).all()
+  return step.locator('h2, .text > p, label').filter({ visible: true }).all()
 }
 
 test('lessons are uncovered in Present: with a poll, a challenge and messages @slow', async ({ page }) => {

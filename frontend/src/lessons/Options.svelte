@@ -25,7 +25,7 @@
 </script>
 
 <div class="question" role="group" aria-labelledby={id}>
-  <h3 {id}><Inline text={question} /></h3>
+  <h2 {id}><Inline text={question} /></h2>
   <div class="options">
     {#each options as option, i (i)}
       <label class={[i === right && 'right', right !== undefined && i !== right && i === chosen && 'wrong']}>
@@ -60,12 +60,12 @@
     font-size: var(--t2);
     overflow-wrap: anywhere;
   }
-  h3 {
+  h2 {
     align-content: center;
     font-size: var(--asked, 1.06em);
     font-weight: 650;
   }
-  h3,
+  h2,
   .options,
   label,
   .text {

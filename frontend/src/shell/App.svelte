@@ -36,10 +36,10 @@
 
   let stage = $state<ReturnType<typeof Stage>>()
   let dragging = $state(0)
-  /** Where a lesson or a poll stands; null: there is none. The editor needs the height, also on a projector. */
+  /** Where a lesson or a poll stands; null: there is none. An exercise's editor needs the height, also on a projector. */
   const column = $derived.by(() => {
     if (!showsRun() || !(ui.lesson || session.poll || session.followedStep)) return null
-    if (ui.presenting && !ui.source?.editing) return 'learning-above'
+    if (ui.presenting && !(ui.lesson && ui.source?.editing)) return 'learning-above'
     return media.compact && !media.flat ? 'learning-below' : 'learning'
   })
   /** A lesson needs the width for its pictures, so its code stands below them. */

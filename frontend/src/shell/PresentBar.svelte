@@ -78,49 +78,55 @@
   {/if}
 {/snippet}
 
-<div class="bar" role="toolbar" aria-label="Present">
-  {#if showsRun()}
-    {#if !run.real}
-      <button class="ghost back" title="Page Up" disabled={!canWalk(true)} onclick={() => walk(true)}>
-        <Icon name="chevron" />Back
-      </button>
-      <button
-        class="solid play"
-        aria-label={playing ? 'Pause' : 'Play'}
-        title={refusal || 'Space'}
-        disabled={refusal !== ''}
-        onclick={() => session.toggle()}
-      >
-        <Icon name={playing ? 'pause' : 'play'} />
-      </button>
-      <button class="ghost next" title="Page Down" disabled={!canWalk(false)} onclick={() => walk(false)}>
-        Next<Icon name="chevron" />
-      </button>
-      <span class="mute state" role="status">{playing ? 'Running' : 'Paused'}</span>
+<section aria-label="Present">
+  <h1 class="aloud">Ringcast</h1>
+  <div class="bar" role="toolbar" aria-label="Present">
+    {#if showsRun()}
+      {#if !run.real}
+        <button class="ghost back" title="Page Up" disabled={!canWalk(true)} onclick={() => walk(true)}>
+          <Icon name="chevron" />Back
+        </button>
+        <button
+          class="solid play"
+          aria-label={playing ? 'Pause' : 'Play'}
+          title={refusal || 'Space'}
+          disabled={refusal !== ''}
+          onclick={() => session.toggle()}
+        >
+          <Icon name={playing ? 'pause' : 'play'} />
+        </button>
+        <button class="ghost next" title="Page Down" disabled={!canWalk(false)} onclick={() => walk(false)}>
+          Next<Icon name="chevron" />
+        </button>
+        <span class="mute state" role="status">{playing ? 'Running' : 'Paused'}</span>
+      {/if}
+      <PaneSwitch brief={media.phone} />
+      {#if ui.shows('time') || ui.shows('layers')}
+        <button
+          class="ghost"
+          aria-expanded={ui.timelineOpen}
+          onclick={() => (ui.timelineOpen = !ui.timelineOpen)}
+        >
+          Layers
+        </button>
+      {/if}
     {/if}
-    <PaneSwitch brief={media.phone} />
-    {#if ui.shows('time') || ui.shows('layers')}
-      <button
-        class="ghost"
-        aria-expanded={ui.timelineOpen}
-        onclick={() => (ui.timelineOpen = !ui.timelineOpen)}
-      >
-        Layers
-      </button>
-    {/if}
-  {/if}
-  <span class="grow"></span>
-  {@render command('Invite', 'Q', watchers ? `${count(watchers)} watching` : '')}
-  {@render command('Ask', 'A')}
-  <span class="sep"></span>
-  <button class="ghost" onclick={() => ui.present(false)}>
-    Exit<kbd class="kbd" aria-hidden="true">Esc</kbd>
-  </button>
-</div>
+    <span class="grow"></span>
+    {@render command('Invite', 'Q', watchers ? `${count(watchers)} watching` : '')}
+    {@render command('Ask', 'A')}
+    <span class="sep"></span>
+    <button class="ghost" onclick={() => ui.present(false)}>
+      Exit<kbd class="kbd" aria-hidden="true">Esc</kbd>
+    </button>
+  </div>
+</section>
 
 <style>
-  .bar {
+  section {
     grid-area: bar;
+    position: relative;
+  }
+  .bar {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
