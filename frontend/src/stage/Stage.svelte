@@ -32,10 +32,8 @@
   let pictures = $state<ReturnType<typeof Pictures>>()
   let [width, height] = $state([innerWidth, innerHeight])
   const narrow = $derived(width < (ui.presenting ? 1.4 * NARROW : NARROW))
-  /** The story line has an error or an instruction to tell, whatever has taken its place. */
-  const interrupted = $derived(
-    run.outage !== null || ui.placing !== null || notices.list.some(({ problem }) => problem),
-  )
+  /** The story line has an error to tell, whatever has taken its place. */
+  const interrupted = $derived(run.outage !== null || notices.list.some(({ problem }) => problem))
   /** On a projector, the question of a poll is the headline. */
   const tells = $derived(interrupted || (ui.parts ? ui.shows('story') : !(ui.presenting && session.poll)))
   const hasSwitch = $derived(switches && ui.shows('switch') && !introduction.chapter && !ui.presenting)
@@ -72,7 +70,9 @@
         {#await import('../guide/Introduction.svelte') then { default: Introduction }}<Introduction
           />{:catch}<NotLoaded />{/await}
       </div>{/if}
-    {#if !introduction.chapter || interrupted}<div class="story" hidden={!tells}><StoryLine /></div>{/if}
+    {#if !introduction.chapter || interrupted}<div class="story" hidden={!tells && !ui.placing}>
+        <StoryLine />
+      </div>{/if}
     {#if hasSwitch}<PaneSwitch brief={narrow} />{/if}
   </div>
   <div class="tracks" bind:clientWidth={width} bind:clientHeight={height}>
@@ -187,6 +187,14 @@
   }
   :global(#app) .stage.silent.switches {
     --story: 48px;
+  }
+  /* The hint for placing a node gets no row of its own, because the pictures would move under the pointer. */
+  .silent .story {
+    position: absolute;
+    z-index: 6;
+    inset: 0 var(--inset) auto;
+    height: 52px;
+    background: var(--paper);
   }
   /* The heading of a compared run is the title of its pictures. */
   .stage.compares .tracks {
