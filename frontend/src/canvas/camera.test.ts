@@ -114,11 +114,11 @@ describe('gliding', () => {
     expect(c.gliding).toBe(false)
   })
 
-  it('does not come closer than asked to a single node', () => {
+  it('shows a part of the network as large as fits', () => {
     const c = camera()
-    c.show({ left: 10, top: 10, right: 10, bottom: 10 }, pad, 0, 0, 4)
-    expect(c.scale).toBeCloseTo(c.fitted * 4)
-    expect(c.screenX(10)).toBeCloseTo(40 + 740 / 2)
+    c.show({ left: 0, top: 40, right: 50, bottom: 45 }, pad)
+    expect(c.screenX(0)).toBeCloseTo(pad.left)
+    expect(c.screenX(50)).toBeCloseTo(800 - pad.right)
   })
 })
 

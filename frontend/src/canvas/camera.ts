@@ -122,22 +122,15 @@ export class Camera {
     this.glide(to, now, lasts)
   }
 
-  /** Frames `box` within the present stretch, not closer than `closest` times the fitted scale. */
-  show(box: Box, pad: Padding, now: number, lasts: number, closest = 4): void {
+  /** Frames `box` within the present stretch. */
+  show(box: Box, pad: Padding, now = 0, lasts = 0): void {
     const seen = {
       left: box.left * this.ax,
       right: box.right * this.ax,
       top: box.top * this.ay,
       bottom: box.bottom * this.ay,
     }
-    let to: Frame = fitFrame(seen, this.width, this.height, pad, 1)
-    const most = this.fitted * closest
-    if (to.scale > most) {
-      const cx = pad.left + (this.width - pad.left - pad.right) / 2
-      const cy = pad.top + (this.height - pad.top - pad.bottom) / 2
-      to = zoomed(to, cx, cy, most / to.scale)
-    }
-    this.glide(to, now, lasts)
+    this.glide(fitFrame(seen, this.width, this.height, pad, 1), now, lasts)
   }
 
   pan(dx: number, dy: number): void {

@@ -5,8 +5,9 @@
  * stronger than a working link.
  */
 import { FLAG, LINK, type State, type World } from '../run/model'
-import { along, trace, type Curve } from './overlay/curve'
+import { along, type Curve } from './overlay/curve'
 import type { Hop } from './paths'
+import { circle, stroke, strokeCurves } from './pen'
 import type { Theme } from './theme'
 import { LinkKind, linkKind } from './tree'
 
@@ -82,14 +83,15 @@ export function paintFailedLines(
   width: number,
 ): void {
   ctx.save()
-  ctx.strokeStyle = theme.color.ghost
   ctx.globalAlpha = 0.65
-  ctx.lineWidth = width
   ctx.lineCap = 'butt'
-  ctx.setLineDash([4 + width, 4 + width])
-  ctx.beginPath()
-  for (const { curve } of links) trace(ctx, curve)
-  ctx.stroke()
+  strokeCurves(
+    ctx,
+    links.map(({ curve }) => curve),
+    theme.color.ghost,
+    width,
+    [4 + width, 4 + width],
+  )
   ctx.restore()
 }
 
@@ -113,12 +115,9 @@ export function paintFailureSigns(
     const to = world.from[link]! + world.to[link]! - from
     const heading = +isBlocked(scene, to, from) - +isBlocked(scene, from, to)
     ctx.fillStyle = theme.color.paper
-    ctx.strokeStyle = theme.color.focus
-    ctx.lineWidth = link === focus.link ? 2 : 1.2
-    ctx.beginPath()
-    ctx.arc(x, y, highlighted ? size + 4 : size, 0, 2 * Math.PI)
+    circle(ctx, x, y, highlighted ? size + 4 : size)
     ctx.fill()
-    if (highlighted) ctx.stroke()
+    if (highlighted) stroke(ctx, theme.color.focus, link === focus.link ? 2 : 1.2)
     const arm = size * 0.55
     ctx.strokeStyle = theme.color.ink
     ctx.lineWidth = Math.max(1.5, size * 0.26)
@@ -147,12 +146,8 @@ export function paintBand(
 ): void {
   ctx.save()
   ctx.lineCap = r ? 'butt' : 'round'
-  ctx.strokeStyle = scene.theme.color.focus
   // Among the many lines of a large network, the band must be stronger to be found.
   ctx.globalAlpha = (selected ? 0.14 : 0.09) * (r ? 1 : 2) * (scene.theme.dark ? 1.6 : 1)
-  ctx.lineWidth = r ? 7 + 0.4 * r : 11
-  ctx.beginPath()
-  trace(ctx, curve)
-  ctx.stroke()
+  strokeCurves(ctx, [curve], scene.theme.color.focus, r ? 7 + 0.4 * r : 11)
   ctx.restore()
 }

@@ -16,7 +16,7 @@ export interface GestureTarget {
   /** null: the pointer left. */
   point(at: Point | null): void
   /** A drag or pinch began or ended. */
-  grab(grabbing: boolean): void
+  grab?(grabbing: boolean): void
 }
 
 /** A press that moves less than this many pixels is a click. */
@@ -57,7 +57,7 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
       if (carrying) target.drop?.(false)
       carrying = false
       pinched = true
-      target.grab(true)
+      target.grab?.(true)
     }
     host.setPointerCapture(e.pointerId)
   }
@@ -82,7 +82,7 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
       if (Math.hypot(at.x - pressed.x, at.y - pressed.y) < slack) return
       dragging = true
       carrying = target.take?.(pressed, viaOf(e)) ?? false
-      if (!carrying) target.grab(true)
+      if (!carrying) target.grab?.(true)
       target.point(null)
     }
     fingers.set(e.pointerId, at)
@@ -94,7 +94,7 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
     if (!fingers.delete(e.pointerId)) return
     if (fingers.size) return
     if (carrying) target.drop?.(e.type === 'pointerup')
-    else if (dragging || pinched) target.grab(false)
+    else if (dragging || pinched) target.grab?.(false)
     else if (pressed && e.type === 'pointerup') {
       const again =
         last && e.timeStamp - last.time < 320 && Math.hypot(last.at.x - pressed.x, last.at.y - pressed.y) < 24

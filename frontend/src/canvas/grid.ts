@@ -1,3 +1,6 @@
+/** Searches among points. */
+import type { Box } from '../util/box'
+
 /** A spatial index of points on a uniform grid. */
 export class Grid {
   private readonly cell: number
@@ -14,14 +17,7 @@ export class Grid {
     readonly y: ArrayLike<number>,
     readonly n: number,
   ) {
-    let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity]
-    for (let i = 0; i < n; i++) {
-      left = Math.min(left, x[i]!)
-      right = Math.max(right, x[i]!)
-      top = Math.min(top, y[i]!)
-      bottom = Math.max(bottom, y[i]!)
-    }
-    if (n === 0) [left, top, right, bottom] = [0, 0, 0, 0]
+    const { left, top, right, bottom } = n ? boxOfPoints(x, y) : boxOfPoints([0], [0])
     const [w, h] = [right - left, bottom - top]
     this.cell = Math.max(Math.sqrt((w * h * 2) / Math.max(1, n)), Math.max(w, h) / 512, 1e-9)
     this.left = left
@@ -68,6 +64,28 @@ export class Grid {
     })
     return best
   }
+}
+
+/** The index below `count` with the least distance under `reach`; -1: none. */
+export function nearest(count: number, distance: (i: number) => number, reach = Infinity): number {
+  let best = -1
+  for (let i = 0; i < count; i++) {
+    const found = distance(i)
+    if (found < reach) [best, reach] = [i, found]
+  }
+  return best
+}
+
+/** The box around the points, with infinite edges if there are none. */
+export function boxOfPoints(x: ArrayLike<number>, y: ArrayLike<number>): Box {
+  const box = { left: Infinity, top: Infinity, right: -Infinity, bottom: -Infinity }
+  for (let i = 0; i < x.length; i++) {
+    box.left = Math.min(box.left, x[i]!)
+    box.right = Math.max(box.right, x[i]!)
+    box.top = Math.min(box.top, y[i]!)
+    box.bottom = Math.max(box.bottom, y[i]!)
+  }
+  return box
 }
 
 /** Distance from (px, py) to the segment a–b. */

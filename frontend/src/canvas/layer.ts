@@ -5,6 +5,7 @@
  * Without a graphics card the browser blends every visible canvas in every frame. So there are few, the lowest is
  * opaque, and empty ones are hidden.
  */
+import type { Box } from '../util/box'
 import type { Camera } from './camera'
 
 /** Layers that take less time are repainted during gestures, ms. */
@@ -77,7 +78,7 @@ export class Layer {
   }
 
   /** The rectangle this layer covers, in the host's CSS pixels. */
-  get bounds(): { left: number; top: number; right: number; bottom: number } {
+  get bounds(): Box {
     const o = this.overscan
     return { left: -o, top: -o, right: this.width + o, bottom: this.height + o }
   }
@@ -87,15 +88,15 @@ export class Layer {
     if (this.canvas.style.display !== display) this.canvas.style.display = display
   }
 
-  /** Paints everything with `draw`, timing it. */
-  repaint(camera: Camera, draw: (ctx: CanvasRenderingContext2D) => void): void {
+  /** Paints everything with `draw`, timing it. A layer that `follow`s a camera needs that `camera` here. */
+  repaint(draw: (ctx: CanvasRenderingContext2D) => void, camera?: Camera): void {
     const began = performance.now()
     this.paint(draw)
     this.canvas.style.visibility = ''
     const took = performance.now() - began
     // The cost rises at once and falls slowly.
     this.cost = took > this.cost ? took : this.cost * 0.8 + took * 0.2
-    this.painted = { scale: camera.scale, x: camera.x, y: camera.y, version: camera.version }
+    if (camera) this.painted = { scale: camera.scale, x: camera.x, y: camera.y, version: camera.version }
     this.place(1, 0, 0)
   }
 

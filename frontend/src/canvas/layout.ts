@@ -1,6 +1,7 @@
 /** The positions of the nodes. Moved nodes glide, new ones grow, and those that move by themselves go straight on. */
 import type { Places, World } from '../run/model'
 import { ease } from './camera'
+import { boxOfPoints } from './grid'
 import { type Box } from '../util/box'
 
 const GLIDE = 420
@@ -89,21 +90,15 @@ export class Layout {
   }
 
   private measure(world: World): void {
-    const box = { left: Infinity, top: Infinity, right: -Infinity, bottom: -Infinity }
-    for (let i = 0; i < world.n; i++) {
-      box.left = Math.min(box.left, world.x[i]!)
-      box.right = Math.max(box.right, world.x[i]!)
-      box.top = Math.min(box.top, world.y[i]!)
-      box.bottom = Math.max(box.bottom, world.y[i]!)
-    }
     const [left, top, right, bottom] = world.corners ?? []
-    if (left !== undefined && top !== undefined && right !== undefined && bottom !== undefined) {
-      box.left = Math.min(box.left, left)
-      box.right = Math.max(box.right, right)
-      box.top = Math.min(box.top, top)
-      box.bottom = Math.max(box.bottom, bottom)
-    }
-    if (world.n === 0) Object.assign(box, { left: 0, top: 0, right: 1, bottom: 1 })
+    const [x, y] =
+      bottom === undefined
+        ? [world.x, world.y]
+        : [
+            [...world.x, left!, right!],
+            [...world.y, top!, bottom],
+          ]
+    const box = world.n ? boxOfPoints(x, y) : boxOfPoints([0, 1], [0, 1])
     // Give a box without width or height some size.
     const size = Math.max(box.right - box.left, box.bottom - box.top) || 1
     for (const [low, high] of [

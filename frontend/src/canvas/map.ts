@@ -11,22 +11,19 @@ import { Grid } from './grid'
 import type { MessageSprites } from './messageSprites'
 import type { Curve } from './overlay/curve'
 import { Picture } from './picture'
-import { Surface } from './surface'
 import { readTheme } from './theme'
 import { nearestRouter, type Carried } from './map/clients'
 import { absorbLooks, absorbState, noChanges } from './map/changes'
-import { pressKey } from './map/keyboard'
 import { drawnLink } from './map/links'
 import { Painter, type Moment } from './map/painter'
-import { centremost, pickAt } from './map/pick'
+import { nearestNode, pickAt } from './map/pick'
 import { createScene, haloOf, project, reachOf, type Scene, type TintPainter } from './map/scene'
 import { Viewpoint } from './map/viewpoint'
 import type { Anchor, Direction, Hit, Padding, Point, Spot, TopologyOptions, Via } from './types'
 
 const PADDING: Padding = { top: 36, right: 40, bottom: 58, left: 40 }
 
-export class TopologyView extends Picture {
-  protected readonly stage: Surface
+export class TopologyView extends Picture<TopologyOptions> {
   private readonly painter: Painter
   protected readonly sprites: MessageSprites
   private readonly view: Viewpoint
@@ -40,12 +37,8 @@ export class TopologyView extends Picture {
   /** What was painted last. */
   private moment: Moment | null = null
 
-  constructor(
-    host: HTMLElement,
-    private readonly options: TopologyOptions = {},
-  ) {
-    super()
-    this.stage = new Surface(host, this.gestures(), (e) => this.key(e))
+  constructor(host: HTMLElement, options: TopologyOptions = {}) {
+    super(host, options)
     this.view = new Viewpoint(
       { ...PADDING, ...options.padding },
       () => this.stage.reducedMotion,
@@ -109,10 +102,12 @@ export class TopologyView extends Picture {
     this.view.show(box)
   }
 
-  /** Larger (> 1) or smaller around the middle of the picture. */
-  zoomBy(factor: number): void {
-    const { width, height } = this.view.camera
-    this.view.zoomAround(width / 2, height / 2, factor)
+  protected pan(dx: number, dy: number): void {
+    this.view.pan(dx, dy)
+  }
+
+  protected zoomAt(x: number, y: number, factor: number, smooth = false): void {
+    this.view.zoomAt(x, y, factor, smooth)
   }
 
   /** Where a node is drawn, px in the host. */
@@ -146,11 +141,19 @@ export class TopologyView extends Picture {
     return this.view.camera.worldAt(x, y)
   }
 
-  /** The node that lies from `node` in a direction, the middle one when `node` is -1; -1: none. */
-  neighbourInDirection(node: number, direction: Direction): number {
-    const s = this.scene
-    if (!s) return -1
-    return node < 0 ? centremost(s) : neighbourInDirection(s.sx, s.sy, node, direction)
+  /** The first step selects the node in the middle. */
+  protected step(direction: Direction): boolean {
+    const { scene, size } = this
+    if (!scene) return false
+    const { node } = this.focus
+    const next =
+      node < 0
+        ? nearestNode(scene, { x: size.width / 2, y: size.height / 2 })
+        : neighbourInDirection(scene.sx, scene.sy, node, direction)
+    if (next < 0) return false
+    this.options.onStep?.(next)
+    this.view.reveal(next)
+    return true
   }
 
   pick(x: number, y: number, via: Via = 'mouse'): Hit | null {
@@ -174,7 +177,7 @@ export class TopologyView extends Picture {
     if (gliding || panned) project(scene)
     if (panned || (gliding && !scene.walks)) this.framing++
     if (panned) this.options.onCamera?.()
-    this.point(this.options)
+    this.point()
     this.moment = {
       scene,
       paths,
@@ -228,14 +231,8 @@ export class TopologyView extends Picture {
     } else painter.note(changes)
   }
 
-  private gestures(): GestureTarget {
+  protected override drags(): Partial<GestureTarget> {
     return {
-      pan: (dx, dy) => this.view.pan(dx, dy),
-      zoomAt: (x, y, factor) => this.view.zoomAt(x, y, factor),
-      click: (at, via) => this.click(at, via, this.options),
-      doubleClick: (at) => {
-        if (!this.pick(at.x, at.y)) this.view.zoomAround(at.x, at.y, 2)
-      },
       take: (at, via) => {
         const hit = this.pick(at.x, at.y, via)
         if (!this.options.onAttach || !this.scene || !hit || !('node' in hit)) return false
@@ -256,32 +253,10 @@ export class TopologyView extends Picture {
         if (done && carried && carried.router >= 0 && carried.router !== scene?.home[carried.node])
           this.options.onAttach?.(carried.node, carried.router)
       },
-      point: (at) => (this.pointer = at),
       grab: (grabbing) => {
         this.view.grabbing = grabbing
         this.stage.surface.style.cursor = grabbing ? 'grabbing' : ''
       },
     }
-  }
-
-  private key(e: KeyboardEvent): boolean {
-    const { node } = this.focus
-    return pressKey(e, {
-      step: (direction) => {
-        const next = this.neighbourInDirection(node, direction)
-        if (next < 0) return false
-        this.options.onStep?.(next)
-        this.view.reveal(next)
-        return true
-      },
-      pan: (dx, dy) => this.view.pan(dx, dy),
-      zoomBy: (factor) => this.zoomBy(factor),
-      fit: () => this.fit(),
-      pickSelected: () => {
-        if (node < 0) return false
-        this.options.onPick?.({ node }, this.screenOf(node), 'keyboard')
-        return true
-      },
-    })
   }
 }

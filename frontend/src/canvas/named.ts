@@ -2,6 +2,7 @@
 import { FLAG, type State } from '../run/model'
 import { glyph } from './glyphs'
 import { paint } from './paint'
+import { setFont, stroke } from './pen'
 import { shape } from './shapes'
 import type { Theme } from './theme'
 import type { Point } from './types'
@@ -112,12 +113,8 @@ export function paintHalos(
   outline(ctx, at, radius, wider)
   ctx.fillStyle = theme.color['wrong-soft']
   ctx.fill()
-  ctx.strokeStyle = theme.color['wrong-ink']
-  ctx.lineWidth = width
   ctx.lineCap = 'butt'
-  ctx.setLineDash([2.4 * width, 1.7 * width])
-  ctx.stroke()
-  ctx.setLineDash([])
+  stroke(ctx, theme.color['wrong-ink'], width, [2.4 * width, 1.7 * width])
 }
 
 /** Paints a node with its name inside. `broker` is the colour of a broker that has clients. */
@@ -141,15 +138,10 @@ export function paintNamed(
     ctx.beginPath()
     ctx.roundRect(x - h - half + r, y - h, 2 * (h + half - r), 2 * h, is('root') ? 1 : square ? r / 4 : h)
   }
-  const stroke = (style: string, width: number): void => {
-    ctx.strokeStyle = style
-    ctx.lineWidth = width
-    ctx.stroke()
-  }
   paintHalos(ctx, theme, at, traits, haloRadius(r), half - r)
   if (is('waits') && !is('missed')) {
     outline(ctx, at, waitRadius(r), half - r)
-    stroke(color.wrong, 1.3)
+    stroke(ctx, color.wrong, 1.3)
   }
   const filled = is('subscriber') || is('delivered')
   const ink = is('failed') ? color['ink-3'] : is('publisher') || is('delivered') ? color.pub : color.ink
@@ -158,20 +150,22 @@ export function paintNamed(
   body(filled ? gap : 0)
   ctx.fillStyle = filled || is('failed') ? color.paper : (broker ?? color.panel)
   ctx.fill()
-  if (is('failed')) ctx.setLineDash([2 * line, 2 * line])
-  if (!filled) stroke(ink, is('root') || is('publisher') ? 1.4 * line : line)
-  else if (is('delivered')) stroke(ink, 0.8 * line)
-  ctx.setLineDash([])
+  if (!filled)
+    stroke(
+      ctx,
+      ink,
+      is('root') || is('publisher') ? 1.4 * line : line,
+      is('failed') ? [2 * line, 2 * line] : undefined,
+    )
+  else if (is('delivered')) stroke(ctx, ink, 0.8 * line)
   if (filled) {
     body(is('delivered') ? -gap / 2 : 0)
     ctx.fillStyle = is('delivered') ? color.pub : color.ink
     ctx.fill()
-    if (is('publisher')) stroke(color.pub, 1.6 * line)
+    if (is('publisher')) stroke(ctx, color.pub, 1.6 * line)
   }
+  setFont(ctx, theme, 650, Math.round(2 * font) / 2)
   ctx.fillStyle = filled ? color.paper : ink
-  ctx.font = `650 ${Math.round(2 * font) / 2}px ${theme.sans}`
-  ctx.textAlign = 'center'
-  ctx.textBaseline = 'middle'
   if (name) ctx.fillText(name, x, y + font * 0.02)
   const size = 2.2 + r / 9
   const badge = is('failed')

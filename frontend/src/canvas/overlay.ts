@@ -1,12 +1,11 @@
 /** The picture of a structure that a protocol builds. The lower canvas has what is built, the upper one all that moves. */
 import { Attachments } from '../run/attachments'
 import { FLAG, type State, type World } from '../run/model'
-import { Camera, zoomed, type Frame } from './camera'
+import { zoomed, type Frame } from './camera'
 import { neighbourInDirection } from './direction'
 import { isAlive, type DrawnLink } from './failures'
 import { fingerprint } from './fingerprint'
 import { Layer } from './layer'
-import { pressKey } from './map/keyboard'
 import { MessageSprites, pillsBeside } from './messageSprites'
 import type { Curve } from './overlay/curve'
 import type { Drawing, Overlay, Seat } from './overlay/drawing'
@@ -17,7 +16,6 @@ import { paintParts, ROW, type OtherPart, type PlacedPiece } from './overlay/par
 import { partsOf, type Part } from './overlay/positions'
 import { collectMessages, messageSizes, type Moment } from './overlay/traffic'
 import { Picture } from './picture'
-import { Surface } from './surface'
 import { readTheme } from './theme'
 import type { Anchor, Direction, Hit, PictureOptions, Point, Spot, Via } from './types'
 
@@ -36,7 +34,7 @@ export interface OverlayOptions extends PictureOptions {
   onSize?(size: string, remark: string): void
 }
 
-export class OverlayView extends Picture {
+export class OverlayView extends Picture<OverlayOptions> {
   /** What is painted. The animation of a swap reads it. */
   figure: Figure | null = null
   /** What the canvas still shows between a new world and its first figure. */
@@ -45,12 +43,10 @@ export class OverlayView extends Picture {
   private others: OtherPart[] = []
   private hops: DrawnLink[] = []
   private pieces: PlacedPiece[] = []
-  protected readonly stage: Surface
   protected readonly sprites = new MessageSprites(300)
   private readonly ground: Layer
   private readonly live: Layer
-  /** Layers need a camera. It stays still, because zooming lays the structure out again in a larger box. */
-  private readonly camera = new Camera()
+  /** Zooming lays the structure out again in a larger box. */
   private zoom = WHOLE
   /** The zoom and the size for which the figure was laid out. */
   private framed = ''
@@ -71,24 +67,9 @@ export class OverlayView extends Picture {
   constructor(
     host: HTMLElement,
     private readonly overlay: Overlay,
-    private readonly options: OverlayOptions = {},
+    options: OverlayOptions = {},
   ) {
-    super()
-    this.stage = new Surface(
-      host,
-      {
-        pan: (dx, dy) => this.pan(dx, dy),
-        zoomAt: (x, y, factor) => this.zoomAt(x, y, factor),
-        click: (at, via) => {
-          this.seat = this.figure?.pick(at, via, this.hops)?.seat ?? -1
-          this.click(at, via, options)
-        },
-        doubleClick: ({ x, y }) => !this.pick(x, y) && this.zoomAt(x, y, 2),
-        point: (at) => (this.pointer = at),
-        grab: () => undefined,
-      },
-      (e) => this.key(e),
-    )
+    super(host, options)
     this.ground = new Layer(this.stage.surface, 'ground', { opaque: true })
     this.live = new Layer(this.stage.surface, 'live')
     this.setTheme()
@@ -127,20 +108,21 @@ export class OverlayView extends Picture {
     return this.zoom.scale > 1
   }
 
-  zoomBy(factor: number): void {
-    this.zoomAt(this.size.width / 2, this.size.height / 2, factor)
+  protected override click(at: Point, via: Via): void {
+    this.seat = this.figure?.pick(at, via, this.hops)?.seat ?? -1
+    super.click(at, via)
   }
 
   fit(): void {
     this.look(WHOLE)
   }
 
-  private zoomAt(x: number, y: number, factor: number): void {
+  protected zoomAt(x: number, y: number, factor: number): void {
     const { scale } = this.zoom
     this.look(zoomed(this.zoom, x, y, Math.max(1, Math.min(CLOSEST, scale * factor)) / scale))
   }
 
-  private pan(dx: number, dy: number): void {
+  protected pan(dx: number, dy: number): void {
     const { scale, x, y } = this.zoom
     this.look({ scale, x: x + dx, y: y + dy })
   }
@@ -173,9 +155,7 @@ export class OverlayView extends Picture {
   curvesOf(link: number): Curve[] {
     const { figure } = this
     if (!figure || link >= figure.scene.world.m) return []
-    return [...figure.waysOf(link).map((way) => figure.drawn(way)), ...this.hops]
-      .filter((line) => line.link === link)
-      .map(({ curve }) => curve)
+    return figure.linesOf(link, this.hops).map(({ curve }) => curve)
   }
 
   private seatOf(node: number): number {
@@ -203,10 +183,10 @@ export class OverlayView extends Picture {
     this.absorb(this.world, this.state, width, height)
     const { figure } = this
     if (!figure) return
-    this.point(this.options)
+    this.point()
     const wall = performance.now()
     if (this.stale.ground && wall - this.painted > this.ground.cost * 5) {
-      this.ground.repaint(this.camera, (ctx) => this.drawGround(ctx, figure))
+      this.ground.repaint((ctx) => this.drawGround(ctx, figure))
       this.painted = wall
       this.stale.ground = false
       this.stale.live = true
@@ -221,7 +201,7 @@ export class OverlayView extends Picture {
     const growing = figure.ends !== undefined && !(before > paths.lastArrival)
     // Without a graphics card, the browser spends more on showing a changed canvas than the page does on painting it.
     if (!changed && !growing && !drawn && !sprites.count) return
-    this.live.repaint(this.camera, (ctx) => this.drawLive(ctx, figure))
+    this.live.repaint((ctx) => this.drawLive(ctx, figure))
     this.stale.live = false
     this.seen.paths = paths.version
   }
@@ -329,33 +309,20 @@ export class OverlayView extends Picture {
     sprites.highlight(ctx, theme, focus.message ?? -1)
   }
 
-  private key(e: KeyboardEvent): boolean {
-    const { figure } = this
-    if (!figure) return false
-    const { seats, drawing } = figure
+  protected step(direction: Direction): boolean {
+    if (!this.figure) return false
+    const { seats, drawing } = this.figure
     const at = this.seatOf(this.focus.node)
-    return pressKey(e, {
-      step: (direction) => {
-        const order = drawing.order && [...drawing.order, ...[...seats.keys()].slice(drawing.seats.length)]
-        const next = order ? nextSeat(seats, order, at, direction) : seatInDirection(seats, at, direction)
-        const seat = seats[next]
-        if (!seat) return false
-        this.seat = next
-        this.options.onStep?.(seat.node)
-        const { width, height } = this.size
-        if (seat.x < 0 || seat.y < 0 || seat.x > width || seat.y > height)
-          this.pan(width / 2 - seat.x, height / 2 - seat.y)
-        return true
-      },
-      pan: (dx, dy) => this.pan(dx, dy),
-      zoomBy: (factor) => this.zoomBy(factor),
-      fit: () => this.fit(),
-      pickSelected: () => {
-        const seat = seats[at]
-        if (seat) this.options.onPick?.({ node: seat.node }, seat, 'keyboard')
-        return seat !== undefined
-      },
-    })
+    const order = drawing.order && [...drawing.order, ...[...seats.keys()].slice(drawing.seats.length)]
+    const next = order ? nextSeat(seats, order, at, direction) : seatInDirection(seats, at, direction)
+    const seat = seats[next]
+    if (!seat) return false
+    this.seat = next
+    this.options.onStep?.(seat.node)
+    const { width, height } = this.size
+    if (seat.x < 0 || seat.y < 0 || seat.x > width || seat.y > height)
+      this.pan(width / 2 - seat.x, height / 2 - seat.y)
+    return true
   }
 }
 

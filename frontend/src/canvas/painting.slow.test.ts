@@ -32,8 +32,8 @@ afterEach(() => {
 function show(view: Picture, { world, state }: Example): void {
   view.setWorld(world)
   view.setState(state)
-  view.setPublication(1)
-  for (let v = 0; v < world.n; v++) view.deliver(v, 1)
+  view.paths.choose(1)
+  for (let v = 0; v < world.n; v++) view.paths.deliver(v, 1)
   view.setMissed([1])
   view.setRoles([[0, 'broker']])
   view.select({ node: 0 })

@@ -191,6 +191,12 @@ export type VisitFlight = (slot: number, u: number, strength: number) => void
 export const drawnAt = (u: number, reducedMotion: boolean): number =>
   u > 1 - 1e-6 ? 1 : reducedMotion ? 0.5 : u
 
+/** How much of a hop that has begun is drawn at `now`. */
+export function shareOf({ start, end, lost }: Hop, now: number, reducedMotion: boolean): number {
+  const u = drawnAt(end > start ? (now - start) / (end - start) : 1, reducedMotion)
+  return lost ? Math.min(u, LOST_AT) : u
+}
+
 /** How long a message stays visible after a short flight, wall s. */
 const GLOW = 0.12
 

@@ -2,20 +2,30 @@
 import { endsAt, type Flights, type MessageKind, type State, type World } from '../run/model'
 import { ALL_DETAILS, reduced, type Details } from './details'
 import { linkBetween } from './failures'
+import type { GestureTarget } from './gestures'
 import type { Focus, Note } from './map/names'
 import type { DrawnMessage, MessageSprites } from './messageSprites'
 import { UNMARKED, type Marked } from './named'
 import { along, apart, distanceToCurve, type Curve } from './overlay/curve'
 import { Paths } from './paths'
-import type { Surface } from './surface'
+import { Surface } from './surface'
 import { readTheme } from './theme'
-import type { Anchor, Hit, PictureOptions, Point, Pointed, Spot, Via } from './types'
+import type { Anchor, Direction, Hit, PictureOptions, Point, Pointed, Spot, Via } from './types'
 
 /** A pill that is shown for less time on the wall cannot be read, s. */
 const READABLE_S = 0.2
 
-export abstract class Picture {
-  protected abstract readonly stage: Surface
+/** The direction of each arrow key, and how far it pans with the shift key, px. */
+const ARROWS: Partial<Record<string, [Direction, dx: number, dy: number]>> = {
+  ArrowLeft: ['left', 60, 0],
+  ArrowRight: ['right', -60, 0],
+  ArrowUp: ['up', 0, 60],
+  ArrowDown: ['down', 0, -60],
+}
+const ZOOMS: Partial<Record<string, number>> = { '+': 1.4, '=': 1.4, '-': 1 / 1.4 }
+
+export abstract class Picture<Options extends PictureOptions = PictureOptions> {
+  protected readonly stage: Surface
   /** The fingerprint of the state and the version of the paths that were read last; -1: none. */
   protected abstract seen: { state: number; paths: number }
   protected abstract readonly sprites: MessageSprites
@@ -41,6 +51,49 @@ export abstract class Picture {
   private pointed: readonly number[] = []
   private notes: readonly Note[] = []
 
+  constructor(
+    host: HTMLElement,
+    protected readonly options: Options,
+  ) {
+    const gestures: GestureTarget = {
+      pan: (dx, dy) => this.pan(dx, dy),
+      zoomAt: (x, y, factor) => this.zoomAt(x, y, factor),
+      click: (at, via) => this.click(at, via),
+      doubleClick: ({ x, y }) => !this.pick(x, y) && this.zoomAt(x, y, 2, true),
+      point: (at) => (this.pointer = at),
+      ...this.drags(),
+    }
+    this.stage = new Surface(host, gestures, (e) => this.key(e))
+  }
+
+  /** What a drag does besides panning. */
+  protected drags(): Partial<GestureTarget> {
+    return {}
+  }
+
+  /** Arrow keys select nodes, and pan with the shift key. Enter opens a node's card. false: the key has no meaning here. */
+  private key({ key, shiftKey }: KeyboardEvent): boolean {
+    const [arrow, zoom, { node }] = [ARROWS[key], ZOOMS[key], this.focus]
+    const at = key === 'Enter' && node >= 0 && this.screenOf(node)
+    if (arrow && !shiftKey) return this.step(arrow[0])
+    if (arrow) this.pan(arrow[1], arrow[2])
+    else if (zoom) this.zoomBy(zoom)
+    else if (key === '0') this.fit()
+    else if (at) this.options.onPick?.({ node }, at, 'keyboard')
+    else return false
+    return true
+  }
+
+  /** Larger (> 1) or smaller around the middle of the picture. */
+  zoomBy(factor: number): void {
+    this.zoomAt(this.size.width / 2, this.size.height / 2, factor, true)
+  }
+
+  protected abstract pan(dx: number, dy: number): void
+  /** `smooth` is for buttons and keys, as opposed to the wheel and a pinch. */
+  protected abstract zoomAt(x: number, y: number, factor: number, smooth?: boolean): void
+  /** Asks for the next node in a direction, and brings it into sight; false: there is none. */
+  protected abstract step(direction: Direction): boolean
   /** Reads the colours again after a change of the theme. */
   abstract setTheme(): void
   abstract pick(x: number, y: number, via?: Via): Hit | null
@@ -53,8 +106,6 @@ export abstract class Picture {
   protected abstract anchorOfNode(node: number): Anchor | null
   /** The lines that stand for a link. */
   abstract curvesOf(link: number): Curve[]
-  /** Larger (> 1) or smaller around the middle of the picture. */
-  abstract zoomBy(factor: number): void
   /** Shows everything. */
   abstract fit(): void
   /** Paints what is shown on another context, for a picture or a clip. */
@@ -187,9 +238,9 @@ export abstract class Picture {
     return link < 0 ? { node: flights.to[message]!, message } : { link, message }
   }
 
-  protected click(at: Point, via: Via, { onPick }: PictureOptions): void {
+  protected click(at: Point, via: Via): void {
     this.clicked = at
-    onPick?.(this.pointedAt(at, via), at, via)
+    this.options.onPick?.(this.pointedAt(at, via), at, via)
   }
 
   get focus(): Focus {
@@ -208,7 +259,7 @@ export abstract class Picture {
   }
 
   /** Finds what the pointer is on, once a frame. */
-  protected point({ onHover }: PictureOptions): void {
+  protected point(): void {
     const { pointer } = this
     if (pointer === undefined) return
     this.pointer = undefined
@@ -217,7 +268,7 @@ export abstract class Picture {
     this.underPointer = JSON.stringify(hit)
     this.element.style.cursor = hit ? 'pointer' : ''
     this.hover(hit)
-    onHover?.(hit)
+    this.options.onHover?.(hit)
   }
 
   setState(state: State): void {
@@ -251,21 +302,6 @@ export abstract class Picture {
   setKinds(kinds: readonly MessageKind[]): void {
     this.kinds = kinds
     this.refocus()
-  }
-
-  /** The publication whose path and deliveries are shown; null: the latest one seen. */
-  setPublication(publication: number | null): void {
-    this.paths.choose(publication)
-  }
-
-  /** A subscriber got this publication. */
-  deliver(node: number, publication: number): void {
-    this.paths.deliver(node, publication)
-  }
-
-  /** Forgets paths and deliveries, when another moment is shown. */
-  forget(): void {
-    this.paths.forget()
   }
 
   destroy(): void {

@@ -2,6 +2,7 @@
 import type { MessageKind } from '../run/model'
 import type { Box } from '../util/box'
 import { emWidth } from './named'
+import { setFont } from './pen'
 import { boxAround, boxBeside, isFree, middleOf } from './room'
 import type { Theme } from './theme'
 import type { Point } from './types'
@@ -70,9 +71,7 @@ export class Pills {
 
   paint(ctx: CanvasRenderingContext2D, theme: Theme, font: number): void {
     if (!this.placed.size) return
-    ctx.font = `700 ${font}px ${theme.sans}`
-    ctx.textAlign = 'center'
-    ctx.textBaseline = 'middle'
+    setFont(ctx, theme, 700, font)
     for (const { box, kind } of this.placed.values()) {
       const { x, y } = middleOf(box)
       const height = box.bottom - box.top

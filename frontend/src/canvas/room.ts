@@ -2,6 +2,7 @@
 import type { Box } from '../util/box'
 import { emWidth } from './named'
 import { along, distanceToCurve, type Curve } from './overlay/curve'
+import { setFont } from './pen'
 import type { Theme } from './theme'
 import type { Point } from './types'
 
@@ -68,9 +69,7 @@ export function placeShortcutWord(
 
 export function paintShortcutWord(ctx: CanvasRenderingContext2D, theme: Theme, box: Box): void {
   const { x, y } = middleOf(box)
-  ctx.font = `${Math.round(box.bottom - box.top)}px ${theme.sans}`
-  ctx.textAlign = 'center'
-  ctx.textBaseline = 'middle'
+  setFont(ctx, theme, 400, Math.round(box.bottom - box.top))
   ctx.fillStyle = theme.color['ink-3']
   ctx.fillText(WORD, x, y)
 }

@@ -62,7 +62,7 @@ export class SwapView {
     const moment = { now, speed, reducedMotion: false }
     this.shown = { frame, moment }
     layer.resize(map.size.width, map.size.height, Math.min(2, devicePixelRatio || 1))
-    layer.repaint(frame.scene.camera, (ctx) => paintFrame(ctx, frame, moment))
+    layer.repaint((ctx) => paintFrame(ctx, frame, moment))
     layer.canvas.style.opacity = String(this.opacity)
   }
 

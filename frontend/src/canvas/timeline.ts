@@ -7,25 +7,15 @@
 import type { Curves } from '../run/model'
 import type { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { clock } from '../util/format'
-import { Camera } from './camera'
 import { Layer } from './layer'
 import { paintBars } from './timeline/bars'
 import type { TimelineGeometry } from './timeline/geometry'
 import { peakIn } from './timeline/humps'
-import {
-  paintAxis,
-  paintDelivery,
-  paintLater,
-  paintLayers,
-  paintPlayhead,
-  paintReading,
-  timeToX,
-  type LaneScene,
-} from './timeline/lanes'
+import { paintAxis, paintLater, paintPlayhead, paintReading, timeToX, type LaneScene } from './timeline/lanes'
 import { listenTimeline } from './timeline/input'
 import { TimeWindow, type Grip } from './timeline/timeWindow'
 import { inPaintOrder, paintMarks, type Cluster, type EventMark } from './timeline/marks'
-import { Bins, paintOverview } from './timeline/overview'
+import type * as Opened from './timeline/opened'
 import { readTheme } from './theme'
 import type { Point } from './types'
 
@@ -50,10 +40,10 @@ export class TimelineView {
   private readonly surface: HTMLDivElement
   private readonly layer: Layer
   private readonly observer: ResizeObserver
-  /** Layers need a camera, though the timeline has none. */
-  private readonly camera = new Camera()
   private readonly timeWindow: TimeWindow
-  private readonly bins = new Bins()
+  /** The painters of the opened timeline, which are loaded when it first opens. */
+  private opened: typeof Opened | undefined
+  private bins: Opened.Bins | undefined
   private theme = readTheme(null)
   private curves: Curves | null = null
   private marks: readonly EventMark[] = []
@@ -100,7 +90,7 @@ export class TimelineView {
     this.layer = new Layer(this.surface, 'timeline', { overscan: OVERSCAN })
     this.observer = new ResizeObserver(() => this.measure())
     this.observer.observe(this.surface)
-    this.measure()
+    this.setGeometry(geometry)
     this.setTheme()
     this.listen()
   }
@@ -148,6 +138,11 @@ export class TimelineView {
   /** The compact trace has no overview, so closing the timeline also undoes the zoom. */
   setGeometry(geometry: TimelineGeometry): void {
     if (!geometry.open) this.timeWindow.reset()
+    else if (!this.opened)
+      import('./timeline/opened').then(
+        (loaded) => ([this.opened, this.stale] = [loaded, true]),
+        () => undefined, // the lanes keep the plain bars of the compact trace
+      )
     this.geometry = geometry
     this.measure()
   }
@@ -184,7 +179,7 @@ export class TimelineView {
     timeWindow.advance(this.present ?? at)
     if (moved > 0 && this.dragged === null) timeWindow.reveal(at)
     this.rescale(curves)
-    this.layer.repaint(this.camera, (ctx) => this.paint(ctx, curves, at))
+    this.layer.repaint((ctx) => this.paint(ctx, curves, at))
     this.stale = false
     this.painted = at
     this.describe(at)
@@ -236,7 +231,7 @@ export class TimelineView {
   }
 
   private paint(ctx: CanvasRenderingContext2D, curves: Curves, at: number): void {
-    const { geometry, theme, width, scale, timeWindow, marks, deliveryRatio } = this
+    const { geometry, theme, width, scale, timeWindow, marks, deliveryRatio, opened } = this
     const { window, now, length } = timeWindow
     if (length !== this.length || width !== this.paintedWidth) {
       this.options.onOverview(width, length)
@@ -261,18 +256,18 @@ export class TimelineView {
     ctx.rect(0, -OVERSCAN, width + 2, this.height + 2 * OVERSCAN)
     ctx.clip()
     paintAxis(ctx, scene)
-    if (geometry.open) paintLayers(ctx, scene)
+    if (geometry.open && opened) opened.paintLayers(ctx, scene)
     else paintBars(ctx, scene)
-    paintDelivery(ctx, scene)
+    opened?.paintDelivery(ctx, scene)
     ctx.restore()
     this.clusters = paintMarks(ctx, scene, marks, this.hovered)
     paintLater(ctx, scene)
     if (this.pointer && !this.grip && this.inLanes(this.pointer)) paintReading(ctx, scene, this.pointer.x)
     paintPlayhead(ctx, scene)
     const lane = geometry.overview
-    if (!lane) return
-    const bins = this.bins.update(curves, width, length)
-    paintOverview(ctx, theme, lane, width, length, now, at, window, bins, marks)
+    if (!lane || !opened) return
+    this.bins ??= new opened.Bins()
+    opened.paintOverview(ctx, scene, lane, length, this.bins.update(curves, width, length), marks)
   }
 
   private inLanes({ y }: Point): boolean {

@@ -70,9 +70,9 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () =>
       view.setFlights(shown.model.flights, shownKinds(shown))
       onWorld?.()
     },
-    forget: () => view.forget(),
+    forget: () => view.paths.forget(),
     publish: (node, publication, t) => view.paths.publish(node, publication, t),
-    deliver: (node, publication) => view.deliver(node, publication),
+    deliver: (node, publication) => view.paths.deliver(node, publication),
   })
   const stopTicking = onTick((now, speed) => view.frame(now, speed))
   for (const type of ['pointerdown', 'keydown'])
@@ -139,5 +139,5 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
   $effect(() => view()?.setPlaying(run.state?.playing ?? false))
   $effect(() => view()?.setKinds(shownKinds(shown())))
   $effect(() => view()?.paths.showOlder(!introduction.chapter && !ui.parts))
-  $effect(() => view()?.setPublication(run.shownPublication))
+  $effect(() => view()?.paths.choose(run.shownPublication))
 }

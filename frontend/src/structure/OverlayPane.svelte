@@ -13,7 +13,6 @@
   import NotLoaded from '../ui/NotLoaded.svelte'
   import PaneFrame from './PaneFrame.svelte'
   import { countOf, panes } from './panes.svelte'
-  import { STRUCTURE_WORDS } from './words'
 
   interface Props {
     /** `shown` and `name` stay the same. */
@@ -69,11 +68,11 @@
   const partitioned = $derived(!connecting && !shown.hunting && (shown.summary?.parts.length ?? 0) > 1)
   const caption = $derived((partitioned && structure.partitioned) || structure.caption)
   const hint = $derived.by(() => {
-    const { hint: usual = '', large } = STRUCTURE_WORDS[name] ?? {}
     if (remark) return remark
     if (partitioned && name === 'ring') return 'Each partition has its own ring.'
     if (ui.parts) return ''
-    return large && size && shown.world.n > FEW_NODES ? `${size}. ${large}` : usual
+    // Only the ring has a size.
+    return size && shown.world.n > FEW_NODES ? `${size}. The grey arcs are shortcuts.` : structure.hint
   })
 </script>
 

@@ -1,4 +1,5 @@
 /** Which pictures the stage shows. `ui.pane` holds only the user's choice, and everything else is derived here. */
+import { OVERLAYS } from '../canvas/overlay/overlays'
 import { sendsText } from '../run/measures/outcome'
 import type { Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -7,7 +8,6 @@ import { introduction } from '../state/introduction.svelte'
 import { ui, type Pane } from '../state/openPanels.svelte'
 import { embedding, showsPanel } from '../util/embedding'
 import { overlayOf } from './overlayOf'
-import { STRUCTURE_WORDS } from './words'
 
 class Panes {
   /** Two pictures would be too small to read. The stage measures this. */
@@ -28,7 +28,7 @@ class Panes {
     return [
       ['network', 'Map'],
       ['both', 'Both'],
-      ['overlay', (isSame && STRUCTURE_WORDS[first]?.short) || 'Overlay'],
+      ['overlay', (isSame && OVERLAYS[first]?.short) || 'Overlay'],
     ]
   })
 

@@ -2,8 +2,9 @@
 import { FLAG, type State } from '../../run/model'
 import { glyph } from '../glyphs'
 import { paint } from '../paint'
+import { setFont, stroke } from '../pen'
 import type { Canvas2D, Theme } from '../theme'
-import { LOOK, LOOKS, type Scene } from './scene'
+import { LOOK, partsOf, type Scene } from './scene'
 
 const MOST = 999
 /** The bit of a badge that says that the node is wrong. */
@@ -15,21 +16,24 @@ export function badgeOf({ flags, kept }: State, v: number): number {
   return 2 * Math.min(MOST, kept[v]!) + (flags[v]! & FLAG.anyWrong ? WRONG_BADGE : 0)
 }
 
-/** A broker's colour inside its square, around (at, at). */
-export function paintBroker(
+/** Paints the symbol of a node. A broker has its `color` inside its square. */
+export function paintSymbol(
   ctx: Canvas2D,
   theme: Theme,
   look: number,
   r: number,
+  x: number,
+  y: number,
   color: string,
-  at: number,
 ): void {
+  const parts = partsOf(look, r)
+  paint(ctx, parts, theme, x, y)
   const root = look === LOOK.root || look === LOOK.rootSubscriber
-  if (look !== LOOK.broker && !root) return
+  if (!color || (look !== LOOK.broker && !root)) return
   const half = root ? r + Math.min(3, 1 + r * 0.5) - 1.1 : r - 0.8
   ctx.fillStyle = color
-  ctx.fillRect(at - half, at - half, 2 * half, 2 * half)
-  if (root) paint(ctx, glyph(LOOKS[look]!.glyph, r).slice(1), theme, at, at)
+  ctx.fillRect(x - half, y - half, 2 * half, 2 * half)
+  if (root) paint(ctx, parts.slice(1), theme, x, y)
 }
 
 /** Above on the right: something is wrong. Below it: how many events the node keeps for others. */
@@ -44,19 +48,15 @@ export function paintBadges(ctx: CanvasRenderingContext2D, scene: Scene, v: numb
   const kept = badge >> 1
   if (!kept) return
   const size = Math.max(9, Math.min(12, r * 1.2))
-  ctx.font = `650 ${size}px ${theme.sans}`
-  ctx.textAlign = 'center'
-  ctx.textBaseline = 'middle'
+  setFont(ctx, theme, 650, size)
   const text = String(kept)
   const width = text.length * size * 0.6 + 7
   const [left, middle] = scene.font ? [x + r * 0.55, y + r * 0.9] : [x + r * 0.8, y + r * 1.2]
   ctx.fillStyle = theme.color.pub
-  ctx.strokeStyle = theme.color.paper
-  ctx.lineWidth = 1.5
   ctx.beginPath()
   ctx.roundRect(left, middle - size / 2 - 2, width, size + 4, size / 2 + 2)
   ctx.fill()
-  ctx.stroke()
+  stroke(ctx, theme.color.paper, 1.5)
   ctx.fillStyle = theme.color.paper
   ctx.fillText(text, left + width / 2, middle + 0.5)
 }

@@ -45,7 +45,7 @@ export class CrossFade {
       this.front.canvas.animate({ opacity: [0, 1] }, { duration: FADE })
       this.until = wall + FADE
     }
-    this.front.repaint(camera, draw)
+    this.front.repaint(draw, camera)
   }
 
   follow(camera: Camera, settled: boolean): boolean {

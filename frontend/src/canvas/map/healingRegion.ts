@@ -1,5 +1,6 @@
 /** Paints the healing region: an outlined union of discs around its nodes. */
 import { hasFailed } from '../failures'
+import { circle } from '../pen'
 import { LinkKind } from '../tree'
 import type { Scene } from './scene'
 
@@ -34,8 +35,7 @@ export function paintHealingRegion(ctx: CanvasRenderingContext2D, scene: Scene):
     }
     for (let v = 0; v < world.n; v++) {
       if (!discs[v]) continue
-      ctx.beginPath()
-      ctx.arc(sx[v]!, sy[v]!, radius + grow, 0, 2 * Math.PI)
+      circle(ctx, sx[v]!, sy[v]!, radius + grow)
       ctx.fill()
     }
   }

@@ -4,6 +4,7 @@ import type { Grid } from '../grid'
 import type { Hop } from '../paths'
 import { isVector } from '../paint'
 import { TRAIT } from '../named'
+import { circle, stroke, writeWithHalo } from '../pen'
 import { overlap } from '../room'
 import type { Canvas2D, Ink, Theme } from '../theme'
 import type { Name } from './names'
@@ -183,9 +184,7 @@ function paintLeader(ctx: CanvasRenderingContext2D, scene: Scene, node: number, 
   ctx.roundRect(left, box.top, right - left, box.bottom - box.top, HALO)
   ctx.fillStyle = color.paper
   ctx.fill()
-  ctx.strokeStyle = color.ink
-  ctx.lineWidth = 1.2
-  ctx.stroke()
+  stroke(ctx, color.ink, 1.2)
 }
 
 function boxOf(x: number, y: number, place: Place, width: number, size: number): Box {
@@ -215,7 +214,7 @@ const HALO = 3
 
 function writeOn(
   ctx: Canvas2D,
-  theme: Theme,
+  { color }: Theme,
   text: string,
   x: number,
   y: number,
@@ -225,12 +224,7 @@ function writeOn(
   ctx.font = font
   ctx.textAlign = 'left'
   ctx.textBaseline = 'alphabetic'
-  ctx.lineJoin = 'round'
-  ctx.strokeStyle = theme.color.paper
-  ctx.lineWidth = 4
-  ctx.strokeText(text, x, y)
-  ctx.fillStyle = theme.color[ink]
-  ctx.fillText(text, x, y)
+  writeWithHalo(ctx, text, x, y, color[ink], color.paper)
 }
 
 /** Writes text from a cached bitmap, since text is expensive in every frame. */
@@ -275,11 +269,8 @@ export function paintRings(
 ): void {
   const { sx, sy, theme } = scene
   const ring = (v: number, radius: number, color: string, width: number): void => {
-    ctx.strokeStyle = color
-    ctx.lineWidth = width
-    ctx.beginPath()
-    ctx.arc(sx[v]!, sy[v]!, radius, 0, 2 * Math.PI)
-    ctx.stroke()
+    circle(ctx, sx[v]!, sy[v]!, radius)
+    stroke(ctx, color, width)
   }
   if (hovered >= 0 && hovered !== selected) ring(hovered, haloOf(scene, hovered), theme.color.focus, 1.4)
   if (selected < 0) return

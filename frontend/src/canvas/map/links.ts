@@ -1,17 +1,12 @@
 /** Paints the links: tree links dark, and between symbols wider for larger subtrees; other links in grey by quality. */
 import type { World } from '../../run/model'
+import type { Box } from '../../util/box'
 import { paintBand, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
 import { along, straight } from '../overlay/curve'
+import { stroke } from '../pen'
 import { LinkKind } from '../tree'
 import type { Focus } from './names'
 import { reachOf, type Scene } from './scene'
-
-interface Bounds {
-  left: number
-  top: number
-  right: number
-  bottom: number
-}
 
 /** Above this number of links there are no dashes. */
 const DASHES = 4000
@@ -39,7 +34,7 @@ function levels({ m, quality }: World): Uint8Array | null {
   })
 }
 
-export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: Bounds): void {
+export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: Box): void {
   const { world, state, theme, sx, sy, kind, subtree, r } = scene
   const { from, to, m, n } = world
   const color = theme.color
@@ -58,27 +53,23 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
     ctx.lineTo(x1, y1)
   }
   const level = fancy ? levels(world) : null
-  const strokeAll = (which: number, stroke: string, width: number, dash: number[], only = -1): void => {
-    ctx.strokeStyle = stroke
-    ctx.lineWidth = width
-    ctx.setLineDash(fancy ? dash : [])
+  const strokeAll = (which: number, ink: string, width: number, only = -1, dash?: number[]): void => {
     ctx.beginPath()
     for (let k = 0; k < m; k++) if (kind[k] === which && (only < 0 || level?.[k] === only)) line(k)
-    ctx.stroke()
-    ctx.setLineDash([])
+    stroke(ctx, ink, width, dash)
   }
   /** Paints grey links of one kind, with widths by quality if it is known. */
   const strokeByQuality = (which: number, plain: number): void => {
-    if (!level) return strokeAll(which, color.chord, plain, [])
-    strokeAll(which, color.chord, plain, [], 0)
+    strokeAll(which, color.chord, plain, level ? 0 : -1)
+    if (!level) return
     for (let l = 1; l <= LEVELS; l++)
-      strokeAll(which, color.link, qualityWidth(l / LEVELS, r) * (scene.font ? 1.2 : 0.6), [], l)
+      strokeAll(which, color.link, qualityWidth(l / LEVELS, r) * (scene.font ? 1.2 : 0.6), l)
   }
 
   const thin = scene.font ? 0.7 + r / 24 : fancy ? Math.max(0.7, pixel / 1.4, r / 7) : pixel
   ctx.lineCap = 'round'
   if (!scene.walks) {
-    strokeAll(LinkKind.excluded, color.excl, fancy ? 1 : pixel, [1, 4])
+    strokeAll(LinkKind.excluded, color.excl, fancy ? 1 : pixel, -1, fancy ? [1, 4] : [])
     ctx.globalAlpha = scene.font ? 1 : fancy ? 0.65 : 0.5
     strokeByQuality(LinkKind.shortcut, thin)
   }

@@ -1,11 +1,12 @@
 /** Paints the nodes: with their names, or as symbols from cached sprites. After a change, repaints only the nodes concerned. */
-import { isVector, paint } from '../paint'
+import type { Box } from '../../util/box'
+import { isVector } from '../paint'
 import type { Grid } from '../grid'
 import { haloRadius, paintHalos, paintNamed, TRAIT } from '../named'
 import { brokerColor, type Ink, type Theme } from '../theme'
-import { paintBadges, paintBroker } from './badges'
+import { paintBadges, paintSymbol } from './badges'
 import { namedInside } from './names'
-import { DOTS, haloOf, LOOK, LOOKS, partsOf, reach, widestReach, type Scene } from './scene'
+import { DOTS, haloOf, LOOK, LOOKS, reach, widestReach, type Scene } from './scene'
 
 interface Sprite {
   /** A bitmap, since the browser would copy a canvas at every use. */
@@ -28,8 +29,7 @@ function sprite(look: number, r: number, theme: Theme, ratio: number, broker = -
     const canvas = new OffscreenCanvas(side, side)
     const ctx = canvas.getContext('2d')!
     ctx.scale(ratio, ratio)
-    paint(ctx, partsOf(look, r), theme, half, half)
-    if (color) paintBroker(ctx, theme, look, r, color, half)
+    paintSymbol(ctx, theme, look, r, half, half, color)
     sprites.set(key, (s = { image: canvas.transferToImageBitmap(), half }))
   }
   return s
@@ -56,7 +56,7 @@ const order: number[][] = LOOKS.map(() => [])
 export function paintNodes(
   ctx: CanvasRenderingContext2D,
   scene: Scene,
-  bounds: { left: number; top: number; right: number; bottom: number },
+  bounds: Box,
   which: readonly number[] | null,
   snap: boolean,
 ): void {
@@ -106,7 +106,7 @@ function paintGlyphs(
   const r = Math.round(Math.max(DOTS, scene.r) * 4) / 4
   const s = sprite(look, r, theme, ratio)
   const side = s.image.width / ratio
-  if (isVector(ctx)) return drawGlyphs(ctx, scene, list, look, r)
+  const vector = isVector(ctx)
   for (const v of list) {
     const grown = layout.grown[v]!
     let x = sx[v]! - s.half
@@ -115,31 +115,11 @@ function paintGlyphs(
       x = Math.round(x * ratio) / ratio
       y = Math.round(y * ratio) / ratio
     }
-    if (grown < 1)
+    if (vector) paintSymbol(ctx, theme, look, r, sx[v]!, sy[v]!, scene.serves[v] ? brokerColor(theme, v) : '')
+    else if (grown < 1)
       ctx.drawImage(s.image, x + s.half * (1 - grown), y + s.half * (1 - grown), side * grown, side * grown)
     else ctx.drawImage(scene.serves[v] ? sprite(look, r, theme, ratio, v).image : s.image, x, y, side, side)
     if (scene.badge[v]) paintBadges(ctx, scene, v)
-  }
-}
-
-/** The same without bitmaps. */
-function drawGlyphs(
-  ctx: CanvasRenderingContext2D,
-  scene: Scene,
-  list: number[],
-  look: number,
-  r: number,
-): void {
-  const { theme, sx, sy, serves, badge } = scene
-  for (const v of list) {
-    paint(ctx, partsOf(look, r), theme, sx[v]!, sy[v]!)
-    if (serves[v]) {
-      ctx.save()
-      ctx.translate(sx[v]!, sy[v]!)
-      paintBroker(ctx, theme, look, r, brokerColor(theme, v), 0)
-      ctx.restore()
-    }
-    if (badge[v]) paintBadges(ctx, scene, v)
   }
 }
 
@@ -161,7 +141,7 @@ export function repaintNodes(
   ctx: CanvasRenderingContext2D,
   scene: Scene,
   grid: Grid,
-  bounds: { left: number; top: number; right: number; bottom: number },
+  bounds: Box,
   changed: readonly number[],
 ): void {
   const { camera, sx, sy, r } = scene

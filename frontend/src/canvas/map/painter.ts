@@ -169,7 +169,7 @@ export class Painter {
     if (!this.stale.trails && !moved && !growing) return
     const any = paths.path.length > 0 || paths.older.length > 0
     this.trails.show(any)
-    if (any) this.trails.repaint(scene.camera, (ctx) => paintTrails(ctx, scene, paths, now, reducedMotion))
+    if (any) this.trails.repaint((ctx) => paintTrails(ctx, scene, paths, now, reducedMotion))
     this.stale.trails = false
   }
 
@@ -180,7 +180,7 @@ export class Painter {
     // As with the links: a fifth of the time at most, unless nodes move.
     const due = glided || wall - this.tintPainted > tints.cost * 5
     if (!tints.follow(scene.camera, settled) && !(this.tintStale && due)) return
-    tints.repaint(scene.camera, (ctx) => tint(ctx, scene))
+    tints.repaint((ctx) => tint(ctx, scene), scene.camera)
     this.tintPainted = wall
     this.tintStale = false
   }
@@ -191,14 +191,14 @@ export class Painter {
     if (tint < 0) return
     const seen = scene.state.version
     if (!moved && !moving && seen === this.wavePainted) return
-    this.wave.repaint(scene.camera, (ctx) => paintWave(ctx, scene, now, speed, tint, reducedMotion))
+    this.wave.repaint((ctx) => paintWave(ctx, scene, now, speed, tint, reducedMotion))
     this.wavePainted = seen
   }
 
   private paintNodes({ scene, settled, grid }: Moment): void {
     const { nodes, stale, changed } = this
     if (nodes.follow(scene.camera, settled) || stale.nodes || changed.length > scene.world.n / 8) {
-      nodes.repaint(scene.camera, (ctx) => paintNodes(ctx, scene, nodes.bounds, null, settled))
+      nodes.repaint((ctx) => paintNodes(ctx, scene, nodes.bounds, null, settled), scene.camera)
       // At rest, repaint them on whole pixels.
       stale.nodes = !settled
     } else if (changed.length && nodes.inPlace(scene.camera))
@@ -219,7 +219,7 @@ export class Painter {
       collectMessages(scene, messageSprites, flights, m.kinds, now, m.speed, m.paths.longest, m.reducedMotion)
     // Without a graphics card, the browser spends more on showing a changed canvas than the page does on painting it.
     if (!changed && !before && !messageSprites.count) return
-    top.repaint(scene.camera, (ctx) => this.drawTop(ctx, m, stale.places && m.settled, changed))
+    top.repaint((ctx) => this.drawTop(ctx, m, stale.places && m.settled, changed))
     stale.top = false
     stale.places = m.moved || (stale.places && !m.settled)
   }

@@ -1,8 +1,8 @@
 /** What is under a point of the network. */
-import { FLAG } from '../../run/model'
-import { distanceToSegment, type Grid } from '../grid'
+import { isAlive } from '../failures'
+import { distanceToSegment, nearest, type Grid } from '../grid'
 import { LinkKind } from '../tree'
-import type { Hit, Via } from '../types'
+import type { Hit, Point, Via } from '../types'
 import type { Scene } from './scene'
 
 /** The node near (x, y), else the link. Touch has a larger tolerance. */
@@ -17,26 +17,19 @@ export function pickAt(scene: Scene, grid: Grid, x: number, y: number, via: Via)
 }
 
 function nearestLink({ world, sx, sy, kind }: Scene, x: number, y: number, reach: number): number {
-  let best = -1
-  let least = reach
-  for (let k = 0; k < world.m; k++) {
-    if (kind[k] === LinkKind.away) continue
-    const a = world.from[k]!
-    const b = world.to[k]!
-    const d = distanceToSegment(x, y, sx[a]!, sy[a]!, sx[b]!, sy[b]!)
-    if (d < least) [least, best] = [d, k]
+  const distance = (k: number): number => {
+    const [a, b] = [world.from[k]!, world.to[k]!]
+    return kind[k] === LinkKind.away ? Infinity : distanceToSegment(x, y, sx[a]!, sy[a]!, sx[b]!, sy[b]!)
   }
-  return best
+  return nearest(world.m, distance, reach)
 }
 
-/** The living node nearest to the centre, where keyboard navigation starts. */
-export function centremost({ camera, state, world, sx, sy }: Scene): number {
-  let best = -1
-  let least = Infinity
-  for (let v = 0; v < world.n; v++) {
-    if (!(state.flags[v]! & FLAG.alive)) continue
-    const d = Math.hypot(sx[v]! - camera.width / 2, sy[v]! - camera.height / 2)
-    if (d < least) [least, best] = [d, v]
-  }
-  return best
-}
+/** The working node that is nearest to a point, among the nodes that are `eligible`; -1: none. */
+export const nearestNode = (
+  { state, sx, sy }: Pick<Scene, 'state' | 'sx' | 'sy'>,
+  { x, y }: Point,
+  eligible: (v: number) => boolean = () => true,
+): number =>
+  nearest(sx.length, (v) =>
+    isAlive(state, v) && eligible(v) ? Math.hypot(sx[v]! - x, sy[v]! - y) : Infinity,
+  )

@@ -142,54 +142,34 @@ export const reachOf = ({ font, r, look }: Scene, v: number): number => (font ? 
 export const haloOf = (scene: Scene, v: number): number =>
   scene.font ? haloRadius(scene.r) : Math.max(scene.r + 5, reachOf(scene, v) + 2.5)
 
-interface Look {
-  glyph: Glyph
-  /** Share of the plain radius. */
-  size: number
-}
+/** The symbol of each look of a node, in the order of painting. */
+const GLYPHS = {
+  leaf: 'forwards',
+  inner: 'forwards',
+  subscriber: 'subscriber',
+  broker: 'broker',
+  brokerSubscriber: 'broker-subscriber',
+  wrong: 'wrong',
+  wrongSubscriber: 'wrong-subscriber',
+  corrupted: 'corrupted',
+  publishedBefore: 'publisher',
+  delivered: 'delivered',
+  wrongDelivered: 'wrong-delivered',
+  root: 'root',
+  rootSubscriber: 'root-subscriber',
+  wrongRoot: 'wrong-root',
+  rootDelivered: 'root-delivered',
+  rootPublisher: 'root-publisher',
+  publisher: 'publisher',
+  failed: 'failed',
+} as const satisfies Record<string, Glyph>
 
-/** All looks of nodes, in the order of painting. */
-export const LOOKS: readonly Look[] = [
-  { glyph: 'forwards', size: 0.72 },
-  { glyph: 'forwards', size: 0.92 },
-  { glyph: 'subscriber', size: 1 },
-  { glyph: 'broker', size: 1 },
-  { glyph: 'broker-subscriber', size: 1 },
-  { glyph: 'wrong', size: 1 },
-  { glyph: 'wrong-subscriber', size: 1 },
-  { glyph: 'corrupted', size: 1 },
-  { glyph: 'publisher', size: 0.74 },
-  { glyph: 'delivered', size: 1 },
-  { glyph: 'wrong-delivered', size: 1 },
-  { glyph: 'root', size: 1 },
-  { glyph: 'root-subscriber', size: 1 },
-  { glyph: 'wrong-root', size: 1 },
-  { glyph: 'root-delivered', size: 1 },
-  { glyph: 'root-publisher', size: 1 },
-  { glyph: 'publisher', size: 1 },
-  { glyph: 'failed', size: 1 },
-]
-
-export const LOOK = {
-  leaf: 0,
-  inner: 1,
-  subscriber: 2,
-  broker: 3,
-  brokerSubscriber: 4,
-  wrong: 5,
-  wrongSubscriber: 6,
-  corrupted: 7,
-  publishedBefore: 8,
-  delivered: 9,
-  wrongDelivered: 10,
-  root: 11,
-  rootSubscriber: 12,
-  wrongRoot: 13,
-  rootDelivered: 14,
-  rootPublisher: 15,
-  publisher: 16,
-  failed: 17,
-} as const
+export const LOOKS = Object.values(GLYPHS)
+/** The index of each look in LOOKS. */
+export const LOOK = Object.fromEntries(Object.keys(GLYPHS).map((name, i) => [name, i])) as Record<
+  keyof typeof GLYPHS,
+  number
+>
 
 export const isRoot = (look: number): boolean => look >= LOOK.root && look <= LOOK.rootPublisher
 
@@ -228,39 +208,18 @@ export const widestReach = (r: number): number => Math.max(...LOOKS.map((_, look
 
 /** How far a node's glyph reaches from its centre, px, strokes included. */
 export function reach(look: number, r: number): number {
-  const l = LOOKS[look]!
-  switch (l.glyph) {
-    case 'failed':
-      return Math.max(r * 2.7, Math.min(8, 3 + r * 2)) + 1.5
-    case 'delivered':
-    case 'wrong-delivered':
-    case 'publisher':
-    case 'corrupted':
-      return r * l.size * 2.1 + 4
-    case 'root':
-    case 'root-subscriber':
-    case 'wrong-root':
-    case 'root-delivered':
-    case 'root-publisher':
-      return (r + 4) * 1.42
-    case 'forwards':
-      return r * sizeOf(look, r) + 2
-    case 'subscriber':
-    case 'broker':
-    case 'broker-subscriber':
-      return r * 1.35 + 2
-    default:
-      return r * l.size * 1.9 + 2
-  }
+  const size = r * sizeOf(look, r)
+  if (look === LOOK.failed) return Math.max(r * 2.7, Math.min(8, 3 + r * 2)) + 1.5
+  if (isRoot(look)) return (r + 4) * 1.42
+  if (look >= LOOK.corrupted) return size * 2.1 + 4
+  return size * (look >= LOOK.wrong ? 1.9 : look > LOOK.inner ? 1.35 : 1) + 2
 }
 
 /** Share of the plain radius. Large leaves need room for their names. */
 function sizeOf(look: number, r: number): number {
-  const { size } = LOOKS[look]!
-  return look === LOOK.leaf ? Math.min(LOOKS[LOOK.inner]!.size, size + Math.max(0, r - 6) * 0.08) : size
+  if (look === LOOK.leaf) return Math.min(0.92, 0.72 + Math.max(0, r - 6) * 0.08)
+  return look === LOOK.inner ? 0.92 : look === LOOK.publishedBefore ? 0.74 : 1
 }
 
-export const partsOf = (look: number, r: number): ReturnType<typeof glyph> => {
-  const l = LOOKS[look]!
-  return glyph(l.glyph, r * sizeOf(look, r))
-}
+export const partsOf = (look: number, r: number): ReturnType<typeof glyph> =>
+  glyph(LOOKS[look]!, r * sizeOf(look, r))

@@ -1,4 +1,5 @@
 /** A number of each node as a coloured disc around it. Its symbol stays as it is, on a ground of its own. */
+import { circle } from '../pen'
 import { mix } from '../theme'
 import { DOTS, LOOK, reachOf, type Scene } from './scene'
 
@@ -40,8 +41,7 @@ export function paintTint(
   const discs = (list: readonly number[], color: string, beyond: number): void => {
     ctx.fillStyle = color
     for (const v of list) {
-      ctx.beginPath()
-      ctx.arc(sx[v]!, sy[v]!, core(v) + beyond, 0, 2 * Math.PI)
+      circle(ctx, sx[v]!, sy[v]!, core(v) + beyond)
       ctx.fill()
     }
   }

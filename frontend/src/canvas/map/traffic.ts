@@ -3,7 +3,8 @@ import type { Flights, MessageKind } from '../../run/model'
 import { intactHops } from '../failures'
 import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
 import { LOSSES } from '../../run/symbols'
-import { drawnAt, LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
+import { drawnAt, shareOf, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
+import { stroke } from '../pen'
 import { DOTS, type Scene } from './scene'
 
 /** Paints the path of the current publication thick, older ones thin. */
@@ -21,30 +22,22 @@ export function paintTrails(
   ctx.lineJoin = 'round'
   // Mobile nodes have long been elsewhere, and between named nodes a thin path would only stripe the links.
   for (const list of scene.walks || scene.font ? [] : paths.older) {
-    ctx.strokeStyle = theme.color.path
-    ctx.lineWidth = 1.1 * size
-    strokeHops(ctx, scene, list, now, reducedMotion, new Set())
+    traceHops(ctx, scene, list, now, reducedMotion)
+    stroke(ctx, theme.color.path, 1.1 * size)
   }
-  const path = paths.path
-  if (!path.length) return
-  const seen = new Set<number>()
-  ctx.strokeStyle = theme.color.paper
-  ctx.lineWidth = 3.2 * size + 2
-  strokeHops(ctx, scene, path, now, reducedMotion, seen)
-  seen.clear()
-  ctx.strokeStyle = theme.color.pub
-  ctx.lineWidth = 3.2 * size
-  strokeHops(ctx, scene, path, now, reducedMotion, seen)
+  traceHops(ctx, scene, paths.path, now, reducedMotion)
+  stroke(ctx, theme.color.paper, 3.2 * size + 2)
+  stroke(ctx, theme.color.pub, 3.2 * size)
 }
 
-function strokeHops(
+function traceHops(
   ctx: CanvasRenderingContext2D,
   scene: Scene,
   hops: readonly Hop[],
   now: number,
   reducedMotion: boolean,
-  seen: Set<number>,
 ): void {
+  const seen = new Set<number>()
   const { world, sx, sy, home, failed, failedLinks } = scene
   const anyFailure = failed.length + failedLinks.length > 0
   /** Whether b is no longer the router of client a. */
@@ -52,9 +45,7 @@ function strokeHops(
   ctx.beginPath()
   for (const hop of anyFailure ? intactHops(scene, hops) : hops) {
     if (hop.start > now || hasLeft(hop.from, hop.to) || hasLeft(hop.to, hop.from)) continue
-    let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
-    u = drawnAt(u, reducedMotion)
-    if (hop.lost) u = Math.min(u, LOST_AT)
+    let u = shareOf(hop, now, reducedMotion)
     if (u >= 1) {
       // Draw links only once, though paths may use them several times.
       const key = Math.min(hop.from, hop.to) * world.n + Math.max(hop.from, hop.to)
@@ -67,7 +58,6 @@ function strokeHops(
     ctx.moveTo(x, y)
     ctx.lineTo(x + dx * u, y + dy * u)
   }
-  ctx.stroke()
 }
 
 /** The half length of an arrowhead, and the half width of other messages, px. */

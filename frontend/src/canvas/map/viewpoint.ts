@@ -108,16 +108,9 @@ export class Viewpoint {
     this.camera.pan(dx, dy)
   }
 
-  /** Zooms at once, for wheel and pinch. */
-  zoomAt(x: number, y: number, factor: number): void {
+  zoomAt(x: number, y: number, factor: number, smooth: boolean): void {
     this.touch()
-    this.camera.zoomAt(x, y, factor)
-  }
-
-  /** Zooms smoothly, for buttons and keys. */
-  zoomAround(x: number, y: number, factor: number): void {
-    this.touch()
-    this.camera.zoomAt(x, y, factor, performance.now(), this.lasts(180))
+    this.camera.zoomAt(x, y, factor, performance.now(), smooth ? this.lasts(180) : 0)
   }
 
   /** Pans to a node outside the picture. */
@@ -168,6 +161,6 @@ export class Viewpoint {
     if (!camera.width) return
     const now = performance.now()
     camera.fit(this.layout.box, this.roomForGlyphs(), now, lasts)
-    if (followed) camera.show(followed, NO_PADDING, now, lasts, Infinity)
+    if (followed) camera.show(followed, NO_PADDING, now, lasts)
   }
 }

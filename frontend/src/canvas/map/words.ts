@@ -2,6 +2,7 @@
 import type { MessageKind } from '../../run/model'
 import type { Box } from '../../util/box'
 import { pillsBeside, type MessageSprites } from '../messageSprites'
+import { setFont } from '../pen'
 import { boxAround, paintShortcutWord, placeShortcutWord } from '../room'
 import { LinkKind } from '../tree'
 import { drawnLink } from './links'
@@ -58,9 +59,7 @@ export function paintLinkNotes(
     ctx.save()
     ctx.translate((sx[a]! + sx[b]!) / 2, (sy[a]! + sy[b]!) / 2)
     ctx.rotate(Math.atan((sy[b]! - sy[a]!) / (sx[b]! - sx[a]!)))
-    ctx.font = `${noteSize(scene)}px ${theme.sans}`
-    ctx.textAlign = 'center'
-    ctx.textBaseline = 'middle'
+    setFont(ctx, theme, 400, noteSize(scene))
     ctx.fillStyle = theme.color['ink-2']
     ctx.fillText(text, 0, -noteSize(scene))
     ctx.restore()

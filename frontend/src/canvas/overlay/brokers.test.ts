@@ -20,7 +20,17 @@ function sceneOf(clients: number, t = 20): Scene {
   const world = worldOf(ids, [])
   const box = { left: 0, top: 10, right: 400, bottom: 252 }
   const nodes = [...ids.keys()]
-  return { world, state, theme: readTheme(null), parts: [0], nodes, history, wrongMask: 0, box }
+  return {
+    world,
+    state,
+    theme: readTheme(null),
+    parts: [0],
+    nodes,
+    history,
+    wrongMask: 0,
+    numbered: true,
+    box,
+  }
 }
 
 const drawn = (clients: number): Drawing => BROKERS.draw(sceneOf(clients))

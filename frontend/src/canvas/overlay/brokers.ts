@@ -1,6 +1,7 @@
 /** With which broker each client has been, and what was published for it meanwhile. */
 import type { Stay } from '../../run/attachments'
 import { isAlive } from '../failures'
+import { setFont } from '../pen'
 import { tickLabel, tickSeconds } from '../timeline/geometry'
 import { brokerColor, type Theme } from '../theme'
 import type { Drawing, Overlay, Scene, Seat } from './drawing'
@@ -116,9 +117,7 @@ function draw(scene: Scene): Drawing {
       const bottom = top + clients.length * height
       paintAxis(ctx, scene, axis, top, bottom)
       paintKey(ctx, scene, wraps ? edge : left, bottom + k * (AXIS + KEY / 2), wraps)
-      ctx.font = `500 11px ${theme.sans}`
-      ctx.textBaseline = 'middle'
-      ctx.textAlign = 'right'
+      setFont(ctx, theme, 500, 11, 'right')
       ctx.fillStyle = theme.color['ink-2']
       if (height < HEIGHT && height >= LOWEST)
         for (const { node, x, y } of seats) ctx.fillText(world.names[node] ?? '', x - 8, y)
@@ -174,9 +173,7 @@ function paintKey(
   wraps: boolean,
 ): void {
   const [{ theme }, k] = [scene, enlarged(scene)]
-  ctx.font = `400 ${11 * k}px ${theme.sans}`
-  ctx.textAlign = 'left'
-  ctx.textBaseline = 'middle'
+  setFont(ctx, theme, 400, 11 * k, 'left')
   let [x, y] = [left + 3, top]
   for (const [text, dot] of [
     ['on its way or kept', 'pending'],
@@ -200,9 +197,7 @@ function paintAxis(
 ): void {
   const [{ theme }, k] = [scene, enlarged(scene)]
   const step = tickSeconds(end - begin, xOf(end) - xOf(begin), 60 * k)
-  ctx.font = `400 ${11 * k}px ${theme.sans}`
-  ctx.textAlign = 'center'
-  ctx.textBaseline = 'alphabetic'
+  setFont(ctx, theme, 400, 11 * k, 'center', 'alphabetic')
   ctx.fillStyle = theme.color['ink-3']
   ctx.strokeStyle = theme.color.line
   ctx.lineWidth = 1

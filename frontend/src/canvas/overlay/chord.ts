@@ -1,8 +1,9 @@
 /** A Chord circle: peers in the order of their hashes, a link from each to the next, and fingers farther ahead. */
 import { contactsOf } from '../../run/model'
 import { hasFailed, linkBetween } from '../failures'
+import { circle, stroke, strokeCurves } from '../pen'
 import { Circle } from './circle'
-import { trace } from './curve'
+import type { Curve } from './curve'
 import type { Drawing, Overlay, Scene } from './drawing'
 import { HEIGHT, widthOfNames } from './nodes'
 
@@ -47,12 +48,12 @@ function draw(scene: Scene): Drawing {
     const areNext = apart === 1 || apart === order.length - 1
     return areNext ? g.arc(turns[a]!, turns[b]!) : g.chord(turns[a]!, turns[b]!)
   }
-  /** Adds the links from a node to the next peer, or to its fingers. */
-  const link = (ctx: CanvasRenderingContext2D, v: number, which: 'next' | 'fingers'): void => {
+  /** The links from a node to the next peer, or to its fingers. */
+  const links = (v: number, which: 'next' | 'fingers'): Curve[] => {
     const [next = -1, ...fingers] = new Set(contactsOf(state, v))
-    for (const w of which === 'next' ? [next] : fingers)
-      if (w !== v && seats[w] && seats[v] && !hasFailed(scene, linkBetween(scene.world, v, w)))
-        trace(ctx, curve(v, w))
+    return (which === 'next' ? [next] : fingers)
+      .filter((w) => w !== v && seats[w] && seats[v] && !hasFailed(scene, linkBetween(scene.world, v, w)))
+      .map((w) => curve(v, w))
   }
   return {
     seats,
@@ -60,34 +61,28 @@ function draw(scene: Scene): Drawing {
     order,
     curve,
     paintGround(ctx) {
-      ctx.strokeStyle = theme.color['line-2']
-      ctx.lineWidth = 1
-      ctx.setLineDash([2, 4])
-      ctx.beginPath()
-      ctx.arc(g.cx, g.cy, g.radius, 0, 2 * Math.PI)
-      ctx.stroke()
-      ctx.setLineDash([])
-      ctx.strokeStyle = theme.color.chord
-      ctx.lineWidth = 0.8
+      circle(ctx, g.cx, g.cy, g.radius)
+      stroke(ctx, theme.color['line-2'], 1, [2, 4])
       ctx.globalAlpha = 0.5
-      ctx.beginPath()
-      for (const v of nodes) link(ctx, v, 'fingers')
-      ctx.stroke()
+      strokeCurves(
+        ctx,
+        nodes.flatMap((v) => links(v, 'fingers')),
+        theme.color.chord,
+        0.8,
+      )
       ctx.globalAlpha = 1
       for (const wrong of [false, true]) {
-        ctx.strokeStyle = theme.color[wrong ? 'wrong' : 'ink']
-        ctx.lineWidth = 1.8
-        ctx.beginPath()
-        for (const v of nodes) if (((state.flags[v]! & wrongMask) !== 0) === wrong) link(ctx, v, 'next')
-        ctx.stroke()
+        const some = nodes.filter((v) => ((state.flags[v]! & wrongMask) !== 0) === wrong)
+        strokeCurves(
+          ctx,
+          some.flatMap((v) => links(v, 'next')),
+          theme.color[wrong ? 'wrong' : 'ink'],
+          1.8,
+        )
       }
     },
     paintFocus(ctx, { node }) {
-      ctx.strokeStyle = theme.color.ink
-      ctx.lineWidth = 1.6
-      ctx.beginPath()
-      if (node >= 0) link(ctx, node, 'fingers')
-      ctx.stroke()
+      if (node >= 0) strokeCurves(ctx, links(node, 'fingers'), theme.color.ink, 1.6)
     },
   }
 }

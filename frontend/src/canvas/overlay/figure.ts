@@ -3,6 +3,7 @@
  * nodes and links stay in the picture, so that they can be restored there.
  */
 import { hasFailed, isAlive, isCut, type DrawnLink } from '../failures'
+import { nearest } from '../grid'
 import { LinkKind, linkKind } from '../tree'
 import type { Hit, Point, Via } from '../types'
 import { FEW_POSITIONS } from './circle'
@@ -98,8 +99,13 @@ export class Figure {
     return { link, from: this.seats[from]!.node, curve: this.curve(from, to) }
   }
 
+  /** The lines of a link: those of `waysOf`, and those among the `hops` of a route. */
+  linesOf(link: number, hops: readonly DrawnLink[]): DrawnLink[] {
+    return [...this.waysOf(link).map((way) => this.drawn(way)), ...hops.filter((hop) => hop.link === link)]
+  }
+
   /** Where a link is drawn, or would be if the structure used it. */
-  waysOf(link: number): SeatLink[] {
+  private waysOf(link: number): SeatLink[] {
     if (link < 0) return []
     const ways = [this.links, this.failed].flatMap((list) => list.filter((way) => way.link === link))
     return ways.length ? ways : this.usual(link)
@@ -132,27 +138,26 @@ export class Figure {
   pick(at: Point, via: Via, hops: readonly DrawnLink[] = []): { hit: Hit; seat: number } | null {
     const { seats, drawing, scene, marks } = this
     const [seatReach, linkReach] = REACH[via]
-    const toSeat = (seat: Seat | undefined): number => (seat ? marks.distance(seat, at) : Infinity)
-    const toSign = (way: SeatLink): number =>
-      isCut(scene, way.link) ? apart(along(this.curve(way.from, way.to), 0.5), at) : Infinity
-    const link = <T extends { link: number }>(
-      ways: T[],
-      distance: (way: T) => number,
-      reach: number,
-    ): number => ways[nearest(ways, distance, reach)]?.link ?? -1
-    let seat = nearest(seats, (s) => (s && !isAlive(scene.state, s.node) ? toSeat(s) : Infinity), 8)
-    // A sign may lie on a node, which must still be within reach at its centre.
-    const toNearest = seats.reduce((least, one) => Math.min(least, toSeat(one)), Infinity)
+    const toSeat = (i: number): number => (seats[i] ? marks.distance(seats[i], at) : Infinity)
+    const seatWithin = (reach: number): number => nearest(seats.length, toSeat, reach)
+    const toFailed = (i: number): number =>
+      seats[i] && !isAlive(scene.state, seats[i].node) ? toSeat(i) : Infinity
+    const linkWithin = (lines: DrawnLink[], distance: (curve: Curve) => number, reach: number): number =>
+      lines[nearest(lines.length, (i) => distance(lines[i]!.curve), reach)]?.link ?? -1
+    let seat = nearest(seats.length, toFailed, 8)
+    // In a small network, a node on which a sign lies must still be within reach at its centre.
     const isSmall = marks.named || scene.world.n <= FEW_NODES
-    let k = seat < 0 ? link(this.failed, toSign, Math.min(this.sign + 2, isSmall ? toNearest : Infinity)) : -1
+    const signReach = Math.min(this.sign + 2, isSmall ? toSeat(seatWithin(Infinity)) : Infinity)
+    const signs = this.failed.filter(({ link }) => isCut(scene, link)).map((way) => this.drawn(way))
+    let k = seat < 0 ? linkWithin(signs, (curve) => apart(along(curve, 0.5), at), signReach) : -1
     if (k < 0 && seat < 0) seat = marks.symbolAt(at)
-    if (k < 0 && seat < 0) seat = nearest(seats, toSeat, marks.radius + linkReach / 2)
+    if (k < 0 && seat < 0) seat = seatWithin(marks.radius + linkReach / 2)
     if (k < 0 && seat < 0) {
       const lines = [...this.links, ...this.loose, ...this.failed].map((way) => this.drawn(way))
-      k = link([...hops, ...lines], ({ curve }) => distanceToCurve(curve, at), linkReach)
+      k = linkWithin([...hops, ...lines], (curve) => distanceToCurve(curve, at), linkReach)
     }
     if (k >= 0) return { hit: { link: k }, seat: -1 }
-    if (seat < 0) seat = drawing.seatAt?.(at) ?? nearest(seats, toSeat, marks.radius + seatReach)
+    if (seat < 0) seat = drawing.seatAt?.(at) ?? seatWithin(marks.radius + seatReach)
     const found = seats[seat]
     return found ? { hit: { node: found.node }, seat } : null
   }
@@ -180,14 +185,4 @@ function rowBelow({ box }: Scene, nodes: readonly number[]): Seat[] {
     x: middle + (i + 0.5 - nodes.length / 2) * pitch,
     y: box.bottom - 22,
   }))
-}
-
-/** The index of the item with the least distance below `reach`; -1: none. */
-function nearest<T>(items: readonly T[], distance: (item: T) => number, reach: number): number {
-  let best = -1
-  items.forEach((item, i) => {
-    const found = distance(item)
-    if (found < reach) [best, reach] = [i, found]
-  })
-  return best
 }

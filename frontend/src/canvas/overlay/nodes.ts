@@ -17,6 +17,7 @@ import {
   type MarkSize,
 } from '../named'
 import { paint } from '../paint'
+import { writeWithHalo } from '../pen'
 import { boxAround } from '../room'
 import type { Ink } from '../theme'
 import type { Point } from '../types'
@@ -69,12 +70,7 @@ export function writeLabel(
   const inside = Math.max(box.left + half, Math.min(box.right - half, x))
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'
-  ctx.lineJoin = 'round'
-  ctx.lineWidth = 4
-  ctx.strokeStyle = theme.color.paper
-  ctx.fillStyle = theme.color[ink]
-  ctx.strokeText(text, inside, y)
-  ctx.fillText(text, inside, y)
+  writeWithHalo(ctx, text, inside, y, theme.color[ink], theme.color.paper)
 }
 
 const widest = new WeakMap<Scene['nodes'], number>()

@@ -4,10 +4,11 @@ import { isAlive, paintBand, paintFailedLines, paintFailureSigns, type DrawnLink
 import type { Focus } from '../map/names'
 import { UNMARKED } from '../named'
 import type { Paths } from '../paths'
+import { strokeCurves } from '../pen'
 import { isClear, paintShortcutWord } from '../room'
 import { LinkKind, linkKind } from '../tree'
 import { apart } from './apart'
-import { along, trace } from './curve'
+import { along } from './curve'
 import type { Figure } from './figure'
 import { thinLine, writeLabel } from './nodes'
 import { paintRoute, routeOf, type Moment } from './traffic'
@@ -24,11 +25,8 @@ export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void
 function paintLoose(ctx: CanvasRenderingContext2D, figure: Figure): void {
   const { world, state, theme } = figure.scene
   for (const { link, from, to } of figure.loose) {
-    ctx.strokeStyle = linkKind(world, state, link) === LinkKind.tree ? theme.color.ink : theme.color.chord
-    ctx.lineWidth = thinLine(figure.scene)
-    ctx.beginPath()
-    trace(ctx, figure.curve(from, to))
-    ctx.stroke()
+    const ink = linkKind(world, state, link) === LinkKind.tree ? 'ink' : 'chord'
+    strokeCurves(ctx, [figure.curve(from, to)], theme.color[ink], thinLine(figure.scene))
   }
 }
 
@@ -48,12 +46,8 @@ export function paintLive(
   const route = routeOf(figure, paths, moment)
   const hops = route.ways.filter((hop) => hop.link >= 0)
   for (const k of new Set([hoveredLink, link])) {
-    const lines = [
-      ...figure.waysOf(k).map((way) => figure.drawn(way)),
-      ...hops.filter((hop) => hop.link === k),
-    ]
     // A route may follow a line that is drawn anyway, which must not get a second band.
-    const byMiddle = new Map(lines.map((line) => [middleOf(line), line]))
+    const byMiddle = new Map(figure.linesOf(k, hops).map((line) => [middleOf(line), line]))
     for (const line of byMiddle.values())
       paintBand(ctx, figure.scene, line, k === link, figure.marks.namedRadius)
   }

@@ -1,5 +1,6 @@
 /** The other partitions of a split network: a line of text that names their nodes, or gives their sizes. */
 import { andList, count, plural } from '../../util/format'
+import { setFont } from '../pen'
 import type { Theme } from '../theme'
 
 export interface OtherPart {
@@ -66,14 +67,12 @@ export function describeParts(
 /** Writes the line along the bottom of the picture, and returns where its pieces are. */
 export function paintParts(
   ctx: CanvasRenderingContext2D,
-  { color, sans, scale }: Theme,
+  theme: Theme,
   parts: readonly OtherPart[],
   { width, height }: { width: number; height: number },
   connecting: boolean,
 ): PlacedPiece[] {
-  ctx.font = `550 ${Math.min(17, 13 * scale)}px ${sans}`
-  ctx.textBaseline = 'middle'
-  ctx.textAlign = 'left'
+  setFont(ctx, theme, 550, Math.min(17, 13 * theme.scale), 'left')
   const widthOf = (text: string): number => ctx.measureText(text).width
   const pieces = describeParts(parts, (text) => widthOf(text) <= width - 16, connecting)
   let right = (width - pieces.reduce((sum, { text }) => sum + widthOf(text), 0)) / 2
@@ -82,7 +81,7 @@ export function paintParts(
     right += widthOf(piece.text)
     // A saved SVG drops the spaces at the start of a text.
     const text = piece.text.trimStart()
-    ctx.fillStyle = color[piece.root < 0 ? 'ink-2' : 'ink']
+    ctx.fillStyle = theme.color[piece.root < 0 ? 'ink-2' : 'ink']
     if (text) ctx.fillText(text, right - widthOf(text), height - ROW / 2)
     return { ...piece, left, right }
   })

@@ -118,7 +118,7 @@ describe('the ring', () => {
   it('has a shortcut for the one link that is not in the tree', () => {
     const s = example()
     const ring = ringOf(s, 0)
-    expect([...shortcuts(world, s, ring)]).toEqual([2, 6])
+    expect([...shortcuts(world, s, ring)]).toEqual([[2, 6]])
     s.link[5] = LINK.forth | LINK.back
     expect([...shortcuts(world, s, ring)]).toEqual([])
   })

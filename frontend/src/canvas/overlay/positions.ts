@@ -94,13 +94,14 @@ function seat(
 }
 
 /** The shortcuts of a part: one pair of positions per accepted link that is no tree link. */
-export function shortcuts(world: World, state: State, ring: Ring): Int32Array {
-  const pairs: number[] = []
+export function shortcuts(world: World, state: State, ring: Ring): [number, number][] {
+  const pairs: [number, number][] = []
   for (let k = 0; k < world.m; k++) {
     if (state.part[world.from[k]!] !== ring.part || linkKind(world, state, k) !== LinkKind.shortcut) continue
-    pairs.push(...(chordOf(world, state, ring, k) ?? []))
+    const chord = chordOf(world, state, ring, k)
+    if (chord) pairs.push(chord)
   }
-  return Int32Array.from(pairs)
+  return pairs
 }
 
 /** The chord of a link joins the first positions of its ends; undefined: an end has no position on this ring. */

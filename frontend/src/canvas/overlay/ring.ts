@@ -2,10 +2,11 @@
 import type { Box } from '../../util/box'
 import { plural } from '../../util/format'
 import { isAlive, linkBetween } from '../failures'
+import { setFont, strokeCurves } from '../pen'
 import { boxAround, placeShortcutWord } from '../room'
 import { LinkKind, linkKind } from '../tree'
 import { FEW_POSITIONS, type Circle } from './circle'
-import { straight, trace, type Curve } from './curve'
+import { straight, type Curve } from './curve'
 import {
   lapOf,
   type Drawing,
@@ -111,22 +112,21 @@ function draw(scene: Scene): Drawing {
     },
     paintGround(ctx) {
       for (const one of rings) paintRing(ctx, scene, one, mark !== null)
-      ctx.font = `${font}px ${theme.sans}`
+      setFont(ctx, theme, 400, font)
       ctx.fillStyle = theme.color['ink-3']
-      ctx.textAlign = 'center'
-      ctx.textBaseline = 'middle'
       for (const { text, x, y } of texts) ctx.fillText(text, x, y)
     },
     paintFocus(ctx, { node }) {
       const one = ringWith(node)
       // A large ring has only a sample of its shortcuts, so the node in focus gets all of its own.
       if (!one || one.all.length === one.chords.length) return
-      ctx.strokeStyle = theme.color['ink-3']
-      ctx.lineWidth = 1
-      ctx.beginPath()
-      for (const { from, to } of one.all)
-        if (one.owner[from] === node || one.owner[to] === node) trace(ctx, one.g.between(from, to))
-      ctx.stroke()
+      const own = one.all.filter(({ from, to }) => one.owner[from] === node || one.owner[to] === node)
+      strokeCurves(
+        ctx,
+        own.map(({ from, to }) => one.g.between(from, to)),
+        theme.color['ink-3'],
+        1,
+      )
     },
     curve,
     stepOf(from, to) {
@@ -161,10 +161,9 @@ function linksOf(
   const steps = Array.from(owner, (_, p) => between(p, (p + 1) % length)).filter(
     (step) => step.link >= 0 && !is(step, LinkKind.away),
   )
-  const pairs = shortcuts(world, state, ring)
-  const all = Array.from({ length: pairs.length / 2 }, (_, i) =>
-    between(pairs[2 * i]!, pairs[2 * i + 1]!),
-  ).filter((chord) => is(chord, LinkKind.shortcut))
+  const all = shortcuts(world, state, ring)
+    .map(([p, q]) => between(p, q))
+    .filter((chord) => is(chord, LinkKind.shortcut))
   const every = length > ALL_CHORDS ? Math.ceil(all.length / SAMPLE) : 1
   return { steps, all, chords: all.filter((_, i) => i % every === 0) }
 }

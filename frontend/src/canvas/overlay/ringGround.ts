@@ -3,6 +3,7 @@ import { FLAG } from '../../run/model'
 import type { Box } from '../../util/box'
 import { hasFailed } from '../failures'
 import { emWidth, waits, type MarkSize } from '../named'
+import { stroke, strokeCurves } from '../pen'
 import { boxAround } from '../room'
 import { FEW_POSITIONS, type Circle } from './circle'
 import { trace } from './curve'
@@ -41,12 +42,13 @@ export function paintRing(
   const { g, chords } = ring
   if (!g.radius) return
   ctx.lineCap = 'butt'
-  ctx.strokeStyle = scene.theme.color.chord
-  ctx.lineWidth = thinLine(scene)
   ctx.globalAlpha = named ? 1 : 0.7
-  ctx.beginPath()
-  for (const { from, to } of chords) trace(ctx, g.between(from, to))
-  ctx.stroke()
+  strokeCurves(
+    ctx,
+    chords.map(({ from, to }) => g.between(from, to)),
+    scene.theme.color.chord,
+    thinLine(scene),
+  )
   ctx.globalAlpha = 1
   if (!named) paintWrong(ctx, scene, ring)
   paintCircle(ctx, scene, ring)
@@ -88,15 +90,9 @@ function paintWrong(ctx: CanvasRenderingContext2D, { state, theme }: Scene, { g,
 function paintCircle(ctx: CanvasRenderingContext2D, scene: Scene, { g, steps }: DrawnRing): void {
   const { color } = scene.theme
   const linked = new Set(steps.map(({ from }) => from))
-  ctx.lineWidth = 1.6
-  ctx.strokeStyle = color['line-2']
-  ctx.setLineDash([2, 4])
   traceArcs(ctx, g, (p) => !linked.has(p))
-  ctx.stroke()
-  ctx.setLineDash([])
-  ctx.lineWidth = ringLine(scene)
+  stroke(ctx, color['line-2'], 1.6, [2, 4])
   ctx.lineCap = 'round'
-  ctx.strokeStyle = color.tree
   const working = new Set(steps.filter(({ link }) => !hasFailed(scene, link)).map(({ from }) => from))
   // Messages follow the curves of the steps, which differ visibly from arcs only on a small ring.
   if (g.length > FEW_POSITIONS) traceArcs(ctx, g, (p) => working.has(p))
@@ -104,7 +100,7 @@ function paintCircle(ctx: CanvasRenderingContext2D, scene: Scene, { g, steps }: 
     ctx.beginPath()
     for (const from of working) trace(ctx, g.step(from))
   }
-  ctx.stroke()
+  stroke(ctx, color.tree, ringLine(scene))
 }
 
 /** The numbers around a ring, and its title. */

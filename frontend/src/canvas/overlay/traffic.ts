@@ -3,7 +3,8 @@ import type { Flights, MessageKind, World } from '../../run/model'
 import { LOSSES } from '../../run/symbols'
 import { intactHops, linkBetween, type DrawnLink } from '../failures'
 import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
-import { drawnAt, LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
+import { drawnAt, shareOf, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
+import { stroke, strokeCurves } from '../pen'
 import { along, apart, trace, type Curve } from './curve'
 import { seatAfter, type Drawing, type Overlay, type Scene, type SeatLink } from './drawing'
 import { scaleOf, thinLine } from './nodes'
@@ -149,30 +150,25 @@ export function paintRoute(ctx: CanvasRenderingContext2D, picture: Picture, { wa
   // A message may take a way on which the structure has no line, such as a shortcut from another position.
   const { laps } = picture.drawing
   ctx.lineCap = 'round'
-  ctx.strokeStyle = scene.theme.color.chord
-  ctx.lineWidth = thinLine(scene)
-  ctx.beginPath()
-  for (const {
-    curve,
-    u,
-    seats: [p, q],
-  } of picture.ends === 'neighbours' ? [] : ways)
-    if (u < 1 && seatAfter(laps, p) !== q && seatAfter(laps, q) !== p) trace(ctx, curve)
-  ctx.stroke()
-  ctx.strokeStyle = ctx.fillStyle = scene.theme.color.pub
-  ctx.lineWidth = width
+  const { color } = scene.theme
+  const unlined = ways.filter(
+    ({ u, seats: [p, q] }) => u < 1 && seatAfter(laps, p) !== q && seatAfter(laps, q) !== p,
+  )
+  if (picture.ends !== 'neighbours')
+    strokeCurves(
+      ctx,
+      unlined.map(({ curve }) => curve),
+      color.chord,
+      thinLine(scene),
+    )
   ctx.beginPath()
   for (const way of ways) trace(ctx, way.curve, way.u < 1 ? headOf(picture, way) : 1)
-  ctx.stroke()
-  ctx.lineWidth = 0.55 * width
-  // Many dotted lines take long to paint, and look like thin solid lines anyway.
-  if (steps.length <= 2 * FEW) ctx.setLineDash([0.55 * width, 1.3 * width])
-  else [ctx.lineWidth, ctx.strokeStyle] = [0.8, scene.theme.color.path]
+  stroke(ctx, color.pub, width)
   ctx.lineCap = 'butt'
-  ctx.beginPath()
-  for (const curve of steps) trace(ctx, curve)
-  ctx.stroke()
-  ctx.setLineDash([])
+  // Many dotted lines take long to paint, and look like thin solid lines anyway.
+  if (steps.length > 2 * FEW) strokeCurves(ctx, steps, color.path, 0.8)
+  else strokeCurves(ctx, steps, color.pub, 0.55 * width, [0.55 * width, 1.3 * width])
+  ctx.fillStyle = color.pub
   if (ways.length > FEW) return
   for (const { curve, u } of ways)
     if (u === 1 && apart(curve.a, curve.b) > SHORT + 2 * namedRadius) paintHead(ctx, curve, 1.7 * width)
@@ -183,10 +179,7 @@ function waysOf(picture: Picture, hops: readonly Hop[], { now, reducedMotion }: 
   const ways = new Map<string, Way>()
   for (const hop of intactHops(picture.scene, hops)) {
     if (hop.start > now) continue
-    let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
-    u = drawnAt(u, reducedMotion)
-    if (hop.lost) u = Math.min(u, LOST_AT)
-    const way = wayOf(picture, hop, u)
+    const way = wayOf(picture, hop, shareOf(hop, now, reducedMotion))
     const key = way?.seats.join() ?? ''
     if (way && way.u >= (ways.get(key)?.u ?? 0)) ways.set(key, way)
   }

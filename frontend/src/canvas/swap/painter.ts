@@ -14,6 +14,7 @@ import type { Figure } from '../overlay/figure'
 import { thinLine } from '../overlay/nodes'
 import { ringLine } from '../overlay/ringGround'
 import { collectMessages, messageSizes, paintRoute, routeOf, type Moment } from '../overlay/traffic'
+import { circle, setFont, strokeCurves } from '../pen'
 import { mix as mixColours } from '../theme'
 import { clamp, mix, PHASES, type Morph } from './morph'
 import { morphRings } from './rings'
@@ -152,13 +153,14 @@ function paintWalk(ctx: CanvasRenderingContext2D, frame: Frame): void {
   const isStep = ({ from, to }: SeatLink): boolean => to === seatAfter(drawing.laps, from)
   const working = figure.links
   ctx.lineCap = ctx.lineJoin = 'round'
-  ctx.strokeStyle = color.chord
-  ctx.lineWidth = thinLine(scene)
   ctx.globalAlpha = clamp(3 * shape.walked) * (figure.marks.named ? 1 : 0.6)
-  ctx.beginPath()
-  for (const way of working) if (!isStep(way)) trace(ctx, shape.curve(way.from, way.to))
-  for (const way of figure.loose) trace(ctx, shape.curve(way.from, way.to))
-  ctx.stroke()
+  const others = [...working.filter((way) => !isStep(way)), ...figure.loose]
+  strokeCurves(
+    ctx,
+    others.map(({ from, to }) => shape.curve(from, to)),
+    color.chord,
+    thinLine(scene),
+  )
   ctx.globalAlpha = 1
   if (shape.walked > 0) paintFailedLines(ctx, scene.theme, failedLinks(frame), thinLine(scene))
   ctx.strokeStyle = walkColour(frame)
@@ -180,7 +182,7 @@ const markScale = ({ figure: { marks }, shape }: Frame): number =>
 function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
   const { ring, figure, shape } = frame
   const { marks, scene, drawing } = figure
-  const { color, sans } = scene.theme
+  const { color } = scene.theme
   const focus = {
     node: -1,
     publisher: ring.paths.publisher,
@@ -194,8 +196,7 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
     ctx.fillStyle = walkColour(frame)
     shape.seats.forEach((seat, at) => {
       if (!seat) return
-      ctx.beginPath()
-      ctx.arc(seat.x, seat.y, r * shape.split[at]!, 0, 2 * Math.PI)
+      circle(ctx, seat.x, seat.y, r * shape.split[at]!)
       ctx.fill()
     })
   }
@@ -211,9 +212,7 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
     })
   ctx.globalAlpha = clamp(3 * shape.walked)
   paintFailureSigns(ctx, scene, failedLinks(frame), figure.sign, { link: -1, hoveredLink: -1 })
-  ctx.font = `550 ${13 * scene.theme.scale}px ${sans}`
-  ctx.textAlign = 'center'
-  ctx.textBaseline = 'middle'
+  setFont(ctx, scene.theme, 550, 13 * scene.theme.scale)
   ctx.fillStyle = mixColours(color.focus, color['ink-3'], shape.opened)
   const numbered = scene.numbered && marks.named && drawing.seats.length <= 40 ? drawing.seats.length : 0
   shape.seats.slice(0, numbered).forEach((seat, at) => {
@@ -231,14 +230,12 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
 
 function paintCaption(ctx: CanvasRenderingContext2D, { map, scene, figure, t }: Frame): void {
   if (!hasCaption(map.size) || !figure.links.length) return
-  const { color, sans, scale } = scene.theme
+  const { color, scale } = scene.theme
   const change = (PHASES.walk[1] + PHASES.open[0]) / 2
   const [long, short] = CAPTIONS[t < change ? 'walk' : 'open']
   const { width } = map.size
   const text = width > 560 * scale ? long : short
-  ctx.font = `550 ${Math.min(15 * scale, width / 26)}px ${sans}`
-  ctx.textAlign = 'center'
-  ctx.textBaseline = 'middle'
+  setFont(ctx, scene.theme, 550, Math.min(15 * scale, width / 26))
   ctx.fillStyle = color['ink-2']
   // The caption leaves before the ring arrives at the top of the picture.
   ctx.globalAlpha = clamp(Math.min(t - 0.08, Math.abs(t - change), 0.79 - t) / 0.04)

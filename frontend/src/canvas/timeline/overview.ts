@@ -2,8 +2,9 @@
 import type { Curves, Mark } from '../../run/model'
 import { glyph } from '../glyphs'
 import { paint } from '../paint'
-import type { Theme } from '../theme'
-import { tickLabel, type Lane, type Window } from './geometry'
+import { circle, setFont } from '../pen'
+import { tickLabel, type Lane } from './geometry'
+import type { LaneScene } from './lanes'
 
 /** Largest count of wrong variables, all layers together, for every pixel of the overview. */
 export class Bins {
@@ -43,13 +44,9 @@ export class Bins {
 
 export function paintOverview(
   ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  { theme, width, now, at, window }: LaneScene,
   lane: Lane,
-  width: number,
   length: number,
-  now: number,
-  at: number,
-  window: Window,
   bins: Float64Array,
   marks: readonly Mark[],
 ): void {
@@ -86,8 +83,7 @@ export function paintOverview(
   const cross = glyph('cross', 2.4)
   for (const m of marks) if (m.effect === 'fault') paint(ctx, cross, theme, x(m.t), base)
   ctx.fillStyle = theme.color.ink
-  ctx.beginPath()
-  ctx.arc(x(now), base, 4, 0, 2 * Math.PI)
+  circle(ctx, x(now), base, 4)
   ctx.fill()
   if (at < now) {
     ctx.beginPath()
@@ -96,9 +92,7 @@ export function paintOverview(
     ctx.stroke()
   }
   const text = tickLabel(length, 1)
-  ctx.font = `11px ${theme.sans}`
-  ctx.textAlign = 'right'
-  ctx.textBaseline = 'alphabetic'
+  setFont(ctx, theme, 400, 11, 'right', 'alphabetic')
   // Label the end of the run if there is room.
   if (x(now) < width - 50 && brush.right < width - 40) {
     ctx.fillStyle = theme.color['ink-3']
