@@ -89,7 +89,7 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
     await expect(page.getByTestId('mistake')).not.toContainText('`')
     await writeCode(page, text.replace('net.deliver(v, m.channel, m.publication)', 'pass'))
     await button(page, 'Check').click()
-    await expect(page.getByRole('region', { name: 'Check' })).toContainText('Broken promise', {
+    await expect(page.getByRole('region', { name: 'Check' })).toContainText('A promise is broken', {
       timeout: PYTHON_MS,
     })
     await expectRoomForCode(page, 'after a check')
