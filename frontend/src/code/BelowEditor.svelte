@@ -4,7 +4,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import { codeStory } from '../story/codeStory.svelte'
+  import { ruleStop } from '../state/ruleStop.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
   import Warning from '../ui/Warning.svelte'
@@ -21,7 +21,6 @@
   import { openFile } from './openFile.svelte'
   import { reading } from './reading.svelte'
   import { stepping } from './stepping.svelte'
-  import { stopStory } from './stopStory'
 
   let { onmistake }: { onmistake: () => void } = $props()
 
@@ -53,9 +52,8 @@
 
   $effect(() => {
     if (!isTold || !call) return
-    codeStory.told = stopStory(call, name, reading.breakpointLine, session.owner && run.looksBack)
-    codeStory.isUrgent = reading.breakpointLine !== undefined
-    return () => (codeStory.told = null)
+    ruleStop.shown = { call, line: reading.breakpointLine }
+    return () => (ruleStop.shown = null)
   })
 
   // The map marks the node as it marks those of a lesson.

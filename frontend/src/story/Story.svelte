@@ -10,11 +10,11 @@
   import { comparison } from '../state/comparison.svelte'
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { ruleStop } from '../state/ruleStop.svelte'
   import { undo, undoes } from '../state/timeActions'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { embedding } from '../util/embedding'
   import Announcer from './Announcer.svelte'
-  import { codeStory } from './codeStory.svelte'
   import { undoTitle } from './deeds'
   import { fitSentence } from './fit'
   import NobodySubscribes from './NobodySubscribes.svelte'
@@ -36,10 +36,22 @@
   /** Changing words would move a button away from under the pointer. */
   let held = $state.raw<Story | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined
-  const story = $derived(held ?? codeStory.told ?? latest())
-  const hidesNotes = $derived(
-    codeStory.told !== null && codeStory.isUrgent && !notices.list.some(({ problem }) => problem),
+  /** Only the debugger needs these words, so the first screen does not load them. */
+  let stops = $state.raw<typeof import('./stopStory')>()
+  const stop = $derived(ruleStop.shown)
+  $effect(() => {
+    if (session.stepRule)
+      import('./stopStory').then(
+        (loaded) => (stops = loaded),
+        () => undefined,
+      )
+  })
+  const ofStop = $derived(
+    stop && stops?.stopStory(stop.call, (id) => run.name(id), stop.line, session.owner && run.looksBack),
   )
+  const story = $derived(held ?? ofStop ?? latest())
+  /** That a breakpoint has stopped the run matters more than a hint. */
+  const hidesNotes = $derived(stop?.line !== undefined && !notices.list.some(({ problem }) => problem))
   const hasVerdict = $derived(run.welcomed && !run.real && isCounterexample(run.scenario))
 
   /** If there are other branches, the last step that can be undone may be the fork, which is no command. */

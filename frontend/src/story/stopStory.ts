@@ -1,8 +1,8 @@
 /** What the story line says when a step or a breakpoint has stopped the run at a rule. */
-import type { Story } from '../story/scene'
-import { nodeWords, say, sentence, type Name } from '../story/words'
+import type { Story } from './scene'
+import { nodeWords, say, sentence, type Name } from './words'
 import type { MessageValue, RuleCall } from '../wire/messages.gen'
-import { callText } from './calls'
+import { callText } from '../code/calls'
 
 /** The declared style has the number of a publication in a field of that name, and a class prints it as `p3`. */
 function publicationIn(message: MessageValue | null): string | undefined {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { plainText } from '../story/words'
+import { plainText } from './words'
 import type { RuleCall } from '../wire/messages.gen'
 import { stopStory } from './stopStory'
 
