@@ -76,9 +76,8 @@ export async function timeEditor(browser: Browser): Promise<EditorTimes> {
     await openSession(page, GRID, server.url)
     const editable = await page.request.get(`${server.url}/api/protocols/psvr/editable`)
     const { text } = (await editable.json()) as { text: string }
-    await page.keyboard.press('v')
     const start = await time(async () => {
-      await page.getByRole('button', { name: 'Edit', exact: true }).click()
+      await page.keyboard.press('v')
       await appears(page, '[data-testid=python][data-state=ready]')
     })
     const runs: Timed[] = []
@@ -88,13 +87,13 @@ export async function timeEditor(browser: Browser): Promise<EditorTimes> {
       runs.push(await time(() => page.keyboard.press('Control+Enter').then(() => picture(page, before))))
     }
     const checks = new Map<string, Timed>()
-    const failure = page.getByRole('button', { name: 'Open the smallest failing run' })
+    const failure = page.getByRole('button', { name: 'Show me' })
     const check = page.getByRole('button', { name: 'Check', exact: true })
     for (const [name, right, wrong] of MISTAKES) {
       await write(page, replaced(text, right, wrong))
       const checked = await time(async () => {
         await check.click()
-        await appears(page, '[aria-label=Check] .result:not(.stale)')
+        await appears(page, '[aria-label=Check]:not(.stale) [aria-label=Goals]')
       })
       if (!(await failure.isVisible())) throw new Error(`the check has not found that PSVR ${name}`)
       checks.set(name, checked)
