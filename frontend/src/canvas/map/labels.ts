@@ -46,8 +46,9 @@ export class Labels {
     grid: Grid,
     path: readonly Hop[],
     choose: boolean,
+    notes: readonly Box[],
   ): Box[] {
-    const taken = keptFree(scene)
+    const taken = [...keptFree(scene), ...notes]
     // The sign of a failed node is larger than the node.
     choose ||= scene.failed[0] !== this.lastFailed
     this.lastFailed = scene.failed[0]

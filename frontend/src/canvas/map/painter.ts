@@ -228,11 +228,19 @@ export class Painter {
     const { scene, paths, focus } = m
     const { messageSprites } = this
     paintLinkMarks(ctx, scene, focus)
-    paintLinkNotes(ctx, scene, focus.notes)
+    const notes = paintLinkNotes(ctx, scene, focus.notes)
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
     if (m.carried) paintCarried(ctx, scene, m.carried)
-    const names = this.labels.paint(ctx, scene, namesToShow(scene, focus), m.grid, paths.path, choosePlaces)
+    const names = this.labels.paint(
+      ctx,
+      scene,
+      namesToShow(scene, focus),
+      m.grid,
+      paths.path,
+      choosePlaces,
+      notes,
+    )
     const taken = [...names, ...nodeBoxes(scene)]
     if (changed) this.word = focus.notes?.length ? undefined : shortcutWord(scene, taken)
     paintWords(ctx, m, messageSprites, this.word, taken)

@@ -44,26 +44,32 @@ export function shortcutWord(scene: Scene, taken: readonly Box[]): Box | undefin
   return placeShortcutWord(shortcuts, lines, captionSize(scene.r) * theme.scale, boundsOf(scene), taken)
 }
 
-/** Writes each note on a link along the upper side of that link. */
+/** Writes each note on a link along the upper side of that link, and returns the room that the notes have taken. */
 export function paintLinkNotes(
   ctx: CanvasRenderingContext2D,
   scene: Scene,
   notes: readonly Note[] = [],
-): void {
-  const { sx, sy, theme } = scene
-  for (const {
-    at: [a = -1, b = -1],
-    text,
-  } of notes) {
-    if (a < 0 || b < 0) continue
+): Box[] {
+  const { sx, sy, theme, r } = scene
+  const size = noteSize(scene)
+  return notes.flatMap(({ at: [a = -1, b = -1], text }) => {
+    if (a < 0 || b < 0) return []
+    const [dx, dy] = [sx[b]! - sx[a]!, sy[b]! - sy[a]!]
+    const angle = Math.atan(dy / dx)
+    const [cos, sin] = [Math.cos(angle), Math.sin(angle)]
+    setFont(ctx, theme, 400, size)
+    const { width } = ctx.measureText(text)
+    // A note that is longer than its link passes above the nodes at its ends.
+    const lift = width + 2 * r > Math.hypot(dx, dy) ? r + 0.7 * size : size
+    const at = { x: sx[a]! + dx / 2 + lift * sin, y: sy[a]! + dy / 2 - lift * cos }
     ctx.save()
-    ctx.translate((sx[a]! + sx[b]!) / 2, (sy[a]! + sy[b]!) / 2)
-    ctx.rotate(Math.atan((sy[b]! - sy[a]!) / (sx[b]! - sx[a]!)))
-    setFont(ctx, theme, 400, noteSize(scene))
+    ctx.translate(at.x, at.y)
+    ctx.rotate(angle)
     ctx.fillStyle = theme.color['ink-2']
-    ctx.fillText(text, 0, -noteSize(scene))
+    ctx.fillText(text, 0, 0)
     ctx.restore()
-  }
+    return boxAround(at, (width * cos + size) / 2, (width * Math.abs(sin) + size) / 2)
+  })
 }
 
 export function paintWords(
