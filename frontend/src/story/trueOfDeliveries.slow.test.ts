@@ -28,7 +28,7 @@ interface Case {
 }
 
 const cases = printedBy('tests.backend.live.deliveries_at_moments') as Case[]
-const NAMES = { name: (id: string) => id, world: { names: [] }, protocol: null }
+const NAMES = { name: (id: string) => id, world: { ids: [], names: [] }, events: [], protocol: null }
 
 /** The figures of the report; `had`: the expected subscribers that had it by time t. */
 function factsOf(end: Reported, t: number) {

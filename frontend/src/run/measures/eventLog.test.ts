@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { DROP_REASONS } from '../../wire/messages.gen'
+import type { ScenarioEvent } from '../scenario'
 import { folded, symbolOf, textOf } from './eventLog'
 import { commandLines, withLines } from './logLines'
 import type { LogLine } from './logLines'
@@ -32,7 +34,8 @@ it('keeps what was done, however many messages follow', () => {
 })
 
 describe('a line', () => {
-  const names = { name: (id: string) => id.toUpperCase(), world: { names: ['Ada', 'Ben'] }, protocol: null }
+  const world = { ids: ['a', 'b'], names: ['Ada', 'Ben'] }
+  const names = { name: (id: string) => id.toUpperCase(), world, events: [], protocol: null }
   const at = { t: 1, node: 1 }
   it.each<[LogLine, string, string]>([
     [command(1), 'A – B fails', 'cross'],
@@ -48,6 +51,28 @@ describe('a line', () => {
   ])('%j', (line, text, symbol) => {
     expect(textOf(line, names)).toBe(text)
     expect(symbolOf(line, null)).toBe(symbol)
+  })
+
+  const removal: ScenarioEvent = { t: 0.5, do: 'remove-link', link: ['b', 'a'] }
+  it.each<[(typeof DROP_REASONS)[number], ScenarioEvent[], string]>([
+    ['dead-node', [{ do: 'fail-node', node: 'b' }], 'sent to a failed node'],
+    ['dead-node', [{ do: 'remove-node', node: 'b' }], 'sent to a removed node'],
+    ['dead-node', [{ t: 2, do: 'remove-node', node: 'b' }], 'sent to a failed node'],
+    ['dead-node', [{ do: 'remove-node', node: 'a' }, removal], 'sent to a failed node'],
+    ['dead-link', [removal], 'sent over a removed link'],
+    ['dead-link', [{ do: 'remove-node', node: 'a' }], 'sent over a removed link'],
+    ['dead-link', [{ ...removal, link: ['a', 'c'] }], 'sent over a failed link'],
+    ['dead-link', [{ ...removal, t: 0.7, do: 'add-link' }, removal], 'sent over a failed link'],
+    ['loss', [removal], 'lost by chance'],
+  ])('tells a removal from a failure: %s after %j', (reason, events, text) => {
+    const line: LogLine = {
+      ...at,
+      kind: 'loss',
+      message: 'PUB',
+      sender: 0,
+      reason: DROP_REASONS.indexOf(reason),
+    }
+    expect(textOf(line, { ...names, events })).toBe(`PUB from Ada to Ben: ${text}`)
   })
 })
 

@@ -1,8 +1,10 @@
 /** What the lines of the event log say, and how they are grouped. */
 import type { Glyph } from '../symbols'
 import { plural } from '../../util/format'
+import { sortBy } from '../../util/lists'
 import type { LossLine, Protocol, Publication } from '../../wire/messages.gen'
 import { COMMANDS, eventTitle } from '../commands'
+import type { ScenarioEvent } from '../scenario'
 import { lossReasons } from './losses'
 import { reachedText, sendsText, soFar } from './outcome'
 import type { CommandLine, LogLine } from './logLines'
@@ -13,8 +15,25 @@ const isIgnored = (line: LossLine): boolean => lossReasons[line.reason]?.reason 
 /** What lines call nodes and layers. */
 export interface Names {
   name(id: string): string
-  readonly world: { readonly names: readonly string[] }
+  readonly world: { readonly ids: readonly string[]; readonly names: readonly string[] }
+  readonly events: readonly ScenarioEvent[]
   readonly protocol: Protocol | null
+}
+
+/** The engine has the same reason for a node or link that has failed and for one that was removed. */
+function reasonOf({ t, sender, node, reason }: LossLine, { world, events }: Names): string {
+  const { reason: name, text = '' } = lossReasons[reason] ?? {}
+  const [from, to] = [world.ids[sender], world.ids[node]]
+  const isAboutIt = (event: ScenarioEvent): boolean =>
+    event.do === 'remove-node'
+      ? event.node === to || (name === 'dead-link' && event.node === from)
+      : name === 'dead-link' &&
+        ['remove-link', 'add-link'].includes(event.do) &&
+        event.link?.every((id) => id === from || id === to) === true
+  const latest = sortBy(events.filter(isAboutIt), (event) => event.t ?? 0).findLast(
+    (event) => (event.t ?? 0) <= t,
+  )
+  return latest && latest.do !== 'add-link' ? text.replace('failed', 'removed') : text
 }
 
 export function textOf(line: LogLine, names: Names): string {
@@ -30,7 +49,7 @@ export function textOf(line: LogLine, names: Names): string {
     case 'receive':
       return `${line.message} from ${node(line.sender)}`
     case 'loss':
-      return `${line.message} from ${node(line.sender)} to ${node(line.node)}: ${lossReasons[line.reason]?.text}`
+      return `${line.message} from ${node(line.sender)} to ${node(line.node)}: ${reasonOf(line, names)}`
     case 'delivery':
       return `${node(line.node)} gets ${line.publication}`
     case 'layer': {
