@@ -73,9 +73,4 @@
       opacity: 0;
     }
   }
-  @media (prefers-reduced-motion: reduce) {
-    i {
-      animation: none;
-    }
-  }
 </style>

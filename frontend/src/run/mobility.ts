@@ -12,8 +12,7 @@ interface Moving {
 export type Paths = Record<string, [number, number, number][]>
 
 export function mobilityOf(scenario: Moving | null): Mobility {
-  const mobility = scenario?.mobility
-  return { kind: 'static', ...(typeof mobility === 'object' && mobility !== null ? mobility : {}) }
+  return { kind: 'static', ...scenario?.mobility }
 }
 
 export interface Field {

@@ -91,7 +91,6 @@ export class Run {
   /** If the nodes are real processes, which cannot be paused or replayed: the commands that they can carry out. */
   real = $state.raw<string[] | null>(null)
   world = $state.raw<World>(emptyWorld)
-  components = $state.raw<number[]>([])
   state = $state.raw<RunState | null>(null)
   publications = $state.raw<Publication[]>([])
   inspect = $state.raw<Inspect | null>(null)
@@ -367,7 +366,6 @@ export class Run {
     this.model.frame = -1
     Object.assign(this.model.state.healing, divideLayers(this.model.curves.layers, this.protocol))
     this.world = world
-    this.components = message.components
     if (selected !== null) {
       const node = this.indexOf(selected)
       this.selection = node < 0 || world.removed?.has(node) ? null : { node }

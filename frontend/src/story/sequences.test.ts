@@ -81,9 +81,7 @@ function sceneAfter(
     subscribers: 2,
     clients: 0,
     links: 6,
-    learned: 0,
     learning: 0,
-    version: 1,
   }
   const parts = [{ size: 6, wrong, since: null }]
   const summary = { ...counts, t, wrong, lost: wrong, checked: true, layers: [], parts, stopwatch }

@@ -22,7 +22,7 @@ const PROMISED: Outlook = { state: 'promised', reason: '', damage: ['links'] }
 
 function factsAt(t: number, stopwatch: Reading, more: Partial<Facts> = {}, of: Partial<Summary> = {}): Facts {
   const wrong = stopwatch.stop === null ? 2 : 0
-  const counts = { alive: 6, joined: 6, subscribers: 2, clients: 0, links: 6, learned: 0, learning: 0 }
+  const counts = { alive: 6, joined: 6, subscribers: 2, clients: 0, links: 6, learning: 0 }
   const parts = [{ size: 6, wrong, since: null }]
   const summary = {
     ...counts,
@@ -33,7 +33,6 @@ function factsAt(t: number, stopwatch: Reading, more: Partial<Facts> = {}, of: P
     layers: [],
     parts,
     stopwatch,
-    version: 1,
   }
   return { ...quietFacts({ ...summary, ...of }, PROMISED), ...more }
 }

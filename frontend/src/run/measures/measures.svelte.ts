@@ -113,11 +113,7 @@ export class Measures {
     this.stopwatch.cause(causeOf(event, this.run))
     this.latestEvent = event.t ?? 0
     const isListed = isScripted && this.latestEvent === this.restoredAt
-    // What was published has a line of its own, which says for how many.
-    if (event.do !== 'publish' && !isListed) {
-      const node = this.run.indexOf(event.node ?? event.id ?? '')
-      this.newLines.push({ kind: 'command', t: this.latestEvent, node, event })
-    }
+    if (!isListed) this.newLines.push(...commandLines([event], Infinity, this.run))
     this.marksStale = this.summaryStale = true
   }
 

@@ -31,8 +31,7 @@ export interface Summary {
   wrong: number
   /** Of these, the nodes whose neighbourhood or tree is wrong. */
   lost: number
-  /** Working nodes that have learned since the latest fault what they lacked, and those that still lack it. */
-  learned: number
+  /** Working nodes that have yet to learn what has changed, such as their positions on the ring. */
   learning: number
   /** Whether the layers have been checked yet. */
   checked: boolean
@@ -47,8 +46,6 @@ export interface Summary {
   /** Connected parts, largest first. */
   parts: Part[]
   stopwatch: Reading
-  /** Rises with every change of the nodes' state. */
-  version: number
 }
 
 /**
@@ -64,7 +61,7 @@ export function summarise(
 ): Summary {
   const parts: Part[] = []
   const roots: Map<number, number>[] = []
-  let [alive, wrong, lost, learned, learning, subscribers, clients] = [0, 0, 0, 0, 0, 0, 0]
+  let [alive, wrong, lost, learning, subscribers, clients] = [0, 0, 0, 0, 0, 0]
   const { healing } = state
   for (let v = 0; v < world.n; v++) {
     const flags = state.flags[v] ?? 0
@@ -76,7 +73,6 @@ export function summarise(
     wrong += is
     if (flags & healing.place) lost++
     else if (flags & healing.learned) learning++
-    else if ((healing.learnedAt[v] ?? -1) >= 0) learned++
     const part = (parts[partOf(state.part[v])] ??= { size: 0, wrong: 0, since: null })
     part.size++
     const under = (roots[partOf(state.part[v])] ??= new Map<number, number>())
@@ -114,7 +110,6 @@ export function summarise(
     links: state.link.reduce((links, byte) => links + (byte & LINK.away ? 0 : 1), 0),
     wrong,
     lost,
-    learned,
     learning,
     checked,
     layers: curves.layers.map((name, layer) => ({
@@ -134,7 +129,6 @@ export function summarise(
     judgedUpTo: top === declared.at(-1)?.name ? undefined : titles.get(top),
     parts,
     stopwatch,
-    version: state.version,
   }
 }
 
