@@ -1,7 +1,6 @@
 /** Words that explain themselves: two sentences, a drawing by the symbols of the pictures, and the place in the paper. */
-import { TITLES, type Term } from './termTitles'
 
-export interface Explanation {
+interface Term {
   title: string
   text: string
   /** SVG for a box of 240 × 48. */
@@ -20,35 +19,35 @@ const write = (x: number, y: number, text: string): string =>
 const triangle = (x: number): string =>
   `<path d="M${x} 12l8 14h-16z" fill="var(--wrong)" stroke="var(--tri)" stroke-width="1.2"/>`
 
-export const TERMS = {
-  legitimate: {
-    title: TITLES.legitimate,
+export const TERMS: readonly Term[] = [
+  {
+    title: 'All correct, or legitimate',
     text: 'Every variable of every node has the value it should have in the present network. From any other state a self-stabilising protocol reaches this state by itself.',
     drawing: `${triangle(30)}${node(60)}${triangle(90)}${line('M112 20h24m-6-5 6 5-6 5')}${node(160)}${node(190)}${node(220)}`,
     source: 'PSVR §4.4',
   },
-  number: {
-    title: TITLES.number,
+  {
+    title: 'Number, or position',
     text: 'Routers have numbers on one ring, counted from the root along the tree. When a router leaves, the routers after it are renumbered.',
     drawing: `${line('M14 20H226')}${root(14)}${[84, 155, 226].map((x) => node(x)).join('')}${[14, 84, 155, 226].map((x, k) => write(x, 44, String(k))).join('')}`,
     source: 'PSVR §3, Definition 1',
   },
-  shortcut: {
-    title: TITLES.shortcut,
+  {
+    title: 'Shortcut',
     text: 'A link between two routers that do not follow each other on the ring. Messages take it to skip the routers in between.',
     drawing: `${line('M14 34H226')}${line('M60 34Q120 -14 180 34', 'pub', 2.4)}${root(14, 34)}${[60, 100, 140, 180, 226].map((x) => node(x, 34)).join('')}`,
     source: 'PSVR §3, Definition 2',
   },
-  lease: {
-    title: TITLES.lease,
+  {
+    title: 'Lease',
     text: 'How long a subscription lasts unless the subscriber renews it. The routing entries for a subscriber that has gone therefore expire by themselves.',
     drawing: `${line('M10 30H230', 'line-2')}${[20, 80, 140].map((x) => `<path d="M${x} 30v-12h56m-52 -5l5 5l-5 5" fill="none" stroke="var(--sub)" stroke-width="2"/>`).join('')}${line('M196 18v12', 'sub')}${write(214, 46, 'gone')}`,
     source: 'PSVR §4.3',
   },
-  round: {
-    title: TITLES.round,
+  {
+    title: 'Round',
     text: 'The time in which every timer of every node fires at least once. A healing time in rounds does not depend on how the timers are set.',
     drawing: `${[10, 24, 38].map((y, k) => line(`M10 ${y}H230`, 'line-2') + [20 + k * 14, 90 + k * 9, 168 - k * 12].map((x) => `<circle cx="${x}" cy="${y}" r="3.4" fill="var(--ink)"/>`).join('')).join('')}${line('M72 4v40M150 4v40', 'ink-3', 1)}`,
     source: 'the unit of time in proofs of self-stabilisation',
   },
-} as const satisfies Record<Term, Explanation>
+]

@@ -3,8 +3,6 @@
   import { api } from '../wire/api'
   import { session } from '../run/session.svelte'
   import { TERMS } from '../guide/terms'
-  import type { Term } from '../guide/termTitles'
-  import Explanation from '../guide/Explanation.svelte'
 
   const CITATION =
     'G. Siegemund, V. Turau: PSVR – Self-stabilizing Publish/Subscribe Communication for Ad-hoc Networks. SSS 2015.'
@@ -18,10 +16,12 @@
   Ringcast {session.engine}. Free software under the Apache License 2.0; the source comes with it.
 </p>
 <h3>Terms</h3>
-{#each Object.entries(TERMS) as [term, { title }] (term)}
+{#each TERMS as { title, text, drawing, source } (title)}
   <details>
     <summary>{title}</summary>
-    <Explanation term={term as Term} />
+    <p>{text}</p>
+    <svg viewBox="0 0 240 48" width="240" height="48" aria-hidden="true">{@html drawing}</svg>
+    <p>{source}</p>
   </details>
 {/each}
 <h3>Papers</h3>
@@ -55,6 +55,9 @@
   b {
     color: var(--ink);
     font-weight: 600;
+  }
+  svg {
+    margin: 12px 0 4px;
   }
   .mute {
     margin-top: 12px;
