@@ -4,6 +4,7 @@
   import type { MenuItem } from '../commands/ActionMenu.svelte'
   import { actionsOn, alive } from '../commands/actions'
   import LossField from '../commands/LossField.svelte'
+  import { nodesAt } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import { titleOf } from '../state/node'
   import { ui } from '../state/openPanels.svelte'
@@ -28,8 +29,8 @@
   /** Restoring a link would not help while one of its nodes is switched off. */
   const downEnd = $derived.by(() => {
     void shown.summary
-    const ends = 'link' in target ? [shown.world.from[target.link], shown.world.to[target.link]] : []
-    return ends.find((v) => v !== undefined && !alive(v))
+    const ends = 'link' in target ? nodesAt(shown.world, target) : []
+    return ends.find((v) => !alive(v))
   })
   const main = $derived.by((): MenuItem[] => {
     if (downEnd === undefined)

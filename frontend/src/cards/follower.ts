@@ -9,6 +9,7 @@ import { along } from '../canvas/overlay/curve'
 import { Picture } from '../canvas/picture'
 import { overlap } from '../canvas/room'
 import type { Anchor, Point, Pointed } from '../canvas/types'
+import { nodesAt } from '../run/model'
 import type { Run } from '../run/run.svelte'
 import { pictures } from '../state/hook'
 import { picked } from '../state/picked.svelte'
@@ -127,8 +128,7 @@ export class Follower {
   private spots(picture: Picture, box: Box, { subject, size }: Surroundings): Obstacles['spots'] {
     const pointed = this.pointed()
     const curves = 'link' in pointed ? picture.curvesOf(pointed.link) : []
-    const { from, to } = this.shown.world
-    const own = 'link' in pointed ? [from[pointed.link], to[pointed.link]] : [pointed.node]
+    const own = nodesAt(this.shown.world, pointed)
     // The second half of a double click must not hit a button.
     const pointer = picture === picked.picture && picked.at ? [{ ...picked.at, r: 8, cost: 50 }] : []
     const line = curves.flatMap((curve) => ON_LINK.map((u) => along(curve, u)))

@@ -1,9 +1,9 @@
-/** What the cards and the drawer say about a node or link. Each sentence must be true for every protocol. */
+/** What the cards, the drawer and the palette say about a node or link. Each sentence must be true for every protocol. */
 import { isAlive, isBlocked } from '../canvas/failures'
 import { LinkKind, linkKind } from '../canvas/tree'
-import { FLAG, LINK } from '../run/model'
+import { hasFlag, FLAG, LINK } from '../run/model'
 import type { Run } from '../run/run.svelte'
-import { andList, count, durationText, plural } from '../util/format'
+import { capitalise, andList, count, durationText, plural } from '../util/format'
 import { failedAt, lostPublications } from './failures'
 
 export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'>
@@ -14,13 +14,15 @@ export interface Words {
   sentence: string
 }
 
+export const inOneLine = ({ note, sentence }: Words): string =>
+  note ? `${capitalise(note)}. ${sentence}` : sentence
+
 const MOST_LISTED = 3
 
 const builds = ({ protocol }: Described, overlay: string): boolean =>
   protocol?.overlays[overlay] !== undefined
 const publishes = ({ protocol }: Described): boolean => protocol?.services.includes('publish') ?? false
 const nameOf = ({ model }: Described, v: number): string => model.world.names[v] ?? ''
-const has = ({ model }: Described, v: number, flag: number): boolean => (model.state.flags[v]! & flag) !== 0
 
 const isAttached = (v: number, { model }: Described): boolean => model.state.home[v] !== v
 
@@ -80,7 +82,7 @@ function placeOf(v: number, shown: Described): string {
     own.length > MOST_LISTED
       ? plural(own.length, 'position')
       : own.length && `position${own.length > 1 ? 's' : ''} ${andList(own.map(String))}`
-  if (has(shown, v, FLAG.root)) return own.length === 1 ? `the root, ${positions}` : 'the root'
+  if (hasFlag(shown.model, v, FLAG.root)) return own.length === 1 ? `the root, ${positions}` : 'the root'
   return (
     positions || (builds(shown, 'tree') && parent[v]! >= 0 ? `a child of ${nameOf(shown, parent[v]!)}` : '')
   )
@@ -89,12 +91,12 @@ function placeOf(v: number, shown: Described): string {
 /** "subscribes to news", "publishes" or "forwards"; empty: none of these describes the node. */
 function activityOf(v: number, shown: Described): string {
   const { world, state } = shown.model
-  if (has(shown, v, FLAG.subscriber)) {
+  if (hasFlag(shown.model, v, FLAG.subscriber)) {
     const channels = world.channels.filter((_, c) => (state.wants[v]! >> c) & 1)
     if (shown.protocol?.by_content || !channels.length) return 'subscribes'
     return `subscribes to ${channels.length > 1 ? plural(channels.length, 'channel') : channels[0]}`
   }
-  if (has(shown, v, FLAG.publisher)) return 'publishes'
+  if (hasFlag(shown.model, v, FLAG.publisher)) return 'publishes'
   return publishes(shown) && !kindOf(v, shown).startsWith('a client') ? 'forwards' : ''
 }
 
@@ -104,7 +106,7 @@ function neighboursText(v: number, shown: Described): string {
 }
 
 export function nodeWords(v: number, shown: Described): Words {
-  if (!has(shown, v, FLAG.alive))
+  if (!hasFlag(shown.model, v, FLAG.alive))
     return downWords(shown, [v], 'switched off', 'It neither sends nor receives.')
   const note = roleOf(v, shown) || kindOf(v, shown) || placeOf(v, shown)
   const activity = activityOf(v, shown)
@@ -119,7 +121,7 @@ export function nodeWords(v: number, shown: Described): Words {
 /** The drawer's headline about a node, and the most important sentence about its state. */
 export function nodeHeadline(v: number, shown: Described): { headline: string; sentence: string } {
   const node = `Node ${nameOf(shown, v)}`
-  if (!has(shown, v, FLAG.alive))
+  if (!hasFlag(shown.model, v, FLAG.alive))
     return { headline: `${node} is switched off`, sentence: nodeWords(v, shown).sentence }
   const [kind, activity] = [roleOf(v, shown) || kindOf(v, shown), activityOf(v, shown)]
   const plain = kind ? `is ${kind}` : activity && !shown.protocol?.by_content ? 'only forwards' : 'works'
@@ -130,15 +132,15 @@ export function nodeHeadline(v: number, shown: Described): { headline: string; s
   if (stale.length > MOST_LISTED) sentence = `It still counts ${stale.length} neighbours that are gone.`
   else if (stale.length)
     sentence = `It still counts ${andList(stale)} as ${stale.length > 1 ? 'neighbours' : 'a neighbour'}.`
-  else if (has(shown, v, place & FLAG.anyWrong)) sentence = 'Some of its variables are wrong.'
-  else if (has(shown, v, FLAG.anyWrong)) sentence = 'Some variables of its upper layers are wrong.'
+  else if (hasFlag(shown.model, v, place & FLAG.anyWrong)) sentence = 'Some of its variables are wrong.'
+  else if (hasFlag(shown.model, v, FLAG.anyWrong)) sentence = 'Some variables of its upper layers are wrong.'
   else if (kind && !headline.endsWith(kind)) sentence = `It is ${kind}.`
   return { headline, sentence }
 }
 
 /** The nodes that a working node still takes for neighbours, although it can no longer hear them. */
 export function staleNeighbours(v: number, shown: Described): number[] {
-  if (!has(shown, v, FLAG.alive) || !builds(shown, 'neighbourhood')) return []
+  if (!hasFlag(shown.model, v, FLAG.alive) || !builds(shown, 'neighbourhood')) return []
   return peersOf(v, shown).flatMap(({ node, accepted, heard }) => (accepted && !heard ? [node] : []))
 }
 

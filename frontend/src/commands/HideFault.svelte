@@ -3,7 +3,7 @@
   import { LinkKind, linkKind } from '../canvas/tree'
   import { act, alive, isClient, sample } from './actions'
   import { fits } from '../run/commands'
-  import { FLAG } from '../run/model'
+  import { hasFlag, FLAG } from '../run/model'
   import { run } from '../run/run.svelte'
   import type { ScenarioEvent } from '../run/scenario'
   import { linkPlace, nodePlace, placeName, selectedPlace } from './places'
@@ -15,7 +15,7 @@
 
   const { world, state } = run.model
   const routers = [...world.ids.keys()].filter((v) => alive(v) && !isClient(v))
-  const roots = routers.filter((v) => (state.flags[v] ?? 0) & FLAG.root)
+  const roots = routers.filter((v) => hasFlag(run.model, v, FLAG.root))
   const linksOf = (kind: number): number[] =>
     [...world.from.keys()].filter((k) => linkKind(world, state, k) === kind)
   const oneOf = (all: number[], place: (index: number) => Place): Place => sample(all, 1).flatMap(place)

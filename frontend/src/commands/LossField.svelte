@@ -1,5 +1,6 @@
 <!-- Sets how many messages are lost on a link or everywhere, for some time or for good. -->
 <script lang="ts">
+  import { idsAt, namesAt } from '../run/model'
   import { act } from './actions'
   import { run } from '../run/run.svelte'
   import type { Run } from '../run/run.svelte'
@@ -16,8 +17,6 @@
   let way = $state<'both' | 'there' | 'back'>('both')
   /** Seconds; empty: for good. */
   let lasts = $state<number | null>(10)
-  const ends = $derived(link === null ? null : [shown.world.from[link] ?? 0, shown.world.to[link] ?? 0])
-  const name = (v: number | undefined): string => shown.world.names[v ?? -1] ?? ''
   const valid = $derived(
     typeof percent === 'number' &&
       percent >= 0 &&
@@ -30,8 +29,8 @@
     const loss = percent / 100
     const what: ScenarioEvent =
       lasts === null ? { do: 'set-loss', loss } : { do: 'loss-burst', loss, duration_s: lasts }
-    if (ends) {
-      const [a, b] = ends.map((v) => shown.world.ids[v] ?? '') as [string, string]
+    if (link !== null) {
+      const [a, b] = idsAt(shown.world, { link }) as [string, string]
       what.link = way === 'back' ? [b, a] : [a, b]
       if (way !== 'both') what.oneway = true
     }
@@ -66,11 +65,12 @@
       bind:value={lasts}
     /> s
   </label>
-  {#if ends}
+  {#if link !== null}
+    {const [from, to] = $derived(namesAt(shown.world, { link }))}
     <select class="input" aria-label="Which direction" bind:value={way}>
       <option value="both">both ways</option>
-      <option value="there">to {name(ends[1])}</option>
-      <option value="back">to {name(ends[0])}</option>
+      <option value="there">to {to}</option>
+      <option value="back">to {from}</option>
     </select>
   {/if}
   <button class="outline" disabled={!valid}>Set</button>

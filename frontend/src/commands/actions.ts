@@ -3,7 +3,7 @@ import type { Hit } from '../canvas/types'
 import type { Glyph } from '../run/symbols'
 import { momentText } from '../util/format'
 import { COMMANDS, fits } from '../run/commands'
-import { FLAG, LINK } from '../run/model'
+import { hasFlag, idsAt, nodesAt, FLAG, LINK } from '../run/model'
 import { mobilityOf } from '../run/mobility'
 import { notices } from '../state/notices.svelte'
 import { run, type Run } from '../run/run.svelte'
@@ -34,7 +34,7 @@ export async function act(event: ScenarioEvent): Promise<boolean> {
   return outcome.ok
 }
 
-export const alive = (v: number): boolean => ((run.model.state.flags[v] ?? 0) & FLAG.alive) !== 0
+export const alive = (v: number): boolean => hasFlag(run.model, v, FLAG.alive)
 
 /** Whether v is attached to a router. */
 export const isClient = (v: number): boolean => (run.model.state.home[v] ?? v) !== v
@@ -43,7 +43,7 @@ export const isClient = (v: number): boolean => (run.model.state.home[v] ?? v) !
 export function subscribes(v: number, channel = run.defaultChannel()): boolean {
   if (run.protocol?.by_content) {
     if (run.inspect?.node === run.world.ids[v]) return run.inspect?.subscriptions.includes(channel) ?? false
-    return ((run.model.state.flags[v] ?? 0) & FLAG.subscriber) !== 0
+    return hasFlag(run.model, v, FLAG.subscriber)
   }
   const c = run.world.channels.indexOf(channel)
   return c >= 0 && (((run.model.state.wants[v] ?? 0) >> c) & 1) === 1
@@ -80,7 +80,7 @@ function actionOf(name: CommandName, target: Pick<ScenarioEvent, 'node' | 'link'
 const NAMES = Object.keys(COMMANDS) as CommandName[]
 
 /** Actions on a node, in the order of the menu. */
-export function nodeActions(v: number): Action[] {
+function nodeActions(v: number): Action[] {
   const node = run.world.ids[v]
   if (node === undefined) return []
   const works = alive(v)
@@ -96,9 +96,8 @@ export function nodeActions(v: number): Action[] {
 }
 
 /** Actions on a link. */
-export function linkActions(k: number, shown = run): Action[] {
-  const { world } = shown
-  const [a, b] = [world.ids[world.from[k] ?? 0], world.ids[world.to[k] ?? 0]]
+function linkActions(k: number, shown: Run): Action[] {
+  const [a, b] = idsAt(shown.world, { link: k })
   if (a === undefined || b === undefined) return []
   const byte = shown.model.state.link[k] ?? 0
   const [forth, back] = [(byte & LINK.forth) !== 0, (byte & LINK.back) !== 0]
@@ -117,13 +116,12 @@ export function linkActions(k: number, shown = run): Action[] {
   ]
 }
 
+export const allActionsOn = (target: Hit, shown: Run): Action[] =>
+  'node' in target ? nodeActions(target.node) : linkActions(target.link, shown)
+
 /** The actions on a node or link, divided by where they are offered. A watcher has none. */
 export function actionsOn(target: Hit, shown: Run): { failure: Action[]; uses: Action[]; others: Action[] } {
-  const all = !session.owner
-    ? []
-    : 'node' in target
-      ? nodeActions(target.node)
-      : linkActions(target.link, shown)
+  const all = session.owner ? allActionsOn(target, shown) : []
   const failure = all.filter(({ key }) => key === 'f')
   const uses = ['p', 's'].flatMap((key) => all.filter((action) => action.key === key))
   return {
@@ -148,8 +146,7 @@ export function keysFor(target: 'node' | 'link'): [key: string, what: string][] 
 export function press(key: string, shown = run): boolean {
   const { selection } = shown
   if (!selection || !session.owner) return false
-  const actions = 'node' in selection ? nodeActions(selection.node) : linkActions(selection.link, shown)
-  const action = actions.find((a) => a.key === key)
+  const action = allActionsOn(selection, shown).find((a) => a.key === key)
   action?.run()
   return action !== undefined
 }
@@ -218,7 +215,7 @@ export async function restoreAll(): Promise<void> {
   const isCut = (byte: number, k: number): boolean =>
     (byte & bothWays) !== bothWays &&
     (isMobile || !(byte & LINK.away)) &&
-    ![world.from[k], world.to[k]].some((v) => world.removed?.has(v ?? -1))
+    !nodesAt(world, { link: k }).some((v) => world.removed?.has(v))
   if (state.link.some(isCut)) events.push({ do: 'restore-all' })
   if (!events.length) notices.show('Nothing is broken')
   await actAll(events)

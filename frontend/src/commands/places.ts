@@ -1,28 +1,22 @@
 /** A node or a link as an answer: its id, or the ids of its ends. */
-import { LINK } from '../run/model'
+import { idsAt, isAway } from '../run/model'
 import { act } from './actions'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 
 export type Place = string[]
 
-const ids = (...nodes: (number | undefined)[]): Place => nodes.flatMap((v) => run.world.ids[v ?? -1] ?? [])
-
-export const nodePlace = (v: number): Place => ids(v)
-export const linkPlace = (k: number): Place => ids(run.world.from[k], run.world.to[k])
+export const nodePlace = (node: number): Place => idsAt(run.world, { node })
+export const linkPlace = (link: number): Place => idsAt(run.world, { link })
 export const placeName = (place: Place): string => place.map((id) => run.name(id)).join(' – ')
 
-export function selectedPlace(): Place | null {
-  const { selection } = run
-  return selection && ('node' in selection ? nodePlace(selection.node) : linkPlace(selection.link))
-}
+export const selectedPlace = (): Place | null => run.selection && idsAt(run.world, run.selection)
 
 /** The links of the selected node. Fingers and keys reach a link this way. */
 export function selectedLinks(): Place[] {
   const { from, to } = run.world
-  const isThere = (k: number): boolean => !((run.model.state.link[k] ?? 0) & LINK.away)
   return [...from.keys()]
-    .filter((k) => (from[k] === run.node || to[k] === run.node) && isThere(k))
+    .filter((k) => (from[k] === run.node || to[k] === run.node) && !isAway(run.model, k))
     .map(linkPlace)
 }
 

@@ -1,10 +1,10 @@
 <!-- The drawer's page about a link. -->
 <script lang="ts">
   import { linkKind } from '../canvas/tree'
-  import { linkWords } from '../cards/words'
+  import { inOneLine, linkWords } from '../cards/words'
   import { actionsOn } from '../commands/actions'
   import LossField from '../commands/LossField.svelte'
-  import { LINK } from '../run/model'
+  import { namesAt, LINK } from '../run/model'
   import { session } from '../run/session.svelte'
   import type { Glyph } from '../run/symbols'
   import { comparison } from '../state/comparison.svelte'
@@ -12,7 +12,6 @@
   import { titleOf } from '../state/node'
   import { opening } from '../state/open.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
-  import { capitalise } from '../util/format'
   import Subject from './Subject.svelte'
 
   let { k }: { k: number } = $props()
@@ -20,11 +19,11 @@
   const GLYPHS: readonly Glyph[] = ['shortcut', 'tree', 'excluded', 'oneway', 'dead']
 
   const shown = $derived(comparison.inspected)
-  const [a, b] = $derived([shown.world.from[k], shown.world.to[k]].map((v) => shown.world.names[v ?? -1]))
+  const [a, b] = $derived(namesAt(shown.world, { link: k }))
   // The model is not reactive. The summary follows it.
   const byte = $derived((void shown.summary, shown.model.state.link[k] ?? 0))
   const glyph = $derived((void shown.summary, GLYPHS[linkKind(shown.world, shown.model.state, k)] ?? 'dead'))
-  const { note, sentence } = $derived((void shown.summary, linkWords(k, shown)))
+  const sentence = $derived((void shown.summary, inOneLine(linkWords(k, shown))))
   const { failure, others } = $derived((void shown.summary, actionsOn({ link: k }, shown)))
   /** F does the first of the two actions that a one-way link has. */
   const items = $derived([
@@ -41,7 +40,7 @@
 <Subject
   target={{ link: k }}
   headline={titleOf({ link: k }, shown)}
-  sentence={note ? `${capitalise(note)}. ${sentence}` : sentence}
+  {sentence}
   {items}
 >
   {#snippet symbol()}<GlyphIcon name={glyph} size={32} />{/snippet}

@@ -1,5 +1,5 @@
 /** The commands that act on the whole network, or on the selected node or link. */
-import { act, cutInTwo, linkActions, nodeActions, publishSome, restoreAll } from '../commands/actions'
+import { allActionsOn, act, cutInTwo, publishSome, restoreAll } from '../commands/actions'
 import { COMMANDS } from '../run/commands'
 import { stopsOrStarts } from '../run/mobility'
 import { run } from '../run/run.svelte'
@@ -22,11 +22,9 @@ function selectionCommands(): Command[] {
   const shown = comparison.inspected
   const { selection } = shown
   if (!selection) return []
-  const isNode = 'node' in selection
-  const actions = isNode ? nodeActions(selection.node) : linkActions(selection.link, shown)
   return group(
     titleOf(selection, shown),
-    actions.map(({ label, glyph, key, run: does }): Entry => {
+    allActionsOn(selection, shown).map(({ label, glyph, key, run: does }): Entry => {
       const words = key === 'f' ? 'selected fail crash kill break' : 'selected'
       return { label, glyph, words, keys: key ? [key.length > 1 ? 'Delete' : key.toUpperCase()] : [], does }
     }),

@@ -1,9 +1,10 @@
 /** What the palette lists for a text: the commands, nodes and links that fit, under their headings. */
 import { tick } from 'svelte'
-import { LINK } from '../run/model'
+import { inOneLine, nodeWords } from '../cards/words'
+import { isAway } from '../run/model'
 import type { Selection } from '../run/run.svelte'
 import { comparison } from '../state/comparison.svelte'
-import { glyphOf, roleOf, titleOf } from '../state/node'
+import { glyphOf, titleOf } from '../state/node'
 import { ui } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { count } from '../util/format'
@@ -32,13 +33,13 @@ export function resultsFor(text: string, commands: readonly Command[]): Command[
   const shown = comparison.inspected
   const found = findPlaces(shown.world, text)
   const present = found.nodes.filter((v) => !shown.world.removed?.has(v))
-  const inReach = found.links.filter((k) => !((shown.model.state.link[k] ?? 0) & LINK.away))
+  const inReach = found.links.filter((k) => !isAway(shown.model, k))
   const nodes = group(
     heading('Nodes', present),
     present.slice(0, MOST).map((node) => ({
       label: titleOf({ node }, shown),
       glyph: glyphOf(node, shown),
-      hint: roleOf(node, shown),
+      hint: inOneLine(nodeWords(node, shown)),
       does: () => show({ node }),
     })),
   )

@@ -183,6 +183,26 @@ export const FLAG = {
  */
 export const LINK = { forth: 1, back: 2, acceptedForth: 4, acceptedBack: 8, away: 16 }
 
+/** Whether a node has any of these bits of FLAG. */
+export const hasFlag = ({ state }: { state: State }, v: number, flag: number): boolean =>
+  ((state.flags[v] ?? 0) & flag) !== 0
+
+/** Whether a link was removed, or its ends are out of range. */
+export const isAway = ({ state }: { state: State }, link: number): boolean =>
+  ((state.link[link] ?? 0) & LINK.away) !== 0
+
+type NodeOrLink = { node: number } | { link: number }
+
+/** A node, or both ends of a link. */
+export const nodesAt = ({ from, to }: World, at: NodeOrLink): number[] =>
+  'node' in at ? [at.node] : [from[at.link] ?? -1, to[at.link] ?? -1]
+
+export const idsAt = (world: World, at: NodeOrLink): string[] =>
+  nodesAt(world, at).flatMap((v) => world.ids[v] ?? [])
+
+export const namesAt = (world: World, at: NodeOrLink): string[] =>
+  nodesAt(world, at).map((v) => world.names[v] ?? '')
+
 /** The nodes that a node sends to, of protocols that declare contacts. */
 export const contactsOf = ({ pos, posStart }: State, v: number): Int32Array =>
   pos.subarray(posStart[v], posStart[v + 1])

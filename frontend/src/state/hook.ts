@@ -14,7 +14,7 @@
 import { linkBetween } from '../canvas/failures'
 import { along } from '../canvas/overlay/curve'
 import { Picture } from '../canvas/picture'
-import { FLAG, LINK } from '../run/model'
+import { hasFlag, idsAt, isAway, FLAG } from '../run/model'
 import { radioOf } from '../run/scenario'
 import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -145,9 +145,8 @@ const view = {
     }))
   },
   get links() {
-    const { from, to, ids } = run.world
-    const drawn = Array.from(from.keys()).filter((k) => !((run.model.state.link[k] ?? 0) & LINK.away))
-    return drawn.map((k) => [ids[from[k] ?? 0] ?? '', ids[to[k] ?? 0] ?? ''] as const)
+    const drawn = [...run.world.from.keys()].filter((link) => !isAway(run.model, link))
+    return drawn.map((link) => idsAt(run.world, { link }) as [string, string])
   },
   /** Where the timeline shows a virtual time, px from the left. */
   timeX: (t: number) => timeX?.(t) ?? null,
@@ -190,13 +189,12 @@ const view = {
     const v = run.indexOf(id)
     if (v < 0) return null
     const { state } = run.model
-    const flags = state.flags[v] ?? 0
     return {
       index: v,
-      alive: (flags & FLAG.alive) !== 0,
-      subscriber: (flags & FLAG.subscriber) !== 0,
-      root: (flags & FLAG.root) !== 0,
-      wrong: (flags & FLAG.anyWrong) !== 0,
+      alive: hasFlag(run.model, v, FLAG.alive),
+      subscriber: hasFlag(run.model, v, FLAG.subscriber),
+      root: hasFlag(run.model, v, FLAG.root),
+      wrong: hasFlag(run.model, v, FLAG.anyWrong),
       parent: run.world.ids[state.parent[v] ?? -1] ?? null,
       depth: state.depth[v] ?? 0,
       /** The broker that a client is attached to, and how many events the node keeps for others. */

@@ -1,5 +1,7 @@
 /** Reads the view from the web UI, shows a view again, and lets watchers follow the presenter's view. */
 import { untrack } from 'svelte'
+import { linkBetween } from '../canvas/failures'
+import { idsAt } from '../run/model'
 import { run, type Selection } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { comparison } from './comparison.svelte'
@@ -12,17 +14,13 @@ let waiting = $state.raw<View | null>(null)
 
 function selectedIds(): string[] {
   const { selection, world } = comparison.inspected
-  if (!selection) return []
-  const nodes =
-    'node' in selection ? [selection.node] : [world.from[selection.link], world.to[selection.link]]
-  return nodes.flatMap((node) => world.ids[node ?? -1] ?? [])
+  return selection ? idsAt(world, selection) : []
 }
 
 function selectionOf(ids: readonly string[]): Selection {
   const [a = -1, b] = ids.map((id) => run.indexOf(id))
   if (b === undefined) return a < 0 ? null : { node: a }
-  const { from, to } = run.world
-  const link = from.findIndex((v, k) => (v === a && to[k] === b) || (v === b && to[k] === a))
+  const link = linkBetween(run.world, a, b)
   return link < 0 ? null : { link }
 }
 

@@ -1,7 +1,7 @@
 /** Collects the scene of the story from the live run. */
 import { untrack } from 'svelte'
 import type { Comparing } from '../compare/firstDifference.svelte'
-import { FLAG, nodeCount } from '../run/model'
+import { hasFlag, FLAG, nodeCount } from '../run/model'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { ui } from '../state/openPanels.svelte'
@@ -44,7 +44,7 @@ function followTree(): () => string[][] {
     if (stop === null) return
     const of = moment
     untrack(() => {
-      const [{ parent, flags }, { ids, from, to }] = [run.model.state, run.world]
+      const [{ parent }, { ids, from, to }] = [run.model.state, run.world]
       const start = run.summary?.stopwatch.start ?? 0
       const known = before?.of === of ? before : null
       const old = known?.start === start ? null : known?.parent
@@ -53,7 +53,7 @@ function followTree(): () => string[][] {
         added = [...from].flatMap((a, k) => {
           const b = to[k] ?? 0
           const hangs = (v: number, up: number): boolean =>
-            parent[v] === up && ((flags[v] ?? 0) & FLAG.alive) > 0
+            parent[v] === up && hasFlag(run.model, v, FLAG.alive)
           const isNew = (hangs(a, b) || hangs(b, a)) && old[a] !== b && old[b] !== a
           return isNew ? [[ids[a] ?? '', ids[b] ?? '']] : []
         })
@@ -64,10 +64,7 @@ function followTree(): () => string[][] {
   return () => added
 }
 
-function workingNodesWith(flag: number): string[] {
-  const { flags } = run.model.state
-  return run.world.ids.filter((_, v) => ((flags[v] ?? 0) & (flag | FLAG.alive)) === (flag | FLAG.alive))
-}
+const has = (id: string, flag: number): boolean => hasFlag(run.model, run.indexOf(id), flag)
 
 /** The story of the run; null: no run has opened yet. Called while a component is set up. */
 export function watchStory(comparing: () => Comparing | null): () => Story | null {
@@ -102,10 +99,10 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       playback: state,
       routing: state,
       failed: nodeCount(world) - summary.alive,
-      hasFailed: (id) => !((run.model.state.flags[run.indexOf(id)] ?? FLAG.alive) & FLAG.alive),
-      subscribes: (id) => ((run.model.state.flags[run.indexOf(id)] ?? 0) & FLAG.subscriber) > 0,
+      hasFailed: (id) => run.indexOf(id) >= 0 && !has(id, FLAG.alive),
+      subscribes: (id) => has(id, FLAG.subscriber),
       awaitsCheck: !state.playing && state.recovery.seconds.every((s) => s === null),
-      unaware: summary.lost ? workingNodesWith(FLAG.wrong(0)) : [],
+      unaware: summary.lost ? world.ids.filter((id) => has(id, FLAG.alive) && has(id, FLAG.wrong(0))) : [],
       newTreeLinks: newTreeLinks(),
       disconnected: run.outage !== null || run.link.state === 'closed',
       comparing: comparing(),
