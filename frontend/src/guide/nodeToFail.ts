@@ -2,6 +2,7 @@
 import { FLAG } from '../run/model'
 import type { State, World } from '../run/model'
 import type { Hop } from '../state/route'
+import { hopsFrom, peersOf } from '../util/hops'
 
 /**
  * A node on the route that neither subscribes nor publishes, and without which the network stays connected; -1: none.
@@ -31,15 +32,13 @@ export function nodeToFail(world: World, { flags }: State, route: readonly Hop[]
 }
 
 /** Whether the working neighbours of a node reach each other without it. */
-function hasWayAround({ n, m, from, to }: World, flags: Int32Array, node: number): boolean {
-  const neighbours = Array.from({ length: n }, (): number[] => [])
-  for (let k = 0; k < m; k++) {
-    const [a, b] = [from[k]!, to[k]!]
-    if (!(flags[a]! & flags[b]! & FLAG.alive)) continue
-    neighbours[a]!.push(b)
-    neighbours[b]!.push(a)
-  }
-  const reached = new Set(neighbours[node]!.slice(0, 1))
-  for (const v of reached) for (const u of neighbours[v]!) if (u !== node) reached.add(u)
-  return neighbours[node]!.every((v) => reached.has(v))
+function hasWayAround({ n, from, to }: World, flags: Int32Array, node: number): boolean {
+  const links = Array.from(from, (a, k) => [a, to[k]!] as const)
+  const peers = peersOf(
+    n,
+    links.filter(([a, b]) => flags[a]! & flags[b]! & FLAG.alive),
+  )
+  const neighbours = peers[node]!
+  const reached = hopsFrom(neighbours[0] ?? node, peers.with(node, []))
+  return neighbours.every((v) => reached.has(v))
 }

@@ -6,6 +6,7 @@
   import DocsLink from '../ui/DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
   import { capitalise } from '../util/format'
+  import { groupsOf } from '../util/lists'
   import { inPage } from '../wire/connection'
   import type { Command } from './command'
   import { timeCommands } from './timeCommands'
@@ -40,7 +41,7 @@
     [['Page ↑', 'Page ↓'], 'To the next series'],
     [['Enter'], 'Open the selected run'],
   ]
-  const time = $derived(timeCommands())
+  const time = $derived(groupsOf(timeCommands(), ({ group }) => group))
   const sections = $derived<[string, Row[]][]>([
     [
       'Everywhere',
@@ -54,10 +55,7 @@
     ['Network', PICTURE],
     ['Selected node', onSelection('node')],
     ['Selected link', onSelection('link')],
-    ...[...new Set(time.map(({ group }) => group))].map((title): [string, Row[]] => [
-      title,
-      rowsOf(time.filter(({ group }) => group === title)),
-    ]),
+    ...time.map((commands): [string, Row[]] => [commands[0].group, rowsOf(commands)]),
     ['Editor', run.real ? [] : [[['Ctrl', 'Enter'], 'Run your code']]],
     ['Chart of a sweep', inPage || run.real ? [] : CHART],
   ])

@@ -11,6 +11,7 @@ import { currentView, showView } from '../state/views'
 import { zoomIn, zoomOut, zoomToFit } from '../state/zoom'
 import { panes } from '../structure/panes.svelte'
 import { embedding, showsPanel } from '../util/embedding'
+import { groupsOf, sortBy } from '../util/lists'
 import { theme } from '../util/theme.svelte'
 import { group, type Command, type Entry } from './command'
 import { networkCommands } from './networkCommands'
@@ -212,6 +213,5 @@ export function allCommands(): Command[] {
     ...helpCommands(),
   ]
   const last = [PLACES, CLASS, HELP]
-  const order = [...new Set([...all.map((one) => one.group).filter((name) => !last.includes(name)), ...last])]
-  return all.toSorted((a, b) => order.indexOf(a.group) - order.indexOf(b.group))
+  return sortBy(groupsOf(all, (one) => one.group).flat(), (one) => last.indexOf(one.group))
 }

@@ -1,4 +1,5 @@
 /** Finds commands, nodes and links by what the user has typed. */
+import { groupsOf, sortBy } from '../util/lists'
 import type { Command } from './command'
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
@@ -24,10 +25,8 @@ export function findCommands(commands: readonly Command[], text: string): Comman
   const ranked = commands
     .map((command) => ({ command, rank: rankOf(command, typed) ?? Infinity }))
     .filter(({ rank }) => rank < Infinity)
-    .toSorted((a, b) => a.rank - b.rank)
-    .map(({ command }) => command)
-  const groups = [...new Set(ranked.map(({ group }) => group))]
-  return ranked.toSorted((a, b) => groups.indexOf(a.group) - groups.indexOf(b.group))
+  const best = sortBy(ranked, ({ rank }) => rank).map(({ command }) => command)
+  return groupsOf(best, ({ group }) => group).flat()
 }
 
 export interface Graph {

@@ -12,13 +12,10 @@ export function fanOut(given: { x: readonly number[]; y: readonly number[] }): P
   const [top, height] = extent(y)
   const size = Math.max(width, height)
   const cell = size * SPOT || 1
-  const spots = new Map<string, number[]>()
-  x.forEach((_, v) => {
-    const key = `${Math.round((x[v]! - left) / cell)} ${Math.round((y[v]! - top) / cell)}`
-    const there = spots.get(key)
-    if (there) there.push(v)
-    else spots.set(key, [v])
-  })
+  const spots = Map.groupBy(
+    x.keys(),
+    (v) => `${Math.round((x[v]! - left) / cell)} ${Math.round((y[v]! - top) / cell)}`,
+  )
   if (spots.size === x.length) return { x, y }
   const gap = GAP * Math.sqrt((Math.max(width, size / 5) * Math.max(height, size / 5)) / spots.size) || 1
   for (const nodes of spots.values()) {

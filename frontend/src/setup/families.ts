@@ -1,3 +1,4 @@
+import { sortBy } from '../util/lists'
 import type { Protocol } from '../wire/messages.gen'
 
 /** Where protocols stand that name no family. */
@@ -8,10 +9,6 @@ const HEADINGS = new Map([['Moving nodes', 'Mobile nodes']])
 
 /** The families in the order of their first members, "Others" last. */
 export function byFamily<P extends Pick<Protocol, 'family'>>(protocols: readonly P[]): [string, P[]][] {
-  const titles = new Set(protocols.map((p) => p.family))
-  if (titles.delete(OTHERS)) titles.add(OTHERS)
-  return [...titles].map((title) => [
-    HEADINGS.get(title) ?? title,
-    protocols.filter((p) => p.family === title),
-  ])
+  const families = sortBy([...Map.groupBy(protocols, (p) => p.family)], ([title]) => Number(title === OTHERS))
+  return families.map(([title, members]) => [HEADINGS.get(title) ?? title, members])
 }

@@ -1,6 +1,7 @@
 /** Links that follow from a range, to show a network before the server builds it. */
 
 import type { Topology } from '../../run/scenario'
+import { groupsOf, range, sortBy } from '../../util/lists'
 import type { LinkTrace } from './linkTrace'
 
 export interface Positions {
@@ -14,14 +15,14 @@ export interface Positions {
 const TOLERANCE = 1e-13
 
 /** Both ends of each link in turn. */
-export function linksWithin({ x, y, z }: Positions, range: number): number[] {
+export function linksWithin({ x, y, z }: Positions, range_m: number): number[] {
   const found: number[] = []
   const sizes = x.map((_, v) => Math.max(Math.abs(x[v]!), Math.abs(y[v]!), Math.abs(z?.[v] ?? 0)))
   for (let v = 0; v < x.length; v++) {
     for (let w = v + 1; w < x.length; w++) {
       const [dx, dy] = [x[w]! - x[v]!, y[w]! - y[v]!]
       const dz = z ? z[w]! - z[v]! : 0
-      const reach = range + TOLERANCE * (range + Math.max(sizes[v]!, sizes[w]!))
+      const reach = range_m + TOLERANCE * (range_m + Math.max(sizes[v]!, sizes[w]!))
       if (dx * dx + dy * dy + dz * dz <= reach * reach) found.push(v, w)
     }
   }
@@ -30,19 +31,13 @@ export function linksWithin({ x, y, z }: Positions, range: number): number[] {
 
 /** The connected parts of n nodes with these links, the largest first. */
 export function partsOf(n: number, links: readonly number[]): number[][] {
-  const above = Array.from({ length: n }, (_, v) => v)
+  const above = range(n)
   const top = (v: number): number => {
     while (above[v] !== v) v = above[v] = above[above[v]!]!
     return v
   }
   for (let k = 0; k < links.length; k += 2) above[top(links[k]!)] = top(links[k + 1]!)
-  const parts = new Map<number, number[]>()
-  for (let v = 0; v < n; v++) {
-    const part = parts.get(top(v))
-    if (part) part.push(v)
-    else parts.set(top(v), [v])
-  }
-  return [...parts.values()].toSorted((a, b) => b.length - a.length)
+  return sortBy(groupsOf(range(n), top), (part) => -part.length)
 }
 
 /** A topology that is written down. */

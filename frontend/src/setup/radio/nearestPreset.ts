@@ -1,6 +1,7 @@
 import { presetOf, presetsOf } from '../../run/radios'
 import type { RadioPreset } from '../../run/radios'
 import type { Radio } from '../../run/scenario'
+import { maxBy } from '../../util/lists'
 import type { Variant } from '../../wire/schema'
 
 /** The kind of a preset, and its settings that are chosen from a list, such as the medium access. */
@@ -12,5 +13,5 @@ export function nearestPreset(radio: Radio, models: readonly Variant[]): RadioPr
   const related = presetsOf(models).filter((preset) =>
     choicesOf(preset).every(([name, value]) => radio[name] === value),
   )
-  return presetOf(radio, models) ?? related.toSorted((a, b) => choicesOf(b).length - choicesOf(a).length)[0]
+  return presetOf(radio, models) ?? maxBy(related, (preset) => choicesOf(preset).length)
 }
