@@ -11,6 +11,47 @@ export const [BACK, FORWARD] = ['Jump back', 'Jump forward']
 /** Whether the stage is in sight. While Learn, a sweep or an explanation covers it, no command changes the run. */
 export const showsRun = (): boolean => !sweepPage.sweep && ui.why === null && ui.lesson !== 'all'
 
+/** The jumps and steps in one direction. */
+function jumps(way: -1 | 1, refusal: string): Command[] {
+  const back = way < 0
+  const [next, onward, shift] = back ? ['Previous', 'back', 'Shift+'] : ['Next', 'forward', '']
+  return group(
+    back ? BACK : FORWARD,
+    [
+      back && { label: 'The start', keys: ['Shift+Home'], does: () => session.seek(0) },
+      { label: `${next} fault`, keys: [`${shift}1`], does: () => jump('fault', way) },
+      { label: `${next} publication`, keys: [`${shift}2`], does: () => jump('publication', way) },
+      { label: `${next} missed delivery`, keys: [`${shift}3`], does: () => jump('miss', way) },
+      {
+        label: `10 s ${onward}`,
+        hint: back ? '' : 'up to now',
+        words: `jump to ${back ? 'rewind' : 'skip'} ten seconds`,
+        keys: [back ? 'J' : 'L'],
+        does: () => session.skip(10 * way),
+      },
+      {
+        label: `One second ${onward}`,
+        keys: [back ? 'Shift+J' : 'Shift+L'],
+        does: () => session.step('second', back),
+      },
+      {
+        label: `One round ${onward}`,
+        hint: back ? '' : 'every timer fires',
+        keys: [`${shift},`],
+        does: () => session.step('round', back),
+      },
+      { label: `One message ${onward}`, does: () => stepTime(back, 'message') },
+      session.stepRule !== null && { label: `One rule ${onward}`, does: () => stepTime(back) },
+      { label: `One event ${onward}`, keys: [`${shift}.`], does: () => session.step('event', back) },
+    ],
+    {
+      refusal,
+      icon: back ? 'stepBack' : 'step',
+      words: `jump to step ${back ? 'rewind previous' : 'skip next'}`,
+    },
+  )
+}
+
 export function timeCommands(): Command[] {
   if (run.real || !showsRun()) return []
   // Undo also works without a connection, because it can return to the previous run.
@@ -71,52 +112,7 @@ export function timeCommands(): Command[] {
       ],
       { refusal },
     ),
-    ...group(
-      BACK,
-      [
-        { label: 'The start', keys: ['Shift+Home'], does: () => session.seek(0) },
-        { label: 'Previous fault', keys: ['Shift+1'], does: () => jump('fault', -1) },
-        { label: 'Previous publication', keys: ['Shift+2'], does: () => jump('publication', -1) },
-        { label: 'Previous missed delivery', keys: ['Shift+3'], does: () => jump('miss', -1) },
-        {
-          label: '10 s back',
-          words: 'jump to rewind ten seconds',
-          keys: ['J'],
-          does: () => session.skip(-10),
-        },
-        { label: 'One second back', keys: ['Shift+J'], does: () => session.step('second', true) },
-        { label: 'One round back', keys: ['Shift+,'], does: () => session.step('round', true) },
-        { label: 'One message back', does: () => stepTime(true, 'message') },
-        session.stepRule !== null && { label: 'One rule back', does: () => stepTime(true) },
-        { label: 'One event back', keys: ['Shift+.'], does: () => session.step('event', true) },
-      ],
-      { refusal, icon: 'stepBack', words: 'jump to step rewind previous' },
-    ),
-    ...group(
-      FORWARD,
-      [
-        { label: 'Next fault', keys: ['1'], does: () => jump('fault', 1) },
-        { label: 'Next publication', keys: ['2'], does: () => jump('publication', 1) },
-        { label: 'Next missed delivery', keys: ['3'], does: () => jump('miss', 1) },
-        {
-          label: '10 s forward',
-          hint: 'up to now',
-          words: 'jump to skip ten seconds',
-          keys: ['L'],
-          does: () => session.skip(10),
-        },
-        { label: 'One second forward', keys: ['Shift+L'], does: () => session.step('second') },
-        {
-          label: 'One round forward',
-          hint: 'every timer fires',
-          keys: [','],
-          does: () => session.step('round'),
-        },
-        { label: 'One message forward', does: () => stepTime(false, 'message') },
-        session.stepRule !== null && { label: 'One rule forward', does: () => stepTime(false) },
-        { label: 'One event forward', keys: ['.'], does: () => session.step('event') },
-      ],
-      { refusal, icon: 'step', words: 'jump to step skip next' },
-    ),
+    ...jumps(-1, refusal),
+    ...jumps(1, refusal),
   ]
 }
