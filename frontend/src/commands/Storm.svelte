@@ -1,14 +1,14 @@
 <!-- A storm of faults drawn from a seed: how strong, how long, and again the same. -->
 <script lang="ts">
   import { act } from './actions'
-  import { api, asProblem } from '../wire/api'
+  import { api } from '../wire/api'
   import { SEED } from '../util/numberRange'
   import { run } from '../run/run.svelte'
+  import { Attempt } from '../ui/attempt.svelte'
   import { allValid, changed, checkField, fieldsOf, resolve, valuesOf } from '../wire/schema'
   import type { SchemaField } from '../wire/schema'
   import { INTENSITIES, expected, rates } from './storm'
   import type { Intensity } from './storm'
-  import type { Problem } from '../wire/messages.gen'
   import Icon from '../ui/Icon.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import SchemaForm from '../ui/SchemaForm.svelte'
@@ -21,17 +21,13 @@
   let fields = $state.raw<SchemaField[]>([])
   let values = $state.raw<Record<string, unknown>>({})
   let intensity = $state<Intensity | null>('rough')
-  let problem = $state.raw<Problem | null>(null)
+  const attempt = new Attempt()
 
-  void load()
+  void attempt.run(load)
   async function load(): Promise<void> {
-    try {
-      fields = fieldsOf(resolve(await api.schema('event'), 'Storm')).filter(({ name }) => name !== 't')
-      values = valuesOf(fields, { duration_s: 20, seed: dice() })
-      choose('rough')
-    } catch (error) {
-      problem = asProblem(error)
-    }
+    fields = fieldsOf(resolve(await api.schema('event'), 'Storm')).filter(({ name }) => name !== 't')
+    values = valuesOf(fields, { duration_s: 20, seed: dice() })
+    choose('rough')
   }
 
   /** A seed from 1 to 999 that differs from the present seed. */
@@ -61,7 +57,7 @@
 </script>
 
 <form class="storm" onsubmit={submit(start)}>
-  {#if problem}<ErrorMessage {problem} />{/if}
+  <ErrorMessage problem={attempt.problem} />
   <div class="seg" role="group" aria-label="Intensity">
     {#each INTENSITIES as [name, title] (name)}
       <button type="button" aria-pressed={intensity === name} onclick={() => choose(name)}>{title}</button>

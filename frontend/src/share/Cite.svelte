@@ -5,14 +5,16 @@
   import { withoutExpectation } from '../run/counterexample'
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'
-  import { api, asProblem } from '../wire/api'
-  import type { Problem, SharedLink } from '../wire/messages.gen'
+  import { api } from '../wire/api'
+  import type { SharedLink } from '../wire/messages.gen'
   import { bibtex } from './cite'
   import { fileName, save } from '../state/files'
+  import { Attempt } from '../ui/attempt.svelte'
+  import { copyText } from '../util/clipboard'
 
   /** `plugin`: the file with the run's edited code. */
   let { link, plugin = '' }: { link: SharedLink; plugin?: string } = $props()
-  let problem = $state.raw<Problem | null>(null)
+  const attempt = new Attempt()
   let copied = $state(false)
   let field = $state.raw<HTMLTextAreaElement>()
 
@@ -28,30 +30,15 @@
     }),
   )
 
-  async function copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(text)
-      copied = true
-    } catch {
-      field?.select()
-      copied = document.execCommand('copy')
-    }
-  }
-
   /** With indentation, a long trace would exceed the size of a document that can be opened again. */
   const MOST_INDENTED = 2_000_000
 
   async function download(what: 'scenario' | 'report'): Promise<void> {
-    try {
-      const found = await api[what](run.session)
-      const saved = what === 'scenario' && run.changed ? withoutExpectation(found as Scenario) : found
-      const indented = JSON.stringify(saved, null, 2)
-      const content = `${indented.length > MOST_INDENTED ? JSON.stringify(saved) : indented}\n`
-      save(new Blob([content], { type: 'application/json' }), `${what}.json`)
-      problem = null
-    } catch (error) {
-      problem = asProblem(error)
-    }
+    const found = await api[what](run.session)
+    const saved = what === 'scenario' && run.changed ? withoutExpectation(found as Scenario) : found
+    const indented = JSON.stringify(saved, null, 2)
+    const content = `${indented.length > MOST_INDENTED ? JSON.stringify(saved) : indented}\n`
+    save(new Blob([content], { type: 'application/json' }), `${what}.json`)
   }
 </script>
 
@@ -63,13 +50,17 @@
   data-testid="bibtex"
   bind:this={field}
   value={text}></textarea>
-{#if problem}<ErrorMessage {problem} />{/if}
+<ErrorMessage problem={attempt.problem} />
 <div class="buttons">
-  <button class="outline" onclick={() => void copy()}>
+  <button class="outline" onclick={async () => (copied = await copyText(text, field))}>
     <Icon name={copied ? 'tick' : 'copy'} />{copied ? 'Copied' : 'Copy BibTeX'}
   </button>
-  <button class="outline" onclick={() => void download('scenario')}><Icon name="down" />Scenario</button>
-  <button class="outline" onclick={() => void download('report')}><Icon name="down" />Run report</button>
+  <button class="outline" onclick={() => attempt.run(() => download('scenario'))}>
+    <Icon name="down" />Scenario
+  </button>
+  <button class="outline" onclick={() => attempt.run(() => download('report'))}>
+    <Icon name="down" />Run report
+  </button>
 </div>
 
 <style>

@@ -11,9 +11,10 @@
   import { sharedView } from '../state/shownView.svelte'
   import { LONG_LINK, watchPath } from '../state/url'
   import { withView } from '../state/view'
-  import { api, asProblem, patiently, publicOrigin } from '../wire/api'
+  import { Attempt } from '../ui/attempt.svelte'
+  import { api, patiently, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
-  import type { Problem, SharedLink, ShortLink } from '../wire/messages.gen'
+  import type { SharedLink, ShortLink } from '../wire/messages.gen'
   import Cite from './Cite.svelte'
   import Pictures from './Pictures.svelte'
   import { whyUnreachable } from '../ui/reach'
@@ -34,7 +35,7 @@
   let question = $state('')
   /** The question in the link. */
   let asked = $state('')
-  let problem = $state.raw<Problem | null>(null)
+  const attempt = new Attempt()
   let way = $state<keyof typeof WAYS | null>(null)
   let typing: ReturnType<typeof setTimeout> | undefined
 
@@ -48,20 +49,11 @@
   const isReachable = $derived(whyUnreachable(address, inPage) === null)
   const watchUrl = $derived(origin + watchPath(run.session))
 
-  async function attempt(what: () => Promise<void>): Promise<void> {
-    try {
-      await what()
-      problem = null
-    } catch (error) {
-      problem = asProblem(error)
-    }
-  }
-
   let isOpen = true
   onDestroy(() => (isOpen = false))
 
   onMount(() => {
-    void attempt(async () => {
+    void attempt.run(async () => {
       origin = await publicOrigin()
       whole = await patiently(
         () => api.link(run.session),
@@ -75,7 +67,7 @@
 
   function typed(): void {
     clearTimeout(typing)
-    typing = setTimeout(() => void attempt(ask), TYPING_MS)
+    typing = setTimeout(() => void attempt.run(ask), TYPING_MS)
   }
 
   /** Puts the question into the link. */
@@ -93,14 +85,14 @@
 
   /** A code of a long link is hard to read for a phone. */
   const showMoment = (): Promise<void> =>
-    attempt(async () => {
+    attempt.run(async () => {
       if (!inPage) await shorten()
       if (url) ui.code = { url, title: question || `Open this moment, ${momentText(moment?.end_s ?? 0)}` }
     })
 </script>
 
 <div class="share">
-  {#if problem}<ErrorMessage {problem} />{/if}
+  <ErrorMessage problem={attempt.problem} />
   {#if moment && url}
     <h2 class="heading">Share this moment, {momentText(moment.end_s)}</h2>
     <input
@@ -128,7 +120,7 @@
         This server keeps it until {short.kept_until}, and longer each time somebody opens it.
       {:else}
         {#if url.length > LONG_LINK}Some apps cut off links this long.{/if}
-        <button class="link" onclick={() => void attempt(shorten)}>Make a short link</button>, which chats
+        <button class="link" onclick={() => void attempt.run(shorten)}>Make a short link</button>, which chats
         show with a picture.
       {/if}
     </p>
@@ -160,7 +152,7 @@
         </p>{/if}
     {:else if way === 'cite'}<Cite link={moment} />{/if}
     {#if hasFile && whole}<TakeAway fragment={whole.fragment} />{/if}
-  {:else if !problem}
+  {:else if !attempt.problem}
     <p class="mute">Preparing the link…</p>
   {/if}
 </div>

@@ -3,16 +3,16 @@
   import { publicPath } from '../util/rootPath'
   import { LONG_LINK } from '../state/url'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
-  import { asProblem, part, post, request } from '../wire/api'
+  import { part, post, request } from '../wire/api'
   import { inPage } from '../wire/connection'
-  import type { Problem } from '../wire/messages.gen'
   import { download } from '../state/files'
+  import { Attempt } from '../ui/attempt.svelte'
 
   const NAME = 'ringcast.html'
 
   let { fragment }: { fragment: string } = $props()
   let loading = $state(false)
-  let problem = $state.raw<Problem | null>(null)
+  const attempt = new Attempt()
 
   /** Proxies refuse long addresses, so a long run goes into the body of a request. No link can hold it. */
   const isLong = $derived(!inPage && part(fragment).length > LONG_LINK)
@@ -21,12 +21,9 @@
   async function fetchFile(): Promise<void> {
     if (loading) return
     loading = true
-    try {
+    await attempt.run(async () => {
       download(await (await request(`/${NAME}`, post({ fragment }))).blob(), NAME)
-      problem = null
-    } catch (error) {
-      problem = asProblem(error)
-    }
+    })
     loading = false
   }
 </script>
@@ -41,4 +38,4 @@
   server.
   <span role="status">{loading ? 'Downloading…' : ''}</span>
 </p>
-{#if problem}<ErrorMessage {problem} />{/if}
+<ErrorMessage problem={attempt.problem} />

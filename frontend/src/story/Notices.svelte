@@ -45,7 +45,7 @@
   >
     <b class={{ amber: problem }}>{closed(title)}</b>
     {text}
-    {#if problem}<ErrorMessage {problem} />{/if}
+    <ErrorMessage {problem} />
     {#snippet actions()}
       {#if action}<button class="link offer" onclick={() => accept(notice)}>{action.label}</button>{/if}
     {/snippet}

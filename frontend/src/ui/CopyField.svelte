@@ -1,5 +1,6 @@
 <!-- A link to copy. It is shown as text, since pages over plain http have no clipboard. -->
 <script lang="ts">
+  import { copyText } from '../util/clipboard'
   import Icon from './Icon.svelte'
 
   interface Props {
@@ -22,14 +23,7 @@
   let copied = $state('')
 
   async function copy(text: string): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(text)
-      copied = text
-    } catch {
-      // Without a clipboard, select the text and copy the selection.
-      field?.select()
-      copied = document.execCommand('copy') ? text : ''
-    }
+    copied = (await copyText(text, field)) ? text : ''
     oncopy?.()
   }
 

@@ -1,28 +1,30 @@
-<!-- An error: first what is wrong and what is allowed, then the path and the value as written. -->
+<!-- An error: first what is wrong and what is allowed, then the path and the value as written. Without a problem it shows nothing. -->
 <script lang="ts">
   import { capitalise } from '../util/format'
   import type { Problem } from '../wire/messages.gen'
 
-  let { problem }: { problem: Problem } = $props()
-  const value = $derived(typeof problem.value === 'string' ? problem.value : JSON.stringify(problem.value))
+  let { problem }: { problem: Problem | null } = $props()
+  const value = $derived(typeof problem?.value === 'string' ? problem.value : JSON.stringify(problem?.value))
   /** "Unknown node: nobody." */
   const message = $derived.by(() => {
-    const text = capitalise(problem.message)
+    const text = capitalise(problem?.message ?? '')
     const short = value && value.length <= 40 && !text.includes(value) ? `${text}: ${value}` : text
     return /[.!?]$/.test(short) ? short : `${short}.`
   })
 </script>
 
-<div class="problem" role="alert">
-  <p class="what">{message}</p>
-  {#if problem.allowed}<p class="allowed">Allowed: {problem.allowed}</p>{/if}
-  {#if problem.path}
-    <details>
-      <summary>Details</summary>
-      <p class="place">{problem.path}{value ? ` = ${value}` : ''}</p>
-    </details>
-  {/if}
-</div>
+{#if problem}
+  <div class="problem" role="alert">
+    <p class="what">{message}</p>
+    {#if problem.allowed}<p class="allowed">Allowed: {problem.allowed}</p>{/if}
+    {#if problem.path}
+      <details>
+        <summary>Details</summary>
+        <p class="place">{problem.path}{value ? ` = ${value}` : ''}</p>
+      </details>
+    {/if}
+  </div>
+{/if}
 
 <style>
   .problem {

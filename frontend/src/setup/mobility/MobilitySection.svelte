@@ -41,7 +41,7 @@
       formats="BonnMotion (.movements), ns-2 (setdest), Cooja’s Mobility plugin, or a table of time, id, x, y"
       onfile={(chosen) => void file.read(chosen)}
     />
-    {#if file.problem}<ErrorMessage problem={file.problem} />{/if}
+    <ErrorMessage problem={file.problem} />
     {#await api.formats() then formats}
       {#if file.reading}
         <FileFormat reading={file.reading} formats={formats.filter(({ moves }) => moves)} />

@@ -22,7 +22,7 @@
   {#if upload.busy}<p class="mute">Reading {upload.file}…</p>{/if}
   {#if upload.problem || upload.network}
     <h2 class="heading">{upload.file}{upload.problem ? outcome : ''}</h2>
-    {#if upload.problem}<ErrorMessage problem={upload.problem} />{/if}
+    <ErrorMessage problem={upload.problem} />
     {#if upload.reading}<FileFormat reading={upload.reading} {formats} />{/if}
     {#if upload.problem}<p class="mute">Your current run continues.</p>{/if}
   {/if}

@@ -151,7 +151,7 @@
             : count(estimate.disk_mb)} MB{/if}
       </p>
       {#each estimate?.warnings ?? [] as warning (warning)}<p class="help warned">{warning}</p>{/each}
-      {#if draft.problem}<ErrorMessage problem={draft.problem} />{/if}
+      <ErrorMessage problem={draft.problem} />
     </section>
     {#if draft.missingTraffic}
       <p class="help">{draft.missingTraffic}</p>

@@ -20,7 +20,7 @@
 <section aria-labelledby="prepared-sweeps">
   <h2 id="prepared-sweeps">Prepared sweeps</h2>
   <p class="mute">They bring their own networks and protocols. You can change a sweep before you start it.</p>
-  {#if problem}<ErrorMessage {problem} />{/if}
+  <ErrorMessage {problem} />
   {#await api.examples() then examples}
     <ul>
       {#each examples.filter(({ is_sweep }) => is_sweep) as { name, title, summary } (name)}

@@ -73,7 +73,7 @@
   }
 </script>
 
-{#if problem ?? draft.loadProblem}<ErrorMessage problem={(problem ?? draft.loadProblem)!} />{/if}
+<ErrorMessage problem={problem ?? draft.loadProblem} />
 <ul aria-label="Ready questions">
   {#each questions as question, i (question.document.name)}
     {const { name } = $derived(question.document)}

@@ -139,7 +139,7 @@
       </p>
     {/if}
   </section>
-  {#if result.actionError}<ErrorMessage problem={result.actionError} />{/if}
+  <ErrorMessage problem={result.actionError} />
   <div class="buttons">
     {#if job.yours && !job.outdated && job.state !== 'done'}
       {#if active}
