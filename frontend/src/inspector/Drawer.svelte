@@ -5,7 +5,7 @@
   import { titleOf } from '../state/node'
   import { ui, type DrawerTab } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
-  import NotLoaded from '../ui/NotLoaded.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import RunChoice from '../ui/RunChoice.svelte'
   import LinkFacts from './LinkFacts.svelte'
   import NodeFacts from './NodeFacts.svelte'
@@ -81,7 +81,7 @@
       tabindex={scrolls ? 0 : -1}
     >
       {#if tab !== 'selection'}
-        {#await PAGES[tab]() then { default: Page }}<Page />{:catch}<NotLoaded />{/await}
+        <Lazy part={PAGES[tab]()} />
       {:else if !selection}
         <section class="mute">Select a node or link in a picture to see everything about it here.</section>
       {:else if 'node' in selection}<NodeFacts v={selection.node} />

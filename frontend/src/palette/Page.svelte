@@ -19,7 +19,7 @@
   import LossField from '../commands/LossField.svelte'
   import Storm from '../commands/Storm.svelte'
   import SubscribeSome from '../commands/SubscribeSome.svelte'
-  import NotLoaded from '../ui/NotLoaded.svelte'
+  import Lazy from '../ui/Lazy.svelte'
 
   let { page, ondone }: { page: PalettePage; ondone: () => void } = $props()
 
@@ -44,9 +44,7 @@
   {:else if page === 'storm'}
     <Storm onstart={ondone} />
   {:else}
-    {#await page === 'help' ? import('./HelpTopics.svelte') : import('../stage/Symbols.svelte') then { default: Text }}
-      <Text />
-    {:catch}<NotLoaded />{/await}
+    <Lazy part={page === 'help' ? import('./HelpTopics.svelte') : import('../stage/Symbols.svelte')} />
   {/if}
 </div>
 

@@ -32,6 +32,7 @@
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Stage from '../stage/Stage.svelte'
   import Timeline from '../playback/Timeline.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import TopBar from './TopBar.svelte'
 
   let stage = $state<ReturnType<typeof Stage>>()
@@ -214,18 +215,10 @@
       <NotLoaded />
     {/await}
   {:else if ui.lesson === 'all'}
-    {#await import('../learn/Learn.svelte') then { default: Learn }}
-      <Learn />
-    {:catch}
-      <NotLoaded />
-    {/await}
+    <Lazy part={import('../learn/Learn.svelte')} />
   {:else}
     {#if column}
-      {#await import('./Column.svelte') then { default: Column }}
-        <Column />
-      {:catch}
-        <NotLoaded />
-      {/await}
+      <Lazy part={import('./Column.svelte')} />
     {/if}
     <main class={['work', ui.hidesCode && 'with-drawer']}>
       <div class="split">
@@ -245,11 +238,7 @@
       </div>
       {#if ui.drawer}
         <div class="drawer">
-          {#await loadDrawer() then { default: Drawer }}
-            <Drawer />
-          {:catch}
-            <NotLoaded />
-          {/await}
+          <Lazy part={loadDrawer()} />
         </div>
       {/if}
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
@@ -259,33 +248,19 @@
       </Timeline>{/if}
   {/if}
   {#if ui.presenting}
-    {#await import('./PresentBar.svelte') then { default: PresentBar }}<PresentBar />{:catch}<NotLoaded
-      />{/await}
+    <Lazy part={import('./PresentBar.svelte')} />
   {/if}
   {#if ui.asking}
-    {#await import('../hall/AskForm.svelte') then { default: AskForm }}<AskForm />{:catch}<NotLoaded
-      />{/await}
+    <Lazy part={import('../hall/AskForm.svelte')} />
   {/if}
   {#if ui.palette}
-    {#await loadPalette() then { default: Palette }}
-      <Palette />
-    {:catch}
-      <NotLoaded />
-    {/await}
+    <Lazy part={loadPalette()} />
   {/if}
   {#if ui.keys}
-    {#await import('../palette/Keys.svelte') then { default: Keys }}
-      <Keys />
-    {:catch}
-      <NotLoaded />
-    {/await}
+    <Lazy part={import('../palette/Keys.svelte')} />
   {/if}
   {#if ui.drawing}
-    {#await loadDraw() then { default: Draw }}
-      <Draw />
-    {:catch}
-      <NotLoaded />
-    {/await}
+    <Lazy part={loadDraw()} />
   {/if}
   {#if ui.code}
     {#await import('../share/QrCode.svelte') then { default: QrCode }}

@@ -11,10 +11,9 @@
   import { notices } from '../state/notices.svelte'
   import { opening } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import StoryLine from '../story/StoryLine.svelte'
   import { panes } from '../structure/panes.svelte'
   import PaneSwitch from '../structure/PaneSwitch.svelte'
-  import NotLoaded from '../ui/NotLoaded.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import { media } from '../util/media.svelte'
   import CannotOpen from './CannotOpen.svelte'
   import Legend from './Legend.svelte'
@@ -67,11 +66,10 @@
 >
   <div class="head">
     {#if introduction.chapter}<div class="story" hidden={interrupted}>
-        {#await import('../guide/Introduction.svelte') then { default: Introduction }}<Introduction
-          />{:catch}<NotLoaded />{/await}
+        <Lazy part={import('../guide/Introduction.svelte')} />
       </div>{/if}
     {#if !introduction.chapter || interrupted}<div class="story" hidden={!tells && !ui.placing}>
-        <StoryLine />
+        <Lazy part={import('../story/Story.svelte')} />
       </div>{/if}
     {#if hasSwitch}<PaneSwitch brief={narrow} />{/if}
   </div>
