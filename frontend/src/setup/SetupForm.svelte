@@ -20,6 +20,7 @@
 
   const draft = new Draft(untrack(() => offers))
   const starter = new Starter(draft)
+  draft.network.watch()
   draft.protocol.watch()
   draft.mobility.watch()
   const values = $derived(valuesOfSections(draft))

@@ -3,7 +3,6 @@ import { untrack } from 'svelte'
 import { mobilityOf, suggestField, type Positions } from '../../run/mobility'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
-import { api } from '../../wire/api'
 import type { GeoOrigin } from '../../wire/messages.gen'
 import { allValid, changed, valuesOf } from '../../wire/schema'
 import type { Variant } from '../../wire/schema'
@@ -15,8 +14,6 @@ type Values = Record<string, unknown>
 export class MobilityChoice {
   private picked = $state<string | null>(null)
   private edits = $state.raw<Record<string, Values>>({})
-  /** The positions of a built-in network, which its catalogue entry lacks. */
-  private loaded = $state.raw<{ name: string; positions: Positions } | null>(null)
   readonly file = new MovementFile(() => {
     const topology = run.scenario?.topology
     const canMove = run.world.z !== null || topology?.['unit']
@@ -36,11 +33,10 @@ export class MobilityChoice {
   readonly fields = $derived(this.isRecorded ? [] : (this.model?.fields ?? []))
   /** Where the nodes of the next run begin, or the far corner of their area; null: that is not known. */
   private readonly positions = $derived.by((): Positions | null => {
-    const { source, generator, entry, file } = this.network
+    const { source, generator, entry, file, picture } = this.network
     if (source === 'present') return run.world.z === null ? null : run.world
     if (source === 'file') return file?.network.drawing ?? null
-    if (source === 'builtin')
-      return this.loaded && this.loaded.name === entry?.name ? this.loaded.positions : null
+    if (source === 'builtin') return entry?.range_m ? picture : null
     return generator?.side_m ? { x: [generator.side_m], y: [generator.side_m] } : null
   })
   readonly values = $derived.by(() => {
@@ -67,16 +63,8 @@ export class MobilityChoice {
     return { mobility: { kind: this.kind, ...changed(this.fields, this.values) } }
   }
 
-  /** Has the server assign recorded paths to the present nodes, and loads positions. Call it while a component initialises. */
+  /** Has the server assign recorded paths to the present nodes. Call it while a component initialises. */
   watch(): void {
-    $effect(() => {
-      const { source, entry } = this.network
-      if (source !== 'builtin' || !entry?.range_m || !this.fields.length) return
-      api.network(entry.name).then(
-        (positions) => entry === this.network.entry && (this.loaded = { name: entry.name, positions }),
-        () => undefined, // the user can still enter the size of the field
-      )
-    })
     $effect(() => {
       if (this.file.movements && this.file.keepsNetwork) untrack(() => void this.file.assign())
     })

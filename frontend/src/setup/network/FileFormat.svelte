@@ -13,29 +13,29 @@
   let { reading, formats }: Props = $props()
   const id = $props.id()
 
-  const ROLES = [
-    ['-', 'leave out'],
-    ['id', 'id'],
-    ['name', 'name'],
-    ['source', 'link from'],
-    ['target', 'link to'],
-    ['time', 'time'],
-    ['start', 'contact from'],
-    ['end', 'contact until'],
-    ['duration', 'duration'],
-    ['state', 'link state'],
-    ['loss', 'link loss'],
-    ['pdr', 'delivery ratio'],
-    ['back', 'reverse delivery ratio'],
-    ['sent', 'frames sent'],
-    ['received', 'frames received'],
-    ['lost', 'frames lost'],
-    ['x', 'x'],
-    ['y', 'y'],
-    ['z', 'z'],
-    ['latitude', 'latitude'],
-    ['longitude', 'longitude'],
-  ] as const
+  const ROLES = {
+    '-': 'leave out',
+    id: 'id',
+    name: 'name',
+    source: 'link from',
+    target: 'link to',
+    time: 'time',
+    start: 'contact from',
+    end: 'contact until',
+    duration: 'duration',
+    state: 'link state',
+    loss: 'link loss',
+    pdr: 'delivery ratio',
+    back: 'reverse delivery ratio',
+    sent: 'frames sent',
+    received: 'frames received',
+    lost: 'frames lost',
+    x: 'x',
+    y: 'y',
+    z: 'z',
+    latitude: 'latitude',
+    longitude: 'longitude',
+  }
 
   const lines = $derived(reading.preview?.first_lines ?? [])
   const rows = $derived(reading.preview?.first_rows ?? [])
@@ -157,7 +157,7 @@
               value={role}
               onchange={(e) => assign(k, e.currentTarget.value)}
             >
-              {#each ROLES as [value, title] (value)}<option {value}>{title}</option>{/each}
+              {#each Object.entries(ROLES) as [value, title] (value)}<option {value}>{title}</option>{/each}
             </select>
           {/each}
           <button type="button" class="outline" onclick={useColumns}>Read with these columns</button>

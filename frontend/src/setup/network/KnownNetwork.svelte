@@ -4,7 +4,6 @@
   import NumberField from '../../ui/NumberField.svelte'
   import { plural } from '../../util/format'
   import { RADIO_RANGE } from '../../util/numberRange'
-  import { api } from '../../wire/api'
   import type { StaticNetwork } from '../../wire/api'
   import type { Draft } from '../draft.svelte'
   import { networkTitle } from '../summary'
@@ -23,21 +22,11 @@
     const links = corners?.length || m > MOST_LINKS ? [] : [...from].flatMap((v, k) => [v, to[k]!])
     return x.length ? { x: [...x], y: [...y], links, parent: null, roots: [] } : null
   })
-  let loaded = $state.raw<{ name: string; picture: StaticNetwork } | null>(null)
-  $effect(() => {
-    const name = source === 'builtin' ? entry?.name : undefined
-    if (!name) return
-    api.network(name).then(
-      (picture) => name === entry?.name && (loaded = { name, picture }),
-      () => undefined, // the network can be chosen without its picture
-    )
-  })
-  const builtIn = $derived(loaded && loaded.name === entry?.name ? loaded.picture : null)
   const scenario = $derived(network.scenario ?? run.scenario)
 </script>
 
 {#if scenario}
-  <NetworkThumbnail network={source === 'builtin' ? builtIn : present} />
+  <NetworkThumbnail network={source === 'builtin' ? network.picture : present} />
   <div>
     <h2 class="heading">{entry?.title ?? networkTitle(scenario, draft.offers)}</h2>
     <p class="about">{entry?.summary ?? `The network of this run has ${plural(network.nodes, 'node')}.`}</p>

@@ -8,8 +8,8 @@
   import type { Draft } from '../draft.svelte'
   import type { FileNetwork } from './fileNetwork.svelte'
   import FileNotes from './FileNotes.svelte'
+  import { changesText, TRACE_SPEED, TRACE_START } from './linkTrace'
   import NetworkThumbnail from './NetworkThumbnail.svelte'
-  import TraceFields from './TraceFields.svelte'
 
   let { draft, file: given }: { draft: Draft; file: FileNetwork } = $props()
   const file = $derived(given)
@@ -29,7 +29,13 @@
 </p>
 <FileNotes notes={network.notes} />
 {#if topology.trace}
-  <TraceFields trace={topology.trace} duration={TRAFFIC_S} bind:start={file.start} bind:speed={file.speed} />
+  <div class="fields">
+    <NumberField label="Start in the trace" unit="s" {...TRACE_START} bind:value={file.start} />
+    <NumberField label="Speed of the trace" {...TRACE_SPEED} bind:value={file.speed} />
+  </div>
+  <p class="help" data-testid="trace-changes">
+    {changesText(topology.trace, file.start ?? 0, file.speed ?? 1, TRAFFIC_S)}
+  </p>
 {/if}
 <div class="fields">
   {#if file.offered !== null}

@@ -5,6 +5,7 @@ import type { Scenario } from '../../run/scenario'
 import { onNewNetwork } from '../../state/nextScenario'
 import { upload } from '../../state/upload.svelte'
 import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
+import { api, type StaticNetwork } from '../../wire/api'
 import type { CatalogueEntry } from '../../wire/messages.gen'
 import { allValid } from '../../wire/schema'
 import { nodesOf } from '../checkLoad'
@@ -17,6 +18,8 @@ export class NetworkChoice {
   source = $state<'present' | 'builtin' | 'generate' | 'file'>('present')
   private picked = $state.raw<CatalogueEntry>()
   generator = $state.raw<Generator>()
+  /** The nodes and links of a newly chosen built-in network, which its catalogue entry lacks; null: not loaded. */
+  picture = $state.raw<StaticNetwork | null>(null)
   values = $state.raw<Record<string, unknown>>({})
 
   constructor(private readonly offers: Offers) {
@@ -71,6 +74,19 @@ export class NetworkChoice {
     if (!this.isChanged) return nodeCount(run.world)
     const clients = this.source === 'generate' ? Number(this.values['clients'] ?? 0) : 0
     return this.entry?.nodes ?? (this.scenario ? nodesOf(this.scenario.topology) + clients : 0)
+  }
+
+  /** Keeps `picture` up to date. Call it while a component initialises. */
+  watch(): void {
+    $effect(() => {
+      const { source, entry } = this
+      this.picture = null
+      if (source !== 'builtin' || !entry) return
+      api.network(entry.name).then(
+        (picture) => entry === this.entry && (this.picture = picture),
+        () => undefined, // the network can be chosen without its picture
+      )
+    })
   }
 
   choose(entry: CatalogueEntry): void {

@@ -19,6 +19,12 @@
     children: Snippet
   }
   let { protocol, card, children }: Props = $props()
+
+  const DEMOS = [
+    ['show', 'Show me'],
+    ['break_it', 'Break it'],
+  ] as const
+
   const { name, title, summary, source } = $derived(protocol)
   /** "SSS 2015", or only the year. */
   const published = $derived(/\(((?:\w+ )?\d{4})\)/.exec(source)?.[1] ?? '')
@@ -31,22 +37,16 @@
 </div>
 {#if card}
   <div class="demos">
-    <button
-      type="button"
-      class="outline"
-      disabled={opening.busy}
-      onclick={() => void playDemoOf(name, 'show')}
-    >
-      Show me
-    </button>
-    <button
-      type="button"
-      class="outline"
-      disabled={opening.busy}
-      onclick={() => void playDemoOf(name, 'break_it')}
-    >
-      Break it
-    </button>
+    {#each DEMOS as [which, label] (which)}
+      <button
+        type="button"
+        class="outline"
+        disabled={opening.busy}
+        onclick={() => void playDemoOf(name, which)}
+      >
+        {label}
+      </button>
+    {/each}
   </div>
 {/if}
 <div>
