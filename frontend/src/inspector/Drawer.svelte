@@ -161,9 +161,4 @@
   [role='tabpanel'] :global(section + section) {
     border-top: 1px solid var(--line);
   }
-  [role='tabpanel'] :global(.caption) {
-    font-size: var(--t0);
-    font-weight: 600;
-    color: var(--ink-3);
-  }
 </style>

@@ -37,16 +37,11 @@
     !(byte & works) ? 'failed' : byte & accepted ? 'works' : 'works, but is not used'
 </script>
 
-<Subject
-  target={{ link: k }}
-  headline={titleOf({ link: k }, shown)}
-  {sentence}
-  {items}
->
+<Subject target={{ link: k }} headline={titleOf({ link: k }, shown)} {sentence} {items}>
   {#snippet symbol()}<GlyphIcon name={glyph} size={32} />{/snippet}
 </Subject>
 <section>
-  <h3 class="caption">Each direction</h3>
+  <h3 class="subheading">Each direction</h3>
   <dl>
     <dt>From {a} to {b}</dt>
     <dd>{way(LINK.forth, LINK.acceptedForth)}</dd>
@@ -62,7 +57,7 @@
 </section>
 {#if session.owner}
   <section>
-    <h3 class="caption">Lose some messages</h3>
+    <h3 class="subheading">Lose some messages</h3>
     <LossField {shown} link={k} />
     {#if (quality[0] || quality[1]) && losesTooLittle()}
       <p class="help">

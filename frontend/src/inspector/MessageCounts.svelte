@@ -31,7 +31,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
 <div class="counts scroll" role="group" aria-label="Totals of the run" tabindex="0">
   {#if shown.offers('publish')}<section>
-      <h2 class="caption">Publications</h2>
+      <h2 class="subheading">Publications</h2>
       {#if latest.length}
         <ul class="pubs">
           {#each latest as p (p.number)}
@@ -58,7 +58,7 @@
     </section>{/if}
 
   <section>
-    <h2 class="caption">Messages sent</h2>
+    <h2 class="subheading">Messages sent</h2>
     <ul class={['bars', Object.keys(travel).length && 'parts']}>
       {#if Object.keys(travel).length}
         <li class="mute">
@@ -91,7 +91,7 @@
     {/if}
   </section>
   <section>
-    <h2 class="caption">All radios</h2>
+    <h2 class="subheading">All radios</h2>
     <RadioTotals {shown} />
   </section>
   {#if summary}

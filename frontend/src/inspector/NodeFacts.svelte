@@ -60,7 +60,7 @@
           </button>
         {/each}
         {#if others.some(({ command }) => command === 'corrupt')}
-          <p class="caption">Corrupt one layer</p>
+          <p class="subheading">Corrupt one layer</p>
           {#each run.protocol?.layers ?? [] as { name, title } (name)}
             <button onclick={() => choose(() => act({ do: 'corrupt', node: id, layer: name }))}>
               <GlyphIcon name="corrupted" />{title}
@@ -79,7 +79,7 @@
   {#key `${shown.session}/${id}`}
     {#if facts.layers.some((layer) => layer.facts.length)}
       <section>
-        <h3 class="caption">
+        <h3 class="subheading">
           {up ? 'What it believes, layer by layer' : 'This node has failed. It last believed:'}
         </h3>
         <Beliefs {v} {shown} {facts} {up} />
@@ -88,7 +88,7 @@
     {#if facts.table}
       <section>
         <div class="row">
-          <h3 class="caption">{facts.table.title}</h3>
+          <h3 class="subheading">{facts.table.title}</h3>
           {#if !choosesChannel}<ChannelChoice />{/if}
         </div>
         <RoutingTable session={shown.session} table={facts.table} {up} node={id} />
@@ -99,7 +99,7 @@
   <section>
     <details>
       <summary>
-        <span class="caption">Radio</span>
+        <span class="subheading">Radio</span>
         {quantityText(bytes, 'B')} · {quantityText(air_time_s, 's')} · {quantityText(energy_j, 'J')}
         <Icon name="chevron" small />
       </summary>
@@ -166,7 +166,7 @@
     cursor: pointer;
     list-style: none;
   }
-  summary .caption {
+  summary .subheading {
     flex: 1;
   }
   [open] summary {

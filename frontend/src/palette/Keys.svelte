@@ -64,7 +64,7 @@
   $effect(() => box?.focus())
 </script>
 
-<div class="keys" role="dialog" aria-label="Keys" tabindex="-1" bind:this={box}>
+<div class="keys raised" role="dialog" aria-label="Keys" tabindex="-1" bind:this={box}>
   <div class="row">
     <h2>Keys</h2>
     <button class="icon" aria-label="Close" onclick={() => (ui.keys = false)}><Icon name="close" /></button>
@@ -96,14 +96,7 @@
     width: min(990px, calc(100vw - 32px));
     max-height: calc(100dvh - 80px);
     overflow: auto;
-    background: var(--panel);
-    border: 1px solid var(--line);
-    border-radius: var(--r2);
-    box-shadow: var(--shadow);
     padding: 12px 18px 18px;
-  }
-  .keys:focus {
-    outline: none;
   }
   h2 {
     font-size: var(--t3);

@@ -25,7 +25,7 @@
 >
   {#each groups as title (title)}
     <div role="group" aria-label={title}>
-      <div class="title" aria-hidden="true">{title}</div>
+      <div class="title subheading" aria-hidden="true">{title}</div>
       {#each commands as command, i (i)}
         {#if command.group === title}
           {const obstacle = $derived(obstacleTo(command))}
@@ -68,9 +68,6 @@
   }
   .title {
     padding: 9px 10px 3px;
-    font-size: var(--t0);
-    font-weight: 600;
-    color: var(--ink-3);
   }
   .option {
     display: flex;

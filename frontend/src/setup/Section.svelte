@@ -34,7 +34,7 @@
 {#if groups.length}
   <div class="list scroll" role="group" aria-label={label} bind:this={list}>
     {#each groups as [heading, entries] (heading)}
-      {#if heading}<h2>{heading}</h2>{/if}
+      {#if heading}<h2 class="subheading">{heading}</h2>{/if}
       <ul>
         {#each entries as { title, isUnavailable, isChosen, choose, compare, ...rest }, k (k)}
           {const note = $derived(isUnavailable ? 'unavailable' : (rest.note ?? ''))}
@@ -84,9 +84,6 @@
   }
   h2 {
     padding: 12px 10px 3px;
-    font-size: var(--t0);
-    font-weight: 600;
-    color: var(--ink-3);
   }
   h2:first-child {
     padding-top: 3px;

@@ -35,7 +35,7 @@
 <div
   bind:this={panel}
   {id}
-  class="scroll"
+  class="raised scroll"
   popover="auto"
   role="dialog"
   aria-label={label}
@@ -50,13 +50,8 @@
   div {
     inset: auto;
     padding: 14px 16px;
-    border: 1px solid var(--line);
-    border-radius: var(--r2);
-    background: var(--panel);
-    box-shadow: var(--shadow);
     color: var(--ink-2);
     line-height: 1.42;
-    outline: none;
     overflow-wrap: anywhere;
   }
   div:popover-open {

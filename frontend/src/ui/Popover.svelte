@@ -108,7 +108,7 @@
     <div
       bind:this={panel}
       {@attach keepOnScreen}
-      class={['panel', 'scroll', flipped ? 'left' : align, side]}
+      class={['panel', 'raised', 'scroll', flipped ? 'left' : align, side]}
       style="width: {width}px; {place}"
       role="dialog"
       aria-label={label}
@@ -129,17 +129,10 @@
     z-index: 20;
     max-width: calc(100vw - 24px);
     max-height: calc(100dvh - 76px);
-    background: var(--panel);
-    border: 1px solid var(--line);
-    border-radius: var(--r2);
-    box-shadow: var(--shadow);
     padding: 14px 16px;
     white-space: normal;
     font-weight: 400;
     text-align: left;
-  }
-  .panel:focus {
-    outline: none;
   }
   .below {
     top: calc(100% + 6px);

@@ -74,7 +74,7 @@
   {#if clash && !chosen.params.some(clashes)}<ErrorMessage problem={clash} />{/if}
   {#each groups as { title, params }, k (k)}
     <fieldset class="stack">
-      {#if title}<legend>{title}</legend>{/if}
+      {#if title}<legend class="subheading">{title}</legend>{/if}
       {#each params as p (p.name)}
         {#if isNumeric(p)}
           <NumberField
@@ -109,8 +109,5 @@
   }
   legend {
     padding: 4px 0 8px;
-    font-size: var(--t0);
-    font-weight: 600;
-    color: var(--ink-3);
   }
 </style>
