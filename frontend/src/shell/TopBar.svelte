@@ -68,7 +68,8 @@
         <Icon name="undo" /><span>Back<span class="desk">{' '}to the run</span></span>
       </button>
     {:else if !isPlain || !session.owner || opening.watched}<RunStatus />{/if}
-    {#if !isPlain}
+    <!-- A step with the story line is about faults, and a touch screen has no key for the palette. -->
+    {#if ui.shows('story')}
       <button
         class="ghost search"
         aria-label="Actions and search"
