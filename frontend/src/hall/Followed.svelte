@@ -10,16 +10,19 @@
   let { shown, poll, children }: { shown: ShownStep; poll: PollSnippet; children: Snippet } = $props()
 
   let loaded = $state.raw<Lesson>()
-  const lesson = $derived(loaded?.name === shown.name ? loaded : undefined)
+  const name = $derived(shown.name)
+  const lesson = $derived(loaded?.name === name ? loaded : undefined)
   const step = $derived(lesson?.steps[shown.step - 1])
   /** The watcher's own predictions, by lesson and step. */
   const choices = $state<Record<string, number>>({})
-  const key = $derived(`${shown.name}.${shown.step}`)
+  const key = $derived(`${name}.${shown.step}`)
 
-  // After a failure, the presenter's next step is another attempt.
+  // After a failure, the next step is another attempt. `shown` changes with every move of the presenter's map, and a request
+  // for each move would use up the watcher's rate limit.
   $effect(() => {
+    void key
     if (!lesson)
-      api.lesson(shown.name).then(
+      api.lesson(name).then(
         (found) => (loaded = found),
         () => undefined,
       )
