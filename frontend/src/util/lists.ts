@@ -22,5 +22,13 @@ export const maxBy = <T>(items: readonly T[], key: (item: T) => number): T | und
 export type Group<T> = [T, ...T[]]
 
 /** The items that have the same key, in the order in which the keys first occur. */
-export const groupsOf = <T>(items: readonly T[], key: (item: T) => unknown): Group<T>[] =>
-  [...Map.groupBy(items, key).values()] as Group<T>[]
+export function groupsOf<T>(items: readonly T[], key: (item: T) => unknown): Group<T>[] {
+  // Map.groupBy would exclude phones with a Safari before 17.4.
+  const groups = new Map<unknown, Group<T>>()
+  for (const item of items) {
+    const group = groups.get(key(item))
+    if (group) group.push(item)
+    else groups.set(key(item), [item])
+  }
+  return [...groups.values()]
+}
