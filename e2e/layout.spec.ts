@@ -373,8 +373,11 @@ test('four runs with mobile nodes are uncovered, with their brokers and their ro
   await expectBothUncovered(page, 'four mobile runs')
 
   await page.getByTestId('compared').first().getByRole('button', { name: 'Why?', exact: true }).click()
-  const xOf = async (id: string): Promise<number> =>
-    Number(await page.getByTestId('why').locator(`[data-node=${id}]`).getAttribute('cx'))
+  const xOf = (id: string): Promise<number> =>
+    page
+      .getByTestId('why')
+      .locator(`[data-node=${id}]`)
+      .evaluate((dot) => dot.getBoundingClientRect().x)
   expect(await xOf('s1')).toBeGreaterThan(await xOf('b7'))
 })
 
