@@ -1,5 +1,6 @@
 <!-- The list of parameters that can vary. -->
 <script lang="ts">
+  import { groupsOf } from '../../util/lists'
   import { rangeOf } from '../../util/numberRange'
   import Icon from '../../ui/Icon.svelte'
   import { valueText } from '../document'
@@ -8,7 +9,7 @@
   import type { SweepField } from '../fields'
 
   let text = $state('')
-  const groups = $derived(Map.groupBy(matchingFields(draft.fields, text), ({ group }) => group))
+  const groups = $derived(groupsOf(matchingFields(draft.fields, text), ({ group }) => group))
 
   const allowed = (f: SweepField): string =>
     f.kind === 'options' ? f.options.map((o) => o.label).join(', ') : rangeOf(f)
@@ -37,7 +38,8 @@
   />
 </label>
 <div class="groups">
-  {#each groups as [group, fields] (group)}
+  {#each groups as fields (fields[0].group)}
+    {const { group } = $derived(fields[0])}
     <section aria-label={group}>
       <h2>{group}</h2>
       {#each fields as field (field.path)}

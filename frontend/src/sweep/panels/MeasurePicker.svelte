@@ -1,11 +1,12 @@
 <script lang="ts">
   import { capitalise } from '../../util/format'
+  import { groupsOf } from '../../util/lists'
   import Icon from '../../ui/Icon.svelte'
   import { draft } from '../draft.svelte'
   import { measureOf, measuresOf } from '../measures'
 
   let open = $state(false)
-  const groups = $derived(Map.groupBy(measuresOf(draft.protocol, draft.measurable), ({ group }) => group))
+  const groups = $derived(groupsOf(measuresOf(draft.protocol, draft.measurable), ({ group }) => group))
   const glance = $derived.by(() => {
     const [first, ...others] = draft.measured
     const title = measureOf(first ?? '', draft.protocol).title
@@ -18,7 +19,8 @@
 </button>
 {#if open}
   <div class="all scroll">
-    {#each groups as [group, measures] (group)}
+    {#each groups as measures (measures[0].group)}
+      {const { group } = $derived(measures[0])}
       <p class="help">{group}</p>
       {#each measures as measure (measure.name)}
         <label class="check" title={measure.help}>
