@@ -3,7 +3,17 @@ import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
-import { controlRefusal, faster, fork, jump, redo, stepTime, undo, undoes } from '../state/timeActions'
+import {
+  controlRefusal,
+  faster,
+  fork,
+  jump,
+  redo,
+  replaySlowly,
+  stepTime,
+  undo,
+  undoes,
+} from '../state/timeActions'
 import { group, type Command } from './command'
 
 export const [BACK, FORWARD] = ['Jump back', 'Jump forward']
@@ -69,14 +79,9 @@ export function timeCommands(): Command[] {
           keys: ['Space'],
           does: () => session.toggle(),
         },
-        {
-          label: 'Slower',
-          icon: 'minus',
-          words: 'speed slow motion replay slowly',
-          keys: ['['],
-          does: () => faster(-1),
-        },
+        { label: 'Slower', icon: 'minus', words: 'speed', keys: ['['], does: () => faster(-1) },
         { label: 'Faster', icon: 'plus', words: 'speed', keys: [']'], does: () => faster(1) },
+        { label: 'Replay slowly', icon: 'play', words: 'slow motion', idle: needsPast, does: replaySlowly },
         {
           label: 'Back to now',
           icon: 'step',

@@ -9,6 +9,8 @@ import { session } from '../run/session.svelte'
 import type { Find, Until } from '../wire/messages.gen'
 
 export const SPEEDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100]
+/** For "Replay slowly". */
+const SLOW = 0.2
 
 /** Why this viewer cannot control the run; empty: the viewer can. */
 export function controlRefusal(): string {
@@ -50,6 +52,13 @@ export async function undo(): Promise<void> {
 
 export const redo = (): Promise<void> => go('redo', 'Nothing was redone')
 export const fork = (): Promise<void> => go('fork', 'The run cannot continue from here')
+
+export function replaySlowly(): void {
+  session.withShownCode(() => {
+    session.speed(SLOW)
+    session.play()
+  })
+}
 
 /** Shows an earlier moment, and what followed. */
 export function replayFrom(t: number): void {
