@@ -5,7 +5,8 @@ engine can hash, save and send it, but its numbers encode other values. Tools as
 which kind they have.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence, Set
+from enum import Enum, auto
 from types import FunctionType
 from typing import Any, NamedTuple, Protocol
 
@@ -74,6 +75,24 @@ def arguments_of(m: Any, name_of: Callable[[int], str] = str) -> dict[str, Any]:
     return dict(zip(m._fields, m, strict=True))
 
 
+class Given(Enum):
+    """A type of value that Ringcast gives to a protocol's class. Such a type has the attribute `_ringcast_given`."""
+
+    NODE = auto()
+    PUBLICATION = auto()
+    TIMER = auto()
+
+
+def given_as(value: Any) -> Given | None:
+    """None for any other value, also of a subclass, whose methods may be the protocol's own code."""
+    return vars(type(value)).get("_ringcast_given")
+
+
+def is_node_object(value: Any) -> bool:
+    """Whether this is the `self` of a protocol's class."""
+    return any("_ringcast_id" in vars(base) for base in type(value).__mro__)
+
+
 class Call(NamedTuple):
     """What a node's timer is going to call, such as `self.retry`. `period_s`: None if it fires only once."""
 
@@ -112,6 +131,12 @@ class NodeObjects(Protocol):
 
     def variables(self, st: Any, v: int, *, copied: bool = False) -> Mapping[str, Any]:
         """What node v has stored, by name. `copied`: later changes do not affect the values, if they can be saved."""
+
+    def neighbours(self, st: Any, v: int, name_of: Callable[[int], str]) -> Set[int] | None:
+        """What `self.neighbours` is at node v; None if the class does not use it."""
+
+    def why_not_delivered(self, st: Any, node: Any, p: Any) -> str | None:
+        """Why `node.deliver(p)` does nothing. None if it delivers, or if it is not the method that Ringcast provides."""
 
     def timers(self, st: Any, v: int) -> Mapping[Any, Call]:
         """The pending timers of node v, by the message that it will get."""

@@ -1,6 +1,6 @@
 """Turns a protocol's class into a declaration: a layer whose state is one object per node, and whose rules call methods."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import suppress
 from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
@@ -20,7 +20,8 @@ from engine.plain.own_code import OwnCode
 from engine.plain.parameters import Parameters
 from engine.plain.protocol import Fire, Protocol, Recipients
 from engine.plain.saving import Saver
-from engine.plain.values import copy_after, node_id
+from engine.plain.sets import SortedSet
+from engine.plain.values import Publication, copy_after, node_id
 
 
 class Own(NamedTuple):
@@ -79,6 +80,20 @@ class Objects:
             for name, x in own
             if name not in given or type(x) is not type(given[name]) or x != given[name]
         }
+
+    def neighbours(self, st: Any, v: int, name_of: Callable[[int], str]) -> Set[int] | None:
+        if (hood := getattr(st, "hood", None)) is None:
+            return None
+        peers = (w for w, up in zip(hood.peer[v], hood.up[v], strict=True) if up and w != v)
+        return SortedSet(node_id(w, name_of(w)) for w in peers)
+
+    def why_not_delivered(self, st: Any, node: Any, p: Any) -> str | None:
+        if type(p) is not Publication or getattr(type(node), "deliver", None) is not Protocol.deliver:
+            return None
+        v, name = node._ringcast_id, node._ringcast_node
+        if p.publisher == v:
+            return f"{name} is the publisher"
+        return None if st.own.wants[v] >> p.channel & 1 else f"{name} does not subscribe"
 
     def timers(self, st: Any, v: int) -> Mapping[Any, Call]:
         pending = getattr(st.own.node[v], "_ringcast_timers", {})

@@ -9,6 +9,7 @@ from math import inf
 from operator import attrgetter
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
+from engine.core.contents import Given
 from engine.core.declare import NONE
 from engine.core.errors import ProtocolBug
 from engine.plain.node_random import NodeRandom
@@ -45,6 +46,7 @@ class Timer:
     _function: Callable[..., object] = field(compare=False)
     _arguments: tuple[Any, ...] = field(compare=False)
     _period_s: float | None
+    _ringcast_given = Given.TIMER
 
     def cancel(self) -> None:
         """Prevent all further calls. Nothing happens if the timer has expired or was cancelled."""

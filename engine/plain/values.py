@@ -4,12 +4,15 @@ from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from typing import Any, NoReturn
 
+from engine.core.contents import Given
 from engine.core.errors import ProtocolBug
 from engine.core.trace import UNTRACED
 
 
 class NodeId(int):
     """A node. It compares and sorts like its number, prints as its name, and is never false."""
+
+    _ringcast_given = Given.NODE
 
     @cached_property
     def name(self) -> str:
@@ -52,6 +55,7 @@ class Publication:
     channel: int
     publisher: NodeId
     _hops = UNTRACED  # of this copy, for the statistics; unknown if the protocol has made the object itself
+    _ringcast_given = Given.PUBLICATION
 
     def __hash__(self) -> int:
         return self.id

@@ -6,8 +6,6 @@ from typing import Any
 
 from engine.core.contents import Call
 from engine.core.value_text import attributes_of, text_of
-from engine.plain.sets import SortedSet
-from engine.plain.values import node_id
 from engine.run import views
 from engine.run.code.tables import MOST_ROWS
 from engine.run.simulation import Simulation
@@ -33,9 +31,8 @@ class ObjectState:
         st, wants = simulation.sim.st, (simulation.overlay("subscriptions", "wants") or [])[v]
         channels = {c for c in range(wants.bit_length()) if wants >> c & 1}
         found = {**objects.variables(st, v, copied=copied), "subscriptions": channels}
-        if (hood := getattr(st, "hood", None)) is not None:
-            peers = (w for w, up in zip(hood.peer[v], hood.up[v], strict=True) if up and w != v)
-            found["neighbours"] = SortedSet(node_id(w, views.node_name(simulation, w)) for w in peers)
+        if (neighbours := objects.neighbours(st, v, lambda w: views.node_name(simulation, w))) is not None:
+            found["neighbours"] = neighbours
         return {f"self.{name}": value for name, value in found.items()}, objects.timers(st, v)
 
     def effects(self, handled: Any) -> tuple[list[dict[str, str]], list[dict[str, Any]]]:

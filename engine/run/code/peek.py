@@ -13,9 +13,8 @@ from itertools import islice
 from types import FunctionType, GetSetDescriptorType, MemberDescriptorType
 from typing import Any
 
+from engine.core.contents import Given, given_as, is_node_object
 from engine.core.long_row import LongRow
-from engine.plain.protocol import Protocol, Timer
-from engine.plain.values import NodeId, Publication
 
 MISSING: Any = object()
 ROOM, DEEPEST = 60, 3
@@ -54,9 +53,9 @@ def _is_plain(key: Any) -> bool:
     """Whether Python or Ringcast hashes and compares this key."""
     if type(key) is tuple:
         return all(map(_is_plain, key))
-    if type(key) is Publication:
+    if given_as(key) is Given.PUBLICATION:
         return _is_plain((key.id, key.channel, key.publisher))
-    return key is None or type(key) in (int, bool, float, str, NodeId)
+    return key is None or type(key) in (int, bool, float, str) or given_as(key) is Given.NODE
 
 
 def _entry(container: Any, key: Any) -> Any:
@@ -114,7 +113,7 @@ def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, d
     if issubclass(kind, set | frozenset):
         base: Any = set if issubclass(kind, set) else frozenset
         count, items = base.__len__(value), list(islice(base.__iter__(value), MOST_SORTED))
-        if count <= MOST_SORTED and all(type(x) in (int, NodeId) for x in items):
+        if count <= MOST_SORTED and all(type(x) is int or given_as(x) is Given.NODE for x in items):
             return listed("{", sorted(items), count, "}") if count else "set()"
         if count > 256 >> 3 * depth:
             return f"a set of {count:,} items"
@@ -130,7 +129,7 @@ def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, d
     if issubclass(kind, BaseException):
         arguments = vars(BaseException)["args"].__get__(value)
         return listed(f"{kind.__name__}(", arguments, len(arguments), ")")
-    if not held or issubclass(kind, Protocol | type) or kind.__module__ == "builtins":
+    if not held or is_node_object(value) or issubclass(kind, type) or kind.__module__ == "builtins":
         return f"<{kind.__name__}>"
     named = [pair for pair in held.items() if type(pair[0]) is str]
     return listed(f"{kind.__name__}(", named, len(named), ")", lambda x, n: f"{x[0][:ROOM]}={inner(x[1], n)}")
@@ -138,10 +137,10 @@ def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, d
 
 def _single(value: Any, number: Callable[[int], str], room: int) -> str | None:
     """The text of a value that has no parts; None for other values."""
-    kind = type(value)
+    kind, given = type(value), given_as(value)
     if issubclass(kind, Enum):
         return f"{kind.__name__}.{describe(_attributes(value).get('_name_')).strip(chr(39))}"
-    if value is None or kind in (bool, NodeId):
+    if value is None or kind is bool or given is Given.NODE:
         return repr(value)
     if issubclass(kind, int):
         whole = int.__index__(value)
@@ -155,8 +154,8 @@ def _single(value: Any, number: Callable[[int], str], room: int) -> str | None:
         return repr(value[:room]) + f"… {len(value) - room:,} more" * (len(value) > room)
     if kind is range:
         return f"range({', '.join(map(describe, (value.start, value.stop, value.step)[: 2 + (value.step != 1)]))})"
-    if kind is Publication:
+    if given is Given.PUBLICATION:
         return f"p{describe(value.id)}"
-    if kind is Timer:
+    if given is Given.TIMER:
         return "<pending timer>" if value.is_pending else "<ended timer>"
     return f"<function {value.__name__}>" if kind is FunctionType else None

@@ -12,10 +12,7 @@ from dataclasses import dataclass, field
 from types import FrameType
 from typing import Any
 
-from engine.core.contents import Packed
-from engine.plain.protocol import Protocol
-from engine.plain.values import Publication
-from engine.run import views
+from engine.core.contents import Packed, is_node_object
 from engine.run.code import words
 from engine.run.code.files import Files
 from engine.run.code.meanings import Meaning, Meanings, declared_meanings
@@ -68,7 +65,7 @@ class LineValues:
         self._rule = getattr(rule, "__code__", None)
         spec, st = simulation.spec, simulation.sim.st
         self._declared, self._messages = declared_meanings(spec, st), set(spec.message_types)
-        self._hidden = (WatchedNet, Protocol, type(st), *(type(getattr(st, x.key)) for x in spec.layers))
+        self._hidden = (WatchedNet, type(st), *(type(getattr(st, x.key)) for x in spec.layers))
         self._calls: dict[FrameType, _Call] = {}
         self._found: dict[tuple[str, int, str], _Series] = {}
         self._left, self._skipped = MOST_STATEMENTS, 0
@@ -91,9 +88,8 @@ class LineValues:
                 self._follow(call, frame, event, arg)
             elif event == "call":
                 self._enter(frame)
-        except (
-            RecursionError
-        ):  # the rule itself is close to the limit, and must not fail because it is traced
+        except RecursionError:
+            # The rule itself is close to the limit, and must not fail because it is traced.
             self._left = -1
 
     def _enter(self, frame: FrameType) -> None:
@@ -206,13 +202,11 @@ class LineValues:
         """Why the statement `self.deliver(p)` has done nothing; None for any other statement."""
         match node:
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(name), "deliver"), [argument])):
-                p, own = look_up(argument, variables, []), type(variables.get(name))
-                if type(p) is Publication and getattr(own, "deliver", None) is Protocol.deliver:
-                    simulation, v = self._simulation, self._v
-                    if p.publisher == v:
-                        return f"{views.node_name(simulation, v)} is the publisher"
-                    if not simulation.sim.st.own.wants[v] >> p.channel & 1:
-                        return f"{views.node_name(simulation, v)} does not subscribe"
+                sim = self._simulation.sim
+                if (objects := sim.spec.objects) is not None:
+                    return objects.why_not_delivered(
+                        sim.st, variables.get(name), look_up(argument, variables, [])
+                    )
         return None
 
     def _read(
@@ -224,7 +218,7 @@ class LineValues:
 
     def _text(self, value: Any, meaning: Meaning) -> str | None:
         """None for what is no value of this node, such as `st` and `net`."""
-        if value is MISSING or issubclass(type(value), self._hidden):
+        if value is MISSING or issubclass(type(value), self._hidden) or is_node_object(value):
             return None
         if isinstance(meaning, tuple) and type(value) is tuple and len(value) == len(meaning) > 1:
             return f"({', '.join(self._text(*pair) or '…' for pair in zip(value, meaning, strict=True))})"
