@@ -32,7 +32,7 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await expect(check.getByRole('heading')).toHaveText('Not yet: 0 of 2 goals', { timeout: PYTHON_MS })
   await expect(check.getByRole('listitem')).toHaveText([
     /exactly once\.\s+A subscriber does not get a publication within 1 s in a network of 3 nodes\./,
-    /few messages\.\s+Not checked yet\./,
+    /few messages\.\s+This is checked once the failed goal is met\./,
   ])
   await expect(search).toBeHidden()
   await check.getByRole('button', { name: 'Show me' }).click()
@@ -102,6 +102,16 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
     await page.setViewportSize({ width, height })
     await expect(stage.locator('[data-picture=overlay]')).toBeInViewport()
   }
+
+  // A phone has room either for the code or for the whole task.
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.getByRole('button', { name: 'Enlarge the task' }).click()
+  await expect(page.getByTestId('editor')).toBeHidden()
+  await expect(page.getByRole('button', { name: 'Show a hint' })).toBeInViewport()
+  await page.getByRole('button', { name: 'Show the code' }).click()
+  await expect(page.getByTestId('editor')).toBeVisible()
+  await page.setViewportSize({ width: 1440, height: 900 })
+
   await findNode(page, '7')
   await expect((await showDetails(page)).getByRole('table')).toBeVisible()
 })

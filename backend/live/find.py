@@ -47,9 +47,8 @@ async def find(session: Session, asked: Find) -> None:
     if found.fails and track is session.main:
         await _go_to_error(session, found.reached)
     elif found.fails:
-        await go_to_step(
-            session, found.reached, None, back=False
-        )  # the compared run follows, and reports its error
+        # The compared run follows, and reports its error.
+        await go_to_step(session, found.reached, None, back=False)
     elif found.hit is None:
         raise _not_found(here.t, found)
     else:

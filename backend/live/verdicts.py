@@ -1,5 +1,6 @@
 """Whether a session's protocol fails in a counterexample. Each session is tested once, however many viewers ask."""
 
+import sys
 from collections import Counter
 from dataclasses import asdict, dataclass
 from typing import Any
@@ -16,7 +17,8 @@ MOST_COMMANDS = 2_000
 """The time limit is not checked between the commands of one second, so their number is limited."""
 MOST_IN_ALL = 5_000
 """It takes more than 4,096 publications to fill the largest memory that an exercise allows."""
-CPU_S = 8.0
+CPU_S = 25.0 if sys.platform == "emscripten" else 8.0
+"""Python in a browser is slower and serves only one user. The web UI ends it after 30 s without an answer."""
 
 
 @dataclass

@@ -5,7 +5,7 @@ once a hop. What a protocol says about its messages changes nothing.
 """
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
 from engine.check.case import Case
@@ -39,10 +39,10 @@ def cost(case: Case, protocol: Mapping[str, Any], deliver_s: float) -> Cost:
     return cost_from(begin, case.document(protocol, end))
 
 
-def cost_from(begin: float, document: dict[str, Any]) -> Cost:
-    """The transmissions from this time until the end of a scenario that is known to end."""
+def cost_from(begin: float, document: dict[str, Any], check_time: Callable[[], None] | None = None) -> Cost:
+    """The transmissions from this time until the end of a scenario that is known to end. `check_time`: as in `play`."""
     run = Run(load_scenario(document), drawn=False)
-    Guard(run.simulation.interpreted().sim)
+    Guard(run.simulation.interpreted().sim, check_time)
     if begin > 0:
         run.advance(begin - BEFORE_S)
     before, by_name = sum(run.simulation.sim.sent_by), Counter(run.counts)

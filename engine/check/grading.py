@@ -34,8 +34,11 @@ class Grading:
     cost: budget.Cost | None = None
     overfull: Counterexample | None = None
 
-    def at_limits(self, progress: P) -> Generator[P, None, Counterexample | None]:
-        """The first failure in the scenario, or at the limits that the exercise states."""
+    def at_limits(self, progress: P, counting: P) -> Generator[P, None, Counterexample | None]:
+        """The first failure in the scenario, or at the limits that the exercise states.
+
+        `counting` is yielded instead of `progress` before the long runs in which the memory of a class is counted.
+        """
         checker, task, spec = self.checker, self.task, self.checker.spec
         channels = channel_names(spec, task.params)
         for case in (
@@ -47,7 +50,7 @@ class Grading:
                 return Counterexample(checker.protocol, case, failure)
         if spec.objects is not None and (most := task.limits.memory) is not None:
             for case, watch in self._series(most):
-                yield progress
+                yield counting
                 if failure := checker.examine(case, on_second=watch.on_second)[0]:
                     return Counterexample(checker.protocol, case, failure)
                 watch.count()
@@ -70,11 +73,16 @@ class Grading:
         entries, watch = min(FEWEST, most), MemoryWatch(most)
         yield overflow(entries), watch
         if watch.peak > entries:
-            # Endless growth usually shows on two nodes without subscribers, which is much faster to simulate and to show.
-            full, earlier, watch = overflow(most), watch.peak, MemoryWatch(most)
+            # Endless growth usually shows without subscribers, in the publisher alone or in its neighbour. Such a small
+            # network is much faster to simulate and to show.
+            full, first, watch = overflow(most), watch, MemoryWatch(most)
+            size = 1 if first.fullest == full.routers[0] else 2
             events = tuple(event for event in full.events if event["do"] == "publish")
-            yield replace(full, routers=full.routers[:2], links=full.links[:1], events=events), watch
-            watch.peak = max(watch.peak, earlier)
+            yield (
+                replace(full, routers=full.routers[:size], links=full.links[: size - 1], events=events),
+                watch,
+            )
+            watch.peak = max(watch.peak, first.peak)
         while watch.peak > entries:
             entries, watch = min(most, max(2 * entries, watch.peak)), MemoryWatch(most)
             yield overflow(entries), watch

@@ -35,11 +35,12 @@ def caches(spec: ProtocolSpec) -> Iterator[str]:
 class MemoryWatch:
     """Counts the entries of the nodes of one run, until a node has more than `most`.
 
-    `peak` is the largest count so far, and `failure` describes the first count that was too large.
+    `peak` is the largest count so far, and `fullest` is the id of the first node that had it. `failure` describes the
+    first count that was too large.
     """
 
     def __init__(self, most: int) -> None:
-        self.most, self.peak = most, 0
+        self.most, self.peak, self.fullest = most, 0, ""
         self.failure: Failure | None = None
         self._run: Run | None = None
         self._next_s = 0.0
@@ -64,7 +65,8 @@ class MemoryWatch:
                 if objects
                 else {"its tables": declared_entries(sim.spec)}
             )
-            self.peak = max(self.peak, total := sum(held.values()))
+            if (total := sum(held.values())) > self.peak:
+                self.peak, self.fullest = total, node
             if total > self.most:
                 largest = max(held, key=held.__getitem__)
                 text = f"at {run.now:g} s {node} holds more than {self.most:,} entries, most of them in {largest}"

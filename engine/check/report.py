@@ -26,7 +26,7 @@ from engine.core.promises import TITLES, Promise
 S = TypeVar("S")
 R = TypeVar("R")
 Outcome = Literal["passed", "failed", "over budget", "error", "timeout"]
-Stage = Literal["cases", "search", "budget", "shrinking"]
+Stage = Literal["cases", "search", "budget", "memory", "shrinking"]
 LONGEST_TO_SHRINK = 1_000
 """A case with more events overflows a large memory on three nodes. Shrinking it would take minutes, and gain little."""
 DECLARE_FIFO = (
@@ -180,7 +180,7 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     found, error, grading = tally.found, tally.error, None
     if tally.last is None and task.example is not None:
         checker.stray, grading = "", Grading(checker, task, task.example)
-        found = yield from grading.at_limits(tally.progress("budget"))
+        found = yield from grading.at_limits(tally.progress("budget"), tally.progress("memory"))
         error = checker.stray
     report = unchecked(task, "passed", "", text, spec)
     report.short_cases = tally.short_cases

@@ -87,7 +87,7 @@ def _outcome(expect: Expectation, run: Run, seen: Observed, check_time: Callable
         return Verdict(True, t, failure.node, SHOULD[failure.kind], f"A{failure.text[1:].rstrip('.')}.")
     _check_names(expect, run)
     found = []
-    for one in _verdicts(expect, run, seen):
+    for one in _verdicts(expect, run, seen, check_time):
         check_time()
         found.append(one)
     failed = min((one for one in found if one.fails), key=lambda one: one.t, default=None)
@@ -121,7 +121,9 @@ def _in_general(expect: Expectation) -> str:
     }[expect.what]
 
 
-def _verdicts(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
+def _verdicts(
+    expect: Expectation, run: Run, seen: Observed, check_time: Callable[[], None]
+) -> Iterator[Verdict]:
     if expect.what == "correct":
         yield from _wrong_layers(expect, run, seen)
     elif expect.what == "no-delivery":
@@ -129,7 +131,7 @@ def _verdicts(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
     elif expect.what == "no-route":
         yield from _stale(expect, run)
     elif expect.what == "budget":
-        yield from _costly(expect, run)
+        yield from _costly(expect, run, check_time)
     elif expect.what in ("delivery", "judged-delivery"):
         arrivals: defaultdict[tuple[str, int], list[Delivery]] = defaultdict(list)
         for delivery in seen.deliveries:
@@ -204,9 +206,9 @@ def _stale(expect: Expectation, run: Run) -> Iterator[Verdict]:
                 yield Verdict(True, expect.by_s, node, should, f"The publication still reaches node {name}.")
 
 
-def _costly(expect: Expectation, run: Run) -> Iterator[Verdict]:
+def _costly(expect: Expectation, run: Run, check_time: Callable[[], None]) -> Iterator[Verdict]:
     if expect.at_most is not None and run.publications:
-        cost = cost_from(run.publications[0].t, as_document(run.scenario))
+        cost = cost_from(run.publications[0].t, as_document(run.scenario), check_time)
         should = f"The nodes should send at most {expect.at_most:,} messages from {cost.begin:g} s to {cost.end:g} s."
         yield Verdict(cost.sent > expect.at_most, expect.by_s, None, should, f"They send {cost.sent:,}.")
 

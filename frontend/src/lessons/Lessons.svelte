@@ -25,6 +25,9 @@
   let titles = $state.raw<LessonTitle[]>([])
   let exercises = $state.raw<ExerciseTitle[]>([])
 
+  /** On a small screen, the text of an exercise takes the place of the code. */
+  let isEnlarged = $state(false)
+
   const lesson = $derived(current.lesson)
   const number = $derived(titles.findIndex(({ name }) => name === lesson?.lesson.name) + 1)
 
@@ -132,7 +135,12 @@
   {/key}
 {:else if exercise}
   {const after = $derived(exercises[place])}
-  <div class="place">{@render link('Exercise', place, exercises.length, `of ${exercises.length}`)}</div>
+  <div class={['place row', isEnlarged && 'enlarged']}>
+    {@render link('Exercise', place, exercises.length, `of ${exercises.length}`)}
+    {#if ui.source}<button class="link size" onclick={() => (isEnlarged = !isEnlarged)}>
+        {isEnlarged ? 'Show the code' : 'Enlarge the task'}
+      </button>{/if}
+  </div>
   {#await import('./Exercise.svelte') then { default: Panel }}
     {#key exercise}
       <Panel
@@ -156,6 +164,15 @@
   button {
     min-height: 24px;
     font-weight: 650;
+  }
+  :global(.page:not(.learning-below)) .size {
+    display: none;
+  }
+  :global(#app .learning-below):has(.enlarged) {
+    --column: calc(48dvh - var(--lent));
+  }
+  :global(#app .learning-below):has(.enlarged) :global(.code-view) {
+    display: none;
   }
   button:hover {
     text-decoration: underline;

@@ -133,7 +133,7 @@ export interface CheckAsked {
 
 /** What a check does next. */
 export interface CheckProgress {
-  stage: 'cases' | 'search' | 'budget' | 'shrinking';
+  stage: 'cases' | 'search' | 'budget' | 'memory' | 'shrinking';
   /** the number of random cases, or of parts of the search, that have passed */
   done: number;
   total: number;

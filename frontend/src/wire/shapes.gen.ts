@@ -26,7 +26,7 @@ export const SHAPES = {
 
   CheckAsked: {"promises": {"list": "string"}, "params": {"map": "unknown"}, "cases": {"any": ["number", "null"]}, "seed": "number", "exercise": {"any": ["ExerciseTask", "null"]}, "exhaustive": "boolean", "nodes": {"any": ["number", "null"]}},
 
-  CheckProgress: {"stage": {"is": ["cases", "search", "budget", "shrinking"]}, "done": "number", "total": "number", "states": "number"},
+  CheckProgress: {"stage": {"is": ["cases", "search", "budget", "memory", "shrinking"]}, "done": "number", "total": "number", "states": "number"},
 
   CheckReport: {"version": {"is": [1]}, "ringcast": "string", "outcome": {"is": ["passed", "failed", "over budget", "error", "timeout"]}, "sentence": "string", "protocol": {"any": ["string", "null"]}, "title": {"any": ["string", "null"]}, "sha256": {"any": ["string", "null"]}, "exercise": {"any": ["string", "null"]}, "seed": "number", "cases": "number", "promises": {"list": "PromiseResult"}, "failure": {"any": ["FailingRun", "null"]}, "messages": {"any": ["MessageCount", "null"]}, "short_cases": "number", "exhaustive": "boolean", "searches": {"list": "SearchResult"}, "assumptions": {"map": "string"}, "goals": {"list": "Goal"}},
 

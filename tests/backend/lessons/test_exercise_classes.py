@@ -198,6 +198,7 @@ def test_each_failed_goal_has_a_run_that_blames_only_wrong_code():
     ]
     scenarios = [load_scenario(goal.failure.scenario) for goal in report.goals[1:]]
     assert len(scenarios[1].events) <= MOST_IN_ALL
+    assert len(scenarios[1].topology.nodes) == 1  # the publisher alone shows the growth
     assert [verdict(scenario).fails for scenario in scenarios] == [True, True]
     registered(plain(ONCE))
     assert [verdict(scenario).fails for scenario in scenarios] == [False, False]

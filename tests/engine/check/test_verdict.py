@@ -114,3 +114,16 @@ def test_the_time_limit_can_end_the_test_within_a_single_moment():
 
     with pytest.raises(GivenUp):
         verdict(scenario, check_time)
+
+
+def test_the_time_limit_also_applies_while_messages_are_counted():
+    events = ({"t": 3, "do": "publish", "node": "A", "channel": "a"},)
+    document = Case(1, ("A", "B"), (("A", "B"),), events=events).document({"name": "flooding"}, 4)
+
+    def checks(what):
+        calls = count()
+        verdict(load_scenario(document | {"expect": {"what": what, "by_s": 4, "at_most": 0}}), calls.__next__)
+        return next(calls)
+
+    # The budget takes a second run, in which at least the rules for the publication and its copy are checked.
+    assert checks("budget") > checks("no-error") + 2

@@ -57,7 +57,7 @@
             <div>
               {title}
               <p>
-                <Inline text={state === 'not checked' ? 'Not checked yet.' : sentence} />
+                <Inline text={sentence} />
                 {#if failure}<button class="link" onclick={() => void checking.show(failure)}>
                     Show me
                   </button>{/if}

@@ -38,7 +38,9 @@ function aboutSearch({ title, bounds, state, cases, states, covered, fixed, note
 
 export function readResult(report: CheckReport): CheckResult {
   const { outcome, sentence, goals, searches, assumptions, exercise } = report
-  const isExplained = outcome !== 'error' || goals.some(({ state }) => state === 'failed')
+  const hasFailed = goals.some(({ state }) => state === 'failed')
+  const isExplained = outcome !== 'error' || hasFailed
+  const unchecked = hasFailed ? 'This is checked once the failed goal is met.' : 'This was not checked.'
   const assumed = Object.entries(exercise ? {} : assumptions).slice(0, MOST_ITEMS)
   const details = [
     isExplained && !goals.some((goal) => goal.sentence.startsWith(sentence)) ? sentence : '',
@@ -49,9 +51,12 @@ export function readResult(report: CheckReport): CheckResult {
     passed: outcome === 'passed',
     headline: headline(report),
     error: isExplained ? '' : text(sentence),
-    goals: goals
-      .slice(0, MOST_ITEMS)
-      .map((goal) => Object.assign(goal, { title: text(goal.title), sentence: text(goal.sentence) })),
+    goals: goals.slice(0, MOST_ITEMS).map((goal) =>
+      Object.assign(goal, {
+        title: text(goal.title),
+        sentence: goal.state === 'not checked' ? unchecked : text(goal.sentence),
+      }),
+    ),
     details: details.filter(Boolean).map(text),
   }
 }
@@ -60,6 +65,8 @@ export function inWords(progress: CheckProgress | null): string {
   if (!progress) return 'Loading the code…'
   if (progress.stage === 'shrinking') return 'A case fails. Simplifying it…'
   if (progress.stage === 'budget') return 'Testing the scenario and the limits…'
+  if (progress.stage === 'memory')
+    return 'Counting what a node remembers of thousands of publications. This takes a while…'
   if (progress.stage === 'search')
     return `${progress.done} of ${progress.total} parts searched, ${count(progress.states)} states`
   return `${progress.done} of ${progress.total} cases pass`
