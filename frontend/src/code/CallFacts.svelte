@@ -40,7 +40,7 @@
           class="link"
           title={where}
           aria-label={where}
-          onclick={() => (ui.source = { file, line: lines[0] ?? 1 })}
+          onclick={() => (ui.source = { ...ui.source, file, line: lines[0] ?? 1 })}
         >
           {rule}
         </button>
