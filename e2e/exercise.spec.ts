@@ -1,6 +1,6 @@
 /** An exercise, solved as a student would. */
 import { readFileSync } from 'node:fs'
-import { PYTHON_MS, codeField, fileMenu, withoutPython } from './editor.ts'
+import { PYTHON_MS, codeField, fileButton, fileMenu, withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
 import { expect, live, newRun, showDetails, until } from './page.ts'
 import { findNode } from './palette.ts'
@@ -93,7 +93,7 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   await page.goto('/')
   await live(page)
   await openLesson(page, 'Fix the printed rule')
-  await expect(page.getByTestId('editor')).toContainText('PSVR with the forwarding rule')
+  await expect(fileButton(page)).toContainText('mend-the-rule.py')
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   for (const [width, height] of [
     [1280, 720],
@@ -164,7 +164,7 @@ test('a declared draft is checked beside its run, and a reload keeps the protoco
   await test.step('after a reload, the code is still compared with the protocol of the exercise', async () => {
     await page.getByRole('button', { name: 'Exercise 1 of 4' }).click()
     await newRun(page, () => page.getByRole('button', { name: 'Survive corruption' }).click())
-    await expect(editor).toContainText('Publications follow a spanning tree')
+    await expect(fileButton(page)).toContainText('add-leases.py')
     const expectCompared = async (): Promise<void> => {
       const compare = (await fileMenu(page)).getByRole('button', { name: /^Compare with/ })
       await expect(compare).toContainText('Single tree', { timeout: PYTHON_MS })

@@ -65,7 +65,11 @@ class LineValues:
         self._rule = getattr(rule, "__code__", None)
         spec, st = simulation.spec, simulation.sim.st
         self._declared, self._messages = declared_meanings(spec, st), set(spec.message_types)
-        self._hidden = (WatchedNet, type(st), *(type(getattr(st, x.key)) for x in spec.layers))
+        self._hidden: tuple[type, ...] = (
+            WatchedNet,
+            type(st),
+            *(type(getattr(st, x.key)) for x in spec.layers),
+        )
         self._calls: dict[FrameType, _Call] = {}
         self._found: dict[tuple[str, int, str], _Series] = {}
         self._left, self._skipped = MOST_STATEMENTS, 0
@@ -202,10 +206,10 @@ class LineValues:
         """Why the statement `self.deliver(p)` has done nothing; None for any other statement."""
         match node:
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(name), "deliver"), [argument])):
-                sim = self._simulation.sim
-                if (objects := sim.spec.objects) is not None:
+                st = self._simulation.sim.st
+                if (objects := self._simulation.spec.objects) is not None:
                     return objects.why_not_delivered(
-                        sim.st, variables.get(name), look_up(argument, variables, [])
+                        st, variables.get(name), look_up(argument, variables, [])
                     )
         return None
 

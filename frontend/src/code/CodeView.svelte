@@ -1,7 +1,6 @@
 <!-- The Code view: the file's menu with Run and Check, the open file, and the results below it. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte'
-  import { current } from '../lessons/lesson.svelte.js'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { sandbox } from '../sandbox/sandbox.svelte'
@@ -96,7 +95,7 @@
   }
 
   function runCode(): void {
-    const exercise = inExercise && ui.lesson ? current.exercise : null
+    const exercise = inExercise ? checking.exercise : null
     void (exercise ? checking.runExercise(exercise) : trial.run())
   }
 

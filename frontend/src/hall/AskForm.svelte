@@ -1,6 +1,6 @@
 <!-- The presenter's question: that of the lesson's step, or an own question. Each kind of answer comes with a question that is ready to ask. -->
 <script lang="ts">
-  import Inline from '../lessons/Inline.svelte'
+  import Inline from '../ui/Inline.svelte'
   import { current } from '../lessons/lesson.svelte.js'
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { placeName, selectedLinks, selectedPlace } from '../commands/places'
-  import Inline from '../lessons/Inline.svelte'
+  import Inline from '../ui/Inline.svelte'
   import Options from '../lessons/Options.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

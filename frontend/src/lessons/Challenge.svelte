@@ -15,7 +15,7 @@
   import { ui } from '../state/openPanels.svelte'
   import { media } from '../util/media.svelte'
   import CheckerSearch from './CheckerSearch.svelte'
-  import Inline from './Inline.svelte'
+  import Inline from '../ui/Inline.svelte'
   import type { OpenLesson } from './lesson.svelte.js'
 
   let { lesson, challenge }: { lesson: OpenLesson; challenge: Challenge } = $props()

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import Check from '../code/check/Check.svelte'
+  import { checking } from '../code/check/checking.svelte'
   import { draft } from '../code/edit/draft.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { Exercise } from '../wire/messages.gen'
@@ -22,6 +23,12 @@
   }
 
   edit()
+  $effect(() => {
+    const own = (checking.exercise = exercise)
+    return () => {
+      if (checking.exercise === own) checking.exercise = null
+    }
+  })
   onDestroy(() => {
     if (ui.lesson === 'all' && ui.source?.editing) ui.source = null
   })

@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte'
   import Icon from '../ui/Icon.svelte'
   import { plural } from '../util/format'
-  import Inline from './Inline.svelte'
+  import Inline from '../ui/Inline.svelte'
 
   interface Props {
     question: string

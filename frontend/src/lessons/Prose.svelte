@@ -1,6 +1,6 @@
 <!-- Paragraphs of a lesson. -->
 <script lang="ts">
-  import Inline from './Inline.svelte'
+  import Inline from '../ui/Inline.svelte'
 
   let { paragraphs }: { paragraphs: readonly string[] } = $props()
 </script>

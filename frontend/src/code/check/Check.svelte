@@ -1,7 +1,7 @@
 <!-- The checker's progress, and then its verdict goal by goal. `children` follow the goals, or stand alone before a check. -->
 <script lang="ts">
   import { onDestroy, type Snippet } from 'svelte'
-  import Inline from '../../lessons/Inline.svelte'
+  import Inline from '../../ui/Inline.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import GlyphIcon from '../../ui/GlyphIcon.svelte'
   import Icon from '../../ui/Icon.svelte'

@@ -26,6 +26,8 @@ class Checking {
   /** `text`: the code that it is about. It outlasts a check of the same draft that is cancelled. */
   result = $state.raw<(CheckResult & { text: string }) | null>(null)
   problem = $state.raw<Problem | null>(null)
+  /** The exercise whose task stands beside the editor. */
+  exercise: Exercise | null = null
   private attempts = 0
 
   /** `search`: the options of an exhaustive check. Without them, this is the default check. */
