@@ -9,6 +9,9 @@
   const held = $derived(fixedAxes(view, result.dims).filter(({ dim }) => dim.values.length > 1))
   const kinds = $derived(CHARTS.filter(([kind]) => kind !== 'heat' || result.dims.length > 1))
   const spread = $derived(view.chart === 'histogram' || view.chart === 'ecdf')
+  /** An axis may have a million values, and a menu with all of them would block the page. */
+  const MOST_OPTIONS = 1000
+
   const many = $derived(result.dims.length > 1)
 
   function chart(kind: View['chart']): void {
@@ -58,8 +61,11 @@
   {/if}
   {#if many}{@render axis('facets', 'facet')}{/if}
   {#each held as { dim, at } (dim.key)}
-    {@render select(dim.title.toLowerCase(), String(at), Object.entries(dim.names), (index) =>
-      result.setView({ fixed: { ...view.fixed, [dim.key]: Number(index) } }),
+    {@render select(
+      dim.title.toLowerCase(),
+      String(at),
+      Object.entries(dim.names.slice(0, MOST_OPTIONS)),
+      (index) => result.setView({ fixed: { ...view.fixed, [dim.key]: Number(index) } }),
     )}
   {/each}
   {#if view.chart !== 'heat'}
