@@ -17,7 +17,7 @@ export function missedBy(p: Publication): string[] {
 }
 
 /** Whether a subscriber has received a publication that is later than `p`. */
-export const isServedAfter = (p: Publication, id: string, publications: readonly Publication[]): boolean =>
+const isServedAfter = (p: Publication, id: string, publications: readonly Publication[]): boolean =>
   publications.some(({ number, delivered }) => number > p.number && Object.hasOwn(delivered, id))
 
 /** Whether anybody has subscribed or will, even if that node is switched off now. */

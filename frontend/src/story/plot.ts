@@ -17,7 +17,7 @@ import { elapsedTime, plural } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
 import { canBeCause, causeOfMiss } from './cause'
 import { clauseOf, clausesOf, type Deed } from './deeds'
-import { isServedAfter, missedBy } from './misses'
+import { missedBy } from './misses'
 import { publicationClause } from './publication'
 import type { Scene, Told } from './scene'
 import { say, sentence, type Words } from './words'
@@ -74,13 +74,21 @@ export function lastingDeed(scene: Scene): { deed: Deed; end: number } | undefin
   return deed && { deed, end: endOf(deed) }
 }
 
-/** A miss must not look current while its subscribers receive publications again. */
-function outcomeClause(
-  { name, ownPublication, publications, subscribes, deeds }: Scene,
-  p: Publication,
-): Words {
-  const missed = missedBy(p)
-  const earlier = missed.length > 0 && missed.every((id) => isServedAfter(p, id, publications))
+/** Whether `p` was missed and the pictures show a later publication, for which it must not be mistaken. */
+const isEarlierMiss = ({ pictured, publications }: Scene, p: Publication): boolean =>
+  missedBy(p).length > 0 && (pictured ?? publications.at(-1)?.number ?? 0) > p.number
+
+/** "An earlier publication" alone would suggest that the latest arrived. A cause of the earlier miss does not cover it. */
+function withLatestMiss(scene: Scene, p: Publication, words: Words): Words {
+  const latest = scene.publications.at(-1)
+  return latest && isEarlierMiss(scene, p) && missedBy(latest).length
+    ? say`${words} The latest was missed too.`
+    : words
+}
+
+function outcomeClause(scene: Scene, p: Publication): Words {
+  const { name, ownPublication, subscribes, deeds } = scene
+  const earlier = isEarlierMiss(scene, p)
   const hasLeft = ({ t, events }: Deed): boolean =>
     t >= p.t && events.some((event) => event.do === 'unsubscribe' && event.node === p.node)
   const bySubscriber = subscribes(p.node) || deeds.some(hasLeft)
@@ -92,7 +100,7 @@ function ofPublication(scene: Scene, p: Publication): Told {
   const { missed, onItsWay } = outcomeOf(p)
   const isNews = own || missed > 0
   return {
-    words: sentence(outcomeClause(scene, p)),
+    words: withLatestMiss(scene, p, sentence(outcomeClause(scene, p))),
     link: scene.explains ? { label: missed ? 'Why?' : 'Its route', publication: p.number } : undefined,
     key: isNews ? `publication ${p.number} ${missed ? 'missed' : onItsWay > 0}` : '',
     missed,
@@ -118,7 +126,8 @@ function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
   const { name, deeds } = scene
   const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), deeds, nowOf(scene))
   const miss = outcomeClause(scene, p)
-  if (cause) return { ...told, words: sentence(say`${clauseOf(cause, name)}, so ${miss}`) }
+  if (cause)
+    return { ...told, words: withLatestMiss(scene, p, sentence(say`${clauseOf(cause, name)}, so ${miss}`)) }
   const related = deed.t <= p.t ? suspects(scene, p) : []
   const before = clausesOf(related, name)
   return {

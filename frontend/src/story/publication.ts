@@ -16,7 +16,7 @@ const everySubscriber = (k: number, noun: string): string =>
 interface Circumstances {
   /** The viewer has published it. */
   own?: boolean
-  /** The subscribers that missed it have received a later publication. */
+  /** It was missed, and the pictures show a later publication. */
   earlier?: boolean
   /** The publisher subscribes too. No count includes the publisher. */
   bySubscriber?: boolean

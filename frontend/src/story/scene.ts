@@ -19,6 +19,8 @@ export interface Scene {
   ownPublication: number | null
   /** The number of the publication that is told while nothing else matters; null: the latest. */
   followed: number | null
+  /** The number of the publication that the pictures show; null: the latest. */
+  pictured: number | null
   /** What the server has answered to *Why?*, by the number of the publication. */
   answers: ReadonlyMap<number, Why>
   /** false: the server cannot explain publications, as on a testbed. */

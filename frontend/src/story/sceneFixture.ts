@@ -23,6 +23,7 @@ export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
   publications: [],
   ownPublication: null,
   followed: null,
+  pictured: null,
   answers: new Map(),
   explains: true,
   owner: true,

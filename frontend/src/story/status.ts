@@ -44,7 +44,10 @@ function whoIsWrong(scene: Scene): string {
     const names = andList(scene.unaware.map(scene.name))
     const who = k > MOST_NAMED ? plural(k, 'node') : `${k > 1 ? 'Nodes' : 'Node'} ${names}`
     const isCut = !s.stopwatch.more && latestDeed(scene)?.events[0].do === 'fail-link'
-    return `${who} ${have(k)} not noticed the ${isCut ? 'cut' : 'change'} yet.`
+    // A bare number would be compared with the number of nodes that are marked as wrong.
+    const rest = k > MOST_NAMED ? s.wrong - k : 0
+    const others = rest > 0 ? `, and ${count(rest)} more ${have(rest)} wrong values` : ''
+    return `${who} ${have(k)} not noticed the ${isCut ? 'cut' : 'change'} yet${others}.`
   }
   if (s.lost) {
     const rest = s.wrong - s.lost

@@ -154,10 +154,24 @@ describe('a missed publication', () => {
   it('stays while later publications travel, arrive or are missed too', () => {
     const travelling = published(3, 33.3, 'd', [], { on_its_way: ['a', 'b'], final: false })
     const after = (p: Publication): string => said(afterCut({ publications: [MISSED, p] }))
-    for (const p of [travelling, published(3, 33, 'd', ['b'])])
-      expect(after(p)).toBe('You cut e–c. Node a missed the publication from node r.')
-    for (const p of [published(3, 33, 'd', ['a', 'b']), published(3, 33, 'd', ['a'])])
-      expect(after(p)).toBe('You cut e–c. Node a missed an earlier publication from node r.')
+    const earlier = 'You cut e–c. Node a missed an earlier publication from node r.'
+    for (const p of [travelling, published(3, 33, 'd', ['a', 'b'])]) expect(after(p)).toBe(earlier)
+    for (const got of [[], ['a'], ['b']])
+      expect(after(published(3, 33, 'd', got))).toBe(`${earlier} The latest was missed too.`)
+  })
+
+  it('is not called earlier while the pictures show it', () => {
+    const publications = [MISSED, published(3, 33, 'd', ['a'])]
+    expect(said(afterCut({ publications, pictured: MISSED.number }))).toBe(
+      'You cut e–c. Node a missed the publication from node r.',
+    )
+  })
+
+  it('does not extend its cause to the miss of the latest publication', () => {
+    const publications = [MISSED, published(3, 33, 'd', [])]
+    expect(said(afterCut({ publications, answers: lostAt('e', 'c', 'dead-link') }))).toBe(
+      'You cut e–c, so node a missed an earlier publication from node r. The latest was missed too.',
+    )
   })
 
   it('gives way to the viewer’s own publication as soon as that is on its way', () => {

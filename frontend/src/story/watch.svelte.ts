@@ -93,6 +93,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       publications,
       ownPublication: own?.number ?? null,
       followed: followed(),
+      pictured: run.shownPublication,
       answers: answers(),
       explains: !run.real,
       owner: session.owner,
