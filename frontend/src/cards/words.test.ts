@@ -52,6 +52,30 @@ describe('the words about a node', () => {
     })
   })
 
+  it('call it the root only if it is drawn as the root', () => {
+    const shown = triangle()
+    const { state } = shown.model
+    Object.assign(state, { posStart: Uint32Array.of(0, 0, 2, 2), pos: Int32Array.of(0, 16) })
+    state.flags[1]! |= FLAG.root
+    expect(nodeWords(1, shown).note).toBe('the root, positions 0 and 16')
+    state.flags[2]! |= FLAG.root
+    expect(nodeWords(1, shown).note).toBe('considers itself the root, positions 0 and 16')
+    expect(nodeWords(2, shown).note).toBe('considers itself the root')
+    expect(nodeHeadline(2, shown).sentence).toBe('It has 2 neighbours. It considers itself the root.')
+  })
+
+  it('list each position once and in order, and name a node of its component that claims one too', () => {
+    const shown = triangle()
+    const { state } = shown.model
+    Object.assign(state, { posStart: Uint32Array.of(0, 1, 4, 5), pos: Int32Array.of(0, 13, 3, 3, 13) })
+    expect(nodeWords(1, shown)).toEqual({
+      note: 'positions 3 and 13',
+      sentence: 'It forwards, and has 2 neighbours. Node c also claims position 13.',
+    })
+    state.part[2] = 2
+    expect(nodeWords(1, shown).sentence).toBe('It forwards, and has 2 neighbours.')
+  })
+
   it('do not say that a client forwards, or a node of a protocol without publications', () => {
     const shown = triangle({ overlays: {}, services: ['publish'], by_content: true })
     shown.model.state.home[2] = 1

@@ -1,7 +1,8 @@
 /** What the cards, the drawer and the palette say about a node or link. Each sentence must be true for every protocol. */
 import { isAlive, isBlocked } from '../canvas/failures'
 import { LinkKind, linkKind } from '../canvas/tree'
-import { hasFlag, FLAG, LINK } from '../run/model'
+import { contactsOf, hasFlag, FLAG, LINK } from '../run/model'
+import { drawnRoots } from '../run/roots'
 import type { Run } from '../run/run.svelte'
 import { capitalise, andList, count, durationText, plural } from '../util/format'
 import { failedAt, lostPublications } from './failures'
@@ -18,6 +19,7 @@ export const inOneLine = ({ note, sentence }: Words): string =>
   note ? `${capitalise(note)}. ${sentence}` : sentence
 
 const MOST_LISTED = 3
+const SELF_APPOINTED = 'considers itself the root'
 
 const builds = ({ protocol }: Described, overlay: string): boolean =>
   protocol?.overlays[overlay] !== undefined
@@ -75,14 +77,36 @@ function roleOf(v: number, { state, model }: Described): string {
   return found ? `the ${found.role} for ${found.of}` : ''
 }
 
+/** While the ring heals, a node may hold its positions in any order, and a position twice. */
+const positionsOf = (v: number, shown: Described): number[] =>
+  builds(shown, 'ring') ? [...new Set(contactsOf(shown.model.state, v))].sort((a, b) => a - b) : []
+
+/** "the root" only for a node that is drawn as a root; empty: the node does not claim to be a root. */
+function rootOf(v: number, { model }: Described): string {
+  if (!hasFlag(model, v, FLAG.root)) return ''
+  return drawnRoots(model).has(v) ? 'the root' : SELF_APPOINTED
+}
+
+/** A further sentence, with its leading space, if another node of the same component claims a position of v. */
+function rivalText(v: number, shown: Described): string {
+  const { world, state } = shown.model
+  const own = positionsOf(v, shown)
+  for (let w = 0; own.length && w < world.n; w++) {
+    if (w === v || state.part[w] !== state.part[v]) continue
+    const shared = contactsOf(state, w).find((p) => own.includes(p))
+    if (shared !== undefined) return ` Node ${nameOf(shown, w)} also claims position ${shared}.`
+  }
+  return ''
+}
+
 function placeOf(v: number, shown: Described): string {
-  const { pos, posStart, parent } = shown.model.state
-  const own = builds(shown, 'ring') ? [...pos.subarray(posStart[v], posStart[v + 1])] : []
+  const { parent } = shown.model.state
+  const [own, root] = [positionsOf(v, shown), rootOf(v, shown)]
   const positions =
     own.length > MOST_LISTED
       ? plural(own.length, 'position')
       : own.length && `position${own.length > 1 ? 's' : ''} ${andList(own.map(String))}`
-  if (hasFlag(shown.model, v, FLAG.root)) return own.length === 1 ? `the root, ${positions}` : 'the root'
+  if (root) return positions ? `${root}, ${positions}` : root
   return (
     positions || (builds(shown, 'tree') && parent[v]! >= 0 ? `a child of ${nameOf(shown, parent[v]!)}` : '')
   )
@@ -115,7 +139,7 @@ export function nodeWords(v: number, shown: Described): Words {
   const neighbours = neighboursText(v, shown)
   const isAlone = neighbours === 'no neighbours'
   const does = activity && !(isAlone && activity === 'forwards') ? `${activity}, and ` : ''
-  return { note, sentence: `It ${does}has ${neighbours}.` }
+  return { note, sentence: `It ${does}has ${neighbours}.${rivalText(v, shown)}` }
 }
 
 /** The drawer's headline about a node, and the most important sentence about its state. */
@@ -135,6 +159,7 @@ export function nodeHeadline(v: number, shown: Described): { headline: string; s
   else if (hasFlag(shown.model, v, place & FLAG.anyWrong)) sentence = 'Some of its variables are wrong.'
   else if (hasFlag(shown.model, v, FLAG.anyWrong)) sentence = 'Some variables of its upper layers are wrong.'
   else if (kind && !headline.endsWith(kind)) sentence = `It is ${kind}.`
+  if (!kind && rootOf(v, shown) === SELF_APPOINTED) sentence += ` It ${SELF_APPOINTED}.`
   return { headline, sentence }
 }
 

@@ -79,12 +79,10 @@ it.each(Object.keys(DAMAGES))('draws every working link of a small ring (%s)', (
   for (const n of [2, 6, 12]) {
     const made = example(n)
     DAMAGES[damage]!(made)
-    const { world, state } = made
+    const { state } = made
     const { links, loose } = new Figure(RING, sceneOf(made, 1100, 560))
     const both = LINK.forth | LINK.back
-    const working = [...state.link.keys()].filter(
-      (k) => (state.link[k]! & both) === both && state.part[world.from[k]!] === 0,
-    )
+    const working = [...state.link.keys()].filter((k) => (state.link[k]! & both) === both)
     expect(new Set([...links, ...loose].map(({ link }) => link))).toEqual(new Set(working))
     if (damage === 'correct') expect(loose).toEqual([])
   }

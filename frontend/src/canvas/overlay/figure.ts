@@ -71,7 +71,8 @@ export class Figure {
     const isAside = (v: number): boolean => fewAside && (this.seatsOf(v)[0] ?? -1) >= length
     const isWanted = (k: number): boolean => {
       const [a, b] = [world.from[k]!, world.to[k]!]
-      return parts.includes(state.part[a]!) && (length <= FEW_POSITIONS || isAside(a) || isAside(b))
+      if (!parts.includes(state.part[a]!)) return isAside(a) && isAside(b)
+      return length <= FEW_POSITIONS || isAside(a) || isAside(b)
     }
     return [...world.from.keys()]
       .filter((k) => !listed.has(k) && isWanted(k) && isUsed(k))

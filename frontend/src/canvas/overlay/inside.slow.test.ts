@@ -114,8 +114,9 @@ it.each(cases)(
             'position of another node': holders.length,
             'beyond the end': home && own.length && !holders.length,
             'not connected': !home,
-            'no position that fits': home,
-            'no place': true,
+            occupied: holders.length,
+            invalid: home && own.length && !holders.length,
+            disconnected: !home,
           }
           return check(
             Object.entries(truths).some(([words, holds]) => holds && remark.includes(words)),
@@ -127,6 +128,16 @@ it.each(cases)(
       }
   },
 )
+
+it('draws the working links between the nodes of a partition that stands inside the circle', () => {
+  const made = example(17)
+  const { world, state } = made
+  const ends = [world.from.at(-1)!, world.to.at(-1)!]
+  for (const v of ends) state.part[v] = 1
+  const { figure } = shown(made, 700, 640, true)
+  expect(ends.map((v) => lapOf(figure.drawing.laps, figure.seatsOf(v)[0]!))).toEqual([undefined, undefined])
+  expect(figure.loose.map(({ link }) => link)).toContain(world.m - 1)
+})
 
 it.each([210, 2000])('gives each of %i nodes that claim one position a place of its own', (n) => {
   const made = example(n)

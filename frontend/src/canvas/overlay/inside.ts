@@ -18,6 +18,17 @@ const REASONS = {
   apart: 'are not connected to the ring',
 }
 
+/** Several reasons in one clause, which uses shorter words because the caption has only one line. */
+function anyOf(reasons: ReadonlySet<keyof typeof REASONS>): string {
+  const claims = [reasons.has('taken') && 'occupied', reasons.has('beyond') && 'invalid'].filter(Boolean)
+  const clauses = [
+    reasons.has('apart') && 'are disconnected',
+    reasons.has('none') && REASONS.none,
+    claims.length && `claim an ${claims.join(' or ')} position`,
+  ].filter(Boolean)
+  return clauses.join(clauses.length > 2 ? ', or ' : ' or ')
+}
+
 /** More nodes than this fill the places in their order, because choosing a place for each would take too long. */
 const MOST_CHOOSING = 60
 
@@ -36,10 +47,9 @@ export function describeInside(scene: Scene, rings: readonly DrawnRing[]): strin
   )
   const [first] = reasons
   if (!first) return ''
-  const mixed = reasons.has('apart') ? 'have no place on that ring' : 'have no position that fits the ring'
   const anyFailed = rings[0]!.inside.some((v) => !isAlive(scene.state, v))
   const subject = `${anyFailed ? 'Running nodes' : 'Nodes'} inside ${rings.length > 1 ? 'a' : 'the'} circle`
-  return `${subject} ${reasons.size > 1 ? mixed : REASONS[first]}.`
+  return `${subject} ${reasons.size > 1 ? anyOf(reasons) : REASONS[first]}.`
 }
 
 /** The circles inside a ring, from the outside in, whose places are at least `gap` px from each other and from the ring. */
