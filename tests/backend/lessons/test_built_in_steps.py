@@ -60,6 +60,22 @@ def test_a_step_shows_what_it_talks_about_and_little_else(name):
     assert "time" in challenge.show
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("name", NAMES)
+def test_the_options_have_one_form_and_the_right_option_fits_the_result(name):
+    for step in lessons.played(name).lesson.steps:
+        if not step.prediction:
+            continue
+        options = step.prediction.options
+        forms = {
+            (option.startswith("about "), " " in option, "," in option or ":" in option) for option in options
+        }
+        assert len(forms) == 1, step.title
+        if estimate := re.match(r"about (\d+)", options[step.prediction.right]):
+            result = re.search(r"\*\*([\d.]+)\*\*", step.after[0])
+            assert float(estimate[1]) == pytest.approx(float(result[1]), rel=0.15), step.title
+
+
 def texts(step):
     asked = [step.question.title, *step.question.options] if step.question else []
     return [re.sub(r"\{.*?\}", "", text.text) for text in (*step.before, *asked, *step.after)]
