@@ -75,7 +75,8 @@ test.describe('lessons', () => {
 
     await goToStep(panel, 4)
     const challenge = panel.getByTestId('challenge')
-    await expect(challenge).toContainText("The lesson's solution: 7 transmissions")
+    await expect(challenge).toContainText('The score to beat: 7 transmissions')
+    await expect(page.getByText('8 transmissions', { exact: true }), 'the count of step 3').toHaveCount(0)
     await challenge.getByRole('button', { name: 'Run it' }).click()
     await speed(page, 1)
     await clickNode(page, 'K')

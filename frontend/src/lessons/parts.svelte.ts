@@ -4,10 +4,10 @@ import { ui, type ScreenPart } from '../state/openPanels.svelte'
 import { media } from '../util/media.svelte'
 import type { LessonStep } from '../wire/messages.gen'
 
-type Needs = Pick<LessonStep, 'show' | 'labels' | 'point'>
+type Needs = Pick<LessonStep, 'show' | 'labels' | 'point' | 'start'>
 
 /** What is shown until the lesson has arrived. */
-export const LOADING: Needs = { show: ['map'], labels: [], point: [] }
+export const LOADING: Needs = { show: ['map'], labels: [], point: [], start: 0 }
 
 /** Follows `step` while the calling component lives. A student who `explores` gets the whole screen back. */
 export function showOnly(step: () => Needs | undefined, explores: () => boolean = () => false): void {
@@ -15,6 +15,7 @@ export function showOnly(step: () => Needs | undefined, explores: () => boolean 
   $effect(() => {
     if (!needs) return
     ui.parts = needs.show
+    ui.stepStart = needs.start
     ui.labels = needs.labels
     ui.pointed = needs.point
     return () => {

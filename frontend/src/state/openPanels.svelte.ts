@@ -77,6 +77,8 @@ class Ui {
   pointed = $state.raw<readonly string[]>([])
   /** The parts of the screen that the lesson's step needs; null: everything is shown. */
   parts = $state.raw<readonly ScreenPart[] | null>(null)
+  /** The simulated time at which the lesson's step begins. */
+  stepStart = $state(0)
   /** The words that the lesson's step writes beside nodes and links. */
   labels = $state.raw<readonly LessonLabel[]>([])
   /** The presenter writes a question to the hall. */

@@ -65,9 +65,9 @@ class Panes {
 
 export const panes = new Panes()
 
-/** The transmissions of the latest publication, if a lesson's step asks for that count. */
+/** The transmissions of the latest publication of a lesson's step, if the step asks for that count. */
 export function countOf({ publications }: Run): string {
   if (!ui.parts?.includes('count')) return ''
   const latest = publications.at(-1)
-  return latest ? sendsText(latest) : '0 transmissions so far'
+  return latest && latest.t >= ui.stepStart ? sendsText(latest) : ''
 }
