@@ -16,7 +16,7 @@ import {
   until,
   watcherOf,
 } from './page.ts'
-import { goTo, openLesson } from './setup.ts'
+import { goTo, goToStep, openLesson } from './setup.ts'
 import { choosePane, expectPane } from './stage.ts'
 import { status, story } from './story.ts'
 
@@ -91,10 +91,33 @@ test('a lecturer gives a lesson with a clicker, and the phones follow and vote @
     })
   await expect(bar).toContainText('Paused')
 
+  // Back hides the answer again, also in the first step.
+  const result = (of: Page): Locator => of.getByText(/^Flooding needs/)
+  await page.keyboard.press('PageUp')
+  for (const each of [page, student]) await expect(result(each)).toBeHidden()
+  await expect(bar.getByRole('button', { name: 'Back' })).toBeDisabled()
+  await expect(bar.getByRole('button', { name: 'Next' })).toBeEnabled()
+  await page.keyboard.press('PageDown')
+  for (const each of [page, student]) await expect(result(each)).toBeVisible({ timeout: 30_000 })
+  await expect(bar).toContainText('Paused')
+
+  // The lecturer's own question follows the step's result.
+  await bar.getByRole('button', { name: 'Ask', exact: true }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Ask', exact: true }).click()
+  await expect(student.getByRole('group', { name: 'Step 1' })).toContainText(
+    /Flooding needs.*Which link would you cut\?/s,
+  )
+  await page.getByRole('button', { name: 'Close the question' }).click()
+  await expect(poll(page)).toBeHidden()
+
   // The second step has another protocol, and so another run.
   await newRun(page, () => page.keyboard.press('PageDown'))
   await expect(title(student, 1)).toBeVisible()
   await expect(poll(student)).toBeHidden()
+  const ring = page.getByRole('application', { name: 'Virtual ring' })
+  await expect
+    .poll(() => ring.evaluate((one) => Math.min(one.clientWidth, one.clientHeight)))
+    .toBeGreaterThan(560)
   await choosePane(page, 'network')
   await expectPane(page, 'network')
   await clickNode(page, 'K')
@@ -107,9 +130,20 @@ test('a lecturer gives a lesson with a clicker, and the phones follow and vote @
 
   await page.keyboard.press('PageUp')
   await expect(title(student, 0)).toBeVisible()
+
+  // A clicker does not leave the lesson.
+  await newRun(page, () => goToStep(page, steps.length))
+  await expect(bar.getByRole('button', { name: 'Next lesson' })).toBeEnabled()
+  await page.keyboard.press('PageDown')
+  await page.keyboard.press('q')
+  const invitation = page.getByRole('dialog', { name: 'QR code' })
+  await expect(invitation.getByRole('textbox')).toHaveValue(/^http/)
+  await expect(invitation.getByRole('button', { name: /^Copy/ })).toBeVisible()
+  await invitation.getByRole('button', { name: 'Close' }).click()
+  await expect(title(page, steps.length - 1)).toBeVisible()
   await bar.getByRole('button', { name: 'Exit' }).click()
   await goTo(page, 'Play')
-  await expect(title(student, 0)).toBeHidden()
+  await expect(title(student, steps.length - 1)).toBeHidden()
   await expect(story(student)).toBeVisible()
 })
 

@@ -23,7 +23,16 @@ import {
 } from './page.ts'
 import { openPalette, runCommand } from './palette.ts'
 import { RELEASED_SWEEP } from './server.ts'
-import { compareWith, goTo, goToStep, openExample, openLesson, openSweepPage, seePsvr } from './setup.ts'
+import {
+  compareWith,
+  goTo,
+  goToStep,
+  openExample,
+  openLesson,
+  openSweepPage,
+  seePsvr,
+  viewLink,
+} from './setup.ts'
 import { expectPane, paneSwitch, showPane } from './stage.ts'
 import { sentence, story } from './story.ts'
 import { openTimeline, pause, slider, timeButton } from './time.ts'
@@ -435,6 +444,8 @@ test('a lesson is uncovered, also with its code @slow', async ({ page }) => {
   await button(page, 'Run it').click()
   await speed(page, 100)
   await expect(page.getByText('Lines of clean that ran')).toBeVisible({ timeout: 60_000 })
+  await expect(viewLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
+  await expect(page.getByRole('combobox', { name: 'Step', exact: true })).toBeInViewport()
   await expectUncovered(page, 'a lesson with code', SIZES, [button(page, 'Next'), page.locator('.cm-editor')])
   await button(page, 'Present').click()
   await expectPresented(page, 'a lesson with code', [...(await textsOf(page)), page.locator('.cm-editor')])
@@ -453,8 +464,9 @@ async function textsOf(page: Page): Promise<Locator[]> {
 test('lessons are uncovered in Present: with a poll, a challenge and messages @slow', async ({ page }) => {
   await page.goto('/#lesson.why-a-ring.3')
   await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })
-  const texts = await textsOf(page)
   await button(page, 'Present').click()
+  await expect(bar(page)).toBeVisible()
+  const texts = await textsOf(page)
   await button(page, 'Ask').click()
   await page.getByRole('button', { name: /^Ask: / }).click()
   await expect(button(page, 'Show the answers')).toBeVisible()

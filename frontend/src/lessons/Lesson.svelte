@@ -88,7 +88,7 @@
       </div>
     {/if}
   {/snippet}
-  {#if lesson.isChallenge && challenge}<Challenge {lesson} {challenge} />{/if}
+  {#if lesson.isChallenge && challenge}{#key lesson.attempts}<Challenge {lesson} {challenge} />{/key}{/if}
   {#if lesson.left}<p class="left">The lesson is paused while you explore.</p>
   {:else}
     {#if step.show.includes('messages') && ui.drawer !== 'flight'}

@@ -9,6 +9,7 @@
 <script lang="ts">
   import { session } from '../run/session.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { media } from '../util/media.svelte'
   import type { LessonStep, Prediction } from '../wire/messages.gen'
   import Options from './Options.svelte'
   import Prose from './Prose.svelte'
@@ -33,6 +34,13 @@
   /** On a projector the result takes the place of the first text, so that the pictures keep their size. */
   const swaps = $derived(ui.presenting && step.end > step.start && after.length > 0)
 
+  /** A poll about something else follows the step's result, so that the result does not read as its answer. */
+  const asksOther = $derived(
+    Boolean(session.poll) && session.poll?.asked.question !== step.prediction?.question,
+  )
+  /** In a tall column the heading and the choice of the step stay in view while the text scrolls. */
+  const pinsHead = $derived(!ui.presenting && !media.compact && !media.flat)
+
   let body = $state.raw<HTMLElement>()
   let result = $state.raw<HTMLElement>()
   $effect(() => {
@@ -44,6 +52,14 @@
   })
 </script>
 
+{#snippet head()}
+  <div class={['head', pinsHead && 'pinned']}>
+    <div>{@render place()}</div>
+    <h2 class="headline">{step.title}</h2>
+  </div>
+{/snippet}
+
+{#if pinsHead}{@render head()}{/if}
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
 <div
   class={['step', 'scroll', { swaps }]}
@@ -52,13 +68,10 @@
   role="group"
   aria-label="Step {number}"
 >
-  <div class="head">
-    <div>{@render place()}</div>
-    <h2 class="headline">{step.title}</h2>
-  </div>
+  {#if !pinsHead}{@render head()}{/if}
   <div class={['text', swaps && over && 'unseen']}><Prose paragraphs={step.before} /></div>
-  {#if session.poll}{@render poll(over ? step.prediction : null)}
-  {:else if step.prediction}
+  {#if session.poll && !asksOther}{@render poll(over ? step.prediction : null)}
+  {:else if step.prediction && !session.poll}
     {const { question, options, right } = $derived(step.prediction)}
     <div class="prediction" data-testid="prediction">
       <Options {question} {options} chosen={choice} right={over ? right : undefined} {onchoose} />
@@ -72,6 +85,7 @@
   {#if swaps || (over && after.length)}
     <div class={['text', !over && 'unseen']} bind:this={result}><Prose paragraphs={after} /></div>
   {/if}
+  {#if asksOther}<div class="other">{@render poll(null)}</div>{/if}
   {@render children?.()}
 </div>
 
@@ -93,6 +107,16 @@
   }
   .head {
     gap: var(--gap);
+  }
+  .pinned {
+    padding: var(--top) var(--side) 6px;
+  }
+  .pinned + .step {
+    padding-top: calc(var(--gap) - 6px);
+  }
+  .other {
+    padding-top: var(--gap);
+    border-top: 1px solid var(--line);
   }
   .swaps .text {
     grid-area: 2 / 1;

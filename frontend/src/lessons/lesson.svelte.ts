@@ -32,6 +32,8 @@ export class OpenLesson {
   choices = $state<Record<number, number>>({})
   /** The result of whoever shared the challenge. */
   toBeat = $state.raw<Result | null>(null)
+  /** How often Back has begun the challenge again. */
+  attempts = $state(0)
   /** The session that plays the lesson, and which of its scenarios. */
   private session = $state('')
   private scenario = -1
@@ -83,6 +85,22 @@ export class OpenLesson {
     return this.left || this.phase !== 'before' || this.ready
   }
 
+  /** The run has moved on from the beginning of the step. */
+  private get hasRun(): boolean {
+    if (this.restarts) return false
+    const { t = 0, playing = false } = run.state ?? {}
+    return this.left || session.diverged || playing || t > this.step.start + NEAR_S
+  }
+
+  get canGoBack(): boolean {
+    return this.at > 0 || this.hasRun
+  }
+
+  /** Advancing would leave the lesson. */
+  get isFinished(): boolean {
+    return !this.left && this.phase === 'after' && this.at === this.lesson.steps.length - 1
+  }
+
   /** The step's question, as long as it can be asked. */
   get question(): Prediction | null {
     return this.phase === 'before' && !this.left ? this.step.prediction : null
@@ -101,6 +119,17 @@ export class OpenLesson {
     else if (this.phase === 'running') session.speed(SKIP)
     else if (this.at < this.lesson.steps.length - 1) void this.go(this.at + 1)
     else ui.lesson = this.next ? { name: this.next.name, step: 1, result: null } : 'all'
+  }
+
+  /** Returns to the beginning of a step that has run, and from there to the previous step. */
+  async back(): Promise<void> {
+    if (!this.hasRun) await this.go(this.at - 1)
+    else if (!this.isChallenge) await this.go(this.at)
+    else {
+      // The run may hold the commands of the solution, so seeking in it would not be enough.
+      await this.restart()
+      this.attempts++
+    }
   }
 
   /** Shows a step, at the moment when it begins. */

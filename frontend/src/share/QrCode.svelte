@@ -1,9 +1,10 @@
-<!-- An address as a large QR code, to be read from the back row. An address that others cannot open gets none. -->
+<!-- An address as a large QR code, to be read from the back row. An address that others cannot open is shown only as a link. -->
 <script lang="ts">
   import type { Code } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { watchPath } from '../state/url'
   import WhenOpen from '../ui/WhenOpen.svelte'
+  import CopyField from '../ui/CopyField.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
   import { count } from '../util/format'
@@ -40,7 +41,7 @@
   {:else}
     <p class="instead">This URL is too long for a QR code.</p>
   {/if}
-  {#if !obstacle}<p class="mono">{address}</p>{/if}
+  <div class="address"><CopyField url={address} label="Link to open" /></div>
 {/snippet}
 
 <div class="code" role="dialog" aria-modal="true" aria-label="QR code" tabindex="-1" bind:this={box}>
@@ -95,14 +96,16 @@
   .instead b {
     display: block;
   }
-  .mono {
+  .address {
+    width: min(100%, 1100px);
+    margin-top: 8px;
+  }
+  .address :global(:is(.row > input, .row > button)) {
+    height: 44px;
+  }
+  .address :global(.row > input) {
     font-size: clamp(13px, 2vw, 26px);
-    overflow-wrap: anywhere;
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 3;
-    line-clamp: 3;
-    overflow: hidden;
+    text-align: center;
   }
   .icon {
     position: absolute;

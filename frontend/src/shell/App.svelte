@@ -37,10 +37,20 @@
 
   let stage = $state<ReturnType<typeof Stage>>()
   let dragging = $state(0)
+  /** On a wide projector, a step's only picture gets the whole height. The drawer and the layers would leave the text no room. */
+  const textBeside = $derived(
+    ui.presenting &&
+      ui.parts !== null &&
+      !media.compact &&
+      !ui.source?.editing &&
+      !(ui.shows('map') && ui.shows('ring')) &&
+      !ui.shows('messages') &&
+      !ui.shows('layers'),
+  )
   /** Where a lesson or a poll stands; null: there is none. An exercise's editor needs the height, also on a projector. */
   const column = $derived.by(() => {
     if (!showsRun() || !(ui.lesson || session.poll || session.followedStep)) return null
-    if (ui.presenting && !(ui.lesson && ui.source?.editing)) return 'learning-above'
+    if (ui.presenting && !textBeside && !(ui.lesson && ui.source?.editing)) return 'learning-above'
     return media.compact && !media.flat ? 'learning-below' : 'learning'
   })
   /** A lesson needs the width for its pictures, so its code stands below them. */
@@ -188,7 +198,16 @@
   <title>{tabTitle()}</title>
 </svelte:head>
 
-<div class={['page', column, media.flat && 'flat', embedding && 'embedded', ui.presenting && 'presenting']}>
+<div
+  class={[
+    'page',
+    column,
+    textBeside && 'text-beside',
+    media.flat && 'flat',
+    embedding && 'embedded',
+    ui.presenting && 'presenting',
+  ]}
+>
   {#if !ui.presenting}
     {#if embedding || run.real}
       {#await embedding ? import('./EmbedBar.svelte') : import('./TestbedBar.svelte')}
@@ -300,6 +319,9 @@
   .learning {
     grid-template-areas: 'top top' 'side work' 'time time' 'bar bar';
     grid-template-columns: clamp(320px, 29vw, 420px) minmax(0, 1fr);
+  }
+  .learning.text-beside {
+    grid-template-columns: 37vw minmax(0, 1fr);
   }
   .learning-above {
     grid-template: 'side' fit-content(48%) 'work' minmax(0, 1fr) 'time' auto 'bar' auto / minmax(0, 1fr);

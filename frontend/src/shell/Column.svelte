@@ -70,15 +70,22 @@
     --t2: clamp(17px, 1.4vw, 26px);
   }
   /* Read from the back row. */
-  :global(.learning-above) aside {
+  :global(:is(.learning-above, .text-beside)) aside {
     --side: 28px;
     --top: 2vh;
     --gap: 1.1vh;
     --t2: clamp(15px, min(2.1vw, 2.8vh), 32px);
     --t4: calc(1.6 * var(--t2));
-    --flow: row wrap;
     --leading: 1.3;
     font-size: max(13px, 0.78 * var(--t2));
     background: none;
+    border: none;
+  }
+  :global(.learning-above) aside {
+    --flow: row wrap;
+  }
+  :global(.text-beside) aside {
+    --gap: 1.8vh;
+    --t2: clamp(15px, min(1.9vw, 2.7vh), 32px);
   }
 </style>

@@ -29,15 +29,16 @@
   const playing = $derived(run.state?.playing ?? false)
   const watchers = $derived((run.state?.viewers ?? 1) - 1)
   const commands = $derived(viewCommands())
+  const leavesLesson = $derived(Boolean(lesson?.isFinished) && !pollAction())
 
   const canWalk = (back: boolean): boolean =>
-    !refusal && (!lesson || (back ? lesson.at > 0 : lesson.canAdvance))
+    !refusal && (!lesson || (back ? lesson.canGoBack : lesson.canAdvance))
 
   function walk(back: boolean): void {
     const action = !back && pollAction()
     if (action) action.does()
     else if (!lesson) stepTime(back)
-    else if (back) void lesson.go(lesson.at - 1)
+    else if (back) void lesson.back()
     else lesson.advance()
   }
 
@@ -54,6 +55,8 @@
     if (tabbed && e.key.startsWith('Arrow') && !(target as Element).matches('body, .bar button')) return
     e.preventDefault()
     e.stopPropagation()
+    // Only the button leaves a lesson, because a lecturer with a clicker does not look at its label.
+    if (!back && leavesLesson) return
     // A key that is held down would rush through a lesson.
     if (canWalk(back) && !(e.repeat && (lesson || session.poll))) walk(back)
   }
@@ -95,10 +98,18 @@
         >
           <Icon name={playing ? 'pause' : 'play'} />
         </button>
-        <button class="ghost next" title="Page Down" disabled={!canWalk(false)} onclick={() => walk(false)}>
-          Next<Icon name="chevron" />
+        <button
+          class={['ghost next', leavesLesson && 'leaves']}
+          title={leavesLesson ? 'This is the last step of the lesson' : 'Page Down'}
+          disabled={!canWalk(false)}
+          onclick={() => walk(false)}
+        >
+          {leavesLesson ? (lesson?.next ? 'Next lesson' : 'Next: Learn') : 'Next'}<Icon name="chevron" />
         </button>
-        <span class="mute state" role="status">{playing ? 'Running' : 'Paused'}</span>
+        <!-- The longer label of Next needs the room of the state. -->
+        <span class={leavesLesson ? 'aloud' : 'mute state'} role="status">
+          {playing ? 'Running' : 'Paused'}
+        </span>
       {/if}
       <PaneSwitch brief={media.phone} />
       {#if ui.shows('time') || ui.shows('layers')}
@@ -156,6 +167,10 @@
   }
   .next > :global(.ic) {
     rotate: -90deg;
+  }
+  .leaves {
+    margin-inline: 0.4em;
+    box-shadow: inset 0 0 0 1px var(--line-2);
   }
   .state {
     width: 5.2em;

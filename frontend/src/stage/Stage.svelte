@@ -174,11 +174,23 @@
     --t3: 22px;
     --t4: 26px;
   }
-  /* Below a lesson's heading, the story line is secondary. */
-  :global(.learning-above) .stage.presenting:not(.narrow) {
+  /* The story line is secondary to a lesson's text, since it may still tell the result of the previous step. */
+  :global(:is(.learning-above, .text-beside)) .stage.presenting:not(.narrow) {
     --story: 72px;
     --t1: 17px;
-    --t4: 24px;
+    --t4: 20px;
+  }
+  :global(.text-beside) .stage.presenting {
+    padding-top: 1vh;
+  }
+  :global(.text-beside) .stage.presenting.narrow {
+    --title: 34px;
+    --title-size: 19px;
+    --t4: 19px;
+  }
+  :global(:is(.learning-above, .text-beside)) .story :global(.story-line > .main) {
+    font-weight: 450;
+    color: var(--ink-2);
   }
   :global(#app) .stage.silent {
     --story: 0px;
