@@ -74,7 +74,7 @@ class Workbench:
         self._checking = None
         if self._edited is None or self._edited.spec is None:
             raise Refusal(409, "code", None, "code that loads without an error", "there is no code to check")
-        self._edited.mistake = self.mistake_in_check = None
+        self.mistake_in_check = None
         with self._muted():
             self._checking = Checking(self._edited.spec.name, task)
         return self._checking

@@ -34,7 +34,7 @@ def text_of(value: Any, room: int = MOST_LETTERS, depth: int = 0) -> str:
     if isinstance(value, dict):
         keyed = ((f"{text_of(key, room, depth + 1)}: ", x) for key, x in value.items())
         return listed("{", keyed, len(value), "}")
-    if isinstance(value, COLLECTIONS) and value:
+    if isinstance(value, COLLECTIONS) and (value or isinstance(value, deque)):
         left, right = "{}" if isinstance(value, set | frozenset) else "[]"
         if isinstance(value, tuple):
             left, right = "(", ",)" if len(value) == 1 else ")"

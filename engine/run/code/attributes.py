@@ -48,7 +48,10 @@ class ObjectState:
                 changes.append(
                     {"name": f"timer {call.number}", "label": str(call), "old": "pending", "new": "cancelled"}
                 )
-        names = sorted(pairs, key=lambda name: not by_name[name])
+        # The rows keep their order from event to event, unless a changed attribute would be cut off.
+        names = list(pairs)
+        if any(by_name[name] for name in names[MOST_ROWS:]):
+            names.sort(key=lambda name: not by_name[name])
         rows = ((name, [_cell(*pairs[name], is_changed=bool(by_name[name]))]) for name in names)
         tables = [_table(self._simulation.spec.title, "attribute", ["value"], rows, len(names))]
         if pending := views.pending_timers(self._simulation, self._v):

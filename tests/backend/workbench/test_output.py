@@ -24,6 +24,8 @@ def test_the_cases_of_a_check_leave_no_error_and_no_line(sandbox):
     sandbox.play(GRID)
     found = sandbox.ask("GET", "workbench/output")
     assert (found["mistake"]["line"], found["printed"]) == (30, [{"line": 30, "text": "8"}])
+    sandbox.check()
+    assert sandbox.ask("GET", "workbench/output") == found  # the error of the run remains
 
 
 @pytest.fixture

@@ -277,9 +277,10 @@ class Broken:
             "[0.3, inf, None, True]",
             [0.1 + 0.2, "inf", None, True],
         ),
+        (deque(maxlen=50), "[]", []),
         ("x" * 300, f"'{'x' * 199}… 102 more letters", "x" * 300),
     ],
-    ids=["record", "dictionary", "numbers", "long"],
+    ids=["record", "dictionary", "numbers", "empty deque", "long"],
 )
 def test_values_as_text_and_as_json(value, text, plain):
     assert (text_of(value), json_of(value)) == (text, plain)
