@@ -5,9 +5,9 @@ import type { Hop } from '../paths'
 import { isVector } from '../paint'
 import { TRAIT } from '../named'
 import { circle, stroke, writeWithHalo } from '../pen'
-import { overlap } from '../room'
+import { boxAround, overlap } from '../room'
 import type { Canvas2D, Ink, Theme } from '../theme'
-import type { Name } from './names'
+import { SUBSCRIBER, type Name } from './names'
 import { haloOf, reachOf, widestReach, type Scene } from './scene'
 
 /** Space (px) between a name and the edge of the picture. */
@@ -123,6 +123,16 @@ export class Labels {
         if (Math.min(away, space) < 0) covered += i === label.node ? 5 : 1
         else if (space < HALO && i !== label.node) cost += 6
       })
+      // A caption without a name or a line belongs to the node that is nearest to it.
+      if (scene.font && !label.name && !place.far) {
+        const misleads = isNearerToAnother(scene, grid, label.node, box)
+        if (misleads) cost += 20
+        if (label.caption === SUBSCRIBER) {
+          const middle = boxAround({ x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 }, 0)
+          const isAstray = misleads || isNearerToAnother(scene, grid, label.node, middle)
+          if (isAstray || links.some((link) => crosses(scene, link, box))) covered++
+        }
+      }
       if (place.far && covered) continue
       cost += 40 * covered
       for (const hop of path.slice(-120)) if (crosses(scene, hop, box)) cost += 3
@@ -136,6 +146,21 @@ export class Labels {
     }
     return best
   }
+}
+
+export function isNearerToAnother(
+  { sx, sy, camera }: Pick<Scene, 'sx' | 'sy'> & { camera: Pick<Scene['camera'], 'worldAt'> },
+  grid: Pick<Grid, 'within'>,
+  node: number,
+  { left, top, right, bottom }: Box,
+): boolean {
+  const distance = (v: number): number =>
+    Math.hypot(Math.max(left - sx[v]!, 0, sx[v]! - right), Math.max(top - sy[v]!, 0, sy[v]! - bottom))
+  const own = distance(node)
+  const [a, b] = [camera.worldAt(left - own, top - own), camera.worldAt(right + own, bottom + own)]
+  let found = false
+  grid.within(a.x, a.y, b.x, b.y, (v) => void (found ||= distance(v) < own))
+  return found
 }
 
 /** The room below the marks of missed subscribers, where the page writes what they missed. */

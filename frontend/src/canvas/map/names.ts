@@ -39,6 +39,9 @@ export interface Focus {
   notes?: readonly Note[]
 }
 
+/** The node's fill says the same, so this caption is written only where it cannot mislead. */
+export const SUBSCRIBER = 'subscriber'
+
 /** Below this width only selected, pointed, hovered and failed nodes are named. */
 const NARROW = 480
 /** Up to so many nodes are named however small the map is: captions speak of them. */
@@ -60,6 +63,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     const { caption, ink } = captionOf(scene, node, focus, fewRoots)
     const name = namedInside(scene, node) ? '' : (world.names[node] ?? '')
     const px = (font ? captionSize(r) : size) * scene.theme.scale
+    optional ||= !name && caption === SUBSCRIBER
     if (caption || name) names.set(node, { node, name, caption, ink, size: px, weight, optional })
   }
   for (const {
@@ -106,7 +110,7 @@ function captionOf(
   // The page writes below a subscriber that it missed a publication.
   const subscribes = font && world.n <= FEW && own & TRAIT.subscriber && !(own & TRAIT.missed)
   return {
-    caption: words.join(', ') || (subscribes ? 'subscriber' : ''),
+    caption: words.join(', ') || (subscribes ? SUBSCRIBER : ''),
     ink: role ? 'sub' : v === focus.publisher ? 'pub' : 'ink-2',
   }
 }
