@@ -91,7 +91,9 @@ test('the line that sends the first PUB is in the menu of the file, and Play sto
   const stopsAt = async (node: string, sender: string): Promise<void> => {
     await expect(sentence(page)).toHaveText(`Node ${node} got publication 1 from node ${sender}.`)
     await expect(status(page)).toBeVisible()
-    await expect(status(page)).toContainText(`The run stopped at your breakpoint in line ${number}.`)
+    await expect(status(page)).toContainText(
+      `The run stopped after the rule that reached your breakpoint in line ${number}.`,
+    )
     expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
   }
   await play(page)
@@ -185,7 +187,9 @@ test.describe('with Python', () => {
     await clickLineNumber(page, 'net.deliver(')
     await newRun(page, () => play(page))
     await expect(said(page)).toHaveText('Node 2 got PUB from 1.')
-    await expect(status(page)).toContainText('The run stopped at your breakpoint in line 77.')
+    await expect(status(page)).toContainText(
+      'The run stopped after the rule that reached your breakpoint in line 77.',
+    )
     await expect(page.locator('.cm-ran', { hasText: 'my secret' })).toBeInViewport()
     await expect(page.getByRole('banner')).toContainText('your code')
 

@@ -6,7 +6,7 @@ import { expect, live, newRun, showDetails, until } from './page.ts'
 import { findNode } from './palette.ts'
 import { openLesson } from './setup.ts'
 import { story, whyLink } from './story.ts'
-import { clock, play } from './time.ts'
+import { clock, layersButton, play } from './time.ts'
 
 test.use({ python: true })
 
@@ -17,6 +17,7 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   const panel = await openLesson(page, 'Write flooding')
   const code = codeField(page)
   await expect(code).toContainText('Flooding on a network without cycles')
+  await expect(page.getByTestId('other-code')).toHaveText('Press Run to see what this code does.')
   await expect(panel).not.toContainText('must also pass it on')
   await panel.getByRole('button', { name: 'Show a hint' }).click()
   await expect(panel).toContainText('must also pass it on')
@@ -42,11 +43,15 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   )
   await expect(page.getByTestId('failing-node')).toBeVisible()
   await expect(story(page)).toContainText(/fails at 9\.0 s|missed/)
-  await page.getByTestId('verdict').getByRole('button', { name: 'Dismiss' }).click()
+  await expect(page.getByTestId('verdict').locator('[data-clamped]')).toHaveCount(0)
+  await expect(layersButton(page)).toBeHidden()
+  await newRun(page, () => page.getByTestId('verdict').getByRole('button', { name: 'Dismiss' }).click())
+  await expect(page).toHaveTitle(/Exercise: write flooding/)
+  await expect(clock(page)).toContainText('9.0')
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   await play(page)
   await expect(story(page)).toContainText(/missed (the|an earlier) publication/, { timeout: PYTHON_MS })
-  await expect(stage).not.toContainText(/not checked|judge/)
+  await expect(stage).not.toContainText(/not checked|judge|Press Check/)
   await expect(stage).not.toContainText(/all correct|nodes are correct/i)
   for (const [width, height] of [
     [1024, 768],
@@ -57,6 +62,8 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
     await expect(clock(page)).toBeInViewport()
   }
 
+  await check.getByRole('button', { name: 'Show me' }).click()
+  await expect(page.getByTestId('verdict')).toContainText('has not delivered it', { timeout: PYTHON_MS })
   await code.click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.insertText('        for peer in self.neighbours - {sender}: self.to(peer).flood(p)\n')
@@ -64,6 +71,12 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await start.click()
   await expect(check.getByRole('heading')).toHaveText('Solved', { timeout: PYTHON_MS })
   await expect(check.getByRole('img', { name: 'passed' })).toHaveCount(2)
+  // The stage has left the counterexample, and waits with the checked code on the exercise's network.
+  await expect(page).toHaveTitle(/Exercise: write flooding/)
+  await expect(clock(page)).toContainText('9.0')
+  await expect(page.getByTestId('verdict')).toBeHidden()
+  await expect(page.getByTestId('other-code')).toBeHidden()
+  await expect(panel.getByRole('heading', { name: 'Write flooding' })).toBeInViewport()
   // Two publications over six links, and a hello of seven nodes in each of three seconds.
   await expect(check).toContainText('They send 33 in this scenario, and 40 are allowed.')
   await expect(check.getByRole('button', { name: 'Next exercise' })).toBeInViewport()
@@ -94,6 +107,7 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   await live(page)
   await openLesson(page, 'Fix the printed rule')
   await expect(fileButton(page)).toContainText('mend-the-rule.py')
+  await expect(page.locator('.cm-line', { hasText: 'def forward(' })).toBeInViewport()
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   for (const [width, height] of [
     [1280, 720],

@@ -31,6 +31,9 @@
   /** The story line tells this event, so the sentence here is only read aloud. */
   const isTold = $derived(call && stepping.hasStopped && run.live && !run.state?.stopped && ui.shows('story'))
 
+  /** An exercise opens with a built-in protocol, whose rules are of no interest to the student. */
+  const awaitsFirstRun = $derived(openFile.editing && isExercise(draft.origin) && !run.edited)
+
   /** Between two steps the panel keeps its height, so that the code does not jump. */
   const awaitsEvent = $derived(stepping.busy || !reading.isCurrent)
   let height = $state(0)
@@ -103,8 +106,11 @@
         </p>{/if}
       {#if session.otherCode}
         <p class="help" data-testid="other-code">
-          The map shows {run.edited ? 'an earlier run' : `the built-in ${run.protocol?.title}`}. Run, Play and
-          the steps use your code.
+          {#if awaitsFirstRun}Press Run to see what this code does.
+          {:else}
+            The map shows {run.edited ? 'an earlier run' : `the built-in ${run.protocol?.title}`}. Run, Play
+            and the steps use your code.
+          {/if}
         </p>
       {/if}
       {#if draft.base !== draft.original}
@@ -123,7 +129,12 @@
     {#if trial.isAboutDraft && trial.printed.length}<Printed printed={trial.printed} />{/if}
   {/if}
   <div class="row" data-testid="step">
-    <p class={[stepping.message ? 'mistake' : isTold && 'aloud']} role="status">{sentence}</p>
+    <p
+      class={[stepping.message ? 'mistake' : (isTold || (awaitsFirstRun && !call)) && 'aloud']}
+      role="status"
+    >
+      {sentence}
+    </p>
     {#if call && calls.length > 1}
       <label class="quiet">
         <span class="aloud">Event of this moment</span>

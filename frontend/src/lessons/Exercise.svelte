@@ -1,9 +1,12 @@
 <!-- An exercise beside the editor: its task, hints one at a time, and the verdict of the last check. -->
 <script lang="ts">
-  import { onDestroy } from 'svelte'
+  import { onDestroy, onMount } from 'svelte'
   import Check from '../code/check/Check.svelte'
   import { checking } from '../code/check/checking.svelte'
   import { draft } from '../code/edit/draft.svelte'
+  import { DRAFT, openFile } from '../code/openFile.svelte'
+  import { rulesOf } from '../code/rules'
+  import { session } from '../run/session.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { Exercise } from '../wire/messages.gen'
   import { EXERCISE, solvedExercises } from '../state/exercises.svelte'
@@ -25,18 +28,27 @@
   edit()
   $effect(() => {
     const own = (checking.exercise = exercise)
-    return () => {
-      if (checking.exercise === own) checking.exercise = null
+    session.leaveCounterexample = () => {
+      if (draft.origin === origin) void checking.runExercise(own, false)
     }
+    return () => {
+      if (checking.exercise === own) checking.exercise = session.leaveCounterexample = null
+    }
+  })
+  // The editor opens at the function that the task names.
+  onMount(() => {
+    const task = exercise.text.join(' ')
+    const named = rulesOf(draft.text).find(({ name }) => task.includes(`\`${name}\``))
+    if (named) openFile.turn = { file: DRAFT, line: named.line }
   })
   onDestroy(() => {
     if (ui.lesson === 'all' && ui.source?.editing) ui.source = null
   })
 </script>
 
+<h2 class="headline">{exercise.title}</h2>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
 <div class="body stack scroll" tabindex="0" role="group" aria-label="Exercise">
-  <h2 class="headline">{exercise.title}</h2>
   <Prose paragraphs={exercise.text} />
   {#each exercise.hints.slice(0, hints) as hint, i (i)}
     <div class="hint stack"><Prose paragraphs={hint} /></div>
@@ -56,10 +68,20 @@
 </div>
 
 <style>
+  h2 {
+    padding: 6px var(--side, 24px) 0;
+  }
+  :global(.learning-below) h2 {
+    padding-top: 0;
+    font-size: var(--t3);
+  }
+  /* Text that scrolls below the title fades out, instead of ending in half a line. */
   .body {
     flex: 1;
     min-height: 0;
-    padding: 6px var(--side, 24px) 16px;
+    padding: 12px var(--side, 24px) 16px;
+    mask-image: linear-gradient(transparent, black 14px);
+    outline-offset: -2px;
     align-content: start;
   }
   button {

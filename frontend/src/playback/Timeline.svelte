@@ -58,6 +58,10 @@
       },
     ),
   )
+  /** Beside the user's code, the state of the given layers would be read as a verdict on that code. */
+  const hidesStatus = $derived(
+    ui.source && !open && !compares && run.facts?.exercising && run.summary?.judgedUpTo,
+  )
   const remark = $derived.by(() => {
     const { viewers = 1, followers = 0 } = run.state ?? {}
     if (viewers < 2) return branches && !open ? plural(branches, 'other branch', 'other branches') : ''
@@ -99,19 +103,19 @@
       </div>
     {/if}
     <div class="end">
-      <button
-        class="layers"
-        aria-expanded={open}
-        title={open ? 'Close the timeline' : 'Open the timeline'}
-        data-testid="layers"
-        onclick={() => (ui.timelineOpen = !open)}
-      >
-        <span class="glyph"><GlyphIcon name={status.glyph} size={15} /></span>
-        {#if narrow}<span class={[width < TINY && 'aloud']}>Layers</span>{/if}
-        <span class={[narrow && 'aloud']}>{status.text}</span>
-        <!-- A phone has room for the state, and for either the word or the arrow. -->
-        {#if !media.phone || width < TINY}<Icon name="chevron" small />{/if}
-      </button>
+      {#if !hidesStatus}<button
+          class="layers"
+          aria-expanded={open}
+          title={open ? 'Close the timeline' : 'Open the timeline'}
+          data-testid="layers"
+          onclick={() => (ui.timelineOpen = !open)}
+        >
+          <span class="glyph"><GlyphIcon name={status.glyph} size={15} /></span>
+          {#if narrow}<span class={[width < TINY && 'aloud']}>Layers</span>{/if}
+          <span class={[narrow && 'aloud']}>{status.text}</span>
+          <!-- A phone has room for the state, and for either the word or the arrow. -->
+          {#if !media.phone || width < TINY}<Icon name="chevron" small />{/if}
+        </button>{/if}
       {#if remark}<span class="remark">{remark}</span>{/if}
       {#if media.phone}{@render children?.()}{/if}
     </div>
@@ -158,6 +162,10 @@
   }
   .trace {
     grid-area: 1 / 2 / 3;
+  }
+  .timeline:not(.phone, :has(.end > *)) .trace {
+    grid-column-end: 4;
+    z-index: 1;
   }
   .labels {
     grid-area: 1 / 1 / 3;

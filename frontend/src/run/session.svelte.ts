@@ -82,6 +82,8 @@ class Session {
 
   /** Set while a lesson's step waits to be run. It runs the step, and stops at its end. */
   runsStep: (() => void) | null = null
+  /** Set while an exercise is open: returns from a counterexample to the exercise's network. */
+  leaveCounterexample: (() => void) | null = null
 
   /** Called with errors that answer no command. */
   onError: (problem: Problem) => void = () => undefined

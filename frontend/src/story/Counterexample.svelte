@@ -70,16 +70,17 @@
     else runTo(found, run.state?.t ?? 0)
   }
 
+  function dismiss(): void {
+    dismissed = true
+    session.leaveCounterexample?.()
+  }
+
   onMount(() => void explain())
 </script>
 
 {#if verdict && !run.changed && !dismissed}
-  <Note
-    glyph={!isShown ? 'info' : verdict.fails ? 'bad' : 'ok'}
-    data-testid="verdict"
-    ondismiss={() => (dismissed = true)}
-  >
-    <b>{verdict.should}</b>
+  <Note glyph={!isShown ? 'info' : verdict.fails ? 'bad' : 'ok'} data-testid="verdict" ondismiss={dismiss}>
+    <b class="should">{verdict.should}</b>
     {#if isShown}<span class={verdict.fails ? 'fails' : 'good'}>{verdict.happened}</span>{/if}
     {#snippet actions()}
       {#if session.owner && !run.state?.playing}

@@ -110,4 +110,20 @@
   .dismiss:hover {
     background: var(--sunk);
   }
+  /* In a narrow and high story line, the buttons stand below the text. */
+  @container story (max-width: 480px) and (min-height: 150px) {
+    .note {
+      flex-wrap: wrap;
+      row-gap: 4px;
+      padding-left: 1.7em;
+    }
+    .sign {
+      margin-left: -1.7em;
+    }
+    .text {
+      flex: 1 0 95%;
+      -webkit-line-clamp: max(1, var(--lines) - 1);
+      line-clamp: max(1, var(--lines) - 1);
+    }
+  }
 </style>

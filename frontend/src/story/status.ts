@@ -106,7 +106,7 @@ function whileCorrect(scene: Scene, main: Told): State {
   const glyph = scene.topic === 'correct' ? 'ok' : 'forwards'
   // That the given layers are correct tells a student nothing about the student's own code.
   if (s.judgedUpTo && scene.facts.exercising)
-    return { glyph: 'unchecked', text: deliveryShare(scene) || 'Press Check to test your code.' }
+    return { glyph: 'unchecked', text: deliveryShare(scene) || 'Deliveries are counted as the run goes on.' }
   if (s.judgedUpTo)
     return {
       glyph: 'unchecked',

@@ -23,7 +23,7 @@ test.each([
 
 test('the second line tells a breakpoint from a step, and leads back from the past', () => {
   expect(stopStory(got('PUB', {}), String, 17, false).status).toMatchObject({
-    text: 'The run stopped at your breakpoint in line 17.',
+    text: 'The run stopped after the rule that reached your breakpoint in line 17.',
     link: undefined,
   })
   expect(stopStory(got('PUB', {}), String, undefined, true).status).toMatchObject({

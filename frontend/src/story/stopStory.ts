@@ -22,7 +22,7 @@ export function stopStory(call: RuleCall, name: Name, line: number | undefined, 
       ? sentence(say`${nodeWords(node, name)} got ${what} from ${nodeWords(sender, name)}`)
       : [callText(call, name)]
   const text = line
-    ? `The run stopped at your breakpoint in line ${line}.`
+    ? `The run stopped after the rule that reached your breakpoint in line ${line}.`
     : `The run is paused after ${rule ? `the rule ${rule.function}` : 'this event'}.`
   const link = canReturn ? ({ label: 'Back to now' } as const) : undefined
   // The Code view announces the event, so the story has no key of its own.

@@ -1,4 +1,4 @@
-<!-- The checker's progress, and then its verdict goal by goal. `children` follow the goals, or stand alone before a check. -->
+<!-- The checker's progress, and then its verdict goal by goal. `children` stand alone before a check. -->
 <script lang="ts">
   import { onDestroy, type Snippet } from 'svelte'
   import Inline from '../../ui/Inline.svelte'
@@ -47,6 +47,7 @@
     {:else if problem}<ErrorMessage {problem} />
     {:else if result}
       {#if result.error}<p><Inline text={result.error} /></p>{/if}
+      {#if result.passed}{@render children?.()}{/if}
       <ul aria-label="Goals">
         {#each result.goals as { title, state, sentence, failure }, i (i)}
           <li>
@@ -66,7 +67,7 @@
           </li>
         {/each}
       </ul>
-      {@render children?.()}
+      {#if !result.passed}{@render children?.()}{/if}
       {#if result.passed && !isStale}
         <div class="buttons">
           <button

@@ -1,6 +1,6 @@
 /** Checks the draft in the sandbox. The page asks for each few cases, so cancelling is asking no more. */
 import { exerciseOf, solvedExercises } from '../../state/exercises.svelte'
-import { withoutExpectation } from '../../run/counterexample'
+import { isCounterexample, withoutExpectation } from '../../run/counterexample'
 import { run } from '../../run/run.svelte'
 import { session } from '../../run/session.svelte'
 import { sandbox } from '../../sandbox/sandbox.svelte'
@@ -42,7 +42,9 @@ class Checking {
       const starting = trial.code?.text
       if (trial.busy) await whenTrue(() => !trial.busy)
       if (trial.code?.text !== starting) return // newer code has overtaken this check
-      if (attempt !== this.attempts || !(await load(code)) || attempt !== this.attempts) return
+      if (attempt !== this.attempts) return
+      const isLoaded = await (exercise && this.exercise ? this.loadBeside(exercise, code) : load(code))
+      if (!isLoaded || attempt !== this.attempts) return
       let state = await sandbox.request<CheckState>(CHECK, post({ exercise: exercise?.task, ...search }))
       while (attempt === this.attempts && !state.report) {
         this.progress = state.progress
@@ -67,17 +69,37 @@ class Checking {
     this.busy = false
   }
 
-  runExercise({ task, from_s }: Exercise): Promise<void> {
-    return this.show({ scenario: { ...task.scenario, protocol: { params: task.params } }, from_s })
+  /** Opens the exercise's own network, shortly before its first publication. */
+  runExercise({ task, from_s }: Exercise, play = true, code = draft.code()): Promise<void> {
+    return this.show(
+      { scenario: { ...task.scenario, protocol: { params: task.params } }, from_s },
+      play,
+      code,
+    )
   }
 
   /** Runs a scenario, such as a counterexample, with the code as it is now. */
-  async show({ scenario, from_s }: Pick<FailingRun, 'scenario' | 'from_s'>): Promise<void> {
-    await trial.play(draft.code(), ({ name }) => ({
+  async show(
+    { scenario, from_s }: Pick<FailingRun, 'scenario' | 'from_s'>,
+    play = true,
+    code = draft.code(),
+  ): Promise<void> {
+    await trial.play(code, ({ name }) => ({
       scenario: { ...scenario, protocol: { ...(scenario.protocol as object), name } },
       from_s,
-      play: true,
+      play,
     }))
+  }
+
+  /** The verdict is about this code on the exercise's network, so the stage must show both. false: the code is refused. */
+  private async loadBeside(exercise: Exercise, code: ChangedCode): Promise<boolean> {
+    const { scenario } = run
+    // A run that has just been opened has no scenario yet.
+    const isElsewhere =
+      scenario && (isCounterexample(scenario) || scenario.name !== exercise.task.scenario.name)
+    if (run.edited && sandbox.code?.text === code.text && !isElsewhere) return load(code)
+    await this.runExercise(exercise, false, code)
+    return trial.holds(code)
   }
 }
 
