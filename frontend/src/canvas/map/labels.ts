@@ -272,7 +272,6 @@ function write(
     ctx.font = font
     // The ascent is measured from the current baseline, which another painter may have changed.
     ctx.textBaseline = 'alphabetic'
-    ctx.textBaseline = 'alphabetic'
     const size = ctx.measureText(text)
     const ascent = Math.ceil(size.actualBoundingBoxAscent) + HALO
     const width = Math.ceil(size.width) + 2 * HALO
