@@ -150,8 +150,8 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
             case Link():
                 first, present_s = track.shared.first_command, session.main.present.now
                 viewer.send(Linked(fragment=link_to_current_moment(session.run, first, present_s)))
-            case Look():
-                session.hall.look(viewer, message)
+            case Look(box=box, pane=pane, selected=selected, lesson=lesson):
+                session.hall.look(viewer, box, pane=pane, selected=selected, lesson=lesson)
             case Follow(value=follows):
                 session.hall.follow(viewer, follows)
             case Lead(session=other):

@@ -5,12 +5,13 @@ None of it is part of the document, and only the way to the next run is written 
 
 import secrets
 from collections import Counter
+from typing import Any
 from weakref import WeakKeyDictionary
 
 from pydantic import BaseModel
 
 from backend.live.broadcast import Broadcast
-from backend.live.messages import Ask, Led, Look, Looked, Pointed, Poll, Polled, Tally, Vote
+from backend.live.messages import Ask, Led, Looked, Pointed, Poll, Polled, Tally, Vote
 from backend.live.viewer import Viewer
 from engine.core.errors import ScenarioError
 
@@ -49,9 +50,9 @@ class Hall:
         """Show everybody else where the presenter points."""
         self._send(None, Pointed(x=x, y=y), "pointed", but=presenter)
 
-    def look(self, presenter: Viewer, look: Look) -> None:
-        """Tell the viewers what the presenter sees, also those who come later."""
-        self._looked = Looked(box=look.box, pane=look.pane, selected=look.selected, lesson=look.lesson)
+    def look(self, presenter: Viewer, box: list[float] | None, **view: Any) -> None:
+        """Tell the viewers what the presenter sees, also those who come later. `view`: further fields of `Looked`."""
+        self._looked = Looked(box=box, **view)
         self._send(None, self._looked, "looked", but=presenter)
 
     def follow(self, watcher: Viewer, follows: bool) -> None:

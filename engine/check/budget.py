@@ -33,6 +33,11 @@ def window(case: Case, deliver_s: float) -> tuple[float, float]:
     return times[0], times[-1] + deliver_s
 
 
+def messages(case: Case, protocol: Mapping[str, Any], deliver_s: float) -> int:
+    """The number of transmissions in `cost`."""
+    return cost(case, protocol, deliver_s).sent
+
+
 def cost(case: Case, protocol: Mapping[str, Any], deliver_s: float) -> Cost:
     """The transmissions in the window of a case that is known to end."""
     begin, end = window(case, deliver_s)

@@ -42,7 +42,7 @@ LISTENERS: list[Callable[[PluginError], None]] = []
 """Each is told of every mistake in a run, whoever plays it."""
 
 
-def while_loading(error: BaseException, path: str, text: str) -> PluginError:
+def while_loading(error: BaseException, path: str, text: str = "") -> PluginError:
     """For an exception from running the file `path`, which has this text."""
     at = _innermost(error, {path})
     line = error.lineno if isinstance(error, SyntaxError) and error.filename == path else at and at.tb_lineno

@@ -158,3 +158,17 @@ def test_the_records_of_a_testbed_begin_with_their_released_fields():
     for record, fields in ((Briefing, briefing), (Report, "rows records sent entries counters")):
         required = [name for name in record._fields if name not in record._field_defaults]
         assert required == fields.split()
+
+
+@pytest.mark.parametrize(
+    ("name", "arguments"),
+    [
+        ("backend.live.hall:Hall.look", "self presenter box"),
+        ("engine.check.budget:messages", "case protocol deliver_s"),
+        ("engine.plugins.blame:while_loading", "error path"),
+        ("engine.run.code.tables:tables", "simulation v changes"),
+    ],
+)
+def test_helpers_take_their_released_arguments(name, arguments):
+    bound = inspect.signature(pkgutil.resolve_name(name)).bind(*arguments.split())
+    assert list(bound.arguments) == arguments.split()

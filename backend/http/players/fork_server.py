@@ -27,7 +27,7 @@ def start() -> None:
         forkserver.ensure_running()
 
 
-def start_player(lifeline: Any, *arguments: Any) -> BaseProcess:
+def start_player(*arguments: Any, lifeline: Any = None) -> BaseProcess:
     """Start a process that calls `player.main` with these arguments. `lifeline`: see `backend.lifeline`."""
     start()
     if sys.platform == "linux":
@@ -40,7 +40,8 @@ def start_player(lifeline: Any, *arguments: Any) -> BaseProcess:
 
 
 def _play(lifeline: Any, *arguments: Any) -> None:
-    end_with_parent(lifeline)
+    if lifeline is not None:
+        end_with_parent(lifeline)
     # Ctrl-C is for the server, which then stops this process. It may come while the program loads.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     if sys.platform == "win32":

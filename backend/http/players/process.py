@@ -64,7 +64,9 @@ class PlayerProcess:
         here, there = socket.socketpair()
         watched, self._lifeline = multiprocessing.Pipe(duplex=False)
         with there, watched:
-            self._process = await asyncio.to_thread(start_player, watched, there, self.settings, host, server)
+            self._process = await asyncio.to_thread(
+                start_player, there, self.settings, host, server, lifeline=watched
+            )
         self._pipe = await Pipe.on(here)
         self.pid, self._heard_at = self._process.pid, self.clock()
         self.task = asyncio.create_task(self._follow(), name=f"player {self.pid}")

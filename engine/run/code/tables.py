@@ -24,7 +24,9 @@ MEANINGFUL = {"slot", "channel", "pos", "near"}
 """Along these axes, each row is about something that exists, so its initial values are information too."""
 
 
-def tables(simulation: Simulation, v: int, changes: Sequence[Change], files: Files) -> list[dict[str, Any]]:
+def tables(
+    simulation: Simulation, v: int, changes: Sequence[Change], files: Files | None = None
+) -> list[dict[str, Any]]:
     """The declared tables of node v as plain data: those with a change first, then the layers from the top down."""
     found = []
     for layer in reversed(simulation.spec.layers):
@@ -36,7 +38,7 @@ def tables(simulation: Simulation, v: int, changes: Sequence[Change], files: Fil
             table = _table(simulation, v, layer.key, axes, group, own)
             is_studied = layer is simulation.spec.layers[-1] or is_foreign(layer.state)
             if table["rows"] or (table["has_unused"] and is_studied):
-                found.append({"title": layer.title, "files": files.of_layer(layer), **table})
+                found.append({"title": layer.title, "files": files.of_layer(layer) if files else [], **table})
     return changed_first(found)
 
 
