@@ -70,6 +70,9 @@ test('drag back, continue from there, and return', { tag: '@firefox' }, async ({
   await pointAt(now.t)
   await page.mouse.down()
   await pointAt(now.t - 5)
+  // The scale grows with the drawn time, which may lag. It is final once a moment of the past has been painted.
+  await until(page, () => window.ringcast.present !== null)
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
   await pointAt(before - 1)
   await page.mouse.up()
   await looksBack(page, before - 1.5, before - 0.5)
