@@ -3,10 +3,18 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { contactsOf, FLAG } from '../../run/model'
 import { FakeBrowser } from '../browserFixture'
 import { OverlayView } from '../overlay'
+import { SvgContext } from '../svg'
+import { readTheme } from '../theme'
+import type { Point } from '../types'
 import { apart } from './curve'
 import { lapOf } from './drawing'
+import { withFailed } from './failedSeats'
+import { Figure } from './figure'
+import { paintGround } from './painter'
+import { ringOf } from './positions'
 import { RING } from './ring'
-import { example, failNode, place, type Example } from './ringFixture'
+import { example, failNode, place, sceneOf, type Example } from './ringFixture'
+import { paintRoute } from './traffic'
 
 let browser: FakeBrowser
 beforeEach(() => {
@@ -89,7 +97,14 @@ it.each(cases)(
         })
         let anyInside = false
         figure.seats.forEach((seat, at) => {
-          if (!seat || !(state.flags[seat.node]! & FLAG.alive)) return
+          if (!seat) return
+          if (!(state.flags[seat.node]! & FLAG.alive)) {
+            const ring = lapOf(figure.drawing.laps, at)
+            return check(
+              !ring || made.walk[at - ring.start] === seat.node,
+              `${seat.node} never held its position`,
+            )
+          }
           const own = [...contactsOf(state, seat.node)]
           const [lap, home] = [
             lapOf(figure.drawing.laps, at),
@@ -128,6 +143,67 @@ it.each(cases)(
       }
   },
 )
+
+it('does not put a failed node into the gap that a running node has left', () => {
+  const theme = readTheme(null)
+  for (const n of [6, 9])
+    for (let failed = 0; failed < n; failed++)
+      for (let moved = 0; moved < n; moved++)
+        for (const claim of [[], [0], [1]]) {
+          const made = example(n)
+          const { world, state, walk } = made
+          failNode(made, failed)
+          place(
+            state,
+            world.ids.map((_, v) => (v === moved && v !== failed ? claim : [...contactsOf(state, v)])),
+          )
+          const owner = withFailed(sceneOf(made, 700, 640, theme), ringOf(state, 0))
+          expect([...owner.keys()].filter((p) => owner[p] === failed && walk[p] !== failed)).toEqual([])
+        }
+})
+
+it.each(Object.keys(CLAIMS))('paints each link in the colour of its kind if the nodes claim %s', (claims) => {
+  for (const orphans of [[], [1, 4], [2, 3, 5]]) {
+    const made = example(9)
+    const { world, state } = made
+    for (const v of orphans) state.parent[v] = -1
+    place(
+      state,
+      world.ids.map((_, v) => CLAIMS[claims]!([...contactsOf(state, v)], v)),
+    )
+    const theme = readTheme(null)
+    const color = { ...theme.color, tree: 'tree', ink: 'tree', chord: 'shortcut' }
+    const figure = new Figure(RING, sceneOf(made, 700, 640, { ...theme, color }))
+    const svg = new SvgContext(700, 640)
+    const ctx = svg as unknown as CanvasRenderingContext2D
+    const painted: { start: Point; end: Point; ink: unknown }[] = []
+    let [start, path]: [Point, { start: Point; end: Point }[]] = [{ x: 0, y: 0 }, []]
+    ctx.beginPath = () => void (path = [])
+    ctx.moveTo = (x, y) => void (start = { x, y })
+    ctx.quadraticCurveTo = (_x, _y, x, y) => void path.push({ start, end: { x, y } })
+    ctx.stroke = () => void painted.push(...path.map((line) => ({ ...line, ink: ctx.strokeStyle })))
+    paintGround(ctx, figure)
+    const lines = [...figure.links, ...figure.loose]
+    // A publication is halfway along each line.
+    const ways = lines.map((line) => ({
+      ...figure.drawn(line),
+      u: 0.5,
+      seats: [line.from, line.to] as const,
+    }))
+    paintRoute(ctx, figure, { ways, steps: [] })
+    expect(new Set(lines.map(({ link }) => link)).size).toBe(world.m)
+    for (const { link, curve } of ways) {
+      const [a, b] = [world.from[link]!, world.to[link]!]
+      const inks = painted
+        .filter(
+          (line) => apart(line.start, curve.a) + apart(line.end, curve.b) < 0.01 && line.ink !== color.pub,
+        )
+        .map(({ ink }) => ink)
+      const kind = state.parent[a] === b || state.parent[b] === a ? 'tree' : 'shortcut'
+      expect(new Set(inks), `${a}–${b}`).toEqual(new Set([kind]))
+    }
+  }
+})
 
 it('draws the working links between the nodes of a partition that stands inside the circle', () => {
   const made = example(17)

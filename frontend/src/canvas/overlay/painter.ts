@@ -51,7 +51,8 @@ export function paintLive(
     for (const line of byMiddle.values())
       paintBand(ctx, figure.scene, line, k === link, figure.marks.namedRadius)
   }
-  const word = figure.drawing.shortcutWord
+  // The word was placed without regard to loose links, so it could seem to name one of them.
+  const word = figure.loose.length ? undefined : figure.drawing.shortcutWord
   if (word && isClear(word, [...route.ways.map(({ curve }) => curve), ...route.steps]))
     paintShortcutWord(ctx, figure.scene.theme, word)
   paintRoute(ctx, figure, route)

@@ -16,6 +16,7 @@ import {
   type Seat,
   type SeatLink,
 } from './drawing'
+import { withFailed } from './failedSeats'
 import { describeInside, gapInside, placeInside } from './inside'
 import { markSize, scaleOf } from './nodes'
 import { chordOf, ringOf, shortcuts, sizeOf, stepBetween } from './positions'
@@ -43,7 +44,7 @@ function draw(scene: Scene): Drawing {
     const alone = several && ring.members === 1 && (i > 0 || !guests.length)
     const owner = alone
       ? Int32Array.of(scene.nodes.find((v) => state.part[v] === ring.part)!)
-      : withFailed(scene, ring.owner)
+      : withFailed(scene, ring)
     const g = circleIn(scene, cells[i]!, owner.length, several, alone)
     const start = seats.length
     owner.forEach((node, p) => seats.push(node < 0 ? undefined : { node, ...g.at(p) }))
@@ -159,24 +160,13 @@ function linksOf(
   }
   const is = ({ link }: SeatLink, kind: number): boolean => link >= 0 && linkKind(world, state, link) === kind
   const steps = Array.from(owner, (_, p) => between(p, (p + 1) % length)).filter(
-    (step) => step.link >= 0 && !is(step, LinkKind.away),
+    (step) => step.link >= 0 && !is(step, LinkKind.away) && !is(step, LinkKind.excluded),
   )
   const all = shortcuts(world, state, ring)
     .map(([p, q]) => between(p, q))
     .filter((chord) => is(chord, LinkKind.shortcut))
   const every = length > ALL_CHORDS ? Math.ceil(all.length / SAMPLE) : 1
   return { steps, all, chords: all.filter((_, i) => i % every === 0) }
-}
-
-/** A failed node has no positions. Until the ring is renumbered, it is shown in the gaps between its neighbours. */
-function withFailed({ world, state }: Scene, owner: Int32Array): Int32Array {
-  const failed = [...world.ids.keys()].filter((v) => !isAlive(state, v) && !world.removed?.has(v))
-  return owner.map((node, p) => {
-    if (node >= 0) return node
-    const sides = [owner.at(p - 1)!, owner[(p + 1) % owner.length]!]
-    if (sides.includes(-1)) return -1
-    return failed.find((v) => sides.every((side) => linkBetween(world, v, side) >= 0)) ?? -1
-  })
 }
 
 /** Positions that lie close together share one label: "160, 162". */

@@ -1,10 +1,10 @@
 /** Paints what lies below the nodes of one virtual ring: its shortcuts, its circle and its numbers. */
 import { FLAG } from '../../run/model'
 import type { Box } from '../../util/box'
-import { hasFailed } from '../failures'
 import { emWidth, waits, type MarkSize } from '../named'
 import { stroke, strokeCurves } from '../pen'
 import { boxAround } from '../room'
+import { LinkKind, linkKind } from '../tree'
 import { FEW_POSITIONS, type Circle } from './circle'
 import { trace } from './curve'
 import type { Label, Scene, SeatLink } from './drawing'
@@ -93,14 +93,20 @@ function paintCircle(ctx: CanvasRenderingContext2D, scene: Scene, { g, steps }: 
   traceArcs(ctx, g, (p) => !linked.has(p))
   stroke(ctx, color['line-2'], 1.6, [2, 4])
   ctx.lineCap = 'round'
-  const working = new Set(steps.filter(({ link }) => !hasFailed(scene, link)).map(({ from }) => from))
-  // Messages follow the curves of the steps, which differ visibly from arcs only on a small ring.
-  if (g.length > FEW_POSITIONS) traceArcs(ctx, g, (p) => working.has(p))
-  else {
-    ctx.beginPath()
-    for (const from of working) trace(ctx, g.step(from))
+  const paintSteps = (kind: number, ink: string, width: number): void => {
+    const ofKind = steps.filter(({ link }) => linkKind(scene.world, scene.state, link) === kind)
+    const starts = new Set(ofKind.map(({ from }) => from))
+    // Messages follow the curves of the steps, which differ visibly from arcs only on a small ring.
+    if (g.length > FEW_POSITIONS) traceArcs(ctx, g, (p) => starts.has(p))
+    else {
+      ctx.beginPath()
+      for (const from of starts) trace(ctx, g.step(from))
+    }
+    stroke(ctx, ink, width)
   }
-  stroke(ctx, color.tree, ringLine(scene))
+  // While the ring heals, the link between successive positions may no longer be in the tree.
+  paintSteps(LinkKind.shortcut, color.chord, thinLine(scene))
+  paintSteps(LinkKind.tree, color.tree, ringLine(scene))
 }
 
 /** The numbers around a ring, and its title. */

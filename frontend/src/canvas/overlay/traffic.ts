@@ -5,6 +5,7 @@ import { intactHops, linkBetween, type DrawnLink } from '../failures'
 import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
 import { drawnAt, shareOf, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { stroke, strokeCurves } from '../pen'
+import { LinkKind, linkKind } from '../tree'
 import { along, apart, trace, type Curve } from './curve'
 import { seatAfter, type Drawing, type Overlay, type Scene, type SeatLink } from './drawing'
 import { scaleOf, thinLine } from './nodes'
@@ -154,13 +155,13 @@ export function paintRoute(ctx: CanvasRenderingContext2D, picture: Picture, { wa
   const unlined = ways.filter(
     ({ u, seats: [p, q] }) => u < 1 && seatAfter(laps, p) !== q && seatAfter(laps, q) !== p,
   )
+  const isTreeLink = ({ link }: Way): boolean =>
+    picture.ends === 'positions' && link >= 0 && linkKind(scene.world, scene.state, link) === LinkKind.tree
   if (picture.ends !== 'neighbours')
-    strokeCurves(
-      ctx,
-      unlined.map(({ curve }) => curve),
-      color.chord,
-      thinLine(scene),
-    )
+    for (const inTree of [false, true]) {
+      const curves = unlined.filter((way) => isTreeLink(way) === inTree).map(({ curve }) => curve)
+      strokeCurves(ctx, curves, inTree ? color.ink : color.chord, thinLine(scene))
+    }
   ctx.beginPath()
   for (const way of ways) trace(ctx, way.curve, way.u < 1 ? headOf(picture, way) : 1)
   stroke(ctx, color.pub, width)
