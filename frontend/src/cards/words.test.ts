@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { example, place } from '../canvas/overlay/ringFixture'
 import { createCurves, createFlights, createState, FLAG, LINK, pushFlight } from '../run/model'
 import type { ScenarioEvent } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
@@ -61,7 +62,12 @@ describe('the words about a node', () => {
     state.flags[2]! |= FLAG.root
     expect(nodeWords(1, shown).note).toBe('considers itself the root, positions 0 and 16')
     expect(nodeWords(2, shown).note).toBe('considers itself the root')
-    expect(nodeHeadline(2, shown).sentence).toBe('It has 2 neighbours. It considers itself the root.')
+    expect(nodeWords(2, shown).sentence).toBe(
+      'It forwards, and has 2 neighbours. Node b also claims to be the root. It has no position yet.',
+    )
+    expect(nodeHeadline(2, shown).sentence).toBe(
+      'It has 2 neighbours. It considers itself the root. Node b also claims to be the root.',
+    )
   })
 
   it('list each position once and in order, and name a node of its component that claims one too', () => {
@@ -74,6 +80,18 @@ describe('the words about a node', () => {
     })
     state.part[2] = 2
     expect(nodeWords(1, shown).sentence).toBe('It forwards, and has 2 neighbours.')
+  })
+
+  it.each([
+    [[[0], [0], [0], [1], [2]], 'Nodes 1 and 2 also claim position 0.'],
+    [[[0, 2], [0], [1], [2], [3]], 'Nodes 1 and 3 also claim some of its positions.'],
+    [[[0], [0], [0], [0], [0]], '4 other nodes also claim position 0.'],
+    [[[], [0], [0], [1], [2]], 'It has no position yet.'],
+  ])('name or count all rivals if the nodes claim %j', (positions, expected) => {
+    const [shown, { world, state }] = [triangle(), example(5)]
+    place(state, positions)
+    Object.assign(shown.model, { world, state })
+    expect(nodeWords(0, shown).sentence.split('. ').slice(1)).toEqual([expected])
   })
 
   it('do not say that a client forwards, or a node of a protocol without publications', () => {

@@ -87,16 +87,37 @@ function rootOf(v: number, { model }: Described): string {
   return drawnRoots(model).has(v) ? 'the root' : SELF_APPOINTED
 }
 
-/** A further sentence, with its leading space, if another node of the same component claims a position of v. */
-function rivalText(v: number, shown: Described): string {
-  const { world, state } = shown.model
+/** The other nodes of v's component that make a certain claim. */
+function rivalsOf(v: number, { model }: Described, claims: (w: number) => boolean): number[] {
+  const { part } = model.state
+  return [...part.keys()].filter((w) => w !== v && part[w] === part[v] && claims(w))
+}
+
+/** A further sentence, with its leading space, that names or counts the rivals; empty if there are none. */
+function claimText(rivals: number[], claim: string, shown: Described): string {
+  if (rivals.length > MOST_LISTED) return ` ${count(rivals.length)} other nodes also claim ${claim}.`
+  if (!rivals.length) return ''
+  const names = andList(rivals.map((w) => nameOf(shown, w)))
+  return rivals.length > 1 ? ` Nodes ${names} also claim ${claim}.` : ` Node ${names} also claims ${claim}.`
+}
+
+/** A further sentence that explains why a node that considers itself the root is not drawn as the root. */
+function rootText(v: number, shown: Described): string {
+  if (rootOf(v, shown) !== SELF_APPOINTED) return ''
+  const rivals = rivalsOf(v, shown, (w) => hasFlag(shown.model, w, FLAG.root))
+  return claimText(rivals, 'to be the root', shown)
+}
+
+/** A further sentence if v has no position on the ring, or if other nodes claim its positions. */
+function positionText(v: number, shown: Described): string {
+  if (!builds(shown, 'ring')) return ''
   const own = positionsOf(v, shown)
-  for (let w = 0; own.length && w < world.n; w++) {
-    if (w === v || state.part[w] !== state.part[v]) continue
-    const shared = contactsOf(state, w).find((p) => own.includes(p))
-    if (shared !== undefined) return ` Node ${nameOf(shown, w)} also claims position ${shared}.`
-  }
-  return ''
+  if (!own.length) return ' It has no position yet.'
+  const sharedWith = (w: number): number[] =>
+    [...contactsOf(shown.model.state, w)].filter((p) => own.includes(p))
+  const rivals = rivalsOf(v, shown, (w) => sharedWith(w).length > 0)
+  const shared = [...new Set(rivals.flatMap(sharedWith))]
+  return claimText(rivals, shared.length > 1 ? 'some of its positions' : `position ${shared[0]}`, shown)
 }
 
 function placeOf(v: number, shown: Described): string {
@@ -139,7 +160,7 @@ export function nodeWords(v: number, shown: Described): Words {
   const neighbours = neighboursText(v, shown)
   const isAlone = neighbours === 'no neighbours'
   const does = activity && !(isAlone && activity === 'forwards') ? `${activity}, and ` : ''
-  return { note, sentence: `It ${does}has ${neighbours}.${rivalText(v, shown)}` }
+  return { note, sentence: `It ${does}has ${neighbours}.${rootText(v, shown)}${positionText(v, shown)}` }
 }
 
 /** The drawer's headline about a node, and the most important sentence about its state. */
@@ -159,7 +180,7 @@ export function nodeHeadline(v: number, shown: Described): { headline: string; s
   else if (hasFlag(shown.model, v, place & FLAG.anyWrong)) sentence = 'Some of its variables are wrong.'
   else if (hasFlag(shown.model, v, FLAG.anyWrong)) sentence = 'Some variables of its upper layers are wrong.'
   else if (kind && !headline.endsWith(kind)) sentence = `It is ${kind}.`
-  if (!kind && rootOf(v, shown) === SELF_APPOINTED) sentence += ` It ${SELF_APPOINTED}.`
+  if (!kind && rootOf(v, shown) === SELF_APPOINTED) sentence += ` It ${SELF_APPOINTED}.${rootText(v, shown)}`
   return { headline, sentence }
 }
 
