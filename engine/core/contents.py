@@ -85,7 +85,8 @@ class Given(Enum):
 
 def given_as(value: Any) -> Given | None:
     """None for any other value, also of a subclass, whose methods may be the protocol's own code."""
-    return vars(type(value)).get("_ringcast_given")
+    given: Given | None = vars(type(value)).get("_ringcast_given")
+    return given
 
 
 def is_node_object(value: Any) -> bool:
