@@ -30,7 +30,7 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await editor.getByRole('button', { name: 'Cancel' }).click()
   await expect(check).toBeHidden()
   await start.click()
-  await expect(check.getByRole('heading')).toHaveText('Not yet: 0 of 2 goals', { timeout: PYTHON_MS })
+  await expect(check.getByRole('heading')).toHaveText('Not yet: 1 goal fails', { timeout: PYTHON_MS })
   await expect(check.getByRole('listitem')).toHaveText([
     /exactly once\.\s+A subscriber does not get a publication within 1 s in a network of 3 nodes\./,
     /few messages\.\s+This is checked once the failed goal is met\./,
@@ -156,7 +156,7 @@ test('a declared draft is checked beside its run, and a reload keeps the protoco
     await live(page)
     await run.click()
     await start.click()
-    await expect(check).toContainText('Not yet: 0 of 2 goals', { timeout: PYTHON_MS })
+    await expect(check).toContainText('Not yet: 1 goal fails', { timeout: PYTHON_MS })
     await until(page, () => window.ringcast.live && window.ringcast.protocol === 'my-flood', PYTHON_MS)
   })
 
@@ -171,7 +171,7 @@ test('a declared draft is checked beside its run, and a reload keeps the protoco
     await expect(outdated).toBeVisible()
     await start.click()
     await expect(outdated).toBeHidden()
-    await expect(check).toContainText('Not yet: 0 of 2 goals', { timeout: PYTHON_MS })
+    await expect(check).toContainText('Not yet: 1 goal fails', { timeout: PYTHON_MS })
     await expect(printed).toContainText('b delivers')
   })
 

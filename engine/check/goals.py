@@ -15,6 +15,7 @@ from engine.scenario.share_link import decode
 DELIVERY, BUDGET, MEMORY, LEASES = "delivery", "budget", "memory", "leases"
 _WITHOUT_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
 _MOST_NAMED_FAULTS = 3
+_MUST_END = " This goal also requires that the network becomes quiet, even if no node subscribes."
 
 
 class FailingRun(BaseModel):
@@ -103,16 +104,17 @@ def wrong_delivery(found: Counterexample, broken: Promise, deliver_s: float) -> 
         parts.append(f"with {made:,} publications")
     if broken not in (Promise.QUIET, Promise.BURST):
         parts.append(f"after {TITLES[broken]}")
-    return f"{', '.join(parts)}."
+    return f"{', '.join(parts)}." + _MUST_END * (failure.kind is Kind.STORM)
 
 
 def messages_sent(cost: Cost, budget: int) -> str:
-    """The cost of the exercise's scenario. If it is too high, the sentence says which messages cause it."""
-    if cost.sent <= budget:
-        return f"They send {cost.sent:,} in this scenario, and {budget:,} are allowed."
+    """The cost of the exercise's scenario, and which messages are counted."""
     kinds = _listed([f"{count:,} {name}" for name, count in cost.by_name.most_common()], "and")
     detail = f" ({kinds})" if len(cost.by_name) > 1 and cost.by_name.total() == cost.sent else ""
-    return f"They send {cost.sent:,} in this scenario{detail}, but only {budget:,} are allowed."
+    return (
+        f"They send {cost.sent:,} in this scenario, {'and' if cost.sent <= budget else 'but only'} {budget:,} are allowed. "
+        f"All messages count from the first publication at {cost.begin:g} s until {cost.end:g} s{detail}."
+    )
 
 
 def memory_exceeded(found: Counterexample) -> str:

@@ -50,6 +50,7 @@ class Observed:
 
     stray: a sentence about the first value that was seen outside its domain.
     altered: the deliveries that were made on another channel, or with other content, than their publication.
+    sent: the number of messages, which measures the work of the simulation.
     """
 
     deliveries: list[Delivery] = field(default_factory=list)
@@ -57,6 +58,7 @@ class Observed:
     failure: Failure | None = None
     stray: str = ""
     altered: set[Delivery] = field(default_factory=set)
+    sent: int = 0
 
 
 class Interim(NamedTuple):
@@ -123,6 +125,7 @@ def play(
             v = sim.sent_by.index(max(sim.sent_by))
         node = run.network.ids[v] if v >= 0 else None
         seen.failure = Failure(kind, f"at {run.now:g} s {text}", run.now, round(run.now + 0.01, 2), node)
+    seen.sent = sum(sim.counts)
     if rows:
         seen.stray = grown_row(sim) or seen.stray
     return _with_verdicts(seen, run)

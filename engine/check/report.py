@@ -29,6 +29,10 @@ Outcome = Literal["passed", "failed", "over budget", "error", "timeout"]
 Stage = Literal["cases", "search", "budget", "memory", "shrinking"]
 LONGEST_TO_SHRINK = 1_000
 """A case with more events overflows a large memory on three nodes. Shrinking it would take minutes, and gain little."""
+MOST_TO_SHRINK_STORM = 60_000
+"""An exercise stops shrinking a message storm after so many messages, because each attempt may simulate another storm.
+A count, unlike a time limit, gives the same counterexample on every machine."""
+PARTLY_SHRUNK = " Simplifying this message storm was stopped early, so a smaller case may also fail."
 DECLARE_FIFO = (
     "In this run, a message overtakes another message on the same link. If the protocol is meant for links "
     "that keep the order, import Assumption and Promises from ringcast.declare, and declare that: "
@@ -220,6 +224,7 @@ def _note_failure(
     report: CheckReport, checker: Checker, tally: _Tally, found: Counterexample
 ) -> Generator[CheckProgress, None, None]:
     """Shrink a broken promise. The other goals stay unchecked, because code that does not deliver meets them easily."""
+    note = ""
     if isinstance(tally.last, exhaustive.Job):  # its counterexample is already minimal
         broken, report.failure = tally.last.promise, failing_run(found)
         report.failure.search = tally.last.family
@@ -229,13 +234,17 @@ def _note_failure(
         progress = tally.progress("shrinking")
         yield progress
         if tally.last is not None or len(found.case.events) <= LONGEST_TO_SHRINK:
+            is_limited, before = report.goals and found.failure.kind is Kind.STORM, checker.sent
             for smaller in checker.shrinking(found):
                 found = smaller
+                if is_limited and checker.sent - before > MOST_TO_SHRINK_STORM:
+                    note = PARTLY_SHRUNK
+                    break
                 yield progress
         suspect = tally.last.promise if tally.last else Promise.QUIET
         broken, report.failure = _broken(found, suspect), failing_run(found)
     report.promises = _promises(checker, tally, broken)
-    report.outcome, report.sentence = "failed", checker.explained(found).sentence()
+    report.outcome, report.sentence = "failed", checker.explained(found).sentence() + note
     if report.goals:
         sentence = goals.wrong_delivery(found, broken, checker.spec.promised.deliver_s)
         report.goals[0].fails(sentence, report.failure)

@@ -41,6 +41,7 @@ class Checker:
     With `times`, the protocol's own promises and judges do not count. With `trees`, no network has a cycle.
     With `times`, `stray` tells of the first row that has grown or, under corruption, the first value outside its domain.
     `excused` says whether a failure was ignored because the protocol declares no promises.
+    `sent` counts the messages of all cases that were examined.
     """
 
     def __init__(
@@ -68,6 +69,7 @@ class Checker:
             raise ScenarioError("promise", Promise.CORRUPTION, f"another promise, or {DEFINE_CORRUPT}", why)
         self.protocol: dict[str, Any] = {"name": name, **({"params": dict(params)} if params else {})}
         self.stray, self.short_cases, self.excused = "", 0, False
+        self.sent = 0
         self.passed: Counter[Promise] = Counter()
         self.deliveries: Counter[Promise] = Counter()
 
@@ -121,6 +123,7 @@ class Checker:
         """The gravest failure up to this time, without waiting for the network to settle and without the judges."""
         model = Model(case)
         seen = play(case.document(self.protocol, until_s), guarded=case.guarded, judged=False)
+        self.sent += seen.sent
         if seen.failure is not None:
             return seen.failure
         found = Findings(_without_judges(self.spec), {Promise.QUIET, *self.promises}, model, seen)
@@ -157,6 +160,7 @@ class Checker:
             rows=not self._is_judged,
             on_second=on_second,
         )
+        self.sent += seen.sent
         self.stray = self.stray or seen.stray
         if seen.failure is not None:
             return seen.failure, 0

@@ -8,6 +8,7 @@ import pytest
 
 from backend import lessons
 from backend.live.verdicts import MOST_IN_ALL
+from engine.check.search import Checker
 from engine.check.verdict import verdict
 from engine.core.errors import PluginError
 from engine.scenario.scenario import load_scenario
@@ -78,7 +79,11 @@ def test_the_task_is_the_same_as_for_declared_code(name):
     ("name", "sentence"),
     [
         (FLOOD, "A subscriber does not get a publication within 1 s in a network of 3 nodes."),
-        (ONCE, "The messages do not die down in a network of 3 nodes."),
+        (
+            ONCE,
+            "The messages do not die down in a network of 3 nodes. "
+            "This goal also requires that the network becomes quiet, even if no node subscribes.",
+        ),
     ],
 )
 def test_the_start_fails_the_first_goal_and_gets_no_tick(name, sentence):
@@ -188,12 +193,32 @@ def test_a_wrong_answer_fails_the_first_goal(title):
 
 
 @pytest.mark.slow
+def test_a_near_miss_gets_its_verdict_after_limited_work(monkeypatch):
+    """This answer fails only under about 20 simultaneous publications, so most attempts to shrink it cause a storm."""
+    shrinking = Checker.shrinking
+
+    def counted(checker, found):
+        before = checker.sent
+        for smaller in shrinking(checker, found):
+            assert 0 < checker.sent - before < 100_000
+            yield smaller
+
+    monkeypatch.setattr(Checker, "shrinking", counted)
+    report = judged(ONCE, plain(*remembering("[]", KNOWN, f"{NOTE}; self.seen = self.seen[-20:]")))
+    assert (report.outcome, states(report)) == ("failed", ["failed", "not checked", "not checked"])
+    assert report.goals[0].sentence.startswith(STORM)
+    assert report.sentence.endswith("stopped early, so a smaller case may also fail.")
+    assert verdict(load_scenario(report.failure.scenario)).fails
+
+
+@pytest.mark.slow
 def test_each_failed_goal_has_a_run_that_blames_only_wrong_code():
     report = judged(ONCE, plain(ONCE, NEW, "set()", "append", "add", SEND, TO_EACH), cases=1)
     assert (report.outcome, states(report)) == ("failed", ["passed", "failed", "failed"])
     # Three publications cross six links in both directions, and six nodes say hello in each of three seconds.
     assert [goal.sentence for goal in report.goals[1:]] == [
-        "They send 54 in this scenario (36 FLOOD and 18 HELLO), but only 40 are allowed.",
+        "They send 54 in this scenario, but only 40 are allowed. "
+        "All messages count from the first publication at 10 s until 13 s (36 FLOOD and 18 HELLO).",
         "After 4,097 publications, a node holds more than 4,096 entries, most of them in self.seen.",
     ]
     scenarios = [load_scenario(goal.failure.scenario) for goal in report.goals[1:]]

@@ -324,7 +324,7 @@ WRONG = {
         "does not get", RULE, "solution", "not (cur in (ep, p) or in_open(p, cur, ep, length))", "p != cur",
     ),
     "drops duplicates when they arrive": (
-        "one publication has been sent", RULE, "start",
+        "messages multiply", RULE, "start",
         "import NONE, Publish",
         "import NONE, Annotated, Layer, NamedTuple, Publish, Table\nfrom dataclasses import replace",
         "def on_publish", 'class Seen(NamedTuple):\n    got: Annotated[Table[int], "256"]\n\ndef on_publish',
@@ -444,7 +444,7 @@ WRONG = {
 
 GOAL_OF = {OVER: "budget", STALE: "leases", "not leases": "leases"}
 LONG_TO_SHRINK = "drops duplicates when they arrive"
-"""Its message storm takes minutes to shrink. Other wrong answers cause storms on smaller networks."""
+"""Its message storm takes long to simulate, and is only partly shrunk. Other wrong answers cause storms on smaller networks."""
 
 
 @pytest.mark.slow

@@ -7,11 +7,14 @@ const report = (parts: object): CheckReport =>
 const goals = (...states: string[]): object[] => states.map((state) => ({ state, title: '', sentence: '' }))
 
 test.each([
-  ['over budget', goals('passed', 'failed', 'not checked'), 'Not yet: 1 of 3 goals', ''],
-  ['error', goals('not checked', 'failed'), 'Not yet: 0 of 2 goals', ''],
+  ['over budget', goals('passed', 'failed', 'passed'), 'Not yet: 2 of 3 goals', ''],
+  ['failed', goals('failed', 'not checked', 'not checked'), 'Not yet: 1 goal fails', ''],
+  ['failed', goals('failed', 'failed', 'not checked'), 'Not yet: 2 goals fail', ''],
+  ['timeout', goals('not checked'), 'The check did not finish', ''],
+  ['error', goals('not checked', 'failed'), 'Not yet: 1 goal fails', ''],
   ['error', goals('not checked'), 'The code cannot be checked', 'Why.'],
   ['passed', goals('passed'), 'Solved', ''],
-])('the headline of an exercise counts only passed goals: %s', (outcome, given, headline, error) => {
+])('the headline of an exercise counts only checked goals: %s', (outcome, given, headline, error) => {
   expect(readResult(report({ exercise: 'x', outcome, goals: given }))).toMatchObject({ headline, error })
 })
 

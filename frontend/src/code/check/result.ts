@@ -17,12 +17,19 @@ export interface CheckResult {
 
 const text = (value: string): string => value.slice(0, LONGEST)
 
-function headline({ outcome, exercise, exhaustive, searches, goals }: CheckReport): string {
+/** A score would count the goals that were not checked as if they had failed. */
+function notYet(goals: Goal[]): string {
   const passed = goals.filter(({ state }) => state === 'passed').length
+  const failed = goals.filter(({ state }) => state === 'failed').length
+  if (passed + failed === goals.length) return `Not yet: ${passed} of ${plural(goals.length, 'goal')}`
+  if (!failed) return 'The check did not finish'
+  return `Not yet: ${plural(failed, 'goal')} ${failed === 1 ? 'fails' : 'fail'}`
+}
+
+function headline({ outcome, exercise, exhaustive, searches, goals }: CheckReport): string {
   if (outcome === 'error' && !goals.some(({ state }) => state === 'failed'))
     return 'The code cannot be checked'
-  if (exercise)
-    return outcome === 'passed' ? 'Solved' : `Not yet: ${passed} of ${plural(goals.length, 'goal')}`
+  if (exercise) return outcome === 'passed' ? 'Solved' : notYet(goals)
   if (outcome !== 'passed') return 'A promise is broken'
   if (!exhaustive) return 'No case fails'
   const isComplete = searches.every(({ state }) => state === 'complete')
