@@ -444,7 +444,7 @@ WRONG = {
 
 GOAL_OF = {OVER: "budget", STALE: "leases", "not leases": "leases"}
 LONG_TO_SHRINK = "drops duplicates when they arrive"
-"""Its message storm takes long to simulate, and is only partly shrunk. Other wrong answers cause storms on smaller networks."""
+"""Its message storm takes long to simulate. Other wrong answers cause storms on smaller networks."""
 
 
 @pytest.mark.slow
