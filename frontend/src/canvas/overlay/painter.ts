@@ -60,7 +60,7 @@ export function paintLive(
   const failed = figure.failed.map((way) => figure.drawn(way))
   paintFailureSigns(ctx, figure.scene, failed, figure.sign, focus)
   for (const v of new Set([hoveredNode, ...pointed, node]))
-    paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4)
+    paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4, v === publisher)
   return { hops, taken }
 }
 
@@ -70,7 +70,13 @@ function middleOf({ curve }: DrawnLink): string {
 }
 
 /** Rings around the seats of a node, and what is written there. On a crowded ring, pale lines connect the seats. */
-function paintOutlines(ctx: CanvasRenderingContext2D, figure: Figure, node: number, width: number): void {
+function paintOutlines(
+  ctx: CanvasRenderingContext2D,
+  figure: Figure,
+  node: number,
+  width: number,
+  publishes: boolean,
+): void {
   const { drawing, marks, scene } = figure
   const own = figure.seatsOf(node)
   const seats = own.map((at) => figure.seats[at]!)
@@ -99,7 +105,9 @@ function paintOutlines(ctx: CanvasRenderingContext2D, figure: Figure, node: numb
   ctx.font = `700 ${12 * scale}px ${sans}`
   const widthOf = (text: string): number => ctx.measureText(text).width
   const name = scene.world.names[node] ?? ''
-  const labels = (scene.numbered && !isAside && drawing.labels?.(own, widthOf)) || [marks.beside(first, name)]
+  // The publisher's caption begins with its name.
+  const names = publishes ? [] : [marks.beside(first, name)]
+  const labels = (scene.numbered && !isAside && drawing.labels?.(own, widthOf)) || names
   const wanted = labels.map((label) => ({ ...label, otherY: label.y, width: widthOf(label.text) }))
   for (const label of apart(wanted, 15 * scale)) writeLabel(ctx, scene, label)
 }
