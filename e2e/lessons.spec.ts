@@ -61,6 +61,9 @@ test.describe('lessons', () => {
       await judged.getByRole('button', { name: 'Show a solution' }).click()
       await expect(judged).toHaveAttribute('data-state', 'solved', { timeout: 90_000 })
       await expect(judged).toContainText(`That is one solution: ${challenge?.best.text}`)
+      if (!challenge?.reorders)
+        for (const text of steps.at(-1)!.after)
+          await expect(judged).toContainText(text.replace(/\*\*|`/g, ''))
     })
 
   test('a student solves a challenge, and shares the result', async ({ page, context }) => {
@@ -75,7 +78,7 @@ test.describe('lessons', () => {
 
     await goToStep(panel, 4)
     const challenge = panel.getByTestId('challenge')
-    await expect(challenge).toContainText('The score to beat: 7 transmissions')
+    await expect(challenge).toContainText('The reference score: 7 transmissions')
     await expect(page.getByText('8 transmissions', { exact: true }), 'the count of step 3').toHaveCount(0)
     await challenge.getByRole('button', { name: 'Run it' }).click()
     await speed(page, 1)

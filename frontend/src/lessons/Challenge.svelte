@@ -17,6 +17,7 @@
   import CheckerSearch from './CheckerSearch.svelte'
   import Inline from '../ui/Inline.svelte'
   import type { OpenLesson } from './lesson.svelte.js'
+  import Prose from './Prose.svelte'
 
   let { lesson, challenge }: { lesson: OpenLesson; challenge: Challenge } = $props()
 
@@ -108,7 +109,7 @@
 <div class="challenge" bind:this={box} data-testid="challenge" data-state={result?.state ?? 'open'}>
   <p>
     {#if lesson.toBeat}To beat: <b>{toBeat.text}</b>, as shared with you.
-    {:else}The score to beat: <b>{toBeat.text}</b>.{/if}
+    {:else}The reference score: <b>{toBeat.text}</b>.{/if}
     {#if own}Your best: <b>{own.text}</b>.{/if}
   </p>
   <div role="status">
@@ -127,7 +128,8 @@
     {:else if shown}<p class="mute">This is one solution.</p>
     {/if}
   </div>
-  {#if isSolved && challenge.reorders}<CheckerSearch {name} conclusion={lesson.step.after} />{/if}
+  {#if isSolved && challenge.reorders}<CheckerSearch {name} conclusion={lesson.step.after} />
+  {:else if isSolved}<Prose paragraphs={lesson.step.after} />{/if}
   <div class="buttons">
     {#if !hasEnded && !run.state?.playing}<button
         class="solid"

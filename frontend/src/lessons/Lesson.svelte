@@ -60,12 +60,12 @@
   })
 </script>
 
-<!-- The text after a challenge that reorders messages is about the checker's result, and is shown with that result. -->
+<!-- The text after a challenge would give the solution away, so the challenge shows it once it is solved. -->
 <Step
   {step}
   number={at + 1}
   over={phase === 'after'}
-  after={lesson.isChallenge && challenge?.reorders ? [] : step.after}
+  after={lesson.isChallenge ? [] : step.after}
   choice={lesson.choices[at]}
   onchoose={phase === 'before' ? (option) => (lesson.choices[at] = option) : null}
   {poll}

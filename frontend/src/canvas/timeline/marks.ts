@@ -22,7 +22,7 @@ export interface Cluster {
 const MANY: Record<Mark['effect'], string> = {
   fault: 'faults',
   repair: 'repairs',
-  change: 'changes',
+  change: 'events',
   none: 'publications',
 }
 

@@ -226,14 +226,14 @@ describe('marks', () => {
   it('with one symbol close together are one cluster, others stand alone', () => {
     const made = cluster([mark(1), mark(1.1), mark(1.15, 'fault'), mark(2), mark(30)], toX, 200)
     expect(made.map((c) => c.marks.length)).toEqual([3, 1])
-    expect(made.map(labelOf)).toEqual(['3 changes', 'at 1.15'])
+    expect(made.map(labelOf)).toEqual(['3 events', 'at 1.15'])
   })
 
   it('count their commands, and name them if they are alike', () => {
     const subscribe = { ...mark(1), many: 'nodes subscribe' }
     const labels = (other: Mark) => cluster([{ ...subscribe, size: 2 }, other], toX, 200).map(labelOf)
     expect(labels(subscribe)).toEqual(['3 nodes subscribe'])
-    expect(labels({ ...subscribe, many: 'nodes unsubscribe' })).toEqual(['3 changes'])
+    expect(labels({ ...subscribe, many: 'nodes unsubscribe' })).toEqual(['3 events'])
   })
 
   it('out of sight are left out', () => {

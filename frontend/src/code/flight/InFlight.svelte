@@ -127,7 +127,9 @@
       {#if !rows.length}
         <p class="empty">
           No {hidden ? 'such ' : ''}message is in flight.
-          {#if controls}Step forward to the next message{run.offers('publish')
+          {#if controls && (ui.shows('time') || ui.shows('layers'))}Step forward to the next message{run.offers(
+              'publish',
+            )
               ? ', or select a node and publish'
               : ''}.{/if}
         </p>
