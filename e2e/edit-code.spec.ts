@@ -113,7 +113,8 @@ test('a change is run, found again by Back, mended, compared, downloaded and sha
       await writeCode(page, adding(statement))
       await page.keyboard.press('Control+Enter')
       await expect(page.getByTestId('mistake')).toContainText(says, { timeout: 30_000 })
-      await expect(page.locator('.cm-mistakeLine')).toHaveText(statement)
+      // A line that has run ends with a note of what it did.
+      await expect(page.locator('.cm-mistakeLine')).toContainText(statement)
       await expect(button(page, `Error in line ${line}`)).toBeVisible()
     })
   await checkInBothThemes(page, 'the editor')
