@@ -64,6 +64,12 @@
     text-overflow: ellipsis;
     color: var(--ink-3);
   }
+  /* The reasons for the nodes inside a ring may need two lines. */
+  .hint {
+    overflow: visible;
+    line-height: 1.1;
+    white-space: normal;
+  }
   .brief {
     display: none;
   }
