@@ -19,13 +19,20 @@
     children: Snippet
   }
   let { kind, label, title, count, hint, brief, onfit, hidden = false, children }: Props = $props()
+
+  /** How far letters reach beyond their lines, px. */
+  const OVERHANG = 4
+  let rowHeight = $state(Infinity)
+  let hintHeight = $state(0)
 </script>
 
 <section class={['pane', kind]} aria-label={label} {hidden}>
-  <p class="caption">
+  <p class="caption" bind:clientHeight={rowHeight}>
     <b>{title}</b>
     {#if count}<b class="count" data-testid="count">{count}</b>{/if}
-    <span class="hint">{hint}</span>
+    <span class={['hint', hintHeight + OVERHANG > rowHeight && 'too-long']} bind:clientHeight={hintHeight}>
+      {hint}
+    </span>
     <span class="brief">{brief}</span>
   </p>
   <div class="area">{@render children()}</div>
@@ -69,6 +76,9 @@
     overflow: visible;
     line-height: 1.1;
     white-space: normal;
+  }
+  .too-long {
+    visibility: hidden;
   }
   .brief {
     display: none;
