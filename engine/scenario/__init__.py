@@ -1,1 +1,1 @@
-"""The scenario document: its events, workload and storms, written out in the order they play; share links."""
+"""Defines the scenario document, expands its workload and fault storms into timed commands, and encodes share links."""

@@ -1,4 +1,4 @@
-"""What should happen in a scenario. The checker writes this into its counterexamples."""
+"""Defines a scenario's `expect` field: the correct outcome, which the checker writes into its counterexamples."""
 
 from typing import Annotated, Literal
 

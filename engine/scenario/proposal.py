@@ -1,4 +1,4 @@
-"""A scenario for a network that somebody brings along: some nodes subscribe, and a few publish."""
+"""Proposes a default scenario for an imported network, in which some nodes subscribe and a few publish."""
 
 from math import ceil, sqrt
 
@@ -17,7 +17,7 @@ START_S = 30.0  # by then most networks have built their ring
 
 
 def proposed_workload(nodes: int) -> Workload:
-    """As many subscribers as the root of the number of nodes, and up to three publishers, each every ten seconds."""
+    """Return a workload with √`nodes` subscribers and up to three publishers, which each publish every ten seconds."""
     return Workload(
         subscribers=ceil(sqrt(nodes)),
         publishers=min(MOST_PUBLISHERS, ceil(nodes / 10)),
@@ -31,7 +31,10 @@ def proposed_workload(nodes: int) -> Workload:
 def proposed_scenario(
     topology: Topology, mobility: Trace | None = None, *, measured: bool = False
 ) -> Scenario:
-    """A run of five minutes with PSVR 2 on an ideal radio, or on the radio `measured` on request and for a lossy trace."""
+    """Return a five-minute scenario with PSVR 2 on this topology.
+
+    The radio is ideal, unless `measured` is set or the network has a lossy trace; then it is the radio `measured`.
+    """
     network = topology.build(1, drawn=False)
     return Scenario(
         version=1,

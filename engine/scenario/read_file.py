@@ -1,7 +1,8 @@
-"""Network files. A format is recognised, never assumed.
+"""Reads a network from a file, and detects the file's format from its content.
 
-This module lists the readings of all formats that fit a file, and `engine.networks.formats.choice` compares them.
-A scenario gives the network that it starts on, a movement file that of its first places.
+A reading is one possible interpretation of a file. This module lists the readings of all formats that fit a file, and
+`engine.networks.formats.choice` compares them. A scenario file yields the network that it starts on, and a movement file
+yields the network at the nodes' initial positions.
 """
 
 from collections.abc import Callable, Sequence
@@ -41,7 +42,7 @@ _WITH_CHANNELS = {"edgelist", K7.name, *(form.name for form in CONTACTS)}
 
 
 class OpenedFile(NamedTuple):
-    """The network in a file, and how its nodes move, where the file says that."""
+    """The network in a file, and the movements of its nodes if the file describes any."""
 
     network: NetworkFile
     mobility: Trace | None = None
@@ -59,7 +60,7 @@ class FileFormat(NamedTuple):
 
 
 def all_formats() -> tuple[FileFormat, ...]:
-    """The formats of networks, then those of movements."""
+    """Return all network formats, followed by all movement formats."""
     return (*map(_of_networks, FORMATS), *map(_of_movements, movements.FORMATS))
 
 
@@ -74,10 +75,12 @@ def open_file(
     header: int | None = None,
     channel: int | None = None,
 ) -> OpenedFile:
-    """What is in a file. `format`: a name from `all_formats`; `columns`: what each column of a table is, in order.
+    """Read the network, and any movements, from the content of a file.
 
-    Raises: ScenarioError naming the place, the value and the remedy, however hostile or broken the file is; UnclearFormat
-    if no format fits, or several do.
+    `format` is a name from `all_formats`; by default it is detected. `columns` gives the meaning of each column of a table.
+
+    Raises: ScenarioError naming the location, the value and the remedy, however hostile or broken the file is;
+    UnclearFormat if no format fits, or several do.
     """
     content = Content(
         data,
@@ -104,11 +107,13 @@ def open_file(
 
 
 def read_network_file(data: bytes, filename: str = "", max_size: int = MAX_DOCUMENT) -> NetworkFile:
-    """The network in a file, with its format and notes. Raises ScenarioError as `open_file`."""
+    """Return the network in a file, with its format and notes. Raises ScenarioError as `open_file` does."""
     return open_file(data, filename, max_size).network
 
 
 def _of_networks(form: Format) -> FileFormat:
+    """Wrap a network format as a FileFormat."""
+
     def read(content: Content) -> OpenedFile:
         return OpenedFile(form.read(content))
 
@@ -116,6 +121,8 @@ def _of_networks(form: Format) -> FileFormat:
 
 
 def _of_movements(form: MovementFormat) -> FileFormat:
+    """Wrap a movement format as a FileFormat."""
+
     def fits(content: Content) -> bool:
         return not content.is_xml and content.json is None and form.is_certain(content.sample)
 
@@ -125,6 +132,7 @@ def _of_movements(form: MovementFormat) -> FileFormat:
 
 
 def _moving(form: MovementFormat, content: Content) -> OpenedFile:
+    """Read a movement file, and add a note that its nodes start at their initial positions."""
     found = movements.read_with(form, content, Draft())
     note = f"this is a movement file, {form.title}: its nodes start at their initial positions"
     return _with_notes(OpenedFile(found.network, found.mobility), [note])
@@ -135,6 +143,7 @@ def _with_notes(opened: OpenedFile, notes: Sequence[str]) -> OpenedFile:
 
 
 def _read(name: str, content: Content) -> OpenedFile:
+    """Read the content in the format `name`, and record which sheet was read and how a table was interpreted."""
     form = _named(name)
     opened = form.read(content)
     read_as = opened.network.read_as
@@ -144,6 +153,7 @@ def _read(name: str, content: Content) -> OpenedFile:
 
 
 def _named(name: str) -> FileFormat:
+    """Return the format with this name, ignoring case. Raises ScenarioError for an unknown name."""
     forms = {form.name: form for form in all_formats()}
     if name.lower() not in forms:
         raise ScenarioError("format", name, one_of(name, list(forms)), "unknown format")
@@ -151,6 +161,7 @@ def _named(name: str) -> FileFormat:
 
 
 def _scenario_in(content: Content) -> OpenedFile | None:
+    """Return the initial network if the content is a scenario document, and None otherwise."""
     tree = content.json
     if not isinstance(tree, dict) or not ("topology" in tree or ("protocol" in tree and "nodes" not in tree)):
         return None
@@ -161,7 +172,10 @@ def _scenario_in(content: Content) -> OpenedFile | None:
 
 
 def _listed(chosen: FileFormat | None, content: Content) -> list[Reading]:
-    """The readings of one sheet or text, or at least the reason why there is none. Raises ScenarioError."""
+    """Return the possible readings of one sheet or text, only in the format `chosen` if the user chose a format.
+
+    A reading that does not fit may carry the reason as its `doubt`. Raises ScenarioError if no format is recognised.
+    """
     if chosen:
         return chosen_readings(chosen.name, _of_tables(content) if chosen.has_columns else [])
     if content.is_k7 and not content.columns:  # it may be too large for the other readers
@@ -191,13 +205,13 @@ def _listed(chosen: FileFormat | None, content: Content) -> list[Reading]:
 
 
 def _of_tables(content: Content) -> list[Reading]:
-    """The readings as a table of a static network, of contacts or of movements."""
+    """Return the readings of the content as a table of a static network, of contacts or of movements."""
     if content.is_xml or (content.text.lstrip().startswith("{") and not content.columns):
         return []
     try:
         found = readings_of(content)
         if found and all(r.format in MATRICES and r.fit == Fit.BY_HEADER for r in found):
-            return found  # its nodes may be called a, b and t
+            return found  # the nodes of a matrix may be called a, b and t, like the columns of contacts
         contacts = contact_readings(content)
         if any(r.fit == Fit.BY_HEADER for r in contacts):  # an edge list would leave out the times
             found = [r._replace(fit=Fit.POSSIBLE) if r.format == "edgelist" else r for r in found]
@@ -210,6 +224,7 @@ def _of_tables(content: Content) -> list[Reading]:
 
 
 def _unrecognised(content: Content, suggested: list[str]) -> ScenarioError:
+    """Return the error for content that fits no format. `suggested` are the formats that its extension suggests."""
     if content.columns:
         allowed = "source and target; x and y; latitude and longitude; or time, id, x and y"
         return ScenarioError("columns", ",".join(content.columns), allowed, "these columns make no network")

@@ -1,8 +1,8 @@
-"""The scenario document, version 1: everything that a run follows from.
+"""Defines, loads and serialises the scenario document (version 1), which determines a run completely.
 
-Initial network, seed, protocol, parameters and every timed command; so a run is always a document that
-replays exactly. `load_scenario` accepts what a person or a program wrote and refuses everything else with a
-`ScenarioError`; `canonical` gives equal scenarios equal bytes.
+The document holds the initial network, the seed, the protocol, its parameters and every timed command, so every run can
+be reproduced exactly. `load_scenario` validates a document and raises `ScenarioError` if it is invalid. `canonical`
+serialises equal scenarios to equal bytes.
 """
 
 from __future__ import annotations
@@ -98,7 +98,7 @@ class Scenario(Part):
 
     @property
     def needs_range(self) -> bool:
-        """Whether only a range can say which nodes are linked: routers move, and the radio does not make the links."""
+        """Whether links must be derived from a range, because routers move and the radio model does not create links."""
         return self.mobility.moves and self.clients is None and not self.radio.needs_metres
 
     @property
@@ -108,13 +108,13 @@ class Scenario(Part):
         return bool(radio.loss or radio.protocol_hints.values or getattr(self.topology, "trace", None))
 
     def without_link_selection(self) -> Scenario:
-        """The same document with `link_selection` off, unless it makes no difference to any of its runs."""
+        """Return a copy with `link_selection` off, or this scenario if none of its runs can have weak links."""
         if not any(self.of(variant).may_have_weak_links for variant in (Variant(), *self.compare)):
             return self
         return self.model_copy(update={"link_selection": "off"})
 
     def network(self, *, drawn: bool = True) -> Network:
-        """The network that a run starts on, with the links that the radio makes. `drawn`: see Source.build.
+        """Build the initial network, with the links that the radio model creates. For `drawn`, see Source.build.
 
         Raises: ScenarioError
         """
@@ -130,7 +130,7 @@ class Scenario(Part):
         return network if self.clients is None else self.clients.attached(network, self.seed)
 
     def _check_trace(self) -> None:
-        """Refuse whatever would replace the links of the trace by links that follow from positions."""
+        """Raise ScenarioError if the radio or mobility model would replace the trace's links with position-based links."""
         problem = "the links of this network follow its trace, not its positions"
         if self.radio.needs_metres:
             allowed = "a radio that uses the links of the network: measured, ideal or unit-disk"
@@ -139,26 +139,26 @@ class Scenario(Part):
             raise ScenarioError("mobility.kind", self.mobility.kind, "static", problem)
 
     def in_order(self) -> list[tuple[int, AnyCommand]]:
-        """(document index, event) in the order they play: by time, equal times as written."""
+        """Return (document index, event) pairs in execution order: by time, and in document order at equal times."""
         return sorted(enumerate(self.events), key=lambda pair: pair[1].t)
 
     def with_event(self, event: AnyCommand) -> Scenario:
-        """The same document with one more event at its end."""
+        """Return a copy with `event` appended to its events."""
         return self.model_copy(update={"events": (*self.events, event)})
 
     def without_expectation(self) -> Scenario:
-        """The same document for a changed run, in which what the checker expected no longer holds."""
+        """Return a copy without `expect`, for a run that was changed so that the checker's expectation no longer holds."""
         name = "Changed counterexample" if self.name.startswith(NAME) else self.name
         return self.model_copy(update={"name": name, "expect": None})
 
     def of(self, variant: Variant) -> Scenario:
-        """The same document for a run that is compared with it."""
+        """Return the scenario of a compared run: a copy with the variant's protocol and radio, and without `compare`."""
         choices = {"protocol": variant.protocol or self.protocol, "radio": variant.radio or self.radio}
         return self.model_copy(update={**choices, "compare": ()})
 
 
 def load_scenario(data: bytes | str | dict[str, Any], what: str = "scenario") -> Scenario:
-    """A checked scenario document.
+    """Parse and validate a scenario document. `what` names the document in error messages.
 
     Raises: ScenarioError naming the path, the value found and what is allowed.
     """
@@ -181,7 +181,7 @@ def load_scenario(data: bytes | str | dict[str, Any], what: str = "scenario") ->
 
 
 def load_event(data: dict[str, Any]) -> AnyCommand:
-    """One checked event, for a command on a running network; whether its nodes exist is checked elsewhere.
+    """Validate a command for a running simulation. Whether its nodes exist is checked elsewhere.
 
     Raises: ScenarioError
     """
@@ -190,35 +190,35 @@ def load_event(data: dict[str, Any]) -> AnyCommand:
 
 
 def load_variants(data: list[dict[str, Any]]) -> list[Variant]:
-    """Checked choices of runs to compare. Raises: ScenarioError"""
+    """Validate the protocol and radio choices of the runs in a comparison. Raises: ScenarioError"""
     return [load_part(Variant, choice, f"runs[{k}]") for k, choice in enumerate(data)]
 
 
 def as_document(scenario: Scenario) -> dict[str, Any]:
-    """The document with all defaults; only fields without a value are left out."""
+    """Return the scenario as JSON data, including default values. Only fields that are None are left out."""
     return scenario.model_dump(mode="json", by_alias=True, exclude_none=True)
 
 
 def canonical(scenario: Scenario) -> bytes:
-    """Canonical JSON: sorted keys, no blanks, defaults dropped, whole numbers without a fraction."""
+    """Return the scenario as canonical JSON: sorted keys, no spaces, no defaults, and whole numbers without a fraction."""
     return dump(canonical_tree(scenario))
 
 
 def canonical_tree(scenario: Scenario) -> dict[str, Any]:
-    """The document without what has its default value."""
+    """Return the scenario as JSON data, without the fields that have their default value."""
     return scenario.model_dump(mode="json", by_alias=True, exclude_defaults=True)
 
 
 def dump(tree: Any) -> bytes:
-    """Plain data as canonical JSON in UTF-8."""
+    """Serialise JSON data as canonical JSON in UTF-8."""
     text = json.dumps(_ordered(tree), separators=(",", ":"), ensure_ascii=False, allow_nan=False)
     return text.encode()
 
 
 def _ordered(tree: Any, name: str = "") -> Any:
-    """The same data with sorted keys and with 10.0 written as 10, since both mean the same scenario.
+    """Return the data with sorted keys and with 10.0 written as 10, since both mean the same scenario.
 
-    Only `groups` keep their order, for it is the order of the nodes.
+    Only the keys of `groups` keep their order, because it determines the order of the nodes.
     """
     if isinstance(tree, dict):
         return {k: _ordered(tree[k], k) for k in (tree if name == "groups" else sorted(tree))}

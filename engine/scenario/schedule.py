@@ -1,9 +1,11 @@
-"""All commands of a run in the order they play: those of the document, and those that its workload, storms, loss bursts
-and trace of links stand for, which are written out when their time comes.
+"""Puts all commands of a run into the order of their execution.
 
-Order: by time; at equal times the trace comes first, then what else was written out, then the document's, each in its own
-order. A live command comes after everything that is due by then, and is replayed in the same place. All follows from the
-document and its network, so a resumed run computes it again.
+Besides the document's events there are generated commands, which the code calls "written". They come from the workload,
+fault storms, loss bursts and the link trace. An event generates its commands when it is executed.
+
+Commands are ordered by time. At equal times the trace comes first, then the other generated commands, then the document's
+events, each group in its own order. A live command comes after everything that is due by then, and is replayed at the same
+point of the order. The schedule depends only on the document and its network, so a resumed run computes it again.
 """
 
 from collections import deque
@@ -31,16 +33,16 @@ AnyOf = TypeVar("AnyOf", bound=Command)
 
 
 class Written(NamedTuple):
-    """A command that was written out. `of`: the event of the document it belongs to; None: the workload or the trace."""
+    """A generated command. `of` is the index of the event that generated it, or None for the workload and the trace."""
 
     of: int | None
     event: Command
 
 
 class Schedule:
-    """What comes next, and the `registry` of what exists by then.
+    """The queue of a run's commands, with a `registry` of the nodes and links that exist after the commands so far.
 
-    A command is known by its index: its place in the document, or -1 - k for `written[k]`.
+    A command is identified by its index in the document's events, or by -1 - k for the generated command `written[k]`.
     Raises: ScenarioError for a workload that does not fit the network.
     """
 
@@ -48,7 +50,7 @@ class Schedule:
         moving = [network.ids[v] for v in scenario.mobility.ways(network, scenario.seed).legs]
         self.registry = NodeRegistry(network, scenario.radio.link_quality(scenario.seed), moving)
         self.written: list[Written] = []
-        self.played: dict[int, Command] = {}  # events of the document, with the ids of their nodes
+        self.played: dict[int, Command] = {}  # the document's executed events, with their node ids resolved
         self._seed = scenario.seed
         self._events = scenario.in_order()
         self._next = 0
@@ -64,32 +66,32 @@ class Schedule:
 
     @property
     def planned(self) -> list[Command]:
-        """The commands that are written out and have yet to play, in their order."""
+        """The generated commands that have not been executed yet, in execution order."""
         return [written.event for _, _, written in sorted(self._waiting, key=lambda entry: entry[:2])]
 
     @property
     def due(self) -> float | None:
-        """When the next command plays; None: none is left."""
+        """The time of the next command, or None if no command is left."""
         times = [self._waiting[0][0]] if self._waiting else []
         if self._next < len(self._events):
             times.append(self._events[self._next][1].t)
         return min(times, default=None)
 
     def peek(self) -> tuple[int, Command]:
-        """The index that the next command has or will have, and the command."""
+        """Return the index and the next command, without removing the command from the queue."""
         if self._waiting and self._waiting[0][0] == self.due:
             return -1 - len(self.written), self._waiting[0][2].event
         index, event = self._events[self._next]
         return index, self.named(index, event, f"events[{index}]")
 
     def named(self, index: int, event: AnyOf, path: str) -> AnyOf:
-        """Event `index` with the ids of its nodes, as of now. Raises ScenarioError."""
+        """Return the event with its choice of nodes resolved to ids in the current network. Raises ScenarioError."""
         return event.named(self.registry, self._seed, index, path)
 
     def pop(self) -> tuple[int, Command]:
-        """The same, and it counts as played.
+        """Remove the next command from the queue, record it as executed, and return its index and the command.
 
-        Raises: ScenarioError for a storm that makes the commands too many.
+        Raises: ScenarioError if a fault storm exceeds the limit on the number of commands.
         """
         index, event = self.peek()
         if index < 0:
@@ -103,7 +105,7 @@ class Schedule:
         return index, event
 
     def take(self, index: int, event: Command) -> None:
-        """Event `index` of the document plays: what it stands for is written out. Raises: ScenarioError."""
+        """Record the document's event `index` as executed, and queue the commands it generates. Raises: ScenarioError"""
         later = event.expand(self.registry, self._seed, index, self._taken)
         if isinstance(event, Leave):
             self._plan_leave(index, later)
@@ -113,11 +115,11 @@ class Schedule:
         self.played[index] = event
 
     def disturbs(self, index: int, event: Command) -> bool:
-        """Whether a command that has been taken starts a new recovery."""
+        """Return whether an executed command disturbs the network, so that a new recovery begins."""
         return event.disturbs and index not in self._idle_leaves
 
     def _plan_leave(self, index: int, steps: Sequence[Command]) -> None:
-        """A node that is already leaving keeps its first switch-off."""
+        """Queue the steps of a `leave` command. A node that is already leaving keeps its first switch-off."""
         steps = [x for x in steps if not (isinstance(x, FailNode) and x.node in self._switch_offs)]
         self._plan(index, steps)
         switch_offs: dict[str, Command] = {x.ids[0]: x for x in steps if isinstance(x, FailNode)}
@@ -126,7 +128,7 @@ class Schedule:
             self._idle_leaves.add(index)
 
     def _follow(self, event: Command) -> None:
-        """Update the registry. A leaving node that the command switches on or off, or removes, needs no switch-off."""
+        """Apply a command to the registry. Failing, restoring or removing a leaving node cancels its switch-off."""
         event.follow(self.registry)
         if not self._switch_offs or not isinstance(event, FailNode | RestoreNode | RemoveNode):
             return
@@ -137,11 +139,12 @@ class Schedule:
             heapify(self._waiting)
 
     def _plan_change(self) -> None:
-        """Only the next change of the trace waits, so a long trace costs nothing before its time."""
+        """Queue the trace's next link change. Only one is queued at a time, so a long trace costs nothing upfront."""
         if (change := next(self._changes, None)) is not None:
             heappush(self._waiting, (change.t, -1, Written(None, change)))
 
     def _plan(self, of: int | None, events: Sequence[Command]) -> None:
+        """Queue generated commands; `of` is as in `Written`. Raises ScenarioError if their total exceeds MAX_EVENTS."""
         total = self._planned + len(events)
         if total > MAX_EVENTS:
             path = "workload" if of is None else f"events[{of}]"
@@ -155,10 +158,9 @@ class Schedule:
 
 
 def check_events(scenario: Scenario, network: Network, kept_s: float = 0.0) -> int:
-    """Refuse a document whose events name nodes or links that do not exist when they play.
+    """Check that the nodes and links of each event exist at the time of the event; raise ScenarioError otherwise.
 
-    Returns how many subscriptions there are at most at the same time, if they count for `kept_s` longer than they last.
-    Raises: ScenarioError
+    Return the peak number of simultaneous subscriptions, where a subscription still counts for `kept_s` after its end.
     """
     until, ended, most = dict[tuple[str, str], float](), deque[tuple[float, tuple[str, str]]](), 0
     # A link exists for commands even while its trace says that nothing arrives.

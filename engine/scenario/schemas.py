@@ -1,4 +1,4 @@
-"""JSON schemas of the documents this package reads, made from their models."""
+"""Generates the JSON schemas of scenarios, topologies and events from their pydantic models."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ NAMES = tuple(_MODELS)
 
 
 def schema(name: str) -> dict[str, Any]:
-    """The JSON schema of a document.
+    """Return the JSON schema with this name, which is one of NAMES.
 
     Raises: ScenarioError for an unknown name.
     """

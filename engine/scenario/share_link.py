@@ -1,15 +1,15 @@
-"""Share links: a whole run in the part of an address after `#`, which no server ever logs.
+"""Encodes and decodes share links, which hold a whole run in the URL fragment (after `#`), where no server logs it.
 
 A fragment is `s1.` and base64url of raw deflate of canonical JSON, with a checksum at the end:
 
     {"s": scenario without its defaults, "e": engine version, "d": digest, "t": virtual time of the digest,
-     "b": play from so many seconds before t, "q": a question about that moment,
+     "b": start so many seconds before t, "q": a question about that moment,
      "p": the plug-ins that it needs, as {protocol: [name of its file, hash of its source]}}
 
-All but the first two may be missing. A new field is one more in `_About` and `Shared`.
+All but the first two may be missing. A new field must be added to `_About` and `Shared`.
 Format 1 includes the deflate dictionary below: changing one byte of it breaks every link ever made, so a
-better one means `s2.`. Every alteration of a character, every cut and every bomb is refused with a remedy.
-A fragment that begins with `c1.` has changed code before the run. Only the page reads it.
+better dictionary needs the prefix `s2.`. Altered links, truncated links and decompression bombs are refused with a remedy.
+A fragment that begins with `c1.` holds edited protocol code in front of the run. Only the web UI reads it.
 Parameters such as `&view=ring` may follow a fragment. They say how the web UI shows the run, and are skipped here.
 """
 
@@ -35,7 +35,7 @@ from engine.scenario.scenario import Scenario, canonical_tree, dump, load_scenar
 PREFIX = "s1."
 COMPLETE = "the complete link as it was shared; ask for it again"
 
-# What documents are made of, the most frequent last, where deflate reaches it with the shortest codes.
+# Typical pieces of scenario documents. The most frequent come last, where deflate reaches them with the shortest codes.
 _DICTIONARY = (
     b'"allow_disconnected":true"range_m":"side_m":"mean_degree":"kind":"geometric","kind":"gnp","kind":"grid"'
     b'"rows":"cols":"kind":"zones","clients":"kind":"line","kind":"ring","kind":"star","kind":"explicit","links":'
@@ -54,9 +54,9 @@ _DICTIONARY = (
 
 @dataclass(frozen=True)
 class Shared:
-    """What a link holds: a scenario, the version of the engine, and the digest of the run at `end_s`.
+    """The content of a share link: a scenario, the version of the engine, and the digest of the run at `end_s`.
 
-    `lead_s`: the run is to be played from so many seconds before `end_s`; None: it waits at `end_s`.
+    The link opens the run `lead_s` seconds before `end_s` and lets it continue. If `lead_s` is None, it pauses at `end_s`.
     """
 
     scenario: Scenario
@@ -73,7 +73,7 @@ Question = Annotated[str, Text(MAX_QUESTION, printable=True)]
 
 
 class _About(Part):
-    """A link's fields beside the scenario."""
+    """The fields of a share link other than the scenario. The module docstring explains the letters."""
 
     e: Name
     d: Name | None = None
@@ -84,7 +84,7 @@ class _About(Part):
 
 
 def encode(shared: Shared) -> str:
-    """The fragment that holds this; without the `#`. Raises ScenarioError for what no link may hold."""
+    """Return the URL fragment for `shared`, without the `#`. Raises ScenarioError for a field that a link cannot hold."""
     tree: dict[str, Any] = canonical_tree(shared.scenario)
     del tree["version"]
     about = {
@@ -103,9 +103,9 @@ def encode(shared: Shared) -> str:
 
 
 def decode(fragment: str) -> Shared:
-    """What a fragment holds; a leading `#` or the address before it is skipped.
+    """Return the content of a share link. A leading `#`, and any address before it, are skipped.
 
-    Raises: ScenarioError when it was cut, altered, made by a newer Ringcast, or never was a share link.
+    Raises: ScenarioError if the link is truncated, altered, made by a newer Ringcast, or not a share link.
     """
     fragment = normal(fragment)
     body = _body(fragment)
@@ -134,6 +134,7 @@ def decode(fragment: str) -> Shared:
 
 
 def _read_about(fields: dict[str, Any]) -> _About:
+    """Validate the fields of a link other than the scenario. Raises: ScenarioError"""
     try:
         return _About.model_validate(fields)
     except ValidationError as e:
@@ -141,18 +142,18 @@ def _read_about(fields: dict[str, Any]) -> _About:
 
 
 def content_id(fragment: str) -> str:
-    """A short name for a fragment, 16 characters fit for an address: equal fragments, equal names."""
+    """Return a URL-safe hash of the fragment with 16 characters, which serves as the name of a short link."""
     digest = hashlib.sha256(normal(fragment).encode()).digest()
     return base64.urlsafe_b64encode(digest[:12]).decode()
 
 
 def normal(fragment: str) -> str:
-    """The fragment alone: without blanks around, `#` and the address before it, and the view after it."""
+    """Return the bare fragment of a link, without surrounding spaces, the address, the `#` and the view parameters."""
     return re.split(r"&[a-z]+=", fragment.strip().rpartition("#")[2], maxsplit=1)[0]
 
 
 def _body(fragment: str) -> bytes:
-    """The deflated bytes, with their checksum verified."""
+    """Check a fragment's prefix, characters and checksum, and return its compressed bytes. Raises: ScenarioError"""
     if re.match(r"c\d{1,9}\.", fragment, re.ASCII):
         allowed = "open it in the web UI, download the code there, and run that with --plugin FILE.py if you trust it"
         raise ScenarioError(
@@ -177,7 +178,7 @@ def _body(fragment: str) -> bytes:
         data = base64.urlsafe_b64decode(payload + "=" * (-len(payload) % 4))
     except (binascii.Error, ValueError):
         raise _damaged(fragment) from None
-    # The last character may carry bits that mean nothing: only the spelling that encode uses is right.
+    # The last base64 character may have unused bits. Only the form that `encode` writes is accepted.
     spelt = base64.urlsafe_b64encode(data).rstrip(b"=").decode()
     if len(data) < 5 or spelt != payload or _checksum(data[:-4]) != data[-4:]:
         raise _damaged(fragment)
@@ -189,11 +190,12 @@ def _checksum(body: bytes) -> bytes:
 
 
 def _damaged(fragment: str) -> ScenarioError:
+    """Return the error for a truncated or altered link."""
     return ScenarioError(
         "link", _shortened(fragment), COMPLETE, f"cut or altered ({len(fragment):,} characters arrived)"
     )
 
 
 def _shortened(fragment: str) -> str:
-    """Both ends of a long fragment, by which a person recognises it."""
+    """Abbreviate a long fragment to its beginning and its end, for an error message."""
     return fragment if len(fragment) <= 40 else f"{fragment[:20]}…{fragment[-12:]}"

@@ -1,6 +1,7 @@
-"""The one spelling of a document's protocol: `psvr` for `PSVR`, and the root "1" for the root 1.
+"""Normalises the spelling of a document's `protocol` field: `PSVR` becomes `psvr`, and the root 1 becomes "1".
 
-Only the registry knows protocols and plug-ins, and it lies above the documents. It adds its rule here when it is imported.
+Only `engine.registry` knows the protocols and plug-ins, and this package may not import it. So the registry adds its
+normalising function here when it is imported.
 """
 
 from collections.abc import Callable, Mapping
@@ -12,12 +13,12 @@ _rules: list[Rule] = []
 
 
 def add_rule(rule: Rule) -> None:
-    """From now on, this function respells the field `protocol` of every document."""
+    """Register a function that normalises the field `protocol` of every document that is loaded from now on."""
     _rules.append(rule)
 
 
 def respelt(choice: Any) -> Any:
-    """The field `protocol` in its canonical spelling. What is malformed or unknown stays as it is."""
+    """Return the field `protocol` in its canonical spelling. Malformed or unknown values are returned unchanged."""
     for rule in _rules if isinstance(choice, Mapping) else ():
         choice = rule(choice)
     return choice

@@ -1,4 +1,4 @@
-"""What the subscriptions and publications of a workload are about: channels, or random filters and events by content."""
+"""Draws the subjects of a workload's subscriptions and publications: channels, or content-based filters and events."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _END = WholeNumber(-LARGEST, LARGEST)
 
 
 class _Values(FieldType):
-    """Refuses what is neither a number of values, nor a list of them, nor a range of numbers."""
+    """Validates the values of one content attribute: a number of values, a list of texts, or a range of whole numbers."""
 
     def allowed(self) -> str:
         return f"how many values (1 to {MOST_VALUES:,}), a list of texts, or a range [lowest, highest] of whole numbers"
@@ -44,32 +44,32 @@ Attributes: TypeAlias = Annotated[
 
 
 class Subjects(Protocol):
-    """What there is to subscribe to and to publish."""
+    """A source of random subjects for subscriptions and publications."""
 
     def filters(self, stream: Stream, count: int) -> list[Subject]:
-        """What a node subscribes to: so many different ones."""
+        """Draw `count` different filters for one subscriber."""
 
     def event(self, stream: Stream) -> Subject:
-        """What a publication is about."""
+        """Draw the subject of one publication."""
 
 
 class Channels:
-    """Channels by name, the most popular first."""
+    """Draws subjects from named channels by Zipf's law. The first name is the most popular."""
 
     def __init__(self, names: Sequence[str], zipf: float) -> None:
         self._names, self._popularity = names, Zipf(len(names), zipf)
 
     def filters(self, stream: Stream, count: int) -> list[Subject]:
-        """See Subjects."""
+        """Draw `count` different channels for one subscriber."""
         return [_channel(self._names[k]) for k in sorted(self._popularity.several(stream, count))]
 
     def event(self, stream: Stream) -> Subject:
-        """See Subjects."""
+        """Draw the channel of one publication."""
         return _channel(self._names[self._popularity.one(stream)])
 
 
 class Contents:
-    """Events have a value of every attribute; filters name some attributes, with a value or a range."""
+    """Draws content-based subjects. An event has a value for every attribute, and a filter tests `named` attributes."""
 
     def __init__(self, attributes: Mapping[str, Any], named: int, zipf: float) -> None:
         self._named = named
@@ -83,7 +83,7 @@ class Contents:
         self._popularity = {name: Zipf(len(values), zipf) for name, values in self._texts.items()}
 
     def filters(self, stream: Stream, count: int) -> list[Subject]:
-        """See Subjects. Where the attributes have fewer filters than that, some come twice and count once."""
+        """Draw up to `count` different filters. There are fewer if the attributes allow too few different filters."""
         found = dict[Subject, None]()
         for _ in range(10 * count):
             if len(found) < count:
@@ -94,15 +94,17 @@ class Contents:
         return list(found)
 
     def event(self, stream: Stream) -> Subject:
-        """See Subjects."""
+        """Draw a value for every attribute."""
         return tuple((name, self._value(stream, name)) for name in self._names)
 
     def _wanted(self, stream: Stream, name: str) -> Any:
+        """Draw a filter's condition on one attribute: a value for a text attribute, or a range for a numeric attribute."""
         if name in self._texts:
             return self._value(stream, name)
         return tuple(sorted((self._value(stream, name), self._value(stream, name))))
 
     def _value(self, stream: Stream, name: str) -> str | float:
+        """Draw a value of one attribute: a text by Zipf's law, or a whole number uniformly from the attribute's range."""
         if name in self._texts:
             return self._texts[name][self._popularity[name].one(stream)]
         low, high = self._numbers[name]
@@ -118,17 +120,17 @@ def _is_range(values: Any) -> bool:
 
 
 class Zipf:
-    """Numbers drawn with Zipf's law: weight 1/k^s for the k-th."""
+    """Draws indices from 0 to `count` - 1 by Zipf's law: the k-th index has the weight 1/k^s."""
 
     def __init__(self, count: int, s: float) -> None:
         self.weights = [exp(-s * log(float(k + 1))) for k in range(count)]
 
     def one(self, stream: Stream) -> int:
-        """One of them."""
+        """Draw one index."""
         return self._draw(stream, range(len(self.weights)))
 
     def several(self, stream: Stream, count: int) -> list[int]:
-        """Different ones."""
+        """Draw `count` different indices."""
         left, found = list(range(len(self.weights))), []
         for _ in range(count):
             found.append(self._draw(stream, left))
@@ -136,6 +138,7 @@ class Zipf:
         return found
 
     def _draw(self, stream: Stream, among: Sequence[int]) -> int:
+        """Draw one of the indices `among`, in proportion to its weight."""
         x = stream.uniform() * fsum(self.weights[k] for k in among)
         for k in among:
             x -= self.weights[k]

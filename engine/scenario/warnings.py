@@ -1,4 +1,7 @@
-"""What a document says that its author hardly means: late events, mistyped channels, doubtful positions."""
+"""Warns of probable errors in a valid scenario: events after the end, mistyped channels and implausible positions.
+
+The private checks yield pairs of a warning's template and a description of the case, which fills the template.
+"""
 
 from collections.abc import Iterator
 
@@ -36,7 +39,10 @@ LAYOUT_M = 2.0
 
 
 def document_warnings(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) -> list[str]:
-    """One warning of each kind, which names the first case. A session plays past the end: `now` is how far it is."""
+    """Return at most one warning of each kind, which names the first case and counts the others.
+
+    `now` is the current time of a session, which can continue beyond the scenario's duration.
+    """
     cases: dict[str, list[str]] = {}
     of_topics = (*_topics(scenario, spec), *_near_misses(scenario, spec))
     for warning, case in (*_late(scenario, now), *of_topics, *_positions(scenario)):
@@ -48,6 +54,7 @@ def document_warnings(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) 
 
 
 def _late(scenario: Scenario, now: float) -> Iterator[tuple[str, str]]:
+    """Yield warnings about events and workload times after the run's end, and a trace that starts after its last change."""
     end = max(scenario.duration_s, now)
     for k, event in enumerate(scenario.events):
         if event.t > end:
@@ -66,7 +73,7 @@ def _late(scenario: Scenario, now: float) -> Iterator[tuple[str, str]]:
 
 
 def _positions(scenario: Scenario) -> Iterator[tuple[str, str]]:
-    """Only for a network with its own links, whose positions may have been meant for a picture."""
+    """Yield warnings about an explicit network without a range, whose positions may be only the layout of a drawing."""
     topology = scenario.topology
     if not isinstance(topology, Explicit) or topology.unit is None or topology.range_m is not None:
         return
@@ -79,6 +86,7 @@ def _positions(scenario: Scenario) -> Iterator[tuple[str, str]]:
 
 
 def _topics(scenario: Scenario, spec: ProtocolSpec) -> Iterator[tuple[str, str]]:
+    """Yield warnings about misused wildcards in the topics of subscriptions and publications."""
     for k, event in enumerate(scenario.events):
         if isinstance(event, Request):
             for text in (x for given in event.about.values() for x in values(given) if isinstance(x, str)):
@@ -87,6 +95,7 @@ def _topics(scenario: Scenario, spec: ProtocolSpec) -> Iterator[tuple[str, str]]
 
 
 def _topic_warning(text: str, event: Request, spec: ProtocolSpec) -> str:
+    """Return the template of the warning about the wildcards in `text`, or "" if they are used correctly."""
     if is_valid_name(text):
         return ""
     if isinstance(event, Publish):
@@ -97,7 +106,7 @@ def _topic_warning(text: str, event: Request, spec: ProtocolSpec) -> str:
 
 
 def _near_misses(scenario: Scenario, spec: ProtocolSpec) -> Iterator[tuple[str, str]]:
-    """Each published channel that a subscription would match if case and spaces did not count."""
+    """Yield a warning for each published channel that a subscription misses only because of case or spaces."""
     plain: dict[str, list[str]] = {}
     with_wildcards: dict[str, str] = {}
     subscribed = _channels(scenario, Subscribe)
@@ -123,11 +132,12 @@ def _near_misses(scenario: Scenario, spec: ProtocolSpec) -> Iterator[tuple[str, 
 
 
 def _folded(name: str) -> str:
+    """Return the name in lower case and without whitespace."""
     return "".join(name.split()).casefold()
 
 
 def _channels(scenario: Scenario, request: type[Request]) -> dict[str, str]:
-    """The channels of all publications or all subscriptions, each with the first place that names it."""
+    """Map each channel of the commands of type `request`, and of the workload, to where the document first names it."""
     found: dict[str, str] = {}
     for k, event in enumerate(scenario.events):
         for name in values(event.about.get("channel")) if isinstance(event, request) else ():

@@ -1,4 +1,4 @@
-"""A workload: who publishes and subscribes, about what and how often, in a few numbers that stand for many commands.
+"""Defines the workload, a few numbers that describe random subscriptions and publications, and expands it into commands.
 
 Each purpose and node has its own random stream. So one more publisher does not change what the others do, and a larger
 number of nodes includes those of a smaller one.
@@ -74,6 +74,7 @@ class Workload(Part):
 
     @model_validator(mode="after")
     def _fit(self) -> Workload:
+        """Check that the fields are consistent with each other."""
         if self.content is not None and self.channels > 1:
             raise invalid("channels and content", "one of them")
         if self.content is not None and self.attributes > len(self.content):
@@ -90,18 +91,18 @@ class Workload(Part):
 
     @property
     def names(self) -> list[str]:
-        """The channels, the most popular first; none with content."""
+        """The names of the channels, the most popular first. The list is empty for a content-based workload."""
         return [] if self.content is not None else [f"c{k + 1}" for k in range(self.channels)]
 
     def subjects(self) -> Subjects:
-        """What subscriptions and publications are drawn from."""
+        """Return the source from which the channels or contents of subscriptions and publications are drawn."""
         if self.content is None:
             return Channels(self.names, self.zipf)
         return Contents(self.content, self.attributes, self.zipf)
 
 
 def expand(workload: Workload, network: Network, seed: int, duration_s: float) -> list[Command]:
-    """The commands of a workload in the order they play.
+    """Generate the subscribe, unsubscribe and publish commands of a workload, sorted by time.
 
     Raises: ScenarioError for unknown nodes and for more than MAX_EVENTS commands.
     """
@@ -135,7 +136,7 @@ def expand(workload: Workload, network: Network, seed: int, duration_s: float) -
 
 
 def _publication_times(kind: str, stream: Stream, rate: float, start: float, end: float) -> Iterator[float]:
-    """When one publisher publishes; a periodic one starts at a random time of its first period."""
+    """Yield the publication times of one publisher. A periodic publisher starts at a random time in its first period."""
     if kind == "poisson":
         yield from poisson(stream, rate, start, end)
         return
