@@ -1,9 +1,11 @@
-"""Sweeps: many variations of one scenario. The document, its arithmetic, and the folder of results; pure Python.
+"""Defines sweeps, which are many runs of one scenario with varied parameters and seeds, and their result folders.
+
+The package is pure Python. For example:
 
 sweep = load_sweep(text)
 sweep.runs                   # points × repetitions
 sweep.run(17)                # the fields that run 17 sets: a value for each axis path, and a seed
-sweep.document(17)           # its scenario document, which can be opened and played
+sweep.document(17)           # its scenario document, which can be opened and simulated
 """
 
 from engine.sweeps.document import Sweep, load_sweep, schema, sweep_id

@@ -1,4 +1,4 @@
-"""Axes of a sweep: a field of the scenario by its path, and the values it takes, listed or by arithmetic.
+"""Defines the axes of a sweep. An axis names a scenario field by its path, and gives its values as a list or a range.
 
 Ranges are not expanded: value j follows from j, so an axis may have millions of values. Computed values are rounded to 12
 digits: 0.15, not 0.15000000000000002, and the same on every machine.
@@ -18,7 +18,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import Number, Part, Text, WholeNumber, as_whole, invalid
 
 MAX_VALUES = 100_000
-"""In a list of values."""
+"""The largest number of values that an axis may list."""
 MAX_RUNS = 1_000_000_000
 
 RowType = Literal["int64", "double", "bool", "string"]
@@ -47,6 +47,7 @@ class Steps(Part):
 
     @model_validator(mode="after")
     def _check(self) -> Steps:
+        """Check that the axis has either a list of values or a complete range, but not both."""
         range_fields = [self.start, self.to, self.step, self.count]
         if self.values is not None:
             if any(part is not None for part in range_fields) or self.scale != "linear":
@@ -64,6 +65,7 @@ class Steps(Part):
         return self
 
     def _check_range(self, start: float, to: float) -> None:
+        """Check that the step or count and the scale can lead from `start` to `to`."""
         if self.scale == "log" and (start <= 0 or to <= 0):
             raise invalid("a log range that is not positive", "`from` and `to` above 0 with scale log")
         if self.count == 1 and start != to:
@@ -104,21 +106,21 @@ class Column:
     type: RowType
 
     def at(self, j: int) -> Any:
-        """Value j for the scenario document."""
+        """Return value number `j` as it is written into the scenario document."""
         if self.steps.values is not None:
             return self.steps.values[j]
         x = _range_value(self.steps, j)
         return round(x) if self.type == "int64" else _round(x, self.steps)
 
     def shown(self, j: int) -> Any:
-        """Value j in a row."""
+        """Return value number `j` as it appears in a result row: its label if it has one, or else the value."""
         if self.labels is not None:
             return self.labels[j]
         return float(self.at(j)) if self.type == "double" else self.at(j)
 
     @cached_property
     def labels(self) -> tuple[str, ...] | None:
-        """Names of the values. None for plain values, which need none."""
+        """The given or derived labels of the values, or None for plain values, which need no labels."""
         values = self.steps.values
         if values is None:
             return None
@@ -130,9 +132,9 @@ class Column:
         return tuple(names) if len(set(names)) == len(names) else tuple(_json(v) for v in values)
 
     def rounded(self, at: str) -> Column:
-        """The column with a range rounded to whole numbers. Listed values are not rounded, but 4.0 becomes 4.
+        """Return the column with its range rounded to whole numbers. Listed values are not rounded, but 4.0 becomes 4.
 
-        Raises: ScenarioError if that gives a number twice.
+        Raises: ScenarioError at the document path `at` if rounding gives a number twice.
         """
         if self.steps.values is not None:
             steps = self.steps.model_copy(update={"values": tuple(map(as_whole, self.steps.values))})
@@ -159,10 +161,10 @@ class Column:
 
 
 def column(steps: Steps, at: str, *, first: bool = True, zipped: bool = False) -> Column:
-    """The column of a field on an axis.
+    """Build the Column for one field of an axis. `at` is the axis's path in the sweep document, for error messages.
 
-    Raises: ScenarioError for equal values or labels of the `first` field, which tells the points of a zip apart.
-    If it is `zipped` with other fields and has labels, the labels alone must differ.
+    Raises: ScenarioError for repeated values or labels in the `first` field of an axis, which identifies the axis's points.
+    If that field is `zipped` with other fields and has labels, only the labels must differ.
     """
     if steps.values is not None:
         kind = "string" if steps.labels is not None else _type_of(steps.values) or "string"
@@ -178,6 +180,7 @@ def column(steps: Steps, at: str, *, first: bool = True, zipped: bool = False) -
 
 
 def _size(steps: Steps) -> int:
+    """Return the number of values in a range."""
     if steps.count is not None:
         return steps.count
     assert steps.start is not None
@@ -189,6 +192,7 @@ def _size(steps: Steps) -> int:
 
 
 def _range_value(steps: Steps, j: int) -> float:
+    """Return value number `j` of a range, before rounding."""
     start, to = steps.start, steps.to
     assert start is not None
     assert to is not None
@@ -204,13 +208,13 @@ def _range_value(steps: Steps, j: int) -> float:
 
 
 def _ratio(steps: Steps) -> float:
-    """The ratio of neighbouring values of a log range, above 1."""
+    """Return the ratio of the larger to the smaller of two neighbouring values in a logarithmic range."""
     ratio = _range_value(steps, 1) / _range_value(steps, 0)
     return max(ratio, 1 / ratio)
 
 
 def _round(x: float, steps: Steps) -> float:
-    """Round to 12 digits: of the value itself on a log scale, of the larger end on a linear one."""
+    """Round to 12 digits, counted from the value itself on a log scale, and from the range's larger end otherwise."""
     if steps.scale == "log":
         return float(f"{x:.12g}")
     largest = max(abs(steps.start or 0), abs(steps.to or 0))
@@ -218,7 +222,7 @@ def _round(x: float, steps: Steps) -> float:
 
 
 def _type_of(values: tuple[JsonValue, ...]) -> RowType | None:
-    """The common type of the values. None if there is none, or if they are objects or lists."""
+    """Return the common column type of the values, or None if they have mixed types or are objects or lists."""
     kinds = {type(v) for v in values}
     if kinds == {bool}:
         return "bool"
@@ -235,7 +239,7 @@ def _json(value: object) -> str:
 
 @dataclass(frozen=True)
 class Axis:
-    """One field, or several that change together."""
+    """One dimension of a sweep's grid: one scenario field, or several fields that change together."""
 
     columns: tuple[Column, ...]
 
@@ -246,7 +250,7 @@ class Axis:
 
 
 def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
-    """The axes of a document with their columns.
+    """Build the Axis objects for the `axes` of a sweep document.
 
     Raises: ScenarioError for a field on two axes, the seed, equal values, and zipped fields with different numbers of
     values.
@@ -274,6 +278,7 @@ def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
 
 
 def _check_path(path: str, at: str, before: dict[str, str]) -> None:
+    """Raise ScenarioError if `path` is the seed, or repeats or would overwrite the field of an earlier axis in `before`."""
     if path == "seed":
         allowed = "any other field; seeds are first_seed and repetitions"
         raise ScenarioError(f"{at}.path", path, allowed, "the seed cannot be an axis")

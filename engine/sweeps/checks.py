@@ -1,4 +1,4 @@
-"""Checks of a sweep before any run: whether its values give valid scenarios, and which ranges need whole numbers."""
+"""Checks that the values of a sweep give valid scenarios, collects warnings, and rounds the ranges of integer fields."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -19,15 +19,15 @@ from engine.sweeps.grid import Sweep
 from engine.sweeps.static_runs import check_routes
 
 MAX_CHECKED = 100
-"""Values to check on each axis: all of a short one, else the ends and some between."""
+"""The largest number of values that are checked on one axis. A longer axis is sampled evenly, including both ends."""
 MAX_WARNINGS = 5
 MAX_BUILT = 9
-"""Points whose networks are built to look for weak links."""
+"""The largest number of points whose networks are built to look for weak links."""
 NOT_WHOLE = "not a whole number"
 
 
 def load_checked(document: Mapping[str, Any]) -> Scenario:
-    """The scenario. Also checks the parameters of its protocol, except those that name nodes. Raises: ScenarioError."""
+    """Load a scenario and check its protocol's parameters, except those that name nodes. Raises: ScenarioError"""
     scenario = load_scenario(dict(document))
     spec = protocol(scenario.protocol.name)
     nodes = {p.name for p in spec.all_params() if p.kind == "node"}
@@ -42,7 +42,7 @@ def load_checked(document: Mapping[str, Any]) -> Scenario:
 
 
 def round_ranges(base: Mapping[str, Any], axes: tuple[Axis, ...]) -> tuple[Axis, ...]:
-    """The axes, with whole numbers if their field takes only whole numbers.
+    """Return the axes with their ranges rounded to whole numbers wherever the scenario field requires whole numbers.
 
     Raises: ScenarioError if that gives a number twice.
     """
@@ -57,6 +57,7 @@ def round_ranges(base: Mapping[str, Any], axes: tuple[Axis, ...]) -> tuple[Axis,
 
 
 def _needs_whole(base: Mapping[str, Any], axes: tuple[Axis, ...], c: Column) -> bool:
+    """Return whether the field of column `c` takes only whole numbers, by testing whether it rejects a fraction."""
     values = {other.path: other.at(0) for axis in axes for other in axis.columns}
     try:
         load_checked(varied(base, {**values, c.path: int(c.at(0)) + 0.5}))
@@ -66,7 +67,10 @@ def _needs_whole(base: Mapping[str, Any], axes: tuple[Axis, ...], c: Column) -> 
 
 
 def check(sweep: Sweep) -> None:
-    """Raises: ScenarioError if a value gives no scenario with the first nor with the last values of the other axes."""
+    """Check that each sampled value of each axis gives a valid scenario; raise ScenarioError otherwise.
+
+    A value passes if it is valid together with either the first or the last values of the other axes.
+    """
     if not sweep.axes:
         _try(sweep, {})
         return
@@ -90,6 +94,7 @@ def check(sweep: Sweep) -> None:
 
 
 def _try(sweep: Sweep, values: Mapping[str, Any]) -> None:
+    """Raise ScenarioError unless the base scenario with these field values is valid for the sweep's method."""
     try:
         scenario = load_checked(varied(sweep.base, {**values, "seed": sweep.first_seed}))
         if sweep.method == "routes":
@@ -101,7 +106,7 @@ def _try(sweep: Sweep, values: Mapping[str, Any]) -> None:
 
 
 def warnings(sweep: Sweep) -> list[str]:
-    """The warnings about the documents of the first point, and of those that differ from it on one axis."""
+    """Return the scenario warnings of the first point, and of the points that differ from it on one axis."""
     found: dict[str, None] = {}
     points = {0}
     for k, axis in enumerate(sweep.axes):
@@ -115,7 +120,7 @@ def warnings(sweep: Sweep) -> list[str]:
 
 
 def link_warnings(sweep: Sweep) -> list[str]:
-    """The notes and warnings about weak links in the first runs of a few points, including the first and the last point."""
+    """Return the notes and warnings about weak links for a few evenly spaced points, including the first and the last."""
     found: dict[str, None] = {}
     for point in sorted({k * (sweep.points - 1) // (MAX_BUILT - 1) for k in range(MAX_BUILT)}):
         with suppress(ScenarioError):  # Such a point becomes rows with the error.
@@ -127,7 +132,7 @@ def link_warnings(sweep: Sweep) -> list[str]:
 
 
 def checked_indices(size: int) -> Iterator[int]:
-    """Indices of the values to check."""
+    """Yield the indices to check on an axis of `size` values: all of them, or MAX_CHECKED evenly spaced indices."""
     if size <= MAX_CHECKED:
         yield from range(size)
     else:
@@ -135,7 +140,7 @@ def checked_indices(size: int) -> Iterator[int]:
 
 
 def _locate(error: ScenarioError, k: int, j: int, axis: Axis) -> ScenarioError:
-    """The error with its path in the sweep document: the value on the axis if that is wrong, else the base."""
+    """Return the error with a path in the sweep document: value `j` of axis `k` if that caused it, or else the base."""
     for i, c in enumerate(axis.columns):
         if _overlaps(error.path, c.path):
             at = f"axes[{k}].zip[{i}]" if len(axis.columns) > 1 else f"axes[{k}]"
@@ -150,6 +155,6 @@ def _locate(error: ScenarioError, k: int, j: int, axis: Axis) -> ScenarioError:
 
 
 def _overlaps(path: str, axis: str) -> bool:
-    """Whether an error's path equals that of the axis, or one contains the other."""
+    """Return whether an error's path equals the path of an axis, or one of the two paths contains the other."""
     dotted = path.replace("[", ".").replace("]", "")
     return dotted == axis or dotted.startswith(f"{axis}.") or axis.startswith(f"{dotted}.")

@@ -20,7 +20,7 @@ REPAIR = (
 
 
 class DamagedFile(ScenarioError):
-    """A file that was derived from a sweep's document cannot be used. `name` is relative to the folder."""
+    """A generated file in a sweep's result folder cannot be used. `name` is relative to the folder."""
 
     def __init__(self, folder: str, name: str, why: str = "", allowed: str = REPAIR) -> None:
         self.name = name
@@ -29,18 +29,18 @@ class DamagedFile(ScenarioError):
 
 
 def checksum(data: bytes) -> str:
-    """32 hexadecimal digits."""
+    """Return the BLAKE2b hash of the data as 32 hexadecimal digits."""
     return blake2b(data, digest_size=16).hexdigest()
 
 
 def with_checksum(data: bytes) -> bytes:
-    """A Parquet file whose metadata has PLACEHOLDER, with its checksum in that place."""
+    """Return the Parquet file with the PLACEHOLDER in its metadata replaced by the file's checksum."""
     head, _, tail = data.rpartition(PLACEHOLDER)
     return head + PLACEHOLDER[:-32] + checksum(data).encode() + tail
 
 
 def matches_checksum(data: bytes) -> bool | None:
-    """Whether a Parquet file is as it was written. None if it has no checksum."""
+    """Return whether a Parquet file matches its embedded checksum, or None if it has no checksum."""
     start = data.rfind(PLACEHOLDER[:-32])
     if start < 0 or not (stored := _STORED.match(data, start)):
         return None

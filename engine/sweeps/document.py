@@ -1,4 +1,4 @@
-"""The sweep document, version 1: a base scenario, axes over its fields, repetitions and metrics."""
+"""Defines and loads the sweep document (version 1): a base scenario, axes over its fields, repetitions and metrics."""
 
 import json
 from collections.abc import Mapping
@@ -78,7 +78,10 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
 
 
 def _with_plugins(sweep: Sweep) -> Sweep:
-    """The document names the present source of its plug-ins, and its metrics, so that it can be read without them."""
+    """Return the sweep with the current source hashes of its plug-ins recorded in its document.
+
+    Such a document also lists its metrics, so that the results can be read without the plug-ins.
+    """
     plain = {key: value for key, value in sweep.plain.items() if key != "plugins"}
     if plugins := plugins_among(spec.name for spec in sweep.protocols):
         plain = json.loads(dump({**plain, "plugins": plugins, "metrics": sweep.metrics}))
@@ -86,6 +89,7 @@ def _with_plugins(sweep: Sweep) -> Sweep:
 
 
 def _check(sweep: Sweep, document: SweepDocument) -> None:
+    """Check the sweep's size, compared axis, axis values, method and metrics. Raises: ScenarioError"""
     _check_size(sweep)
     if document.compare is not None and sweep.compared is None:
         paths = [c.path for c in sweep.columns]
@@ -99,7 +103,10 @@ def _check(sweep: Sweep, document: SweepDocument) -> None:
 
 
 def _validate(tree: dict[str, Any]) -> SweepDocument:
-    """Validate each axis first, so that an error says whether one field or a zip is wrong."""
+    """Validate the JSON data as a SweepDocument. Raises: ScenarioError
+
+    Each axis is validated on its own first, so that an error says whether a single field or a zip is wrong.
+    """
     version = as_whole(tree.get("version"))
     if isinstance(version, int) and not isinstance(version, bool) and version > 1:
         raise ScenarioError(
@@ -119,7 +126,7 @@ def _validate(tree: dict[str, Any]) -> SweepDocument:
 
 
 def _respelt(document: SweepDocument) -> SweepDocument:
-    """The document with each protocol in its canonical spelling, so that rows and the id do not depend on it."""
+    """Return the document with each protocol in its canonical spelling, so that spelling affects neither rows nor id."""
     base = {name: respelt(value) if name == "protocol" else value for name, value in document.base.items()}
     axes = tuple(
         Zip(zip=tuple(map(_respelt_steps, axis.zip))) if isinstance(axis, Zip) else _respelt_steps(axis)
@@ -129,6 +136,7 @@ def _respelt(document: SweepDocument) -> SweepDocument:
 
 
 def _respelt_steps(steps: Steps) -> Steps:
+    """Return the axis with its values in canonical spelling if they are protocols, and unchanged otherwise."""
     if steps.values is None or steps.path not in PROTOCOL_PATHS:
         return steps
     values = (respelt(x) if steps.path == "protocol" else respelt({"name": x})["name"] for x in steps.values)
@@ -136,7 +144,7 @@ def _respelt_steps(steps: Steps) -> Steps:
 
 
 def _canonical(document: SweepDocument) -> dict[str, Any]:
-    """The document without defaults, with 10 for 10.0, and with a canonical base. Equal sweeps have equal documents."""
+    """Return the document as JSON data that is equal for equal sweeps: no defaults, 10 for 10.0, and a canonical base."""
     tree = document.model_dump(mode="json", by_alias=True, exclude_defaults=True)
     with suppress(ScenarioError):  # the base may be valid only with values of the axes
         tree["base"] = canonical_tree(load_scenario(document.base))
@@ -148,6 +156,7 @@ def _canonical(document: SweepDocument) -> dict[str, Any]:
 
 
 def _check_size(sweep: Sweep) -> None:
+    """Raise ScenarioError if the sweep has too many runs, or its last seed is too large."""
     if sweep.runs > MAX_RUNS:
         value = f"{sweep.points:,} points with {sweep.repetitions:,} repetitions, {sweep.runs:,} runs"
         allowed = f"at most {MAX_RUNS:,} runs: fewer values or repetitions"
@@ -159,7 +168,7 @@ def _check_size(sweep: Sweep) -> None:
 
 
 def sweep_id(sweep: Sweep) -> str:
-    """A hash of the document, and so of the source of its plug-ins: 16 hexadecimal digits."""
+    """Return a hash of the document as 16 hexadecimal digits. The document includes the hashes of its plug-ins."""
     return blake2b(dump(sweep.plain), digest_size=8).hexdigest()
 
 

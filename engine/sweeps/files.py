@@ -1,4 +1,4 @@
-"""The files of a result folder, by names relative to it, such as `rows/chunk=000042/part.parquet`."""
+"""Reads and writes the files of a result folder by their relative names, such as `rows/chunk=000042/part.parquet`."""
 
 import os
 import shutil
@@ -10,9 +10,9 @@ from pathlib import Path
 
 
 class Files(ABC):
-    """Where a folder keeps its files. `str` gives the path or address, without secrets.
+    """The storage of a result folder. `str` gives its path or address, without secrets.
 
-    All methods may be called from several threads. Raises: OSError, or ScenarioError for the trouble of a store.
+    All methods may be called from several threads. They raise OSError, or ScenarioError if a remote store fails.
     """
 
     @abstractmethod
@@ -21,11 +21,11 @@ class Files(ABC):
 
     @abstractmethod
     def read(self, name: str) -> bytes:
-        """The content of a file. Raises: FileNotFoundError"""
+        """Return the content of a file. Raises: FileNotFoundError"""
 
     @abstractmethod
     def write(self, name: str, data: bytes) -> None:
-        """Write a file and the folders above it. Readers see all of it or nothing."""
+        """Write a file atomically, and create its parent folders."""
 
     @abstractmethod
     def exists(self, name: str) -> bool:
@@ -37,7 +37,7 @@ class Files(ABC):
 
     @abstractmethod
     def entries(self) -> list[str]:
-        """The files and folders at the top."""
+        """Return the names of the files and folders at the top level."""
 
     @abstractmethod
     def names(self, under: str) -> Iterator[str]:
@@ -49,7 +49,7 @@ class Files(ABC):
             self.write(name, data)
 
     def read_each(self, names: Iterable[str]) -> Iterator[bytes]:
-        """The contents of files, in this order. Holds only a few of them at a time."""
+        """Yield the contents of the files in the given order, with only a few of them in memory at a time."""
         return map(self.read, names)
 
 
@@ -84,7 +84,7 @@ class LocalFiles(Files):
             raise
 
     def write_once(self, name: str, data: bytes) -> None:
-        """Also deletes the temporary files that killed writers have left."""
+        """Write a file unless it exists, and delete the temporary files that killed writers have left for it."""
         path = self.path / name
         try:
             super().write_once(name, data)

@@ -1,7 +1,7 @@
-"""The folder with the results of a sweep.
+"""Reads, writes and verifies the folder that holds the results of a sweep.
 
     sweep.json                              the sweep document, canonical
-    versions.json                           the format of the folder, and the engine that plays its runs
+    versions.json                           the format of the folder, and the engine version that simulates its runs
     plan.json                               how its runs are divided into chunks
     rows/chunk=000042/part.parquet          the rows of a chunk, always complete
     summary.json, summary.parquet/          statistics by point
@@ -42,7 +42,7 @@ CHUNK = re.compile(rf"rows/chunk=([0-9]+)/{re.escape(PART)}")
 SUMMARY_FILE = re.compile(r"summary\.json|summary\.parquet/part-[0-9]+\.parquet")
 FORMAT = 4
 MAX_POINTS = 2_000
-"""Points in summary.json. summary.parquet has all."""
+"""The largest number of points in summary.json. summary.parquet has all points."""
 MIN_FOR_QUANTILES = 5
 """Quantiles of fewer values mean little."""
 VERSIONS = "versions.json"
@@ -76,32 +76,32 @@ class Folder:
 
     @property
     def path(self) -> Path:
-        """The folder itself."""
+        """The path of the folder. Raises TypeError if the folder is not local."""
         if not isinstance(self.files, LocalFiles):
             raise TypeError(f"{self} is not a local folder")
         return self.files.path
 
     @property
     def rows(self) -> Path:
-        """The folder of the chunks."""
+        """The path of the subfolder that holds the chunks."""
         return self.path / "rows"
 
     @property
     def summary(self) -> Path:
-        """Statistics of the first points, some thousand at most."""
+        """The path of summary.json, which holds the statistics of the first MAX_POINTS points."""
         return self.path / "summary.json"
 
     @property
     def summary_table(self) -> Path:
-        """Statistics of all points, a Parquet folder."""
+        """The path of summary.parquet, a folder that holds the statistics of all points."""
         return self.path / "summary.parquet"
 
     def chunk(self, number: int) -> Path:
-        """The rows of a chunk."""
+        """Return the path of a chunk's Parquet file."""
         return self.path / chunk_name(number)
 
     def claim(self, sweep: Sweep) -> bool:
-        """Write the sweep's document. False if the folder already held this sweep.
+        """Reserve the folder for this sweep by writing sweep.json. Return False if the folder already held this sweep.
 
         Raises: ScenarioError if the folder holds another sweep or other files.
         """
@@ -144,7 +144,7 @@ class Folder:
 
     @property
     def origin(self) -> str:
-        """The origin for chunks of the sweep that `sweep` returned last. Raises: ScenarioError"""
+        """The origin (see `engine.sweeps.origin`) of the sweep.json that was read last. Raises: ScenarioError"""
         return origin_of(self._document or self._read_document())
 
     def is_foreign(self, chunk: bytes) -> bool:
@@ -152,7 +152,7 @@ class Folder:
         return (stored := stored_origin(chunk)) is not None and not same_origin(stored, self.origin)
 
     def _by_origin(self, origin: str) -> tuple[list[int], list[int]]:
-        """The numbers of the chunks with this origin, and of the chunks with another origin."""
+        """Return the numbers of the chunks with this origin, and the numbers of the chunks with another origin."""
         numbers, own, foreign = sorted(self.chunks()), list[int](), list[int]()
         for number, stored in zip(numbers, map(stored_origin, self.read_chunks(numbers)), strict=True):
             if stored is not None:
@@ -160,7 +160,7 @@ class Folder:
         return own, foreign
 
     def check_document(self) -> None:
-        """Raises: ScenarioError if at least as many chunks contradict sweep.json as confirm it.
+        """Raise ScenarioError if sweep.json seems edited: at least as many chunks contradict it as confirm it.
 
         The error is not a DamagedFile, because a repair would delete the results.
         """
@@ -177,7 +177,11 @@ class Folder:
             raise ScenarioError("out", f"{self}/sweep.json", allowed, problem)
 
     def _check_nothing_is_in_the_way(self) -> None:
-        """A sweep.json may be the user's own. Results are ours only beside a plan, which is written before them."""
+        """Raise ScenarioError if the sweep would overwrite files that Ringcast did not write.
+
+        A sweep.json may be the user's own file. Result files count as Ringcast's only if there is a plan, which is written
+        before them.
+        """
         with suppress(DamagedFile):
             if self.plan() is not None:
                 return
@@ -193,7 +197,10 @@ class Folder:
         return self.exists("plan.json") or next(self.chunks(), None) is not None
 
     def versions(self) -> Versions:
-        """What wrote the folder. Raises: ScenarioError if that is unreadable, or the format is a newer one."""
+        """Return the folder's format and the engine version that wrote it.
+
+        Raises: ScenarioError if they are unreadable, or the format is newer than FORMAT.
+        """
         match self._json(VERSIONS):
             case {"format": int(number)} if number > FORMAT:
                 allowed = f"up to {FORMAT}; this folder needs a newer Ringcast"
@@ -225,25 +232,28 @@ class Folder:
 
     @property
     def engine(self) -> str:
-        """The engine version of the results; this one while there are none. Raises: ScenarioError"""
+        """The engine version of the results, or the running version if there are no results yet. Raises: ScenarioError"""
         recorded = self.versions().engine
         has_results = self.exists("summary.json") or next(self.chunks(), None) is not None
         return recorded if has_results else ENGINE_VERSION
 
     def format_warning(self) -> str | None:
-        """Why the results cannot be compared with new results. None if they can. Raises: ScenarioError"""
+        """Return a warning if the results use outdated metric definitions, and None otherwise. Raises: ScenarioError"""
         if self.engine == ENGINE_VERSION:
             return None
         return format_warning(self.versions().format, self.sweep().metrics)
 
     def check_engine(self) -> None:
-        """Raises: ScenarioError if the results are those of another engine version."""
+        """Raise ScenarioError if another engine version produced the results."""
         if (engine := self.engine) != ENGINE_VERSION:
             allowed = "a new folder, to simulate all runs with this engine; the old results stay readable"
             raise ScenarioError("out", str(self), allowed, other_engine(engine))
 
     def begin(self) -> None:
-        """Record that this engine plays the runs. Raises: ScenarioError if other code has played some."""
+        """Record in versions.json that this engine version simulates the runs.
+
+        Raises: ScenarioError if the folder has results of another version, or the sweep's plug-ins have changed.
+        """
         self.check_engine()
         self.sweep().check_plugins()
         if self._json(VERSIONS) != (current := Versions(FORMAT, ENGINE_VERSION)._asdict()):
@@ -254,6 +264,7 @@ class Folder:
         return sweep_id(self.sweep()) if self.exists("sweep.json") else None
 
     def _read_document(self) -> bytes:
+        """Read sweep.json, and remember its bytes for `origin`. Raises: ScenarioError"""
         try:
             self._document = self.read("sweep.json")
         except OSError as error:
@@ -262,7 +273,7 @@ class Folder:
         return self._document
 
     def sweep(self) -> Sweep:
-        """The sweep in this folder. Raises: ScenarioError"""
+        """Load the sweep in this folder. Raises: ScenarioError"""
         sweep = load_sweep(self._read_document(), "sweep.json", checked=True)
         with suppress(DamagedFile):  # the rows stay readable
             if self.engine != ENGINE_VERSION and (points := (self.read_summary() or {}).get("points")):
@@ -270,7 +281,7 @@ class Folder:
         return sweep
 
     def plan(self, runs: int | None = None) -> Plan | None:
-        """The division into chunks. None if it has not been decided.
+        """Return the stored division of the runs into chunks, or None if there is no plan.json yet.
 
         Raises: DamagedFile, also if it is not a plan for this number of `runs`.
         """
@@ -287,7 +298,7 @@ class Folder:
         return plan
 
     def write_plan(self, plan: Plan) -> None:
-        """Write the division into chunks."""
+        """Store the division of the runs into chunks as plan.json."""
         self.write("plan.json", json.dumps(asdict(plan)).encode())
 
     def chunks(self) -> Iterator[int]:
@@ -297,20 +308,20 @@ class Folder:
                 yield int(match[1])
 
     def check_chunks(self, plan: Plan, numbers: Iterable[int]) -> None:
-        """Raises: DamagedFile unless `numbers` are exactly the chunks of the plan."""
+        """Raise DamagedFile unless `numbers` are exactly the chunk numbers of the plan."""
         count = plan.chunks
         if wrong := set(numbers).symmetric_difference(range(count)):
             why = "it is missing" if min(wrong) < count else "it is not in plan.json"
             raise DamagedFile(str(self), chunk_name(min(wrong)), why)
 
     def check_runs(self, plan: Plan, number: int, runs: Sequence[int]) -> None:
-        """Raises: DamagedFile unless `runs` are the runs that the plan gives to this chunk."""
+        """Raise DamagedFile unless `runs` are the runs that the plan assigns to chunk `number`."""
         if (span := span_of(runs)) is None or not plan.has(number, span):
             raise DamagedFile(str(self), chunk_name(number), "its runs are not those that plan.json lists")
 
     @contextmanager
     def decoding(self, name: str, data: bytes) -> Iterator[None]:
-        """Surrounds the decoding of a Parquet file.
+        """Verify a Parquet file, and convert errors from decoding it inside the `with` block to DamagedFile.
 
         Raises: DamagedFile for a wrong checksum or origin and for any failure, ScenarioError for an edited sweep.json.
         """
@@ -335,11 +346,11 @@ class Folder:
         return self.files.read_each(map(chunk_name, numbers))
 
     def write_chunk(self, number: int, data: bytes) -> None:
-        """Write the Parquet file of a chunk. An existing one stays: a second writer has the same rows."""
+        """Write the Parquet file of a chunk. An existing file is kept, because every writer produces the same rows."""
         self.files.write_once(chunk_name(number), data)
 
     def remove_chunk(self, number: int) -> None:
-        """Delete a chunk, so that it is played again."""
+        """Delete a chunk, so that its runs are simulated again."""
         self.remove(chunk_name(number))
 
     def read(self, name: str) -> bytes:
@@ -347,7 +358,7 @@ class Folder:
         return self.files.read(name)
 
     def write(self, name: str, data: bytes) -> None:
-        """Write a file, such as `a` or `a/b`. Readers see all of it or nothing."""
+        """Write a file atomically. `name` is relative to the folder, such as `a` or `a/b`."""
         self.files.write(name, data)
 
     def exists(self, name: str) -> bool:
@@ -363,7 +374,7 @@ class Folder:
         return self.files.names(under)
 
     def read_summary(self) -> dict[str, Any] | None:
-        """The latest statistics. None if there are none yet. Raises: DamagedFile"""
+        """Return the statistics in summary.json, or None if there are none yet. Raises: DamagedFile"""
         try:
             summary = json.loads(self.read_summary_file("summary.json"))
         except FileNotFoundError:
@@ -381,7 +392,7 @@ class Folder:
         return sorted(name for name in names if name.endswith(".parquet"))
 
     def read_summary_file(self, name: str) -> bytes:
-        """summary.json or a part of summary.parquet. Raises: FileNotFoundError, DamagedFile"""
+        """Read and verify summary.json or a file of summary.parquet. Raises: FileNotFoundError, DamagedFile"""
         match self._json("_done"):  # a copied _done would vouch for the summaries that were copied with it
             case {"origin": str(origin)} if not same_origin(origin, self.origin):
                 raise DamagedFile(str(self), name, "it belongs to another sweep than sweep.json")
@@ -417,12 +428,13 @@ class Folder:
 
 
 def _versions(number: int, engine: str) -> Versions:
-    """Development builds of this engine wrote an older format. Their results count as those of another version."""
+    """Return a folder's Versions. An older format from this engine version counts as another, pre-release version."""
     is_early = number < FORMAT and engine == ENGINE_VERSION
     return Versions(number, f"{engine} (pre-release)" if is_early else engine)
 
 
 def _is_point(point: Any) -> bool:
+    """Return whether JSON data has the structure of a point in summary.json."""
     match point:
         case {"point": int(), "values": dict(), "metrics": dict(metrics)}:
             return all(isinstance(statistics, dict) for statistics in metrics.values())
@@ -430,7 +442,7 @@ def _is_point(point: Any) -> bool:
 
 
 def span_of(runs: Sequence[int]) -> tuple[int, int] | None:
-    """The first run and the end (exclusive) of consecutive run numbers. None for any other numbers."""
+    """Return (first run, exclusive end) if the run numbers are consecutive, and None otherwise."""
     if not runs or not isinstance(runs[0], int):
         return None
     first, end = runs[0], runs[0] + len(runs)
@@ -443,5 +455,5 @@ def chunk_name(number: int) -> str:
 
 
 def other_engine(engine: str) -> str:
-    """Why a sweep cannot be continued."""
+    """Return the message that a sweep cannot be resumed because the engine version `engine` simulated its runs."""
     return f"its runs were simulated by engine {engine}, and engine {ENGINE_VERSION} may give other results"

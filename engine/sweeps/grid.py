@@ -1,4 +1,4 @@
-"""A sweep as a grid of runs.
+"""Defines the class Sweep, which maps each run number to a point of the parameter grid and a seed.
 
 Runs are numbered: run i belongs to point i // repetitions and has the seed first_seed + i % repetitions. The digits of a
 point in mixed radix are its indices on the axes; the last axis changes fastest. So any run follows from its number, and
@@ -24,7 +24,7 @@ PROTOCOL_PATHS = ("protocol", "protocol.name")
 
 @dataclass(frozen=True)
 class Sweep:
-    """A checked sweep. plain: its canonical document. metrics: those of the document, or the default ones."""
+    """A validated sweep. `plain` is its canonical document, and `metrics` are the document's metrics or the defaults."""
 
     plain: dict[str, Any]
     axes: tuple[Axis, ...]
@@ -34,7 +34,7 @@ class Sweep:
 
     @property
     def name(self) -> str:
-        """Its name."""
+        """The title of the sweep, or "" if it has none."""
         return str(self.plain.get("name", ""))
 
     @property
@@ -45,7 +45,7 @@ class Sweep:
 
     @property
     def repetitions(self) -> int:
-        """Runs of every point."""
+        """The number of runs of each point."""
         return int(self.plain.get("repetitions", 1))
 
     @property
@@ -60,21 +60,24 @@ class Sweep:
 
     @property
     def method(self) -> str:
-        """auto, compiled, interpreted or routes."""
+        """How the runs are computed: auto, compiled, interpreted or routes."""
         return str(self.plain.get("method", "auto"))
 
     @property
     def timeout_s(self) -> float:
-        """Real seconds after which a run is given up."""
+        """The wall-clock seconds after which a run is aborted."""
         return float(self.plain.get("timeout_s", 60.0))
 
     @property
     def plugins(self) -> dict[str, str]:
-        """The hash of the source of each plug-in among its protocols."""
+        """The source hash of each plug-in that the sweep uses, by protocol name."""
         return dict(self.plain.get("plugins", {}))
 
     def check_plugins(self, among: Container[str] | None = None) -> None:
-        """Raises: ScenarioError unless the plug-ins, or those `among` these names, have the source that the sweep had."""
+        """Raise ScenarioError if a plug-in of the sweep is missing or changed, or a plug-in replaces a built-in protocol.
+
+        If `among` is given, only the protocols with those names are checked.
+        """
         loaded = plugins_among(self.plugins)
         for name, digest in self.plugins.items():
             if loaded.get(name) != digest and (among is None or name in among):
@@ -94,23 +97,23 @@ class Sweep:
 
     @property
     def types(self) -> dict[str, RowType]:
-        """By axis path: the type of its column in the rows."""
+        """The type of each axis's column in the result rows, by axis path."""
         return {c.path: c.type for c in self.columns}
 
     @property
     def labels(self) -> dict[str, tuple[str, ...]]:
-        """By axis path: names of the values, if they need any."""
+        """The labels of the values, by axis path, for the axes that have labels."""
         return {c.path: c.labels for c in self.columns if c.labels is not None}
 
     @cached_property
     def protocols(self) -> list[ProtocolSpec]:
-        """All its protocols."""
+        """The distinct protocols that the sweep simulates."""
         names = dict.fromkeys(_protocol_names(self.base, self.columns))
         return [protocol(name) for name in names]
 
     @cached_property
     def protocol_axis(self) -> tuple[int, list[ProtocolSpec]]:
-        """(stride, protocols): a point plays `protocols[point // stride % len(protocols)]`."""
+        """A pair (stride, protocols) such that a point simulates `protocols[point // stride % len(protocols)]`."""
         stride = 1
         for axis in reversed(self.axes):
             for c in reversed(axis.columns):
@@ -128,11 +131,11 @@ class Sweep:
 
     @property
     def runs(self) -> int:
-        """points × repetitions"""
+        """The total number of runs: points × repetitions."""
         return self.points * self.repetitions
 
     def digits(self, point: int) -> tuple[int, ...]:
-        """The index of a point on each axis."""
+        """Return the index of a point's value on each axis."""
         if not 0 <= point < self.points:
             raise IndexError(f"point {point} of {self.points}")
         digits = []
@@ -142,23 +145,24 @@ class Sweep:
         return tuple(reversed(digits))
 
     def point_of(self, digits: Sequence[int]) -> int:
-        """The point with these indices on the axes."""
+        """Return the number of the point with these indices on the axes. This is the inverse of `digits`."""
         point = 0
         for axis, digit in zip(self.axes, digits, strict=True):
             point = point * axis.size + digit
         return point
 
     def _indices(self, point: int) -> Iterator[tuple[Column, int]]:
+        """Yield each column with the index of its value at this point."""
         for axis, digit in zip(self.axes, self.digits(point), strict=True):
             for c in axis.columns:
                 yield c, digit
 
     def point(self, point: int) -> dict[str, Any]:
-        """By axis path: the value that the scenario gets."""
+        """Return the values that a point sets in the scenario, by axis path."""
         return {c.path: c.at(j) for c, j in self._indices(point)}
 
     def shown(self, point: int) -> dict[str, Any]:
-        """By axis path: the value as rows have it; objects as their label."""
+        """Return a point's values as they appear in result rows, by axis path. Objects are replaced by their labels."""
         return {c.path: c.shown(j) for c, j in self._indices(point)}
 
     def seed(self, run: int) -> int:
@@ -177,7 +181,10 @@ class Sweep:
 
     @cached_property
     def compared(self) -> tuple[int, int] | None:
-        """(stride, size) of the compared axis: points that differ by multiples of stride differ only there."""
+        """The (stride, size) of the axis that `compare` names, or None if there is no such axis.
+
+        The stride is the difference between the numbers of two points that are neighbours on that axis.
+        """
         for k, axis in enumerate(self.axes):
             if any(c.path == self.compare for c in axis.columns):
                 return prod(a.size for a in self.axes[k + 1 :]), axis.size
@@ -185,7 +192,7 @@ class Sweep:
 
 
 def _protocol_names(base: Mapping[str, Any], columns: tuple[Column, ...]) -> Iterator[str]:
-    """The protocols on the axes, or that of the base."""
+    """Yield the protocol names on the axes, or the base scenario's protocol name if no axis varies the protocol."""
     varying = [c for c in columns if c.path in PROTOCOL_PATHS]
     for c in varying:
         for j in range(c.size):

@@ -1,4 +1,4 @@
-"""The metrics of a run in a sweep: which of them protocols have, and ratios."""
+"""Selects and validates the metrics of a sweep, and computes the metrics that are ratios."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
@@ -10,7 +10,7 @@ from engine.run.metrics import METRICS, Metric
 
 MOST_METRICS, LONGEST_NAME = 100, 100
 RATIOS = {metric.name: metric.ratio for metric in METRICS if metric.ratio is not None}
-"""By name: numerator and denominator. Without value if the denominator is 0."""
+"""The numerator and the denominator of each ratio metric. A ratio has no value if its denominator is 0."""
 TALLIES = (
     "publications", "expected", "delivered", "missed", "subscribed", "received", "duplicates", "transmissions", "hops",
 )  # fmt: skip
@@ -30,18 +30,21 @@ def declaration(name: str) -> Metric:
 
 
 def null_is_unhealed(name: str, spec: ProtocolSpec) -> bool:
-    """Whether a run without this metric has not healed. Not so if its protocol lacks the layer, or all judges."""
+    """Return whether a missing value of this metric means that the run never became legitimate.
+
+    It does not if the protocol lacks the metric's layer, or has no judges.
+    """
     metric = declaration(name)
     return metric.null_is_worst and bool(spec.judged) and name in metric.names(spec)
 
 
 def metrics_of(specs: Iterable[ProtocolSpec]) -> list[str]:
-    """All metrics that one of these protocols has, the common ones first."""
+    """Return the names of all metrics that at least one of these protocols has, the common metrics first."""
     return list(dict.fromkeys(name for metric in METRICS for spec in specs for name in metric.names(spec)))
 
 
 def default_metrics(specs: Sequence[ProtocolSpec], *, routes: bool) -> list[str]:
-    """The metrics of a sweep that names none: delivery if a protocol publishes, stabilisation, and all counters."""
+    """Return the metrics for a sweep that lists none: delivery (if a protocol publishes), stabilisation and counters."""
     names = ["delivery_ratio", "hops_per_delivery", "transmissions_per_delivery", "duplicates"]
     if not any("publish" in spec.services for spec in specs):
         names = []
@@ -53,7 +56,7 @@ def default_metrics(specs: Sequence[ProtocolSpec], *, routes: bool) -> list[str]
 
 
 def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool) -> None:
-    """Raises: ScenarioError for a name that no run of these protocols has."""
+    """Raise ScenarioError if a metric is unknown to these protocols, is repeated, or cannot be a column name."""
     names = list(ROUTE_METRICS) if routes else metrics_of(specs)
     for k, name in enumerate(metrics):
         if name not in names:
@@ -65,7 +68,7 @@ def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool
 
 
 def _check_columns(metrics: Sequence[str]) -> None:
-    """A protocol chooses the names of its counters, but they must work as the names of columns in Spark."""
+    """Raise ScenarioError if there are too many metrics, or a protocol's counter has a name that Spark cannot use."""
     if len(metrics) > MOST_METRICS:
         allowed = f"a list of at most {MOST_METRICS} metrics"
         raise ScenarioError(
@@ -83,13 +86,13 @@ def _check_columns(metrics: Sequence[str]) -> None:
 
 
 def need_judges(metrics: Iterable[str]) -> bool:
-    """Whether some of these metrics are about wrong variables."""
+    """Return whether any of these metrics needs the judges, which count the wrong variables of each layer."""
     families = {metric.name for metric in METRICS if metric.group == "Healing"}
     return any(name.split(".")[0] in families for name in metrics)
 
 
 def with_ratios(row: Mapping[str, Any]) -> dict[str, Any]:
-    """A row of `run_batch` with `messages` and the ratios."""
+    """Return a row of `run_batch` extended by the total `messages` and the ratio metrics."""
     sent = [count for name, count in row.items() if name.startswith("sent.")]
     result = dict(row)
     result.setdefault("messages", sum(sent) if sent else None)

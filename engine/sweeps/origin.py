@@ -19,12 +19,12 @@ _STORED = re.compile(_PREFIX.encode() + rb"[0-9a-f]{32}:[0-9a-f]{16}")
 
 @lru_cache(maxsize=4)
 def origin_of(document: bytes) -> str:
-    """The origin of the chunks that are simulated from this sweep.json. Raises: ScenarioError"""
+    """Return the origin text for chunks that are simulated from this sweep.json. Raises: ScenarioError"""
     return f"{_PREFIX}{checksum(document)}:{sweep_id(load_sweep(document, 'sweep.json', checked=True))}"
 
 
 def stored_origin(chunk: bytes) -> str | None:
-    """The origin in a chunk's file. None if it has none, or if the file is damaged."""
+    """Return the origin text stored in a chunk's file, or None if the file has none or is damaged."""
     stored = _STORED.match(chunk, max(0, chunk.rfind(_PREFIX.encode())))
     return stored[0].decode() if stored and matches_checksum(chunk) else None
 

@@ -17,7 +17,10 @@ MAX_REGIONS = 2_000
 
 @dataclass(frozen=True)
 class Plan:
-    """runs: of the sweep. size: runs of an ordinary chunk. small: runs of the first chunk of a region."""
+    """The division of a sweep's `runs` into `regions` of nearly equal length, and of each region into chunks.
+
+    The first chunk of a region has `small` runs, and the other chunks have at most `size` runs.
+    """
 
     runs: int
     size: int
@@ -26,13 +29,13 @@ class Plan:
 
     @staticmethod
     def of(runs: int, per_chunk: int, per_small: int, regions: int) -> Plan:
-        """A plan with values limited to the number of runs."""
+        """Return a plan in which every number is at least 1, and the regions and small chunks fit into the runs."""
         regions = max(1, min(regions, runs))
         return Plan(runs, max(1, per_chunk), max(1, min(per_small, runs // regions)), regions)
 
     @staticmethod
     def fitting(runs: int, chunks: Mapping[int, tuple[int, int]]) -> Plan | None:
-        """A plan that has all these chunks, which are given by number as (first run, end). None if none is found."""
+        """Reconstruct a plan from existing chunks, given by number as (first run, end). Return None if no plan fits."""
         if not chunks or (chunks.keys() == {0} and chunks[0][1] < runs):
             return None  # the small first chunk alone says nothing about the size of ordinary chunks
         lengths = sorted({end - first for first, end in chunks.values()})
@@ -52,6 +55,7 @@ class Plan:
             return False
 
     def _begin(self, region: int) -> int:
+        """Return the number of the first run of a region."""
         return self.runs * region // self.regions
 
     def _in_region(self, region: int) -> int:
@@ -60,7 +64,7 @@ class Plan:
         return 1 + -(-max(0, rest) // self.size)
 
     def _firsts(self) -> list[int]:
-        """The number of the first chunk of each region, and the number of chunks."""
+        """Return the number of the first chunk of each region, followed by the total number of chunks."""
         numbers = [0]
         for region in range(self.regions):
             numbers.append(numbers[-1] + self._in_region(region))
@@ -72,7 +76,7 @@ class Plan:
         return self._firsts()[-1]
 
     def chunk(self, number: int) -> tuple[int, int]:
-        """The runs of a chunk: first and end (exclusive)."""
+        """Return the first run and the exclusive end of a chunk. Raises IndexError if there is no such chunk."""
         firsts = self._firsts()
         if not 0 <= number < firsts[-1]:
             raise IndexError(number)
@@ -85,17 +89,17 @@ class Plan:
         return start, min(end, start + self.size)
 
     def chunk_of(self, run: int) -> int:
-        """The chunk of a run."""
+        """Return the number of the chunk that contains a run."""
         region = next(r for r in range(self.regions) if run < self._begin(r + 1))
         inside = run - self._begin(region)
         return self._firsts()[region] + (0 if inside < self.small else 1 + (inside - self.small) // self.size)
 
     def firsts(self) -> list[int]:
-        """The small chunks, which are played first."""
+        """Return the numbers of the small chunks at the start of each region, which are simulated first."""
         return self._firsts()[:-1]
 
     def order(self) -> Iterator[int]:
-        """All chunks in playing order: the small ones, then the others, spread over the grid."""
+        """Yield all chunk numbers in the order of simulation: the small chunks, then the others, spread over the grid."""
         small = self.firsts()
         yield from small
         first, total = set(small), self.chunks

@@ -1,4 +1,4 @@
-"""What a reader of a sweep's results must be told: failed runs, runs with warnings, and outdated definitions."""
+"""Builds the warnings about a sweep's results: failed runs, runs with warnings, and outdated metric definitions."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ LEFT_OUT = (
     "that had not reached every subscriber, so its delivery ratios can be too high."
 )
 OLD_DEFINITIONS = {1: AS_LOST, 2: AS_LOST, 3: LEFT_OUT}
-"""What was wrong, by the format of the folder."""
+"""The flaw in the definition of the delivery ratio, by the format of the folder."""
 
 
 def format_warning(folder_format: int, metrics: Iterable[str]) -> str | None:
-    """Why these metrics, in a folder of this format, cannot be compared with new results. None if they can."""
+    """Return a warning if any of these metrics had another definition in this folder format, and None otherwise."""
     affected = [name for name in metrics if name in OF_DELIVERIES]
     if not affected or folder_format not in OLD_DEFINITIONS:
         return None
@@ -39,7 +39,7 @@ def format_warning(folder_format: int, metrics: Iterable[str]) -> str | None:
 
 @dataclass(frozen=True)
 class Problems:
-    """The runs that failed or have warnings. The fields are also those of summary.json."""
+    """The numbers of failed runs and of runs with warnings, and the first message of each kind, as in summary.json."""
 
     runs_failed: int = 0
     first_error: str | None = None
@@ -48,9 +48,10 @@ class Problems:
 
     @staticmethod
     def of_rows(columns: Mapping[str, Sequence[Any]]) -> Problems:
-        """From the columns `run`, `error` and `warnings`, in the order of the runs. Old rows lack `warnings`."""
+        """Count the problems in the columns `run`, `error` and `warnings`, sorted by run. Old rows lack `warnings`."""
 
         def count(name: str) -> tuple[int, str | None]:
+            """Return the number of runs with a text in column `name`, and the first such text with its run number."""
             texts = columns.get(name, ())
             found = [k for k, text in enumerate(texts) if text is not None]
             return len(found), f"Run {columns['run'][found[0]]}: {texts[found[0]]}" if found else None
@@ -59,7 +60,7 @@ class Problems:
 
     @staticmethod
     def of_summary(summary: Mapping[str, Any]) -> Problems:
-        """From summary.json. Before format 4 it has only `runs_failed`."""
+        """Read the problems from summary.json, which has only `runs_failed` before format 4."""
         return Problems(**{f.name: summary[f.name] for f in fields(Problems) if f.name in summary})
 
     def __add__(self, later: Problems) -> Problems:

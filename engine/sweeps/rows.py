@@ -1,4 +1,4 @@
-"""The rows of a sweep: names and types of their columns, and their values."""
+"""Defines the columns of a sweep's result rows, builds the row of each run, and estimates the size of the results."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -36,14 +36,14 @@ def row_columns(sweep: Sweep) -> dict[str, RowType]:
 
 
 class Rows:
-    """Makes the rows of a sweep."""
+    """Builds the result rows of a sweep, one for each run."""
 
     def __init__(self, sweep: Sweep) -> None:
         self.sweep, self.columns = sweep, row_columns(sweep)
         self._point, self._shown = -1, dict[str, Any]()
 
     def of(self, run: int, played: Mapping[str, Any]) -> dict[str, Any]:
-        """The row of a run, from the result of `engine.run.batch.play_one`. Missing values are null."""
+        """Return the row of a run. `played` is the simulation's result from `engine.run.batch.play_one`; gaps are null."""
         values = with_ratios(played) | {"engine": ENGINE_VERSION}
         point = run // self.sweep.repetitions
         if point != self._point:
@@ -55,16 +55,17 @@ class Rows:
 
 
 def run_bytes(sweep: Sweep) -> int:
-    """About the size of a row, compressed: its digest and its numbers."""
+    """Estimate the compressed size of one row in bytes, from its digest and its numbers."""
     return 16 + 5 * (len(sweep.metrics) + 4)
 
 
 def disk_bytes(sweep: Sweep) -> int:
-    """About the size of all results, compressed: the rows, and the statistics of the points."""
+    """Estimate the compressed size of all results in bytes: the rows, and the statistics of the points."""
     return sweep.runs * run_bytes(sweep) + min(sweep.points, sweep.runs) * len(sweep.metrics) * 400 + 100_000
 
 
 def _convert(value: Any, kind: RowType) -> Any:
+    """Convert a value to the column type `kind`. None stays None."""
     if value is None:
         return None
     return float(value) if kind == "double" else int(value) if kind == "int64" else str(value)

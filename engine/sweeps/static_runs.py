@@ -1,4 +1,4 @@
-"""Runs without simulation: the static kernels count the publications of a scenario on its legitimate network.
+"""Computes a run's results without simulating it: kernels compute each publication's routes in the legitimate network.
 
 On an ideal radio without loss and faults, the messages of publications follow from the network, the tree root and the
 subscriptions once all layers are legitimate (`engine.kernels`). `ringcast bench kernels --prove` compares both.
@@ -24,13 +24,13 @@ WAYS = {
     "source-trees": "tree_of_publisher",
     "single-tree": "tree_of_root",
 }
-"""By protocol: its way of delivery in `engine.kernels.studies`. That of psvr depends on its shortcuts."""
+"""The name of each protocol's routing scheme in `engine.kernels.studies`. The scheme of psvr depends on its shortcuts."""
 SUPPORTED_ROLES = (Role.ROOT, Role.SHORTCUTS, Role.CHANNELS)
 """Parameters with these roles may differ from their defaults, and so may periods and leases, which do not matter here."""
 
 
 def check_routes(scenario: Scenario) -> None:
-    """Raises: ScenarioError for anything that the static kernels do not support."""
+    """Raise ScenarioError if the scenario uses anything that the static kernels do not support."""
     name, radio = scenario.protocol.name, scenario.radio
     if name not in WAYS:
         raise _unsupported("protocol.name", name, "one of " + ", ".join(WAYS))
@@ -62,12 +62,16 @@ def check_routes(scenario: Scenario) -> None:
 
 
 def _unsupported(path: str, value: object, allowed: str) -> ScenarioError:
+    """Return the error for a scenario field that the static kernels do not support."""
     problem = "static kernels (method routes) assume legitimate networks without faults"
     return ScenarioError(path, value, f"{allowed}; or method compiled", problem)
 
 
 def play_routes(scenario: Scenario) -> dict[str, Any]:
-    """Count, and return some columns of `engine.run.batch.run_batch`. Only PSVR has `hops`. Raises: ScenarioError"""
+    """Compute the deliveries and transmissions of a scenario with the static kernels, instead of simulating it.
+
+    Return a subset of the columns of `engine.run.batch.run_batch`. Only PSVR has `hops`. Raises: ScenarioError
+    """
     from engine.kernels.studies import messages  # imports numba, which takes half a second
 
     check_routes(scenario)
@@ -108,7 +112,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
 
 
 def _by_channel(scenario: Scenario, network: Any) -> Mapping[str, tuple[set[int], list[int]]]:
-    """By channel: subscribers, and publishers in the order of their publications."""
+    """Return, for each channel, the indices of its subscribers and the index of the publisher of each publication."""
     channels: dict[str, tuple[set[int], list[int]]] = defaultdict(lambda: (set(), []))
     schedule = Schedule(scenario, network)
     while schedule.due is not None and schedule.due <= scenario.duration_s:

@@ -1,4 +1,4 @@
-"""The 95 % confidence interval of a mean, by Student's t. Sweeps and figures share it."""
+"""Computes the 95 % confidence interval of a mean from Student's t distribution, for sweeps and plots."""
 
 import math
 from typing import Any
@@ -9,7 +9,7 @@ TABLE = (
     2.2009852, 2.1788128, 2.1603687, 2.1447867, 2.1314495, 2.1199053, 2.1098156, 2.1009220, 2.0930241, 2.0859634,
     2.0796138, 2.0738731, 2.0686576, 2.0638986, 2.0595386, 2.0555294, 2.0518305, 2.0484071, 2.0452296, 2.0422725,
 )  # fmt: skip
-"""For 1 to 30 degrees of freedom."""
+"""The 97.5 % quantiles for 1 to 30 degrees of freedom."""
 
 
 def t95(df: int) -> float:
@@ -22,12 +22,12 @@ def t95(df: int) -> float:
 
 
 def half_width(n: int, sd: float) -> float:
-    """Half the width of the interval for `n` values with this standard deviation. NaN for fewer than two."""
+    """Return half the width of the 95 % confidence interval for the mean of `n` values, or NaN if `n` is below 2."""
     return t95(n - 1) * sd / math.sqrt(n) if n > 1 else math.nan
 
 
 def beyond_table(df: Any) -> Any:
-    """`t95` as a series in 1/df, to six digits beyond the table. `df`: a number, or a column of Spark."""
+    """Approximate `t95` by a series in 1/df, to six digits for `df` above 30. `df` is a number or a Spark column."""
     z = NORMAL
     g1 = (z**3 + z) / 4
     g2 = (5 * z**5 + 16 * z**3 + 3 * z) / 96
