@@ -1,7 +1,8 @@
-"""The command `ringcast`.
+"""This package implements the command `ringcast`.
 
-Exit codes: 0; 2 for the user's mistakes, in one line on standard error that says what, where and what is allowed; 1 for
-our own, and when `check` finds a failure. `-` is standard input or output.
+The exit code is 0 for success. It is 2 for an error of the user, which one line on standard error explains: what is
+wrong, where, and what is allowed. It is 1 for an internal error, and when `check` finds a failure.
+The file name `-` means standard input or output.
 """
 
 import argparse
@@ -23,19 +24,19 @@ from engine.core.errors import OutsideSubset, PluginError, ScenarioError
 
 SERVE_HELP, BENCH_HELP = COMMANDS["serve"].help, COMMANDS["bench"].help
 WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile", "node", "testbed")
-"""And `sweep`, in spark_batch."""
+"""The commands that take --plugin. `sweep` does too, but spark_batch parses its arguments."""
 SPARK_COMMANDS = {name: COMMANDS[name].help for name in ("sweep", "cluster")}
 
 
 class Parser(argparse.ArgumentParser):
-    """Prints mistakes in one line."""
+    """An argument parser that prints a usage error in one line."""
 
     def error(self, message: str) -> NoReturn:
         self.exit(2, f"{self.prog}: {message}; see {self.prog} --help\n")
 
 
 def parser(names: Collection[str] | None = None) -> argparse.ArgumentParser:
-    """The parser of all commands. With `names`, the other commands are listed but do not know their arguments."""
+    """Build the parser of all commands. With `names`, the other commands are listed but do not know their arguments."""
     top = Parser(
         prog="ringcast", description="See, break and measure publish/subscribe protocols for ad-hoc networks."
     )
@@ -58,7 +59,7 @@ def parser(names: Collection[str] | None = None) -> argparse.ArgumentParser:
 
 
 def _start_spark_command(argv: Sequence[str]) -> NoReturn:
-    """Replace this process by one for Spark. Raises: MissingExtra"""
+    """Replace this process by `python -m spark_batch`. Raises MissingExtra if Spark is not available."""
     from backend.extras import MissingExtra, require
 
     if problem := spark_problem():
@@ -102,6 +103,7 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 
 def _run(argv: list[str]) -> int:
+    """Parse the arguments, load the plug-ins, run the command, and return its exit code."""
     if argv[:1] == ["bench"]:
         from backend.extras import require
 
@@ -124,7 +126,7 @@ def _run(argv: list[str]) -> int:
 
 
 def _as_mistake(error: Exception) -> str | None:
-    """The message for a mistake of the user; None for an error in Ringcast or in a plug-in."""
+    """Return the message for an error that the user can fix, or None for a bug in Ringcast or in a plug-in."""
     if isinstance(error, MemoryError):  # first, because imports need memory
         return "out of memory; try a smaller network or a shorter run"
     if isinstance(error, OSError):
@@ -145,18 +147,20 @@ def _as_mistake(error: Exception) -> str | None:
 
 
 def _say(line: str) -> None:
-    """Print a line on standard error, in place of the progress line."""
+    """Clear the progress line, and print a line on standard error."""
     if terminal := sys.modules.get("backend.terminal"):  # without it, there is no progress line
         terminal.clear_progress()
     print(line, file=sys.stderr)
 
 
 def _user_mistake(message: str) -> int:
+    """Print an error of the user in one line, and return the exit code 2."""
     _say("ringcast: " + " ".join(message.split()))
     return 2
 
 
 def _bug(error: Exception) -> int:
+    """Report an unexpected exception, and return the exit code: 2 if a plug-in caused it, and otherwise 1."""
     from engine.registry import plugin_mistake
 
     if os.environ.get("RINGCAST_TRACEBACK"):

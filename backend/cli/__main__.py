@@ -1,4 +1,4 @@
-"""`python -m backend.cli` is `ringcast`."""
+"""Runs the command `ringcast` as `python -m backend.cli`."""
 
 import sys
 

@@ -1,4 +1,4 @@
-"""The self-signed certificate of `--https`. It is kept, so that a browser warns once and not in every lecture."""
+"""Creates and stores the self-signed certificate for `--https`. It is reused, so that a browser warns only once."""
 
 import ipaddress
 import os
@@ -15,7 +15,7 @@ from backend.http.addresses import is_address
 SUBJECT = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "Ringcast")])
 VALID = timedelta(days=365)
 MARGIN = timedelta(days=7)
-"""It is valid so long before it was made, for clocks that are wrong, and is replaced so long before it expires."""
+"""A certificate is backdated by this time, to allow for wrong clocks, and is replaced this long before it expires."""
 
 
 def ensure(file: Path, hosts: Collection[str]) -> None:
@@ -36,11 +36,12 @@ def ensure(file: Path, hosts: Collection[str]) -> None:
 
 
 def fingerprint(file: Path) -> str:
-    """The SHA-256 of the certificate, as browsers show it."""
+    """Return the SHA-256 fingerprint of the certificate, as browsers show it."""
     return x509.load_pem_x509_certificate(file.read_bytes()).fingerprint(hashes.SHA256()).hex()
 
 
 def _is_own(file: Path) -> bool:
+    """Return whether the file holds a certificate that Ringcast issued."""
     try:
         return x509.load_pem_x509_certificate(file.read_bytes()).issuer == SUBJECT
     except ValueError:
@@ -48,6 +49,7 @@ def _is_own(file: Path) -> bool:
 
 
 def _covers(file: Path, names: list[x509.GeneralName]) -> bool:
+    """Return whether the file holds a certificate for all these names that does not expire within `MARGIN`."""
     try:
         certificate = x509.load_pem_x509_certificate(file.read_bytes())
         covered = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
@@ -57,6 +59,7 @@ def _covers(file: Path, names: list[x509.GeneralName]) -> bool:
 
 
 def _make(names: list[x509.GeneralName]) -> bytes:
+    """Return a new private key and a self-signed certificate for these names, in PEM format."""
     key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
     certificate = (
         x509.CertificateBuilder()
@@ -67,7 +70,7 @@ def _make(names: list[x509.GeneralName]) -> bytes:
         .not_valid_before(now - MARGIN)
         .not_valid_after(now + VALID)
         .add_extension(x509.SubjectAlternativeName(names), critical=False)
-        # Whoever trusts it trusts this server only: it can sign for no other.
+        # The certificate cannot sign others, so trusting it means trusting only this server.
         .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
         .add_extension(x509.ExtendedKeyUsage([x509.OID_SERVER_AUTH]), critical=False)
         .sign(key, hashes.SHA256())

@@ -1,4 +1,4 @@
-"""`ringcast check`: search for a small network on which a protocol breaks a promise."""
+"""Implements `ringcast check`, which searches for a small network on which a protocol breaks a promise."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ COUNTEREXAMPLE = "counterexample.json"
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `check` and its options to the subparsers."""
     command = add_command(commands, "check")
     command.add_argument(
         "protocol",
@@ -105,6 +105,7 @@ def add_to(commands: Any) -> None:
 
 
 def _nodes(text: str) -> int:
+    """Parse the value of --nodes; raise ArgumentTypeError if it is out of range."""
     from engine.check.exhaustive import MOST_NODES
 
     if text not in map(str, range(2, MOST_NODES + 1)):
@@ -113,6 +114,7 @@ def _nodes(text: str) -> int:
 
 
 def _parameter(text: str) -> tuple[str, Any]:
+    """Parse `--param NAME=VALUE`. The value is read as JSON if possible, and as text otherwise."""
     name, equals, value = text.partition("=")
     if not (name and equals):
         raise argparse.ArgumentTypeError(f"{text!r}; allowed is NAME=VALUE, such as rule=as-printed")
@@ -123,7 +125,7 @@ def _parameter(text: str) -> tuple[str, Any]:
 
 
 def _task(args: argparse.Namespace) -> Task:
-    """Raises ScenarioError, Refusal."""
+    """Return the checker's task from the options or from the named exercise. Raises ScenarioError, Refusal."""
     from engine.check.task import Task
 
     if args.exercise is None:
@@ -149,6 +151,7 @@ def _task(args: argparse.Namespace) -> Task:
 
 
 def _check(args: argparse.Namespace) -> int:
+    """Run `ringcast check`. Return 0 if the protocol passes, 1 for a failure or a timeout, and 2 for an error."""
     # No other command needs to load these.
     from backend.check_pool import Pool
     from backend.cli.checking_process import check_apart, chosen
@@ -185,6 +188,7 @@ def _check(args: argparse.Namespace) -> int:
 
 
 def _show(progress: CheckProgress) -> None:
+    """Show the check's progress on the terminal."""
     if progress.stage == "shrinking":
         show_progress("shrinking a case that fails")
     elif progress.stage == "search":
@@ -195,12 +199,14 @@ def _show(progress: CheckProgress) -> None:
 
 
 def _print(report: CheckReport, file: Path) -> None:
+    """Print the result of a check, and the state of each goal if it graded an exercise."""
     _print_result(report, file)
     for goal in report.goals if report.exercise is not None and report.outcome != "timeout" else ():
         print(f"{goal.state:<13} {goal.title} {goal.sentence}".rstrip())
 
 
 def _print_result(report: CheckReport, file: Path) -> None:
+    """Print the failure and write its counterexample to `file`, or else print what was tested for each promise."""
     if (failure := report.failure) is not None:
         number = sum(promise.cases for promise in report.promises) + 1
         search = next((search for search in report.searches if search.family == failure.search), None)
@@ -236,6 +242,7 @@ def _print_result(report: CheckReport, file: Path) -> None:
 
 
 def _print_search(search: SearchResult, *, in_full: bool) -> None:
+    """Print the result of one search, and with `in_full` also what it covered and what it held fixed."""
     bounds = search.bounds if in_full else f"short search: {search.bounds}"
     if search.state == "complete" and not search.cases:
         print(f"{search.family:<13} nothing to test ({bounds})")

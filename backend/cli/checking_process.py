@@ -1,6 +1,6 @@
-"""Check plug-ins in a process of their own, so that there is a report whatever their code does.
+"""Checks plug-ins in a separate process, so that there is a report whatever their code does.
 
-This is no sandbox: the code has the rights of whoever runs the command.
+This is not a sandbox: the code has the rights of the user who runs the command.
 """
 
 import faulthandler
@@ -25,12 +25,12 @@ from engine.plugins import load
 from engine.registry import BUILT_IN, add, plugin_mistake
 
 GRACE_S = 2.0
-"""So long after the timeout, the process ends itself if the command has not ended it."""
+"""This long after the timeout, the child process ends itself if the command has not ended it."""
 _MESSAGE: TypeAdapter[CheckProgress | CheckReport] = TypeAdapter(CheckProgress | CheckReport)
 
 
 def chosen(name: str | None, plugins: Sequence[Path]) -> str:
-    """Load the plug-ins. Returns `name`, or that of the last protocol of the last plug-in. Raises ScenarioError."""
+    """Load the plug-ins, and return the protocol to check: `name`, or else the last one defined. Raises ScenarioError."""
     defined = [
         add(load.load_answer(str(file.resolve()), load.read(file), BUILT_IN.values())) for file in plugins
     ]
@@ -45,7 +45,7 @@ def check_apart(
     on_progress: Callable[[CheckProgress], None],
     runner: Runner = in_this_process,
 ) -> CheckReport:
-    """The report, also if a file does not load, never ends or ends its process."""
+    """Run a check in a child process. Return a report even if a plug-in does not load, hangs or ends that process."""
     text = ""
     with suppress(ScenarioError):  # the process reports it
         text = load.read(plugins[-1]) if plugins else ""
@@ -91,7 +91,7 @@ def check_apart(
 
 
 def _advice(task: Task, progress: CheckProgress | None, *, is_built_in: bool = False) -> str:
-    """What to do after a timeout. A check may simply need more time."""
+    """Return advice for the user after a timeout, with how far a search got. A check may simply need more time."""
     remedy = f"Use a longer --timeout{' or fewer --nodes' * task.exhaustive}"
     remedy += "." if is_built_in else ", or look for an infinite loop."
     if progress is None or progress.stage != "search":
@@ -112,6 +112,7 @@ def _work(
     lifeline: Any,
     timeout_s: float,
 ) -> None:
+    """Run the check in the child process, and send its progress and its report to the parent."""
     end_with_parent(lifeline)
     # Like that of a worker, this watchdog needs no interpreter lock.
     faulthandler.dump_traceback_later(timeout_s + GRACE_S, exit=True, file=os.open(os.devnull, os.O_WRONLY))

@@ -1,11 +1,11 @@
-"""The table of commands. A command's module is imported only when that command runs, so `--help` is fast."""
+"""Lists the commands of `ringcast`. A command's module is imported only when that command runs, so `--help` is fast."""
 
 from argparse import ArgumentParser
 from typing import Any, NamedTuple
 
 
 class Command(NamedTuple):
-    """`module`: the module of this package whose `add_to` adds the command; empty if it parses its own arguments."""
+    """A command's help text, and the `module` whose `add_to` adds it ("" if the command parses its own arguments)."""
 
     module: str
     help: str
@@ -54,7 +54,7 @@ COMMANDS = {
     ),
     "cluster": Command("", "start or stop a small Spark cluster on this machine, for tests"),
 }
-"""In the order of `ringcast --help`. The commands of one module stand together."""
+"""In the order of `ringcast --help`. The commands of one module are adjacent."""
 
 
 def add_command(commands: Any, name: str, **options: Any) -> ArgumentParser:

@@ -1,4 +1,4 @@
-"""`ringcast compile`: compile protocols ahead, so that no run has to wait."""
+"""Implements `ringcast compile`, which compiles protocols in advance so that no run has to wait."""
 
 import argparse
 import sys
@@ -14,7 +14,7 @@ LOWEST_PRIORITY = 19  # the largest nice value
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `compile` and its options to the subparsers."""
     command = add_command(commands, "compile")
     command.add_argument(
         "protocol", nargs="*", metavar="PROTOCOL", help="only these protocols (default: all)"
@@ -24,6 +24,7 @@ def add_to(commands: Any) -> None:
 
 
 def _compile(args: argparse.Namespace) -> int:
+    """Compile each protocol by setting up a two-node run, and print how long that took."""
     import psutil
 
     if args.idle:

@@ -1,4 +1,4 @@
-"""Connections that do not do what they should: silent ones, too many of one address, and readers that have stopped."""
+"""Closes connections that send no request, exceed the limit of their IP address, or have stopped reading."""
 
 import asyncio
 from collections.abc import Callable
@@ -13,32 +13,33 @@ HEADER_S = 10.0
 """A request's line and headers must arrive within this time."""
 LINGER_S = 3.0
 SPARE = 600
-"""Connections of one address beyond the sockets of a full session, as for requests and other sessions."""
+"""The connections that an address may have beyond the sockets of a full session, for requests and other sessions."""
 REFUSALS = 50
 """Connections beyond an address's limit that may still send a request, so that `Admission` can tell them the reason."""
 REFUSAL_S = 1.0
 RESERVED_FILES = 600
-"""Not for visitors: for the processes of sessions, the database and the operator."""
+"""The file descriptors that are reserved for session processes, the database and the operator."""
 
 
 def most_connections(viewers: int, files: int) -> tuple[int, int]:
-    """How many one address may have, and all together. One address always leaves room for others."""
+    """Return the connection limits for one IP address and for the whole server. One address cannot take all of them."""
     in_all = files - min(RESERVED_FILES, files // 4)
     return min(viewers * (1 + MAX_COMPARED) + SPARE, in_all * 3 // 4), in_all
 
 
 class PatientProtocol(H11Protocol):
-    """uvicorn's HTTP protocol, which also closes connections that send no complete request, or are too many.
+    """uvicorn's HTTP protocol, extended to close connections that send no complete request or exceed their limit.
 
-    uvicorn itself only closes those that are idle between two requests. A proxy's connections belong to many visitors,
-    so `Admission` counts them once their requests say whose they are. Until then the oldest gives way to a new one.
+    uvicorn itself only closes connections that are idle between two requests. A proxy's connections belong to many
+    visitors, so `Admission` counts them once their requests identify the visitor. If a proxy has too many connections
+    without a request, the oldest is closed.
     """
 
-    sockets = 0  # of a full session
+    sockets = 0  # the WebSockets of a session with the maximum number of viewers
     spare = SPARE
     header_s = HEADER_S
     _deadline: asyncio.TimerHandle | None = None
-    _silent: ClassVar[dict["PatientProtocol", None]] = {}  # of proxies, the oldest first
+    _silent: ClassVar[dict["PatientProtocol", None]] = {}  # proxy connections without a request, oldest first
 
     @staticmethod
     def is_proxy(address: str | None) -> bool:
@@ -46,7 +47,7 @@ class PatientProtocol(H11Protocol):
 
     @classmethod
     def admitting(cls, viewers: int, is_proxy: Callable[[str | None], bool]) -> type["PatientProtocol"]:
-        """The protocol for sessions of so many viewers, who may all be behind one router and watch every track."""
+        """Return a subclass that lets this many viewers share one IP address and each watch every track."""
         own = {"sockets": viewers * (1 + MAX_COMPARED), "is_proxy": staticmethod(is_proxy), "_silent": {}}
         return type(cls.__name__, (cls,), own)
 
@@ -68,7 +69,7 @@ class PatientProtocol(H11Protocol):
 
     def data_received(self, data: bytes) -> None:
         super().data_received(data)
-        is_websocket = self not in self.connections  # since this very request
+        is_websocket = self not in self.connections  # this request has upgraded the connection
         answering = not getattr(self.cycle, "response_complete", True)  # at first there is no cycle
         if is_websocket or answering:
             self._stop_waiting()
@@ -80,9 +81,11 @@ class PatientProtocol(H11Protocol):
         super().connection_lost(exc)
 
     def _wait_for_request(self) -> None:
+        """Start the timer that aborts the connection unless a request arrives within `header_s`."""
         self._deadline = self.loop.call_later(self.header_s, self.transport.abort)
 
     def _stop_waiting(self) -> None:
+        """Cancel the timer of `_wait_for_request`."""
         self._silent.pop(self, None)
         if self._deadline is not None:
             self._deadline.cancel()
@@ -90,7 +93,7 @@ class PatientProtocol(H11Protocol):
 
 
 def _address(connection: object) -> str | None:
-    """Where a connection comes from."""
+    """Return the IP address of a connection's client, or None if it is unknown."""
     client: tuple[str, int] | None = getattr(connection, "client", None)
     return client and client[0]
 

@@ -11,14 +11,15 @@ from engine.core.errors import ScenarioError
 NAME = "server.lock"
 CERTIFICATE = "https.pem"
 NOTE_AT = 1 if sys.platform == "win32" else 0
-"""Where the note begins in the file. On Windows the lock keeps others from reading the first byte."""
+"""The offset of the server's URL and key in the lock file. On Windows the lock makes the first byte unreadable."""
 
 
 @contextlib.contextmanager
 def claimed(folder: Path) -> Iterator[Callable[[str, str], None]]:
-    """Hold the folder for the time of a with block; the system lets go when the process dies.
+    """Lock the data folder during a `with` block. The system releases the lock if the process dies.
 
-    Yields a function that notes the server's address and its operator's key: see `noted`. Raises ScenarioError.
+    Yields a function that writes the server's URL and operator key into the lock file, where `noted` reads them.
+    Raises ScenarioError if the folder cannot be written or another server uses it.
     """
     from filelock import lock_descriptor  # slow to import, and only `serve` needs it
 
@@ -42,7 +43,7 @@ def claimed(folder: Path) -> Iterator[Callable[[str, str], None]]:
 
 
 def noted(folder: Path) -> tuple[str, str]:
-    """The address of the latest server on this folder, and its operator's key; both empty if there was none."""
+    """Return the URL and operator key of the latest server that used this folder; both are empty if there was none."""
     try:
         with (folder / NAME).open("rb") as file:
             file.seek(NOTE_AT)
@@ -53,6 +54,7 @@ def noted(folder: Path) -> tuple[str, str]:
 
 
 def _taken(folder: Path, address: str) -> ScenarioError:
+    """Return the error for a data folder that another server uses."""
     other = f"a server at {address}" if address else "another server"
     allowed = "the running server, or a second server with another folder in RINGCAST_DATA"
     return ScenarioError("RINGCAST_DATA", str(folder), allowed, f"{other} uses this folder")

@@ -1,4 +1,4 @@
-"""What the command line had in 2.1.0 for reading networks. `backend.cli.inputs` has replaced it."""
+"""Keeps the network-reading API of version 2.1.0 working. `backend.cli.inputs` has replaced it."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -25,6 +25,6 @@ class FoundNetwork(NamedTuple):
 
 
 def find_network(name: str, format: str = "", columns: Sequence[str] = ()) -> FoundNetwork:
-    """See `backend.cli.inputs.load_network`."""
+    """Load a network file or a built-in network, like `backend.cli.inputs.load_network`."""
     options = {option: value for option, value in (("format", format), ("columns", columns)) if value}
     return FoundNetwork(*load_network(Input(name, options))[:3])

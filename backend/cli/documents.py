@@ -1,4 +1,4 @@
-"""`ringcast topology`, `unlink`, `protocols`, `schema`: print what there is."""
+"""Implements `ringcast topology`, `unlink`, `protocols` and `schema`, which print information without simulating."""
 
 import argparse
 import json
@@ -16,7 +16,7 @@ from engine.documents.limits import MAX_DOCUMENT
 
 
 def add_to(commands: Any) -> None:
-    """Add the four commands."""
+    """Add the commands `topology`, `unlink`, `protocols` and `schema` to the subparsers."""
     topology = add_command(commands, "topology")
     topology.add_argument(
         "network",
@@ -46,6 +46,7 @@ def add_to(commands: Any) -> None:
 
 
 def _dump(document: Any) -> None:
+    """Print a document as indented JSON."""
     json.dump(document, sys.stdout, indent=2, ensure_ascii=False)
     print()
 
@@ -54,6 +55,7 @@ def _dump(document: Any) -> None:
 
 
 def _topology(args: argparse.Namespace) -> int:
+    """Run `ringcast topology`: print a network's size and shape, or convert it to the format of --to."""
     from backend import networks
     from backend.cli.inputs import Input, load_network
     from engine.networks.formats.registry import write_network
@@ -92,7 +94,7 @@ def _topology(args: argparse.Namespace) -> int:
 
 
 def print_notes(notes: Iterable[str]) -> None:
-    """Print what a reader should know about a file on standard error."""
+    """Print each note on standard error, after the prefix "ringcast: "."""
     for note in notes:
         print(f"ringcast: {note}", file=sys.stderr)
 
@@ -113,6 +115,7 @@ def list_formats() -> None:
 
 
 def _unlink(args: argparse.Namespace) -> int:
+    """Run `ringcast unlink`: print the scenario in a share link."""
     from backend.http import share_links
 
     text = text_of(read_file("-", MAX_DOCUMENT), "standard input") if args.fragment == "-" else args.fragment
@@ -124,6 +127,7 @@ def _unlink(args: argparse.Namespace) -> int:
 
 
 def _protocols(args: argparse.Namespace) -> int:
+    """Run `ringcast protocols`: print each protocol with its parameters."""
     from engine.registry import describe, protocols
 
     descriptions = [describe(spec) for spec in protocols().values()]
@@ -145,6 +149,7 @@ def _protocols(args: argparse.Namespace) -> int:
 
 
 def _schema(args: argparse.Namespace) -> int:
+    """Run `ringcast schema`: print the JSON schema of a kind of document."""
     from backend.http import json_schemas
 
     _dump(json_schemas.schema(args.name))

@@ -1,4 +1,4 @@
-"""`ringcast figure`: reproduce a figure of a paper."""
+"""Implements `ringcast figure`, which reproduces a figure of a paper."""
 
 import argparse
 import json
@@ -13,7 +13,7 @@ from backend.terminal import clear_progress, show_share
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `figure` and its options to the subparsers."""
     command = add_command(commands, "figure")
     command.add_argument("name", choices=FIGURES, metavar="ID", help=f"one of: {', '.join(FIGURES)}")
     command.add_argument(
@@ -32,6 +32,7 @@ def add_to(commands: Any) -> None:
 
 
 def _figure(args: argparse.Namespace) -> int:
+    """Write the figure's files, and print the verdict on each of its claims."""
     require("research", "figure")
     if args.master is not None:
         require("spark", "figure --master")

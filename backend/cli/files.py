@@ -1,4 +1,4 @@
-"""Files that commands read and write. `-` is standard input or output."""
+"""Reads and writes the files of commands. The name `-` means standard input or output."""
 
 import os
 import shutil
@@ -15,7 +15,7 @@ from engine.core.errors import ScenarioError
 
 
 def read_file(name: str, max_bytes: int) -> bytes:
-    """The content of a file. Reads one byte more than `max_bytes`, so that callers notice larger files.
+    """Return the content of a file, up to one byte more than `max_bytes`, so that callers notice larger files.
 
     Raises: ScenarioError
     """

@@ -1,4 +1,4 @@
-"""The options that say how a network file or a movement file is read: flags of a command, and keywords in Python."""
+"""Defines the options for reading a network or movement file, which are both command-line flags and Python keywords."""
 
 from argparse import Action, ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Callable, Iterable
@@ -11,7 +11,7 @@ from engine.networks.formats.format import COLUMNS
 
 
 class Option(NamedTuple):
-    """`parse` turns the text of a value into the value, and raises ArgumentTypeError."""
+    """The definition of one option. `parse` converts the flag's text to a value, or raises ArgumentTypeError."""
 
     flag: str
     metavar: str
@@ -20,7 +20,7 @@ class Option(NamedTuple):
 
 
 class Given(NamedTuple):
-    """An option with its value. `after`: the flag of the file that precedes it, "topology" or "mobility"."""
+    """An option that the user gave. `after` is the file flag that preceded it, "topology" or "mobility"."""
 
     name: str
     value: Any
@@ -28,12 +28,12 @@ class Given(NamedTuple):
 
 
 def column_names(text: str) -> tuple[str, ...]:
-    """An empty name leaves a column out, as - does."""
+    """Parse the comma-separated value of --columns. An empty name skips a column, as - does."""
     return tuple(name.strip().lower() or "-" for name in text.split(","))
 
 
 def _from_zero(text: str) -> float:
-    """The trace itself checks the upper limits."""
+    """Parse a number that is 0 or more. The link trace checks the upper limits later."""
     if not is_number(text) or float(text) < 0:
         raise ArgumentTypeError(f"{text!r}; use a number that is 0 or more")
     return float(text)
@@ -75,12 +75,12 @@ OPTIONS = {
     ),
     "range_m": Option("--range", "METRES", metres, "link the nodes that are at most this far apart"),
 }
-"""By their names in Python. Those up to `channel` are keywords of `engine.scenario.read_file.open_file`."""
+"""The options by their Python names. Those up to `channel` are keywords of `engine.scenario.read_file.open_file`."""
 _OF_NETWORKS = ("channel", "start_s", "speed", "range_m")
 
 
 class FileFlag(Action):
-    """--topology or --mobility. It records which of them came last, because options can follow either."""
+    """The action of --topology and --mobility. It records which came last, because options can follow either."""
 
     def __call__(self, parser: ArgumentParser, args: Namespace, value: Any, flag: str | None = None) -> None:
         setattr(args, self.dest, value)
@@ -88,6 +88,8 @@ class FileFlag(Action):
 
 
 class _OptionFlag(Action):
+    """The action that appends an option to `args.options`, together with the file flag that preceded it."""
+
     def __call__(self, parser: ArgumentParser, args: Namespace, value: Any, flag: str | None = None) -> None:
         args.options = (*args.options, Given(self.const, value, args.last_file))
 
@@ -107,7 +109,10 @@ def lists_formats(options: Iterable[Given]) -> bool:
 
 
 def by_file(options: Iterable[Given], files: Iterable[str]) -> dict[str, dict[str, Any]]:
-    """The options of each of the `files`, which are among "topology" and "mobility". Raises ScenarioError."""
+    """Group the options by the file that they apply to. `files` may contain "topology" and "mobility".
+
+    Raises ScenarioError for an option that applies to none of the files, or is given twice for one file.
+    """
     found: dict[str, dict[str, Any]] = {file: {} for file in files}
     for option in options:
         flag = OPTIONS[option.name].flag
@@ -122,7 +127,7 @@ def by_file(options: Iterable[Given], files: Iterable[str]) -> dict[str, dict[st
 
 
 def _meant(option: Given) -> str:
-    """The file that an option applies to if there are two."""
+    """Return the file that an option applies to if there are two: "topology" or "mobility"."""
     if option.name == "format":
         from engine.mobility.formats.registry import FORMATS  # a scenario alone needs no reader
 

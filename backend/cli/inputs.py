@@ -1,4 +1,4 @@
-"""The loader of networks and movements that a user names. The command line and the Python package both use it."""
+"""Loads the networks and movement files that a user names, for both the command line and the Python package."""
 
 import os
 from collections.abc import Mapping
@@ -33,7 +33,7 @@ class Input(NamedTuple):
 
     @property
     def shown(self) -> str:
-        """What messages call it."""
+        """The name of this input in messages."""
         return "standard input" if self.name == "-" else Path(self.name).name
 
 
@@ -52,7 +52,7 @@ class Loaded(NamedTuple):
 
 
 def load_network(given: Input) -> Loaded:
-    """The network in a file, or the built-in network of this name. Raises ScenarioError, Refusal."""
+    """Load the network in a file, or the built-in network of this name. Raises ScenarioError, Refusal."""
     from engine.scenario.read_file import open_file  # and all formats, which a scenario does not need
 
     name, options = given.name, dict(given.options)
@@ -81,7 +81,7 @@ def load_network(given: Input) -> Loaded:
 
 
 def load_movements(given: Input, topology: Topology, seed: int) -> Loaded:
-    """The movements in a file, for the nodes of this network and on its map. Raises ScenarioError."""
+    """Load a movement file for the nodes of this network, in the network's coordinates. Raises ScenarioError."""
     from engine.mobility.formats.registry import read_movements
 
     network = topology.for_moving_nodes().build(seed, drawn=False)
@@ -91,7 +91,7 @@ def load_movements(given: Input, topology: Topology, seed: int) -> Loaded:
 
 
 def with_range(topology: Explicit, range_m: float) -> Explicit:
-    """The same nodes, with links that follow from this range instead of their own. Raises ScenarioError."""
+    """Return the topology with its links replaced by those within the radio range `range_m`. Raises ScenarioError."""
     nodes = topology.nodes
     if unplaced := next((node.id for node in nodes if node.x is None), None):
         problem = f"the node {unplaced} has no position"
@@ -105,7 +105,7 @@ def with_range(topology: Explicit, range_m: float) -> Explicit:
 
 
 def _with_timing(topology: Explicit, timing: dict[str, float], name: str) -> Explicit:
-    """The same network with `start_s` or `speed` set in its trace. Raises ScenarioError."""
+    """Return the topology with `start_s` or `speed` set in its link trace. Raises ScenarioError."""
     if topology.trace is None:
         option, value = next(iter(timing.items()))
         raise ScenarioError(
@@ -116,14 +116,14 @@ def _with_timing(topology: Explicit, timing: dict[str, float], name: str) -> Exp
 
 
 def _content(given: Input, most_read: int) -> tuple[bytes, int]:
-    """The bytes, and the size that the reader may accept. Data that is in memory already has no such limit."""
+    """Return the input's bytes, and the size limit for its parser. Data that is already in memory always fits."""
     if given.data is None:
         return read_file(given.name, most_read), MAX_DOCUMENT
     return given.data, max(MAX_DOCUMENT, len(given.data))
 
 
 def _missing(name: str) -> ScenarioError | Refusal:
-    """A name with a folder or an extension means a file; any other may mean a built-in network too."""
+    """Return the error for an input that does not exist. A name without a folder or extension may mean a network too."""
     if any(sign in name for sign in "./\\"):
         return ScenarioError("file", name, "a file that exists, or - for standard input", "no such file")
     names = [entry.name for entry in catalogue()]

@@ -1,4 +1,4 @@
-"""Ctrl-C for a command whose results cannot be computed again, so that it can save them before it ends."""
+"""Postpones Ctrl-C, so that a command whose results cannot be computed again can save them before it ends."""
 
 import signal
 import sys
@@ -53,10 +53,12 @@ class Interruption(ExitStack):
             self._may_force = False
 
     def _request(self, *_: object) -> None:
+        """Handle Ctrl-C or SIGTERM: set `is_requested`, and set an alarm for `STUCK_S` later."""
         if sys.platform != "win32" and not self.is_requested:
             signal.alarm(STUCK_S)
         self.is_requested = True
 
     def _force(self, *_: object) -> None:
+        """Handle the alarm: raise KeyboardInterrupt if an `unless_stuck` block is still running."""
         if self._may_force:
             raise KeyboardInterrupt

@@ -1,4 +1,4 @@
-"""`ringcast lesson`: check lessons by playing them."""
+"""Implements `ringcast lesson`, which checks lessons by simulating them, and exercises by running their code."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `lesson` and its options to the subparsers."""
     grading = "To grade an answer to an exercise, use `ringcast check --exercise NAME --plugin FILE.py`."
     lesson = add_command(commands, "lesson", epilog=grading)
     lesson.add_argument("files", metavar="FILE", nargs="*", help="a lesson (docs/write-a-lesson.md)")
@@ -26,6 +26,7 @@ def add_to(commands: Any) -> None:
 
 
 def _check(args: argparse.Namespace) -> int:
+    """Check and print each lesson or exercise. Without files, list the measures that lessons can use."""
     # Loading these takes a while.
     from backend.lessons.exercise_file import ExerciseFile, read_lesson
     from backend.lessons.measures import vocabulary
@@ -50,7 +51,7 @@ def _check(args: argparse.Namespace) -> int:
 
 
 def _check_exercise(file: ExerciseFile) -> None:
-    """Print it, and run its code: the start must fail, and the solution must pass. Raises ScenarioError."""
+    """Print an exercise, and check that its starting code fails and its solution passes. Raises ScenarioError."""
     from engine import registry
     from engine.check.report import check, finished
     from engine.plugins import load
@@ -64,7 +65,7 @@ def _check_exercise(file: ExerciseFile) -> None:
     _print_text([*exercise.text, *(f"Hint: {' '.join(hint)}" for hint in exercise.hints), ""])
     for part in ("start", "solution"):
         code = file.code[part]
-        # Blank lines before the code give its mistakes the line numbers of the exercise's file.
+        # Blank lines before the code give its errors the line numbers of the exercise's file.
         specs = load.load_answer(file.file, "\n" * code.line + code.text, registry.BUILT_IN.values())
         report = finished(check(registry.add(specs)[-1].name, file.task))
         if part == "start" and report.outcome == "passed":
@@ -85,7 +86,7 @@ def _check_exercise(file: ExerciseFile) -> None:
 
 
 def _print(lesson: Lesson) -> None:
-    """The lesson as a student reads it."""
+    """Print the lesson as a student reads it."""
     print(f"# {lesson.title}\n\n{lesson.summary}")
     for step in lesson.steps:
         print(f"\n## {step.title}\n")

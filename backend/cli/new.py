@@ -1,4 +1,4 @@
-"""`ringcast new`: write a protocol to start from."""
+"""Implements `ringcast new`, which writes a working protocol as a template for the user's own."""
 
 import argparse
 import sys
@@ -20,7 +20,7 @@ PACKAGES = (
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `new` and its options to the subparsers."""
     command = add_command(commands, "new")
     command.add_argument("name", metavar="NAME", help="the name of the protocol, such as my-flood")
     command.add_argument(
@@ -32,6 +32,7 @@ def add_to(commands: Any) -> None:
 
 
 def _new(args: argparse.Namespace) -> int:
+    """Write the template to NAME.py. Raises ScenarioError if the name is invalid or taken, or the file exists."""
     name = args.name.removesuffix(".py")
     if not NAME.fullmatch(name):
         raise ScenarioError("NAME", name, NAME_RULE, "not a valid protocol name")

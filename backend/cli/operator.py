@@ -1,4 +1,4 @@
-"""`ringcast list` and `ringcast end`: what keeps the server on this machine busy, and ending it."""
+"""Implements `ringcast list` and `ringcast end`, which list and end the sessions and sweeps of the local server."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ TIMEOUT_S = 60
 
 
 def add_to(commands: argparse._SubParsersAction[Any]) -> None:
-    """Add both commands."""
+    """Add the commands `list` and `end` to the subparsers."""
     add_command(commands, "list").set_defaults(run=_list)
     end = add_command(commands, "end")
     end.add_argument("id", help="an id that `ringcast list` prints")
@@ -26,6 +26,7 @@ def add_to(commands: argparse._SubParsersAction[Any]) -> None:
 
 
 def _list(args: argparse.Namespace) -> int:
+    """Run `ringcast list`: print the server's sessions and sweeps."""
     rows = _ask("GET")
     for row in rows:
         # Visitors choose names, so control characters must not reach the terminal.
@@ -36,12 +37,13 @@ def _list(args: argparse.Namespace) -> int:
 
 
 def _end(args: argparse.Namespace) -> int:
+    """Run `ringcast end`: ask the server to end a session or a sweep."""
     print(_ask("DELETE", args.id))
     return 0
 
 
 def _ask(method: str, id: str = "") -> Any:
-    """The answer of the server that uses the data folder. Raises ScenarioError."""
+    """Send a request for /api/work to the server that uses the data folder, and return its JSON. Raises ScenarioError."""
     import ssl  # slow to import, and no other command needs them
     from http.client import HTTPConnection, HTTPException, HTTPSConnection
 

@@ -1,4 +1,4 @@
-"""`ringcast page`: the page without a server, for a static host."""
+"""Implements `ringcast page`, which writes the web UI for a static host and as a standalone HTML file."""
 
 import argparse
 from typing import Any
@@ -14,7 +14,7 @@ HELP = COMMANDS["page"].help
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `page` and its options to the subparsers."""
     page = add_command(commands, "page")
     page.add_argument("--out", type=output_folder, required=True, metavar="DIR", help="the folder")
     page.add_argument(
@@ -27,12 +27,14 @@ def add_to(commands: Any) -> None:
 
 
 def _address(text: str) -> str:
+    """Parse the value of --address, which must be empty or an HTTP or HTTPS URL."""
     if not text or urlsplit(text).scheme in ("http", "https"):
         return text
     raise argparse.ArgumentTypeError(f"{text!r} is not a valid URL; it must begin with https://")
 
 
 def _page(args: argparse.Namespace) -> int:
+    """Run `ringcast page`: write the folder for a static host. Raises ScenarioError if the web UI is not built."""
     file = Settings.from_env().page_file
     if not file.is_file():
         raise ScenarioError(

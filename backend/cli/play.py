@@ -1,4 +1,4 @@
-"""`ringcast run` and `ringcast link`: play a scenario to its end."""
+"""Implements `ringcast run` and `ringcast link`, which simulate a scenario to its end."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ SILENT_S = 1.0
 
 
 def add_to(commands: Any) -> None:
-    """Add the two commands."""
+    """Add the commands `run` and `link` to the subparsers."""
     run = add_command(commands, "run")
     run.add_argument("file", nargs="?", help="a scenario document (- for standard input)")
     run.add_argument(
@@ -104,6 +104,7 @@ def add_to(commands: Any) -> None:
 
 
 def _run(args: argparse.Namespace) -> int:
+    """Run `ringcast run`: simulate a scenario, and write its report and, if requested, its trace."""
     if lists_formats(args.options):
         list_formats()
         return 0
@@ -148,13 +149,17 @@ def _run(args: argparse.Namespace) -> int:
 
 
 def _is_same_file(name: str | None, other: str | None) -> bool:
+    """Return whether both names lead to the same file. Standard streams, pipes and devices do not count."""
     if not name or not other or "-" in (name, other):
         return False
     return os.path.realpath(name) == os.path.realpath(other) and not is_stream(Path(name))
 
 
 def _verdict(run: Run) -> list[str]:
-    """Whether the protocol meets the scenario's expectation. As in the web UI, a second simulation tests this."""
+    """Return a line that says whether the scenario's expectation is met, or no line if there is no expectation.
+
+    As in the web UI, a second simulation tests the expectation.
+    """
     if run.scenario.expect is None and not run.scenario.name.startswith(NAME):
         return []  # without loading the checker
     from engine.check.verdict import MOST_NODES, expectation_of, verdict
@@ -175,6 +180,7 @@ def _verdict(run: Run) -> list[str]:
 
 
 def _link(args: argparse.Namespace) -> int:
+    """Run `ringcast link`: simulate a scenario, and print the fragment of its share link."""
     from backend.http import share_links  # its models take a while to load
 
     scenario = read_scenario(args.file)
@@ -190,7 +196,7 @@ def _link(args: argparse.Namespace) -> int:
 def read_scenario(
     name: str | None, topology: str | None = None, mobility: str | None = None, options: Iterable[Given] = ()
 ) -> Scenario:
-    """The scenario of this file, or without a file a proposed scenario, with the given network and movements."""
+    """Read the scenario file `name`, and apply the given network and movements. Without a file, propose a scenario."""
     files = {
         field: file for field, file in (("topology", topology), ("mobility", mobility)) if file is not None
     }
@@ -223,16 +229,20 @@ def read_scenario(
 
 
 def _ignore(run: Run, records: list[Record]) -> None:
-    """Used instead of writing a trace."""
+    """Discard the trace records, for a run that writes no trace."""
 
 
 def _play(
     run: Run, end_s: float, auto: bool, write_trace: Callable[[Run, list[Record]], None] = _ignore
 ) -> Run:
-    """Play to the end, and return the run that got there. Shows progress if that takes long."""
+    """Simulate until `end_s`, and return the finished run, which `auto` may have switched to the compiled engine.
+
+    Progress is shown if the simulation takes long.
+    """
     start = time.monotonic()
 
     def show(run: Run) -> None:
+        """Write the new trace records, and update the progress line."""
         write_trace(run, run.drain())
         if time.monotonic() - start > SILENT_S:
             show_progress(f"{run.now:,.1f} of {end_s:,.1f} s ({run.now / end_s:.0%}), {run.events:,} events ")

@@ -1,4 +1,4 @@
-"""`ringcast serve`: the server, from an open port to a clean stop."""
+"""Implements `ringcast serve`, which opens the port, runs the web server and stops it cleanly."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def serve(host: str, port: int, https: bool) -> int:
     logging.basicConfig(format="%(levelname)s: %(message)s", level=logging.WARNING)
     settings = Settings.from_env({f"{PREFIX}PROCESSES": "1", **os.environ})
     if settings.lessons is not None:
-        lessons.files(settings.lessons)  # a mistake shows now, not to a student
+        lessons.files(settings.lessons)  # reports an error in a lesson now, before a student meets it
     with claimed(settings.data) as note_server, listening(host, port) as sock:
         server = make_server(settings, host, sock, https)
         note_server(_own_url(host, sock.getsockname()[1], https), server.state.operator_key)
@@ -48,7 +48,7 @@ def serve(host: str, port: int, https: bool) -> int:
 
 
 def make_server(settings: Settings, host: str, sock: socket.socket, https: bool = False) -> Server:
-    """A server for this socket, not yet running."""
+    """Create the application and a server for this socket, without starting the server."""
     app = create_app(settings, host=host)
     greeting = where(host, sock.getsockname()[1], https, settings.public_path("/"))
     pem = settings.data / CERTIFICATE if https else None
@@ -89,12 +89,12 @@ def _certify(pem: Path, hosts: set[str]) -> str:
 
 
 def _own_url(host: str, port: int, https: bool) -> str:
-    """Where this machine reaches the server."""
+    """Return the URL at which this machine reaches the server."""
     return http_url("127.0.0.1" if host in ALL_ADDRESSES else host, port, https)
 
 
 def where(host: str, port: int, https: bool = False, path: str = "/") -> str:
-    """Tells where to open the page, here and on other machines."""
+    """Return the start-up message, with the web UI's URL for this machine and for other machines."""
     here = f"Ringcast is at {_own_url(host, port, https)}{path}"
     if host not in ALL_ADDRESSES:
         return here
@@ -109,7 +109,7 @@ def where(host: str, port: int, https: bool = False, path: str = "/") -> str:
 
 
 class Server(uvicorn.Server):
-    """Says where it serves once it really does, and parks the sessions before the connections go."""
+    """A uvicorn server that prints its URL once it has started, and saves the sessions before it closes connections."""
 
     def __init__(self, config: uvicorn.Config, app: ASGIApp, greeting: str) -> None:
         super().__init__(config)
@@ -117,7 +117,7 @@ class Server(uvicorn.Server):
         self.on_started: Callable[[], None] = lambda: None  # called in the event loop, before the greeting
 
     def announce(self, text: str) -> None:
-        """Tell whoever started the server."""
+        """Print a message for the user who started the server."""
         print(text, flush=True)
 
     def run(self, sockets: list[socket.socket] | None = None) -> None:
@@ -139,12 +139,12 @@ class Server(uvicorn.Server):
         for listener in self.servers:
             listener.close()
         await self.state.close()
-        await asyncio.sleep(0)  # the byes are on their way
+        await asyncio.sleep(0)  # lets the `bye` messages be sent
         await super().shutdown(sockets)
 
 
 def listening(host: str, port: int) -> socket.socket:
-    """A listening socket. Raises ScenarioError."""
+    """Return a socket that listens on this host and port. Raises ScenarioError if either cannot be used."""
     try:
         family, kind, _, _, address = socket.getaddrinfo(
             host, port, type=socket.SOCK_STREAM, flags=socket.AI_PASSIVE

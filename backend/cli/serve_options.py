@@ -1,4 +1,4 @@
-"""The options of `ringcast serve`. This module imports little, so that the fork server starts early."""
+"""Defines the options of `ringcast serve`. This module imports little, so that the fork server starts early."""
 
 import argparse
 import os
@@ -10,7 +10,7 @@ from backend.http.players import fork_server
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `serve` and its options to the subparsers."""
     serve = add_command(commands, "serve")
     add_address(serve)
     serve.add_argument(
@@ -29,7 +29,7 @@ def add_to(commands: Any) -> None:
 
 
 def _key_in(path: str) -> str:
-    """A key comes in a file, since every user of a machine can read a command line."""
+    """Read the sweep key from a file. It is not an argument, since every user of a machine can read a command line."""
     try:
         with open(path, encoding="utf-8-sig", errors="replace") as file:
             key = file.read(1_000).strip()
@@ -41,6 +41,7 @@ def _key_in(path: str) -> str:
 
 
 def _serve(args: argparse.Namespace) -> int:
+    """Run `ringcast serve`: put the options into the environment, and start the fork server and the web server."""
     if args.plugin:
         from engine.plugins import found
         from engine.registry import protocols

@@ -1,4 +1,4 @@
-"""`ringcast study`: test a claim on many random cases."""
+"""Implements `ringcast study`, which tests a claim on many random cases."""
 
 import argparse
 import json
@@ -16,7 +16,7 @@ MAX_PRINTED = 3  # scenarios of failed cases, without --out
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `study` and its options to the subparsers."""
     command = add_command(commands, "study")
     command.add_argument("name", choices=STUDIES, metavar="NAME", help=f"one of: {', '.join(STUDIES)}")
     defaults = ", ".join(f"{name} {cases:,}" for name, cases in CASES.items())
@@ -35,6 +35,7 @@ def add_to(commands: Any) -> None:
 
 
 def _study(args: argparse.Namespace) -> int:
+    """Run the study, print its results, and write or print the failed scenarios. Return 1 if a case failed."""
     failed: list[Document] = []
     cases = args.cases or CASES[args.name]
     study = STUDIES[args.name]

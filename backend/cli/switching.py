@@ -1,8 +1,8 @@
-"""The engine `auto` during a run: it watches the clock, and changes to the compiled engine when that finishes sooner.
+"""Implements the engine `auto`, which switches a run to the compiled engine when that would finish sooner.
 
-The compiled engine starts again from the beginning. That takes a small part of the time that the run has had, and
-gives the same results. While another core is free, a second process compiles and the interpreted engine goes on, so
-the run ends with whichever is ready first.
+The compiled engine starts again from the beginning. That takes a small part of the time used so far, and gives the same
+results. If another core is free, a second process compiles while the interpreted engine continues, so the run ends with
+whichever engine is ready first.
 """
 
 import atexit
@@ -39,15 +39,15 @@ MEASURE_S = 0.05
 MEASURE_EVENTS = 2_000
 
 _compilers: dict[Code, subprocess.Popen[bytes]] = {}
-"""They go on after their run, for later runs of this process, and end with this process."""
+"""The background compiler processes. They outlive their run, for the benefit of later runs, and end with this process."""
 
 
 def play_to_end(
     run: Run, end_s: float, slices: Mapping[str, int], show: Callable[[Run], object], *, may_switch: bool
 ) -> Run:
-    """Play to `end_s`, and return the run that got there: `run`, or with `may_switch` its compiled replacement.
+    """Simulate until `end_s`, and return the finished run: `run`, or with `may_switch` perhaps its compiled replacement.
 
-    slices: by engine, the events between two calls of `show`.
+    slices: for each engine, the number of events between two calls of `show`.
     show: is given the run that has got furthest, so that progress never falls while the replacement catches up.
 
     Raises: ScenarioError
@@ -61,7 +61,10 @@ def play_to_end(
 
 
 def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object]) -> Run:
-    """Play until the end, until the compiled engine takes over, or until it is clear that it cannot."""
+    """Advance an interpreted run, and return a new compiled run as soon as that is expected to finish sooner.
+
+    Returns `run` itself if it reaches the end first, or if it turns out that it cannot be compiled.
+    """
     code = Code.of(run.protocol, run.scenario.radio)
     start = measured = time.thread_time()  # CPU time: other programs slow both engines down alike
     wall_start = time.perf_counter()
@@ -90,12 +93,15 @@ def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object
 
 
 def _is_ahead_of_time(run: Run, code: Code) -> bool:
-    """Whether `ringcast compile` would make the code that this run has lacked."""
+    """Return whether the run's compiled code is missing, and `ringcast compile` would produce it."""
     return run.protocol.origin is None and not code.shares_medium and code.place() == "missing"
 
 
 def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run | None:
-    """A new run on the compiled engine, if that finishes sooner than `left_s`. Raises: OutsideSubset, ScenarioError"""
+    """Return a new run on the compiled engine if that can be ready within `left_s` seconds, and otherwise None.
+
+    This may start a compiler process in the background. Raises: OutsideSubset, ScenarioError
+    """
     if left_s <= READY_S["loaded"]:
         return None
     if (place := code.place()) != "missing":
@@ -119,6 +125,7 @@ class _NotCompiled(Interruption):
 
 
 def _refuse(title: str) -> None:
+    """Abort a run's set-up when it would begin to compile."""
     raise _NotCompiled
 
 
@@ -127,7 +134,7 @@ def _cores() -> int:
 
 
 def _start_compiler(scenario: Scenario) -> subprocess.Popen[bytes]:
-    """A process that fills the cache by simulating the first instant of the scenario."""
+    """Start a process that fills the cache of compiled code by simulating the first instant of the scenario."""
     words = ("-P", "-m", "backend.cli", "run", "-", "--engine", "compiled", "--until", "1e-9")
     path = os.pathsep.join(filter(None, (str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH"))))
     with tempfile.TemporaryFile() as document:

@@ -1,4 +1,4 @@
-"""`ringcast testbed`: run a scenario with a real process for each node."""
+"""Implements `ringcast testbed`, which runs a scenario with a real process for each node."""
 
 import argparse
 import json
@@ -29,7 +29,7 @@ INTERRUPTED = 130
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `testbed` and its options to the subparsers."""
     command = add_command(commands, "testbed")
     command.add_argument("file", help="a scenario document (- for standard input)")
     command.add_argument(
@@ -52,6 +52,7 @@ def add_to(commands: Any) -> None:
 
 
 def _testbed(args: argparse.Namespace) -> int:
+    """Run the scenario on real processes, write the report, and print a comparison with the simulator."""
     from backend.real import testbed
 
     scenario = read_scenario(args.file)
@@ -74,7 +75,7 @@ def _testbed(args: argparse.Namespace) -> int:
                 out.write("\n")
     if is_cut_short := not args.serve and (run.now < end or interruption.was_forced):
         print(f"Stopped after {run.now:g} of {end:g} s; the report covers this time", file=sys.stderr)
-    if interruption.was_forced:  # within a moment, for which the simulator has no counterpart
+    if interruption.was_forced:  # it stopped in the middle of an instant, which the simulator cannot do
         return INTERRUPTED
     if simulated is None or is_cut_short:
         with redirect_stdout(sys.stderr):
@@ -89,6 +90,7 @@ def _testbed(args: argparse.Namespace) -> int:
 
 
 def _simulate(scenario: Scenario, end: float) -> Run:
+    """Simulate the scenario until the time `end`, for the comparison with the real run."""
     simulated = start_run(scenario, "none", "interpreted", "")
     while not simulated.advance(end, EVENTS_PER_SLICE["interpreted"]):
         show_progress(f"simulating for the comparison: {simulated.now:,.0f} of {end:,.0f} s ")
@@ -97,11 +99,11 @@ def _simulate(scenario: Scenario, end: float) -> Run:
 
 
 def _run(scenario: Scenario, end: float, interruption: Interruption) -> tuple[Run, Run]:
-    """The real run at its end or where it was interrupted, and the simulated run at its end."""
+    """Simulate the scenario, then run it on real processes until `end` or Ctrl-C. Return (real run, simulated run)."""
     from backend.real.testbed import real_run
 
     with real_run(scenario, drawn=needs_layout(scenario)) as run:
-        simulated = _simulate(run.scenario, end)  # finds a mistake in the scenario without waiting for it
+        simulated = _simulate(run.scenario, end)  # finds errors in the scenario before the real run
         interruption.postpone()
         print(f"Running {len(run.network.ids)} processes for {end:g} s of real time", flush=True)
         with interruption.unless_stuck():
@@ -115,7 +117,7 @@ def _run(scenario: Scenario, end: float, interruption: Interruption) -> tuple[Ru
 
 
 def _serve(scenario: Scenario, args: argparse.Namespace, interruption: Interruption) -> Run:
-    """The real run, when the server has stopped."""
+    """Show the real processes in the web UI until the server is stopped, and return their run."""
     from backend.cli.serve import listening, make_server
     from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host
     from backend.live.real_session import RealSession
@@ -136,6 +138,7 @@ def _serve(scenario: Scenario, args: argparse.Namespace, interruption: Interrupt
         public = http_url(lan, port, https=False) if is_public and (lan := lan_host(args.host)) else own
 
         def show_testbed() -> None:
+            """Add a session for the testbed, and put its URLs into the server's start-up message."""
             server.state.sessions.add_testbed(session := RealSession(run, settings))
             server.greeting = (
                 f"{len(run.network.ids)} processes are ready, and start with the first viewer; Ctrl-C stops them.\n"

@@ -1,4 +1,4 @@
-"""Starts a run that nobody watches, and says on standard error when its protocol is being compiled."""
+"""Sets up a run without viewers, and says on standard error when its protocol is being compiled."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from engine.scenario.scenario import Scenario
 
 
 def needs_layout(scenario: Scenario) -> bool:
-    """A layout takes long. It matters to a run only where nodes move, or the network changes."""
+    """Return whether the run needs node positions, which are slow to compute: if nodes move or the network changes."""
     return scenario.mobility.moves or any(event.new_nodes or event.edits_network for event in scenario.events)
 
 
 def start_run(scenario: Scenario, trace: str, engine: str, option: str, end_s: float | None = None) -> Run:
-    """A run that nobody watches. Raises ScenarioError, which names the engine's `option`."""
+    """Set up a run without viewers. Raises ScenarioError, which names `option` if the protocol cannot be compiled."""
     with CompilationNotice() as notice, redirect_stdout(sys.stderr):
         try:
             return Run(
@@ -43,7 +43,7 @@ class CompilationNotice:
         self._thread = threading.Thread(target=self._count_seconds, daemon=True)
 
     def begin(self, title: str) -> None:
-        """The protocol with this title is being compiled."""
+        """Announce that the protocol with this title is being compiled, and start counting the seconds."""
         self._title, self._start = title, time.monotonic()
         print(f"Compiling {title} for this machine, once; this takes a while", file=sys.stderr, flush=True)
         self._thread.start()

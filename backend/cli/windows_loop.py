@@ -1,7 +1,8 @@
-"""asyncio's event loop for Windows, mended for a server whose visitors may vanish at any moment.
+"""Provides an asyncio event loop for Windows that tolerates clients that disconnect at any moment.
 
-asyncio closes the listening socket when one `accept` fails, and it fails if a visitor has gone before it. Nobody could
-connect any more. asyncio also logs a traceback for a connection that was reset. Its other loop has at most 512 sockets.
+asyncio closes the listening socket when one `accept` fails, which happens if the client has already disconnected. Nobody
+could connect after that. asyncio also logs a traceback for a connection that was reset. Its selector loop is no
+alternative, because it handles at most 512 sockets.
 """
 
 import asyncio
@@ -14,17 +15,19 @@ assert sys.platform == "win32"
 GONE = frozenset({59, 64, 121, 1236, 10053, 10054, 10057})
 """Windows' error codes for a connection that its other end has reset or left."""
 RETRY_S = 1.0
-"""After `accept` has failed for another reason, such as too many connections. asyncio logs that itself."""
+"""The delay after `accept` has failed for another reason, such as too many connections. asyncio logs that itself."""
 
 
 def new_loop() -> asyncio.AbstractEventLoop:
-    """An event loop for the server."""
+    """Return a new event loop for the server."""
     loop = asyncio.ProactorEventLoop(_Proactor())
     loop.set_exception_handler(_log_unless_gone)
     return loop
 
 
 class _Proactor(asyncio.IocpProactor):
+    """A proactor that retries a failed `accept` until the listening socket is closed."""
+
     def accept(self, listener: socket.socket) -> asyncio.Future[Any]:
         return asyncio.ensure_future(self._accept_next(listener))
 
@@ -40,9 +43,11 @@ class _Proactor(asyncio.IocpProactor):
 
 
 def _log_unless_gone(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
+    """Log an exception of the event loop, unless it only says that a client has disconnected."""
     if not _is_gone(context.get("exception")):
         loop.default_exception_handler(context)
 
 
 def _is_gone(error: object) -> bool:
+    """Return whether the error means that the client has reset or left the connection."""
     return isinstance(error, OSError) and error.winerror in GONE

@@ -1,4 +1,4 @@
-"""`ringcast worst`: search for a start from which a protocol takes long to stabilise."""
+"""Implements `ringcast worst`, which searches for a corrupted state from which a protocol takes long to stabilise."""
 
 import argparse
 import json
@@ -16,7 +16,7 @@ from engine.run.worst_start import worst
 
 
 def add_to(commands: Any) -> None:
-    """Add the command."""
+    """Add the command `worst` and its options to the subparsers."""
     command = add_command(commands, "worst")
     command.add_argument(
         "file", help="a scenario document (- for standard input); its state is corrupted after the last fault"
@@ -40,6 +40,7 @@ def add_to(commands: Any) -> None:
 
 
 def _worst(args: argparse.Namespace) -> int:
+    """Run the search, write the scenario with the worst state found, and print how long it takes to stabilise."""
     name = "standard input" if args.file == "-" else args.file
     result = worst(
         parse_json(read_file(args.file, MAX_DOCUMENT), name),
@@ -63,4 +64,5 @@ def _worst(args: argparse.Namespace) -> int:
 
 
 def _text(rounds: int | None) -> str:
+    """Format the number of rounds until stabilisation; None means that the protocol did not stabilise."""
     return "not stable before the end" if rounds is None else f"{rounds} rounds"
