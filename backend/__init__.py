@@ -1,4 +1,4 @@
-"""The applications of the engine: the web server, the command line, the Python API and the research tools.
+"""This package contains the web server, the command line, the Python API and the research tools, which use the engine.
 
 `http`, `live` and `jobs` form the server. `cli` is the command line, `python` implements `import ringcast`, and
 `research` has the benchmarks, figures and studies. docs/architecture.md shows how they work together.

@@ -1,4 +1,4 @@
-"""The options that say where the server listens, for `ringcast serve` and for `./run`, which has no packages yet."""
+"""Defines the options that say where the server listens. `./run` imports this before any package is installed."""
 
 import argparse
 
@@ -42,6 +42,7 @@ def add_address(parser: argparse.ArgumentParser) -> None:
 
 
 def _root_path(text: str) -> str:
+    """Parse the value of --root-path; raise ArgumentTypeError if it is not valid."""
     try:
         return checked_root_path(text)
     except ValueError as error:
@@ -49,6 +50,7 @@ def _root_path(text: str) -> str:
 
 
 def _port(text: str) -> int:
+    """Parse the value of --port; raise ArgumentTypeError unless it is a number from 0 to 65535."""
     if text.isascii() and text.isdigit() and int(text) < 2**16:
         return int(text)
     raise argparse.ArgumentTypeError(f"{text!r} is not a port number; use 0 to 65535")

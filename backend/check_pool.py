@@ -50,7 +50,10 @@ PROGRAM = (
 
 
 class Pool:
-    """A runner for `engine.check.report.check`. By default it uses all cores. Raises ScenarioError."""
+    """Runs the jobs of `engine.check.report.check` in worker processes, by default one for each core.
+
+    Raises ScenarioError for an invalid number of processes.
+    """
 
     def __init__(self, processes: int | None = None) -> None:
         given = str(processes or os.environ.get(VARIABLE) or min(cores(), MAX_PROCESSES))
@@ -60,6 +63,7 @@ class Pool:
         self.processes = int(given)
 
     def __call__(self, worker: Worker, jobs: Sequence[Job]) -> Results:
+        """Yield the result of each job in order, and None as a sign of life while a job is running."""
         team, began = _Team(jobs), time.monotonic()
         shown, to_start = began, min(self.processes, len(jobs))
         try:
@@ -88,6 +92,7 @@ class _Team:
         self._lifelines = ExitStack()
 
     def results(self, worker: Worker) -> Results:
+        """Yield each job's result in order, or None while waiting. A job that no worker process completes runs here."""
         for index, job in enumerate(self._jobs):
             with self._changed:
                 if self._waiting and self._waiting[0] == index:
@@ -100,10 +105,12 @@ class _Team:
                 yield result
 
     def _has_finished(self, index: int) -> bool:
+        """Wait up to `PAUSE_S` for the job with this index, and return whether it has finished."""
         with self._changed:
             return self._changed.wait_for(lambda: index in self._finished, PAUSE_S)
 
     def start(self, count: int, worker: Worker) -> None:
+        """Start up to `count` worker processes, or none if the protocol cannot be sent to another process."""
         spec = registry.protocol(worker.name)
         if spec.origin is None and spec is not registry.BUILT_IN.get(spec.name):
             return  # it was put into the registry directly, so no other process can get it
@@ -135,6 +142,7 @@ class _Team:
             )
 
     def stop(self) -> None:
+        """Kill the worker processes, and wait until they and their threads have ended."""
         for process in self._processes:
             process.kill()
         for thread in self._threads:
@@ -144,6 +152,7 @@ class _Team:
         self._lifelines.close()
 
     def _feed(self, process: subprocess.Popen[bytes], setup: bytes) -> None:
+        """Send jobs to one worker process and collect its results, until no job is left or the worker fails."""
         if sys.platform != "win32":  # the `ringcast` command would die from writing to a dead worker
             signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGPIPE])
         assert process.stdin is not None
@@ -163,7 +172,7 @@ class _Team:
                 self._changed.notify()
 
     def _exchange(self, index: int | None, result: Result | None) -> int | None:
-        """Hand in a result, and take the next job."""
+        """Store the result of job `index`, and return the index of the next waiting job, or None if there is none."""
         with self._changed:
             if index is not None:
                 self._finished[index] = result
@@ -172,7 +181,10 @@ class _Team:
 
 
 def work(lifeline: int = NO_LIFELINE) -> None:
-    """The program of a worker. It ends silently on any error, which the other process then meets itself."""
+    """Run jobs from standard input, as the main function of a worker process.
+
+    The worker ends silently on any error. The parent then runs the job itself, and meets the same error.
+    """
     if lifeline != NO_LIFELINE:
         end_with_parent(Connection(lifeline))
     gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command
@@ -186,6 +198,7 @@ def work(lifeline: int = NO_LIFELINE) -> None:
         os.dup2(2, 1)
 
         def answer(result: Result | None) -> None:
+            """Send a result, or None as a sign of life, to the parent, and restart the watchdog."""
             _send(answers, result)
             # This watchdog needs no interpreter lock, so it also ends a call such as sum(range(10**15)).
             faulthandler.dump_traceback_later(STUCK_S, exit=True, file=nowhere)
@@ -206,14 +219,16 @@ def work(lifeline: int = NO_LIFELINE) -> None:
 
 
 def _requested(requests: IO[bytes]) -> Iterator[Job]:
+    """Yield the jobs that the parent process sends."""
     while True:
         yield _receive(requests)
 
 
 def _built_in_code() -> dict[str, object]:
-    """The functions and constants of protocols and layers. A worker must not check other code than its caller has.
+    """Return a fingerprint of each function and number in the loaded protocol and layer modules.
 
-    The two differ if a program has patched a module, or if a file was edited after it had been imported.
+    A worker must check the same code as its parent. The two differ if a program has patched a module, or if a file was
+    edited after it had been imported.
     """
     found: dict[str, object] = {}
     for module in [name for name in sys.modules if name.startswith(("engine.protocols.", "engine.layers."))]:

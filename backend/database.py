@@ -1,4 +1,4 @@
-"""Opens the server's SQLite file, also one that is damaged, or on a full disk."""
+"""Opens the server's SQLite file, even if it is damaged or the disk is full."""
 
 import logging
 import re
@@ -18,9 +18,9 @@ log = logging.getLogger("ringcast")
 
 SCHEMA = 1
 HAS_STRICT = sqlite3.sqlite_version_info >= (3, 37)
-"""Whether SQLite knows STRICT tables, which check the types of values. An older one reads no file that has any."""
+"""Whether SQLite knows STRICT tables, which check the types of values. Older versions cannot read such a file."""
 _DAMAGE = re.compile("unsupported file format|Could not decode")
-"""Damage that is reported as an OperationalError."""
+"""Matches the messages of an OperationalError that mean a damaged file."""
 _STRICT = re.compile(r"\)\s*STRICT(?=\s*(;|$))")
 _TYPES: dict[str, type | tuple[type, ...]] = {
     "TEXT": str,
@@ -43,12 +43,12 @@ class _WithoutStrict(sqlite3.Connection):
 def open_database(
     path: Path, tables: str, check: bool = True, spare: Mapping[str, object] | None = None
 ) -> sqlite3.Connection:
-    """The database with these tables. A damaged one is kept beside a new one, which gets its readable rows.
+    """Open the database and create its `tables`. A damaged file is renamed, and its readable rows go into a new file.
 
-    `check`: look for damage in all of it, which takes a while if it is large.
+    `check`: search the whole file for damage, which takes a while if the file is large.
     `spare`: by `TABLE.COLUMN`, what replaces a value that cannot be read. A row that lacks any other value is left out.
 
-    Raises ScenarioError for one of a newer version, and sqlite3.OperationalError when it is locked, read-only or full.
+    Raises ScenarioError for a database of a newer version, and sqlite3.OperationalError if it is locked, read-only or full.
     """
     try:
         if check and _is_emptied(path):
@@ -68,7 +68,10 @@ def open_database(
 
 
 def _is_emptied(path: Path) -> bool:
-    """SQLite would take such a file for a new database, and delete the log with the latest rows."""
+    """Return whether the file is empty although its write-ahead log is not.
+
+    SQLite would take such a file for a new database, and delete the log with the latest rows.
+    """
     try:
         return path.stat().st_size <= 1 and _beside(path, "-wal").stat().st_size > 0
     except FileNotFoundError:
@@ -76,10 +79,12 @@ def _is_emptied(path: Path) -> bool:
 
 
 def _beside(path: Path, suffix: str) -> Path:
+    """Return the path with `suffix` appended to its file name."""
     return path.with_name(path.name + suffix)
 
 
 def _connect(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
+    """Open and configure the database, and create its tables. With `check`, raise sqlite3.DatabaseError for damage."""
     db = _connection(path)
     try:
         version = db.execute("PRAGMA user_version").fetchone()[0]
@@ -105,7 +110,7 @@ def _connect(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
 
 
 def _has_columns(db: sqlite3.Connection, tables: str) -> bool:
-    """SQLite's own check does not notice damage in the name of a column."""
+    """Return whether all columns of `tables` exist. SQLite's integrity check misses damage in the name of a column."""
     query = "SELECT name FROM pragma_table_info(?)"
     with closing(_connection(":memory:")) as model:
         model.executescript(tables)
@@ -114,6 +119,7 @@ def _has_columns(db: sqlite3.Connection, tables: str) -> bool:
 
 
 def _connection(address: Path | str, *, uri: bool = False) -> sqlite3.Connection:
+    """Open an SQLite connection in autocommit mode that any thread may use."""
     kind = sqlite3.Connection if HAS_STRICT else _WithoutStrict
     return sqlite3.connect(
         address, timeout=5.0, isolation_level=None, check_same_thread=False, factory=kind, uri=uri
@@ -134,7 +140,7 @@ def _drop_strict(db: sqlite3.Connection) -> None:
 
 
 def open_on_full_disk(path: Path, tables: str) -> sqlite3.Connection:
-    """What the last server left, to be read only; an empty database in memory if there is nothing."""
+    """Open the existing database read-only, or an empty database in memory if the file cannot be used."""
     uri = f"{path.absolute().as_uri()}?immutable=1"  # needs no further file
     for address in (uri, ":memory:"):
         db = _connection(address, uri=True)
@@ -150,7 +156,7 @@ def open_on_full_disk(path: Path, tables: str) -> sqlite3.Connection:
 
 
 def _replace_damaged(path: Path, tables: str, spare: Mapping[str, object]) -> tuple[Path, int]:
-    """Put a database of the readable rows in its place; the new name of the damaged file, and the number of rows.
+    """Replace a damaged database by a copy of its readable rows. Return the damaged file's new path and the row count.
 
     The files are renamed last, so a rescue that fails or is interrupted before then begins again at the next start.
     """
@@ -173,7 +179,10 @@ def _replace_damaged(path: Path, tables: str, spare: Mapping[str, object]) -> tu
 
 
 def _copy_readable(damaged: Path, db: sqlite3.Connection, spare: Mapping[str, object]) -> int:
-    """Copy each row into the table whose columns it fits; the number of rows. A later row replaces an earlier one."""
+    """Copy each readable row into the first table whose columns it fits, and return the number of rows.
+
+    A later row replaces an earlier row with the same key.
+    """
     db.execute("BEGIN")
     for row in readable_rows(damaged):
         match row:
@@ -201,7 +210,7 @@ def _copy_readable(damaged: Path, db: sqlite3.Connection, spare: Mapping[str, ob
 
 
 def _fits(values: dict[str, object], column: str, kind: str, is_required: bool, has_default: bool) -> bool:
-    """A row may lack the columns that were added to its table later."""
+    """Return whether the row's value suits this column. A row may lack a column that was added later with a default."""
     if column not in values:
         return has_default
     return not is_required if values[column] is None else isinstance(values[column], _TYPES.get(kind, ()))

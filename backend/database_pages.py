@@ -24,7 +24,7 @@ _DAMAGE = (IndexError, ValueError, struct.error)
 
 
 def readable_rows(path: Path) -> Iterator[list[object]]:
-    """The rows of all tables, with those in the write-ahead log, in the order of their row ids. Raises OSError."""
+    """Yield the readable rows of all tables, including the write-ahead log, in the order of row ids. Raises OSError."""
     with path.open("rb") as file:
         pages = _Pages(file, path.with_name(f"{path.name}-wal"))
         free = pages.free()
@@ -39,7 +39,7 @@ def readable_rows(path: Path) -> Iterator[list[object]]:
 
 
 class _Pages:
-    """The latest committed version of each page. They count from 1."""
+    """Reads the latest committed version of each page of a database file. Page numbers start at 1."""
 
     def __init__(self, file: BinaryIO, log: Path) -> None:
         self._file, header = file, file.read(HEADER_BYTES)
@@ -49,14 +49,14 @@ class _Pages:
         self.count = max([-(-file.seek(0, 2) // self.size), *self._logged])
 
     def read(self, number: int) -> bytes:
-        """A page; shorter or empty where the file was cut."""
+        """Return the bytes of a page, which are incomplete or empty if the file was truncated."""
         if number in self._logged:
             return self._logged[number]
         self._file.seek(max(0, number - 1) * self.size)
         return self._file.read(self.size) if number else b""
 
     def free(self) -> set[int]:
-        """The pages that the free list names, as far as it can be followed. They may still hold deleted rows."""
+        """Return the numbers of the pages on the free list, as far as it is intact. They may still hold deleted rows."""
         header, free = self.read(1), set[int]()
         with suppress(struct.error):
             total, trunk = struct.unpack_from(">II", header, 28) if header.startswith(MAGIC) else (0, 0)
@@ -70,7 +70,7 @@ class _Pages:
         return free
 
     def cells(self, number: int) -> Iterator[tuple[int, int, int, int]]:
-        """For each row of a table's leaf page: its id, the page, and the start and size of its payload."""
+        """Yield the row id, page number, payload offset and payload size of each row, if this is a table's leaf page."""
         page = self.read(number)
         at = HEADER_BYTES if number == 1 else 0
         count = int.from_bytes(page[at + 3 : at + 5]) if page[at : at + 1] == TABLE_LEAF else 0
@@ -81,7 +81,7 @@ class _Pages:
                 yield id, number, start, size
 
     def payload(self, number: int, start: int, size: int) -> bytes:
-        """A row's bytes, from its leaf and its chain of overflow pages, up to where that chain breaks."""
+        """Return a row's bytes from its leaf page and its chain of overflow pages, up to where that chain breaks."""
         most, least = self.size - 35, (self.size - 12) * 32 // 255 - 23  # section 1.6 of the format
         local = size if size <= most else least + (size - least) % (self.size - 4)
         end = start + (local if local <= most else least)
@@ -96,7 +96,7 @@ class _Pages:
 
 
 def _committed(log: bytes, page_size: int) -> dict[int, bytes]:
-    """The pages in a write-ahead log, up to the last commit whose checksums are right."""
+    """Return the pages of a write-ahead log by number, up to the last commit whose checksums are correct."""
     pages: dict[int, bytes] = {}
     pending: dict[int, bytes] = {}
     if len(log) < 32:
@@ -117,6 +117,7 @@ def _committed(log: bytes, page_size: int) -> dict[int, bytes]:
 
 
 def _checksum(data: bytes, order: str, before: tuple[int, int]) -> tuple[int, int]:
+    """Continue the write-ahead log's checksum `before` over `data`, which is read in the byte order `order`."""
     a, b = before
     for x, y in struct.iter_unpack(f"{order}II", data):
         a = (a + x + b) & 0xFFFFFFFF
@@ -125,7 +126,7 @@ def _checksum(data: bytes, order: str, before: tuple[int, int]) -> tuple[int, in
 
 
 def _varint(data: bytes, at: int) -> tuple[int, int]:
-    """The number that begins at this offset, and the offset after it."""
+    """Decode the variable-length integer at offset `at`, and return it with the offset after it."""
     value = 0
     for end in range(at, at + 8):
         value = value << 7 | data[end] & 0x7F
@@ -135,7 +136,7 @@ def _varint(data: bytes, at: int) -> tuple[int, int]:
 
 
 def _values(payload: bytes, size: int) -> list[object]:
-    """The values of a record of `size` bytes, of which `payload` is the beginning."""
+    """Decode a record of `size` bytes, of which `payload` is the beginning. Values beyond `payload` are `LOST`."""
     header, at = _varint(payload, 0)
     values, start = list[object](), header
     while at < header:
@@ -149,6 +150,7 @@ def _values(payload: bytes, size: int) -> list[object]:
 
 
 def _value(kind: int, data: bytes) -> object:
+    """Decode a value of the serial type `kind`. Text that is not UTF-8 is `LOST`."""
     if kind >= 12:
         try:
             return data.decode() if kind % 2 else data

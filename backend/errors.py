@@ -1,4 +1,4 @@
-"""Errors that the server answers with: the place, the value, what is allowed, and a message."""
+"""Defines the server's error responses: where the error is, the value, what is allowed, and a message."""
 
 from pydantic import BaseModel, Field
 
@@ -60,7 +60,10 @@ class ErrorBody(BaseModel):
 
 
 class Refusal(Exception):
-    """Refuses a request for another reason than its content: something unknown, too many requests, no room."""
+    """An error with an HTTP status, such as for an unknown name, too many requests or a full server.
+
+    Invalid content in a request raises ScenarioError instead.
+    """
 
     def __init__(
         self, status: int, path: str, value: object, allowed: str, message: str, retry_s: int | None = None

@@ -1,5 +1,8 @@
-"""What to start from: `backend/examples/*.json`, each with a title, two summaries and a scenario document, and the sweeps
-that the command line takes too. `from_s` is the virtual time at which a session begins, shortly before the example's point.
+"""Loads the example scenarios and the example sweeps.
+
+Each file in `backend/examples` has a title, two summaries, a scenario document and `from_s`. That is the virtual time
+at which a session begins, shortly before the event that the example is about. The sweeps are ordinary sweep documents,
+which the command line accepts too.
 """
 
 import json
@@ -56,7 +59,7 @@ SWEEPS = {
     "network sizes and at five speeds. The figures mft-2 to mft-5 show these runs.",
     "density": "PSVR and a single tree in random networks with more and more links, and with loss.",
 }
-"""By file: what each is about."""
+"""The summary of each example sweep, by file name."""
 
 
 class Example(BaseModel):
@@ -70,17 +73,19 @@ class Example(BaseModel):
 
 @cache
 def _all() -> dict[str, dict[str, Any]]:
+    """Return the parsed files of all example scenarios by name."""
     return {name: json.loads((FOLDER / f"{name}.json").read_text("utf-8")) for name in ORDER}
 
 
 @cache
 def _sweep(name: str) -> dict[str, Any]:
+    """Return the document of the example sweep with this name."""
     found: dict[str, Any] = json.loads((SWEEPS_FOLDER / f"{name}.json").read_text("utf-8"))
     return found
 
 
 def listed(*, sweeps: bool = True) -> list[Example]:
-    """All of them, the one for a first visit first, sweeps last if they are wanted."""
+    """Return the example scenarios, beginning with that for a first visit, and then the sweeps if `sweeps` is set."""
     runs = [
         Example(name=name, title=found["title"], summary=found["summary"]) for name, found in _all().items()
     ]
@@ -93,7 +98,7 @@ def listed(*, sweeps: bool = True) -> list[Example]:
 
 
 def scenario(name: str) -> dict[str, Any]:
-    """The scenario document of one. Raises Refusal."""
+    """Return the scenario document of an example. Raises Refusal for an unknown name."""
     if name not in _all():
         raise Refusal(404, "example", name, one_of(name, ORDER), "there is no such example")
     found: dict[str, Any] = _all()[name]["scenario"]
@@ -101,15 +106,15 @@ def scenario(name: str) -> dict[str, Any]:
 
 
 def brief(name: str) -> str:
-    """A summary that is short enough for the example's card in Learn."""
+    """Return a summary that is short enough for the example's card in Learn."""
     return str(_all()[name]["brief"])
 
 
 def from_s(name: str) -> float:
-    """The virtual time at which a session of this example begins."""
+    """Return the virtual time at which a session of this example begins."""
     return float(_all()[name]["from_s"])
 
 
 def document(name: str) -> dict[str, Any]:
-    """The document of one, a scenario or a sweep. Raises Refusal."""
+    """Return the scenario document or sweep document of an example. Raises Refusal for an unknown name."""
     return _sweep(name) if name in SWEEPS else scenario(name)

@@ -1,4 +1,4 @@
-"""Extras of the package: optional dependencies that research and Spark need, and the server does without."""
+"""Checks whether the optional dependencies (extras) for research and Spark are installed. The server needs neither."""
 
 import json
 from importlib.metadata import PackageNotFoundError, distribution
@@ -7,7 +7,7 @@ from importlib.util import find_spec
 from engine import ENGINE_VERSION
 
 WHEEL = f"ringcast-{ENGINE_VERSION}-py3-none-any.whl"
-"""The file, not the name of the package: a package of that name on PyPI is not ours."""
+"""Advice names this file instead of the package, because a package of that name on PyPI is not ours."""
 MODULES = {"research": "matplotlib", "spark": "pyspark"}
 """One module of each extra in pyproject.toml. The extra is installed if this module is."""
 
@@ -17,7 +17,7 @@ class MissingExtra(Exception):
 
 
 def missing(extra: str) -> str | None:
-    """How to install an extra; None if it is installed."""
+    """Return advice on how to install an extra, or None if it is installed."""
     if find_spec(MODULES[extra]) is not None:
         return None
     arguments = _packages(extra) or f"'{WHEEL}[{extra}]'"
@@ -25,7 +25,10 @@ def missing(extra: str) -> str | None:
 
 
 def _packages(extra: str) -> str:
-    """The extra's requirements for a shell, if pip has built Ringcast from its sources: the user has no wheel then."""
+    """Return the extra's requirements as quoted arguments for pip, or "" unless pip built Ringcast from its sources.
+
+    After such a build, the user has no wheel file to install the extra from.
+    """
     try:
         installed = distribution("ringcast")
     except PackageNotFoundError:
@@ -45,6 +48,6 @@ def _packages(extra: str) -> str:
 
 
 def require(extra: str, command: str) -> None:
-    """Raises: MissingExtra"""
+    """Raise MissingExtra, with advice on installing it, unless the extra that `command` needs is installed."""
     if advice := missing(extra):
         raise MissingExtra(f"{command} {advice}")

@@ -1,4 +1,4 @@
-"""What a user needs to say what a file is: the formats to choose from, and the file's first lines."""
+"""Lists the formats of network and movement files, and previews a file so that the user can choose how to read it."""
 
 import io
 from collections.abc import Sequence
@@ -37,7 +37,7 @@ class NetworkFormat(BaseModel):
 
 
 class RefusedFile(Exception):
-    """A file cannot be read; `body` is the answer."""
+    """An uploaded file cannot be read. `body` is the error response, with a preview of the file."""
 
     def __init__(
         self,
@@ -60,7 +60,7 @@ class RefusedFile(Exception):
 
 
 def listed() -> list[NetworkFormat]:
-    """All formats that are read."""
+    """Return all formats of network and movement files that Ringcast can read."""
     writable = {form.name for form in FORMATS if form.write is not None}
     of_movements = {form.choice for form in MOVEMENT_FORMATS}
     return [
@@ -85,7 +85,10 @@ def preview(
     header: int | None = None,
     columns: Sequence[str] = (),
 ) -> FilePreview:
-    """As much of the beginning of a file as can be shown, with the role of each column after the user's `columns`."""
+    """Return the first lines and rows of a file, as far as it can be read, and the role of each column.
+
+    `columns` are the roles that the user has chosen.
+    """
     found = FilePreview(
         first_lines=[], first_rows=[], columns=[], candidates=candidates, readings=[], sheets=[]
     )
@@ -107,7 +110,7 @@ def preview(
 
 
 def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
-    """The columns that are read. A choice that the table refuses is returned as it is, so that it can be corrected."""
+    """Return the column index of each role. A choice that does not fit the table is kept, so the user can correct it."""
     chosen = [role if (role := given.strip().lower()) in ROLES else "-" for given in columns]
     try:
         table = table_of(content.chosen(chosen, None))
@@ -117,5 +120,6 @@ def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
 
 
 def _shortened(text: str, length: int) -> str:
+    """Cut the text to `length` characters and an ellipsis, and replace unprintable characters by spaces."""
     shown = "".join(c if c.isprintable() or c == "\t" else " " for c in text[:length])
     return shown + ("…" if len(text) > length else "")

@@ -1,7 +1,7 @@
-"""Runs an ASGI application that is asked by messages, without a socket.
+"""Serves an ASGI application through function calls instead of a socket.
 
-A page that brings its server along and a process that plays sessions talk to the application this way. They number their
-requests and connections and pass them on; the answers come as calls of `reply`. So every route and every message of
+The standalone HTML file and session processes talk to the application like this. They number their requests and
+WebSocket connections and pass them on; the answers come as calls of `reply`. So every route and every message of
 docs/api.md and docs/wire.md is the same as over a network. Nothing here needs threads.
 """
 
@@ -17,17 +17,17 @@ log = logging.getLogger("ringcast")
 
 Headers: TypeAlias = Iterable[tuple[str, str]]
 ReplyKind: TypeAlias = Literal["response", "open", "message", "close"]
-"""An answer to a request; of a connection: the server accepted it, sent a message, closed it."""
+"""An HTTP response, or a WebSocket event: the server accepted the connection, sent a message, or closed it."""
 GOING_AWAY = 1001
 ABNORMAL = 1011
 
 
 class Reply(Protocol):
-    """Takes an answer to the request or connection `id`.
+    """A callback that receives a response or a WebSocket event for the request or connection `id`.
 
-    `data`: the body, the message, or the reason of a close. `status`: of the response, or the code of a close.
-    `headers`: of the response, their names in lower case.
-    May return a future for a `message`: when it is done, there is room for the next one.
+    `data`: the response body, the message, or the close reason. `status`: the HTTP status, or the close code.
+    `headers`: the response headers, with lower-case names.
+    For a `message`, it may return a future, which is done when there is room for the next message.
     """
 
     def __call__(
@@ -36,7 +36,7 @@ class Reply(Protocol):
 
 
 class MessageServer:
-    """Serves one application. All methods belong to the thread of the event loop."""
+    """Serves one ASGI application. All methods must be called in the thread of the event loop."""
 
     def __init__(self, app: ASGIApp, reply: Reply) -> None:
         self._app, self._reply = app, reply
@@ -75,12 +75,13 @@ class MessageServer:
     def request(
         self, id: int, method: str, address: str, body: bytes | memoryview = b"", headers: Headers = ()
     ) -> None:
-        """Ask over HTTP. `address`: path and query. The response comes as one reply."""
+        """Start an HTTP request for `address`, which is a path and a query. The response comes as one call of `reply`."""
         self._spawn(
             self._respond(id, _http_scope("http", address, headers) | {"method": method}, bytes(body))
         )
 
     async def _respond(self, id: int, scope: dict[str, Any], body: bytes) -> None:
+        """Run the application for one HTTP request, and reply with its response, or with status 500 if it gives none."""
         requests = [{"type": "http.request", "body": body}]
         status, headers, parts = 500, dict[str, str](), list[bytes]()
         answered = asyncio.Event()
@@ -121,6 +122,8 @@ class MessageServer:
         )
 
     async def _serve(self, id: int, scope: dict[str, Any], messages: asyncio.Queue[Message]) -> None:
+        """Run the application for one WebSocket connection, and pass what it sends to `reply`."""
+
         async def send(message: Message) -> None:
             if id not in self._connections:
                 raise ConnectionResetError("the other end closed the connection")
@@ -147,18 +150,19 @@ class MessageServer:
                 self._reply(id, "close", "", ABNORMAL, {})
 
     def receive(self, id: int, message: str | bytes) -> None:
-        """Pass on a message to the application. One for a closed connection is dropped."""
+        """Pass a client's WebSocket message to the application. A message for a closed connection is dropped."""
         if id in self._connections:
             kind = "text" if isinstance(message, str) else "bytes"
             self._connections[id].put_nowait({"type": "websocket.receive", kind: message})
 
     def close(self, id: int, code: int = 1000) -> None:
-        """The other end closed a connection."""
+        """Tell the application that the client has closed a WebSocket connection."""
         messages = self._connections.pop(id, None)
         if messages is not None:
             messages.put_nowait({"type": "websocket.disconnect", "code": code})
 
     def _spawn(self, work: Any) -> None:
+        """Run a coroutine as a task that `stop` waits for."""
         task = asyncio.ensure_future(work)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
@@ -169,6 +173,7 @@ def _scope(kind: str) -> dict[str, Any]:
 
 
 def _http_scope(kind: str, address: str, headers: Headers) -> dict[str, Any]:
+    """Return the ASGI scope of an HTTP request or a WebSocket connection, depending on `kind`."""
     path, _, query = address.partition("?")
     given = {"host": "localhost"} | {name.lower(): value for name, value in headers}
     return _scope(kind) | {

@@ -12,7 +12,7 @@ from contextlib import suppress
 from typing import Any
 
 _watched: list[Any] = []
-"""A connection would close its pipe when it is collected."""
+"""Keeps the connections alive, because garbage collection would close their pipes."""
 
 
 def end_with_parent(lifeline: Any) -> None:
@@ -20,6 +20,7 @@ def end_with_parent(lifeline: Any) -> None:
     _watched.append(lifeline)
 
     def wait() -> None:
+        """Block until the parent's end of the pipe closes, and then exit this process."""
         with suppress(EOFError, OSError):
             lifeline.recv_bytes()
         os._exit(1)

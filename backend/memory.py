@@ -1,4 +1,4 @@
-"""How much memory this process can get."""
+"""Finds out how much memory this process can get."""
 
 from contextlib import suppress
 from pathlib import Path
@@ -9,7 +9,7 @@ CONTAINER_LIMITS = (Path("/sys/fs/cgroup/memory.max"), Path("/sys/fs/cgroup/memo
 
 
 def available_bytes() -> int:
-    """The memory that is available on this machine, or the limit of the container if that is less."""
+    """Return the memory that is available on this machine, or the limit of the container if that is less."""
     sizes = [psutil.virtual_memory().available]
     for path in CONTAINER_LIMITS:
         with suppress(OSError, ValueError):  # "max" is no limit

@@ -1,4 +1,4 @@
-"""Built-in networks, and networks read from files."""
+"""Describes built-in networks and uploaded network or movement files for the HTTP API."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -40,7 +40,7 @@ class Drawing(BaseModel):
 
 
 class BuiltinNetwork(BaseModel):
-    """A built-in network, written out."""
+    """A built-in network as an explicit topology."""
 
     name: str
     title: str
@@ -51,7 +51,7 @@ class BuiltinNetwork(BaseModel):
 
 
 class UploadedNetwork(BaseModel):
-    """A network file, read; of a scenario, the network it starts on."""
+    """The network in an uploaded file. For a scenario file, this is the network at the start."""
 
     topology: dict[str, Any] = Field(
         description="a topology of kind `explicit`, ready for a scenario document"
@@ -78,9 +78,9 @@ class UploadedNetwork(BaseModel):
 
 
 def built(name: str, range_m: float | None = None) -> Network:
-    """The built-in network called `name`, at its default range if none is given.
+    """Build the built-in network called `name`, with its default radio range if `range_m` is not given.
 
-    Raises: Refusal when there is none, ScenarioError for a range where links are given.
+    Raises Refusal for an unknown name, and ScenarioError for a range if the network has fixed links.
     """
     found = next((entry for entry in catalogue() if entry.name == name), None)
     if found is None:
@@ -90,7 +90,7 @@ def built(name: str, range_m: float | None = None) -> Network:
 
 
 def network(name: str, range_m: float | None) -> BuiltinNetwork:
-    """A built-in network, written out."""
+    """Return a built-in network as an explicit topology, with its title and facts."""
     found = built(name, range_m)
     title = next(entry.title for entry in catalogue() if entry.name == name)
     return BuiltinNetwork(name=name, title=title, topology=_plain(to_explicit(found)), facts=facts(found))
@@ -108,7 +108,7 @@ def read(
     sheet: str = "",
     header: int | None = None,
 ) -> UploadedNetwork:
-    """The network in a file, and how its nodes move. Raises RefusedFile."""
+    """Read an uploaded file, and return its network and any node movements. Raises RefusedFile."""
     try:
         opened = open_file(
             data,
@@ -141,7 +141,7 @@ def read_movement_file(
     sheet: str = "",
     header: int | None = None,
 ) -> UploadedNetwork:
-    """The movements in a file, of these nodes or of its own. Raises RefusedFile."""
+    """Read an uploaded movement file for the given `nodes`, or for the file's own nodes if None. Raises RefusedFile."""
     try:
         file = read_movements(
             data,
@@ -164,12 +164,13 @@ def read_movement_file(
 
 
 def _choice(opened: OpenedFile) -> str:
-    """The name by which a user chooses the format that the file was read in."""
+    """Return the value of the option `format` that selects the format in which the file was read."""
     choices = {} if opened.mobility is None else {form.name: form.choice for form in MOVEMENT_FORMATS}
     return choices.get(opened.network.format, opened.network.format)
 
 
 def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> UploadedNetwork:
+    """Build the response for an uploaded file. Raises ScenarioError if it has more than `most_nodes` nodes."""
     file, mobility = opened
     if len(file.topology.nodes) > most_nodes:
         allowed = f"at most {most_nodes:,} nodes on this server"
@@ -194,11 +195,12 @@ def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> U
 
 
 def _plain(topology: Explicit) -> dict[str, Any]:
+    """Return the topology as JSON data."""
     return topology.model_dump(mode="json", exclude_none=True)
 
 
 def node_count(topology: Mapping[str, Any]) -> int:
-    """The number of nodes, as far as the document has it: 0 for a built-in network."""
+    """Return the number of nodes that a topology document states, without building it; 0 for a built-in network."""
     if "n" in topology:
         return int(topology["n"])
     if isinstance(groups := topology.get("groups"), Mapping):
@@ -208,7 +210,7 @@ def node_count(topology: Mapping[str, Any]) -> int:
 
 
 def facts(network: Network) -> NetworkFacts:
-    """Size and shape."""
+    """Return the network's numbers of nodes and links, its components, its degrees and its diameter."""
     parts = network.components()
     degrees = [len(row) for row in network.adjacency]
     return NetworkFacts(
@@ -222,7 +224,10 @@ def facts(network: Network) -> NetworkFacts:
 
 
 def _diameter(network: Network, part: list[int]) -> int:
-    """The longest of a few breadth-first sweeps, each from where the last one ended: a lower bound."""
+    """Return a lower bound on the diameter of the component `part`.
+
+    It is the greatest depth of up to four breadth-first searches, each from the farthest node of the previous search.
+    """
     start, longest = part[0], 0
     for _ in range(4):
         hops = hops_from(start, network.adjacency)

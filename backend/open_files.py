@@ -1,4 +1,4 @@
-"""The limit of open files of this process."""
+"""Raises this process's limit on open files."""
 
 import sys
 
@@ -9,7 +9,7 @@ MOST_FILES = 65_536
 
 
 def allow_many_files() -> int:
-    """Raise the limit of open files, and with it of connections, as far as the system allows; the new limit."""
+    """Raise the limit on open files, and thus on connections, as far as the system allows. Return the new limit."""
     limit = MOST_FILES
     if sys.platform != "win32":
         soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)

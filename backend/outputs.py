@@ -1,4 +1,4 @@
-"""Examines the files and folders that a command will write, so that a wrong path does not cost the work.
+"""Checks that a command's output files and folders can be written before it starts, so that no work is lost.
 
 Every option that names an output has `output_file` or `output_folder` as its `type`. The examination leaves nothing behind.
 """
@@ -19,7 +19,7 @@ FOLDER = "a folder that can be written"
 
 
 def output_file(text: str) -> str:
-    """The `type` of an option that names a file for `backend.cli.files.open_output`."""
+    """Parse an option that names a file for `backend.cli.files.open_output`, and check that it can be written."""
     with _as_argument():
         name = local_name(text, "")
         if name not in ("", "-"):  # an empty name asks for no file
@@ -31,7 +31,7 @@ def output_file(text: str) -> str:
 
 
 def output_folder(text: str, *files: str) -> Path:
-    """The `type` of an option that names a folder; see `examine_folder`."""
+    """Parse an option that names an output folder, and check it with `examine_folder`."""
     with _as_argument():
         folder = Path(local_name(text, ""))
         examine_folder(folder, *files)
@@ -39,7 +39,7 @@ def output_folder(text: str, *files: str) -> Path:
 
 
 def examine_folder(folder: Path, *files: str) -> None:
-    """Raises ScenarioError unless the folder can be written or made, and these files in it can be overwritten."""
+    """Raise ScenarioError unless the folder can be written or created, and these files in it can be overwritten."""
     with refusing(str(folder), FOLDER):
         nearest = next(path for path in (folder, *folder.parents) if _exists(path))
         if nearest == folder and folder.is_file():
@@ -52,13 +52,13 @@ def examine_folder(folder: Path, *files: str) -> None:
 
 
 def is_stream(path: Path) -> bool:
-    """Whether this is something like a pipe or a device, which is written directly instead of being replaced."""
+    """Return whether the path exists and is not a regular file. A pipe or device is written directly, not replaced."""
     return path.exists() and not path.is_file()
 
 
 @contextmanager
 def refusing(name: str, allowed: str) -> Iterator[None]:
-    """Turn the system's errors about this path into a ScenarioError."""
+    """Turn an OSError within the block into a ScenarioError about the file `name`."""
     try:
         yield
     except OSError as error:
@@ -66,6 +66,7 @@ def refusing(name: str, allowed: str) -> Iterator[None]:
 
 
 def _examine_file(path: Path) -> None:
+    """Raise OSError unless a file can be written at this path."""
     if _exists(path) and is_stream(path):
         _examine_existing(path)
     else:
@@ -73,7 +74,10 @@ def _examine_file(path: Path) -> None:
 
 
 def _examine_existing(path: Path) -> None:
-    """The path is not opened, because closing a named pipe would end its reader."""
+    """Raise OSError if an existing path is a folder or is not writable.
+
+    The path is not opened, because closing a named pipe would end its reader.
+    """
     if path.is_dir():
         raise OSError(errno.EISDIR, "")
     if not os.access(path, os.W_OK):
@@ -81,14 +85,17 @@ def _examine_existing(path: Path) -> None:
 
 
 def _examine_directory(path: Path) -> None:
-    """Only an attempt tells: permissions show neither a read-only disk nor what a file server allows."""
+    """Raise OSError unless a temporary file can be created in this folder.
+
+    Permissions alone show neither a read-only disk nor what a file server allows.
+    """
     if path.exists() and not os.access(path, os.W_OK):  # on Windows, `tempfile` would try for a long time
         raise OSError(errno.EACCES, "")
     TemporaryFile(dir=path).close()
 
 
 def _exists(path: Path) -> bool:
-    """Unlike `Path.exists`, this counts a broken link, and raises OSError for a path that could never exist."""
+    """Return whether the path exists, counting a broken link. Raises OSError for a path that could never exist."""
     try:
         path.lstat()
     except FileNotFoundError:
@@ -98,6 +105,7 @@ def _exists(path: Path) -> bool:
 
 @contextmanager
 def _as_argument() -> Iterator[None]:
+    """Turn a ScenarioError within the block into argparse's ArgumentTypeError."""
     try:
         yield
     except ScenarioError as error:

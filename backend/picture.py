@@ -1,4 +1,4 @@
-"""A run as SVG shapes with the symbols of the page, for the documentation and notebooks. A style sheet colours them."""
+"""Draws a run as SVG with the web UI's symbols, for the documentation and notebooks. A style sheet adds the colours."""
 
 from collections.abc import Sequence
 from math import sqrt
@@ -16,7 +16,7 @@ _Role = Literal["failed", "publisher", "delivered", "subscriber", "root", "forwa
 
 
 def shapes(run: Run, publication: Publication | None, points: list[Point]) -> str:
-    """The network as it is now with its nodes at these points, and the way that a publication has taken."""
+    """Return the SVG elements of the current network, with its nodes at `points`, and of the publication's route."""
     columns = views.node_columns(run.simulation)
     neighbours = [run.simulation.receivers(v) for v in range(len(points))]
     links = {_pair(v, w) for v, row in enumerate(neighbours) for w in row}
@@ -39,7 +39,7 @@ def shapes(run: Run, publication: Publication | None, points: list[Point]) -> st
 
 
 def role_of(v: int, flags: int, publication: Publication | None) -> _Role:
-    """The most important role of node v, which decides its symbol."""
+    """Return the most important role of node v, which decides its symbol."""
     if not flags & views.ALIVE:
         return "failed"
     if publication and v == publication.node:
@@ -52,7 +52,7 @@ def role_of(v: int, flags: int, publication: Publication | None) -> _Role:
 
 
 def node(role: str, point: Point, radius: float) -> str:
-    """The symbol of a node: failed, publisher, delivered, subscriber, root, or forwards."""
+    """Return the SVG symbol for a node's role: failed, publisher, delivered, subscriber, root, or forwards."""
     large = '<circle r="1.8"/>'
     shape = {
         "failed": f'{large}<path d="M-.7-.7 .7.7M-.7.7 .7-.7"/>',
@@ -64,16 +64,18 @@ def node(role: str, point: Point, radius: float) -> str:
 
 
 def _pair(v: int, w: int) -> tuple[int, int]:
+    """Return the two ends of a link in ascending order."""
     return min(v, w), max(v, w)
 
 
 def _lines(name: str, pairs: set[tuple[int, int]], points: list[Point]) -> str:
+    """Return an SVG path of the CSS class `name`, with a line for each pair of nodes."""
     path = "".join("M{} {}L{} {}".format(*points[v], *points[w]) for v, w in sorted(pairs))
     return f'<path class="{name}" d="{path}"/>'
 
 
 def fitted(xs: Sequence[float], ys: Sequence[float]) -> list[Point]:
-    """Where the nodes stand in the picture."""
+    """Return the nodes' coordinates, scaled and centred to fit the picture."""
     left, right, top, bottom = min(xs), max(xs), min(ys), max(ys)
     scale = min((WIDTH - 2 * MARGIN) / (right - left or 1), (HEIGHT - 2 * MARGIN) / (bottom - top or 1))
     dx, dy = (WIDTH - scale * (left + right)) / 2, (HEIGHT - scale * (top + bottom)) / 2

@@ -1,4 +1,4 @@
-"""What differs between Linux, macOS and Windows for the user. The page without a server imports this, too."""
+"""Handles differences between Linux, macOS and Windows. The standalone HTML file imports this module too."""
 
 import io
 import os
@@ -8,7 +8,7 @@ NO_SPARK = "needs Spark, which Ringcast runs only on Linux and macOS: on Windows
 
 
 def cores() -> int:
-    """The number of cores that this process may use."""
+    """Return the number of cores that this process may use."""
     if sys.platform == "linux":
         count = len(os.sched_getaffinity(0))
     else:
@@ -26,5 +26,5 @@ def use_utf8_output() -> None:
 
 
 def spark_problem() -> str | None:
-    """Why Spark cannot run on this system, as the rest of a sentence about a command; None if it can."""
+    """Return why Spark cannot run on this system, worded to follow a command's name, or None if it can run."""
     return NO_SPARK if sys.platform == "win32" else None

@@ -1,4 +1,4 @@
-"""What a protocol declares about itself, as the engine's registry describes it (`ringcast protocols --json`)."""
+"""Defines the models for a protocol's description from the engine's registry (`ringcast protocols --json`)."""
 
 from typing import Any, Literal
 
@@ -6,7 +6,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 
 class Declared(BaseModel):
-    """Part of a declaration; a field the engine adds must be added here too."""
+    """The base of all models here. It rejects unknown fields, so a field that the engine adds must be added here too."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -19,7 +19,7 @@ class Choice(Declared):
 
 
 class Param(Declared):
-    """One parameter: what a form needs."""
+    """One parameter of a protocol, with everything that an input form needs."""
 
     name: str
     layer: str = Field(description="the layer it belongs to; empty: the protocol itself")

@@ -1,20 +1,20 @@
-"""The root path: the folder of a host that a server is reached at, such as `/ringcast` in `https://host/ringcast/`.
+"""Validates the root path, which is the prefix of a server's URLs, such as `/ringcast` in `https://host/ringcast/`.
 
-A proxy may remove it from a request or pass it on. The server takes both, so it must not begin like one of the
-server's own paths. `./run` imports this before it has any package.
+A proxy may remove the prefix from a request or pass it on. The server accepts both, so the prefix must not begin like
+one of the server's own paths. `./run` imports this module before any package is installed.
 """
 
 import re
 
 OWN_NAMES = ("api", "assets", "docs", "icon.svg", "index.html", "page", "ringcast.html", "s", "sweep", "ws")
-"""What the server's own paths begin with."""
+"""The first segments of the server's own paths."""
 FORM = re.compile(r"(/[A-Za-z0-9_~-][A-Za-z0-9._~-]*)*")
 """None of these characters needs escaping in an address, a cookie or HTML."""
 MAX_LENGTH = 200
 
 
 def checked_root_path(text: str) -> str:
-    """The root path without a slash at its end; empty for `/`. Raises ValueError."""
+    """Return the root path without a trailing slash, so "" for `/`. Raises ValueError if it is not valid."""
     path = text.removesuffix("/")
     if len(path) > MAX_LENGTH or not FORM.fullmatch(path):
         raise ValueError(

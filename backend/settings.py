@@ -1,4 +1,4 @@
-"""Settings of a server, each from an environment variable `RINGCAST_<NAME>`.
+"""Defines the server's settings, each of which comes from an environment variable `RINGCAST_<NAME>`.
 
 Beyond a limit, clients get an error: HTTP 413, 422, 429 or 503, or an `error` message on the socket.
 """
@@ -19,32 +19,32 @@ from engine.documents.locations import local_path
 PREFIX = "RINGCAST_"
 ROOT = Path(__file__).resolve().parent.parent
 BUILT = ROOT / "backend" / "built"
-"""Only in an installed package: see tools/wheel.py."""
+"""The folder of build products, which exists only in an installed package: see tools/wheel.py."""
 
 
 def default_data() -> Path:
-    """Where a server keeps its database: the user's data folder, outside the source tree.
+    """Return the default folder of the server's database: the user's data folder, outside the source tree.
 
-    Up to 2.1 that was the XDG folder on every system, so macOS and Windows keep to it where it exists.
+    Up to 2.1 that was the XDG folder on every system, so macOS and Windows still use the XDG folder if it exists.
     """
     base = os.environ.get("XDG_DATA_HOME") or ""
     if base.startswith("/"):
         return Path(base) / "ringcast"
     folder = Path.home() / ".local" / "share" / "ringcast"
     if sys.platform in ("darwin", "win32") and not folder.is_dir():
-        from platformdirs import user_data_path  # the page without a server does not have it
+        from platformdirs import user_data_path  # the standalone HTML file lacks this package
 
         folder = user_data_path("ringcast", appauthor=False)
     return folder
 
 
 def built(name: str, in_clone: Path) -> Path:
-    """A file or folder that the installed package has in `BUILT`, and a clone elsewhere."""
+    """Return the path of a build product: `BUILT / name` in an installed package, and `in_clone` in a git clone."""
     return BUILT / name if BUILT.is_dir() else in_clone
 
 
 def networks(text: str) -> list[IPv4Network | IPv6Network]:
-    """Those of a comma-separated list of addresses and networks, or of `none`. Raises ValueError."""
+    """Parse a comma-separated list of IP addresses and networks; `none` is the empty list. Raises ValueError."""
     return [] if text == "none" else [ip_network(part.strip()) for part in text.split(",") if part.strip()]
 
 
@@ -167,11 +167,11 @@ class Settings(BaseModel):
         return checked_root_path(text)
 
     def public_path(self, path: str) -> str:
-        """A path of the server, such as `/docs/`, as a browser must ask for it: for links, redirects and cookies."""
+        """Prefix a path of the server, such as `/docs/`, with the root path, for links, redirects and cookies."""
         return self.root_path + path
 
     def cookie_name(self, name: str) -> str:
-        """The name of a cookie whose path is `public_path("/")`: servers at longer root paths get it, too."""
+        """Append the root path to a cookie's name, because servers below this root path receive the cookie too."""
         return name + self.root_path.replace("/", "+")
 
     @field_validator("proxies")
@@ -194,7 +194,7 @@ class Settings(BaseModel):
 
     @classmethod
     def from_env(cls, env: Mapping[str, str] | None = None, **over: Any) -> Self:
-        """Settings from the environment; `over` wins. Raises ScenarioError naming the variable."""
+        """Read the settings from the environment; `over` overrides them. Raises ScenarioError, naming the variable."""
         env = os.environ if env is None else env
         given: dict[str, Any] = {
             name: env[PREFIX + name.upper()] for name in cls.model_fields if env.get(PREFIX + name.upper())

@@ -1,10 +1,10 @@
-"""The page that needs no server: one file, and a folder for a static host made from it.
+"""Makes a folder for a static host from the standalone HTML file.
 
-frontend/bundle/page.ts builds the file. It holds the program's parts as `data:` addresses in a JSON document. In a folder
-they are files, so that the page itself comes first, and browsers keep the rest.
+frontend/bundle/page.ts builds the standalone HTML file, which holds the program's assets as `data:` URLs in an embedded
+JSON document. In the folder the assets are separate files, so that the HTML loads first and browsers cache the rest.
 
-A folder also has the page under the number of its version, with parts of its own. A newer version leaves them alone, so
-what was embedded or cited stays as it was.
+The folder also has a copy of the HTML named after the version, with its own assets. A newer version leaves those files
+alone, so whatever was embedded or cited stays as it was.
 """
 
 import base64
@@ -30,24 +30,25 @@ DOCS = built("docs", ROOT / "build" / "docs")
 
 
 def docs() -> Path | None:
-    """The folder of the documentation; None if it has not been built."""
+    """Return the folder of the built documentation, or None if it has not been built."""
     return DOCS if (DOCS / "index.html").is_file() else None
 
 
 def with_values(page: str, **values: str) -> str:
-    """The page with these values in its document: the `run` to open, the `address` where it is published."""
+    """Return the HTML with empty fields of its JSON document filled in, such as the `run` to open or its `address`."""
     for name, value in values.items():
         page = page.replace(f'"{name}":""', f'"{name}":{_in_script(value)}', 1)
     return page
 
 
 def publish(file: Path, out: Path, address: str = "", site: Path | None = None) -> None:
-    """Write a folder for a static host, with the one file in it. `site`: the documentation, which is copied.
+    """Write the folder `out` for a static host, including a copy of the standalone HTML `file`.
 
-    Raises: ScenarioError, before anything is written, if somebody else's file would be replaced.
+    `site` is the folder of the documentation, which is copied too.
+    Raises ScenarioError, before anything is written, if a file that Ringcast did not write would be replaced.
     """
     page = with_values(file.read_text("utf-8"), address=address)
-    if site is not None and address:  # the one file is passed on without its folder
+    if site is not None and address:  # the standalone HTML file is shared without its folder
         page = with_values(page, docs=address.removesuffix("index.html").rstrip("/") + "/docs/index.html")
     found = DOCUMENT.search(page)
     assert found is not None
@@ -72,7 +73,7 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
     document["worker"] = _write(out, "worker.js", _content(document["worker"]))
     for name, part in document["files"].items():
         content = _content(part["url"])
-        if name == WASM:  # as it is: browsers then keep what they compile of it
+        if name == WASM:  # stored uncompressed, so that browsers cache the compiled code
             content = gzip.decompress(content)
         # Not .gz, for some servers would have browsers unpack it.
         part["url"] = _write(out, name if name == WASM else f"{Path(name).stem}.bin", content)
@@ -83,7 +84,7 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
 
 
 def _claim(out: Path, names: set[str]) -> None:
-    """Mark these files as ours. Raises ScenarioError if one of them exists and is not."""
+    """Record these files as written by Ringcast. Raises ScenarioError if one exists that Ringcast did not write."""
     mark = out / MARK
     own = set(mark.read_text("utf-8").splitlines()) if mark.exists() else _written_by_2_0(out)
     for name in sorted(names - own):
@@ -99,7 +100,10 @@ def _claim(out: Path, names: set[str]) -> None:
 
 
 def _written_by_2_0(out: Path) -> set[str]:
-    """Version 2.0 left no mark. Its pages have our document, which refers to the parts and the documentation."""
+    """Return the files in `out` that version 2.0 wrote, which left no `MARK` file.
+
+    Its HTML files contain our JSON document, which refers to the assets and the documentation.
+    """
     own: list[Path] = []
     for page in filter(Path.is_file, out.glob("*.html")):
         if found := DOCUMENT.search(page.read_text("utf-8", "replace")):
@@ -110,15 +114,17 @@ def _written_by_2_0(out: Path) -> set[str]:
 
 
 def _content(url: str) -> bytes:
+    """Decode a base64 `data:` URL."""
     return base64.b64decode(url.partition(",")[2])
 
 
 def _write(out: Path, name: str, content: bytes) -> str:
-    """Write a part, and return its address, which changes with the content."""
+    """Write an asset, and return its relative URL, which changes with the content."""
     path = f"python/{ENGINE_VERSION}/{name}"
     (out / path).write_bytes(content)
     return f"{path}?{hashlib.sha256(content).hexdigest()[:8]}"
 
 
 def _in_script(value: object) -> str:
+    """Return the value as JSON that is safe inside a <script> element."""
     return json.dumps(value, ensure_ascii=False, separators=(",", ":")).replace("<", "\\u003c")

@@ -1,10 +1,11 @@
-"""What outlives the server: sessions and short links, in one SQLite file.
+"""Stores sessions and short links in one SQLite file, so that they outlive the server.
 
-A session on disk is its document and the time it had reached, with a snapshot of the run to resume it quickly. Without
-one of this engine version the document is replayed. While a session is in memory, `commands` holds what was added to its
-document, and `progress` how far it is. So a server that was killed loses no command, and a second of virtual time.
+A stored session consists of its scenario document, the time that it had reached, and a snapshot for resuming it quickly.
+Without a snapshot of this engine version, the document is replayed. While a session is in memory, the table `commands`
+holds the events added to its document, and `progress` holds its time. So a server that is killed loses no command, and
+only a second of virtual time.
 
-Calls are short; those that carry snapshots are made from worker threads, so one lock guards the one connection.
+Calls are short. Calls that carry snapshots come from worker threads, so a lock guards the single connection.
 """
 
 import json
@@ -45,7 +46,7 @@ CREATE INDEX IF NOT EXISTS links_opened ON links (opened);
 CREATE TABLE IF NOT EXISTS server (id TEXT NOT NULL) STRICT;
 """
 SPARE = {"sessions.t": 0.0, "sessions.digest": "", "sessions.extra": "", "sessions.snapshot": None}
-"""What a session can do without when it is rescued from a damaged file: its document is enough to replay it."""
+"""Replacements for unreadable columns when a session is rescued from a damaged file. Its document suffices for a replay."""
 DAMAGED = "This session's file was damaged. Its scenario was rescued, but branches or recent commands may be missing."
 DAY = 86_400.0
 FULL_DISK_BYTES = 1_000_000
@@ -54,7 +55,7 @@ FULL_DISK_BYTES = 1_000_000
 
 @dataclass
 class Progress:
-    """How far a session in memory is."""
+    """The virtual time that a session in memory has reached, and whether it is running (`playing`) or paused."""
 
     session: str
     t: float
@@ -63,10 +64,10 @@ class Progress:
 
 @dataclass
 class Parked:
-    """A session on disk.
+    """A session as it is stored on disk.
 
-    `extra`: a `backend.live.start.Start` as plain data. `snapshot`: as `pack` made it.
-    `interrupted`: it was playing when its server was killed.
+    `extra`: a `backend.live.start.Start` as plain data. `snapshot`: the result of `pack`.
+    `interrupted`: the session was running when its server was killed.
     """
 
     id: str
@@ -81,21 +82,21 @@ class Parked:
 
 
 def pack(snapshot: dict[str, Any]) -> bytes:
-    """A snapshot as it is stored."""
+    """Return a snapshot as compressed JSON, for storage."""
     return zlib.compress(json.dumps(snapshot, separators=(",", ":")).encode(), 3)
 
 
 def unpack(packed: bytes) -> dict[str, Any]:
-    """The snapshot that was packed. Raises ValueError or zlib.error for a damaged one."""
+    """Decode a snapshot that `pack` made. Raises ValueError or zlib.error if it is damaged."""
     snapshot: dict[str, Any] = json.loads(zlib.decompress(packed))
     return snapshot
 
 
 class Store:
-    """The database file, opened. On a full disk it can only be read, until a later write finds room.
+    """The open database. On a full disk it is read-only, until a later write finds room.
 
-    server: the id of the server that this process plays for. When that was killed and another one has started, this
-    process can write no more, for the new server plays the same sessions.
+    server: in a session process, the id of the server that started it. If that server was killed and another has started,
+    this process can no longer write, because the new server hosts the same sessions.
     """
 
     def __init__(
@@ -105,7 +106,7 @@ class Store:
         self.clock = clock
         self.server = server or secrets.token_hex(8)
         self._is_ours = server is None
-        self.in_charge = False  # its processes may write
+        self.in_charge = False  # whether this server's session processes may write
         self._lock = threading.Lock()
         self._read_only = False
         self._links_bytes: int | None = None  # None: not counted yet
@@ -120,6 +121,7 @@ class Store:
             ) from None
 
     def _open(self) -> sqlite3.Connection:
+        """Open the database, or fall back to read-only access if the disk is full."""
         try:
             return open_database(self.path, TABLES, check=self._is_ours, spare=SPARE)
         except sqlite3.OperationalError:
@@ -130,7 +132,10 @@ class Store:
             return open_on_full_disk(self.path, TABLES)
 
     def take_over(self) -> None:
-        """Keep processes of an earlier server from writing, and let those of this one. A full disk puts it off."""
+        """Record this server as the database's owner, so that session processes of an earlier server cannot write.
+
+        On a full disk nothing changes, and a later call tries again.
+        """
         if not self.in_charge:
             with suppress(sqlite3.OperationalError), self._transaction() as db:
                 db.execute("DELETE FROM server")
@@ -143,13 +148,13 @@ class Store:
 
     @contextmanager
     def database(self) -> Iterator[sqlite3.Connection]:
-        """The connection, locked, for modules that have a table of their own in the file."""
+        """Lock and yield the connection, for modules that have their own table in the file."""
         with self._lock:
             yield self._db
 
     @contextmanager
     def _transaction(self) -> Iterator[sqlite3.Connection]:
-        """The connection, for changes that belong together. Raises sqlite3.Error."""
+        """Yield the connection within a transaction. Raises sqlite3.Error, also if another server has taken over."""
         with self._lock:
             if self._read_only:
                 readable, self._db = self._db, open_database(self.path, TABLES, spare=SPARE)
@@ -164,14 +169,14 @@ class Store:
                 yield self._db
                 self._db.execute("COMMIT")
             except BaseException:
-                if self._db.in_transaction:  # a full disk ends some by itself
+                if self._db.in_transaction:  # SQLite may have rolled back already, if the disk is full
                     self._db.execute("ROLLBACK")
                 raise
 
     # --- sessions
 
     def save(self, parked: Parked, live: Progress | None = None) -> None:
-        """Write a session, with its snapshot or (snapshot None) without one. `live`: it remains in memory."""
+        """Write a session, with its snapshot if it has one. `live` is its progress if it remains in memory."""
         row = (
             parked.id,
             parked.token,
@@ -190,14 +195,14 @@ class Store:
                 self._save_progress(db, [live])
 
     def add_command(self, progress: Progress, number: int, event: dict[str, Any]) -> None:
-        """Append an event to the document of a session in memory; `number`: its index there."""
+        """Append an event, whose index is `number`, to the stored document of a session in memory."""
         with self._transaction() as db:
             text = json.dumps(event, separators=(",", ":"))
             db.execute("INSERT OR REPLACE INTO commands VALUES (?,?,?)", (progress.session, number, text))
             self._save_progress(db, [progress])
 
     def save_progress(self, sessions: Iterable[Progress]) -> None:
-        """Write how far sessions in memory are."""
+        """Write the current time and running state of sessions that are in memory."""
         with self._transaction() as db:
             self._save_progress(db, sessions)
 
@@ -206,22 +211,23 @@ class Store:
         db.executemany("INSERT OR REPLACE INTO progress VALUES (?,?,?)", rows)
 
     def _forget_progress(self, db: sqlite3.Connection, id: str) -> None:
+        """Delete the commands and the progress that were recorded since the session was last saved."""
         db.execute("DELETE FROM commands WHERE session = ?", (id,))
         db.execute("DELETE FROM progress WHERE session = ?", (id,))
 
     def delete(self, id: str) -> None:
-        """Forget a session for good."""
+        """Delete a session permanently."""
         with self._transaction() as db:
             self._forget_progress(db, id)
             db.execute("DELETE FROM sessions WHERE id = ?", (id,))
 
     def has_session(self, id: str) -> bool:
-        """Whether there is a session of this id."""
+        """Return whether a session with this id is stored."""
         with self._lock:
             return self._db.execute("SELECT 1 FROM sessions WHERE id = ?", (id,)).fetchone() is not None
 
     def load(self, id: str, snapshot: bool = True) -> Parked | None:
-        """A session, or None if it is not here. `snapshot`: whether that is wanted, too."""
+        """Return a stored session, or None if it is missing or its scenario is damaged. `snapshot`: load that too."""
         with self._lock:
             row = self._db.execute(
                 # Damaged text may not be UTF-8.
@@ -247,7 +253,7 @@ class Store:
     # --- links
 
     def keep_link(self, fragment: str, most_bytes: float) -> str:
-        """Keep a fragment under the hash of its content and return the hash.
+        """Store a share link's fragment as a short link, and return its name, which is a hash of the content.
 
         Raises Refusal if all links would be larger than `most_bytes`, or the disk is full.
         """
@@ -274,7 +280,7 @@ class Store:
         return name
 
     def open_link(self, name: str) -> str | None:
-        """The fragment, and its time of keeping begins anew."""
+        """Return the fragment of a short link and restart its retention period, or return None for an unknown name."""
         with self._lock:
             row = self._db.execute("SELECT fragment FROM links WHERE hash = ?", (name,)).fetchone()
             if row is None:
@@ -283,10 +289,10 @@ class Store:
                 self._db.execute("UPDATE links SET opened = ? WHERE hash = ?", (self.clock(), name))
         return str(row[0])
 
-    # --- keeping it small
+    # --- deleting old data
 
     def prune(self, keep_links_days: float, keep_sessions_days: float, max_sessions: int) -> None:
-        """Drop what was not visited for so long, and the oldest sessions beyond a number. Raises sqlite3.Error."""
+        """Delete expired links and sessions, and the oldest sessions beyond `max_sessions`. Raises sqlite3.Error."""
         now = self.clock()
         with self._transaction() as db:
             self._links_bytes = None
@@ -301,7 +307,7 @@ class Store:
 
 
 def _object(session: str, text: bytes) -> dict[str, Any] | None:
-    """A stored JSON object; None if it is damaged."""
+    """Parse a JSON object stored for a session. If it is damaged, log that and return None."""
     with suppress(ValueError):
         if isinstance(found := json.loads(text.decode()), dict):
             return found
@@ -310,7 +316,10 @@ def _object(session: str, text: bytes) -> dict[str, Any] | None:
 
 
 def _go_on(parked: Parked, added: list[tuple[int, Any]], progress: tuple[float, int] | None) -> None:
-    """Add what a session did after it was written. Its server was killed, or it is in memory."""
+    """Update `parked` with the commands and the progress that were recorded after it was saved.
+
+    There are such records if the session is still in memory, or if its server was killed.
+    """
     for number, event in added:
         events = parked.scenario.setdefault("events", [])
         if event is None or number > len(events):

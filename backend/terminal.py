@@ -1,4 +1,4 @@
-"""What commands share on a terminal: numbers as arguments, and tqdm's progress bar."""
+"""Parses numeric command-line arguments, and shows progress on a terminal with tqdm."""
 
 from __future__ import annotations
 
@@ -23,36 +23,37 @@ _lines: list[tqdm[NoReturn]] = []
 
 
 def count(text: str) -> int:
-    """Argument type: a whole number from 1 on."""
+    """Parse an argument as a whole number of at least 1."""
     return _whole_number(text, 1, MAX_COUNT, f"{MAX_COUNT:,}")
 
 
 def index(text: str) -> int:
-    """Argument type: a whole number from 0 on."""
+    """Parse an argument as a whole number of at least 0."""
     return _whole_number(text, 0, MAX_COUNT, f"{MAX_COUNT:,}")
 
 
 def metres(text: str) -> float:
-    """Argument type: a distance."""
+    """Parse an argument as a positive distance in metres."""
     return _positive(text, MAX_COORDINATE, "metres")
 
 
 def seed(text: str) -> int:
-    """Argument type: a seed."""
+    """Parse an argument as a random seed."""
     return _whole_number(text, 0, MAX_SEED, "2^63 - 1")
 
 
 def seconds(text: str) -> float:
-    """Argument type: virtual seconds."""
+    """Parse an argument as a positive number of seconds."""
     return _positive(text, MAX_TIME_S, "seconds")
 
 
 def gigabytes(text: str) -> int:
-    """Argument type: GB, as bytes."""
+    """Parse an argument in GB, and return the number of bytes."""
     return ceil(_positive(text, MAX_GB, "GB") * 1e9)
 
 
 def _positive(text: str, most: float, unit: str) -> float:
+    """Parse a number above 0 and at most `most`; raise ArgumentTypeError otherwise."""
     try:
         value = float(text)
     except ValueError:
@@ -63,6 +64,7 @@ def _positive(text: str, most: float, unit: str) -> float:
 
 
 def _whole_number(text: str, least: int, most: int, most_text: str) -> int:
+    """Parse a whole number from `least` to `most`, such as 3 or 3.0; raise ArgumentTypeError otherwise."""
     digits, _, fraction = text.partition(".")
     is_whole = digits.isascii() and digits.isdigit() and not fraction.strip("0")
     if is_whole and len(digits) < 20 and least <= int(digits) <= most:
@@ -81,12 +83,12 @@ def is_notebook() -> bool:
 
 
 def progress_bar(title: str, total: float) -> tqdm[NoReturn]:
-    """A bar on a terminal or in a notebook. It appears only if the work takes long, and vanishes when it is closed."""
+    """Return a progress bar for a terminal or notebook. It appears only if the work takes long, and vanishes on close."""
     return _tqdm(title, total, SHARE, delay=SILENT_S, disable=not (is_terminal() or is_notebook()))
 
 
 def _tqdm(title: str, total: float | None, form: str, **options: Any) -> tqdm[NoReturn]:
-    from tqdm import tqdm  # the page without a server has none
+    from tqdm import tqdm  # the standalone HTML file lacks this package
 
     return tqdm(
         desc=title, total=total, bar_format=form, leave=False, dynamic_ncols=True, miniters=0, **options
@@ -94,7 +96,7 @@ def _tqdm(title: str, total: float | None, form: str, **options: Any) -> tqdm[No
 
 
 def _line(title: str, total: float | None, form: str) -> tqdm[NoReturn]:
-    """The progress line of this command. It is made anew for another form or another piece of work."""
+    """Return the command's progress line, which is replaced if the format or a bar's title has changed."""
     if _lines and (_lines[0].bar_format != form or (total and _lines[0].desc != title)):
         clear_progress()
     if not _lines:
@@ -111,7 +113,7 @@ def show_progress(text: str) -> None:
 
 
 def show_share(title: str, share: float, note: str = "") -> None:
-    """Show which share of the work is done (0 … 1) as a bar."""
+    """Show a progress bar for the fraction of the work that is done (0 … 1), if standard error is a terminal."""
     if is_terminal():
         bar = _line(title, 1.0, SHARE)
         bar.n = min(1.0, share)

@@ -63,7 +63,7 @@ export interface Breakpoints {
   run?: number;
 }
 
-/** A built-in network, written out. */
+/** A built-in network as an explicit topology. */
 export interface BuiltinNetwork {
   name: string;
   title: string;
@@ -1196,7 +1196,7 @@ export interface Output {
   printed: Printed[];
 }
 
-/** One parameter: what a form needs. */
+/** One parameter of a protocol, with everything that an input form needs. */
 export interface Param {
   name: string;
   /** the layer it belongs to; empty: the protocol itself */
@@ -2150,7 +2150,7 @@ export interface Until {
   t?: number;
 }
 
-/** A network file, read; of a scenario, the network it starts on. */
+/** The network in an uploaded file. For a scenario file, this is the network at the start. */
 export interface UploadedNetwork {
   /** a topology of kind `explicit`, ready for a scenario document */
   topology: Record<string, unknown>;
