@@ -1,1 +1,1 @@
-"""Sweeps on Spark: grid to rows to statistics, on this machine or on a cluster."""
+"""Runs sweeps on Spark, locally or on a cluster, and writes a row for each run and statistics for each point."""

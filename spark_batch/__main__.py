@@ -1,4 +1,4 @@
-"""`python -m spark_batch`: the processes for Spark that the server and the `ringcast` command start."""
+"""Implements `python -m spark_batch`, which the server and the `ringcast` command start for all work on Spark."""
 
 import gc
 import os
@@ -32,7 +32,7 @@ def parser() -> ArgumentParser:
 
 
 def main() -> int:
-    """Run a command. Exit codes: 0, 2 for the user's mistakes, 1 for our own."""
+    """Run a command. Return 0 on success, 2 for an error in the user's input, and 1 for an internal error."""
     gc.set_threshold(100_000, 20, 20)  # runs hold many objects for long: frequent collections only cost time
     args = parser().parse_args()
     try:

@@ -1,4 +1,4 @@
-"""`python -m spark_batch archive`: writes a class archive (class data sharing) for Spark's Java.
+"""Implements `python -m spark_batch archive`, which writes a class data sharing archive so that Spark starts faster.
 
 Java loads some fifteen thousand classes before Spark's first statistics are ready. With the archive this takes half the
 time. The archive fits one Java and one Spark. Another Java ignores it and starts as slowly as before.
@@ -33,7 +33,7 @@ SWEEP = {
 
 
 def main() -> int:
-    """Write the archive. Returns 1 if that fails; an older one then stays, which Java ignores if it does not fit."""
+    """Write the archive, or return 1 if that fails. An older archive then stays; Java ignores it if it is incompatible."""
     path = class_archive()
     part = path.with_suffix(f".{os.getpid()}")
     written = False
@@ -52,7 +52,7 @@ def main() -> int:
 
 
 def _load_classes(session: Session) -> None:
-    """Do all that sweeps do with Spark: statistics of many rows, and a small sweep from its folder to its summary."""
+    """Make Java load every class that sweeps need, by computing statistics and running a small sweep."""
     session.warm_up()
     session.spark.range(1).mapInArrow(lambda batches: batches, "id long").collect()  # as on a cluster
     row = "id as run", "id % 4 as point", "id % 3 as seed", "cast(null as string) as error", "1.0D * id as x"

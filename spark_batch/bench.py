@@ -1,7 +1,7 @@
-"""Spark beside a plain pool of two processes with the same runs, in turn. Prints a line of JSON for each slice.
+"""Benchmarks Spark against a plain pool of two processes, and prints a line of JSON for each slice of the runs.
 
-The pool plays the runs and drops the rows. Spark plays them as sweeps do: in waves, whose rows the driver writes. Both
-load all code before the clock starts.
+Both simulate the same runs, in turn. The pool discards the rows. Spark works as in a sweep: it simulates in waves, and
+the driver writes the rows. Both load all code before the clock starts.
 """
 
 import json
@@ -27,11 +27,11 @@ from spark_batch.worker_state import load_code, parse_sweep
 PROCESSES = 2
 SLICES = 10
 Chunk = tuple[int, int, int]
-"""Number, first run, end (exclusive)."""
+"""The number of a chunk, its first run, and the end of its runs (exclusive)."""
 
 
 def add_options(parser: ArgumentParser) -> None:
-    """The command's options."""
+    """Add the options of the `bench` command to the parser."""
     parser.add_argument(
         "--runs", type=int, default=100_000, help="runs of each kind, at least (default: %(default)s)"
     )
@@ -41,7 +41,11 @@ def add_options(parser: ArgumentParser) -> None:
 
 
 def documents(runs: int) -> dict[str, dict[str, Any]]:
-    """By kind: small scenarios of some milliseconds with one publication, and publications on legitimate networks."""
+    """Return the two benchmark sweeps by method, each with at least `runs` runs.
+
+    "compiled" simulates small scenarios of a few milliseconds with one publication. "routes" computes the routes of
+    publications in legitimate networks.
+    """
     subscriptions = [{"t": 0.5, "do": "subscribe", "node": str(v), "channel": "c"} for v in (2, 5, 8)]
     base = {
         "version": 1,
@@ -74,23 +78,25 @@ def documents(runs: int) -> dict[str, dict[str, Any]]:
 
 
 def play(document: str, first: int, end: int) -> int:
-    """Play a chunk in a process of the pool. Returns the number of failed runs."""
+    """Simulate the runs `first` to `end` - 1 in a process of the pool. Return the number of failed runs."""
     player = Player(load_code(parse_sweep(document)))
     return sum(player.row(run)["error"] is not None for run in range(first, end))
 
 
 def _play_on_pool(pool: Pool, document: str, chunks: list[Chunk]) -> int:
+    """Simulate the chunks in the process pool, and return the number of failed runs."""
     return sum(pool.starmap(play, [(document, first, end) for _, first, end in chunks], chunksize=1))
 
 
 def _play_on_spark(waves: Waves, counter: ChunkCounter, chunks: list[Chunk]) -> int:
+    """Simulate the chunks on Spark, store them, and return the number of failed runs."""
     failed = counter.failed
     waves.play((number for number, _, _ in chunks), counter.store)
     return counter.failed - failed
 
 
 def slices(plan: Plan, count: int) -> Iterator[list[Chunk]]:
-    """All chunks in `count` slices of about equal size."""
+    """Yield the chunks of the plan in up to `count` slices of about equal size."""
     for k in range(count):
         numbers = range(plan.chunks * k // count, plan.chunks * (k + 1) // count)
         if chunks := [(number, *plan.chunk(number)) for number in numbers]:
@@ -98,7 +104,7 @@ def slices(plan: Plan, count: int) -> Iterator[list[Chunk]]:
 
 
 def race(session: Session, pool: Pool, kind: str, sweep: Sweep, count: int) -> None:
-    """Play each slice on both, in alternating order."""
+    """Time each of `count` slices of the sweep on the pool and on Spark, in alternating order, and print the times."""
     run_s = calibrate(sweep).mean
     per_slice = sweep.runs * run_s / count / PROCESSES
     size = max(1, round(min(CHUNK_S, per_slice / 2) / run_s))

@@ -1,4 +1,4 @@
-"""Sends what many Spark jobs have in common to the workers once.
+"""Sends the data that many Spark jobs have in common to the workers only once.
 
 Spark sends a job's function anew with each job, and keeps a file on the driver for each function above 1 MiB.
 """
@@ -15,12 +15,15 @@ from spark_batch.session import Session
 from spark_batch.tasks import Task
 
 SMALL_BYTES = 200_000
-"""Less than this is cheaper to send with each job."""
+"""Data below this size is cheaper to send with each job than to broadcast."""
 
 
 @contextmanager
 def broadcast(session: Session, make_task: Callable[..., Task]) -> Iterator[Callable[..., Task]]:
-    """A function with the same arguments as `make_task`, whose tasks are small: workers fetch the rest once."""
+    """Yield a replacement for `make_task` whose tasks are small, because workers fetch the pickled `make_task` only once.
+
+    Yield `make_task` itself if it is small, or if a Connect server refuses the upload.
+    """
     from pyspark import cloudpickle
 
     data = cloudpickle.dumps(make_task)  # type: ignore[no-untyped-call]
@@ -44,6 +47,7 @@ def broadcast(session: Session, make_task: Callable[..., Task]) -> Iterator[Call
 
 @contextmanager
 def _as_variable(session: Session, data: bytes) -> Iterator[Callable[[], bytes]]:
+    """Put the data in a broadcast variable, and yield a function that reads it on a worker."""
     variable = session.spark.sparkContext.broadcast(data)
     try:
         yield lambda: variable.value
@@ -53,9 +57,9 @@ def _as_variable(session: Session, data: bytes) -> Iterator[Callable[[], bytes]]
 
 
 def _as_artifact(session: Session, data: bytes) -> Callable[[], bytes] | None:
-    """Spark Connect has no broadcast variables. An artifact stays until the session ends, so its content names it.
+    """Upload the data as an artifact, and return a function that reads it on a worker, or None if the server refuses.
 
-    None if the server does not accept it.
+    Spark Connect has no broadcast variables. An artifact stays until the session ends, so it is named by its checksum.
     """
     name = f"ringcast-{checksum(data)}"
     with tempfile.TemporaryDirectory() as folder:

@@ -1,4 +1,4 @@
-"""Plays a few runs from all over the grid first: this compiles the code, and shows how long a run takes."""
+"""Times a few runs from all over a sweep before it starts, to compile the code and to choose the size of the chunks."""
 
 import time
 from collections.abc import Callable
@@ -12,16 +12,16 @@ from spark_batch.worker_state import load_code
 CHUNK_S = 6.0
 """Duration of an ordinary chunk: Spark's overhead is small, and little is lost when a worker dies."""
 FIRST_CHUNK_S = 0.2
-"""Duration of a first chunk, so that results come soon."""
+"""Duration of each of the first chunks, which are short so that results come soon."""
 CALIBRATION_S = 0.2
 LONG_RUN_S = 20.0
-"""Loading code never takes so long."""
+"""A first run that takes longer than this is itself slow, because loading code never takes so long."""
 MAX_CHUNK_RUNS = 50_000
 
 
 @dataclass(frozen=True)
 class Calibration:
-    """The durations of some runs (s)."""
+    """The durations of the sampled runs, in seconds."""
 
     seconds: tuple[float, ...]
 
@@ -32,7 +32,7 @@ class Calibration:
 
 
 def spread_out(runs: int, count: int) -> list[int]:
-    """Up to `count` run numbers at equal distances, the first and the last run included."""
+    """Return up to `count` evenly spaced run numbers, including the first and the last run."""
     if runs <= count:
         return list(range(runs))
     return sorted({k * (runs - 1) // (count - 1) for k in range(count)})
@@ -43,13 +43,13 @@ def calibrate(
     on_progress: Callable[[str], None] = lambda text: None,
     cancelled: Callable[[], bool] = lambda: False,
 ) -> Calibration:
-    """Measure the first run, the last one and some between, for about a quarter of a second in all."""
+    """Time the first run, the last run and some runs between them, for about a quarter of a second in total."""
     load_code(sweep, lambda title: on_progress(f"compiling {title}"))
     on_progress("trying some runs")
     player, seconds = Player(sweep), list[float]()
     first, *others = spread_out(sweep.runs, 9)
     begin = time.perf_counter()
-    player.row(first)  # loads what is left to load, so it counts only if the run itself is long
+    player.row(first)  # this also loads the remaining code, so its time counts only if the run is long
     if (duration := time.perf_counter() - begin) > LONG_RUN_S:
         return Calibration((duration,))
     begin = time.perf_counter()
@@ -63,7 +63,10 @@ def calibrate(
 
 
 def plan_for(sweep: Sweep, run_s: float, slots: int) -> Plan:
-    """A plan for runs of `run_s` seconds. Short sweeps get smaller chunks, so that all slots have work."""
+    """Divide the sweep into chunks, given that a run takes `run_s` seconds.
+
+    Short sweeps get smaller chunks, so that all of Spark's task slots have work.
+    """
     usual = min(MAX_CHUNK_RUNS, round(CHUNK_S / run_s))
     fair = -(-sweep.runs // (4 * slots))
     size = max(1, min(usual, fair))

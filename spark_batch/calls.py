@@ -1,4 +1,4 @@
-"""`python -m spark_batch calls`: call functions of `engine` on Spark, as lines of JSON ask for.
+"""Implements `python -m spark_batch calls`, which calls functions of `engine` on Spark on request of lines of JSON.
 
 In: {"function": "engine.kernels.studies:gains", "arguments": [{…}, …]}, one call for each object of keyword arguments.
 Out: {"is": "ready"}, then for each line {"results": […]} in the order of the calls, or {"error": text}.
@@ -24,13 +24,14 @@ TASKS_PER_SLOT = 8
 def call_on_spark(
     session: Session, program: shipping.Program | None, function: str, arguments: Sequence[Any]
 ) -> list[Any]:
-    """The results of a function for each of `arguments`, in their order."""
+    """Call `function` (module:name) on Spark with each dict of keyword arguments, and return the results in order."""
     return _call(session, partial(tasks.call_task, program=program), function, arguments)
 
 
 def _call(
     session: Session, make_task: Callable[..., tasks.Task], function: str, arguments: Sequence[Any]
 ) -> list[Any]:
+    """Spread the calls over Spark tasks that `make_task` builds, and return the results in order."""
     texts = tuple(json.dumps(each) for each in arguments)
     count = min(len(texts), TASKS_PER_SLOT * session.slots)
     if not count:
@@ -41,7 +42,7 @@ def _call(
 
 
 def main(master: str | None, conf: Mapping[str, str]) -> int:
-    """Answer standard input until it ends. Returns 2 if Spark does not start."""
+    """Answer the requests on standard input until it ends. Return 2 if Spark does not start."""
     out = os.fdopen(os.dup(1), "w", encoding="utf-8")
     os.dup2(2, 1)  # what Spark prints goes to standard error, not between the answers
 
@@ -49,7 +50,7 @@ def main(master: str | None, conf: Mapping[str, str]) -> int:
         out.write(json.dumps(line) + "\n")
         out.flush()
 
-    @cache  # each state is told once
+    @cache  # each state is reported only once
     def report(state: str) -> None:
         sys.stderr.write(f"{state}\n")
 

@@ -1,4 +1,7 @@
-"""Chunks of rows as Parquet files. A file is complete or absent."""
+"""Encodes and decodes chunks, the Parquet files that each hold the rows of consecutive runs of a sweep.
+
+A file is either complete or absent.
+"""
 
 import sys
 from collections.abc import Iterable, Iterator, Mapping
@@ -34,7 +37,7 @@ def arrow_schema(sweep: Sweep) -> pa.Schema:
 
 
 def to_table(sweep: Sweep, rows: Iterable[Mapping[str, Any]]) -> pa.Table:
-    """Rows as a table, with the number of failed runs in its metadata."""
+    """Convert rows to an Arrow table, with the number of failed runs in its metadata."""
     rows = list(rows)
     schema = arrow_schema(sweep)
     failed = sum(row["error"] is not None for row in rows)
@@ -43,13 +46,13 @@ def to_table(sweep: Sweep, rows: Iterable[Mapping[str, Any]]) -> pa.Table:
 
 
 def play_runs(sweep: Sweep, first: int, end: int) -> pa.Table:
-    """The rows of the runs `first` to `end` - 1."""
+    """Simulate the runs `first` to `end` - 1, and return their rows."""
     player = Player(sweep)
     return to_table(sweep, (player.row(run) for run in range(first, end)))
 
 
 def to_parquet(table: pa.Table, origin: str = "") -> bytes:
-    """A table as a Parquet file with a checksum. `origin`: for a chunk, the `origin` of its folder."""
+    """Encode a table as a Parquet file with a checksum. For a chunk, pass the `Folder.origin` of its folder as `origin`."""
     file = pa.BufferOutputStream()
     with pq.ParquetWriter(file, table.schema, compression="zstd") as writer:
         writer.write_table(table)
@@ -58,7 +61,7 @@ def to_parquet(table: pa.Table, origin: str = "") -> bytes:
 
 
 def decode(folder: Folder, name: str, data: bytes) -> pa.Table:
-    """The table in a Parquet file of the folder. Raises: DamagedFile"""
+    """Return the table in `data`, the content of the folder's Parquet file `name`. Raises: DamagedFile"""
     with folder.decoding(name, data):
         table = pq.ParquetFile(pa.BufferReader(data)).read(use_threads=False)
         table.validate(full=True)
@@ -66,7 +69,10 @@ def decode(folder: Folder, name: str, data: bytes) -> pa.Table:
 
 
 def read_runs(folder: Folder, numbers: Iterable[int], plan: Plan | None = None) -> Iterator[pa.Table]:
-    """The rows of these chunks, one chunk at a time. Raises: DamagedFile, also for runs that `plan` does not list."""
+    """Yield the rows of the chunks with these numbers, one table for each chunk.
+
+    Raises: DamagedFile, also if a chunk holds other runs than `plan` assigns to it.
+    """
     numbers = list(numbers)
     for number, data in zip(numbers, folder.read_chunks(numbers), strict=True):
         table = decode(folder, chunk_name(number), data)
@@ -86,7 +92,7 @@ def count_failed(data: bytes) -> int | None:
 
 
 def failed_runs(path: Path) -> int | None:
-    """The number of runs with an error in a chunk. None if there is no chunk; one that was cut is deleted."""
+    """Return the number of failed runs in a chunk's file, or None if it is missing or damaged. Delete a damaged file."""
     try:
         failed = count_failed(path.read_bytes())
     except FileNotFoundError:
@@ -98,7 +104,7 @@ def failed_runs(path: Path) -> int | None:
 
 
 def play_chunk(sweep: Sweep, folder: Folder, number: int, first: int, end: int) -> int:
-    """Deprecated: play the runs of a chunk and write them, unless it exists. Returns the number of failed runs."""
+    """Deprecated: simulate and write the runs of a chunk, unless it exists. Return the number of failed runs."""
     deprecated("play_chunk", "play_runs and Folder.write_chunk")
     if (failed := failed_runs(folder.chunk(number))) is not None:
         return failed
@@ -108,6 +114,6 @@ def play_chunk(sweep: Sweep, folder: Folder, number: int, first: int, end: int) 
 
 
 def write(table: pa.Table, path: Path) -> None:
-    """Write a table to a local file, atomically. An existing file stays."""
+    """Write a table to a local Parquet file atomically, unless the file exists already."""
     path.parent.mkdir(parents=True, exist_ok=True)
     LocalFiles(path.parent).write_once(path.name, to_parquet(table))

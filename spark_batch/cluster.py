@@ -1,6 +1,6 @@
-"""`ringcast cluster start --workers 2` and `stop`: a small standalone Spark cluster on this machine, for tests and trials.
+"""Implements `ringcast cluster`, which starts and stops a small standalone Spark cluster on this machine for tests.
 
-A folder holds its state: the address of the master, the process ids, the logs.
+A folder holds the cluster's state: the address of the master, the process ids and the logs.
 """
 
 import json
@@ -30,7 +30,7 @@ MASTER, WORKER = "org.apache.spark.deploy.master.Master", "org.apache.spark.depl
 
 
 def add_options(parser: ArgumentParser) -> None:
-    """The command's options."""
+    """Add the options of `ringcast cluster` to the parser."""
     parser.add_argument(
         "action",
         choices=("start", "stop", "status", "script"),
@@ -50,7 +50,7 @@ def add_options(parser: ArgumentParser) -> None:
 
 
 def run(args: Namespace) -> int:
-    """Run the command. Raises: ScenarioError"""
+    """Run `ringcast cluster` with the parsed arguments. Raises: ScenarioError"""
     cluster = Cluster(args.dir or home() / "cluster")
     if args.action == "start":
         for name, value, least, most in (
@@ -73,14 +73,17 @@ def run(args: Namespace) -> int:
 
 
 class Cluster:
-    """A master and workers whose state lies in `folder`."""
+    """A Spark master and its workers on this machine, whose state is stored in `folder`."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         self._children: list[subprocess.Popen[bytes]] = []
 
     def _read_state(self) -> dict[str, Any]:
-        """Raises: ScenarioError for a file of another program, which must be neither replaced nor deleted."""
+        """Return the content of cluster.json, or an empty dict if there is no such file.
+
+        Raises: ScenarioError for a file of another program, which must be neither replaced nor deleted.
+        """
         file = self.folder / "cluster.json"
         try:
             state = json.loads(file.read_bytes())
@@ -112,7 +115,7 @@ class Cluster:
     def start(self, workers: int, cores: int = 1, memory: str = "1g", port: int = 0) -> str:
         """Start the cluster, wait until all workers have registered, and return the address of the master.
 
-        Raises: ScenarioError if one runs already, or a process does not come up in time.
+        Raises: ScenarioError if a cluster is already running, or a process does not start in time.
         """
         if any(_is_alive(pid) for pid in self.processes().values()):
             raise ScenarioError(
@@ -138,6 +141,7 @@ class Cluster:
         return address
 
     def _launch(self, name: str, java_class: str, *arguments: str) -> int:
+        """Start a Spark master or worker that logs to `name`.log, and return its process id."""
         env = {key: value for key, value in os.environ.items() if key != "SPARK_HOME"} | {
             **locale_variables(),
             "JAVA_HOME": str(java_home()),
@@ -161,7 +165,7 @@ class Cluster:
         return child.pid
 
     def _wait_for_workers(self, ui_port: int, workers: int, pids: dict[str, int]) -> None:
-        """Wait until the master reports so many workers alive. Raises: ScenarioError"""
+        """Wait until the master reports `workers` live workers. Raises: ScenarioError on a timeout or if a process dies."""
         deadline, alive = time.monotonic() + START_TIMEOUT_S, 0
         while time.monotonic() < deadline:
             with (
@@ -192,6 +196,7 @@ class Cluster:
         return signalled
 
     def _signal_all(self, kill: bool) -> int:
+        """Terminate or kill every process of the cluster, and return how many received the signal."""
         signalled = 0
         for pid in reversed(self.processes().values()):
             with suppress(ProcessLookupError, PermissionError, psutil.Error):
@@ -204,12 +209,15 @@ class Cluster:
 
 
 def _worker_host(index: int) -> str:
-    """A loopback address of its own, where the system has many: Spark starts a speculative task only on another host."""
+    """Return the loopback address for a worker. On Linux each worker gets a different address.
+
+    The reason is that Spark starts a speculative task only on another host.
+    """
     return f"127.0.0.{index + 1}" if sys.platform == "linux" else HOST
 
 
 def _is_alive(pid: int) -> bool:
-    """Whether a process runs. One that has ended and waits for its parent does not."""
+    """Whether the process is running. A zombie process counts as ended."""
     try:
         return psutil.Process(pid).status() != psutil.STATUS_ZOMBIE
     except psutil.Error:

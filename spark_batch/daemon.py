@@ -1,4 +1,4 @@
-"""Spark's Python daemon with the engine preloaded: workers are forks of it, so they start at once and share its memory.
+"""Runs Spark's Python daemon with the engine preloaded, so that its forked workers start at once and share memory.
 
 Modules that start threads on import (pandas, pyarrow) must not be loaded here: threads do not survive a fork.
 """

@@ -1,4 +1,4 @@
-"""`ringcast.sweep`: plays a sweep in the caller's process, and returns its rows as a Spark DataFrame.
+"""Implements `ringcast.sweep`, which runs a sweep from the caller's process and returns its rows as a Spark DataFrame.
 
 The process and the Spark session are the caller's. So nothing here changes the environment or a setting, stops a session,
 or tags the jobs of the caller's thread.
@@ -38,7 +38,7 @@ _started: list[Session] = []
 
 
 def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[str] | None) -> DataFrame:
-    """See `ringcast.sweep`."""
+    """Run the sweep into the folder `out`, and return its rows in the order of the runs. See `ringcast.sweep`."""
     folder = _folder(out)
     with claimed(folder, sweep):
         folder.check_engine()
@@ -55,7 +55,10 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
 
 
 def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
-    """Spark on this machine reads a local folder when it needs the rows. Any other gets them now."""
+    """Return the rows in the folder as a DataFrame.
+
+    A local Spark reads a local folder lazily where possible. Otherwise the rows are uploaded now.
+    """
     local, numbers = is_local(session.master), sorted(folder.chunks())
     # Spark would read every file below `rows`, also a copy that somebody has made of a chunk.
     if (
@@ -72,7 +75,7 @@ def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
 
 
 def _folder(out: str | os.PathLike[str] | None) -> Folder:
-    """The folder at `out`, or a temporary one."""
+    """Open the result folder at `out`. If `out` is None, make a temporary folder that is deleted at exit."""
     if out is None:
         out = tempfile.mkdtemp(prefix="ringcast-sweep-")
         atexit.register(shutil.rmtree, out, ignore_errors=True)
@@ -81,7 +84,10 @@ def _folder(out: str | os.PathLike[str] | None) -> Folder:
 
 
 def _session(spark: SparkSession | None) -> Session:
-    """The given session, the running one, or a new local one. Asking Spark for a new one would change a running one."""
+    """Return the given Spark session, else the active session, else a new local session.
+
+    The active session is looked for first, because asking Spark for a new session would change its settings.
+    """
     check_version()
     from pyspark import SparkContext
     from pyspark.errors import PySparkRuntimeError
@@ -109,7 +115,7 @@ def _session(spark: SparkSession | None) -> Session:
 
 
 def _play(job: Job) -> None:
-    """Play in another thread, which has tags of its own. Ctrl-C cancels the job."""
+    """Run the job and wait for it. It runs in another thread, which has its own Spark tags. Ctrl-C cancels the job."""
     errors, ended = list[BaseException](), threading.Event()
 
     def work() -> None:

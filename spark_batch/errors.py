@@ -1,11 +1,11 @@
-"""Turns what Spark raises into one line for the user."""
+"""Turns Spark's exceptions into one-line messages for the user."""
 
 import re
 
 from engine.core.errors import ScenarioError
 
 TROUBLE = "ringcast-trouble: "
-"""Begins the message of a task's RuntimeError that is meant for the user."""
+"""The prefix that marks the message of a task's RuntimeError as meant for the user."""
 MAX_LENGTH = 600
 _WRAPPERS = re.compile(
     r"An error occurred while calling \S+"
@@ -14,7 +14,7 @@ _WRAPPERS = re.compile(
     r"|SQLSTATE: \w+;?",
     re.MULTILINE,
 )
-"""What Py4J and Spark put around a message."""
+"""Matches the boilerplate that Py4J and Spark put around a message."""
 
 
 class Cancelled(Exception):
@@ -36,7 +36,7 @@ def reason(error: BaseException) -> str:
 
 
 def spark_message(error: BaseException) -> str:
-    """Spark's own words and their root cause, without stack traces and tokens."""
+    """Return the message of a Spark error and its root cause, without stack traces and access tokens."""
     text = without_tokens(str(error))
     head = re.split(r"\n\s*(?:\tat |JVM stacktrace:|Driver stacktrace:)", text)[0]
     if "Traceback (most recent call last)" in head:

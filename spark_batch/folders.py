@@ -26,7 +26,9 @@ def open_folder(given: str | os.PathLike[str], option: str = "out") -> Folder:
 
 @contextmanager
 def claimed(folder: Folder, sweep: Sweep) -> Iterator[None]:
-    """Own and claim the folder. If it was free and the sweep never gets a plan, it is free again afterwards.
+    """Lock the folder and reserve it for this sweep while the `with` block runs.
+
+    If the folder was unused and the sweep never gets a plan, the reservation is removed afterwards.
 
     Raises: ScenarioError, also if another writer owns the folder.
     """
@@ -35,7 +37,7 @@ def claimed(folder: Folder, sweep: Sweep) -> Iterator[None]:
         try:
             yield
         finally:
-            with suppress(OSError, ScenarioError):  # the reason why it never began matters more
+            with suppress(OSError, ScenarioError):  # do not hide the error that kept the sweep from starting
                 if was_free and not folder.begun:
                     ownership.check()
                     folder.remove(VERSIONS)

@@ -1,8 +1,9 @@
-"""Plays one sweep: from its folder to its statistics. However a job ends, the next one continues from the folder.
+"""Runs one sweep, from its result folder to its statistics. However a job ends, the next job resumes from the folder.
 
-The driver never holds the grid. Chunks follow from the plan by arithmetic, Spark plays them in waves, and the driver
-writes each chunk as it arrives. Workers never touch the folder. Finished chunks are never played again, so a resumed sweep
-has the same rows as an undisturbed one. A job owns its folder while it runs, and first repairs what is damaged there.
+The driver never holds the list of all runs. Chunks (ranges of runs) follow from the plan by arithmetic, Spark simulates
+them in waves, and the driver writes each chunk as it arrives. Workers never touch the folder. Finished chunks are never
+simulated again, so a resumed sweep has the same rows as an uninterrupted sweep. A job owns its folder while it runs, and
+first repairs what is damaged there.
 """
 
 import json
@@ -31,16 +32,16 @@ from spark_batch.waves import Waves
 from spark_batch.worker_check import check_workers
 
 SHORT_S = 1.0
-"""Shorter sweeps need no statistics on the way."""
+"""A sweep with less time left than this gets no early partial summary."""
 SPARE_BYTES = 50_000_000
 T = TypeVar("T")
 
 
 class Job:
-    """Plays a sweep into a folder with its sweep.json.
+    """Runs the sweep that a folder's sweep.json describes, and writes the results into that folder.
 
-    `on_progress` and `on_summary` are called from threads of the job. With `on_summary`, somebody waits for the first
-    statistics, so they take precedence over the runs.
+    `on_progress` and `on_summary` are called from threads of the job. Passing `on_summary` means that somebody is waiting
+    for the first statistics, so they take precedence over the runs.
     """
 
     def __init__(
@@ -64,16 +65,18 @@ class Job:
             self.session.cancel(self.tag)
 
     def _report(self, progress: Progress) -> None:
+        """Pass the progress to `on_progress`, marked as waiting if the cluster provides no executor."""
         self._latest = progress
         if not progress.doing and progress.done < progress.of and self.session.is_waiting:
             progress = replace(progress, per_s=None, left_s=None, doing=WAITING)
         self._on_progress(progress)
 
     def _report_step(self, doing: str) -> None:
+        """Report the latest counts again, with `doing` as the description of the current step."""
         self._report(replace(self._latest, doing=doing))
 
     def play(self) -> None:
-        """Play the missing chunks and summarise all.
+        """Simulate the missing chunks, and write the statistics of all runs.
 
         Raises: Cancelled, ScenarioError, and Spark's errors, which `reason` turns into a sentence.
         """
@@ -90,6 +93,7 @@ class Job:
             self._ended.set()
 
     def _play(self, sweep: Sweep, origin: str, ownership: Ownership) -> None:
+        """Repair the folder, plan the chunks, simulate those that are missing, and write the final summary."""
         self.folder.begin()
         found = repair.survey(self.folder, self._stop_if_cancelled)
         if repair.is_complete(self.folder, sweep, found):
@@ -136,11 +140,13 @@ class Job:
             counter.store(number, data)
 
         def summarise(*, pairs: bool = True) -> None:
+            """Write a partial summary, with paired differences if `pairs`, and announce it."""
             ownership.check()
             if summaries.write_partial(counter.done, counter.failed, pairs=pairs):
                 self._on_summary()
 
         def poll() -> None:
+            """Report the progress, and raise Cancelled if the job was cancelled."""
             self._report(counter.update())
             self._stop_if_cancelled()
 
@@ -161,7 +167,7 @@ class Job:
             raise Cancelled
 
     def _pack_program(self, sweep: Sweep) -> shipping.Program:
-        """The program for workers on other machines."""
+        """Pack the sources and the sweep's compiled code for workers on other machines."""
         self._report_step("packing the program, compiling it where that is new")
         return tasks.ship(json.dumps(sweep.plain))
 
@@ -185,15 +191,16 @@ class Job:
         return results[0]
 
     def _missing(self, counter: ChunkCounter) -> Iterator[int]:
+        """Return the numbers of the unfinished chunks, in the order of the plan."""
         return (number for number in counter.plan.order() if number not in counter.chunks)
 
 
 class _PartialSummaries:
-    """Writes partial summaries in the background while chunks are played. They take a tenth of the time at most."""
+    """Writes partial summaries in the background while chunks are simulated, using at most a tenth of the time."""
 
     MIN_INTERVAL_S = 2.0
     UNWATCHED_S = 20.0
-    """Until the first summary if nobody waits for it. It may take two seconds."""
+    """The delay before the first summary if nobody is waiting for it. That summary may take two seconds."""
     INTERVAL_FACTOR = 10.0
 
     def __init__(self, job: Job, summarise: Callable[[], None], counter: ChunkCounter) -> None:
@@ -203,6 +210,7 @@ class _PartialSummaries:
         self._thread = job.session.thread(self._work, f"{job.tag} summaries")
 
     def _work(self) -> None:
+        """Write a summary after each interval in which more runs have finished, until stopped."""
         interval, summarised = self._first_s, self._counter.done
         while not self._stopped.wait(interval):
             if self._counter.done == summarised:
@@ -223,7 +231,7 @@ class _PartialSummaries:
 
 
 def check_disk(sweep: Sweep, folder: Folder) -> None:
-    """Raises: ScenarioError if the missing results do not fit on the disk."""
+    """Raise ScenarioError if the results that are still missing do not fit on the local disk."""
     if not folder.local:
         return
     done = 0

@@ -1,4 +1,4 @@
-"""Starts Spark in one of three ways: by ourselves, in the Java of `spark-submit`, or as a client of Spark Connect.
+"""Starts Spark in a new Java process, in the Java process of `spark-submit`, or as a client of Spark Connect.
 
 Settings in order of precedence: our --conf, the options of `spark-submit`, spark-defaults.conf, our defaults.
 """
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from pyspark.sql import SparkSession
 
 MAX_TRIES = 3
-"""Of a task whose worker dies."""
+"""The number of attempts for a task whose worker dies."""
 DEFAULTS = {
     "spark.ui.enabled": "false",
     "spark.scheduler.mode": "FAIR",
@@ -47,7 +47,7 @@ JAVA_START_SETTINGS = (
     "spark.driver.defaultJavaOptions",
     "spark.jars",
 )
-"""The beginnings of settings that count only when Java starts."""
+"""The prefixes of the settings that take effect only when Java starts."""
 
 
 def submitted_master() -> str | None:
@@ -68,7 +68,7 @@ def set_environment(master: str) -> None:
 
 
 def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
-    """Start Java and Spark."""
+    """Start a new Java process with Spark, and return its session."""
     if master in ("local", "local[*]") or (master.startswith("local[") and "," not in master):
         slots = master.removeprefix("local").strip("[]") or "1"
         master = f"local[{slots},{MAX_TRIES}]"
@@ -83,7 +83,7 @@ def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
     if is_local(master):
         settings |= {"spark.driver.host": "127.0.0.1", "spark.driver.bindAddress": "127.0.0.1"}
         settings |= {"spark.python.daemon.module": "spark_batch.daemon"}
-    # Elsewhere our choice of a garbage collector could clash with the site's, and the class archive is missing.
+    # On other machines our choice of a garbage collector could clash with the site's, and there is no class archive.
     defaults = {"spark.executor.extraJavaOptions": java_options()} if is_on_this_machine(master) else {}
     python = "python3" if master.startswith("k8s://") else sys.executable
     return _start(master, settings | dict(conf), defaults, python)
@@ -101,7 +101,11 @@ def start_submitted(master: str, conf: Mapping[str, str]) -> SparkSession:
 def _start(
     master: str, settings: Mapping[str, str], defaults: Mapping[str, str], python: str
 ) -> SparkSession:
-    """`settings` win over what Java was given. `defaults` and the workers' `python` do not."""
+    """Create the Spark session.
+
+    `settings` override the configuration that Java was given. `defaults`, and `python` as the workers' interpreter, apply
+    only where nothing is configured.
+    """
     from pyspark.sql import SparkSession
 
     conf = _java_conf(settings)
@@ -115,7 +119,7 @@ def _start(
 
 
 def _java_conf(settings: Mapping[str, str] | None = None) -> Any:
-    """Java's settings, which include spark-defaults.conf, and these. Starts Java with them if it does not run."""
+    """Return Java's SparkConf, including spark-defaults.conf, with `settings` added. Start Java with them if necessary."""
     from pyspark import SparkConf, SparkContext
 
     pairs = list((settings or {}).items())

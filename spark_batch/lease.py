@@ -1,4 +1,4 @@
-"""Ownership of a result folder where there are no file locks, as in an S3 store.
+"""Locks a result folder with a lease where there are no file locks, as in an S3 store.
 
 Theory of operation. pyarrow has no conditional write. So each contender writes a file of its own, the lease, and then lists
 the folder. It owns the folder if it finds no other lease. Of two contenders, at least one sees the other, provided that the
@@ -67,12 +67,14 @@ class Lease:
         ]
 
     def _write(self) -> None:
+        """Write our lease file with an increased count of renewals, so that other writers see a change."""
         began_at = time.time()  # the monotonic clock stops while a laptop sleeps
         self._renewals += 1
         self._folder.write(self._name, json.dumps(self._writer | {"renewals": self._renewals}).encode())
         self._renewed_at = began_at
 
     def _read(self, name: str) -> bytes | None:
+        """Return the content of a lease file, or None if it does not exist."""
         try:
             return self._folder.read(name)
         except FileNotFoundError:
@@ -100,11 +102,13 @@ class Lease:
             time.sleep(POLL_S if watched else 0)
 
     def _keep(self) -> None:
+        """Renew the lease every RENEW_S until it is released."""
         while not self._released.wait(RENEW_S):
-            with self._lock, suppress(OSError, ScenarioError):  # `check` reports lasting trouble
+            with self._lock, suppress(OSError, ScenarioError):  # `check` reports errors that persist
                 self._renew()
 
     def _renew(self) -> None:
+        """Write the lease again, or mark it as lost if another writer has deleted it or may have taken over."""
         if self._lost or self._released.is_set():
             return
         last_at = self._renewed_at
@@ -118,7 +122,7 @@ class Lease:
             self._lost = bool(self._contend())
 
     def check(self) -> None:
-        """Raises: FolderInUse if another writer has taken over, and the errors of the folder's files."""
+        """Raise FolderInUse if the lease was lost or released. Errors in accessing the folder's files are raised too."""
         # While a late renewal looks for other leases, `_lost` is only provisional.
         if self._lost or time.time() - self._renewed_at > EXPIRY_S / 2:
             with self._lock:
@@ -136,7 +140,7 @@ class Lease:
 
 
 def _machine() -> str:
-    """Equal only for processes that see the same process ids. Containers may share a host name."""
+    """Return an id that is equal only for processes that see the same process ids. Containers may share a host name."""
     namespace = ""
     with suppress(OSError):
         namespace = os.readlink("/proc/self/ns/pid")

@@ -1,4 +1,4 @@
-"""The address of a Spark master: what it means, and whether anybody answers there."""
+"""Parses the URL of a Spark master, and checks that the master is reachable."""
 
 import re
 import socket
@@ -9,7 +9,7 @@ from engine.core.errors import ScenarioError
 from spark_batch.errors import without_tokens
 
 CONNECT_TIMEOUT_S = 10.0
-"""For a master to accept a connection."""
+"""The time that a master has to accept a connection."""
 DEFAULT_PORTS = {"spark": 7077, "sc": 15002, "https": 443, "http": 80}
 LOCAL = re.compile(r"local(\[(\*|[0-9]+)(\s*,\s*[0-9]+)?\])?|local-cluster\[[0-9,\s]+\]")
 
@@ -20,7 +20,7 @@ def is_local(master: str) -> bool:
 
 
 def addresses(master: str) -> list[tuple[str, int]]:
-    """The hosts and ports of a master. None for `local` and `yarn`. Raises: ScenarioError"""
+    """Return the hosts and ports in a master URL; the list is empty for `local` and `yarn`. Raises: ScenarioError"""
     if is_local(master) or master == "yarn":
         return []
     kind, _, rest = master.partition("://")
@@ -40,6 +40,7 @@ def addresses(master: str) -> list[tuple[str, int]]:
 
 
 def _address(place: str, default_port: int) -> tuple[str, int]:
+    """Parse HOST[:PORT] into a host and a port. Raises: ValueError"""
     parts = urlsplit(f"//{place}")
     if not parts.hostname:
         raise ValueError(place)
@@ -48,7 +49,7 @@ def _address(place: str, default_port: int) -> tuple[str, int]:
 
 
 def check_master(master: str) -> None:
-    """Raises: ScenarioError for an unknown kind of master, and if nothing listens at any of its addresses."""
+    """Raise ScenarioError if the kind of master is unknown, or if nothing listens at any of its addresses."""
     places = addresses(master)
     for place in places:
         with suppress(OSError), socket.create_connection(place, CONNECT_TIMEOUT_S):
@@ -61,7 +62,10 @@ def check_master(master: str) -> None:
 
 
 def is_on_this_machine(master: str) -> bool:
-    """Whether it is local, or a standalone master on loopback. A port of Kubernetes there may be a tunnel."""
+    """Whether the master is local, or a standalone master on loopback.
+
+    A Kubernetes master on loopback does not count, because its port may be a tunnel.
+    """
     if master.startswith("spark://"):
         return all(host in ("127.0.0.1", "localhost") for host, _ in addresses(master))
     return is_local(master)

@@ -28,10 +28,10 @@ class Ownership(Protocol):
     """The right to write into a folder."""
 
     def check(self) -> None:
-        """Call this before a write. Raises: ScenarioError if the right has been lost, or was never granted."""
+        """Raise ScenarioError if the right to write has been lost, or was never granted. Call this before each write."""
 
     def release(self) -> None:
-        """Give up the right."""
+        """Give up the right to write."""
 
 
 class _FileLock:
@@ -55,6 +55,7 @@ class _FileLock:
             os.close(self._descriptor)
 
     def _is_in_place(self) -> bool:
+        """Whether the lock's path still refers to the file that this object has open."""
         try:
             return os.path.samestat(os.fstat(self._descriptor), self._path.stat())
         except FileNotFoundError:
@@ -72,12 +73,13 @@ class _FileLock:
         with suppress(OSError):
             unlock_descriptor(self._descriptor)  # a forked child may share the descriptor
         os.close(self._descriptor)
-        if sys.platform == "win32":  # it deletes only files that nobody has open
+        if sys.platform == "win32":  # Windows deletes only files that nobody has open
             with suppress(OSError):
                 self._path.unlink()
 
 
 def _open(path: Path) -> int:
+    """Open or create the lock file, and return its descriptor."""
     try:
         return os.open(path, os.O_CREAT | os.O_RDWR, 0o666)
     except PermissionError:
@@ -87,7 +89,10 @@ def _open(path: Path) -> int:
 
 
 class _ReadOnly:
-    """A complete sweep can be used without the permission to write, as long as it needs no repair."""
+    """Stands in for ownership of a complete sweep's folder that cannot be written; `check` always raises.
+
+    Such a sweep can be used as long as it needs no repair.
+    """
 
     def __init__(self, error: ScenarioError) -> None:
         self._error = error
@@ -96,7 +101,7 @@ class _ReadOnly:
         raise self._error
 
     def release(self) -> None:
-        """Nothing is held."""
+        """Do nothing, because no lock is held."""
 
 
 _guard = threading.Lock()
@@ -105,7 +110,9 @@ _held: dict[Folder, tuple[Ownership, set[Role]]] = {}
 
 @contextmanager
 def owned(folder: Folder, role: Role) -> Iterator[Ownership]:
-    """Own the folder. A claim, which makes the folder, shares its ownership with one job on the same `Folder` object.
+    """Hold the exclusive right to write into the folder while the `with` block runs.
+
+    The role "claim", which creates the folder, shares this right with one "job" on the same `Folder` object.
 
     Raises: FolderInUse, and ScenarioError if the folder cannot be written.
     """
@@ -129,6 +136,7 @@ def owned(folder: Folder, role: Role) -> Iterator[Ownership]:
 
 
 def _acquire(folder: Folder, *, create: bool) -> Ownership:
+    """Lock the folder or take a lease on it. If it cannot be written but its sweep is complete, grant read-only access."""
     try:
         if create:
             folder.files.create()
@@ -147,6 +155,7 @@ def _acquire(folder: Folder, *, create: bool) -> Ownership:
 
 
 def _lock(folder: Folder) -> Ownership:
+    """Lock a local folder with a file lock, or with a lease if its file system has no locks."""
     try:
         return _FileLock(folder)
     except OSError as error:

@@ -1,4 +1,4 @@
-"""Plays the runs of a sweep and turns them into rows. Does not depend on Spark."""
+"""Simulates the runs of a sweep and turns their results into rows. This module does not depend on Spark."""
 
 import time
 from collections.abc import Callable
@@ -23,17 +23,18 @@ class TimedOut(Exception):
 
 
 class Player:
-    """Plays runs of a sweep. An error in a run goes into its row and is never raised."""
+    """Simulates runs of a sweep. An error in a run is recorded in its row and is never raised."""
 
     def __init__(self, sweep: Sweep, clock: Callable[[], float] = time.monotonic) -> None:
         self.sweep, self._clock = sweep, clock
         self._rows = Rows(sweep)
 
     def row(self, run: int) -> Row:
-        """Play a run and return its row."""
+        """Simulate the run with this number, and return its row."""
         return self._rows.of(run, self._play(run))
 
     def _play(self, run: int) -> Row:
+        """Compute a run with the sweep's method, and return its results or its error."""
         try:
             if self.sweep.method == "routes":
                 return {"method": "routes", **play_routes(load_scenario(self.sweep.document(run)))}
@@ -46,6 +47,7 @@ class Player:
             return NO_RESULT | {"error": f"{type(error).__name__}: {error}"}
 
     def _play_on_engine(self, run: int) -> Row:
+        """Simulate a run within the sweep's timeout. The method "auto" interprets a protocol that cannot be compiled."""
         fields = self.sweep.run(run)
         deadline = self._clock() + self.sweep.timeout_s
 

@@ -1,4 +1,4 @@
-"""Takes the plug-ins of a sweep to Spark's workers."""
+"""Transfers the plug-ins of a sweep to Spark's workers."""
 
 import json
 
@@ -6,7 +6,7 @@ from engine import plugin_transfer, registry
 
 
 def pack(document: str) -> str:
-    """The plug-ins of a canonical sweep document, as JSON; empty if there are none. Raises ScenarioError."""
+    """Serialise the plug-ins of a canonical sweep document as JSON; return "" if there are none. Raises ScenarioError."""
     names = json.loads(document).get("plugins") if document else None
     if not names:
         return ""
@@ -16,7 +16,7 @@ def pack(document: str) -> str:
 
 
 def adopt(packed: str) -> None:
-    """Register what the driver has packed, unless this process has the same already. Raises ScenarioError."""
+    """Register the plug-ins that `pack` has serialised, unless this process has them already. Raises ScenarioError."""
     for plugin in json.loads(packed or "[]"):
         if registry.digest_of(plugin["name"]) != plugin["digest"]:
             plugin_transfer.unpack(plugin)

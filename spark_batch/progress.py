@@ -1,4 +1,4 @@
-"""The progress of a sweep, counted from the chunks in its folder."""
+"""Counts the finished runs of a sweep from its chunks, and estimates the remaining time."""
 
 import threading
 import time
@@ -16,7 +16,11 @@ RATE_WINDOW_S = 30.0
 
 @dataclass(frozen=True)
 class Progress:
-    """done, failed, of: numbers of runs. doing: the current step, while no runs are played."""
+    """The progress of a sweep.
+
+    done, failed, of: the numbers of finished runs, failed runs and all runs. per_s: runs per second. left_s: the estimated
+    remaining time. doing: the current step, while no runs are being simulated.
+    """
 
     done: int
     failed: int
@@ -49,6 +53,7 @@ class ChunkCounter:
         self._note_time()
 
     def _count_folder(self, found: Mapping[int, Chunk] | None = None) -> None:
+        """Count the chunks in `found`. Without `found`, read the folder and delete its unusable chunks first."""
         if found is None:
             found = remove_unusable(self.folder, self.plan, survey(self.folder))
         for number, chunk in found.items():
@@ -62,6 +67,7 @@ class ChunkCounter:
         self._add(number, failed)
 
     def _add(self, number: int, failed: int) -> None:
+        """Count the runs of a chunk, unless the chunk has been counted already."""
         first, end = self.plan.chunk(number)
         with self._lock:
             if number not in self.chunks:
@@ -70,6 +76,7 @@ class ChunkCounter:
                 self.failed += failed
 
     def _note_time(self) -> None:
+        """Record the time and the number of finished runs, for the rate over the last RATE_WINDOW_S."""
         now = self._clock()
         if self._history and self._history[-1][1] == self._done_before:
             self._history.clear()  # the first chunks also wait for the workers to start
@@ -82,14 +89,14 @@ class ChunkCounter:
         deprecated("ChunkCounter.expect", "ChunkCounter.store")
 
     def update(self, ahead: int = 0) -> Progress:
-        """The progress now. With `ahead`, also count chunks that others have written into the folder."""
+        """Update the rate and return the progress. With `ahead`, also count chunks that others have written."""
         if ahead:
             self._count_folder()
         self._note_time()
         return self.progress()
 
     def progress(self, doing: str | None = None) -> Progress:
-        """The progress at the latest update."""
+        """Return the progress, with the rate as of the latest `update`."""
         (t0, n0), (t1, n1) = self._history[0], self._history[-1]
         rate = (n1 - n0) / (t1 - t0) if n1 > n0 and t1 > t0 else None
         left = (self.plan.runs - self.done) / rate if rate else None

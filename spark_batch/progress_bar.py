@@ -1,4 +1,4 @@
-"""The progress of a sweep on standard error."""
+"""Shows the progress of a sweep on standard error."""
 
 import sys
 import time
@@ -13,7 +13,10 @@ LOG_S = 10.0
 
 
 class ProgressBar:
-    """tqdm's bar on a terminal or in a notebook. Elsewhere a line every ten seconds, with `logs` or in a queue."""
+    """Shows a tqdm bar on a terminal or in a notebook.
+
+    Elsewhere it prints a line every ten seconds, if `logs` is set or the sweep is waiting in a cluster's queue.
+    """
 
     def __init__(self, name: str, *, logs: bool = False) -> None:
         self._name, self._logs = name[:30], logs
@@ -48,6 +51,7 @@ class ProgressBar:
         self._bar.set_postfix_str(note)
 
     def _is_due(self, progress: Progress) -> bool:
+        """Whether to log a line now: the step has changed, LOG_S has passed, or the sweep is done. If so, note the time."""
         now, doing = time.monotonic(), progress.doing or ""
         if doing == self._doing and now - self._logged_at < LOG_S and progress.done < progress.of:
             return False
@@ -61,7 +65,7 @@ class ProgressBar:
 
 
 def duration(seconds: float) -> str:
-    """In the unit that a person would use."""
+    """Format a duration in seconds, minutes, hours or days, whichever is easiest to read."""
     if seconds < 90:
         return f"{seconds:,.0f} s"
     if seconds < 5400:

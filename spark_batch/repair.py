@@ -17,7 +17,7 @@ from spark_batch.chunks import arrow_schema, decode
 
 
 class Chunk(NamedTuple):
-    """runs: the first run and the end (exclusive). failed: the number of runs with an error."""
+    """Describes an intact chunk. runs: its first run and the end (exclusive). failed: the number of its failed runs."""
 
     runs: tuple[int, int]
     failed: int
@@ -28,7 +28,7 @@ Survey = Mapping[int, Chunk | None]
 
 
 def survey(folder: Folder, poll: Callable[[], None] = lambda: None) -> Survey:
-    """Read every chunk. `poll` is called for each, and may raise to stop.
+    """Read every chunk, and return which runs it holds. `poll` is called for each chunk, and may raise to stop.
 
     Raises: ScenarioError if sweep.json is not the document of the chunks.
     """
@@ -71,10 +71,10 @@ def is_complete(folder: Folder, sweep: Sweep, found: Survey) -> bool:
 
 
 def restore_plan(folder: Folder, sweep: Sweep, found: Survey) -> Plan | None:
-    """The plan to continue with, or None if a new one is needed.
+    """Return the plan to continue with, or None if a new plan is needed.
 
     If plan.json is damaged, lost or contradicted by the chunks, the plan is derived from the chunks where that is possible,
-    so that their runs need not be played again.
+    so that their runs need not be simulated again.
     """
     plan = None
     with suppress(DamagedFile):
@@ -100,4 +100,5 @@ def remove_unusable(folder: Folder, plan: Plan, found: Survey) -> dict[int, Chun
 
 
 def _usable(plan: Plan, found: Survey) -> dict[int, Chunk]:
+    """Return the intact chunks that hold exactly the runs that the plan assigns to them."""
     return {number: chunk for number, chunk in found.items() if chunk and plan.has(number, chunk.runs)}

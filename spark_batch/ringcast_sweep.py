@@ -1,4 +1,4 @@
-"""The script for `spark-submit`. It takes the arguments of `ringcast sweep`; `ringcast cluster script` prints its path."""
+"""Runs `ringcast sweep` under `spark-submit`, with the same arguments. `ringcast cluster script` prints this path."""
 
 import sys
 from pathlib import Path

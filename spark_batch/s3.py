@@ -1,6 +1,6 @@
-"""The files of a result folder in an S3 store, through `pyarrow.fs`.
+"""Reads and writes the files of a result folder in an S3 store, through `pyarrow.fs`.
 
-An object appears whole or not at all, so there are no temporary names. Folders exist only as the beginnings of names.
+An object appears whole or not at all, so there are no temporary names. Folders exist only as prefixes of object names.
 """
 
 import errno
@@ -20,7 +20,7 @@ from spark_batch.s3_address import S3Address
 from spark_batch.s3_proxy import proxy_for
 
 TIMEOUT_S = 10.0
-"""For a connection, and for a transfer that stalls. pyarrow tries a request three times."""
+"""The timeout for a connection, and for a transfer that stalls. pyarrow tries a request three times."""
 READ_AHEAD = 8
 KEYS = "keys that may list, read, write and delete there, in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
 
@@ -30,7 +30,7 @@ class KeysRefused(ScenarioError):
 
 
 class S3Files(Files):
-    """A folder in a store. Raises: FileNotFoundError for a missing file, ScenarioError for all other trouble."""
+    """A folder in an S3 store. Methods raise FileNotFoundError for a missing file, and ScenarioError for other errors."""
 
     def __init__(self, store: fs.FileSystem, address: S3Address, option: str, proxy: str = "") -> None:
         self._store, self._address, self._option, self._proxy = store, address, option, proxy
@@ -39,10 +39,12 @@ class S3Files(Files):
         return str(self._address)
 
     def _key(self, name: str) -> str:
+        """Return the full path, including the bucket, of a file in this folder."""
         return f"{self._address.root}/{name}"
 
     @contextmanager
     def _explained(self) -> Iterator[None]:
+        """Convert pyarrow's errors in the `with` block to FileNotFoundError or to a ScenarioError that explains them."""
         try:
             yield
         except FileNotFoundError:
@@ -51,7 +53,7 @@ class S3Files(Files):
             raise self._error(str(error)) from None
 
     def _error(self, text: str) -> ScenarioError:
-        """pyarrow's error as a sentence. Only its code is repeated: a store's own words may quote the key."""
+        """Build a ScenarioError from pyarrow's message. Only the code is repeated, since the message may quote the key."""
         address = self._address
         store = f"the store at {address.scheme}://{address.endpoint}" if address.endpoint else "AWS S3"
         store += f", through the proxy {self._proxy}," if self._proxy else ""
@@ -79,6 +81,7 @@ class S3Files(Files):
             return list(self._store.get_file_info(fs.FileSelector(key, True, recursive)))
 
     def _type(self, key: str) -> fs.FileType:
+        """Return whether the path is a file, a folder or missing."""
         try:
             with self._explained():
                 return self._store.get_file_info(key).type
@@ -86,12 +89,15 @@ class S3Files(Files):
             return self._listed_type(key)
 
     def _listed_type(self, key: str) -> fs.FileType:
-        """Keys that may list only one folder can get 403 instead of 404 for a missing name. The listing tells."""
+        """Return the type of a path by listing its parent.
+
+        Credentials that may list only one folder can get 403 instead of 404 for a missing name.
+        """
         entries = self._list(key.rpartition("/")[0] or key)
         return next((entry.type for entry in entries if entry.path == key), fs.FileType.NotFound)
 
     def check(self) -> None:
-        """Raises: ScenarioError unless the store answers, takes the keys and has the bucket."""
+        """Raise ScenarioError unless the store answers, accepts the credentials and has the bucket."""
         if self.entries():
             return
         bucket = None
@@ -101,12 +107,13 @@ class S3Files(Files):
             raise self._error("AWS Error NO_SUCH_BUCKET")
 
     def create(self) -> None:
+        """Check that the folder's path is not a file. S3 folders need not be created."""
         with suppress(KeysRefused):  # keys for PATH/* may not ask about PATH itself
             if self._address.path and self._has_object(self._address.root):
                 raise ScenarioError(self._option, str(self), "an empty or a new folder", "this is a file")
 
     def _has_object(self, key: str) -> bool:
-        """One request. Asking for the type of a missing name takes three."""
+        """Whether a file exists at this path. This takes one request, whereas `_type` takes three for a missing name."""
         try:
             with self._explained(), self._store.open_input_file(key):
                 return True
@@ -174,7 +181,7 @@ class S3Files(Files):
         return [entry.base_name for entry in self._list(self._address.root)]
 
     def names(self, under: str) -> Iterator[str]:
-        """One request for a thousand files."""
+        """Yield the names of all files below `under`, except hidden files. One request lists a thousand files."""
         for entry in self._list(self._key(under), recursive=True):
             name = entry.path.removeprefix(self._key(""))
             if entry.is_file and "/." not in name[len(under) :]:
@@ -182,7 +189,7 @@ class S3Files(Files):
 
 
 def connect(address: S3Address, option: str) -> S3Files:
-    """The files at this address. Raises: ScenarioError, which names `option`."""
+    """Connect to the store, check access, and return the folder's files. Raises: ScenarioError, which names `option`."""
     try:
         from pyarrow.fs import S3FileSystem
     except ImportError:

@@ -1,4 +1,4 @@
-"""Reads `s3://[KEY:SECRET@]BUCKET/PATH[?OPTIONS]`, in the notation of pyarrow, and the AWS variables.
+"""Parses addresses in pyarrow's notation, `s3://[KEY:SECRET@]BUCKET/PATH[?OPTIONS]`, and the AWS environment variables.
 
 `pyarrow.fs.FileSystem.from_uri` repeats secrets in its errors, takes no timeouts, and asks AWS for a bucket's region
 although AWS_REGION is set.
@@ -20,7 +20,7 @@ ENDPOINT = re.compile(
 )
 REGION = re.compile(r"[A-Za-z0-9_-]+")
 DEFAULT_REGION = "us-east-1"
-"""What stores other than AWS expect, unless they are set up otherwise."""
+"""The region that stores other than AWS expect by default."""
 
 
 @dataclass(frozen=True)
@@ -50,12 +50,13 @@ def is_s3(text: str) -> bool:
 
 
 def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:
-    """The address. Its options win over the variables in `env`. Raises: ScenarioError"""
+    """Parse an S3 address. Its options override the environment variables in `env`. Raises: ScenarioError"""
 
     def refused(problem: str, allowed: str) -> ScenarioError:
         return ScenarioError(option, without_secrets(text), allowed, problem)
 
     def variable(*names: str) -> str | None:
+        """Return the value of the first of these environment variables that is not empty, or None."""
         return next(filter(None, (env.get(name, "").strip() for name in names)), None)
 
     place, _, query = text.strip()[len("s3://") :].partition("?")

@@ -1,4 +1,4 @@
-"""The proxy for an S3 store, from the variables that pip and curl read. pyarrow does not read them."""
+"""Finds the proxy for an S3 store in the environment variables that pip and curl read, but pyarrow ignores."""
 
 from contextlib import suppress
 from ipaddress import ip_address, ip_network

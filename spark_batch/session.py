@@ -1,4 +1,4 @@
-"""A Spark session, classic or Connect, with the little that the rest needs: run, cancel, number of slots.
+"""Starts and wraps a Spark session, classic or Connect, to run and cancel actions and to count the task slots.
 
 A session lasts as long as its process and serves all sweeps, also at the same time. Each sweep has its own scheduler pool,
 and pools share the slots fairly.
@@ -32,18 +32,18 @@ DEFAULT_MASTER = "local[*]"
 MIN_SPARK = 4
 """Earlier versions can neither take nor return Arrow tables."""
 START_TIMEOUT_S = 90.0
-"""For a session to start. It needs no executor for that, except on YARN."""
+"""The time that a session has to start. It needs no executor for that, except on YARN."""
 YARN_START_S = 15.0
-"""A longer start on YARN waits in the queue."""
+"""If starting on YARN takes longer than this, the application is reported as waiting in the queue."""
 SLOTS_INTERVAL_S = 1.0
 WAITING = "waiting in the cluster's queue"
 DEATH_S = 2.0
-"""For a dying Java to end."""
+"""How long to wait for a dying Java process to exit."""
 T = TypeVar("T")
 
 
 def add_options(parser: ArgumentParser) -> None:
-    """Options that say where Spark is."""
+    """Add the options --master and --conf to the parser."""
     parser.add_argument(
         "--master", metavar="URL", help="local[*] (default, or RINGCAST_MASTER), spark://…, sc://…, yarn, …"
     )
@@ -57,7 +57,7 @@ def add_options(parser: ArgumentParser) -> None:
 
 
 def conf(args: Namespace) -> dict[str, str]:
-    """The settings in --conf. Raises: ScenarioError"""
+    """Parse the --conf options into a dict of Spark settings. Raises: ScenarioError"""
     settings = {}
     for text in args.conf:
         name, equals, value = text.partition("=")
@@ -68,9 +68,11 @@ def conf(args: Namespace) -> dict[str, str]:
 
 
 class Session:
-    """`local`: everything runs in this installation. `master` has no token.
+    """Wraps a SparkSession so that sweeps can use classic Spark and Spark Connect alike.
 
-    `borrowed`: somebody else started it. Its workers may lack our code, and its settings and pools are not `configurable`.
+    `master` is the master's URL without tokens. `local` means that everything runs in this installation.
+    `borrowed` means that somebody else started the session: its workers may lack our code, and its settings and pools
+    are not `configurable`. `submitted` means that `spark-submit` started it.
     """
 
     def __init__(
@@ -84,7 +86,7 @@ class Session:
 
     @property
     def slots(self) -> int:
-        """The number of tasks at a time, at least 1. It changes as executors come and go."""
+        """The number of tasks that can run at a time, at least 1. It changes as executors come and go."""
         return max(1, self._recent_slots())
 
     @property
@@ -93,6 +95,7 @@ class Session:
         return not self.connect and self._recent_slots() == 0
 
     def _recent_slots(self) -> int:
+        """Return the number of task slots, asking Spark again if the last count is older than SLOTS_INTERVAL_S."""
         return self.count_slots() if time.monotonic() - self._counted_at > SLOTS_INTERVAL_S else self._slots
 
     def count_slots(self) -> int:
@@ -165,7 +168,7 @@ class Session:
         return hosts
 
     def compile_queries(self, compiled: bool) -> None:
-        """Have Spark compile the next queries, or interpret them, which is faster for few rows."""
+        """Tell Spark whether to compile the next queries or to interpret them, which is faster for few rows."""
         if self.configurable:
             self.spark.conf.set("spark.sql.codegen.factoryMode", "FALLBACK" if compiled else "NO_CODEGEN")
             self.spark.conf.set("spark.sql.codegen.wholeStage", "true" if compiled else "false")
@@ -185,7 +188,7 @@ class Session:
             by_point(rows, ["metric_of_none"], single_partition=True).toArrow()
 
     def thread(self, work: Callable[[], None], name: str) -> threading.Thread:
-        """A thread that may use the session."""
+        """Return a new daemon thread, not yet started, that runs `work` and may use the session."""
         if self.connect:  # tags belong to the thread that sets them
             return threading.Thread(target=work, name=name, daemon=True)
         from pyspark import InheritableThread
@@ -199,9 +202,9 @@ class Session:
         return _is_stopped(self.spark)
 
     def has_died(self) -> bool:
-        """Whether the Java process of this session has ended, so that nothing can be played with it any more."""
+        """Whether the Java process of this session has ended, so that the session can run nothing any more."""
         if self.connect:
-            return False  # another machine's
+            return False  # the Java process belongs to the Connect server
         java = getattr(self.spark.sparkContext._gateway, "proc", None)
         if java is None:
             return False
@@ -218,7 +221,7 @@ class Session:
 
 
 def check_version(spark: SparkSession | None = None) -> None:
-    """Check PySpark, and the Spark of a session. `spark-submit` and notebooks bring their own. Raises: ScenarioError"""
+    """Raise ScenarioError if PySpark or the session's Spark is too old. `spark-submit` and notebooks bring their own."""
     import pyspark
 
     for name, version in (("PySpark", pyspark.__version__), ("Spark", spark.version if spark else "")):
@@ -231,7 +234,7 @@ def check_version(spark: SparkSession | None = None) -> None:
 
 
 def borrow(spark: SparkSession) -> Session:
-    """Somebody else's session, classic or Connect. Raises: ScenarioError"""
+    """Wrap a running Spark session, classic or Connect, that the caller owns. Raises: ScenarioError"""
     if not (hasattr(spark, "createDataFrame") and hasattr(spark, "stop")):
         raise ScenarioError("spark", type(spark).__name__, "a SparkSession, or None", "not a Spark session")
     if _is_stopped(spark):
@@ -255,9 +258,11 @@ def connect(
     conf: Mapping[str, str] | None = None,
     on_wait: Callable[[str], None] = lambda state: None,
 ) -> Session:
-    """A session on this master (default: that of spark-submit, RINGCAST_MASTER, local[*]). It may have no executor yet.
+    """Start a Spark session on this master and return it. It may have no executor yet.
 
+    The default master is that of `spark-submit`, else RINGCAST_MASTER, else local[*].
     `on_wait` is called every second while YARN keeps the application in its queue.
+
     Raises: ScenarioError without Java, and if the master does not answer or refuses.
     """
     check_version()

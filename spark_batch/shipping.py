@@ -1,4 +1,4 @@
-"""Sends the program to workers on other machines: as a zip in the task, unpacked once per machine.
+"""Sends Ringcast's code to workers on other machines, as a zip file in the task that is unpacked once per machine.
 
 The zip holds the sources of `engine`, `ringcast` and `spark_batch`, and their compiled code. The folder of the sources is
 named by a hash of its content. Workers need a Python of the same version with the packages of requirements.lock.
@@ -38,7 +38,7 @@ print("\\n" + json.dumps(sorted(map(str, cache.used))))
 
 @dataclass(frozen=True)
 class Program:
-    """Zips: the sources, and folders of the cache by their names."""
+    """The code that remote workers need: a zip of the sources, and a zip of each folder of compiled code, by its name."""
 
     sources: bytes
     compiled: dict[str, bytes]
@@ -50,6 +50,7 @@ def pack_sources() -> bytes:
 
 
 def _zip(base: Path, folders: tuple[str, ...] = (".",)) -> bytes:
+    """Return a reproducible zip of these folders below `base`, without bytecode and lock files."""
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w") as archive:
         for path in sorted(path for folder in folders for path in (base / folder).rglob("*")):
@@ -60,7 +61,10 @@ def _zip(base: Path, folders: tuple[str, ...] = (".",)) -> bytes:
 
 
 def program_for(document: str) -> Program:
-    """The program with the compiled code that a sweep needs (empty: none). Compiles it if necessary."""
+    """Pack the sources and the compiled code that a sweep document needs, compiling it if necessary.
+
+    For an empty `document`, pack only the sources.
+    """
     from engine.compiled.cache import home
     from spark_batch.plugins import pack
 
@@ -80,16 +84,16 @@ def program_for(document: str) -> Program:
 
 
 def unpack(sources: bytes) -> Path:
-    """The folder with these sources on this machine. Files that are missing or damaged there are unpacked."""
+    """Unpack the zipped sources into a temporary folder, writing only missing or damaged files, and return the folder."""
     if sys.platform == "win32":
-        user = 0  # each has a temporary folder there
+        user = 0  # on Windows each user has a separate temporary folder
     else:
         user = os.getuid()
     parent = Path(tempfile.gettempdir()) / f"ringcast-code-{user}"
     parent.mkdir(mode=0o700, exist_ok=True)
     status = parent.lstat()
     if sys.platform != "win32" and (status.st_uid != user or status.st_mode & 0o022):
-        raise PermissionError(f"{parent} can be written by others")  # who could change the code that runs
+        raise PermissionError(f"{parent} can be written by others")  # they could change the code that runs
     folder = parent / blake2b(sources, digest_size=8).hexdigest()
     changed = _restore(sources, folder)
     if changed or str(folder) not in sys.path:
@@ -118,6 +122,7 @@ def _restore(data: bytes, folder: Path) -> bool:
 
 
 def _crc(path: Path) -> int | None:
+    """Return the CRC-32 of a file, or None if it cannot be read."""
     try:
         return zlib.crc32(path.read_bytes())
     except OSError:
@@ -125,7 +130,10 @@ def _crc(path: Path) -> int | None:
 
 
 def _remove_bad_bytecode(folder: Path, *, every: bool) -> None:
-    """Python fails on a cached module that is cut short, instead of compiling its source again."""
+    """Delete the damaged .pyc files below the folder, or all of them if `every` is set.
+
+    Python fails on a truncated .pyc file instead of compiling its source again.
+    """
     for directory, _, names in os.walk(folder):
         for path in (
             Path(directory, name) for name in names if name.endswith(f"{sys.implementation.cache_tag}.pyc")
@@ -143,7 +151,7 @@ def _is_bytecode(path: Path) -> bool:
 
 
 def install(program: Program) -> None:
-    """Make this process import the program that was sent."""
+    """Unpack the program on this machine, and make this process use its sources and its compiled code."""
     folder = unpack(program.sources)
     cache = folder.with_name("compiled")
     cache.mkdir(exist_ok=True)

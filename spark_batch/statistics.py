@@ -1,7 +1,7 @@
-"""Rows to statistics: from DataFrame to DataFrame, all of it in Spark.
+"""Computes the statistics of a sweep's rows entirely in Spark, from DataFrame to DataFrame.
 
-Rows become long first, with one row for each run and metric. So the size of the plans does not depend on the number of
-metrics, and Spark makes them quickly.
+The rows are first converted to long format, with one row for each run and metric. So the size of the query plans does not
+depend on the number of metrics, and Spark makes them quickly.
 """
 
 from __future__ import annotations
@@ -39,21 +39,24 @@ PAIR_COLUMNS = ("n", "mean", "ci95_low", "ci95_high")
 
 
 def column(name: str) -> Column:
-    """A column whose name may contain dots."""
+    """Refer to a column whose name may contain dots."""
     from pyspark.sql import functions as f
 
     return f.col(f"`{name}`")
 
 
 def _numbers(values: Sequence[float]) -> Column:
-    """An array of constants, from one string: Spark would visit a literal for each value in every step of planning."""
+    """Return a constant array column, parsed from one string, since Spark visits every literal in each planning step."""
     from pyspark.sql import functions as f
 
     return f.split(f.lit(" ".join(map(repr, values))), " ").cast("array<double>")
 
 
 def to_long(rows: DataFrame, metrics: Sequence[str], *keys: str) -> DataFrame:
-    """A row for each run and metric: `keys`, `metric` (its index in `metrics`) and `value` (null: the run has none)."""
+    """Convert rows to long format, with a row for each run and metric.
+
+    The columns are `keys`, `metric` (its index in `metrics`) and `value` (null if the run has no value).
+    """
     from pyspark.sql import functions as f
 
     values = f.array(*(column(name).cast("double") for name in metrics))
@@ -68,10 +71,10 @@ def by_point(
     single_partition: bool = False,
     sweep: Sweep | None = None,
 ) -> DataFrame:
-    """A row for each point and metric: `point`, the axes, `metric` (its name) and POINT_COLUMNS.
+    """Return statistics with a row for each point and metric: `point`, the axes, `metric` (its name) and POINT_COLUMNS.
 
     single_partition: `rows` are few and lie in one partition, so no further exchange is necessary.
-    sweep: tells which layers the protocol of each point has. Without it, each has all.
+    sweep: tells which layers the protocol of each point has. Without it, every protocol is assumed to have all layers.
     """
     from pyspark.sql import Window
     from pyspark.sql import functions as f
@@ -104,7 +107,7 @@ def by_point(
 
 
 def _null_is_unhealed(metrics: Sequence[str], sweep: Sweep | None) -> Column:
-    """Whether a null for this `point` and `metric` means that the run did not heal."""
+    """Return a column that tells whether a null for a row's `point` and `metric` means that the run did not heal."""
     from pyspark.sql import functions as f
 
     if sweep is None:
@@ -149,7 +152,7 @@ def differences(
 
 
 def _joinable(table: DataFrame, single_partition: bool) -> DataFrame:
-    """The table, with a hint if it is one partition: Spark does not always notice that."""
+    """Prepare a table for a join, with a hint if it is one partition: Spark does not always notice that."""
     return table.coalesce(1).hint("merge") if single_partition else table
 
 

@@ -36,7 +36,7 @@ SINGLE_TASK_ROWS = 5_000
 """For fewer rows one task is faster than several that exchange them."""
 TABLE = "summary.parquet"
 UPLOADS = 3
-"""Of the same rows, if executors die with them."""
+"""How often the same rows are uploaded at most, if they are lost because executors die."""
 SPARK_TYPES = {"int64": "long", "double": "double", "bool": "boolean", "string": "string"}
 
 
@@ -46,7 +46,7 @@ def spark_path(path: Path) -> str:
 
 
 def is_readable(path: Path) -> bool:
-    """Whether Spark can be trusted with this path.
+    """Whether Spark is sure to interpret this local path correctly.
 
     Hadoop takes a colon for the end of a scheme, and a Java that we did not start may know only ASCII file names.
     """
@@ -55,13 +55,14 @@ def is_readable(path: Path) -> bool:
 
 
 def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataFrame:
-    """The rows in these chunks, or in all chunks of this folder. Only for a Spark that runs on this machine."""
+    """Read these chunk files, or all chunks below these folders, as a DataFrame. Spark must run on this machine."""
     schema = ", ".join(f"`{name}` {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
     literal = (re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path)) for path in paths)  # Spark reads patterns
     return spark.read.schema(schema).parquet(*literal, recursiveFileLookup=True)
 
 
 def _by_point(sweep: Sweep, rows: DataFrame, done: int) -> DataFrame:
+    """Return the statistics for each point and metric of about `done` rows, with the engine version as a column."""
     from pyspark.sql import functions as f
 
     axes = [c.path for c in sweep.columns]
@@ -70,7 +71,10 @@ def _by_point(sweep: Sweep, rows: DataFrame, done: int) -> DataFrame:
 
 
 def rehearse(session: Session, sweep: Sweep) -> pa.Table:
-    """The sweep's statistics of placeholder rows. Java needs about half as long for a query that it has run before."""
+    """Warm up Spark by computing the sweep's statistics of dummy rows, and return them.
+
+    Java needs about half as long for a query that it has run before.
+    """
     session.compile_queries(False)
     values = pa.array([0, 1] * MIN_FOR_QUANTILES)
     table = pa.table({field.name: values.cast(field.type) for field in arrow_schema(sweep)})
@@ -86,15 +90,21 @@ class Summaries:
         self._problems = dict[int, Problems]()  # of the chunks that have been read, by their first run
 
     def _run(self, action: Callable[[], T]) -> T:
-        """Run in a separate pool, so that statistics do not wait for the tasks that play runs."""
+        """Run a Spark action in a separate scheduler pool, so that statistics do not wait for the simulation tasks."""
         return self.session.run_tagged(self._tag, action, "statistics")
 
     def rows(self, done: int, points: int | None = None) -> DataFrame | None:
-        """The finished rows, about `done`, of the first `points` points. None if there are none."""
+        """Upload the finished rows of the first `points` points, or return None if there are none.
+
+        `done` is the approximate number of finished runs.
+        """
         return self._upload(set(self.folder.chunks()), range(points or self.sweep.points), done)
 
     def _tables(self, finished: set[int], points: range) -> Iterator[pa.Table]:
-        """The finished rows of these points, with the columns that statistics need."""
+        """Yield the rows of these points in the `finished` chunks, with the columns that statistics need.
+
+        Also record the errors and warnings of each chunk.
+        """
         each = self.sweep.repetitions
         first, end = points.start * each, min(points.stop * each, self.sweep.runs)
         numbers = range(self.plan.chunk_of(first), self.plan.chunk_of(end - 1) + 1)
@@ -107,13 +117,14 @@ class Summaries:
             yield rows.filter((pc.field("run") >= first) & (pc.field("run") < end))
 
     def _upload(self, finished: set[int], points: range, done: int) -> DataFrame | None:
+        """Upload the finished rows of these points to Spark, or return None if there are none."""
         rows = upload(self.session.spark, self._tables(finished, points), self._run)
         return rows.coalesce(1) if rows is not None and done < SINGLE_TASK_ROWS else rows
 
     def _compute(
         self, finished: set[int], points: range, done: int, *, pairs: bool
     ) -> tuple[pa.Table | None, list[dict[str, Any]]]:
-        """The statistics of these points, or None without rows, and their paired differences."""
+        """Return the statistics of these points (None without rows), and their paired differences if `pairs` is set."""
         uploads = 0
         while True:
             uploads += 1
@@ -127,6 +138,7 @@ class Summaries:
                     raise
 
     def _differences(self, rows: DataFrame, done: int) -> list[dict[str, Any]]:
+        """Return the paired differences along the compared axis for summary.json; none if no axis is compared."""
         if self.sweep.compared is None:
             return []
         table = differences(
@@ -136,10 +148,14 @@ class Summaries:
         return [{name: _json_value(row[name]) for name in names} for row in self._run(table.collect)]
 
     def _configure(self, done: int) -> None:
+        """Let Spark compile its queries only if `done` rows are enough to make that worthwhile."""
         self.session.compile_queries(done >= UNCOMPILED_ROWS)
 
     def write_partial(self, done: int, failed: int, *, pairs: bool = True) -> bool:
-        """Write summary.json for the finished rows. Without paired differences it is faster. False if there are no rows."""
+        """Write summary.json for the finished rows, or return False if there are none.
+
+        `pairs=False` leaves out the paired differences, which is faster.
+        """
         if done == 0:
             return False
         self._configure(done)
@@ -148,7 +164,7 @@ class Summaries:
         return True
 
     def write_final(self, done: int, failed: int) -> None:
-        """Write both files for all runs."""
+        """Write summary.parquet and summary.json for the complete sweep."""
         self._configure(done)
         finished = set(self.folder.chunks())
         for name in ("_done", TABLE, f".{TABLE}"):  # an interrupted job may have left them
@@ -170,7 +186,7 @@ class Summaries:
         done: int,
         failed: int,
     ) -> None:
-        """`statistics`: a row for each point and metric, in order. `pairs`: the paired differences."""
+        """Write summary.json from `statistics`, an ordered row for each point and metric, and the paired differences."""
         points = dict[int, dict[str, Any]]()
         for row in statistics:
             empty = {"point": row["point"], "values": self.sweep.shown(row["point"]), "metrics": {}}
@@ -191,7 +207,7 @@ class Summaries:
 
 
 def _json_value(value: Any) -> Any:
-    """Null for numbers that are not finite; six digits for quantiles, which is enough to draw them."""
+    """Prepare a statistic for JSON: None if it is not finite, and six digits for quantiles, enough to draw them."""
     if isinstance(value, list):
         return [float(f"{x:.6g}") for x in value]
     return None if isinstance(value, float) and not math.isfinite(value) else value

@@ -1,4 +1,4 @@
-"""`ringcast sweep FILE --out DIR`: runs a sweep on Spark, with a progress bar on the terminal."""
+"""Implements `ringcast sweep FILE --out DIR`, which runs a sweep on Spark with a progress bar on the terminal."""
 
 import sys
 import threading
@@ -29,7 +29,7 @@ REHEARSAL_S = 10.0
 
 
 def add_options(parser: ArgumentParser) -> None:
-    """The command's options."""
+    """Add the options of `ringcast sweep` to the parser."""
     parser.add_argument("file", metavar="FILE", help="a sweep document, or - for standard input")
     parser.add_argument(
         "--out", metavar="DIR", help="folder for the results, new or empty: a path, or s3://BUCKET/PATH"
@@ -44,7 +44,7 @@ def add_options(parser: ArgumentParser) -> None:
 
 
 def run(args: Namespace) -> int:
-    """Run the command. Raises: ScenarioError"""
+    """Run `ringcast sweep` with the parsed arguments, and return the exit code. Raises: ScenarioError"""
     text, note = decoded(_read(args.file), "sweep")
     sweep = load_sweep(text, "sweep")
     for warning in filter(None, (note, *checks.warnings(sweep), *checks.link_warnings(sweep))):
@@ -60,6 +60,7 @@ def run(args: Namespace) -> int:
 
 
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
+    """Start Spark, run or resume the sweep in the claimed folder, print the outcome, and return the exit code."""
     if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder, sweep):
         advice = "To run it with this engine, give --out a new folder."
         sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
@@ -113,7 +114,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
 
 
 def _prepare(work: Callable[[], object]) -> threading.Thread:
-    """Load code in the background. Errors are ignored, because the job repeats the work and reports them."""
+    """Start warm-up work in a background thread. Its errors are ignored, because the job repeats it and reports them."""
 
     def attempt() -> None:
         with suppress(Exception):
@@ -129,6 +130,7 @@ def _is_complete(folder: Folder, sweep: Sweep) -> bool:
 
 
 def _print_outcome(sweep: Sweep, folder: Folder) -> None:
+    """Print the warnings in the sweep's summary, and a line with the numbers of runs and points."""
     summary = folder.read_summary() or {}
     if any(s.get("unhealed") for point in summary.get("points", []) for s in point["metrics"].values()):
         sys.stderr.write(
@@ -143,6 +145,7 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
 
 
 def _read(name: str) -> bytes:
+    """Read the sweep document from a file, or from standard input for "-", up to one byte beyond the size limit."""
     try:
         if name == "-":
             return sys.stdin.buffer.read(MAX_DOCUMENT + 1)

@@ -1,4 +1,4 @@
-"""The functions that run in Spark's Python workers.
+"""Defines the functions that run in Spark's Python workers.
 
 Workers on other machines get this module by value, before the program. So functions import our modules only after
 `install`.
@@ -19,7 +19,7 @@ Task = Callable[[Iterator[Any]], Iterator[Any]]
 
 
 def ship(document: str) -> Program:
-    """`program_for` a sweep. From then on Spark sends this module and `shipping` by value."""
+    """Return the packed program for a sweep document, and make Spark pickle this module and `shipping` by value."""
     from pyspark import cloudpickle
 
     for name in (__name__, install.__module__):
@@ -30,10 +30,10 @@ def ship(document: str) -> Program:
 def rows_task(
     document: str, program: Program | None, origin: str = ""
 ) -> Callable[[Sequence[tuple[int, int, int]]], Task]:
-    """Makes the tasks that play chunks of a sweep, each given as (number, first run, end).
+    """Return a factory for tasks that simulate chunks of a sweep, each chunk given as (number, first run, end).
 
-    Input: indices into the chunks. Output: ROWS_SCHEMA, a row for each chunk. `program`: None where it is installed. The
-    sweep's plug-ins travel with the task. `origin`: see `Folder.origin`.
+    A task takes indices into its chunks, and yields a row of ROWS_SCHEMA for each chunk. `program` is None if the workers
+    have Ringcast installed. The sweep's plug-ins travel with the task. For `origin`, see `Folder.origin`.
     """
     plugins = pack(document)
 
@@ -84,7 +84,10 @@ def chunk_task(
 
 
 def warm_up_task(document: str) -> Task:
-    """Only load what other tasks need, if the program is installed. `document`: a sweep whose code to load, or empty."""
+    """Return a task that only preloads the modules of other tasks, on workers that have Ringcast installed.
+
+    Unless `document` is empty, the task also loads the compiled code of that sweep.
+    """
     plugins = pack(document)
 
     def run(batches: Iterator[Any]) -> Iterator[Any]:
@@ -107,7 +110,7 @@ def warm_up_task(document: str) -> Task:
 
 
 def call_task(function: str, arguments: tuple[str, ...], program: Program | None) -> Task:
-    """Call `function` (module:name) with keyword arguments in JSON.
+    """Return a task that calls `function` (module:name) with each JSON object in `arguments` as keyword arguments.
 
     Input: indices into `arguments`. Output: a row for each call with its index and its result as JSON.
     """

@@ -1,4 +1,4 @@
-"""Brings rows from a result folder into Spark. Only the driver reads the folder, and it holds one batch at a time."""
+"""Uploads rows from a result folder to Spark. Only the driver reads the folder, and it holds one batch at a time."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ if TYPE_CHECKING:
     from pyspark.sql import DataFrame, SparkSession
 
 BATCH_VALUES = 500_000
-"""Rows times columns."""
+"""The size of a batch, as rows times columns."""
 Run = Callable[[Callable[[], "DataFrame"]], "DataFrame"]
 """Runs a Spark action."""
 
 
 def batches(tables: Iterable[pa.Table]) -> Iterator[pa.Table]:
-    """The same rows, in tables of BATCH_VALUES values. The last may have fewer."""
+    """Regroup the rows into tables of BATCH_VALUES values each. The last table may have fewer."""
     held, count = list[pa.Table](), 0
     for table in tables:
         size = max(1, BATCH_VALUES // table.num_columns)
@@ -35,7 +35,7 @@ def batches(tables: Iterable[pa.Table]) -> Iterator[pa.Table]:
 def upload(
     spark: SparkSession, tables: Iterable[pa.Table], run: Run, *, replicated: bool = False
 ) -> DataFrame | None:
-    """The rows of these tables, which have one schema. None if there are none.
+    """Upload tables with the same schema to Spark as one DataFrame. Return None if they have no rows.
 
     A single batch is part of the query. Of several, each goes to the disk of an executor before the next is read. Spark
     deletes them when the DataFrame is garbage. They are lost with their executor: see `is_lost`. If they are
@@ -46,10 +46,12 @@ def upload(
     level = StorageLevel.DISK_ONLY_2 if replicated else StorageLevel.DISK_ONLY
 
     def frame(batch: pa.Table) -> DataFrame:
+        """Convert a batch to a DataFrame whose columns are all nullable."""
         nullable = pa.schema(field.with_nullable(True) for field in batch.schema)  # as Spark reads files
         return spark.createDataFrame(batch.cast(nullable))
 
     def stored(batch: pa.Table) -> DataFrame:
+        """Convert a batch to a DataFrame that is stored on the disk of an executor."""
         rows = frame(batch).coalesce(1)
         return run(lambda: rows.localCheckpoint(eager=True, storageLevel=level))
 
@@ -61,7 +63,7 @@ def upload(
 
 
 def _union(frames: list[DataFrame]) -> DataFrame:
-    """As a balanced tree, since Spark Connect limits the depth of a plan."""
+    """Unite the DataFrames as a balanced tree, since Spark Connect limits the depth of a query plan."""
     middle = len(frames) // 2
     return _union(frames[:middle]).union(_union(frames[middle:])) if middle else frames[0]
 

@@ -1,4 +1,4 @@
-"""Plays chunks on Spark and brings their rows to the driver.
+"""Simulates chunks on Spark in small Spark jobs, called waves, and brings their rows to the driver.
 
 Spark hands over the results of a job only when all its tasks have ended. So the chunks go in many small jobs, the waves.
 Several run at a time, with two chunks for each slot among them: a slow task delays only its own wave. Spark takes
@@ -22,16 +22,16 @@ from spark_batch.shipping import Program
 
 CHUNKS_PER_SLOT = 2
 MAX_WAVES = 32
-"""At a time. Each has a thread."""
+"""The largest number of waves that run at a time. Each wave has a thread."""
 WAVE_BYTES = 8_000_000
-"""The rows of a wave, by estimate. With MAX_WAVES, this limits the driver's memory."""
+"""The limit on the estimated size of a wave's rows. With MAX_WAVES, this limits the driver's memory."""
 POLL_S = 0.25
 Store = Callable[[int, bytes], None]
 """Takes the number of a chunk and its Parquet file."""
 
 
 def wave_shape(slots: int, chunk_bytes: int, *, local: bool) -> tuple[int, int]:
-    """The number of waves at a time, and of chunks in each.
+    """Return how many waves to run at a time, and how many chunks to put in each wave.
 
     On a cluster a wave has two chunks or more, because Spark finds a slow task by comparing it with others of its job.
     """
@@ -42,7 +42,7 @@ def wave_shape(slots: int, chunk_bytes: int, *, local: bool) -> tuple[int, int]:
 
 
 class Waves:
-    """Plays chunks of one sweep. `program`: None where it is installed.
+    """Simulates chunks of one sweep on Spark. `program` is None if the workers have Ringcast installed.
 
     Inside a `with` block, the program, the document and the plug-ins go to the workers once instead of with each wave.
     """
@@ -64,7 +64,7 @@ class Waves:
         self._sent.close()
 
     def play(self, numbers: Iterable[int], store: Store, poll: Callable[[], None] = lambda: None) -> None:
-        """Play these chunks, in about this order. After an error, the other waves are cancelled.
+        """Simulate the chunks with these numbers, in about this order. After an error, the other waves are cancelled.
 
         `store` is called from the threads of the waves. `poll` is called here, after each wave and every POLL_S.
         Raises: the first error of Spark, `store` or `poll`.
@@ -73,6 +73,8 @@ class Waves:
         ended: SimpleQueue[tuple[int, BaseException | None]] = SimpleQueue()
 
         def start(wave: list[int]) -> None:
+            """Start a thread that simulates the wave and reports its end in `ended`."""
+
             def work() -> None:
                 try:
                     self._play_wave(wave, store)
@@ -85,6 +87,7 @@ class Waves:
             running.add(wave[0])
 
         def wait() -> BaseException | None:
+            """Wait up to POLL_S for a wave to end, and return its error if it failed."""
             try:
                 first, error = ended.get(timeout=POLL_S)
             except Empty:
@@ -110,6 +113,7 @@ class Waves:
             raise
 
     def _play_wave(self, wave: list[int], store: Store) -> None:
+        """Simulate the chunks of one wave as a Spark job, and pass each resulting Parquet file to `store`."""
         chunks = [(number, *self._plan.chunk(number)) for number in wave]
         collect = partial(self._session.collect, self._task(chunks), len(chunks), tasks.ROWS_SCHEMA)
         for number, data in self._session.run_tagged(self._tag, collect):

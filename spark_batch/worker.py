@@ -1,4 +1,4 @@
-"""`python -m spark_batch worker`: runs many sweeps in one Spark session, as lines of JSON ask for.
+"""Implements `python -m spark_batch worker`, which runs many sweeps in one Spark session on request of lines of JSON.
 
 Input, on standard input; its end means stop:
 
@@ -51,13 +51,13 @@ class Worker:
         self._threads: list[threading.Thread] = []
 
     def send(self, **message: Any) -> None:
-        """Write one line. If the reader has gone, standard input will end too."""
+        """Write a message as a line of JSON. A closed pipe is ignored, because standard input then ends too."""
         with self._out_lock, suppress(BrokenPipeError, ValueError):
             self._out.write(json.dumps(message) + "\n")
             self._out.flush()
 
     def serve(self, lines: IO[str]) -> None:
-        """Follow orders until there are no more. Then cancel what still runs."""
+        """Execute the JSON commands in `lines` until "stop" or the end of the input. Then cancel the running jobs."""
         for line in lines:
             try:
                 order = json.loads(line)
@@ -94,6 +94,7 @@ class Worker:
         self.session.thread(work, "warm up").start()
 
     def _start(self, name: str, out: Path) -> None:
+        """Start a job for the sweep in the folder `out`, unless a job with this name is running."""
         with self._jobs_lock:
             if name in self._jobs:
                 return
@@ -111,6 +112,7 @@ class Worker:
         thread.start()
 
     def _play(self, name: str, job: Job, reporter: _ProgressReporter) -> None:
+        """Run the job and report how it ended. Exit the process if Spark's Java process has died."""
         state, why = "done", None
         with reporter:
             try:
@@ -146,7 +148,7 @@ class _ProgressReporter:
         self._thread = threading.Thread(target=self._work, name=f"progress of {name}", daemon=True)
 
     def update(self, progress: Progress) -> None:
-        """Take the latest progress."""
+        """Store the latest progress. Send a change at once if no run or every run is finished."""
         changed = self._latest is None or (self._latest.done, self._latest.doing) != (
             progress.done,
             progress.doing,
@@ -173,7 +175,7 @@ class _ProgressReporter:
 
 
 def main(master: str | None, conf: Mapping[str, str]) -> int:
-    """Follow standard input. Returns 1 if Spark does not start."""
+    """Start Spark and execute the commands on standard input. Return 1 if Spark does not start."""
     out = os.fdopen(os.dup(1), "w", encoding="utf-8")
     os.dup2(2, 1)  # what Spark prints goes to standard error, not between the messages
 

@@ -1,4 +1,4 @@
-"""Waits until a cluster gives us workers, and checks that they can play a sweep.
+"""Waits until a cluster provides workers, and checks that their Python and its packages can run a sweep.
 
 The check is a plain Python function on every slot: `mapInArrow` would itself need the packages that it looks for. Where
 Python does not start or has another version, Spark fails before the function runs, and its error tells why.
@@ -42,7 +42,7 @@ OTHER_PYTHON = "name it with PYSPARK_PYTHON or spark.pyspark.python; with Spark 
 
 
 class WorkerError(ScenarioError):
-    """Workers cannot play a sweep: `problem` says which and why, `allowed` what to do."""
+    """Workers cannot run a sweep. `problem` says which workers and why, and `allowed` says what to do."""
 
     def __init__(self, problem: str, remedy: str) -> None:
         super().__init__("workers", "", remedy, problem)
@@ -54,7 +54,7 @@ class WorkerError(ScenarioError):
 def check_workers(
     session: Session, tag: str, report: Callable[[str], None], is_cancelled: Callable[[], bool]
 ) -> None:
-    """Wait without a limit until workers take tasks, and check them. `report` is told of the state.
+    """Wait without a time limit until workers accept tasks, and check their Python. `report` gets each new status.
 
     Raises: Cancelled, WorkerError, ScenarioError if the master goes away, and Spark's errors.
     """
@@ -99,6 +99,7 @@ def check_workers(
 
 
 def _check_slots(session: Session, tag: str, slots: int) -> None:
+    """Inspect the workers with one task for each slot, and raise WorkerError if a Python or a package is unsuitable."""
     from pyspark.sql.functions import udf
 
     inspect = udf(
@@ -114,7 +115,10 @@ def _check_slots(session: Session, tag: str, slots: int) -> None:
 
 
 def _inspector(modules: Mapping[str, str]) -> Callable[[int], str]:
-    """A function that describes the worker on which it runs. It travels by value, and uses nothing of ours."""
+    """Return a function that describes a worker's host, Python and package versions as JSON.
+
+    The function is pickled by value, and imports nothing from Ringcast.
+    """
 
     def inspect(_: int) -> str:
         import importlib
@@ -136,7 +140,7 @@ def _inspector(modules: Mapping[str, str]) -> Callable[[int], str]:
 
 
 def check_packages(workers: Iterable[Mapping[str, Any]]) -> None:
-    """Raises: WorkerError if the description of a worker shows a package that is missing, broken or too old."""
+    """Raise WorkerError if the description of a worker shows a package that is missing, broken or too old."""
     hosts: dict[str, set[str]] = defaultdict(set)
     needed: set[str] = set()
     for worker in workers:
@@ -162,16 +166,21 @@ def check_packages(workers: Iterable[Mapping[str, Any]]) -> None:
 
 
 def _numbers(version: str) -> list[int]:
+    """Return the first three numbers of a version string, for comparing versions."""
     return [int(number) for number in re.findall(r"\d+", version)[:3]]
 
 
 def _workers(hosts: set[str]) -> str:
+    """Name the hosts for an error message, as in "workers a, b, c and 2 more"."""
     more = f" and {len(hosts) - MAX_HOSTS} more" if len(hosts) > MAX_HOSTS else ""
     return f"worker{'s' * (len(hosts) > 1)} {', '.join(sorted(hosts)[:MAX_HOSTS])}{more}"
 
 
 def python_problem(error: Exception, failed_hosts: Callable[[], set[str]]) -> WorkerError | None:
-    """What Spark's error says about a worker's Python, if anything. Not every such error names the host."""
+    """Return a WorkerError if Spark's error shows that a worker's Python is missing, broken or of another version.
+
+    `failed_hosts` is asked if the error does not name the host.
+    """
     text = f"{error}\n{getattr(error, '_origin', None) or ''}"
     hosts = set(re.findall(r"\((\S+) executor \w+\)", text)) or failed_hosts()
     place = f"on {_workers(hosts)}" if hosts else "on a worker"

@@ -1,4 +1,4 @@
-"""What a process that plays runs keeps: parsed sweeps, and which compiled code is loaded."""
+"""Caches the parsed sweeps and the loaded compiled code in each process that simulates runs."""
 
 import gc
 from collections.abc import Callable
@@ -18,12 +18,12 @@ _loaded: set[str] = set()
 
 @lru_cache(8)
 def parse_sweep(document: str) -> Sweep:
-    """The sweep of a canonical document."""
+    """Parse a canonical sweep document that has already been checked."""
     return load_sweep(document, checked=True)
 
 
 def needed_code(sweep: Sweep) -> dict[str, int]:
-    """The compiled code that a sweep needs, by protocol and radio, each with the first run that needs it."""
+    """Map a name for each piece of compiled code that the sweep needs, by protocol and radio, to a run that needs it."""
     if sweep.method == "interpreted":
         return {}
     if sweep.method == "routes":
@@ -43,6 +43,7 @@ def needed_code(sweep: Sweep) -> dict[str, int]:
 
 
 def _code_name(sweep: Sweep, run: int) -> str:
+    """Return a name for the compiled code that a run needs, made of its protocol and its radio."""
     document = sweep.document(run)
     radio = document.get("radio") or {}
     name = document.get("protocol", {}).get("name")
