@@ -1,1 +1,1 @@
-"""Sweeps in the server: a queue of jobs, the batch process that runs them, and readers of its results."""
+"""Runs the server's sweeps: queues them as jobs, hands them to a batch process, and reads their results."""

@@ -1,4 +1,4 @@
-"""CSV cells that spreadsheets show as text.
+"""Escapes CSV cells so that spreadsheets show them as text.
 
 A cell that begins with `=`, `+`, `-` or `@` is a formula for a spreadsheet, which can fetch addresses and start programs.
 Texts come from strangers: names of nodes, parameters, error messages. An apostrophe before them makes them text.
@@ -10,11 +10,11 @@ import re
 from collections.abc import Iterable
 
 FORMULA = "[-=+@\\t\\r]"
-"""How such a text begins. Numbers are written as they are."""
+"""Matches the first character of a text that a spreadsheet would take for a formula. Numbers are never escaped."""
 
 
 def csv_line(cells: Iterable[object]) -> bytes:
-    """A line of a CSV file."""
+    """Encode the cells as one line of CSV, with an apostrophe before each text that looks like a formula."""
     text = io.StringIO()
     csv.writer(text).writerow(
         f"'{cell}" if isinstance(cell, str) and re.match(FORMULA, cell) else cell for cell in cells

@@ -1,4 +1,4 @@
-"""Estimates what a sweep takes: plays a few of its runs for a moment and extrapolates.
+"""Estimates the duration and size of a sweep by simulating the beginning of a few runs and extrapolating.
 
 Only the interpreted engine is used, since it can stop at any time and needs no compilation. `COMPILED_SPEEDUP` is how much
 faster the compiled engine is; it is about the same on all machines.
@@ -22,26 +22,26 @@ from engine.sweeps.metrics import ROUTE_METRICS, metrics_of
 from engine.sweeps.rows import disk_bytes
 
 SAMPLE_S = 0.9
-"""For all sample runs together."""
+"""The time allowed for all sample runs together."""
 EVENTS_PER_SLICE = 2_000
 COMPILED_SPEEDUP = 25.0
 """Measured: 23 at 50 nodes and 46 at 400 (PSVR, two cores)."""
 ROUTES_SPEEDUP = 4_000.0
-"""Of the static kernels, against simulating until the publications."""
+"""How much faster the kernels compute routes than a simulation reaches the publications."""
 MIN_RUN_S = 0.0015
-"""For every run: checking its document, writing its row."""
+"""The fixed cost of every run: checking its document and writing its row."""
 START_S = 8.0
-"""For starting the batch process."""
+"""The time that the batch process takes to start."""
 
 LONG_S = 3_600.0
 TIMEOUT_S = 2.5
-"""After this time the answer has no duration."""
+"""If sampling takes longer than this, the estimate is returned without a duration."""
 _thread = ThreadPoolExecutor(1, "sweeps-estimating")
 
 
 @dataclass
 class Sample:
-    """A run on the interpreted engine: seconds to set it up, seconds to play it to its end, number of nodes."""
+    """The timing of a run on the interpreted engine: seconds to set it up, and estimated seconds to simulate all of it."""
 
     setup_s: float
     play_s: float
@@ -50,18 +50,18 @@ class Sample:
 
 
 def megabytes(sweep: Sweep) -> float:
-    """About the size of its results."""
+    """Return the approximate size of the sweep's results in MB."""
     return disk_bytes(sweep) / 1e6
 
 
 def sample_runs(sweep: Sweep) -> list[int]:
-    """One run of the first, the middle and the last point."""
+    """Return the number of the first run of the first, the last and the middle point."""
     points = dict.fromkeys((0, sweep.points - 1, sweep.points // 2))
     return [point * sweep.repetitions for point in points]
 
 
 def play_sample(document: Mapping[str, Any], max_s: float) -> Sample | None:
-    """Play a run for a moment and extrapolate. None if it cannot be played, or has not advanced."""
+    """Simulate a run for up to about `max_s`, and extrapolate its duration. Return None if it fails or stalls at time 0."""
     start = time.perf_counter()
     try:
         run = Run(load_scenario(dict(document)), trace="none", drawn=False)
@@ -80,7 +80,7 @@ def play_sample(document: Mapping[str, Any], max_s: float) -> Sample | None:
 
 
 def workers_of(master: str) -> int:
-    """The number of runs at a time. A cluster counts like this machine, since its size is not known."""
+    """Return how many runs this Spark master simulates at a time. A cluster, of unknown size, counts as this machine."""
     local = re.fullmatch(r"local(?:\[(\*|\d+)[^\]]*\])?", master or "local[*]")
     if local is None or local[1] == "*":
         return cores()
@@ -88,7 +88,7 @@ def workers_of(master: str) -> int:
 
 
 def method_of(sweep: Sweep) -> tuple[str, list[str]]:
-    """How runs will be played, and the protocols that cannot be compiled."""
+    """Return the method that the runs will use, and the titles of the protocols that fall back to the interpreter."""
     interpreted = [spec.title for spec in sweep.protocols if not spec.compiled]
     if sweep.method in ("routes", "interpreted"):
         return sweep.method, []
@@ -96,7 +96,7 @@ def method_of(sweep: Sweep) -> tuple[str, list[str]]:
 
 
 def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> SweepEstimate:
-    """The estimate, from samples of `max_s` in all. `warm`: the batch process runs already."""
+    """Estimate the sweep from sample runs of `max_s` in total. `warm` means that the batch process is already running."""
     method, interpreted = method_of(sweep)
     runs = sample_runs(sweep)
     samples = [play_sample(sweep.document(run), max_s / len(runs)) for run in runs]
@@ -111,7 +111,7 @@ def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> 
 
 
 async def estimate_in_thread(sweep: Sweep, master: str, warm: bool) -> SweepEstimate:
-    """The estimate, without a duration if it takes too long."""
+    """Run `estimate` in a worker thread. After TIMEOUT_S, return an estimate without a duration."""
     task = asyncio.get_running_loop().run_in_executor(_thread, estimate, sweep, master, warm)
     try:
         async with asyncio.timeout(TIMEOUT_S):
@@ -122,6 +122,7 @@ async def estimate_in_thread(sweep: Sweep, master: str, warm: bool) -> SweepEsti
 
 
 def _answer(sweep: Sweep, master: str, seconds: float | None, warnings: list[str]) -> SweepEstimate:
+    """Build the response from the estimated duration and the warnings."""
     return SweepEstimate(
         runs=sweep.runs,
         points=sweep.points,
@@ -136,6 +137,7 @@ def _answer(sweep: Sweep, master: str, seconds: float | None, warnings: list[str
 
 
 def _run_s(sample: Sample, method: str) -> float:
+    """Return the estimated seconds for one run with this method, given its timing on the interpreted engine."""
     speedup = {"compiled": COMPILED_SPEEDUP if sample.can_compile else 1.0, "routes": ROUTES_SPEEDUP}.get(
         method, 1.0
     )
@@ -145,6 +147,10 @@ def _run_s(sample: Sample, method: str) -> float:
 def _warnings(
     sweep: Sweep, master: str, seconds: float | None, interpreted: list[str], failed: int
 ) -> list[str]:
+    """Return the warnings to show before the sweep starts.
+
+    `interpreted` lists the protocols that cannot be compiled, and `failed` is the number of failed sample runs.
+    """
     warnings = [f"{text[:1].upper()}{text[1:].removesuffix('.')}." for text in checks.warnings(sweep)]
     if failed:
         warnings.append(

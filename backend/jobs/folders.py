@@ -1,4 +1,4 @@
-"""The folders of the server's sweeps. All functions are for worker threads."""
+"""Creates, reads and deletes the result folders of the server's sweeps. Functions block, so call them in worker threads."""
 
 import json
 import logging
@@ -35,7 +35,7 @@ def make(root: Path, id: str, sweep: Sweep) -> None:
 
 
 def id_with_engine(document_id: str) -> str:
-    """The id of a sweep whose document another engine version has played on this server."""
+    """Append this engine's version to a sweep id that is already taken by the results of another engine version."""
     return f"{document_id}-{ENGINE_VERSION.replace('.', '-')}"
 
 
@@ -48,31 +48,34 @@ def engine_of(root: Path, id: str) -> str:
     """The engine version of the results in a folder."""
     try:
         return Folder(root / id).engine
-    except (OSError, ScenarioError):  # reading its results tells why
+    except (OSError, ScenarioError):  # reading the results will report the error
         return "unknown"
 
 
 def format_warning_of(root: Path, id: str) -> str | None:
-    """Why the results in a folder cannot be compared with new results. None if they can."""
+    """Return why the results in a folder cannot be compared with new results, or None if they can."""
     try:
         return Folder(root / id).format_warning()
-    except (OSError, ScenarioError):  # reading its results tells why
+    except (OSError, ScenarioError):  # reading the results will report the error
         return None
 
 
 def sweep_of(root: Path, id: str) -> Sweep:
-    """The sweep in a folder. Raises ScenarioError."""
+    """Load the sweep with this id from its folder. Raises ScenarioError."""
     return _cached_sweep(root / id, Folder(root / id).engine)
 
 
 @lru_cache(maxsize=16)
 def _cached_sweep(path: Path, engine: str) -> Sweep:
-    """By engine too: a sweep that is deleted and played again may have other default metrics."""
+    """Load the sweep in a folder.
+
+    `engine` is part of the cache key, because a sweep that is deleted and run again may have other default metrics.
+    """
     return Folder(path).sweep()
 
 
 def sweep_with_run(root: Path, id: str, run: int) -> Sweep:
-    """The sweep in a folder. Raises Refusal if it has no run with this number, and ScenarioError."""
+    """Load the sweep with this id. Raises Refusal if it has no run with this number, and ScenarioError."""
     sweep = sweep_of(root, id)
     if not 0 <= run < sweep.runs:
         raise Refusal(404, "run", run, f"0 to {sweep.runs - 1:,}", "the sweep has no such run")
@@ -93,7 +96,7 @@ def remove(root: Path, id: str) -> None:
 
 
 def recover(root: Path, known: set[str]) -> list[Entry]:
-    """New entries for sweeps that have a folder but are not `known`. Also completes interrupted deletions."""
+    """Return new database entries for the sweep folders whose ids are not `known`. Also finish interrupted deletions."""
     entries = []
     for path in sorted(root.iterdir()) if root.is_dir() else []:
         if BEING_DELETED.fullmatch(path.name):
@@ -105,7 +108,7 @@ def recover(root: Path, known: set[str]) -> list[Entry]:
 
 
 def _entry_of(path: Path) -> Entry | None:
-    """An entry for the sweep in a folder. None if there is no sweep."""
+    """Rebuild the database entry of a sweep from its folder. Return None if the folder holds no matching sweep."""
     folder = Folder(path)
     try:
         if folder.sweep_id() != document_id(path.name):
@@ -119,7 +122,7 @@ def _entry_of(path: Path) -> Entry | None:
     except (OSError, DamagedFile):
         entry.state, entry.reason, entry.done = "failed", "summary.json is damaged", 0
         return entry
-    with suppress(OSError, ScenarioError):  # reading its results tells why
+    with suppress(OSError, ScenarioError):  # reading the results will report the error
         if is_abandoned(folder):
             summary = current_summary(folder) or {}
     entry.failed = int(summary.get("runs_failed", 0))
@@ -130,7 +133,7 @@ def _entry_of(path: Path) -> Entry | None:
 
 
 def megabytes(root: Path) -> tuple[float, float]:
-    """The size of all sweeps, and the free space on their disk."""
+    """Return the total size of all sweep folders and the free space on their disk, in MB."""
     root.mkdir(parents=True, exist_ok=True)
     used = 0
     for folder, _, files in os.walk(root):
@@ -159,13 +162,19 @@ def read_summary(root: Path, id: str) -> bytes | None:
 
 @lru_cache(maxsize=16)
 def _converted_summary(path: Path, digest: str | None) -> bytes:
-    """Once for each content of summary.json, as in `_check_summary`. Raises DamagedFile."""
+    """Return the summary of an old sweep as JSON in the current format. Raises DamagedFile.
+
+    `digest`, the checksum of summary.json, is only a cache key, so that each content is converted once.
+    """
     return json.dumps(current_summary(Folder(path)), ensure_ascii=False).encode()
 
 
 @lru_cache(maxsize=256)
 def _check_summary(path: Path, digest: str) -> None:
-    """Once for each content, because parsing a large summary stalls every thread. Raises DamagedFile."""
+    """Raise DamagedFile if summary.json cannot be parsed.
+
+    The check is cached by `digest`, the file's checksum, because parsing a large summary stalls every thread.
+    """
     Folder(path).read_summary()
 
 

@@ -1,4 +1,4 @@
-"""A sweep in memory: its database entry, its speed, and its watchers."""
+"""Holds the in-memory state of one sweep on the server: its database entry, its speed and its watchers."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class SweepJob:
         self.per_s: float | None = None
         self.left_s: float | None = None
         self.doing: str | None = None
-        self.started_at = 0.0  # when the batch process got it, on the monotonic clock
+        self.started_at = 0.0  # when the job was sent to the batch process, on the monotonic clock
         self.has_folder = True
         self.cancelling = False
         self.stop_reason: str | None = None  # set if the server itself cancels it
@@ -34,14 +34,14 @@ class SweepJob:
 
     @classmethod
     def new(cls, id: str, sweep: Sweep, mb: float, now: float, owner: str) -> SweepJob:
-        """The job of a new sweep, which has no folder yet."""
+        """Create the queued job of a new sweep, which has no folder yet. `mb` is the estimated size of its results."""
         job = cls(Entry(id, sweep.name, "queued", now, now, sweep.runs, sweep.points, mb=mb, owner=owner))
         job.has_folder = False
         return job
 
     @property
     def expected_mb(self) -> float:
-        """About what it has yet to write."""
+        """The estimated size of the results that the job has yet to write."""
         return self.entry.mb * (1 - self.entry.done / self.entry.runs)
 
     @property
@@ -51,7 +51,7 @@ class SweepJob:
 
     @property
     def ended(self) -> bool:
-        """Whether it has ended. It may still be resumed."""
+        """Whether the job is done, failed or cancelled. It may still be resumed."""
         return self.entry.state in ENDED
 
     @property
@@ -67,13 +67,13 @@ class SweepJob:
         self.per_s, self.left_s, self.doing = progress.per_s, progress.left_s, progress.doing
 
     def notify(self) -> None:
-        """Wake all watchers, because it has changed."""
+        """Tell all watchers that the job has changed."""
         for event in self._watchers:
             event.set()
 
     @contextmanager
     def watch(self) -> Iterator[asyncio.Event]:
-        """An event that every change sets. It is set at first."""
+        """Yield an event that is set at first, and again whenever the job changes."""
         event = asyncio.Event()
         event.set()
         self._watchers.add(event)
@@ -83,7 +83,7 @@ class SweepJob:
             self._watchers.discard(event)
 
     async def wait_until_stopped(self, timeout_s: float) -> bool:
-        """Wait until the batch process no longer works on it. False after the timeout."""
+        """Wait until the job is no longer running. Return False if the timeout passes first."""
         with self.watch() as changed:
             try:
                 async with asyncio.timeout(timeout_s):

@@ -1,4 +1,4 @@
-"""The sweeps of one server: all requests about them, and how they are stored.
+"""Manages all sweeps of one server: submits, resumes, cancels and deletes them, and saves their states.
 
 Sweeps live in memory, on the event loop. Threads read and write files and the database. A new server queues the jobs that
 were running when the last one stopped, unless another engine version began them.
@@ -55,7 +55,7 @@ class Jobs:
     # --- start and stop
 
     async def start(self) -> None:
-        """Load the sweeps of the last server."""
+        """Load the stored sweeps, queue those that were interrupted, and start the scheduler."""
         for entry in await self._in_thread(self._database, self._load_entries):
             engine = await self._in_thread(self._readers, folders.engine_of, self.root, entry.id)
             warning = await self._in_thread(self._readers, folders.format_warning_of, self.root, entry.id)
@@ -68,10 +68,12 @@ class Jobs:
         self._task = asyncio.create_task(self._run_scheduler(), name="sweeps")
 
     def _load_entries(self) -> list[Entry]:
+        """Return the entries in the database, and new entries for sweep folders that the database lacks."""
         entries = self._table.all()
         return entries + folders.recover(self.root, {entry.id for entry in entries})
 
     async def _run_scheduler(self) -> None:
+        """Call the scheduler whenever it is woken and at least every TURN_S, and save changed entries periodically."""
         while True:
             try:
                 async with asyncio.timeout(TURN_S):
@@ -85,7 +87,7 @@ class Jobs:
                 if now - self._saved_at > SAVE_INTERVAL_S:
                     self._saved_at = now
                     await self._save()
-            except Exception as error:  # the next turn may succeed
+            except Exception as error:  # the next iteration may succeed
                 log.error("scheduling the sweeps failed", exc_info=error)
 
     async def close(self) -> None:
@@ -117,7 +119,10 @@ class Jobs:
                 job.unsaved = True
 
     async def read(self, id: str, reader: Callable[..., T], *args: Any) -> T:
-        """Read a sweep's results in a thread. Raises Refusal if there is no such sweep."""
+        """Return `reader(root, id, *args)`, called in a worker thread. Raises Refusal if there is no such sweep.
+
+        If a file of a finished sweep is damaged, the sweep is marked as failed, so that resuming can repair it.
+        """
         job = self.find(id)
         try:
             return await self._in_thread(self._readers, reader, self.root, id, *args)
@@ -153,7 +158,7 @@ class Jobs:
             raise Refusal(403, "sweep", id, allowed, "this sweep was started by another user")
 
     def describe(self, job: SweepJob, visitor: str | None) -> Job:
-        """The state of a job, as this visitor gets it."""
+        """Return the state of a job as the HTTP API shows it to this visitor."""
         entry = job.entry
         queued, running = entry.state == "queued", entry.state == "running"
         return Job(
@@ -185,9 +190,9 @@ class Jobs:
     # --- requests
 
     async def submit(self, sweep: Sweep, mb: float, owner: str) -> tuple[SweepJob, bool]:
-        """Queue a sweep, unless this engine has the same one here. Returns the job and whether it is new.
+        """Queue a sweep, unless the server has a job for it with this engine version. Return the job and whether it is new.
 
-        Raises Refusal if it would exceed a limit.
+        Raises Refusal if the sweep would exceed a limit.
         """
         id = self._id_of(sweep)
         if id in self.all:
@@ -214,13 +219,13 @@ class Jobs:
         return job, True
 
     def _id_of(self, sweep: Sweep) -> str:
-        """The id of this engine's job for a sweep, or a free one. Results of other engines keep their ids."""
+        """Return the id of this engine version's job for the sweep, else an unused id. Other versions keep their ids."""
         plain = sweep_id(sweep)
         for id, job in self.all.items():
             if folders.document_id(id) == plain and not job.outdated:
                 return id
         free = plain
-        while free in self.all:  # twice if a pre-release of this engine has taken the second id
+        while free in self.all:  # this repeats if a pre-release of this engine has taken the second id
             free = folders.id_with_engine(free)
         return free
 
@@ -243,7 +248,7 @@ class Jobs:
         return job
 
     async def cancel(self, id: str) -> SweepJob:
-        """Stop a sweep and wait until no more runs are played. Finished runs are kept."""
+        """Stop a sweep and wait until no more runs are simulated. Finished runs are kept."""
         job = self.find(id)
         if job.entry.state == "queued":
             self.scheduler.set_state(job, "cancelled")
@@ -262,22 +267,25 @@ class Jobs:
         await self._remove(id)
 
     async def _remove(self, id: str) -> None:
+        """Delete the database entry and the folder of a sweep."""
         await self._in_thread(self._database, self._table.delete, id)
         await self._in_thread(self._readers, folders.remove, self.root, id)
 
     def _check_counts(self) -> None:
+        """Raise Refusal if Spark is unavailable, or if the server already has too many stored or queued sweeps."""
         check_spark()
         check_sweeps(self.settings, len(self.all))
         check_queue(self.settings, len(self.scheduler.queue()))
 
     async def _check_disk(self, mb: float) -> None:
+        """Raise Refusal if `mb` more megabytes of results do not fit beside those of the other sweeps."""
         expected = sum(job.expected_mb for job in self.all.values() if not job.ended)
         used, free = await self._in_thread(self._readers, folders.megabytes, self.root)
         check_disk(self.settings, mb, expected, used, free)
 
 
 def unknown_sweep(id: str) -> Refusal:
-    """The answer if there is no such sweep."""
+    """Return the 404 error for an unknown sweep id."""
     return Refusal(404, "sweep", id, "the id of a sweep on this server", "there is no such sweep")
 
 

@@ -1,4 +1,4 @@
-"""What the server allows: the size of a sweep, the number of sweeps, and their place on the disk."""
+"""Enforces the server's limits on the size of a sweep, the number of sweeps, and their disk space."""
 
 import asyncio
 from collections.abc import Mapping
@@ -18,7 +18,7 @@ _threads = ThreadPoolExecutor(2, "sweeps-checking")
 
 
 async def load_within_limits(document: Mapping[str, Any], settings: Settings) -> Sweep:
-    """The sweep of a document from outside.
+    """Parse a sweep document from a client in a worker thread, and check it against the server's limits.
 
     Raises: ScenarioError if it is wrong or too big for this server, Refusal if checking it takes too long.
     """
@@ -47,7 +47,7 @@ def check_nodes(document: Mapping[str, Any], settings: Settings) -> None:
 
 
 def spark_advice() -> str | None:
-    """What a sweep needs that this server lacks; None if it can run sweeps."""
+    """Return a message that says what this server lacks to run sweeps, or None if it can run them."""
     return spark_problem() or missing("spark")
 
 
@@ -58,7 +58,7 @@ def check_spark() -> None:
 
 
 def check_sweeps(settings: Settings, sweeps: int) -> None:
-    """Raises Refusal if the server keeps as many sweeps as it may."""
+    """Raises Refusal if sweeps are disabled, or if the server already stores the maximum number of sweeps."""
     limit = settings.max_sweeps
     if limit == 0:
         raise Refusal(503, "sweeps", 0, "another server", "sweeps are disabled on this server", retry_s=3_600)
@@ -76,7 +76,10 @@ def check_queue(settings: Settings, queued: int) -> None:
 
 
 def check_disk(settings: Settings, mb: float, expected_mb: float, used_mb: float, free_mb: float) -> None:
-    """Raises Refusal if the results of a sweep, `mb`, would not fit. `expected_mb`: what other sweeps have yet to write."""
+    """Raises Refusal if `mb` megabytes of new results would exceed the quota or the free disk space.
+
+    `expected_mb` is what other sweeps have yet to write, and `used_mb` is what all sweeps have written.
+    """
     if used_mb + expected_mb + mb > settings.sweeps_mb:
         message = f"this sweep needs about {mb:,.1f} MB, and the others take {used_mb + expected_mb:,.1f} MB"
         allowed = f"{settings.sweeps_mb:,g} MB for all sweeps: delete some, or take fewer runs or metrics"

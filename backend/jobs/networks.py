@@ -1,4 +1,4 @@
-"""The network of a run of a sweep, with what a small drawing needs. For worker threads."""
+"""Builds the network of one run of a sweep, with the data for a small drawing. Call it in worker threads."""
 
 from pathlib import Path
 from typing import Any
@@ -18,7 +18,7 @@ FIELDS = ("version", "seed", "topology", "protocol", "link_selection", "radio", 
 
 
 def network(root: Path, id: str, number: int) -> SweepNetwork:
-    """The network of one run, played or not. Raises Refusal if there is no such run, and ScenarioError."""
+    """Describe the network of a run, simulated or not. Raises Refusal if there is no such run, and ScenarioError."""
     document = folders.sweep_with_run(root, id, number).document(number)
     return network_of(document_of_row(folders.engine_of(root, id), document))
 
@@ -48,4 +48,5 @@ def network_of(document: dict[str, Any]) -> SweepNetwork:
 
 
 def _short(x: float) -> float:
+    """Round to five significant digits."""
     return float(f"{x:.5g}")

@@ -1,4 +1,4 @@
-"""The summaries of sweeps that another engine version simulated, in the current format. The files stay as they are.
+"""Converts the summaries of sweeps from other engine versions to the current format, without changing their files.
 
 Nobody continues such a sweep, so the summary of an unfinished sweep would lag behind its rows for ever. It is computed
 from the rows instead. Format 1 does not count unhealed runs, and names the wrong worst run for some metrics. Both also
@@ -23,7 +23,7 @@ WRONG_WORST = ("delivery_of_published", "delivery_of_routed", "received", "heale
 
 
 class Corrections:
-    """The worst run and the number of unhealed runs of a folder of format 1, by point and metric."""
+    """Recomputes the worst run and the number of unhealed runs, by point and metric, for a result folder of format 1."""
 
     def __init__(self, folder: Folder) -> None:
         self._readable = _can_read_rows()
@@ -35,7 +35,7 @@ class Corrections:
                 self._found |= {(point, m): rows.worst(point, columns, m) for m in metrics}
 
     def of(self, point: int, metric: str) -> dict[str, Any]:
-        """The statistics to replace. They are null if the rows cannot be read."""
+        """Return the corrected statistics of a point and metric. Their values are None if the rows cannot be read."""
         worst_run, unhealed = self._found.get((point, metric), (None, 0))
         changes = {"unhealed": unhealed if self._readable else None}
         return changes | ({"worst_run": worst_run} if metric in WRONG_WORST else {})
@@ -62,7 +62,7 @@ def _stored_rows(folder: Folder) -> StoredRows:
 
 @lru_cache(maxsize=16)
 def _summary_of_rows(path: Path) -> str:
-    """As JSON, which takes less memory. The rows never change."""
+    """Compute a folder's summary from its rows, which never change. It is cached as JSON, which takes less memory."""
     return json.dumps(_stored_rows(Folder(path)).summary())
 
 

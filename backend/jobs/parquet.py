@@ -1,4 +1,4 @@
-"""Reads finished chunks and exports them. The only module of the server that uses Parquet.
+"""Reads and exports finished chunks, the Parquet files with a sweep's rows. No other module of the server uses Parquet.
 
 Loading pyarrow takes half a second, so functions in worker threads import this module when they need it.
 """
@@ -30,16 +30,19 @@ Source: TypeAlias = Path | pa.BufferReader
 
 @contextmanager
 def opened(folder: Folder, name: str, data: bytes) -> Iterator[pa.BufferReader]:
-    """The content of a Parquet file of the folder, for the functions below. Raises DamagedFile."""
+    """Check `data`, the content of the folder's Parquet file `name`, and yield a reader for it. Raises DamagedFile."""
     with folder.decoding(name, data):
         source = pa.BufferReader(data)
-        if not matches_checksum(data):  # it has none, so only decoding all of it shows damage
+        if not matches_checksum(data):  # the file has no checksum, so only decoding all of it shows damage
             pq.ParquetFile(source).read().validate(full=True)
         yield source
 
 
 def chunk(folder: Folder, plan: Plan | None, number: int) -> pa.BufferReader:
-    """The content of a chunk that is intact and has the runs of the plan. Raises DamagedFile, FileNotFoundError."""
+    """Return a reader for a chunk, after checking that it is intact and holds the runs that the plan assigns to it.
+
+    Raises DamagedFile, FileNotFoundError.
+    """
     with opened(folder, chunk_name(number), folder.read_chunk(number)) as source:
         runs = pq.ParquetFile(source).read(columns=["run"])["run"].to_pylist()
     if plan is not None:
@@ -48,7 +51,7 @@ def chunk(folder: Folder, plan: Plan | None, number: int) -> pa.BufferReader:
 
 
 def _table(path: Source, columns: Sequence[str]) -> pa.Table:
-    """Some columns of a chunk. An old chunk lacks the columns and the default metrics that were added later."""
+    """Read these columns of a chunk, filling in the columns and default metrics that an old chunk lacks."""
     table = pq.ParquetFile(path).read(columns=list(columns))
     for name in set(columns) - set(table.column_names):
         value = UNRECORDED_ENGINE if name == "engine" else None
@@ -57,7 +60,7 @@ def _table(path: Source, columns: Sequence[str]) -> pa.Table:
 
 
 def read(path: Source, columns: Sequence[str], indices: Sequence[int] | None = None) -> dict[str, list[Any]]:
-    """Some columns of a chunk as lists. `indices`: only these rows. Raises OSError."""
+    """Read these columns of a chunk as lists; with `indices`, only those rows. Raises OSError."""
     table = _table(path, columns)
     if indices is not None:
         table = table.take(list(indices))
@@ -105,7 +108,7 @@ def _schema(columns: dict[str, RowType]) -> pa.Schema:
 
 
 def as_csv(paths: Sequence[Path], columns: dict[str, RowType], warning: str | None = None) -> Iterator[bytes]:
-    """All rows as CSV with a header, in parts. `warning` fills the column `warnings`, which old rows lack."""
+    """Stream the rows of these chunks as CSV with a header. `warning` fills the column `warnings`, which old rows lack."""
     schema = _schema(columns)
     out = io.BytesIO()
     with pa_csv.CSVWriter(out, schema):
@@ -144,13 +147,14 @@ class _Buffer(io.RawIOBase):
         return len(data)
 
     def take(self) -> bytes:
+        """Remove and return the bytes written since the last call."""
         data = bytes(self._data)
         self._data.clear()
         return data
 
 
 def as_parquet(paths: Sequence[Path], columns: dict[str, RowType], document: bytes) -> Iterator[bytes]:
-    """All rows as one Parquet file, in parts. Its metadata has the sweep's document as `sweep`."""
+    """Stream the rows of these chunks as one Parquet file, with the sweep document in its metadata as `sweep`."""
     schema = _schema(columns).with_metadata({"sweep": document})
     buffer = _Buffer()
     with pq.ParquetWriter(buffer, schema) as writer:

@@ -1,4 +1,4 @@
-"""Reads the results of a sweep from its folder: single runs, failures, exports. For worker threads.
+"""Reads single runs, failures and exports from the result folder of a sweep. Call these functions in worker threads.
 
 Chunks are numbered in the order of their runs, and the plan gives the runs of each chunk, so no search is necessary.
 """
@@ -29,7 +29,7 @@ PERCENTILES = (5, 25, 50, 75, 95)
 RUNS = ("median_run", "worst_run")
 
 MAX_FILES = 1_500
-"""Chunks to open for one answer, which takes a second or two."""
+"""The largest number of chunks to open for one response. Opening so many takes a second or two."""
 
 
 def finished_chunks(folder: Folder) -> tuple[Plan | None, list[int]]:
@@ -42,6 +42,7 @@ def finished_chunks(folder: Folder) -> tuple[Plan | None, list[int]]:
 
 
 def _plan(folder: Folder, *, begun: bool) -> Plan | None:
+    """Return the folder's plan, or None if it has none yet. Raises DamagedFile if it has none although it has `begun`."""
     plan = folder.plan(folders.sweep_of(folder.path.parent, folder.path.name).runs)
     if plan is None and begun:
         raise DamagedFile(str(folder), "plan.json", "it is missing")
@@ -52,7 +53,10 @@ def _plan(folder: Folder, *, begun: bool) -> Plan | None:
 
 
 def dots(root: Path, id: str, metric: str, limit: int) -> SweepDots:
-    """About `limit` runs that have this metric, from all over the grid. Raises ScenarioError if it was not measured."""
+    """Return a metric's values in about `limit` runs from all over the sweep, to be drawn as dots in a chart.
+
+    The sample is evenly spaced, and adds median and worst runs. Raises ScenarioError if the metric was not measured.
+    """
     sweep, folder = folders.sweep_of(root, id), Folder(root / id)
     if metric not in sweep.metrics:
         raise ScenarioError(
@@ -75,7 +79,7 @@ def dots(root: Path, id: str, metric: str, limit: int) -> SweepDots:
 
 
 def _spread_out(sizes: dict[int, int], limit: int) -> dict[int, set[int]]:
-    """Up to `limit` rows at equal distances, by chunk. `sizes`: the number of rows of each chunk."""
+    """Choose up to `limit` evenly spaced rows, and return their indices by chunk. `sizes` has each chunk's row count."""
     rows: dict[int, set[int]] = defaultdict(set)
     max_files, numbers = MAX_FILES // 2, list(sizes)  # the other half is for medians and worst runs
     if len(numbers) > max_files:
@@ -94,7 +98,7 @@ def _spread_out(sizes: dict[int, int], limit: int) -> dict[int, set[int]]:
 
 
 def _notable_runs(folder: Folder, metric: str, limit: int) -> list[int]:
-    """The median and the worst run of each point, or of some points at equal distances if there are too many."""
+    """Return the median and the worst run of each point, or of evenly spaced points if they would exceed `limit`."""
     points = (current_summary(folder) or {}).get("points", [])
     if 2 * len(points) > limit:
         points = [points[2 * k * len(points) // limit] for k in range(limit // 2)]
@@ -108,6 +112,7 @@ def _notable_runs(folder: Folder, metric: str, limit: int) -> list[int]:
 def _add_dots(
     answer: SweepDots, folder: Folder, plan: Plan, number: int, metric: str, indices: list[int]
 ) -> None:
+    """Append the rows at `indices` of a chunk to `answer`, except those without a value for the metric."""
     from backend.jobs import parquet
 
     columns = parquet.read(parquet.chunk(folder, plan, number), ["run", "point", "seed", metric], indices)
@@ -123,7 +128,7 @@ def _add_dots(
 
 
 def run(root: Path, id: str, number: int) -> SweepRun:
-    """One run. Raises Refusal if there is no such run, or it has not been played yet."""
+    """Return the results and the scenario of one run. Raises Refusal if it does not exist or is not simulated yet."""
     from backend.jobs import parquet
 
     sweep, folder = folders.sweep_with_run(root, id, number), Folder(root / id)
@@ -160,7 +165,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
 
 
 def failures(root: Path, id: str, limit: int) -> list[SweepFailure]:
-    """The first runs that ended with an error."""
+    """Return the first `limit` runs that ended with an error."""
     from backend.jobs import parquet
 
     folder = Folder(root / id)
@@ -185,7 +190,7 @@ def failures(root: Path, id: str, limit: int) -> list[SweepFailure]:
 
 
 def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
-    """All finished rows as `csv` or `parquet`, in the order of the runs, in parts."""
+    """Stream all finished rows in the order of the runs. `form` is "csv" or "parquet"."""
     from backend.jobs import parquet
 
     sweep, folder = folders.sweep_of(root, id), Folder(root / id)
@@ -199,12 +204,13 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
 
 
 def export_summary(root: Path, id: str) -> Iterator[bytes]:
-    """The statistics as CSV, a line for each point and metric, in parts."""
+    """Stream the statistics as CSV, with a line for each point and metric."""
     folder = Folder(root / id)
     return _summary_lines(folder, list(folders.sweep_of(root, id).types), _statistics(folder))
 
 
 def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any]]) -> Iterator[bytes]:
+    """Yield the CSV header, and a line for each row of statistics."""
     names = ("point", *axes, "metric", *STATISTICS)
     folder_format, engine = folder.versions()
     warning = {"warnings": text} if (text := folder.format_warning()) else {}
@@ -226,7 +232,9 @@ def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any
 
 
 def _statistics(folder: Folder) -> Iterator[dict[str, Any]]:
-    """A row for each point and metric: from summary.json, or from the table if that has not all points.
+    """Return a row of statistics for each point and metric.
+
+    They come from summary.json. If that is truncated, they come from summary.parquet, or from an abandoned sweep's rows.
 
     Raises DamagedFile at once, not during the iteration.
     """

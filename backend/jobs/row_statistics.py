@@ -1,4 +1,4 @@
-"""The statistics of `spark_batch.statistics` without Spark, for the sweeps that no batch process will summarise."""
+"""Computes the statistics of `spark_batch.statistics` without Spark, for sweeps that no batch process will summarise."""
 
 from array import array
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,7 @@ from engine.sweeps.student_t import half_width
 
 Columns: TypeAlias = dict[str, tuple[Any, ...]]
 UNJUDGED_IN_FORMAT_1 = ("aodv",)
-"""Protocols that had no judge then: their runs have no time to heal."""
+"""The protocols that had no judge in format 1, so that their runs have no healing time."""
 
 
 class StoredRows:
@@ -30,7 +30,7 @@ class StoredRows:
         self._unjudged = UNJUDGED_IN_FORMAT_1 if folder.versions().format == 1 else ()
 
     def by_point(self, metrics: Sequence[str]) -> Iterator[tuple[int, Columns]]:
-        """The points that have rows, in order, each with its columns. Raises DamagedFile."""
+        """Yield each point that has rows, in order, with the columns of its rows. Raises DamagedFile."""
         from backend.jobs import parquet
 
         names = ["point", "run", "error", "warnings", *metrics]
@@ -41,13 +41,14 @@ class StoredRows:
 
     @cached_property
     def _protocols(self) -> tuple[int, list[ProtocolSpec]] | None:
+        """The stride and the protocols of the sweep's protocol axis, or None if a plug-in is missing."""
         try:
             return self._sweep.protocol_axis
         except ScenarioError:  # a plug-in that this server lacks
             return None
 
     def worst(self, point: int, columns: Columns, metric: str) -> tuple[int | None, int | None]:
-        """The worst run, and the number of unhealed runs. That number is None if the protocol is unknown."""
+        """Return a point's worst run by this metric, and its number of unhealed runs (None if the protocol is unknown)."""
         sign, judged = -1 if declaration(metric).better == "more" else 1, self._is_judged(point, metric)
         rows = list(zip(columns["run"], columns["error"], columns[metric], strict=True))
         unhealed = [(inf, -run) for run, error, x in rows if judged and x is None and error is None]
@@ -55,6 +56,7 @@ class StoredRows:
         return -max(ranked)[1] if ranked else None, None if judged is None else len(unhealed)
 
     def _is_judged(self, point: int, metric: str) -> bool | None:
+        """Whether a missing value of the metric at this point means that the run did not heal. None if that is unknown."""
         if not declaration(metric).null_is_worst:
             return False
         if self._protocols is None:
@@ -68,6 +70,7 @@ class StoredRows:
         return (self._point(point, columns) for point, columns in self.by_point(self._sweep.metrics))
 
     def _point(self, point: int, columns: Columns) -> dict[str, Any]:
+        """Return the statistics of one point, as summary.json lists them."""
         metrics = {}
         for name in self._sweep.metrics:
             worst_run, unhealed = self.worst(point, columns, name)
@@ -94,7 +97,7 @@ class StoredRows:
         }
 
     def _by_seed(self, columns: Columns, metric: str) -> "array[float]":
-        """A value for each repetition up to the last stored run, or NaN."""
+        """Return the metric's values by repetition, up to the last stored run, with NaN where a value is missing."""
         repetitions = self._sweep.repetitions
         values = array("d", [nan] * (max(run % repetitions for run in columns["run"]) + 1))
         for run, value in zip(columns["run"], columns[metric], strict=True):
@@ -102,6 +105,7 @@ class StoredRows:
         return values
 
     def _differences(self, by_seed: "dict[int, dict[str, array[float]]]") -> Iterator[dict[str, Any]]:
+        """Yield the mean paired difference for each metric and each two points that differ only on the compared axis."""
         stride, size = self._sweep.compared or (1, 1)
         for a in by_seed:
             later = range(a + stride, min(a + (size - a // stride % size) * stride, MAX_POINTS), stride)
@@ -126,6 +130,7 @@ def _mean(values: Sequence[float]) -> dict[str, Any]:
 
 
 def _spread(runs: Sequence[int], column: Sequence[float | None]) -> dict[str, Any]:
+    """Return the mean, confidence interval, extremes, percentiles and median run of a column, ignoring missing values."""
     by_run = {run: float(x) for run, x in zip(runs, column, strict=True) if x is not None}
     if not (values := sorted(by_run.values())):
         return _mean(values) | dict.fromkeys(("min", "max", "q", "median_run"))
@@ -139,6 +144,6 @@ def _spread(runs: Sequence[int], column: Sequence[float | None]) -> dict[str, An
 
 
 def _percentile(ordered: Sequence[float], percent: int) -> float:
-    """Interpolated linearly, as Spark does."""
+    """Return a percentile of sorted values, interpolated linearly as in Spark."""
     k, rest = divmod((len(ordered) - 1) * percent, 100)
     return ordered[k] * (1 - rest / 100) + ordered[k + 1] * (rest / 100) if rest else ordered[k]

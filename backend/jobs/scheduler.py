@@ -1,11 +1,11 @@
-"""Gives jobs to the batch process, follows its messages, and starts and ends it.
+"""Starts and stops the batch process that runs the server's sweeps, sends it jobs, and handles its messages.
 
 Theory of operation. Everything here happens on the event loop, so nothing needs a lock. A job is *queued* until the batch
 process gets it, *running* until the process reports its end, and then *done*, *failed* or *cancelled*. After each change,
 and twice a second, `turn` starts the process if there are jobs (or soon will be: somebody asked for an estimate), gives it
 jobs, and ends it if it is idle or silent.
 
-If the process dies, its jobs go back to the queue. Finished chunks are on disk and are not played again. The job may have
+If the process dies, its jobs go back to the queue. Finished chunks are on disk and are not run again. The job may have
 caused the death, so from then on it runs alone: other jobs must not suffer. After MAX_TRIES deaths it has failed, with the
 last line of the process's log. If the process says that it cannot work at all (no Java, no answer from the master), all
 queued jobs fail, since the next start would end the same.
@@ -31,17 +31,17 @@ log = logging.getLogger("ringcast")
 CANCEL_TIMEOUT_S = 1.7
 """After this time without an answer to a cancel, the batch process is killed."""
 START_TIMEOUT_S = 120.0
-"""Without any message. A process that waits in a cluster's queue says so every second."""
+"""A starting process is killed after so long without a message. In a cluster's queue it reports every second."""
 SILENCE_TIMEOUT_S = 90.0
-"""A process with jobs sends messages every second. After so long without any it hangs."""
+"""A process with jobs sends messages every second. After so long without a message, it counts as hung."""
 MAX_TRIES = 3
 RETRY_S = 60.0
-"""After a failed start, the process is not started for an estimate for so long."""
+"""For this long after a failed start, a request for an estimate does not start the process."""
 DISK_INTERVAL_S = 5.0
 
 
 class Scheduler:
-    """Runs the jobs of `jobs`, which its owner adds and removes."""
+    """Decides when each queued sweep runs. The owner of the dict `jobs` adds and removes its entries."""
 
     def __init__(
         self, settings: Settings, root: Path, jobs: dict[str, SweepJob], command: Sequence[str] | None = None
@@ -92,7 +92,7 @@ class Scheduler:
         self.notify_queue()
 
     def notify_queue(self) -> None:
-        """Notify the watchers of queued jobs, whose places may have changed, and take a turn."""
+        """Notify the watchers of queued jobs, whose positions may have changed, and wake the scheduler."""
         for job in self.in_state("queued"):
             job.notify()
         self.wake.set()
@@ -106,11 +106,11 @@ class Scheduler:
         self.wake.set()
 
     def retry_start(self) -> None:
-        """Allow the next start at once."""
+        """Allow the batch process to start again at once, even if its last start failed."""
         self._retry_at = 0.0
 
     async def cancel(self, job: SweepJob) -> None:
-        """Stop a running job and wait until no more runs are played."""
+        """Stop a running job and wait until it has stopped. Kill the batch process if it does not respond."""
         job.cancelling = True
         self.worker.send(do="cancel", job=job.entry.id)
         if not await job.wait_until_stopped(CANCEL_TIMEOUT_S):
@@ -127,6 +127,7 @@ class Scheduler:
     # --- messages of the batch process
 
     def _on_message(self, message: worker_process.Message) -> None:
+        """Update the scheduler or the affected job from a message of the batch process."""
         if isinstance(message, worker_process.Trouble):
             self.trouble = message.reason
             return
@@ -152,6 +153,7 @@ class Scheduler:
         job.notify()
 
     def _on_end(self, job: SweepJob, message: worker_process.Ended) -> None:
+        """Set the state of a job that the batch process reports as ended."""
         job.entry.summary_version += 1
         if message.state == "done":
             job.entry.done = job.entry.runs
@@ -163,14 +165,14 @@ class Scheduler:
             self.set_state(job, "queued")  # the whole process stops
 
     def _set_cancelled(self, job: SweepJob) -> None:
-        """Cancelled by a visitor, or failed because the server stopped it."""
+        """Mark a stopped job as cancelled if a visitor stopped it, or as failed if the server did."""
         if job.stop_reason is None:
             self.set_state(job, "cancelled")
         else:
             self.set_state(job, "failed", job.stop_reason)
 
     def _on_exit(self) -> None:
-        """The process has ended."""
+        """Handle the exit of the batch process: queue its jobs again, or mark them as cancelled or failed."""
         expected, last_line = self.worker.stopping or self.closing, self.worker.last_log_line()
         for job in self.in_state("running"):
             if job.cancelling:
@@ -186,7 +188,7 @@ class Scheduler:
         self.wake.set()
 
     def _retry_job(self, job: SweepJob, last_line: str) -> None:
-        """Queue a job again after the process died under it, or give up."""
+        """Queue a job again after the batch process died while running it. After MAX_TRIES deaths, mark it as failed."""
         job.entry.tries += 1
         log.warning("the batch process died (%s) under sweep %s", last_line, job.entry.id)
         if job.entry.tries >= MAX_TRIES:
@@ -210,7 +212,7 @@ class Scheduler:
     # --- turns
 
     def turn(self, now: float) -> None:
-        """Start or end the process, give it jobs, and check it."""
+        """Do one scheduling step: start or stop the batch process as needed, send it queued jobs, and check its health."""
         if not self.worker.exists:
             if self.in_state("queued") or (self._retry_at <= now < self._wanted_until):
                 self.blocked = not self.worker.start()
@@ -220,13 +222,13 @@ class Scheduler:
             self._check_process(self.in_state("running"), now)
         elif self.worker.waiting and not self.in_state("queued") and now >= self._wanted_until:
             self.worker.ask_to_stop()
-            self.worker.kill()  # it reads no orders yet
+            self.worker.kill()  # it does not read its input yet
         elif now - max(self.worker.started_at, self.worker.message_at) > START_TIMEOUT_S:
             log.error("the batch process does not %s: killed", "stop" if self.worker.stopping else "start")
             self.worker.kill()
 
     def _load_code(self) -> None:
-        """Tell the process to load the code of the sweep that somebody looks at, once."""
+        """Tell the batch process to load the code of the sweep that was last passed to `prepare`, unless it has already."""
         sweep, self._sweep_to_load = self._sweep_to_load, None
         if sweep is None:
             return
@@ -236,6 +238,7 @@ class Scheduler:
             self.worker.send(do="warm", sweep=sweep.plain)
 
     def _start_jobs(self) -> None:
+        """Send queued jobs to the batch process in order, up to the limit. A job that has seen a crash runs alone."""
         running = self.in_state("running")
         for job in self.queue():
             if not job.has_folder:
@@ -249,6 +252,7 @@ class Scheduler:
             running.append(job)
 
     def _check_process(self, running: list[SweepJob], now: float) -> None:
+        """Stop the batch process if it has been idle for too long, kill it if it hangs, and watch the free disk space."""
         active_at = max([self.worker.message_at, *(job.started_at for job in running)])
         if not running:
             idle_since = max(active_at, self._wanted_until - self.settings.sweeps_idle_s)
@@ -262,7 +266,7 @@ class Scheduler:
             self._check_disk(running)
 
     def _check_disk(self, running: list[SweepJob]) -> None:
-        """Stop all jobs if they have used half of the space that sessions need."""
+        """Stop the running jobs if less than half of the disk space that is reserved for sessions is free."""
         free = shutil.disk_usage(self.root).free / MB
         if free >= self.settings.min_free_mb / 2:
             return

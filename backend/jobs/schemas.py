@@ -1,4 +1,4 @@
-"""Bodies of requests and answers about sweeps."""
+"""Defines the bodies of the HTTP requests and responses about sweeps."""
 
 from typing import Annotated, Any, Literal, TypeAlias
 

@@ -1,4 +1,4 @@
-"""The table of sweeps in the server's database. It keeps their states over a restart.
+"""Stores the states of sweeps in a table of the server's database, so that they survive a restart.
 
 Each sweep's folder has its document and results, which is enough to restore a lost table.
 """
@@ -22,10 +22,10 @@ NEW_COLUMNS = {"owner": "ALTER TABLE sweeps ADD COLUMN owner TEXT NOT NULL DEFAU
 
 @dataclass
 class Entry:
-    """A row.
+    """The database row of one sweep.
 
-    made, queued: seconds since 1970. tries: how often the batch process died under it. mb: estimated size. owner: the
-    visitor that started it, empty if unknown.
+    made, queued: seconds since 1970. tries: how often the batch process died while running the sweep. mb: the estimated
+    size of its results. owner: the visitor who started it, empty if unknown.
     """
 
     id: str

@@ -1,4 +1,4 @@
-"""Tells which values of an axis a sweep can play: those that go together with everything else in the scenario."""
+"""Finds out which values of a sweep's axis are compatible with the rest of the scenario, and so can be simulated."""
 
 import asyncio
 import time
@@ -15,13 +15,13 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, load_sweep
 
 TIME_S = 3.0
-"""Values that come later are not tried."""
+"""The time allowed for trying values. The values that remain after it are not tried."""
 TIMEOUT_S = 6.0
 _thread = ThreadPoolExecutor(1, "sweeps-values")
 
 
 async def try_values(document: Mapping[str, Any], path: str, settings: Settings) -> SweepValues:
-    """For each value of the axis with this path, why no run can begin with it. Raises ScenarioError."""
+    """Return, for each value of the axis at `path`, why no run can start with it, or None. Raises ScenarioError."""
     running = asyncio.get_running_loop().run_in_executor(_thread, _try_values, document, path, settings)
     try:
         async with asyncio.timeout(TIMEOUT_S):
@@ -31,6 +31,7 @@ async def try_values(document: Mapping[str, Any], path: str, settings: Settings)
 
 
 def _try_values(document: Mapping[str, Any], path: str, settings: Settings) -> list[str | None]:
+    """Do the blocking work of `try_values`. Values that are not reached within TIME_S get None."""
     end = time.perf_counter() + TIME_S
     sweep = load_sweep(document, checked=True)
     at = next((k for k, axis in enumerate(sweep.axes) if any(c.path == path for c in axis.columns)), None)
@@ -43,7 +44,7 @@ def _try_values(document: Mapping[str, Any], path: str, settings: Settings) -> l
 
 
 def _problem(sweep: Sweep, at: int, j: int, settings: Settings) -> str | None:
-    """Why value j of axis `at` does not go together with the first, or with the last values of the others."""
+    """Return why value `j` of axis `at` is invalid, or None. It is tried with the other axes' first and last values."""
     for others in dict.fromkeys((0, sweep.points - 1)):
         digits = list(sweep.digits(others))
         digits[at] = j
@@ -57,7 +58,7 @@ def _problem(sweep: Sweep, at: int, j: int, settings: Settings) -> str | None:
 
 
 def _in_words(error: ScenarioError) -> str:
-    """`unknown node: 7`"""
+    """Shorten an error to a phrase such as `unknown node: 7`."""
     if not error.problem:
         return f"{error.path} must be {error.allowed}"
     named = isinstance(error.value, str) and len(error.value) <= 20 and error.value not in error.problem

@@ -1,6 +1,6 @@
-"""The batch process as the server sees it: starts it, exchanges lines of JSON with it, and ends it.
+"""Starts the batch process for the server, exchanges lines of JSON with it, and ends it.
 
-The process reads its orders from a pipe and stops when the pipe closes, so it also ends if the server is killed. It leads
+The process reads commands from a pipe and stops when the pipe closes, so it also ends if the server is killed. It leads
 its own session, so that the Java it starts can be killed with it. It inherits the lock on a file: this keeps two
 processes from working in one folder, and the next one waits until the last one has really ended.
 """
@@ -36,13 +36,13 @@ class WorkerMessage(BaseModel):
 
 
 class Ready(WorkerMessage):
-    """Its Spark session has started."""
+    """The batch process has started its Spark session."""
 
     kind: Literal["ready"] = Field(alias="is")
 
 
 class Waiting(WorkerMessage):
-    """The cluster has not admitted its Spark session yet."""
+    """The cluster has not admitted the Spark session of the batch process yet."""
 
     kind: Literal["waiting"] = Field(alias="is")
     reason: str
@@ -96,7 +96,7 @@ def command_of(master: str) -> list[str]:
 
 
 class WorkerProcess:
-    """One batch process at a time. `on_message` gets its messages, `on_exit` is called when it has ended."""
+    """Manages one batch process at a time. `on_message` gets its messages, and `on_exit` is called when it has ended."""
 
     def __init__(
         self,
@@ -127,7 +127,7 @@ class WorkerProcess:
     # --- start and stop
 
     def start(self) -> bool:
-        """Start a process. False if that of another server still works in this folder."""
+        """Start the batch process. Return False if the batch process of another server still uses this folder."""
         assert self._task is None
         lock = self._lock_folder()
         if lock is None:
@@ -139,7 +139,8 @@ class WorkerProcess:
         return True
 
     def _lock_folder(self) -> int | None:
-        from filelock import lock_descriptor  # the page without a server does not have it
+        """Lock the folder's worker.lock and return its descriptor, or None if it cannot be locked."""
+        from filelock import lock_descriptor  # the standalone HTML file lacks this package
 
         self.folder.mkdir(parents=True, exist_ok=True)
         lock = os.open(self.folder / "worker.lock", os.O_CREAT | os.O_RDWR, 0o600)
@@ -150,6 +151,7 @@ class WorkerProcess:
         return None
 
     async def _run(self, lock: int) -> None:
+        """Start the process, read its messages until it exits, and then call `on_exit`."""
         try:
             self._process = process = await self._spawn(lock)
             os.close(lock)
@@ -172,6 +174,7 @@ class WorkerProcess:
         self.on_exit()
 
     async def _spawn(self, lock: int) -> asyncio.subprocess.Process:
+        """Start the process with a new log file. It inherits the file descriptor `lock`."""
         path = os.pathsep.join(p for p in (str(ROOT), os.environ.get("PYTHONPATH")) if p)
         if self.log.exists():
             self.log.replace(self.log.with_suffix(".log.old"))
@@ -235,7 +238,7 @@ class WorkerProcess:
                     os.killpg(self._process.pid, signal.SIGKILL)
 
     def send(self, **order: Any) -> None:
-        """Send an order. Does nothing if the process has ended."""
+        """Send a command as a line of JSON. Do nothing if the process has ended."""
         if self._process is not None and self._process.stdin is not None:
             with contextlib.suppress(OSError, RuntimeError):
                 self._process.stdin.write(json.dumps(order).encode() + b"\n")
@@ -244,7 +247,7 @@ class WorkerProcess:
 
     @property
     def log(self) -> Path:
-        """The file with its standard error."""
+        """The file that receives the standard error of the batch process."""
         return self.folder / "worker.log"
 
     def _append_to_log(self, text: str) -> None:
@@ -252,7 +255,7 @@ class WorkerProcess:
             file.write(text + "\n")
 
     def last_log_line(self) -> str:
-        """The last line of its log, and how it ended."""
+        """Return the last line of the process's log, followed by how the process ended."""
         try:
             with self.log.open("rb") as file:
                 file.seek(max(0, self.log.stat().st_size - LOG_TAIL))
