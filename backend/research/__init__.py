@@ -1,1 +1,1 @@
-"""Research: benchmarks, the papers' figures, and studies of claims. The server does not need it."""
+"""This package contains the benchmarks, the papers' figures and the studies of claims. The server does not need it."""

@@ -1,4 +1,4 @@
-"""The scenario that all systems are compared on, and its variations. It needs no extra, unlike the figures."""
+"""Defines the scenario on which all protocols are compared, and its variations. It needs no optional dependency."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""What automatic link selection and early renewal do to PSVR's delivery ratio: the table in docs/traces.md.
+"""Measures how automatic link selection and early renewal affect PSVR's delivery ratio, for docs/traces.md.
 
 python -m backend.research.link_selection grenoble.k7.gz
 """
@@ -17,7 +17,7 @@ from engine.networks.formats.format import Content
 from engine.run.batch import play_one
 
 SEEDS = range(201, 216)
-"""The values of the selection were chosen on other seeds."""
+"""The thresholds of link selection were chosen with other seeds."""
 PLAIN = {"kind": "geometric", "n": 36, "mean_degree": 6, "side_m": 100}
 BASE = {
     "version": 1,
@@ -51,7 +51,7 @@ VARIANTS: dict[str, dict[str, Any]] = {
 
 
 def delivered(networks: Sequence[Mapping[str, Any]], variant: Mapping[str, Any]) -> str:
-    """The mean percentage delivered, with its confidence interval."""
+    """Simulate a variant with all seeds, and format the mean percentage delivered with its confidence interval."""
     shares = []
     for seed in SEEDS:
         row = play_one(

@@ -54,7 +54,7 @@ class Trace(NamedTuple):
 
 
 def read_trace(content: Content, channel: int) -> Trace:
-    """The rounds of a channel, without the nodes that report nothing in a tenth of the rounds or more.
+    """Read the measurement rounds of a channel, without the nodes that report nothing in a tenth of the rounds or more.
 
     A sender that has no row in a round keeps its previous ratios. Raises: ScenarioError
     """
@@ -79,7 +79,7 @@ def read_trace(content: Content, channel: int) -> Trace:
 
 
 def statistics(networks: Sequence[Ratios]) -> dict[str, float]:
-    """The statistics of the links of all these networks together."""
+    """Return the mean degree, and the percentages of weak, asymmetric and unstable links, over all these networks."""
     there = np.hstack([ratios.reshape(len(ratios), -1) for ratios in networks])
     back = np.hstack([ratios.swapaxes(1, 2).reshape(len(ratios), -1) for ratios in networks])
     heard, linked = there >= HEARD, np.maximum(there, back) >= HEARD
@@ -99,7 +99,7 @@ def statistics(networks: Sequence[Ratios]) -> dict[str, float]:
 
 
 def modelled(like: Ratios, fading_db: float, seed: int) -> Ratios:
-    """The measurement repeated with the IEEE 802.15.4 radio, on random nodes of the Grenoble testbed.
+    """Return the delivery ratios of a simulated measurement with the IEEE 802.15.4 radio, on random Grenoble nodes.
 
     The power is set so that a node hears as many neighbours as in `like`. Each burst of frames has its own fading.
     """
@@ -117,7 +117,7 @@ def modelled(like: Ratios, fading_db: float, seed: int) -> Ratios:
 
 
 def generated(rounds: int, seed: int) -> Ratios:
-    """The measurement repeated on a network of the comparison's setting with weak links."""
+    """Return the delivery ratios of a simulated measurement on a network of the weak-links sweep."""
     network = load_scenario({**sweep(WEAK).base, "seed": seed}).network(drawn=False)
     ratios = np.zeros((rounds, network.n, network.n))
     for (a, b), (there, back) in zip(network.links, network.quality or (), strict=True):
@@ -126,11 +126,12 @@ def generated(rounds: int, seed: int) -> Ratios:
 
 
 def _sampled(ratios: Ratios, draw: np.random.Generator) -> Ratios:
+    """Return the ratios that sending `FRAMES` frames over each link would measure, with their sampling noise."""
     return np.asarray(draw.binomial(FRAMES, ratios) / FRAMES, float)
 
 
 def link_table(content: Content) -> Iterator[str]:
-    """The statistics of the trace and of the models, as Markdown."""
+    """Yield Markdown that compares the link statistics of the trace with those of Ringcast's link models."""
     traces = {channel: read_trace(content, channel) for channel in {QUIET, BUSY, *k7.channels_in(content)}}
     channels = {channel: statistics([trace.ratios]) for channel, trace in traces.items()}
     like, rssi = traces[QUIET]
@@ -155,7 +156,11 @@ def link_table(content: Content) -> Iterator[str]:
 
 
 def topologies(ratios: Ratios, *, lossless: bool = False) -> list[dict[str, Any]]:
-    """A topology for each round, with the largest component of the backbone. `lossless`: only the backbone's links."""
+    """Return a topology document for each round, with the nodes of the backbone's largest component.
+
+    The backbone consists of the links whose mean ratio is at least `BACKBONE` in both directions.
+    With `lossless`, return a single topology that has only the backbone's links, without loss.
+    """
     mean = ratios.mean(axis=0)
     backbone = np.minimum(mean, mean.T) >= BACKBONE
     nodes = components(len(mean), [np.flatnonzero(row).tolist() for row in backbone])[0]
@@ -176,7 +181,10 @@ def topologies(ratios: Ratios, *, lossless: bool = False) -> list[dict[str, Any]
 
 
 def simulate(file: str, system: str, networks: Sequence[dict[str, Any]]) -> tuple[str, float]:
-    """The share delivered with its confidence interval, and the mean bytes. The seeds take the networks in turn."""
+    """Simulate a protocol as in the sweep `file`, but on these networks, which the seeds use in turn.
+
+    Returns the percentage delivered with its confidence interval, as text, and the mean number of bytes sent.
+    """
     grid, rows = sweep(file), []
     first = points(file)[Point(file, system, DEFAULT)] * SEEDS
     for k in range(SEEDS):
@@ -190,7 +198,7 @@ def simulate(file: str, system: str, networks: Sequence[dict[str, Any]]) -> tupl
 
 
 def protocol_tables(content: Content, systems: Sequence[str]) -> Iterator[str]:
-    """The results on generated and on measured links as Markdown, without and with the link filter."""
+    """Yield Markdown tables of the protocols' results on generated and measured links, without and with link selection."""
     quiet, busy = (read_trace(content, channel).ratios for channel in (QUIET, BUSY))
     links = {
         "no loss": topologies(quiet, lossless=True),

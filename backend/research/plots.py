@@ -1,4 +1,4 @@
-"""The look of our plots, and SVG files that are the same for the same drawing."""
+"""Styles the plots, and saves them as SVG files that are identical for the same drawing."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def save(
 
 
 def style_axes(axes: Axes) -> None:
-    """No box, pale grid lines, grey numbers."""
+    """Remove the top and right borders of a plot, and give it pale grid lines and grey tick labels."""
     axes.minorticks_off()
     axes.grid(axis="y", color="#dddddd", linewidth=0.8)
     axes.set_axisbelow(True)

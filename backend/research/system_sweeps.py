@@ -1,6 +1,6 @@
-"""The sweeps that compare all systems. `python -m backend.research.system_sweeps` writes them into examples/sweeps.
+"""Defines the sweeps that compare all protocols. Running this module writes them into examples/sweeps.
 
-All vary the scenario of the tuning, on other seeds. Each system plays with its defaults, and again with its tuned
+Each sweep varies the tuning scenario, with other seeds. Each protocol runs with its defaults, and again with its tuned
 parameters if those differ.
 """
 
@@ -20,9 +20,9 @@ SEEDS = 30
 DEFAULT, TUNED_VARIANT = "default", "tuned"
 CENTRE = {"role": "centre"}
 LEADERS = {"simple-routing": "0", "phoenix": "0", "mft": "0", "hash": "18", "rb": "22"}
-"""Of 36 nodes: the elected leader, or the rendezvous of the channel. The root of all other trees is the centre."""
+"""Each protocol's elected leader or channel rendezvous among the 36 nodes. All other trees have the centre as root."""
 RATES_PER_S = (0.4, 1.2)
-"""Of each publisher. These runs check a line that follows from the first sweep, and do so for the defaults only."""
+"""The rates of each publisher. These runs check a linear prediction from the first sweep, for the defaults only."""
 
 TRAFFIC = (
     "delivery_ratio",
@@ -37,7 +37,7 @@ RESTLESS_S = 170
 """The duration where faults never end, so that there is no healing to wait for."""
 WALK = {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 100, "height_m": 100, "step_s": 0.5}
 STANDARD = {"kind": "log-distance", "mac": "ieee802.15.4", "shadowing_db": 0, "sensitivity_dbm": -95}
-"""It reaches 46.4 m and has no weak links, so in a square of 176.3 m the networks are those of the first sweep."""
+"""This radio reaches 46.4 m and has no weak links, so in a square of 176.3 m the networks are those of the first sweep."""
 WEAK_LINKS = {"topology.weak_links": 0.45, "radio": {"kind": "measured"}, "duration_s": RESTLESS_S}
 """The networks of the first sweep with weak links added, about as many as on channel 26 of the Grenoble trace."""
 BROKERS = [{"id": f"b{k + 1}", "x": 12.5 + k % 4 * 25, "y": 12.5 + k // 4 * 25} for k in range(16)]
@@ -46,7 +46,7 @@ SUBSCRIBERS = [{"id": f"s{k + 1}", "x": 20 + k % 4 * 20, "y": 35 + k // 4 * 30} 
 
 
 class Setting(NamedTuple):
-    """A sweep, and its table in the figure `systems`."""
+    """A sweep, given by its `changes` to the tuning scenario, and its table in the figure `systems`."""
 
     name: str
     heading: str
@@ -54,11 +54,11 @@ class Setting(NamedTuple):
     metrics: tuple[str, ...] = TRAFFIC
     columns: tuple[str, ...] = ("delivered", "upkeep", "publication", "delay_ms")
     params: Mapping[str, Any] = {}
-    """For the systems that have them."""
+    """Parameter values for those protocols that have these parameters."""
 
 
 def _standing(name: str, heading: str, changes: Mapping[str, Any]) -> Setting:
-    """Here the fault is the only one, so there is a time to heal."""
+    """Return a setting on a static network with a single fault, which also reports healing time and memory."""
     metrics = (*TRAFFIC, "healed_s", "memory.subscriptions", "memory.structure")
     columns = ("delivered", "upkeep", "publication", "delay_ms", "memory", "healed_s")
     return Setting(name, heading, changes, metrics, columns)
@@ -136,16 +136,16 @@ SETTINGS = {
         columns=WEAK_COLUMNS,
     ),
 }
-"""By the name of the file."""
+"""The settings by the file name of their sweep."""
 
 
 def label(system: str, variant: str) -> str:
-    """What the axis `protocol` calls a system."""
+    """Return the label of a protocol's variant on the sweep's axis `protocol`."""
     return PROTOCOLS[system].title + ("" if variant == DEFAULT else f", {variant}")
 
 
 def document(file: str) -> Document:
-    """The sweep of a setting."""
+    """Return the sweep document of the setting with this file name."""
     setting = SETTINGS[file]
     base = varied(SCENARIO, setting.changes)
     systems = [name for name in SYSTEMS if PROTOCOLS[name].by_content or "content" not in base["workload"]]

@@ -1,9 +1,10 @@
-"""One tuning procedure for all systems that publish.
+"""Tunes the time parameters of all publish/subscribe protocols (called systems here) by the same procedure.
 
 A system's times (periods, timeouts, leases) form two groups: those of its top layer, and those of the layers below. A
 candidate multiplies each group by a factor, and the factors are the same for every system. If a system has a spanning
 tree, all its candidates use the tree of PSVR 2, and they renew early if they can. The tuned candidate has the least
-upkeep among those that heal and deliver as well as the published parameters. `ringcast figure tuning` simulates them.
+control overhead among those that heal and deliver as well as the published parameters. `ringcast figure tuning`
+simulates the candidates.
 """
 
 from collections.abc import Iterable, Mapping
@@ -58,28 +59,29 @@ DELIVERY_MARGIN = 1.0  # percentage points
 
 
 class Score(NamedTuple):
-    """The means of a candidate's runs. A run that does not heal counts with WATCH_S."""
+    """The means of a candidate's runs. `upkeep` is the control overhead. A run that does not heal counts with WATCH_S."""
 
     upkeep: float
     healing_s: float
     healed: float
     """% of the runs"""
     delivered: float
-    """%"""
+    """% of the expected deliveries"""
 
 
 def score(means: Mapping[str, float]) -> Score:
-    """From means by metric. Where no judge measures healing, all candidates are alike in it."""
+    """Build a score from the means of the metrics. If no judge measures healing, all candidates tie on healing."""
     known = {"healing_s": WATCH_S, "healed": 0.0, **means}
     return Score(*(known[field] for field in Score._fields))
 
 
 def candidates(system: str) -> dict[str, Params]:
-    """By label, the parameters that differ from the defaults: first the published ones, then the candidates."""
+    """Return each candidate's non-default parameters by label, beginning with the published parameters."""
     return {PUBLISHED: {}} | (_of_mpl() if system == "mpl" else _scaled(system, product(BELOW, TOP), ALONE))
 
 
 def _of_mpl() -> dict[str, Params]:
+    """Return MPL's candidates by label, which combine its control interval with its numbers of repetitions."""
     return {
         f"control {imin_s:g} s ×{control}, data ×{data}, k = {k}": {
             "control_imin_s": imin_s,
@@ -92,22 +94,26 @@ def _of_mpl() -> dict[str, Params]:
 
 
 def quicker(system: str) -> dict[str, Params]:
-    """The candidates with the shortest times. They extend the curves, whatever they scored in the tuning."""
+    """Return the candidates with the shortest times. They extend the plotted curves, whatever their score in the tuning."""
     return {} if system == "mpl" else _scaled(system, product(QUICKER_BELOW, QUICKER), QUICKER)
 
 
 def params_of(system: str, label: str) -> Params:
-    """All parameters that the runs of a candidate set."""
+    """Return all parameters that a candidate's runs set, including those for routing."""
     return candidates(system)[label] | routing(system)
 
 
 def routing(system: str) -> Params:
-    """The part of ROUTING that a system has parameters for."""
+    """Return `ROUTING` if the protocol relies on a routing protocol, and otherwise no parameters."""
     return ROUTING if PROTOCOLS[system].has_routing else {}
 
 
 def _scaled(system: str, pairs: Iterable[tuple[float, float]], alone: Iterable[float]) -> dict[str, Params]:
-    """`pairs`: factors for the layers below and the top layer. No time falls below the least that its parameter allows."""
+    """Return candidates by label, made by multiplying the protocol's time parameters by factors.
+
+    `pairs` has the factors for the layers below and for the top layer. `alone` is used instead if only one of these groups
+    has times. No time falls below the minimum of its parameter.
+    """
     spec = PROTOCOLS[system]
     defaults = {p.name: p.default for p in spec.all_params()}
     least = {p.name: p.lo for p in spec.all_params()}
@@ -127,24 +133,24 @@ def _scaled(system: str, pairs: Iterable[tuple[float, float]], alone: Iterable[f
 
 
 def quiet_tree(system: str) -> Params:
-    """The part of QUIET_TREE that a system has parameters for."""
+    """Return the entries of `QUIET_TREE` that the protocol has parameters for."""
     return {p.name: QUIET_TREE[p.name] for p in PROTOCOLS[system].all_params() if p.name in QUIET_TREE}
 
 
 def _is_time(param: Param) -> bool:
-    """A time that follows from the scenario is not tuned, and neither is the period of the routing protocol."""
+    """Return whether a parameter is a time to tune. Times derived from the scenario and the routing period are not."""
     return param.unit == "s" and param.size is None and param.name not in ROUTING
 
 
 def choose(scores: Mapping[str, Score]) -> str:
-    """The label of the tuned candidate. It is PUBLISHED if no other is cheaper and as good."""
+    """Return the label of the candidate with the least control overhead that heals and delivers as well as PUBLISHED."""
     limit_s = scores[PUBLISHED].healing_s
     quick = [label for label in _reliable(scores) if scores[label].healing_s <= limit_s]
     return min(quick, key=lambda label: scores[label].upkeep)
 
 
 def _reliable(scores: Mapping[str, Score]) -> list[str]:
-    """The candidates that heal as often as the published one, and deliver about as much."""
+    """Return the labels of the candidates that heal as often as the published parameters, and deliver about as much."""
     old = scores[PUBLISHED]
     return [
         label
@@ -154,12 +160,12 @@ def _reliable(scores: Mapping[str, Score]) -> list[str]:
 
 
 def front(scores: Mapping[str, Score]) -> list[str]:
-    """The Pareto front of the reliable candidates."""
+    """Return the labels on the Pareto front of the reliable candidates."""
     return pareto(scores, _reliable(scores))
 
 
 def pareto(scores: Mapping[str, Score], labels: Iterable[str]) -> list[str]:
-    """The best of `labels`: each heals later than the one before, and has less upkeep."""
+    """Return the Pareto front of `labels`, in which each heals later than its predecessor but has less control overhead."""
     found: list[str] = []
     for label in sorted(labels, key=lambda label: (scores[label].healing_s, scores[label].upkeep)):
         if not found or scores[label].upkeep < scores[found[-1]].upkeep:

@@ -1,4 +1,8 @@
-"""`ringcast bench`: the speed of the engines, beside other programs with the same workload. One module each."""
+"""This package implements `ringcast bench`, which measures the speed of Ringcast and compares it with other programs.
+
+Each benchmark is a module with the functions `add_options` and `measure`. In the first line of its docstring, the text
+after the colon is the description for --help. A contender is an engine or program whose speed is compared.
+"""
 
 import argparse
 from importlib import import_module
@@ -20,13 +24,13 @@ PARTS = (
     "steps",
     "waits",
 )
-"""The first is the default."""
+"""The names of the benchmarks. The first is the default."""
 FORMER_DEFAULT = "backend.research.bench.interpreted"
 """The default of version 1.0.0. Its options still choose it."""
 
 
 def parser(part: str | None) -> argparse.ArgumentParser:
-    """The parser of one benchmark; None: of the default one."""
+    """Return the argument parser of the benchmark `part`, or of the default benchmark for None."""
     module = import_module(f"backend.research.bench.{part or PARTS[0]}")
     others = ", ".join(f"ringcast bench {other}" for other in PARTS[1:])
     options = argparse.ArgumentParser(
@@ -41,7 +45,7 @@ def parser(part: str | None) -> argparse.ArgumentParser:
 
 
 def main(argv: list[str]) -> int:
-    """Run one of the benchmarks."""
+    """Run the benchmark that the arguments name, and return its exit code."""
     if argv and argv[0].partition("=")[0] in import_module(FORMER_DEFAULT).FLAGS:
         argv = ["interpreted", *argv]
     part = argv[0] if argv and argv[0] in PARTS else None

@@ -1,4 +1,4 @@
-"""A client that talks to a server as the page does: it keeps cookies, names its origin, and obeys `Retry-After`."""
+"""Provides an HTTP client that acts like the web UI: it keeps cookies, sends its origin, and obeys `Retry-After`."""
 
 import asyncio
 import json
@@ -20,7 +20,7 @@ FILES = re.compile(r'(?:src|href)="([^":]+\.(?:js|css))"')
 
 
 class Browser:
-    """One visitor of the page at `url`, which ends with a slash. `refused`: it was told to wait at least once."""
+    """A simulated visitor of the web UI at `url`, which ends with a slash. `refused` is set if it was told to wait."""
 
     def __init__(self, url: str, tls: ssl.SSLContext) -> None:
         parts = urlsplit(url)
@@ -34,17 +34,18 @@ class Browser:
         )
 
     async def load_page(self) -> None:
-        """Load the page, and the scripts and styles that it names."""
+        """Download the web UI's HTML, and the scripts and style sheets that it refers to."""
         page = await asyncio.to_thread(self._fetch, self.url)
         for file in FILES.findall(page.decode()):
             await asyncio.to_thread(self._fetch, urljoin(self.url, file))
 
     async def ask(self, path: str, body: dict[str, Any] | None = None) -> Any:
-        """The answer of the API; with a body, to a POST. Raises OSError."""
+        """Send a GET request to the API, or a POST if there is a body, and return the JSON response. Raises OSError."""
         data = None if body is None else json.dumps(body).encode()
         return json.loads(await asyncio.to_thread(self._fetch, self.url + path, data))
 
     def _fetch(self, url: str, data: bytes | None = None) -> bytes:
+        """Return the body of a response, retrying after each `Retry-After` for up to `PATIENCE_S`. Raises OSError."""
         headers = {} if data is None else {"Content-Type": "application/json", "Origin": self.origin}
         end = time.monotonic() + PATIENCE_S
         while True:
@@ -63,7 +64,7 @@ class Browser:
 
     @asynccontextmanager
     async def socket(self, track: str, token: str | None = None) -> AsyncIterator[ClientConnection]:
-        """The WebSocket of a session or of a compared run, after its hello."""
+        """Open the WebSocket of a track, send the hello message, and yield the connection."""
         async with connect(
             f"{self.url.replace('http', 'ws', 1)}ws/{track}",
             ssl=self.tls,

@@ -1,8 +1,9 @@
-"""`ringcast bench classroom`: how a class finds the server: many watchers of one run, and many visitors of one link.
+"""Implements `ringcast bench classroom`: measure the server with many viewers of one run, and many visitors of one link.
 
-The server plays the first example, a network of 210 routers, beside three other protocols. The presenter clicks twice a
-second while everybody watches all four. Then visitors open a link to the main run within ten seconds, and each gets a run
-of their own. All come from one address. On the server's machine a network is left out, and their work is counted, too.
+The server simulates the first example, a network of 210 routers, beside three other protocols. The presenter clicks twice
+a second while the audience watches all four tracks. Then visitors open a link to the main run within ten seconds, and each
+gets a separate run. All clients have the same IP address. If they run on the server's machine, the results include their
+own work, and no network delay.
 """
 
 from __future__ import annotations
@@ -36,7 +37,7 @@ from engine.core.errors import ScenarioError
 
 CLICK_S = 0.5
 ARRIVE_S = 10.0
-"""Watchers come within this time, and so do visitors."""
+"""The viewers arrive within this time, and so do the visitors."""
 COMPARED = ("psvr2", "shen", "flooding")
 
 Rows: TypeAlias = list[tuple[str, str]]
@@ -44,7 +45,7 @@ Rows: TypeAlias = list[tuple[str, str]]
 
 @dataclass
 class Watching:
-    """What watchers have seen: the gaps between frames in seconds, and who lost a socket or got none."""
+    """What the viewers have seen: the gaps between state frames in seconds, and which viewers were dropped or refused."""
 
     gaps: list[float] = field(default_factory=list)
     dropped: set[Browser] = field(default_factory=set)
@@ -52,7 +53,7 @@ class Watching:
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument(
         "--watchers", type=int, default=300, help="number of viewers of one session (default: %(default)s)"
     )
@@ -77,7 +78,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 
 
 def measure(options: argparse.Namespace) -> int:
-    """Print what both groups have seen. Raises ScenarioError."""
+    """Run the benchmark, and print the results for viewers and visitors. Raises ScenarioError."""
     if options.url is not None and not re.match(r"https?://[^/]", options.url):
         raise ScenarioError("--url", options.url, "a URL such as https://host/ringcast/", "not a URL")
     try:
@@ -97,6 +98,7 @@ def measure(options: argparse.Namespace) -> int:
 
 
 async def _measure(options: argparse.Namespace, tls: ssl.SSLContext) -> Rows:
+    """Start a session, let the viewers watch it and the visitors open its link, and return the table's rows."""
     asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(options.visitors + 8))
     async with _server(options.url, options.visitors) as url:
         new_browser = partial(Browser, url, tls)
@@ -118,7 +120,7 @@ async def _measure(options: argparse.Namespace, tls: ssl.SSLContext) -> Rows:
 
 @asynccontextmanager
 async def _server(url: str | None, visitors: int) -> AsyncIterator[str]:
-    """The address of the page: the given one, or that of a server that lasts as long as the with block."""
+    """Yield the web UI's URL: `url` if it is given, or else that of a new server that runs during the `with` block."""
     if url is not None:
         yield url.rstrip("/") + "/"
         return
@@ -137,7 +139,7 @@ async def _server(url: str | None, visitors: int) -> AsyncIterator[str]:
 
 
 async def _until(socket: ClientConnection, kind: str, ref: int | None = None) -> dict[str, Any]:
-    """The next message of this type, perhaps the answer to `ref`."""
+    """Wait for the next message of the type `kind` and return it. With `ref`, wait for the answer to that request."""
     async with asyncio.timeout(PATIENCE_S):
         while True:
             data = await socket.recv()
@@ -147,11 +149,11 @@ async def _until(socket: ClientConnection, kind: str, ref: int | None = None) ->
                     return message
 
 
-# --- many watch
+# --- many viewers watch a session
 
 
 async def _compare(presenter: ClientConnection, protocols: tuple[str, ...]) -> list[str]:
-    """Play these beside the main run; the ids of their tracks."""
+    """Add a track for each of these protocols to the presenter's session, and return the tracks' ids."""
     if not protocols:
         return []
     runs = [{"protocol": {"name": name}} for name in protocols]
@@ -167,6 +169,7 @@ async def _lecture(
     watchers: int,
     click: Callable[[], Awaitable[list[float]]],
 ) -> Rows:
+    """Connect the viewers, let the presenter click, and return rows for dropped viewers, frame gaps and click latency."""
     watching = Watching()
     tasks = [
         asyncio.create_task(_watch(new_browser(), tracks, watching, ARRIVE_S * k / watchers))
@@ -175,7 +178,7 @@ async def _lecture(
     try:
         for _ in range(watchers * len(tracks)):
             await asyncio.wait_for(watching.arrived.acquire(), PATIENCE_S)
-        watching.gaps.clear()  # while they came
+        watching.gaps.clear()  # ignores the gaps while the viewers were arriving
         clicks = await click()
     finally:
         for task in tasks:
@@ -190,12 +193,13 @@ async def _lecture(
 
 
 async def _watch(browser: Browser, tracks: list[str], watching: Watching, after_s: float) -> None:
-    """One watcher, until it is cancelled."""
+    """Wait `after_s` seconds, and then watch all tracks as one viewer until the task is cancelled."""
     await asyncio.sleep(after_s)
     await asyncio.gather(*(_watch_track(browser, track, watching) for track in tracks))
 
 
 async def _watch_track(browser: Browser, track: str, watching: Watching) -> None:
+    """Receive a track's state frames, and record in `watching` the gaps between them and any loss of the connection."""
     before = 0.0
     try:
         async with browser.socket(track) as socket:
@@ -215,7 +219,7 @@ async def _watch_track(browser: Browser, track: str, watching: Watching) -> None
 
 
 async def _click(presenter: ClientConnection, nodes: list[str], seconds: float) -> list[float]:
-    """Switch a router off and on again; how long each answer took."""
+    """Alternately fail and restore nodes for this many seconds, and return how long each command's answer took."""
     took: list[float] = []
     end = time.monotonic() + seconds
     while not took or time.monotonic() < end:
@@ -229,10 +233,11 @@ async def _click(presenter: ClientConnection, nodes: list[str], seconds: float) 
     return took
 
 
-# --- many open a link
+# --- many visitors open a link
 
 
 async def _open_link(visitors: list[Browser], fragment: str) -> Rows:
+    """Let all visitors open the link within `ARRIVE_S`, and return rows for the refusals and the longest wait."""
     count = len(visitors)
     took = await asyncio.gather(
         *(_visit(one, fragment, ARRIVE_S * k / count) for k, one in enumerate(visitors))
@@ -244,7 +249,7 @@ async def _open_link(visitors: list[Browser], fragment: str) -> Rows:
 
 
 async def _visit(browser: Browser, fragment: str, after_s: float) -> float:
-    """Open the link after a while; seconds until the run is there."""
+    """Open the link after `after_s` seconds, and return the seconds until its run has been replayed."""
     await asyncio.sleep(after_s)
     begin = time.monotonic()
     try:

@@ -1,8 +1,8 @@
-"""One contender in its own process, so that contenders do not share memory and caches.
+"""Runs one contender of the engine benchmark in its own process, so that contenders do not share memory and caches.
 
-Standard input: n; then one line for each node with its neighbours; then one line for each point of virtual time to play to.
-It answers each of these with one line: events so far, CPU seconds so far, and a check sum, which is the same for contenders
-with the same work. `beacons.cpp` has the same input and output.
+Standard input has the number of nodes, then a line for each node with its neighbours, then a line for each virtual time to
+simulate to. The process answers each time with a line: the events so far, the CPU seconds so far, and a checksum, which
+is the same for contenders that do the same work. `beacons.cpp` has the same input and output.
 """
 
 import sys
@@ -25,7 +25,7 @@ Peers = Sequence[Sequence[int]]
 
 
 class Engine:
-    """One of our engines on the beacon workload."""
+    """Ringcast's compiled or interpreted engine, running the beacon workload."""
 
     def __init__(self, kind: str, spec: Any, values: dict[str, Any], peers: Peers, *, observed: bool) -> None:
         par = as_tuple(spec, {p.name: p.default for p in spec.all_params()} | values)
@@ -38,19 +38,19 @@ class Engine:
             self.sim = Simulator(spec, peers, par, root=0, seed=SEED, delay_s=DELAY_S)
         connect(self.sim, peers)
         self.sim.observing = observed
-        self.sim.run(-1.0)  # compiles, and plays nothing
+        self.sim.run(-1.0)  # compiles, and simulates nothing
 
     @property
     def events(self) -> int:
-        """Events so far."""
+        """The number of events simulated so far."""
         return self.sim.events
 
     def play(self, until: float) -> None:
-        """Play to this virtual time."""
+        """Simulate until this virtual time."""
         self.sim.run(until)
 
     def check(self) -> int:
-        """The digest, or without one the sum of all distances in the tree."""
+        """Return a checksum of the state: the digest if it is computed, or else the sum of all distances in the tree."""
         if self.sim.observing:
             return int(self.sim.digest_hex(), 16)
         return sum(map(int, self.sim.st.tree.dist))  # compiled, they have 16 bits
@@ -97,20 +97,20 @@ class Simpy:
 
     @property
     def events(self) -> int:
-        """Receptions and beacons sent so far."""
+        """The number of beacons sent and received so far."""
         return self.nodes.events
 
     def play(self, until: float) -> None:
-        """Play to this virtual time."""
+        """Simulate until this virtual time."""
         self.nodes.env.run(until=until)
 
     def check(self) -> int:
-        """The sum of all distances in the tree."""
+        """Return a checksum of the state: the sum of all distances in the tree."""
         return sum(self.nodes.dist)
 
 
 def make(name: str, peers: Peers) -> Engine | Simpy:
-    """A contender by name: `beacons KIND`, `simpy KIND`, `psvr KIND`, or `psvr KIND digest`."""
+    """Create the contender called `beacons KIND`, `simpy KIND`, `psvr KIND` or `psvr KIND digest`."""
     workload, kind, *options = name.split()
     if workload == "simpy":
         return Simpy(kind, peers)
@@ -122,7 +122,7 @@ def make(name: str, peers: Peers) -> Engine | Simpy:
 
 
 def main(name: str) -> None:
-    """Answer standard input until it ends."""
+    """Read the network from standard input, then simulate to each time that follows, and print the totals."""
     read_line = sys.stdin.readline
     n = int(read_line())
     contender = make(name, [[int(w) for w in read_line().split()] for _ in range(n)])

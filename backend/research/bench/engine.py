@@ -1,7 +1,7 @@
-"""`ringcast bench engine`: both engines, SimPy and C++ on the same networks.
+"""Implements `ringcast bench engine`: compare the speed of both engines, SimPy and C++ on the same networks.
 
-Every contender has its own process. They play short slices in turn, and the best slice of each counts (see
-`backend.research.bench.race`). Times are CPU times, except for starts and threads, where the waiting time matters.
+Every contender has its own process. They simulate short time slices in turn, and the best slice of each counts (see
+`backend.research.bench.race`). Times are CPU times, except for start-up and threads, where the waiting time matters.
 """
 
 import argparse
@@ -29,7 +29,7 @@ PSVR = ("psvr compiled", "psvr interpreted", "psvr compiled digest", "psvr inter
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument(
         "--write",
         type=report_folder,
@@ -58,7 +58,7 @@ def measure(args: argparse.Namespace) -> int:
 
 
 def run(*, quick: bool, on_progress: OnProgress) -> Measured:
-    """Measure everything."""
+    """Measure the event rates of all contenders, a long run, the start-up times and the gain from a second thread."""
     sizes: Sequence[int] = (100,) if quick else (100, 1000, 10_000)
     slices, cpu_s = (2, 0.02) if quick else (25, 0.2)
     results: list[Result] = []
@@ -85,7 +85,7 @@ def run(*, quick: bool, on_progress: OnProgress) -> Measured:
 
 
 def compile_cpp(folder: Path) -> Path | None:
-    """Compile the C++ program into this folder. None without a working g++."""
+    """Compile the C++ contender into this folder, and return its path, or None without a working g++."""
     compiler = shutil.which("g++")
     if compiler is None:
         return None
@@ -98,7 +98,10 @@ def compile_cpp(folder: Path) -> Path | None:
 
 
 def growth(max_events: int, on_progress: OnProgress) -> list[tuple[int, float]]:
-    """Whether a long run of PSVR slows down: (events so far, CPU ns per event in the best slice since the row before)."""
+    """Measure whether a long run of PSVR slows down.
+
+    Returns a row for each power of ten: (events so far, CPU ns per event in the best slice since the previous row).
+    """
     child = Child("psvr compiled", network(LONG_NODES, DEGREE, SEED))
     rows: list[tuple[int, float]] = []
     try:
@@ -126,7 +129,10 @@ print(time.process_time(), peak_mb())
 
 
 def starts(workload: str, repeat: int, on_progress: OnProgress) -> list[Start]:
-    """Starts of the interpreted engine, and of the compiled one without and with a cache. The fastest of `repeat` count."""
+    """Time the start-up of the interpreted engine, and of the compiled engine with a cold and a warm cache.
+
+    The fastest of `repeat` measurements counts.
+    """
     fastest: list[Start] = []
     for turn in range(repeat):
         with tempfile.TemporaryDirectory() as cache:
@@ -152,9 +158,9 @@ def starts(workload: str, repeat: int, on_progress: OnProgress) -> list[Start]:
 
 
 def threads(runs: int, repeat: int, on_progress: OnProgress) -> tuple[float, float]:
-    """Seconds of a batch of seeds on one thread and on two.
+    """Return the seconds that a batch of runs takes on one thread and on two.
 
-    Of `repeat` pairs it takes the one with the median ratio: the fastest ones would mostly show what else the machine did.
+    Of `repeat` pairs, the pair with the median ratio counts: the fastest times would mostly show the machine's other load.
     """
     base = {
         "version": 1,

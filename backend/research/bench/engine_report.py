@@ -1,4 +1,4 @@
-"""The results of `ringcast bench engine` as Markdown tables and as a plot, for docs/performance.md."""
+"""Formats the results of `ringcast bench engine` as Markdown tables and as a plot, for docs/performance.md."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ LABEL_DISTANCE = 1.35  # least ratio between the positions of two labels
 
 @dataclass
 class Start:
-    """A fresh process, from its start to the end of the first virtual second on 100 nodes."""
+    """The cost of a new process, from its start to the end of the first virtual second on 100 nodes."""
 
     name: str
     seconds: float
@@ -57,7 +57,10 @@ class Start:
 
 @dataclass
 class Measured:
-    """All measurements. `growth`: (events so far, ns per event) of a long run; `threads`: seconds on one and on two."""
+    """All results of the engine benchmark.
+
+    `growth`: (events so far, ns per event) of a long run. `threads`: the seconds of a batch on one thread and on two.
+    """
 
     machine: str
     results: list[Result]
@@ -68,21 +71,21 @@ class Measured:
 
     @property
     def sizes(self) -> list[int]:
-        """The numbers of nodes."""
+        """The network sizes that were measured, in ascending order."""
         return sorted({r.n for r in self.results})
 
     def find(self, name: str, n: int) -> Result | None:
-        """A contender's result on n nodes."""
+        """Return a contender's result on n nodes, or None if it was not measured."""
         return next((r for r in self.results if (r.name, r.n) == (name, n)), None)
 
     def rate(self, name: str, n: int) -> float | None:
-        """A contender's rate on n nodes."""
+        """Return a contender's millions of events per CPU second on n nodes, or None if it was not measured."""
         result = self.find(name, n)
         return None if result is None else result.rate
 
 
 def markdown(measured: Measured) -> str:
-    """All tables."""
+    """Return all results as Markdown tables."""
     on_one, on_two = measured.threads
     parts = [
         f"Machine: {measured.machine}.",
@@ -112,6 +115,7 @@ def markdown(measured: Measured) -> str:
 
 
 def _ordered(measured: Measured, *, psvr: bool) -> list[Result]:
+    """Return the results of the PSVR workload or the beacon workload, in the order of the table's rows."""
     rows = [
         measured.find(name, n) for n in measured.sizes for name in TITLES if name.startswith("psvr") == psvr
     ]
@@ -119,16 +123,19 @@ def _ordered(measured: Measured, *, psvr: bool) -> list[Result]:
 
 
 def _beacon_row(measured: Measured, r: Result) -> tuple[str, ...]:
+    """Return a row of the beacon table, with the speed relative to lean SimPy and to C++."""
     lean, cpp = measured.rate("simpy lean", r.n), measured.rate("C++", r.n)
     return (*_common_columns(r), _ratio(r.rate, lean), _ratio(r.rate, cpp), f"{r.peak_mb:,.0f}")
 
 
 def _psvr_row(measured: Measured, r: Result) -> tuple[str, ...]:
+    """Return a row of the PSVR table, with the compiled engine's speed relative to the interpreted engine."""
     other = measured.rate(r.name.replace("compiled", "interpreted"), r.n) if "compiled" in r.name else None
     return (*_common_columns(r), _ratio(r.rate, other), f"{r.peak_mb:,.0f}")
 
 
 def _common_columns(r: Result) -> tuple[str, ...]:
+    """Return the cells that both tables have: nodes, contender, best rate, median rate and ns per event."""
     rates = (r.rate, r.median_rate, 1e3 / r.rate)
     return f"{r.n:,}", TITLES[r.name], *map(three_digits, rates)
 
@@ -158,6 +165,7 @@ def plot(measured: Measured, path: Path) -> None:
 
 
 def _panel(axes: Axes, measured: Measured, title: str, *, psvr: bool) -> None:
+    """Plot the event rates of one workload over the network size, with a label at the end of each line."""
     sizes = measured.sizes
     labels: list[tuple[float, str, str]] = []
     for name, (label, colour, dashes) in STYLES.items():

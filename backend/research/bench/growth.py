@@ -1,7 +1,7 @@
-"""`ringcast bench growth`: how CPU time grows with the network, beside the growth of messages and events.
+"""Implements `ringcast bench growth`: measure how CPU time, messages and events grow with the size of the network.
 
-Each protocol plays a small network and one with ten times the nodes at equal density, interpreted and with its judges.
-The small one plays several seeds, whose mean counts, because a single run is too short to measure.
+Each protocol runs on a small network and on one with ten times the nodes at equal density, interpreted and with its judges.
+For the small network the mean of several seeds counts, because a single run is too short to measure.
 """
 
 import argparse
@@ -20,7 +20,7 @@ PROTOCOLS = [name for name, spec in BUILT_IN.items() if spec.services]
 
 
 class Cost(NamedTuple):
-    """What a run took."""
+    """The messages, events and CPU time of a run."""
 
     messages: float
     events: float
@@ -28,7 +28,7 @@ class Cost(NamedTuple):
 
 
 def document(protocol: str, nodes: int, seed: int) -> dict[str, Any]:
-    """A fifth of the nodes subscribe, four publish, and one fails for a while."""
+    """Return a scenario in which a fifth of the nodes subscribe, four publish, and one fails for a while."""
     return {
         "version": 1,
         "seed": seed,
@@ -47,7 +47,7 @@ def document(protocol: str, nodes: int, seed: int) -> dict[str, Any]:
 
 
 def cost(protocol: str, nodes: int, seed: int = 1) -> Cost:
-    """Set up and play one run."""
+    """Set up and simulate one run, and return its cost."""
     begin = time.process_time()
     run = Run(load_scenario(document(protocol, nodes, seed)), trace="none")
     run.advance(run.scenario.duration_s)
@@ -55,7 +55,7 @@ def cost(protocol: str, nodes: int, seed: int = 1) -> Cost:
 
 
 def row(protocol: str, nodes: int) -> list[str]:
-    """The growth of messages, events and CPU time, and the time of an event in both networks."""
+    """Measure a protocol, and return its table row: the growth of each cost, and µs per event in both networks."""
     cost(protocol, FEWEST_NODES)  # the first run loads code
     runs = [cost(protocol, nodes, seed) for seed in range(1, SEEDS + 1)]
     small, large = Cost(*map(fmean, zip(*runs, strict=True))), cost(protocol, FACTOR * nodes)
@@ -64,14 +64,14 @@ def row(protocol: str, nodes: int) -> list[str]:
 
 
 def small_size(text: str) -> int:
-    """A number of nodes that the scenario fits into."""
+    """Parse the value of --nodes, which must be at least `FEWEST_NODES`."""
     if (nodes := count(text)) < FEWEST_NODES:
         raise argparse.ArgumentTypeError(f"{text} nodes are too few: take at least {FEWEST_NODES}")
     return nodes
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument("--nodes", type=small_size, default=20, help="size of the small network (default 20)")
     parser.add_argument(
         "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"

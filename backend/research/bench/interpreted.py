@@ -1,4 +1,7 @@
-"""`ringcast bench interpreted`: the interpreted engine beside SimPy. Deprecated: use `ringcast bench engine`."""
+"""Implements `ringcast bench interpreted`: compare the interpreted engine with SimPy (deprecated).
+
+`ringcast bench engine` has replaced this benchmark.
+"""
 
 import argparse
 import sys
@@ -20,11 +23,11 @@ CONTENDERS = {
     "ringcast, PSVR stack": ("psvr interpreted", 15.0),
     "ringcast, PSVR stack, digest": ("psvr interpreted digest", 15.0),
 }
-"""By title: the contender, and the virtual seconds that it plays."""
+"""By title: the contender, and the virtual seconds that it simulates."""
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     add = parser.add_argument_group("options of the deprecated `ringcast bench interpreted`").add_argument
     add("--nodes", type=count, default=1000, help="size of the network (default: %(default)s)")
     add(
@@ -39,6 +42,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 
 
 def _peak_mb(nodes: int) -> float:
+    """Simulate three seconds of PSVR on this many nodes, and return the peak memory of this process."""
     make("psvr interpreted", network(nodes, DEGREE, SEED)).play(3.0)
     return peak_mb()
 

@@ -1,4 +1,4 @@
-"""`ringcast bench kernels`: the static kernels compared with the same analysis in networkx.
+"""Implements `ringcast bench kernels`: compare the speed of the static kernels with the same analysis in networkx.
 
 With `--prove N`, compares the results of the kernels with the event engine instead.
 """
@@ -46,12 +46,12 @@ class Result:
 
 
 def kernel(degree: int, seeds: Sequence[int], ways: Sequence[str] = COMPARED_WAYS) -> dict[str, list[int]]:
-    """The kernel's counts, which include drawing the networks and workloads."""
+    """Return the kernel's message counts by routing scheme. The kernel also generates each seed's network and workload."""
     return gains(NODES, degree, SUBSCRIBERS, PUBLICATIONS, seeds, ways)
 
 
 def networkx_cases(degree: int, seeds: Sequence[int]) -> list[tuple[Any, set[int], list[int]]]:
-    """The same networks for networkx: (graph, subscribers, publishers)."""
+    """Return (graph, subscribers, publishers) for networkx, with the same networks and workloads as the kernel."""
     import networkx as nx
 
     cases = []
@@ -87,7 +87,7 @@ def race(degree: int, slices: int, batch: int, on_progress: OnProgress) -> list[
 
 
 def check_counts(degree: int, counts: dict[str, list[int]], reference: Sequence[dict[str, int]]) -> None:
-    """Raises RuntimeError unless the first rows of the kernel's columns equal those of networkx."""
+    """Raise RuntimeError unless the kernel's counts for the first networks equal those of networkx."""
     for k, row in enumerate(reference):
         kernel_row = {name: counts[name][k] for name in row}
         if kernel_row != row:
@@ -95,7 +95,7 @@ def check_counts(degree: int, counts: dict[str, list[int]], reference: Sequence[
 
 
 def markdown(results: Sequence[Result]) -> str:
-    """The table."""
+    """Return the results as a Markdown table."""
     networkx_rate = {r.degree: r.rate for r in results if r.name == "networkx"}
     rows = [
         (
@@ -113,7 +113,7 @@ def markdown(results: Sequence[Result]) -> str:
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument("--quick", action="store_true", help="takes a second, for tests")
     parser.add_argument(
         "--write", type=report_folder, metavar="DIR", help="also write the table into DIR/performance.md"

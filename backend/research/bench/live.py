@@ -1,6 +1,6 @@
-"""`ringcast bench live`: how a session on a large network answers its viewer.
+"""Implements `ringcast bench live`: measure how quickly a session on a large network responds to its viewer.
 
-PSVR plays on a grid, with ten subscribers and a publication every five seconds. The clock skips idle time, so all times are
+PSVR runs on a grid, with ten subscribers and a publication every five seconds. The clock skips idle time, so all times are
 CPU times of the server. The benchmark fails if a plain run of the session's document has another digest.
 """
 
@@ -29,7 +29,7 @@ WATCH_S = 5.0
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument(
         "--nodes", type=count, default=10_000, help="approximate number of nodes (default %(default)s)"
     )
@@ -58,7 +58,7 @@ def measure(args: argparse.Namespace) -> int:
 
 
 class Visit:
-    """A session and its owner."""
+    """A session with a simulated owner, whose actions are timed."""
 
     def __init__(self, scenario: Scenario, clock: Callable[[], float]) -> None:
         self.session = Session(
@@ -73,7 +73,10 @@ class Visit:
         self.rows: list[tuple[str, str]] = []
 
     async def measure(self) -> list[tuple[str, str]]:
-        """Watch, break something, look back and ask why. Raises RuntimeError."""
+        """Time watching, injecting faults, seeking, undoing and asking why, and return the table's rows.
+
+        Raises RuntimeError if the session's digest differs from that of a plain run.
+        """
         session, ids = self.session, self.session.run.network.ids
         session.start()
         pump, node = asyncio.create_task(self.viewer.pump()), ids[len(ids) // 3]
@@ -105,18 +108,20 @@ class Visit:
         return self.rows
 
     async def _ask(self, message: Any) -> None:
-        """Until the session has done it, with any replay."""
+        """Send a viewer's message to the session, and wait until it has been handled, including any replay."""
         session = self.session
         control.post(session, session.main, self.viewer, message)
         await session.ask(session.id, lambda track: None)
 
     async def _time(self, what: str, work: Awaitable[object]) -> None:
+        """Await `work`, and add a row with its CPU time."""
         show_progress(what)
         begin = time.process_time()
         await work
         self.rows.append((what, f"{time.process_time() - begin:.2f} s"))
 
     async def _watch(self, what: str, speed: float, seconds: float = WATCH_S) -> None:
+        """Run the session at this speed for a while, and add a row with the speed reached, frame rate and CPU load."""
         show_progress(what)
         session, frames = self.session, self.session.main.broadcast.frames
         await self._ask(messages.Speed(type="speed", value=speed))

@@ -1,7 +1,7 @@
-"""`ringcast bench moving`: what it costs that nodes move, in CPU time per event.
+"""Implements `ringcast bench moving`: measure the cost of node mobility, in CPU time per event.
 
-The same network plays standing and walking (random waypoint, 8 m/s, a step every 0.1 s), in turn, on the compiled
-engine without a judge. A run is always the same, so each of its slices counts with the fastest of several repetitions.
+The same network is simulated with static and with mobile nodes (random waypoint, 8 m/s, a step every 0.1 s), in turn, on
+the compiled engine without a judge. Runs are deterministic, so the fastest of several repetitions counts for each slice.
 """
 
 import argparse
@@ -23,7 +23,7 @@ START_S, SLICE_S, SLICES = 10.0, 1.0, 50
 
 
 def document(nodes: int, protocol: str, radio: str, moves: bool) -> dict[str, Any]:
-    """A scenario with two publishers; the others are half brokers, half subscribers."""
+    """Return a scenario with two publishers, in which half of the other nodes are brokers and half are subscribers."""
     side_m = sqrt(nodes / DENSITY)
     groups = {"b": (nodes - 2) // 2, "s": nodes - 2 - (nodes - 2) // 2, "p": 2}
     return {
@@ -38,7 +38,7 @@ def document(nodes: int, protocol: str, radio: str, moves: bool) -> dict[str, An
 
 
 def event_s(nodes: int, protocol: str, radio: str, repetitions: int) -> tuple[float, float]:
-    """CPU seconds per event: standing, moving."""
+    """Return the CPU seconds per event with static nodes and with mobile nodes."""
     best, events = [[inf] * SLICES for _ in range(2)], [0, 0]
     for _ in range(repetitions):
         runs = [
@@ -63,7 +63,7 @@ def event_s(nodes: int, protocol: str, radio: str, repetitions: int) -> tuple[fl
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument("--nodes", type=count, default=66, help="size of the network (default 66)")
     parser.add_argument("--repeat", type=count, default=5, help="how often each run is repeated (default 5)")
 

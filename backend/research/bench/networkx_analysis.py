@@ -1,4 +1,4 @@
-"""The analysis behind PSVR Fig. 7, written simply with networkx: a reference for `engine.kernels`."""
+"""Implements the analysis behind PSVR Fig. 7 simply with networkx, as a reference for `engine.kernels`."""
 
 from collections.abc import Iterable, Sequence
 from collections.abc import Set as AbstractSet
@@ -11,7 +11,7 @@ Positions = dict[int, list[int]]
 
 
 def analysis(graph: Graph, subscribers: AbstractSet[int], publishers: Sequence[int]) -> dict[str, int]:
-    """Messages by way of delivery, summed over the publications: these columns of `engine.kernels.studies.gains`."""
+    """Return the messages of all publications by routing scheme, as in the columns of `engine.kernels.studies.gains`."""
     root = centre(graph)
     tree = breadth_first(graph, root)
     walk = ring(tree, root)
@@ -26,7 +26,7 @@ def analysis(graph: Graph, subscribers: AbstractSet[int], publishers: Sequence[i
 
 
 def centre(graph: Graph) -> int:
-    """A node in the middle of a long path: of at most 32 such nodes the one with the least eccentricity."""
+    """Return a central node: the least eccentric of up to 32 nodes that lie halfway between two far-apart nodes."""
 
     def farthest(hops: dict[int, int]) -> int:
         return max(hops, key=lambda v: (hops[v], -v))
@@ -44,7 +44,7 @@ def centre(graph: Graph) -> int:
 
 
 def breadth_first(graph: Graph, root: int) -> Graph:
-    """The tree in which the parent of a node is its first neighbour, in node order, that is one hop nearer to the root."""
+    """Return the breadth-first tree in which a node's parent is its lowest-numbered neighbour that is nearer the root."""
     hops = nx.single_source_shortest_path_length(graph, root)
     tree: Graph = nx.Graph()
     tree.add_node(root)
@@ -53,7 +53,7 @@ def breadth_first(graph: Graph, root: int) -> Graph:
 
 
 def ring(tree: Graph, root: int) -> list[int]:
-    """The virtual ring: the nodes along the walk around the tree, children in node order. Its length is 2(n - 1)."""
+    """Return the virtual ring: the 2(n - 1) nodes on a depth-first walk around the tree, with children in node order."""
     walk = []
     for u, v, way in nx.dfs_labeled_edges(tree, root, sort_neighbors=sorted):
         if way == "forward":
@@ -64,7 +64,7 @@ def ring(tree: Graph, root: int) -> list[int]:
 
 
 def next_subscribers(walk: Sequence[int], subscribers: AbstractSet[int]) -> list[int | None]:
-    """For each position: the next position of another subscriber."""
+    """Return, for each ring position, the next position of a subscriber other than its own node, or None."""
     length = len(walk)
     return [
         next(
@@ -76,14 +76,14 @@ def next_subscribers(walk: Sequence[int], subscribers: AbstractSet[int]) -> list
 
 
 def in_open(x: int, left: int, right: int, length: int) -> bool:
-    """Whether x lies in the open interval from left to right on the ring. If left = right, that is every x but left."""
+    """Return whether x lies in the open interval (left, right) of the ring. If left = right, every x but left does."""
     return x != left and (left == right or (x - left) % length < (right - left) % length)
 
 
 def psvr(
     graph: Graph, walk: Sequence[int], pos: Positions, following: Sequence[int | None], publisher: int
 ) -> int:
-    """Messages of one publication by PSVR, every link a shortcut (PSVR Alg. 2 with erratum 2)."""
+    """Count the messages of one publication in PSVR, with every link as a shortcut (PSVR Alg. 2 with erratum 2)."""
     length, messages = len(walk), 0
     start = pos[publisher][0]
     pending = [(start, start)]
@@ -104,7 +104,7 @@ def psvr(
 
 
 def pruned(tree: Graph, members: AbstractSet[int]) -> int:
-    """The number of links after repeatedly removing leaves that are not `members` (PSVR §5)."""
+    """Count the tree's links after repeatedly removing leaves that are not `members` (PSVR §5)."""
     tree = tree.copy()
     while leaves := [v for v in tree if tree.degree(v) <= 1 and v not in members]:
         tree.remove_nodes_from(leaves)

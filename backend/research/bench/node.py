@@ -1,4 +1,4 @@
-"""`ringcast bench node`: latency, relaying, memory and the pause after a silent failure, of real nodes and of Zenoh.
+"""Implements `ringcast bench node`: compare real nodes with Zenoh in latency, throughput, memory and failover time.
 
 Every node is a process on loopback, and messages have 32 bytes and QoS 0. A line of five nodes gives the first results,
 which are those of the node in the middle. For the pause, two relays connect a publisher with a subscriber, and the relay
@@ -41,7 +41,7 @@ HEAD = (
 
 
 class Process:
-    """One node, which `node_process` runs."""
+    """A child process that runs one node with `node_process`, and takes commands on its standard input."""
 
     def __init__(self, stack: ExitStack, **me: Any) -> None:
         command = [sys.executable, "-m", "backend.research.bench.node_process", json.dumps(me)]
@@ -57,7 +57,7 @@ class Process:
         self.popen.stdin.write(line + "\n")
 
     def ask(self, line: str) -> Any:
-        """The answer to a command."""
+        """Send a command, and return the process's JSON answer."""
         assert self.popen.stdout is not None
         self.tell(line)
         return json.loads(self.popen.stdout.readline())
@@ -65,7 +65,7 @@ class Process:
 
 @contextmanager
 def _network(contender: str, links: Sequence[tuple[int, int]]) -> Iterator[list[Process]]:
-    """The processes, once messages get from the first to the last."""
+    """Start a process for each node of these links, and yield them once messages get from the first node to the last."""
     nodes = range(links[-1][1] + 1)
     with ExitStack() as stack:
         kind = socket.SOCK_DGRAM if contender == "ringcast" else socket.SOCK_STREAM
@@ -90,6 +90,7 @@ def _network(contender: str, links: Sequence[tuple[int, int]]) -> Iterator[list[
 
 
 def _patiently(contender: str) -> Iterator[None]:
+    """Yield repeatedly for `PATIENCE_S` seconds, and then raise ScenarioError. This gives a polling loop its timeout."""
     end = time.monotonic() + PATIENCE_S
     while time.monotonic() < end:
         yield
@@ -99,7 +100,7 @@ def _patiently(contender: str) -> Iterator[None]:
 
 
 def _send(processes: list[Process], messages: int, rate: int) -> list[list[float]]:
-    """The times of publishing and of arrival, once nothing more arrives."""
+    """Publish messages at the first node, and return the send and arrival time of each that reaches the last node."""
     processes[0].ask(f"publish {messages} {rate}")
     arrivals: list[list[float]] = []
     while len(arrivals) < messages:
@@ -111,13 +112,14 @@ def _send(processes: list[Process], messages: int, rate: int) -> list[list[float
 
 
 def _relayed(processes: list[Process], messages: int, rate: int) -> tuple[float, int]:
-    """The messages that the middle node relays per CPU second, and the messages that are lost."""
+    """Publish messages, and return how many the middle node relays per CPU second, and how many are lost."""
     before = processes[2].ask("cpu")
     arrived = len(_send(processes, messages, rate))
     return arrived / (processes[2].ask("cpu") - before), messages - arrived
 
 
 def _pause(contender: str) -> float:
+    """Suspend the relay that is in use, and return the longest gap between arrivals, in seconds."""
     with _network(contender, DIAMOND) as processes:
         before = {relay: relay.ask("cpu") for relay in processes[1:3]}
         _send(processes, PACED_RATE, PACED_RATE)
@@ -135,6 +137,7 @@ def _pause(contender: str) -> float:
 
 
 def _row(contender: str, burst: int, faults: int) -> list[str]:
+    """Run all measurements for one contender, and return its table row."""
     with _network(contender, LINE) as processes:
         latency_s = median(arrived - sent for sent, arrived in _send(processes, 2 * PROBE_RATE, PROBE_RATE))
         in_burst, lost_in_burst = _relayed(processes, burst, 0)
@@ -150,7 +153,7 @@ def _row(contender: str, burst: int, faults: int) -> list[str]:
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument(
         "--contender",
         action="append",

@@ -1,4 +1,4 @@
-"""One process of `ringcast bench node`: a node of Ringcast or a router of Zenoh, on loopback.
+"""Runs one process of `ringcast bench node`, which is a Ringcast node or a Zenoh router on loopback.
 
 Its argument is a JSON object with `contender`, `k`, `port`, `peers` and `is_sink`. It answers each line of its input with
 a line: `publish COUNT RATE` (0: as fast as possible), `arrivals`, or `cpu`.
@@ -23,6 +23,7 @@ Publish = Callable[[bytes], Awaitable[None]]
 
 
 async def _ringcast(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable[[bytes], None]) -> Publish:
+    """Start a Ringcast node and return its publish function. If the node is the sink, it passes payloads to `arrived`."""
     from backend.real.node import Node
 
     node = await stack.enter_async_context(Node(name=str(me["k"]), listen=me["port"], peers=me["peers"]))
@@ -38,6 +39,7 @@ async def _ringcast(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable
 
 
 async def _zenoh(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable[[bytes], None]) -> Publish:
+    """Start a Zenoh router and return its publish function. If the router is the sink, it passes payloads to `arrived`."""
     zenoh = import_module("zenoh")
     tuning = {"link": {"tx": {"lease": TUNED_LEASE_MS}}} if me["contender"] == "zenoh-tuned" else {}
     config = {
@@ -61,6 +63,7 @@ async def _zenoh(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable[[b
 
 
 async def _serve(me: dict[str, Any]) -> None:
+    """Start the node that `me` describes, and answer commands from standard input until that ends."""
     arrivals: list[tuple[float, ...]] = []
     async with AsyncExitStack() as stack:
         start = _ringcast if me["contender"] == "ringcast" else _zenoh

@@ -1,4 +1,4 @@
-"""The beacon workload as a protocol in ordinary Python, with the same rule as `simpy_nodes`."""
+"""Implements the beacon workload as a protocol in ordinary Python, with the same rule as `simpy_nodes`."""
 
 from engine.plain.protocol import Protocol, message
 from engine.plain.values import NodeId, Publication
@@ -10,13 +10,13 @@ class Beacons(Protocol):
     far: int = 0
 
     def start(self) -> None:
-        """`offers` has this node's distance through each neighbour."""
+        """Set the initial distance and start the beacon timer. `offers` holds the distance through each neighbour."""
         self.offers: dict[NodeId, int] = {}
         self.distance = self.own = 0 if self.id == 0 else self.far
         self.every(1.0, self.choose)
 
     def publish(self, p: Publication) -> None:
-        """The workload has no publications."""
+        """Do nothing, because the workload has no publications."""
 
     def choose(self) -> None:
         """Choose the parent, and tell the neighbours."""
@@ -29,5 +29,5 @@ class Beacons(Protocol):
 
     @message
     def beacon(self, sender: NodeId, distance: int, parent: NodeId | None) -> None:
-        """A child offers no route."""
+        """Record the distance to node 0 through the sender. A sender that is this node's child offers no route."""
         self.offers[sender] = self.far if parent == self.id else distance + 1

@@ -27,11 +27,11 @@ PLAYED: dict[str, tuple[str, dict[str, str]]] = {
     "tree_of_publisher": ("source-trees", {}),
     "tree_of_root": ("single-tree", {}),
 }
-"""Ways of delivery that the event engine plays: protocol and parameters."""
+"""For each routing scheme, the protocol and parameters with which the event engine simulates it."""
 
 
 class Case:
-    """A random case by seed: 2 to 60 nodes, any root, 1 to n subscribers, 10 publications from any nodes."""
+    """A random case for a seed: 2 to 60 nodes, a random root, 1 to n subscribers, and 10 publications by random nodes."""
 
     def __init__(self, seed: int) -> None:
         stream = Stream(seed, "proof")
@@ -43,7 +43,10 @@ class Case:
         self.publishers = [stream.below(n) for _ in range(PUBLICATIONS)]
 
     def run(self, way: str) -> Run:
-        """Play until all layers are legitimate, then the publications. Raises RuntimeError if they never are."""
+        """Simulate the routing scheme `way` until all layers are legitimate, then publish, and return the run.
+
+        Raises RuntimeError if the layers never become legitimate.
+        """
         name, params = PLAYED[way]
         if root := protocol(name).name_of(Role.ROOT):
             params = {**params, root: str(self.root)}
@@ -70,10 +73,10 @@ class Case:
 
 
 def compare(way: str, seeds: Sequence[int], on_progress: Callable[[str], None] = lambda text: None) -> int:
-    """The number of publications compared.
+    """Compare the kernel with the event engine for the routing scheme `way`, and return the number of publications.
 
-    Raises RuntimeError at the first that differs in its messages, in missed subscribers, or, with PSVR, in duplicates or in
-    the hops to its receivers.
+    Raises RuntimeError at the first publication that differs in its messages, in missed subscribers, or, with PSVR, in
+    duplicates or in the hops to its receivers.
     """
     hops = f"hops_{way.removeprefix('psvr_')}"
     compared = 0

@@ -1,6 +1,6 @@
-"""`ringcast bench protocols`: the time of an event and the memory of every protocol, on the compiled engine.
+"""Implements `ringcast bench protocols`: measure every protocol's time per event and memory on the compiled engine.
 
-Each run has a process of its own, which does what `ringcast run` does: it sets a run up, plays it with digest and judges,
+Each run has its own process, which does what `ringcast run` does: it sets the run up, simulates it with digest and judges,
 and writes the report.
 """
 
@@ -32,7 +32,7 @@ MOST_NODES = {"source-trees": 200}
 
 
 class Cost(NamedTuple):
-    """What one run took; the time is the CPU time of playing."""
+    """The cost of one run. `play_s` is the CPU time of the simulation, without set-up and report."""
 
     events: int
     play_s: float
@@ -40,12 +40,12 @@ class Cost(NamedTuple):
 
     @property
     def event_s(self) -> float:
-        """The time of an event."""
+        """The CPU seconds per event."""
         return self.play_s / self.events
 
 
 def set_up(protocol: str, nodes: int) -> Run:
-    """A protocol with its defaults, ten subscribers and four publishers, on a random geometric network."""
+    """Set up a run of a protocol with its defaults, ten subscribers and four publishers, on a random geometric network."""
     document = {
         "version": 1,
         "seed": 1,
@@ -69,7 +69,7 @@ def compile_for(protocol: str, nodes: int) -> None:
 
 
 def cost(protocol: str, nodes: int) -> Cost:
-    """Play one run in this process."""
+    """Simulate one run in this process, and return its cost."""
     run = set_up(protocol, nodes)
     run.advance(0.0)
     begin = time.process_time()
@@ -80,7 +80,7 @@ def cost(protocol: str, nodes: int) -> Cost:
 
 
 def row(protocol: str, nodes: int, costs: dict[tuple[str, int], Cost]) -> list[str]:
-    """The cells under `HEAD`."""
+    """Return the table row for a protocol and a network size, with the columns of `HEAD`."""
     own, reference = costs[protocol, nodes], costs.get((REFERENCE, nodes))
     ratio = "–" if reference is None else f"{own.event_s / reference.event_s:.1f}"
     times = f"{own.play_s:,.2f}", three_digits(own.event_s * 1e9)
@@ -88,14 +88,14 @@ def row(protocol: str, nodes: int, costs: dict[tuple[str, int], Cost]) -> list[s
 
 
 def size(text: str) -> int:
-    """A number of nodes that the scenario fits into."""
+    """Parse a value of --nodes, which must be at least twice the number of subscribers."""
     if (nodes := count(text)) < 2 * SUBSCRIBERS:
         raise argparse.ArgumentTypeError(f"{text} nodes are too few: take at least {2 * SUBSCRIBERS}")
     return nodes
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument("--nodes", type=size, nargs="+", default=[10_000], help="sizes (default 10,000)")
     parser.add_argument(
         "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"

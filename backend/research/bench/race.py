@@ -1,4 +1,4 @@
-"""Contenders side by side: each plays a short slice in turn, many times over, and its best slice counts.
+"""Compares the speed of contenders: each simulates a short time slice in turn, many times, and its best slice counts.
 
 The speed of a shared machine may change twofold within seconds. Short slices of equal CPU time give every contender the
 same chance of a quiet moment. The best slice shows what the machine can do, not how busy it was.
@@ -30,7 +30,7 @@ class Result:
     warm_events: int = 0
     """Events of the first WARM_UP_S virtual seconds."""
     check: int = 0
-    """A check sum of its state then."""
+    """A checksum of the contender's state after the warm-up."""
     peak_mb: float = 0.0
 
     @property
@@ -72,11 +72,12 @@ class Child:
             raise self._died() from None
 
     def _died(self) -> RuntimeError:
+        """Close the pipes of a process that has ended unexpectedly, and return the error to raise."""
         self.close()
         return RuntimeError(f"the contender {self.result.name} ended with code {self.process.returncode}")
 
     def play(self, seconds: float) -> tuple[int, float, int]:
-        """Play so many virtual seconds more. Returns their events and CPU seconds, and the check sum."""
+        """Simulate this many further virtual seconds. Return their events and CPU seconds, and the state's checksum."""
         assert self.process.stdout is not None
         self.t += seconds
         self._send(f"{self.t}\n")
@@ -89,12 +90,12 @@ class Child:
         return *more, int(answer[2])
 
     def warm_up(self) -> None:
-        """Play until the state is steady."""
+        """Simulate until the state is steady, and record the checksum and the number of events at that point."""
         *_, self.result.check = self.play(WARM_UP_S)
         self.result.warm_events = self.events
 
     def slice_s(self, cpu_s: float) -> float:
-        """Virtual seconds that take about so much CPU time."""
+        """Find by trial runs, and return, how many virtual seconds take about `cpu_s` of CPU time."""
         seconds, spent = 1.0, 0.0
         while 4 * spent < cpu_s:
             seconds *= 2
@@ -102,7 +103,7 @@ class Child:
         return seconds * cpu_s / spent
 
     def finish(self) -> Result:
-        """Note the peak memory and end the process."""
+        """Record the peak memory, end the process, and return the result."""
         self.result.peak_mb = peak_mb(self.process.pid)
         self.close()
         return self.result
@@ -147,7 +148,7 @@ def race(
 
 
 def check_same_work(results: Sequence[Result]) -> None:
-    """Raises RuntimeError unless all have played about as many events and have equal check sums.
+    """Raise RuntimeError unless all contenders have simulated about as many events and have equal checksums.
 
     Contenders with a digest are compared with each other, and so are the rest.
     """

@@ -1,8 +1,8 @@
-"""`ringcast bench radio`: two virtual hours of PSVR on 50 positions of the IoT-LAB under the simple CSMA, in both engines.
+"""Implements `ringcast bench radio`: time both engines on two virtual hours of PSVR on 50 IoT-LAB nodes with simple CSMA.
 
 The runs are tests of Fig. 11 (`backend.research.figures.psvr_11`) with judge, digest and publications. The compiled engine
-plays everything. The interpreted one continues from the middle for a while, and its CPU time is scaled by the number of
-events; with `--whole` it plays everything too. The digests must be the same.
+simulates the whole run. The interpreted engine continues from the middle for a while, and its CPU time is scaled by the
+number of events; with `--whole` it simulates the whole run too. The digests must be the same.
 """
 
 import argparse
@@ -36,7 +36,7 @@ class Result:
 
     @property
     def events(self) -> int:
-        """Events played."""
+        """The number of events simulated in all slices."""
         return sum(events for events, _ in self.slices)
 
     @property
@@ -51,18 +51,18 @@ class Result:
 
 
 def start(power: float, engine: str) -> Run:
-    """A new run."""
+    """Set up the benchmark's run with this transmit power, in dBm, on this engine."""
     scenario = load_scenario(document(NODES, WHOLE_S, power) | {"seed": SEED})
     return Run(scenario, trace="none", engine=engine, drawn=False)
 
 
 def empty_result(run: Run, power: float) -> Result:
-    """A result without slices."""
+    """Return a result for this run that has no measurements yet."""
     return Result(power, 2 * len(run.network.links) / NODES, run.engine, 0.0)
 
 
 def play(run: Run, until: float, result: Result) -> None:
-    """Play to `until` in slices and add them to the result."""
+    """Simulate until the time `until` in slices, and add each slice's events and CPU time to the result."""
     begin = run.now
     for k in range(1, SLICES + 1):
         events, cpu_s = run.events, time.process_time()
@@ -74,7 +74,9 @@ def play(run: Run, until: float, result: Result) -> None:
 def measure_one(
     power: float, whole_s: float, stretch_s: float, on_progress: OnProgress
 ) -> tuple[Result, Result]:
-    """Measure (compiled, interpreted) at this power. `stretch_s`: of the interpreted engine; 0: everything.
+    """Measure both engines at this transmit power, and return (compiled, interpreted).
+
+    `stretch_s` is the virtual time that the interpreted engine simulates; 0 means the whole run.
 
     Raises RuntimeError if the digests differ.
     """
@@ -102,7 +104,7 @@ def measure_one(
 
 
 def markdown(results: Sequence[tuple[Result, Result]]) -> str:
-    """The table."""
+    """Return the results as a Markdown table."""
     rows = []
     for pair in results:
         total = pair[0].events
@@ -124,7 +126,7 @@ def markdown(results: Sequence[tuple[Result, Result]]) -> str:
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument("--quick", action="store_true", help="simulate only two minutes, for tests")
     parser.add_argument(
         "--stretch",

@@ -1,4 +1,4 @@
-"""What all benchmarks print: the machine, Markdown tables, and their place in docs/performance.md."""
+"""Formats the results of benchmarks as Markdown, and writes them into their sections of docs/performance.md."""
 
 import os
 import platform
@@ -17,9 +17,9 @@ LEFT_ALIGNED = ("case", "contender", "engine")
 
 
 def peak_mb(pid: int | str = "self") -> float:
-    """The peak memory of a process so far, in MB.
+    """Return the peak memory of a process so far, in MB.
 
-    macOS tells a process only its own peak. For another one this is its present memory there.
+    macOS reports only a process's own peak, so for another process this returns its current memory there.
     """
     process = psutil.Process(None if pid == "self" else int(pid))
     if sys.platform == "win32":
@@ -34,7 +34,7 @@ def peak_mb(pid: int | str = "self") -> float:
 
 
 def machine() -> str:
-    """Processor, number of cores, Python version."""
+    """Describe this machine by its processor, number of cores and Python version."""
     lines = Path("/proc/cpuinfo").read_text("utf-8").splitlines() if sys.platform == "linux" else []
     models = [line.split(":", 1)[1].strip() for line in lines if line.startswith("model name")]
     model = models[0] if models else platform.processor() or platform.machine()
@@ -42,12 +42,12 @@ def machine() -> str:
 
 
 def three_digits(x: float) -> str:
-    """A number with three significant digits."""
+    """Format a number with three significant digits, or as a whole number if it is 100 or more."""
     return f"{x:,.0f}" if x >= 100 else f"{x:.3g}"
 
 
 def table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
-    """A Markdown table. Numbers are right-aligned."""
+    """Return a Markdown table. Columns are right-aligned, except those named in `LEFT_ALIGNED`."""
     widths = [max(len(row[k]) for row in (head, *rows)) for k in range(len(head))]
     rule = ["-" * w if h in LEFT_ALIGNED else "-" * (w - 1) + ":" for w, h in zip(widths, head, strict=True)]
     return "\n".join(
@@ -57,7 +57,7 @@ def table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
 
 
 def report_folder(text: str) -> str:
-    """The `type` of the option `--write`."""
+    """Parse the value of --write, and check that performance.md can be written in that folder."""
     return text and str(output_folder(text, "performance.md"))
 
 
@@ -72,7 +72,7 @@ def publish(text: str, mark: str, folder: str | None) -> None:
 
 
 def replace_section(page: Path, mark: str, text: str) -> None:
-    """Replace what the page has between the marks that name this command. Without marks, append it."""
+    """Replace the section of a Markdown file between the comments that name `mark`, or append the section if it is new."""
     begin, end = f"<!-- measured: {mark} -->\n", "<!-- /measured -->\n"
     before, _, rest = (page.read_text("utf-8") if page.exists() else "").partition(begin)
     section, closed, after = rest.partition(end)

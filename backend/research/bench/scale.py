@@ -1,6 +1,6 @@
-"""`ringcast bench scale`: time and memory of PSVR from power-on to legitimacy, on 100 to 1,000,000 nodes.
+"""Implements `ringcast bench scale`: measure PSVR's time and memory until it is legitimate, on 100 to 1,000,000 nodes.
 
-Each network has a process of its own, which does what `ringcast run` does: it sets a run up, plays it with digest and
+Each network has its own process, which does what `ringcast run` does: it sets the run up, simulates it with digest and
 judges, and writes the report. It stops when all layers are legitimate and one publication has reached all subscribers.
 """
 
@@ -38,7 +38,7 @@ GIVE_UP_S, DELIVERY_S = 300, 2.0  # virtual
 
 
 class Cost(NamedTuple):
-    """What one run took. `legitimate_s` is virtual time, the others are CPU time."""
+    """The cost of one run. `legitimate_s` is virtual time; the other times are CPU times, with `play_s` for simulating."""
 
     nodes: int
     legitimate_s: float
@@ -49,14 +49,14 @@ class Cost(NamedTuple):
     peak_mb: float
 
     def row(self) -> tuple[str, ...]:
-        """The cells under `HEAD`."""
+        """Return the table row, with the columns of `HEAD`."""
         times = (f"{s:,.2f}" for s in (self.setup_s, self.play_s, self.report_s))
         rest = map(three_digits, (self.play_s / self.events * 1e9, self.peak_mb))
         return (f"{self.nodes:,}", f"{self.legitimate_s:.1f}", f"{self.events:,}", *times, *rest)
 
 
 def set_up(nodes: int) -> Run:
-    """PSVR with its defaults and ten subscribers, on a random network."""
+    """Set up a run of PSVR with its defaults and ten subscribers, on a random network."""
     document = {
         "version": 1,
         "topology": {"kind": "gnp", "n": nodes, "mean_degree": 8, "allow_disconnected": True},
@@ -69,7 +69,7 @@ def set_up(nodes: int) -> Run:
 
 
 def cost(nodes: int) -> Cost:
-    """Play one network in this process. Raises RuntimeError if PSVR fails on it."""
+    """Simulate one network in this process, and return the cost. Raises RuntimeError if PSVR fails on the network."""
     begin = time.process_time()
     run = set_up(nodes)
     ready = time.process_time()
@@ -92,7 +92,7 @@ def cost(nodes: int) -> Cost:
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument(
         "--nodes", type=count, nargs="+", default=SIZES, help="sizes (default 100 … 1,000,000)"
     )

@@ -1,4 +1,4 @@
-"""The beacon workload in SimPy, written twice: for speed, and as the guide of SimPy recommends."""
+"""Implements the beacon workload in SimPy twice: once for speed, and once as SimPy's guide recommends."""
 
 from collections.abc import Generator, Sequence
 from random import Random
@@ -22,7 +22,7 @@ class SimpyNodes:
         self.random = Random(SEED).random
 
     def choose(self, v: int) -> tuple[int, int]:
-        """Distance and parent of v."""
+        """Choose node v's parent, and return v's distance to the root and that parent (-1 for none)."""
         best, parent = (0 if v == 0 else self.n), -1
         for j, heard in enumerate(self.heard[v]):
             if not self.child[v][j] and heard + 1 < best:
@@ -31,14 +31,14 @@ class SimpyNodes:
         return best, self.peers[v][parent] if parent >= 0 else -1
 
     def hear(self, w: int, i: int, dist: int, parent: int) -> None:
-        """w receives a beacon from its neighbour i."""
+        """Record a beacon that node w receives from the neighbour in its slot i."""
         self.events += 1
         self.heard[w][i] = dist
         self.child[w][i] = parent == w
 
 
 def lean(peers: Sequence[Sequence[int]]) -> SimpyNodes:
-    """Only callbacks: no processes, no stores."""
+    """Set up the workload for speed, with callbacks only and no SimPy processes or stores."""
     nodes = SimpyNodes(peers)
     env = nodes.env
 
@@ -46,6 +46,7 @@ def lean(peers: Sequence[Sequence[int]]) -> SimpyNodes:
         nodes.hear(*event._value)
 
     def tick(event: Any) -> None:
+        """Send a node's beacon to all its neighbours, and schedule its next beacon."""
         v = event._value
         nodes.events += 1
         dist, parent = nodes.choose(v)
@@ -59,12 +60,13 @@ def lean(peers: Sequence[Sequence[int]]) -> SimpyNodes:
 
 
 def idiomatic(peers: Sequence[Sequence[int]]) -> SimpyNodes:
-    """Two processes and a Store for each node, and a process for each message on its way."""
+    """Set up the workload with two processes and a Store for each node, and a process for each message in transit."""
     nodes = SimpyNodes(peers)
     env = nodes.env
     inbox = [simpy.Store(env) for _ in range(nodes.n)]
 
     def travel(w: int, message: tuple[int, int, int]) -> Generator[Any, Any, None]:
+        """Put the message into node w's inbox after the link's delay."""
         yield env.timeout(DELAY_S)
         inbox[w].put(message)
 

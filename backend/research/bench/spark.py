@@ -1,6 +1,6 @@
-"""`ringcast bench spark`: sweeps on Spark compared with a plain pool of two processes.
+"""Implements `ringcast bench spark`: compare the speed of sweeps on Spark with a plain pool of two processes.
 
-There are runs of the compiled engine and of the static kernels. Spark has its own process, as in the server.
+It measures runs of the compiled engine and of the static kernels. Spark has its own process, as in the server.
 """
 
 import argparse
@@ -19,7 +19,7 @@ TITLES = {"compiled": "compiled engine", "routes": "static kernels"}
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument(
         "--runs", type=count, default=100_000, metavar="N", help="runs of each kind (default: %(default)s)"
     )
@@ -30,7 +30,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 
 
 def markdown(slices: list[dict[str, Any]]) -> str:
-    """The table."""
+    """Return the results as a Markdown table."""
     rows = []
     for kind, title in TITLES.items():
         of_kind = [s for s in slices if s["kind"] == kind]

@@ -1,7 +1,7 @@
-"""`ringcast bench steps`: the longest steps of live sessions, during which they answer nobody.
+"""Implements `ringcast bench steps`: measure the longest steps of live sessions, during which they cannot respond.
 
-A session plays on a large network with one viewer, who selects a node and then gives one command of each kind. A step is
-what a session does until others have their turn. Its CPU time is measured. Nobody waits: the clock skips idle time.
+A session runs on a large network with one viewer, who selects a node and then gives one command of each kind. A step is
+what a session does before it yields to the event loop. Its CPU time is measured. The clock skips idle time.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ PLAY_S, SPEED = 0.3, 4.0
 
 
 class StepTimer(Coroutine[Any, Any, None]):
-    """A coroutine whose steps are measured: CPU seconds of this thread, the longest under each `label`."""
+    """Wraps a coroutine, and records the CPU seconds of its longest step for each value of `label`."""
 
     def __init__(self, work: Coroutine[Any, Any, None]) -> None:
         self.work, self.label = work, "open"
@@ -65,7 +65,7 @@ class StepTimer(Coroutine[Any, Any, None]):
 
 
 class SkippingSelector(selectors.DefaultSelector):
-    """For an event loop that never waits for its clock: `time` goes on by what it would have waited, and by CPU time."""
+    """A selector that skips timeouts instead of waiting. Its `time` advances by the skipped time and by CPU time."""
 
     skipped_s = 0.0
 
@@ -76,12 +76,12 @@ class SkippingSelector(selectors.DefaultSelector):
         return ready
 
     def time(self) -> float:
-        """Seconds, for the loop and its tasks."""
+        """Return the event loop's time in seconds: the skipped time plus this thread's CPU time."""
         return self.skipped_s + time.thread_time()
 
 
 class Sink:
-    """A connection that takes everything."""
+    """A fake WebSocket that discards everything sent to it."""
 
     async def send_text(self, data: str) -> None: ...
 
@@ -91,7 +91,7 @@ class Sink:
 
 
 def commands(run: Run) -> list[dict[str, Any]]:
-    """One of each kind that the protocol has."""
+    """Return a sample command of each kind that the run's protocol supports."""
     ids, links = run.network.ids, run.network.links
     node, other, far = ids[len(ids) // 3], ids[len(ids) // 2], ids[-1]
     link = [ids[v] for v in links[len(links) // 2]]
@@ -127,12 +127,12 @@ def commands(run: Run) -> list[dict[str, Any]]:
 
 
 def longest_steps(document: dict[str, Any]) -> dict[str, float]:
-    """CPU seconds of the longest step after each command."""
+    """Run a session of this scenario, and return the CPU seconds of the longest step after each command."""
     return without_waiting(lambda clock: _play(document, clock))
 
 
 def without_waiting(work: Callable[[Callable[[], float]], Coroutine[Any, Any, T]]) -> T:
-    """The result of work in an event loop with a `SkippingSelector`, whose clock the work is given."""
+    """Run the coroutine `work(clock)` in an event loop that skips idle time, and return its result."""
     selector = SkippingSelector()
     loop = asyncio.SelectorEventLoop(selector)
     loop.time = selector.time  # type: ignore[method-assign]
@@ -141,6 +141,7 @@ def without_waiting(work: Callable[[Callable[[], float]], Coroutine[Any, Any, T]
 
 
 async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[str, float]:
+    """Run a session, give it each command, and return the CPU seconds of the longest step by command."""
     settings = Settings.from_env()
     run = await asyncio.to_thread(lambda: build(load_scenario(document), settings))
     session = Session("bench", "", run, settings, Start(play=True, speed=SPEED), clock=clock)
@@ -154,6 +155,7 @@ async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[st
     await asyncio.sleep(2 * PLAY_S)
 
     async def ask(label: str, message: Any) -> None:
+        """Send a viewer's message, and let the session run for `PLAY_S` while its steps count under `label`."""
         timer.label = label
         control.post(session, session.main, viewer, message)
         await session.call(lambda: None)
@@ -172,7 +174,7 @@ async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[st
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument(
         "--nodes", type=count, default=2000, help="nodes of the generated networks (default 2000)"
     )

@@ -1,4 +1,4 @@
-"""`ringcast bench waits`: how long a user waits for a command to start, for the compiler and for a small sweep.
+"""Implements `ringcast bench waits`: measure how long a user waits for a command to start, the compiler and a small sweep.
 
 Each measurement runs a whole command in a new process. With `--against`, another version takes turns with this version.
 """
@@ -54,7 +54,7 @@ POLL_S = 0.1
 
 
 class Took(NamedTuple):
-    """Wall-clock time, and the CPU time of all processes; None where the CPU time says nothing."""
+    """A measured wall-clock time, and the CPU time of all processes involved, which is None where it is meaningless."""
 
     wall_s: float
     cpu_s: float | None
@@ -67,6 +67,7 @@ class Version:
         self.sources, self.scratch, self.cache = sources, scratch, mkdtemp(dir=scratch)
 
     def _start(self, words: tuple[str, ...], cold: bool, **options: Any) -> subprocess.Popen[bytes]:
+        """Start a `ringcast` command of this version. With `cold`, its cache of compiled code is empty."""
         env = {
             **os.environ,
             "PYTHONPATH": str(self.sources),
@@ -103,7 +104,7 @@ class Version:
         return self.command("sweep", "-", "--out", out, "--master", "local[2]", document=SWEEP)
 
     def first_dots(self) -> Took:
-        """On a running server, the time from the click that starts a sweep to its first statistics."""
+        """Start a server, and measure the time from the click that starts a sweep to the sweep's first statistics."""
         with self._start(("serve", "--port", "0"), False, stdout=subprocess.PIPE) as server:
             try:
                 assert server.stdout is not None
@@ -115,7 +116,10 @@ class Version:
 
 
 def _watch(pid: int, cpu_s: dict[int, float], ended: threading.Event) -> None:
-    """Note the CPU time of a process and its descendants. The system does not add up those that nobody waits for."""
+    """Record the CPU time of a process and its descendants in `cpu_s` until `ended` is set.
+
+    Polling is needed because the system does not add up the time of child processes that nobody waits for.
+    """
     while not ended.wait(POLL_S):
         with suppress(psutil.Error):
             for process in (root := psutil.Process(pid), *root.children(recursive=True)):
@@ -123,6 +127,7 @@ def _watch(pid: int, cpu_s: dict[int, float], ended: threading.Event) -> None:
 
 
 async def _click(browser: Browser) -> Took:
+    """Start a sweep as the web UI does, and return the time until its first statistics are available."""
     await browser.ask("api/sweeps/estimate", SWEEP)
     await asyncio.sleep(CHOOSING_S)
     begin = time.perf_counter()
@@ -139,11 +144,13 @@ Case = tuple[str, Callable[[Version], Took]]
 
 
 def _start_cases() -> Iterator[Case]:
+    """Yield the cases that time the start of a command."""
     yield "`ringcast --help`", lambda version: version.command("--help")
     yield "fixed cost of a compiled run", lambda version: version.run(0.001, "compiled")
 
 
 def _auto_cases() -> Iterator[Case]:
+    """Yield the cases that compare the engine `auto` with the two fixed engines, with a cold and a warm cache."""
     for duration_s in DURATIONS_S:
         run = partial(Version.run, duration_s=duration_s)
         yield f"{duration_s} s, interpreted", partial(run, engine="interpreted")
@@ -170,7 +177,7 @@ PARTS: dict[str, Callable[[], Iterator[Case]]] = {
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument(
         "--only",
         nargs="+",
@@ -196,7 +203,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 
 
 def cells(own: Took, other: Took | None = None) -> list[str]:
-    """Wall-clock and CPU time, and with another version both as a share of that version's time."""
+    """Format the wall-clock and CPU time and, if `other` is given, their ratios to the other version's times."""
     numbers = list(own)
     if other is not None:
         numbers += [a / b if a is not None and b else None for a, b in zip(own, other, strict=True)]
@@ -218,7 +225,7 @@ def measure(args: argparse.Namespace) -> int:
     with TemporaryDirectory(ignore_cleanup_errors=True) as scratch:
         versions = [Version(folder, scratch) for folder in sources]
         show_progress("compiling ")
-        for version in versions:  # fills its cache; for the others, Python's own cache is enough
+        for version in versions:  # fills its cache; timing the compiler needs only Python's bytecode cache
             version.run(0.001, "interpreted" if args.only == ["compile"] else "compiled")
         for name, case in (case for part in args.only for case in PARTS[part]()):
             show_progress(f"{name} ")

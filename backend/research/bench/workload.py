@@ -1,4 +1,4 @@
-"""The beacon workload, and the networks of all contenders.
+"""Defines the beacon workload, and generates the networks that all contenders use.
 
 The workload is the tree layer alone: about once a second, every node chooses its parent and sends its root and distance to
 all neighbours, over links of 10 ms. An event is one timer or one reception.
@@ -36,7 +36,7 @@ TREE_ALONE = ProtocolSpec(
 
 
 def network(n: int, degree: float, seed: int) -> list[list[int]]:
-    """Adjacency of a connected random graph."""
+    """Return the adjacency lists of a connected random graph with n nodes and this mean degree."""
     while True:
         graph = nx.fast_gnp_random_graph(n, degree / (n - 1), seed=seed)
         if nx.is_connected(graph):

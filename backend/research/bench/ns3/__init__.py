@@ -1,4 +1,4 @@
-"""`ringcast bench ns3`: the radio IEEE 802.15.4 beside that of ns-3, with the same traffic: agreement and speed.
+"""Implements `ringcast bench ns3`: compare the results and speed of Ringcast's IEEE 802.15.4 radio with those of ns-3.
 
 It also measures the cost of a frame as the network grows, which needs no ns-3.
 """
@@ -24,7 +24,7 @@ REPETITIONS = 3
 
 
 def agreement(ns3: Ns3, cases: tuple[Case, ...]) -> tuple[str, bool]:
-    """The table of all cases, and whether all agree."""
+    """Run the cases in both simulators, and return a Markdown table of the results and whether all cases agree."""
     found = []
     for k, case in enumerate(cases, 1):
         show_progress(f"case {k} of {len(cases)}: {case.title}")
@@ -52,13 +52,13 @@ def agreement(ns3: Ns3, cases: tuple[Case, ...]) -> tuple[str, bool]:
 
 
 def typical(case: Case, radio: Radio | None = None) -> Outcome:
-    """The median of some compiled runs, since they are short."""
+    """Run a case several times on the compiled engine, since runs are short, and return the run of median CPU time."""
     runs = [traffic.play(case, SEEDS[0], "compiled", radio) for _ in range(REPETITIONS)]
     return sorted(runs, key=lambda run: run.play_cpu_s)[REPETITIONS // 2]
 
 
 def speed(ns3: Ns3, sizes: tuple[int, ...]) -> str:
-    """The table of CPU times of floods."""
+    """Time floods on networks of these sizes in both simulators, and return a Markdown table."""
     rows = []
     for nodes in sizes:
         show_progress(f"{FLOODS} floods on {nodes:,} nodes")
@@ -74,7 +74,10 @@ def speed(ns3: Ns3, sizes: tuple[int, ...]) -> str:
 
 
 def growth(sizes: tuple[int, ...]) -> str:
-    """The table of CPU times of a frame. The density is that of the floods, and each node broadcasts twice a second."""
+    """Return a Markdown table of Ringcast's CPU time per frame on networks of these sizes.
+
+    The density is that of the floods, and each node broadcasts twice a second.
+    """
     simple = LogDistance(kind="log-distance", shadowing_db=0.0, field_bytes=0, payload_bytes=26)
     costs = []
     for nodes in sizes:
@@ -92,7 +95,7 @@ def growth(sizes: tuple[int, ...]) -> str:
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    """The command's options."""
+    """Add this benchmark's options to the parser."""
     parser.add_argument("--only", choices=PARTS, help="one of the three tables; growth needs no ns-3")
     parser.add_argument("--quick", action="store_true", help="a few cases and small networks only")
     parser.add_argument(
@@ -112,7 +115,7 @@ def measure(args: argparse.Namespace) -> int:
 
 
 def _print_tables(args: argparse.Namespace, folder: Path) -> bool:
-    """Returns whether all cases agree."""
+    """Measure and print the requested tables, and return whether all cases agree."""
 
     def show(part: str, text: str, beside: str = "") -> None:
         clear_progress()

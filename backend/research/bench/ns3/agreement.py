@@ -1,4 +1,4 @@
-"""Whether Ringcast's runs of a case agree with those of ns-3."""
+"""Decides whether Ringcast's runs of a case agree with those of ns-3."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -17,13 +17,13 @@ class Comparison(NamedTuple):
     ringcast: Sequence[Outcome]
 
     def delivery(self, runs: Sequence[Outcome]) -> float:
-        """The messages delivered, in percent."""
+        """Return the percentage of messages that these runs delivered."""
         return (
             100 * sum(run.delivered for run in runs) / sum(run.offered for run in runs) / self.case.receivers
         )
 
     def delay_ms(self, runs: Sequence[Outcome]) -> float:
-        """Their mean delay; infinite if there are none."""
+        """Return the mean delay of the messages that these runs delivered, or infinity if there are none."""
         delivered = sum(run.delivered for run in runs)
         return 1000 * sum(run.delay_sum_s for run in runs) / delivered if delivered else float("inf")
 
@@ -34,16 +34,16 @@ class Comparison(NamedTuple):
 
     @property
     def delivery_difference(self) -> float:
-        """Ringcast's mean minus that of ns-3, in points."""
+        """Ringcast's delivery ratio minus that of ns-3, in percentage points."""
         return self.delivery(self.ringcast) - self.delivery(self.ns3)
 
     @property
     def delay_difference(self) -> float:
-        """The same for the delay, in percent of that in ns-3."""
+        """Ringcast's mean delay minus that of ns-3, in percent of the delay in ns-3."""
         return 100 * (self.delay_ms(self.ringcast) / self.delay_ms(self.ns3) - 1)
 
     def disagreements(self) -> list[str]:
-        """What differs by more than is allowed."""
+        """Return a description for delivery and for delay, if Ringcast's mean lies too far outside ns-3's range."""
         found = []
         own, theirs = self.delivery(self.ringcast), sorted(self.delivery([run]) for run in self.ns3)
         if not theirs[0] - DELIVERY_POINTS <= own <= theirs[-1] + DELIVERY_POINTS:

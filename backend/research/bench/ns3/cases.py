@@ -1,4 +1,4 @@
-"""The cases that Ringcast and ns-3 both play, and what comes out of one."""
+"""Defines the traffic cases that both Ringcast and ns-3 simulate, and the outcome of a run."""
 
 import math
 import random
@@ -12,12 +12,12 @@ SEEDS = (1, 2, 3)
 
 
 class Case(NamedTuple):
-    """Traffic on standing nodes, without shadowing.
+    """A traffic pattern on static nodes, without shadowing.
 
-    broadcast, unicast: all nodes but 0 send, and node 0 counts. chain: the last node sends, and each passes on to the one
-    before it. flood: each node passes on what it receives first, and all count.
-    The nodes stand on a circle around node 0 with the radius `size_m`, in a line with this distance, or at random in a
-    square of this width. The gaps between a node's messages are uniform from 0 to twice their mean; floods are regular.
+    broadcast, unicast: all nodes but 0 send, and node 0 counts the messages. chain: the last node sends, and each node
+    forwards to the node before it. flood: each node forwards a message when it first receives it, and all nodes count.
+    The nodes lie on a circle of radius `size_m` around node 0, on a line at this spacing, or at random in a square of this
+    width. The gaps between a node's messages are uniform from 0 to twice their mean; floods are regular.
     """
 
     pattern: Literal["broadcast", "unicast", "chain", "flood"]
@@ -31,7 +31,7 @@ class Case(NamedTuple):
 
     @property
     def title(self) -> str:
-        """All that tells it from others."""
+        """A description that distinguishes this case from the others."""
         return (
             f"{self.pattern}, {self.nodes:,} nodes, {self.layout} of {self.size_m:g} m, {self.rate_per_s:g}/s, "
             f"{self.payload_bytes} bytes{'' if self.noise_dbm == -100 else f', noise {self.noise_dbm:g} dBm'}"
@@ -39,7 +39,7 @@ class Case(NamedTuple):
 
     @property
     def radio(self) -> LogDistance:
-        """The standard's radio, on which a message is nothing but its payload."""
+        """The IEEE 802.15.4 radio, set up so that a message consists only of its payload."""
         return LogDistance(
             kind="log-distance",
             mac="ieee802.15.4",
@@ -51,7 +51,7 @@ class Case(NamedTuple):
 
     @property
     def receivers(self) -> int:
-        """The nodes that count a message."""
+        """The number of nodes that should receive each message."""
         return self.nodes - 1 if self.pattern == "flood" else 1
 
     @property
@@ -61,7 +61,7 @@ class Case(NamedTuple):
         return [37 * k % self.nodes for k in range(1, floods + 1)]
 
     def positions(self, seed: int) -> list[tuple[float, float]]:
-        """Of the nodes, in metres."""
+        """Return the coordinates of the nodes, in metres."""
         size, others = self.size_m, self.nodes - 1
         if self.layout == "line":
             return [(v * size, 0.0) for v in range(self.nodes)]
@@ -73,7 +73,7 @@ class Case(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """Of one run: messages, the sum of the delays of those delivered, and CPU seconds."""
+    """The result of one run: messages offered and delivered, their total delay, and CPU seconds to set up and simulate."""
 
     offered: int
     delivered: int
@@ -83,7 +83,7 @@ class Outcome(NamedTuple):
 
 
 def floods(nodes: int, count: int, noise_dbm: float = NOISY_DBM) -> Case:
-    """One flood a second, with 380 m² for each node."""
+    """Return a case with `count` floods, one each second, in a square with 380 m² for each node."""
     return Case("flood", "square", nodes, round(19.5 * math.sqrt(nodes)), 1, count, noise_dbm=noise_dbm)
 
 

@@ -1,4 +1,4 @@
-"""`traffic.cpp`, built against the installed ns-3."""
+"""Compiles `traffic.cpp` against the installed ns-3, and runs it."""
 
 import os
 import shutil
@@ -18,7 +18,7 @@ class Ns3Error(Exception):
 
 
 class Ns3:
-    """The program, compiled into a folder. Raises Ns3Error."""
+    """Compiles the ns-3 program into a folder, and runs cases with it. Raises Ns3Error."""
 
     def __init__(self, folder: Path) -> None:
         compiler = shutil.which("g++")
@@ -45,7 +45,7 @@ class Ns3:
             raise Ns3Error(f"This benchmark cannot be built against ns-3: {said}\n{REMEDY}")
 
     def build(self) -> str:
-        """Which ns-3 this is. Its headers do not say whether it logs and asserts, so the library is asked."""
+        """Describe the version and build of ns-3. Logging and assertions show only in the library, not in its headers."""
         version, profile, logs, library = self._ask("", "describe").splitlines()
         asserts = b"assert failed" in Path(library).read_bytes()
         logging = "compiled in but switched off" if logs == "1" else "not compiled in"
@@ -53,7 +53,7 @@ class Ns3:
         return f"ns-{version}, build profile {profile}, logging {logging}, assertions {assertions}"
 
     def play(self, case: Case, seed: int) -> Outcome:
-        """Play a case. Both simulators leave out the same weak signals."""
+        """Simulate a case in ns-3. Both simulators leave out the same weak signals."""
         head = (case.pattern, case.rate_per_s, case.duration_s, case.duration_s + DRAIN_S, case.payload_bytes)
         radio = (case.noise_dbm, case.radio.weakest_dbm)
         lines = [(*head, *radio, seed, case.nodes), *case.positions(seed), case.origins]
@@ -61,6 +61,7 @@ class Ns3:
         return Outcome(int(offered), int(delivered), *map(float, seconds))
 
     def _ask(self, given: str, *arguments: str) -> str:
+        """Run the program with `given` as its standard input, and return its output. Raises Ns3Error."""
         quiet = {name: value for name, value in os.environ.items() if not name.startswith("NS_")}
         done = subprocess.run(
             [self._program, *arguments],

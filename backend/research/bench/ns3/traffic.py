@@ -1,4 +1,4 @@
-"""The traffic of a case as a protocol, and its run in Ringcast. `traffic.cpp` is the same for ns-3."""
+"""Implements the traffic of a case as a protocol, and simulates it in Ringcast. `traffic.cpp` does the same in ns-3."""
 
 import time
 from typing import Annotated, Any, NamedTuple
@@ -41,26 +41,28 @@ class Due(NamedTuple):
 
 
 def on_subscribe(st: Any, net: Net, v: int, j: int, m: Subscribe) -> None:
-    """A subscription makes a node a sender."""
+    """Start sending. The cases use a subscription to make a node a sender."""
     plan(st, net, v)
 
 
 def on_unsubscribe(st: Any, net: Net, v: int, j: int, m: Unsubscribe) -> None:
-    """No case has one."""
+    """Do nothing, because no case unsubscribes."""
 
 
 def on_publish(st: Any, net: Net, v: int, j: int, m: Publish) -> None:
-    """A publication starts a flood."""
+    """Start a flood."""
     st.tally.flooded[v] = m.publication + 1
     offer(st, net, v, m.publication)
 
 
 def on_due(st: Any, net: Net, v: int, j: int, m: Due) -> None:
+    """Send a new message, and schedule the next."""
     offer(st, net, v, 0)
     plan(st, net, v)
 
 
 def on_data(st: Any, net: Net, v: int, j: int, m: Data) -> None:
+    """Count a received message, forward it, or both, as the traffic pattern requires."""
     if st.par.pattern == FLOOD:
         if m.publication >= st.tally.flooded[v]:
             st.tally.flooded[v] = m.publication + 1
@@ -73,17 +75,20 @@ def on_data(st: Any, net: Net, v: int, j: int, m: Data) -> None:
 
 
 def plan(st: Any, net: Net, v: int) -> None:
+    """Schedule node v's next message after a random gap, unless that falls after the end of the traffic."""
     gap_s = net.uniform(v) * 2.0 / st.par.rate_per_s
     if net.now() + gap_s < st.par.duration_s:
         net.after(v, gap_s, Due())
 
 
 def offer(st: Any, net: Net, v: int, number: int) -> None:
+    """Send a new message with the current time, and count it as offered."""
     st.tally.offered[v] += 1
     send(st, net, v, Data(0, number, int(net.now() * 1e6 + 0.5)))
 
 
 def send(st: Any, net: Net, v: int, m: Data) -> None:
+    """Broadcast the message, or unicast it to its next hop, depending on the traffic pattern."""
     if st.par.pattern == BROADCAST or st.par.pattern == FLOOD:
         net.broadcast(v, m)
     else:
@@ -94,6 +99,7 @@ def send(st: Any, net: Net, v: int, m: Data) -> None:
 
 
 def count(st: Any, net: Net, v: int, m: Data) -> None:
+    """Count a message as delivered at node v, and add its delay to the sum."""
     st.tally.delivered[v] += 1
     st.tally.delay_sum_s[v] += net.now() - m.offered_us / 1e6
 
@@ -135,7 +141,7 @@ TRAFFIC = ProtocolSpec(
 
 
 def document(case: Case, seed: int, radio: Radio) -> dict[str, Any]:
-    """The scenario of a case."""
+    """Return the scenario document of a case."""
     if case.pattern == "flood":
         starts = [("publish", v, k / case.rate_per_s) for k, v in enumerate(case.origins, 1)]
     else:
@@ -155,7 +161,7 @@ def document(case: Case, seed: int, radio: Radio) -> dict[str, Any]:
 
 
 def play(case: Case, seed: int, engine: str, radio: Radio | None = None) -> Outcome:
-    """Play a case in Ringcast, with the digest and without judges. `radio`: in place of the case's own."""
+    """Simulate a case in Ringcast, with the digest and without judges. `radio`, if given, replaces the case's radio."""
     registry.PROTOCOLS[TRAFFIC.name] = TRAFFIC
     try:
         start = time.process_time()
