@@ -1,1 +1,1 @@
-"""The kernel: declarations, simulator, randomness, trace."""
+"""Contains the core of the simulator: protocol declarations, the interpreted engine, random numbers and the trace."""

@@ -1,4 +1,4 @@
-"""`Kind.draw` for many entries at once: the same numbers in the same order, at a small part of the price."""
+"""Draws random values for many state entries at once with numpy. They equal those of `Kind.draw`, in the same order."""
 
 from typing import Any
 
@@ -10,7 +10,7 @@ from engine.core.rng import GOLD, UNIT, Stream, mix
 
 
 def draw(kind: Kind, stream: Stream, env: Env, width: NDArray[np.int64]) -> Any:
-    """`kind.draw` once for each entry of `width` (the slots of its node)."""
+    """Return the result of one `kind.draw` for each entry of `width`, which is the number of slots of that entry's node."""
     if type(kind).draw not in (Kind.draw, Slot.draw, Seconds.draw):  # a kind of the protocol's own
         return np.array([kind.draw(stream, env, int(w)) for w in width])
     words = stream_words(stream, len(width))
@@ -22,7 +22,7 @@ def draw(kind: Kind, stream: Stream, env: Env, width: NDArray[np.int64]) -> Any:
 
 
 def stream_words(stream: Stream, count: int) -> Any:
-    """The next `count` words of a stream."""
+    """Draw the next `count` 64-bit random numbers of a stream, as an array."""
     steps = np.arange(stream.drawn + 1, stream.drawn + count + 1, dtype=np.uint64)
     stream.drawn += count
     keys: Any = steps * np.uint64(GOLD) + np.uint64(stream.key)
@@ -30,7 +30,7 @@ def stream_words(stream: Stream, count: int) -> Any:
 
 
 def below(words: Any, n: Any) -> Any:
-    """The upper half of the 128-bit product word · n, which is `Stream.below`."""
+    """Map random 64-bit words to 0 … n-1 as `Stream.below` does: return the upper half of the 128-bit product word · n."""
     n, half, low = np.asarray(n).astype(np.uint64), np.uint64(32), np.uint64(0xFFFFFFFF)
     carry = ((words & low) * (n & low)) >> half
     middle = (words >> half) * (n & low) + carry

@@ -1,4 +1,4 @@
-"""`net` for plug-ins: it refuses a wrong call at once, so that the error names the line that made it."""
+"""Provides the `net` object for plug-ins. It rejects an invalid call at once, so the error names the line that made it."""
 
 from collections import Counter
 from numbers import Integral
@@ -12,7 +12,7 @@ from engine.core.simulator_state import SimulatorState
 LARGEST = (1 << 63) - 1
 MAX_IN_FLIGHT = 1_000  # messages per node; the limit counts 100 more nodes, so small networks have room
 MOST_REPEATS = 200
-"""Of one message with a publication, by one node to one slot within a second.
+"""How often a node may send the same message with a publication to one slot within a second.
 
 The starting code of the exercise on the forwarding rule repeats a PUB 128 times and then ends. It must not be stopped.
 """
@@ -24,6 +24,8 @@ ONCE = f"Pass each message on only once, and not back through the slot j that it
 
 
 class _Remedies(NamedTuple):
+    """The advice for three errors: a message storm, timers that keep time from advancing, and timers that multiply."""
+
     storm: str
     standstill: str
     timers: str
@@ -43,7 +45,7 @@ _IN_CLASS = _Remedies(
 
 
 class MessageStorm(ProtocolBug):
-    """A message storm was ended while it was small."""
+    """Raised to stop a run in which messages keep multiplying, while the message storm is still small."""
 
 
 class _Echoes:
@@ -59,7 +61,7 @@ class _Echoes:
         self._counts: Counter[Any] = Counter()
 
     def count(self, sim: SimulatorState, v: int, j: int, m: Any) -> int:
-        """How often node v has now echoed this message to slot j within the window."""
+        """Record that node v sends m to slot j. Return how often it has echoed m there in the window; 0 if m is no echo."""
         if sim.now // ECHO_S != self._window:
             self._window = int(sim.now // ECHO_S)
             self._sent = {sim.cause: self._sent.get(sim.cause, (object, 0))}
@@ -91,13 +93,13 @@ class CheckedPort(Port):
         self._is_made_by_ringcast = sim.spec.objects is not None  # then its messages need no check
         self._remedies = _DECLARED if sim.spec.objects is None else _IN_CLASS
         self._timers = 0  # calls of `after`
-        self._latest, self._at_once = 0.0, 0  # the time of the latest, and the calls at that time
+        self._latest, self._at_once = 0.0, 0  # the time of the latest call, and the calls at that time
         self.repeats: Counter[Any] | None = None
         self._second, self._echoes = 0, _Echoes()
         self.end_storms_in_editor()
 
     def end_storms_in_editor(self) -> None:
-        """From now on a message storm raises MessageStorm, if the protocol runs in the editor.
+        """Enable the early detection of message storms, which raises MessageStorm, if the protocol runs in the editor.
 
         The same holds for a protocol in ordinary Python with a real radio or an unfair scheduler. Their frames are not in
         `frames_in_flight`, whose length ends a storm elsewhere.
@@ -129,8 +131,9 @@ class CheckedPort(Port):
         Port.unicast(self, v, j, m)  # faster than super()
 
     def _count_repeat(self, repeats: Counter[Any], v: int, j: int, m: Any) -> None:
-        """End a message storm while it is small, which the number of messages in flight cannot tell from heavy traffic.
+        """Count that node v sends m to slot j, and raise MessageStorm if it has done so too often within this second.
 
+        This stops a message storm while it is small, when the number of messages in flight still looks like heavy traffic.
         In a storm, the nodes near its origin soon repeat themselves, however large the network is. Correct code has more
         reason to repeat a message without a publication, such as an acknowledgement, or to send a publication in copies
         that differ, such as one for each subscriber. Their limit is higher, and grows with the network.
@@ -154,6 +157,7 @@ class CheckedPort(Port):
                 raise MessageStorm(problem, remedy=self._remedies.storm)
 
     def _count_echo(self, v: int, j: int, m: Any) -> None:
+        """Raise MessageStorm if node v has forwarded this publication to slot j too often within ECHO_S seconds."""
         most = MOST_REPEATS + len(self._sim.peers[v])  # a node may answer each of its neighbours
         if self._echoes.count(self._sim, v, j, m) > most:
             what = f"publication {m.publication} was passed on {most:,} times within {ECHO_S} seconds"
@@ -189,6 +193,7 @@ class CheckedPort(Port):
         super().deliver(v, channel, publication)
 
     def _check_message(self, v: int, m: Any) -> None:
+        """Raise ProtocolBug unless m is a message of this protocol, and v and all fields of m are valid integers."""
         kind = self._sim.kinds.get(type(m))
         if kind is None:
             raise _no_message(m)
@@ -201,6 +206,7 @@ class CheckedPort(Port):
                 return
 
     def _check_numbers(self, what: str, values: dict[str, Any]) -> None:
+        """Raise ProtocolBug unless all values are integers of up to 63 bits. `what` names the call or message."""
         for name, value in values.items():
             if not (isinstance(value, Integral) and abs(int(value)) <= LARGEST):
                 remedy = "Use whole numbers of up to 63 bits"
@@ -212,6 +218,7 @@ class CheckedPort(Port):
 
 
 def _no_message(m: Any) -> ProtocolBug:
+    """Return the error for an attempt to send m, which is not a message of the protocol."""
     if isinstance(m, type):
         remedy = f"Make a message with {m.__name__}({', '.join(getattr(m, '_fields', ()))})"
         return ProtocolBug(f"{m.__name__} is a class, and not a message", remedy=remedy)

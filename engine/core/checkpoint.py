@@ -1,4 +1,4 @@
-"""Checkpoints: the complete state of the engine as plain data. Equal checkpoints have equal futures."""
+"""Saves and restores checkpoints, which hold the engine's complete state. Runs with equal checkpoints continue alike."""
 
 from typing import Any
 
@@ -11,14 +11,15 @@ from engine.core.trace import Digest
 
 
 def save(sim: Simulator) -> dict[str, Any]:
-    """All that the future depends on, as lists, numbers and strings; JSON preserves it exactly.
+    """Return the simulator's complete state as lists, numbers and strings, which JSON preserves exactly.
 
-    The lists are shared with the simulator: copy or write them before it goes on.
+    The lists are shared with the simulator, so copy or write them before the run continues.
     """
 
     radio, numbers = (None, {}) if sim.radio is None else sim.radio.saved()
 
     def event(e: Any) -> list[Any]:
+        """Return a pending event as plain data."""
         t, seq, v, slot, kind, m = e
         is_due = slot == FRAME_DUE and m is None  # a message to a client may have the same slot
         return [t, seq, v, slot, numbers[kind] if is_due else kind, m and storage.listed(m)]
@@ -59,6 +60,7 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     """Restore a checkpoint into a new simulator of the same protocol, seed and network, which takes over its lists."""
 
     def event(e: list[Any]) -> tuple[float, int, int, int, int, Any]:
+        """Rebuild a pending event and its message from plain data."""
         t, seq, v, slot, kind, m = e
         if m is not None:
             m = sim.spec.message_types[kind](*(tuple(x) if isinstance(x, list) else x for x in m))

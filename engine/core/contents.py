@@ -1,7 +1,7 @@
-"""What a message holds, and what a node's object holds, in either style of protocol.
+"""Lets tools read the contents of messages and nodes, both in declared protocols and in protocols in ordinary Python.
 
 A declared message is a named tuple of whole numbers. A message of a protocol in ordinary Python is such a tuple too, so the
-engine can hash, save and send it, but its numbers encode other values. Tools ask the functions here, and need not know
+engine can hash, save and send it, but its numbers encode other values. Tools that use the functions here need not know
 which kind they have.
 """
 
@@ -14,17 +14,17 @@ from engine.core.value_text import text_of
 
 
 class Packed:
-    """The base of a message that encodes its arguments in the list `words`.
+    """The base class of messages of a protocol in ordinary Python, which encode their arguments as the integers `words`.
 
-    On the air it has `fields` numbers and `payloads` payloads. The first words are the numbers of its publications,
-    and the last words are their hops. If its
-    type can carry publications, the field `publication` has the first number, or NONE. `signature.names` are its arguments.
+    The size of its frame is that of `fields` numbers and `payloads` payloads. The first words are the numbers of its
+    publications, and the last words are their hop counts. If its type can carry publications, the field `publication` has
+    the first publication's number, or NONE. `signature.names` are the names of its arguments.
     """
 
     __slots__ = ()
 
     def arguments(self, name_of: Callable[[int], str]) -> dict[str, Any]:
-        """The values by name. `name_of` gives the name of a node."""
+        """Return the decoded arguments by name. `name_of` gives the name of a node."""
         raise NotImplementedError
 
     def is_well_formed(self) -> bool:
@@ -36,18 +36,18 @@ class Packed:
         raise NotImplementedError
 
     def corrupted(self, stream: Any, env: Any) -> Any:
-        """A well-formed message with random values."""
+        """Return a well-formed message of the same type with random values."""
         raise NotImplementedError
 
 
 def argument_names(kind: Any) -> Sequence[str]:
-    """The keys of `arguments_of` for this type of message."""
+    """Return the names of the arguments or fields of this message type, which are the keys of `arguments_of`."""
     names: Sequence[str] = kind.signature.names if issubclass(kind, Packed) else kind._fields
     return names
 
 
 def publications_in(m: Any) -> Sequence[int]:
-    """The numbers of the publications that a message names, each once."""
+    """Return the numbers of the publications that a message refers to, without duplicates."""
     if isinstance(m, Packed):
         packed: Any = m
         return tuple(dict.fromkeys(packed.words[: packed.payloads]))
@@ -55,7 +55,7 @@ def publications_in(m: Any) -> Sequence[int]:
 
 
 def hops_in(m: Any) -> dict[int, int]:
-    """By publication: the hops that its copy will have made on arrival, as far as the message itself tells."""
+    """Return the hop count on arrival of each publication in a `Packed` message. Other messages carry no hop counts."""
     if not isinstance(m, Packed):
         return {}
     packed: Any = m
@@ -64,7 +64,7 @@ def hops_in(m: Any) -> dict[int, int]:
 
 
 def without_hops(m: Any) -> tuple[Any, ...]:
-    """The numbers of a `Packed` message that its protocol can see."""
+    """Return the numbers of a `Packed` message without the hop counts, which its protocol cannot see."""
     return *m[:-1], *m.words[: len(m.words) - m.payloads]
 
 
@@ -84,7 +84,10 @@ class Given(Enum):
 
 
 def given_as(value: Any) -> Given | None:
-    """None for any other value, also of a subclass, whose methods may be the protocol's own code."""
+    """Return whether a value is a node, a publication or a timer from Ringcast, or None if it is anything else.
+
+    An object of a subclass also gives None, because its methods may be the protocol's own code.
+    """
     given: Given | None = vars(type(value)).get("_ringcast_given")
     return given
 
@@ -95,7 +98,7 @@ def is_node_object(value: Any) -> bool:
 
 
 class Call(NamedTuple):
-    """What a node's timer is going to call, such as `self.retry`. `period_s`: None if it fires only once."""
+    """The call that a node's timer is going to make, such as `self.retry(p)`. `period_s` is None if it fires only once."""
 
     number: int
     name: str
@@ -107,12 +110,12 @@ class Call(NamedTuple):
 
 
 class NodeObjects(Protocol):
-    """A layer's state that is one ordinary object per node, in the layer's field `node`.
+    """The interface to a protocol in ordinary Python, whose state is one object per node in the layer's field `node`.
 
     `cls` is the author's class. `functions` and `classes` are all code of the author that the layer's rules can run.
-    `counters`: the names that it passes to `net.add_to_counter`.
-    `at_start` and `at_corruption`: the messages that a node gets when it is switched on, and from a memory fault. Without
-    the latter, the layer cannot be corrupted. `timer_type`: the type of the message that it gets when a timer expires.
+    `counters` are the names that this code passes to `net.add_to_counter`.
+    `at_start` is the message that a node gets when it is switched on, and `at_corruption` is the message for a memory
+    fault, or None if the layer cannot be corrupted. `timer_type` is the type of the message for an expired timer.
     """
 
     @property
@@ -131,16 +134,16 @@ class NodeObjects(Protocol):
     def timer_type(self) -> type: ...
 
     def variables(self, st: Any, v: int, *, copied: bool = False) -> Mapping[str, Any]:
-        """What node v has stored, by name. `copied`: later changes do not affect the values, if they can be saved."""
+        """Return node v's attributes by name. With `copied`, return copies of the values, provided they can be saved."""
 
     def neighbours(self, st: Any, v: int, name_of: Callable[[int], str]) -> Set[int] | None:
-        """What `self.neighbours` is at node v; None if the class does not use it."""
+        """Return the value of `self.neighbours` at node v, or None if the class does not use it."""
 
     def why_not_delivered(self, st: Any, node: Any, p: Any) -> str | None:
-        """Why `node.deliver(p)` does nothing. None if it delivers, or if it is not the method that Ringcast provides."""
+        """Return why `node.deliver(p)` does nothing; None if it delivers, or if the class has replaced that method."""
 
     def timers(self, st: Any, v: int) -> Mapping[Any, Call]:
-        """The pending timers of node v, by the message that it will get."""
+        """Return the pending timers of node v, keyed by the message that the node gets when the timer expires."""
 
     def is_cancelled(self, st: Any, v: int, m: Any) -> bool:
         """Whether this pending message of node v belongs to a cancelled timer, so that it will have no effect."""
@@ -149,13 +152,13 @@ class NodeObjects(Protocol):
         """The numbers of the publications in the attributes and pending timers of node v, each once."""
 
     def count_values(self, st: Any, v: int) -> int:
-        """How many single values the attributes of node v hold. A publication has three."""
+        """Count the scalar values in the attributes of node v. A publication counts as three."""
 
     def entries(self, st: Any, v: int, most: int) -> dict[str, int]:
-        """The memory of node v in entries of a declared table, by where they are. Counting stops above `most`."""
+        """Return node v's memory use per attribute, in entries of a declared table. Counting stops above `most`."""
 
     def saved(self, node: Any) -> str:
-        """An entry of the field `node` as text. Raises ProtocolBug."""
+        """Serialise a node's object, an entry of the field `node`, as text. Raises ProtocolBug."""
 
     def restored(self, saved: str, st: Any, net: Any) -> Any:
-        """The reverse of `saved`, for a run with this state and `net`."""
+        """Rebuild a node's object from the result of `saved`, for a run with this state and `net`."""

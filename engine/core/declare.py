@@ -1,4 +1,6 @@
-"""Declare a layer once; storage, corruption, labels, units, columns and the digest follow from it.
+"""Defines the types with which a protocol declares its layers, state, messages and parameters.
+
+Storage, corruption, labels, units, columns and the digest are all derived from these declarations.
 
 A layer's state is a NamedTuple of annotated fields. The first index of every field is the node, the named axes follow:
 
@@ -66,7 +68,7 @@ Ints: TypeAlias = Sequence[int]
 
 
 class Env(NamedTuple):
-    """What no fault can touch: the sizes of the network and the node configured as root (or NONE).
+    """The constants of a run, which no fault can change: the network's sizes and the node configured as root (or NONE).
 
     `crowded` is 1 if the fields that need CROWDED exist.
     """
@@ -77,8 +79,10 @@ class Env(NamedTuple):
     crowded: int = 0
 
     def bound(self, name: str) -> int:
-        """A domain bound given by name: `n`, `node` (n-1), `ring` (longest ring, 2(n-1)), `pairs` (n²), `channel`, or
-        `channels`, a set of them as bits.
+        """Return the value of a named upper bound for this network.
+
+        The names are `n`, `node` (n-1), `ring` (the longest ring, 2(n-1)), `pairs` (n²), `channel` (the last channel), and
+        `channels` (the bit set of all channels).
         """
         sizes = {
             "n": self.n,
@@ -91,7 +95,10 @@ class Env(NamedTuple):
 
 
 class Content(NamedTuple):
-    """What a node can work out of filters and events by itself. Both are numbered in a run (engine.run.topics)."""
+    """Precomputed facts about the filters and events of a run, which a node could derive itself.
+
+    Filters and events are numbered by engine.run.topics.
+    """
 
     matches: Any  # [filter][event]: 1 if the filter matches
     filter_keys: Any  # [filter]: hashes of its attributes, the smallest first, NONE after the last
@@ -101,7 +108,7 @@ class Content(NamedTuple):
 
 @dataclass(frozen=True)
 class Kind:
-    """Domain lo … hi of whole numbers (hi may name a bound of Env), value at power-on, label and unit.
+    """The type of a field's entries: integers from lo to hi (which may name an `Env.bound`), initial value, label, unit.
 
     `needs` names a parameter: while that is 0, a field with axes takes no memory, and no rule may index it. It may also
     be CROWDED.
@@ -117,11 +124,11 @@ class Kind:
     sparse: bool = field(default=False, kw_only=True)  # set for a field that is declared as `Sparse`
 
     def is_dormant(self, env: Env) -> bool:
-        """Whether the field is for crowded networks, and this is none. Then no fault hits it, and readers leave it out."""
+        """Whether the field is for crowded networks, but this network is not crowded. Faults and displays then skip it."""
         return self.needs == CROWDED and not env.crowded
 
     def is_needed(self, env: Env, par: Any) -> bool:
-        """Whether a field with axes has entries."""
+        """Whether the condition in `needs` holds, so that a field with axes is allocated."""
         return bool(env.crowded if self.needs == CROWDED else not self.needs or getattr(par, self.needs))
 
     def top(self, env: Env) -> int:
@@ -129,7 +136,7 @@ class Kind:
         return env.bound(self.hi) if isinstance(self.hi, str) else self.hi
 
     def draw(self, stream: Stream, env: Env, width: int) -> int | float:
-        """Any value of the domain; `width` is the number of slots (for pointers)."""
+        """Draw a random value of the domain. `width` is the node's number of slots, which the kind `Slot` needs."""
         return self.lo + stream.below(self.top(env) - self.lo + 1)
 
     def initial(self, env: Env, v: int) -> int | float:
@@ -140,22 +147,27 @@ class Kind:
 
 
 def Hops(label: str = "", start: int | str = "n") -> Kind:
+    """Return the kind of a field that holds a hop count, from 0 to the number of nodes."""
     return Kind(label, 0, "n", start, "hops", "hops")
 
 
 def Position(label: str = "", start: int = 0, lo: int = 0) -> Kind:
+    """Return the kind of a field that holds a ring position."""
     return Kind(label, lo, "ring", start, "", "position")
 
 
 def NodeId(label: str = "", start: int | str = NONE) -> Kind:
+    """Return the kind of a field that holds a node, or NONE."""
     return Kind(label, NONE, "node", start, "", "node")
 
 
 def Flag(label: str = "", needs: str = "") -> Kind:
+    """Return the kind of a field that holds 0 or 1."""
     return Kind(label, 0, 1, 0, "", "flag", needs)
 
 
 def Int(label: str, lo: int, hi: int | str, start: int = 0, unit: str = "", needs: str = "") -> Kind:
+    """Return the kind of a field that holds an integer from lo to hi."""
     return Kind(label, lo, hi, start, unit, "int", needs)
 
 
@@ -194,7 +206,7 @@ class Stopwatch(Seconds):
 
 
 def written_by_fault(kind: Kind, value: float | None, now: float) -> float | None:
-    """What a fault with this `value` writes into a field of this kind. None stands for random values."""
+    """Return the value that a memory fault with this `value` writes into a field of this kind; None means random values."""
     if isinstance(kind, Stopwatch):
         return float(now if value is None else min(value, now))
     return value
@@ -202,9 +214,9 @@ def written_by_fault(kind: Kind, value: float | None, now: float) -> float | Non
 
 @dataclass(frozen=True)
 class Input(Kind):
-    """Given from outside: memory faults leave it alone, a restart keeps it.
+    """The kind of a field that is set from outside the protocol. Memory faults and restarts do not change it.
 
-    The engine fills those that engine/run/inputs.py lists, in any layer.
+    The engine fills the inputs that engine/run/inputs.py lists, in any layer.
     """
 
     name: str = "input"
@@ -212,7 +224,7 @@ class Input(Kind):
 
 @dataclass(frozen=True)
 class Overflows(Input):
-    """A count without further axes. Rules add 1 for each live entry or message that a table or a rate limit loses.
+    """A counter per node. Rules add 1 for each live entry or message that is lost to a full table or a rate limit.
 
     The run then warns, with the label as the consequence, and names `parameter`, which sets the size or the limit.
     """
@@ -224,8 +236,10 @@ class Overflows(Input):
 
 @dataclass(frozen=True)
 class TooSmall(Overflows):
-    """Rules write 1 when a table has no room for something that belongs in it. Unless a memory fault can have filled the
-    table, the run then ends with an error that names `parameter`, the one with the size of the table.
+    """A flag that rules set to 1 when a table has no room for an entry that belongs in it.
+
+    Unless a memory fault can have filled the table, the run then ends with an error that names `parameter`, which sets the
+    size of the table.
     """
 
     label: str = "a table was too small"
@@ -233,19 +247,17 @@ class TooSmall(Overflows):
 
 
 class Role(StrEnum):
-    """What a parameter means to those who run a protocol, whatever the protocol calls it."""
+    """The meaning of a parameter to the engine and the tools, independent of the name that a protocol gives it."""
 
     ROOT = "root"  # the node configured as root, `st.env.root`; empty: one at the centre of the network
     LEADER = "leader"  # a choice; with "smallest" no node is configured as root
-    CHANNELS = "channels"  # how many there is room for, `st.env.channels`
-    RECORDS = "records"  # subscriptions there is room for; 0 becomes as many as the scenario has at once, and some more
+    CHANNELS = "channels"  # the number of channels, `st.env.channels`
+    RECORDS = "records"  # the capacity for subscriptions; 0 becomes the scenario's peak number plus a margin
     FORGET = "forget"  # how long nodes remember a subscription that is not renewed
     MOST_NEIGHBOURS = "most_neighbours"  # links that a node may use
     MAX_DEPTH = "max_depth"  # how deep a tree may get; 0: it follows the network (engine.run.depth_limit)
-    QUALITY_IN = (
-        "quality_in"  # the share of frames heard from which on a link is used; 0: quality does not matter
-    )
-    QUALITY_OUT = "quality_out"  # the share below which it is given up
+    QUALITY_IN = "quality_in"  # the least delivery ratio at which a link is used; 0: quality does not matter
+    QUALITY_OUT = "quality_out"  # the delivery ratio below which a link is given up
     TIMEOUT = "timeout"  # how long to wait for a neighbour: longer on a slow radio
     SHORTCUTS = "shortcuts"  # a choice; with "non-tree" only links outside the tree lead ahead on the ring
 
@@ -254,7 +266,7 @@ ALL_NODES = "*"
 
 
 class Voids(NamedTuple):
-    """With this value of a parameter the protocol does not make these promises, for this reason."""
+    """Declares that one value of a parameter cancels some of the protocol's promises, and gives the reason."""
 
     value: Any
     promises: tuple[Promise, ...]
@@ -263,10 +275,10 @@ class Voids(NamedTuple):
 
 @takes_old_arguments
 class Param(NamedTuple):
-    """One parameter of a protocol: what a form and a checker need.
+    """One parameter of a protocol, with the default, range and help text that forms and validation need.
 
-    With the default ALL_NODES it chooses nodes, such as "b*" (engine.networks.node_choice). Rules find the choice not in
-    `st.par` but in the `Input` of the same name, which is 1 at the nodes that are meant.
+    With the default ALL_NODES it selects nodes by a pattern such as "b*" (engine.networks.node_choice). Rules find the
+    selection not in `st.par` but in the `Input` of the same name, which is 1 at the selected nodes.
     """
 
     name: str
@@ -277,36 +289,36 @@ class Param(NamedTuple):
     hi: float = 0.0
     unit: str = ""
     choices: tuple[tuple[str, str], ...] = ()  # (value, what it means)
-    symbol: str = ""  # the paper's
+    symbol: str = ""  # the paper's symbol for it
     role: Role | None = None
     multiple_of: str = (
-        ""  # a shorter time that must pass several times meanwhile: a sweep varies both in proportion
+        ""  # a period that must pass several times within this time; a sweep varies both in proportion
     )
     size: Size | None = None  # of a table that grows with the scenario, unless the document sets it
     voids: tuple[Voids, ...] = ()
 
     @property
     def kind(self) -> str:
-        """choice, int, float, or node (one by its name, where the default is empty, or several)."""
+        """The parameter's type: "choice", "int", "float", or "node" (a single node, or a selection of nodes)."""
         if self.choices:
             return "choice"
         return "node" if self.default in ("", ALL_NODES) else type(self.default).__name__
 
     @property
     def chooses_nodes(self) -> bool:
-        """Whether it means any number of nodes."""
+        """Whether the parameter selects any number of nodes, instead of naming a single node."""
         return bool(self.default == ALL_NODES)
 
 
 def Period(
     name: str, default: float, title: str = "", help: str = "", longest: float = 60.0, symbol: str = ""
 ) -> Param:
-    """How often a timer runs: a parameter from 0.1 s on."""
+    """Return a parameter for the period of a timer, from 0.1 s to `longest`."""
     return Param(name, default, title, help, 0.1, longest, "s", symbol=symbol)
 
 
 class Net(Protocol):
-    """The only exit of a handler. Slots are the acting node's own."""
+    """The interface through which a rule sends, delivers and reads the clock. Slots are those of the acting node v."""
 
     def broadcast(self, v: int, m: Any) -> None: ...
     def unicast(self, v: int, j: int, m: Any) -> None: ...
@@ -333,24 +345,26 @@ Check: TypeAlias = Callable[[Mapping[str, Any]], Sequence[str]]
 
 @dataclass(frozen=True)
 class Judge:
-    """How many of a layer's variables are wrong. `truth` is what tree and ring should be (`engine.layers.truth`).
+    """The functions that compare a layer's variables with the ground truth (`engine.layers.truth`), and count wrong values.
 
     Either `at_node(st, truth, v)` counts them at node v, and of the state reads only row v; or `everywhere(st, truth,
     wrong)` looks at all nodes, and adds to `wrong[v]`. `at_node` is called again only after a change of the truth, or of a
     field that it reads. With `cached`, the same holds for `everywhere`. The engine finds these fields in the judge's code
     and in the global functions that it calls.
 
-    `by_filter` is for a cached judge of a layer with the tables of `engine.layers.records`. It promises that the verdict on
+    `by_filter` is for a cached judge of a layer with the tables of `engine.layers.records`. It declares that the verdict on
     a subscription or record depends on no entry for another filter, unless that filter covers it. The interpreted engine
     then judges only the filters that have changed.
 
-    What the layer should hold beyond tree and ring, `update(st, truth)` works out before each look; it returns whether that
-    has changed, which may change what is right in the layers above too. It is kept under the layer's key, `truth.pubsub`,
-    and declared by `truth` as state is. When the network changes, every entry starts again at its start value.
+    `update(st, truth)` computes the layer's ground truth beyond tree and ring before each judgement. It returns whether the
+    truth has changed, which may affect the layers above too. The result is kept under the layer's key, as in
+    `truth.pubsub`, and the type `truth` declares its fields as state is declared. When the network changes, every entry is
+    reset to its start value.
 
-    `entry(st, truth, v, channel, i)`: whether an entry of the layer's routing table is wrong (see `Layer.table`).
+    `entry(st, truth, v, channel, i)` returns whether an entry of the layer's routing table is wrong (see `Layer.table`).
 
-    A judge that keeps to the subset runs compiled; for any other the compiled engine stops at each sample.
+    A judge that is written in the compilable subset of Python runs compiled. For any other judge, the compiled engine stops
+    at each sample.
     """
 
     at_node: Callable[[Any, Any, int], int] | None = None
@@ -364,7 +378,7 @@ class Judge:
 
 @dataclass(frozen=True)
 class Message:
-    """How a message kind is called, counted, drawn and explained."""
+    """Describes a message type: its name, its category for counting and drawing, and its explanation."""
 
     type: type
     name: str
@@ -372,7 +386,7 @@ class Message:
     doc: str
     over: str = ""  # a broadcast meant for: "tree", or every neighbour
     shown: tuple[str, ...] = ()  # fields a report lists
-    optional: bool = False  # only an option sends it; it is numbered last, so digests without the option stay
+    optional: bool = False  # only an option sends it; it is numbered last to keep other digests unchanged
     only_for: str = ""  # the field with the one subscriber that this copy of a publication can reach
     fallback: str = ""  # it floods a publication instead of routing it: a sentence that says when
     routing: bool = (
@@ -381,19 +395,19 @@ class Message:
 
     @property
     def is_far(self) -> bool:
-        """Whether it may be for a node that is no neighbour: see engine.core.underlay."""
+        """Whether the message has a field `to`, so that it can be routed to a distant node (see engine.core.underlay)."""
         return "to" in self.type.__annotations__
 
 
 def _message_of(declared: type) -> Message:
-    """How a kind of message is described, if no layer does so."""
+    """Return the default description of a message type that no layer describes."""
     names = getattr(declared, "_fields", ())
     shape = "publication" if "publication" in names else "structure"
     return Message(declared, declared.__name__.upper(), shape, _summary_of(declared))
 
 
 def _summary_of(declared: type) -> str:
-    """The first paragraph of a docstring that somebody has written."""
+    """Return the first paragraph of a class's docstring, or "" if `NamedTuple` has generated the docstring."""
     text = " ".join((declared.__doc__ or "").partition("\n\n")[0].split())
     return "" if text.startswith(f"{getattr(declared, '__name__', '')}(") else text
 
@@ -412,29 +426,31 @@ class NoState(NamedTuple):
 @takes_old_arguments
 @dataclass(frozen=True)
 class Layer:
-    """One layer: its state and rules. `every` maps a timer to the parameter that holds its period.
+    """One layer of a protocol, with its state and rules. `every` maps a timer to the parameter that holds its period.
 
-    By default `key` and `title` follow from the name, and `summary` is the docstring of the state. A kind of message in
-    `on` that no layer has in `messages` is described by its class. `requests` are for a protocol that names none.
+    By default `key` and `title` follow from the name, and `summary` is the docstring of the state. A message type in `on`
+    that no layer has in `messages` is described by its class. `requests` are used if the protocol declares no requests.
 
-    `back` is for messages that are only sent by unicast. If nobody acknowledged one, it comes back to the node that sent
-    it, with the slot it was for. A radio without acknowledgements returns only what it never sent.
+    `back` has the rules for unicast messages that were not acknowledged. Such a message is returned to its sender, with the
+    slot that it was sent to. A radio without acknowledgements returns only the messages that it never transmitted.
 
     `overlays` names the fields that are drawn: neighbourhood (up), tree (root, depth, parent), ring (length, size,
     positions), zones (peer, left, right, top, bottom), brokers (is_broker: all others are clients of their parent in the
-    tree), subscriptions (wants), store and queue (publication, kept_for: see engine.run.copies); any may have `contacts`,
-    the nodes that a node sends to. `place(v)` is
-    where node v stands on a circle, 0 to 2^20. A layer without a `judge` is not judged: reports and the stopwatch leave it
-    out.
+    tree), subscriptions (wants), store and queue (publication, kept_for: see engine.run.copies). Any of them may have
+    `contacts`, the nodes that a node sends to. `place(v)` is the position of node v on a circle, from 0 to 2^20.
+    A layer without a `judge` is not judged, so reports and the stopwatch leave it out.
 
-    `counts_routed`: its rules tell by `net.count_routed` whom the nodes know how to reach with a publication. Reports and
-    sweeps then say how many of these got it.
+    `counts_routed` means that the rules call `net.count_routed` for each subscriber to which the nodes know a route for a
+    publication. Reports and sweeps then say how many of these subscribers received it.
 
-    `table(st, v, channel, now)` is node v's routing table for the inspector: `title`, `columns` as (name, kind), kind
-    position (shown with its owner), node, channels (a set), count (of events that wait, which are no part of the entry), or
-    empty; `rows` as (own position or slot, or node, in order;
-    the ring position or node that a publication leaves from or goes to when it uses the entry; cells, None or NONE:
-    nothing); `note`.
+    `facts(st, v, name_of)` returns node v's rows of (label, value, help) for the inspector.
+    `table(st, v, channel, now)` returns node v's routing table for the inspector, with these keys:
+
+    - `title` and `note`.
+    - `columns`, each as (name, kind). The kind is position (shown with its owner), node, channels (a set), count (of
+      waiting events, which are not part of the entry), or empty.
+    - `rows`, each with three items: the node's own position or slot, or a node, in order; the ring position or node that a
+      publication leaves from or goes to when it uses the entry; and the cells, where None or NONE is an empty cell.
 
     `objects` is set only by `engine.plain`, for a protocol in ordinary Python.
     """
@@ -457,7 +473,7 @@ class Layer:
     judge: Judge | None = None
     check: Check | None = None
     counts_routed: bool = False
-    waits_for_tree: str = ""  # an input that is 1 until the tree first stands: see engine.run.tree_setup
+    waits_for_tree: str = ""  # an input that is 1 until the tree is first complete: see engine.run.tree_setup
     requests: tuple[Message, ...] = ()
     objects: NodeObjects | None = None
 
@@ -467,7 +483,7 @@ class Layer:
 
 
 def with_defaults(layers: Sequence[Layer], **defaults: Any) -> tuple[Layer, ...]:
-    """The layers with other defaults of these parameters."""
+    """Return copies of the layers in which the named parameters have these defaults."""
     return tuple(
         replace(x, params=tuple(p._replace(default=defaults.get(p.name, p.default)) for p in x.params))
         for x in layers
@@ -477,15 +493,15 @@ def with_defaults(layers: Sequence[Layer], **defaults: Any) -> tuple[Layer, ...]
 @takes_old_arguments
 @dataclass(frozen=True)
 class ProtocolSpec:
-    """Everything that the rest of the system needs of a protocol.
+    """The complete declaration of a protocol: its layers, parameters, requests and promises.
 
-    `requests` are the messages by which an application asks its node: `subscribe` and `unsubscribe`, with the channel, and
-    `publish`, with the channel and the number of the publication. By default they are those of its layers.
+    `requests` are the messages that an application sends to its node: `subscribe` and `unsubscribe`, with the channel, and
+    `publish`, with the channel and the number of the publication. By default they are the requests of the layers.
 
     By default `title` is the name, and `summary` that of the top layer. The registry gives a plug-in its `origin`.
 
-    `promised_with` has the values of parameters without which the protocol promises nothing. The checker uses them in
-    place of the defaults.
+    `promised_with` has the values of parameters without which the protocol promises nothing. The checker uses them instead
+    of the defaults.
     """
 
     name: str
@@ -515,7 +531,7 @@ class ProtocolSpec:
 
     @property
     def promised(self) -> Promises:
-        """Its `promises`; without these, what follows from `stabilises`."""
+        """The declared `promises`, or else the default promises that follow from `stabilises`."""
         return self.promises or undeclared(self.stabilises)
 
     @cached_property
@@ -526,7 +542,7 @@ class ProtocolSpec:
 
     @cached_property
     def messages(self) -> tuple[Message, ...]:
-        """Those of the top layer, of the others from the bottom up, the requests, and the optional ones."""
+        """All messages, in this order: top layer, other layers from the bottom up, requests, optional messages."""
         described = {m.type for x in self.layers for m in x.messages} | {m.type for m in self.requests}
         *others, top = (
             (*layer.messages, *(_message_of(m) for m in layer.on if m not in described))
@@ -537,19 +553,22 @@ class ProtocolSpec:
 
     @cached_property
     def message_types(self) -> tuple[type, ...]:
-        """The types of messages by kind: those of `messages`, then once more those that come back if nobody got them."""
+        """The message classes by kind number: those of `messages`, then again those with a rule in `Layer.back`."""
         return (*(m.type for m in self.messages), *(m for layer in self.layers for m in layer.back))
 
     @cached_property
     def order_groups(self) -> list[int]:
-        """By kind of message: the layer that handles it. All layers with publications or subscriptions count as one."""
+        """For each message kind, the index of the layer that handles it. It is used to classify reorderings.
+
+        All layers with publications or subscriptions form one group, NONE.
+        """
         traffic = {m.type for m in self.messages if m.shape in ("publication", "subscription")}
         groups = {m: k if traffic.isdisjoint(x.on) else NONE for k, x in enumerate(self.layers) for m in x.on}
         return [groups.get(m, NONE) for m in self.message_types]
 
     @cached_property
     def returned(self) -> list[int]:
-        """By kind of message: the kind under which it comes back, or NONE."""
+        """For each message kind, the kind under which an unacknowledged message returns to its sender, or NONE."""
         first = len(self.messages)
         kinds = {message: first + k for k, message in enumerate(self.message_types[first:])}
         return [kinds.get(m.type, NONE) for m in self.messages]
@@ -579,11 +598,11 @@ class ProtocolSpec:
 
     @cached_property
     def services(self) -> dict[str, Callable[..., Any]]:
-        """What an application can ask of its node: command -> maker of the message."""
+        """The class of each request that an application can make, by the name of the command, such as "publish"."""
         return {m.name: m.type for m in self.requests}
 
     def all_params(self) -> tuple[Param, ...]:
-        """Own parameters first, then the layers' from the bottom up."""
+        """Return the protocol's own parameters, followed by those of its layers from the bottom up."""
         return self.params + tuple(p for layer in self.layers for p in layer.params)
 
     @property
@@ -598,22 +617,22 @@ class ProtocolSpec:
 
     @property
     def has_far_messages(self) -> bool:
-        """Whether nodes send messages to others than their neighbours."""
+        """Whether any message can be routed to a node that is not a neighbour."""
         return any(m.is_far for m in self.messages)
 
     @property
     def has_routing(self) -> bool:
-        """Whether it has far messages, and the parameters of `engine.layers.routing` for their routes."""
+        """Whether the protocol sends messages to distant nodes, and has the parameters of `engine.layers.routing`."""
         return self.has_far_messages and any(m.routing for m in self.messages)
 
     @property
     def by_content(self) -> bool:
-        """Whether subscriptions are filters and publications events by content; if not, both name a channel."""
+        """Whether the protocol is content-based, with filters and events, instead of using channels."""
         return any("filter" in m.type.__annotations__ for m in self.requests)
 
     @property
     def counts_routed(self) -> bool:
-        """Whether it tells whom its nodes know how to reach with a publication."""
+        """Whether a layer reports to which subscribers the nodes know a route (see `Layer.counts_routed`)."""
         return any(layer.counts_routed for layer in self.layers)
 
     @property
@@ -622,7 +641,7 @@ class ProtocolSpec:
         return tuple(layer for layer in self.layers if layer.judge is not None)
 
     def name_of(self, role: Role) -> str:
-        """What this protocol calls the parameter with that role; empty: it has none."""
+        """Return the name of this protocol's parameter with that role, or "" if there is no such parameter."""
         return next((p.name for p in self.all_params() if p.role is role), "")
 
     def layer(self, name: str) -> Layer:
@@ -639,7 +658,7 @@ class Field(NamedTuple):
 
     @property
     def is_sparse(self) -> bool:
-        """Whether the compiled engine stores only the entries that differ from one value of power-on."""
+        """Whether the compiled engine stores only the entries that differ from the field's initial value."""
         kind = self.kind
         is_regular = len(self.axes) == 1 and self.axes[0] not in ("slot", "pos") and not kind.needs
         has_one_start = kind.start == NONE if isinstance(kind, Slot) else kind.start != "self"
@@ -663,7 +682,7 @@ def fields(declared: type) -> tuple[Field, ...]:
 
 
 def _kind_of(declared: type, name: str, holds: Any) -> Kind:
-    """The kind of a field that declares none."""
+    """Return the default kind for a field whose annotation has no kind. Raises ProtocolBug for an unsupported type."""
     if holds is int and name in ("channel", "publication", "to"):  # the engine reads these of a message
         return {"channel": Int(name, 0, "channel"), "publication": Int(name, 0, 0), "to": NodeId(name)}[name]
     holds = _entry_type(holds)
@@ -673,13 +692,14 @@ def _kind_of(declared: type, name: str, holds: Any) -> Kind:
 
 
 def _entry_type(holds: Any) -> Any:
+    """Return the innermost element type of a nested list type."""
     while get_origin(holds) in (list, Sequence):
         (holds,) = get_args(holds)
     return holds
 
 
 def _starting_at(default: Any, name: str, holds: Any, kind: Kind, has_kind: bool) -> Kind:
-    """The kind of a state field whose entries have this default. Raises ProtocolBug."""
+    """Return the field's kind with `default` as its value at power-on. Raises ProtocolBug if the default is invalid."""
 
     def refusal(problem: str, remedy: str) -> ProtocolBug:
         return ProtocolBug(f"{name} has the default {default!r:.40}, {problem}", remedy=remedy)
@@ -706,7 +726,7 @@ def _starting_at(default: Any, name: str, holds: Any, kind: Kind, has_kind: bool
 
 
 def _entries(default: Any) -> list[Any]:
-    """A default may be written as a row, such as `[NONE] * 4`. An empty row gives no value."""
+    """Flatten a field's default into a list of values. The default may be written as a row, such as `[NONE] * 4`."""
     return [x for part in default for x in _entries(part)] if isinstance(default, list | tuple) else [default]
 
 

@@ -1,8 +1,8 @@
-"""How a parameter declares that it is the size of a table, and follows from the scenario unless the document sets it.
+"""Lets a parameter declare that it is the size of a table, which is derived from the scenario unless the scenario sets it.
 
     Param("memory", 16, …, size=Size(lambda demand: demand.publications_within(demand.crossing_s)))
 
-The size is then what the scenario needs, from the default up to the parameter's limit. `engine.run.sizes` works it out.
+The size is then what the scenario needs, from the default up to the parameter's limit. `engine.run.sizes` computes it.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -10,7 +10,7 @@ from typing import Any, NamedTuple, Protocol
 
 
 class Demand(Protocol):
-    """What a scenario asks of the nodes, with its workload and storms."""
+    """Measures of a scenario's load, including its workload and fault storms, from which table sizes are computed."""
 
     @property
     def params(self) -> Mapping[str, Any]:
@@ -18,11 +18,11 @@ class Demand(Protocol):
 
     @property
     def subscriptions(self) -> int:
-        """The most at once, with those that have ended but are not forgotten yet."""
+        """The peak number of simultaneous subscriptions, including those that have ended but are not forgotten yet."""
 
     @property
     def unsubscriptions(self) -> int:
-        """How many there are in workload and document."""
+        """The number of unsubscriptions in the workload and the scenario's commands."""
 
     @property
     def nodes(self) -> int:
@@ -30,23 +30,23 @@ class Demand(Protocol):
 
     @property
     def publishers(self) -> int:
-        """How many nodes publish in workload and document."""
+        """The number of nodes that publish in the workload or in the scenario's commands."""
 
     @property
     def joins(self) -> int:
-        """How many nodes join; of a storm, an estimate."""
+        """The number of nodes that join. For a fault storm, this is an estimate."""
 
     @property
     def movers(self) -> int:
-        """How many nodes walk, are moved, or change their router."""
+        """The number of nodes that are mobile, are moved by a command, or change their router."""
 
     @property
     def peer_places(self) -> Sequence[tuple[int, int]]:
-        """Where each peer of an overlay is at the start, as the inputs `x` and `y` have it."""
+        """The initial coordinates of each peer of an overlay, as in the inputs `x` and `y`."""
 
     @property
     def crossing_s(self) -> float:
-        """An estimate from above of the time that a flood takes, also while it waits in the queues of radios."""
+        """An upper estimate of the time that a flood takes to cross the network, including waits in radio queues."""
 
     @property
     def longest_route(self) -> int:
@@ -62,7 +62,7 @@ class Demand(Protocol):
 
     @property
     def latest_copy_s(self) -> float:
-        """An estimate from above of the age of a flood's last copy, after detours, queues and delays by commands."""
+        """An upper estimate of the age of a flood's last copy, after detours, queues and delays by commands."""
 
     def publications_within(self, seconds: float) -> int:
         """The most publications in any interval of this length."""
@@ -71,15 +71,15 @@ class Demand(Protocol):
         """The most requests to subscribe in any interval of this length."""
 
     def publications_in_outages(self, after_s: float) -> int:
-        """The publications while a command keeps a node or a link down, or up to `after_s` later."""
+        """Count the publications made while a command keeps a node or a link down, or up to `after_s` later."""
 
 
 class Size(NamedTuple):
-    """How many entries a scenario needs.
+    """Declares how a table's size is computed: `needed` returns the number of entries that a scenario needs.
 
-    `shortage` says what happens with fewer, and becomes a warning. A table that counts its `Overflows` needs none.
-    `grows_by_one`: a command adds at most 1 to the need. A live run then leaves the size out of its document while the
-    default has room to spare.
+    `shortage` says what happens with fewer entries, and becomes a warning. A table that counts its `Overflows` needs no
+    such text. `grows_by_one` means that a command adds at most 1 to the need. A live run then leaves the size out of its
+    document while the default has room to spare.
     """
 
     needed: Callable[[Demand], float]

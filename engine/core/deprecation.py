@@ -1,4 +1,4 @@
-"""Forwards from deprecated names. `engine.compat` says what they lead to; docs/compatibility.md lists them.
+"""Forwards deprecated names to their new targets, which `engine.compat` defines and docs/compatibility.md lists.
 
 Targets are given by name and imported on first use, because an old name of a low layer may lead to any other layer.
 """
@@ -20,24 +20,24 @@ DECLARATIONS = "engine.compat.declarations"
 
 
 def deprecated(old: str, new: str, depth: int = 1) -> None:
-    """Warn whoever called the function that calls this one, or that is `depth` calls above it."""
+    """Issue a DeprecationWarning that points `depth` calls above the function that calls this function."""
     warnings.warn(f"{old} is deprecated; use {new}", DeprecationWarning, stacklevel=2 + depth)
 
 
 class Moved:
-    """An old module. It has the public names of `modules`, and `names`, each given as "module:name".
+    """An import loader for a module that has moved. It exposes the public names of `modules`, and the given `names`.
 
-    `keywords`: the new names of its functions' arguments, by their old ones.
+    Each value of `names` has the form "module:name". `keywords` maps old names of function arguments to their new names.
     """
 
     def __init__(self, *modules: str, keywords: Mapping[str, str] | None = None, **names: str) -> None:
         self.modules, self.keywords, self.names = modules, keywords or {}, names
 
     def create_module(self, spec: ModuleSpec) -> None:
-        """Python makes an empty module."""
+        """Return None, so that Python creates an empty module."""
 
     def exec_module(self, module: ModuleType) -> None:
-        """Fill the old module."""
+        """Warn of the deprecation, and copy the names from their new modules into the old module."""
         if self.modules:
             deprecated(module.__name__, ", ".join(self.modules))
         found: dict[str, Any] = {}
@@ -48,7 +48,7 @@ class Moved:
         vars(module).update({name: _with_keywords(x, self.keywords) for name, x in found.items()})
 
         def moved_again(name: str) -> Any:
-            """A name that its new module now only forwards."""
+            """Look up a name that has moved again, so that the new module itself only forwards it."""
             for target in () if name.startswith("_") else self.modules:
                 if forward := vars(import_module(target)).get("__getattr__"):
                     with suppress(AttributeError):
@@ -58,7 +58,7 @@ class Moved:
         vars(module)["__getattr__"] = moved_again
 
     def get_code(self, name: str) -> Any:
-        """For `python -m`: a program that runs the new module."""
+        """Return code that runs the new module, so that `python -m` works with the old name."""
         return compile(
             f"import runpy; runpy.run_module({self.modules[0]!r}, run_name='__main__')", name, "exec"
         )
@@ -71,7 +71,7 @@ class MovedModules:
         self.moved = moved
 
     def find_spec(self, name: str, path: object = None, target: object = None) -> ModuleSpec | None:
-        """None for a module that is not among them."""
+        """Return the import spec of a moved module or of its old package; None for any other module."""
         is_package = any(old.startswith(f"{name}.") for old in self.moved)
         if name not in self.moved and not (is_package and "." in name):
             return None
@@ -80,7 +80,7 @@ class MovedModules:
 
 
 def _with_keywords(function: Any, keywords: Mapping[str, str]) -> Any:
-    """The function with the old names of its arguments. Anything else stays as it is."""
+    """Wrap a function so that it accepts the old names of its arguments. Any other value is returned unchanged."""
     if not keywords or not hasattr(function, "__code__"):
         return function
     now = signature(function)
@@ -98,11 +98,12 @@ def _with_keywords(function: Any, keywords: Mapping[str, str]) -> Any:
 
 
 def renamed_argument(old: str, new: str) -> Callable[[T], T]:
-    """Let a function take an argument by its old name, too."""
+    """Return a decorator that makes a function accept the argument `new` under the name `old` too, with a warning."""
 
     def decorate(function: T) -> T:
         @wraps(function)
         def either(*args: Any, **given: Any) -> Any:
+            """Call the function, after renaming the old argument if the caller has used it."""
             if old in given and new not in given:
                 deprecated(f"{function.__qualname__}({old}=…)", f"{new}=…")
                 given[new] = given.pop(old)
@@ -114,13 +115,14 @@ def renamed_argument(old: str, new: str) -> Callable[[T], T]:
 
 
 def takes_old_arguments(declare: T) -> T:
-    """Let a class or function that declares protocols be called as in 1.0.0, too."""
+    """Decorate a declaring class or function, such as `Layer`, so that it also accepts the arguments of version 1.0.0."""
     name, own = declare.__name__, int(isinstance(declare, type))  # `self` or `cls` comes first
     method = "__new__" if hasattr(declare, "_fields") else "__init__"
     current = getattr(declare, method) if own else declare
 
     @wraps(current)
     def either(*args: Any, **given: Any) -> Any:
+        """Make the call. If it has the arguments of 1.0.0, warn and convert them first."""
         is_old, convert = import_module(DECLARATIONS).CALLS[name]
         if not is_old(args[own:], given):
             return current(*args, **given)
@@ -135,7 +137,7 @@ def takes_old_arguments(declare: T) -> T:
 
 
 def keep_constants(module: str, instead: str, **values: Any) -> None:
-    """Give a module these constants, with a warning."""
+    """Keep removed constants readable in a module. Reading one gives a warning that recommends `instead`."""
 
     def constant(name: str) -> Any:
         if name not in values:
@@ -147,7 +149,7 @@ def keep_constants(module: str, instead: str, **values: Any) -> None:
 
 
 def keep_names(module: str, source: str, *names: str, instead: str = "") -> None:
-    """Give a module these names of the module `source`, with a warning that recommends `instead` or the source."""
+    """Keep names that have moved to `source` readable in `module`, with a warning that recommends `instead` or `source`."""
 
     def forward(name: str) -> Any:
         if name not in names:
@@ -159,7 +161,7 @@ def keep_names(module: str, source: str, *names: str, instead: str = "") -> None
 
 
 def keep_old_constants(module: str) -> None:
-    """Give a module of layers the constants that it had in 1.0.0."""
+    """Keep the constants MESSAGES and OVERLAYS of version 1.0.0 readable in a layer's module, with a warning."""
     scope = vars(sys.modules[module])
 
     def constant(name: str) -> Any:

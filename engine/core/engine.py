@@ -1,4 +1,4 @@
-"""The interface of both engines: `engine.core.simulator.Simulator` and `engine.compiled.simulator.CompiledSimulator`.
+"""Defines the interface of `engine.core.simulator.Simulator` and `engine.compiled.simulator.CompiledSimulator`.
 
 Equal calls give equal digests on both. Callers change the network only through the methods, between calls of `run`.
 """
@@ -28,7 +28,7 @@ class Engine(Protocol):
 
     @property
     def now(self) -> float:
-        """Virtual seconds."""
+        """The simulated time in seconds."""
 
     @property
     def seq(self) -> int:
@@ -36,11 +36,11 @@ class Engine(Protocol):
 
     @property
     def events(self) -> int:
-        """Engine events played."""
+        """The number of events that the engine has processed."""
 
     @property
     def events_before(self) -> int:
-        """The same before the latest `step`, or what would have been that."""
+        """The value of `events` before the latest step, which is the target of a step back."""
 
     @property
     def counts(self) -> list[int]:
@@ -52,18 +52,18 @@ class Engine(Protocol):
 
     @property
     def dropped(self) -> list[int]:
-        """Receivers that missed a message, by reason."""
+        """The number of times that a receiver missed a message, by reason (see `engine.core.trace.REASONS`)."""
 
     @property
     def travel(self) -> list[list[int]]:
-        """What `engine.core.underlay` counts, by kind."""
+        """For each message kind: routed messages, hops between routers, and hops to or from clients (see `underlay`)."""
 
     @property
     def delayed(self) -> list[MessageCopy]:
         """The messages that commands have delayed, in order of arrival. `run` and `step` do not release them."""
 
     def meter(self) -> Meter:
-        """What the radio of each node has done so far; a copy."""
+        """Return a copy of each node's radio counters: the bytes sent and heard, and the radio's times."""
 
     def digest_hex(self) -> str:
         """The digest of everything so far, 16 hexadecimal digits."""
@@ -71,13 +71,13 @@ class Engine(Protocol):
     # --- running
 
     def run(self, until: float, budget: int | None = None) -> bool:
-        """Play all events up to and including time `until`; False if it stopped after about `budget` events."""
+        """Simulate all events up to and including time `until`. Return False if it stopped after about `budget` events."""
 
     def step(self) -> bool:
-        """Play the next event; False if there is none left."""
+        """Simulate the next event. Return False if there is no event left."""
 
     def next_time(self) -> float | None:
-        """When the next event is due; None: there is none."""
+        """Return the time of the next event, or None if no event is left."""
 
     def inject(self, v: int, m: Any, slot: int = ...) -> None:
         """Give node v a message now: from its application, or as if received at a slot."""
@@ -97,7 +97,7 @@ class Engine(Protocol):
         """Set the probability that a receiver misses a frame, on all links."""
 
     def set_link_losses(self, losses: Mapping[tuple[int, int], float]) -> None:
-        """The same from one node to another; those without a link are left out."""
+        """Set the loss probability of each given (sender, receiver) pair. Pairs without a link are ignored."""
 
     def attach(self, v: int, router: int) -> None:
         """Attach client v to another router."""
@@ -106,10 +106,10 @@ class Engine(Protocol):
         """Use the signal strengths of a changed network."""
 
     def set_reach(self, reach: Reach) -> None:
-        """Nodes have moved: update who hears whom, and how loud."""
+        """Update which nodes are in reach of each other, and their signal strengths, after nodes have moved."""
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
-        """Slots are for other neighbours now, of whom nothing is known. Frames for the old ones go to the last slot."""
+        """Assign slots to new neighbours and reset their state. Frames for the old neighbours move to the last slot."""
 
     # --- changes of nodes
 

@@ -1,11 +1,11 @@
-"""The kinds of error: the user's mistake, ours, and what only one engine can do."""
+"""Defines the engine's exceptions: for invalid input, for bugs in protocols, and for code that cannot be compiled."""
 
 import json
 from typing import Any
 
 
 def shown(value: object, limit: int = 80) -> str:
-    """`value` as a reader may see it: JSON where possible, never longer than `limit` characters."""
+    """Format a value for an error message: as JSON where possible, and cut to `limit` characters."""
     try:
         text = json.dumps(value, ensure_ascii=False)
     except (TypeError, ValueError):
@@ -15,11 +15,12 @@ def shown(value: object, limit: int = 80) -> str:
 
 
 def _blank(kind: type[Exception]) -> Exception:
+    """Create an exception without calling its `__init__`, for unpickling."""
     return kind.__new__(kind)
 
 
 class ScenarioError(Exception):
-    """The user's mistake: names the place, the value found there and what is allowed instead.
+    """An error in the user's input. It names the location, the value found there, and what is allowed instead.
 
     `path` is a document path such as `events[2].link`, a command-line argument or a file name.
     """
@@ -37,12 +38,12 @@ class ScenarioError(Exception):
         return _blank, (type(self),), {**vars(self), "args": self.args, "value": value}
 
     def __str__(self) -> str:
-        """One line: what, where, what is allowed."""
+        """Return one line with the location, the problem, the value and what is allowed."""
         what = self.problem or "not allowed"
         return f"{self.path}: {what} (found {shown(self.value)}); allowed: {self.allowed}"
 
     def as_dict(self) -> dict[str, Any]:
-        """The same for the wire: path, value (shortened), allowed, message."""
+        """Return the error as a JSON object for the API, with its path, shortened value, allowed values and message."""
         return {
             "path": self.path,
             "value": shown(self.value),
@@ -52,9 +53,9 @@ class ScenarioError(Exception):
 
 
 class PluginError(ScenarioError):
-    """A mistake in a plug-in: `path` is its file and line, `allowed` the remedy.
+    """An error in a plug-in. `path` is its file and line, and `allowed` is the remedy.
 
-    plain: the problem in a student's words, where `problem` is in Python's.
+    plain: the problem in a student's words, whereas `problem` is Python's own message.
     """
 
     def __init__(self, file: str, line: int, problem: str, remedy: str, plain: str = "") -> None:
@@ -65,7 +66,7 @@ class PluginError(ScenarioError):
         return f"{self.path}: {self.problem}. {self.allowed}."
 
     def as_dict(self) -> dict[str, Any]:
-        """The message says it all: readers would show the remedy as what is allowed."""
+        """Return the error for the API. All text is in `message`, or clients would show the remedy as allowed values."""
         message = f"the plug-in has an error at {self.path}: {self.problem}. {self.allowed}"
         return {"path": self.path, "value": "", "allowed": "", "message": message}
 
@@ -79,11 +80,11 @@ class ProtocolBug(Exception):
 
 
 class Interruption(Exception):
-    """Whoever watches the rules of a run ends it by this, from inside a rule."""
+    """Raised from inside a rule to stop the run, by a tool that observes the rules."""
 
 
 class OutsideSubset(Exception):
-    """A protocol that only the interpreted engine can run: `file:line: why` for each breach."""
+    """Raised for a protocol that cannot be compiled. `breaches` has a line `file:line: reason` for each violation."""
 
     def __init__(self, protocol: str, breaches: list[str]) -> None:
         self.protocol, self.breaches = protocol, breaches

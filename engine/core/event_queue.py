@@ -1,4 +1,4 @@
-"""The event queue, ordered by (time, sequence): a small heap of near events, and buckets of time for the others.
+"""Orders future events by (time, sequence number), in a small heap for near events and in time buckets for the others.
 
 Theory of operation. A timer that restarts is due about a period later, behind the timers of all other nodes. In a single
 heap it would sink through all of them. Here it is appended to a list, the bucket of its time. A bucket moves into the heap
@@ -15,14 +15,14 @@ from itertools import chain
 from typing import Any, TypeAlias
 
 Event: TypeAlias = tuple[float, int, int, int, int, Any]
-"""time, sequence, node, slot (or LOCAL, TIMER, AIR), kind, message"""
+"""time, sequence, node, slot (or LOCAL, TIMER, FRAME_DUE), kind, message"""
 
 NEAR = 64
 LATEST = 1 << 62  # the last bucket
 
 
 class EventQueue:
-    """Future events, about `rate` a second."""
+    """A priority queue of future events. `rate`, the expected number of events per second, sets the bucket width."""
 
     __slots__ = ("at", "far", "inverse", "near")
 

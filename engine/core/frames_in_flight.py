@@ -1,4 +1,4 @@
-"""Frames in flight over a shared medium, for the interpreted engine: `engine.core.medium` on nested lists."""
+"""Simulates the frames on a shared radio medium in the interpreted engine, by running `engine.core.medium` on lists."""
 
 from collections.abc import Callable, Collection, Sequence
 from itertools import accumulate, count
@@ -42,10 +42,10 @@ HandOver: TypeAlias = Callable[[float, int, int, int, Any, list[tuple[int, int]]
 
 
 class FramesInFlight:
-    """`net` for the functions of `engine.core.medium`, and what the simulator needs of it.
+    """The state of the radio medium. It is the `net` argument of `engine.core.medium`, and the simulator's `radio`.
 
-    `frames`, `start_s` (when its transmission began) and `messages` have an entry a frame; `free` lists unused ones.
-    `rules` is the module whose rules the nodes follow. `transmissions.tables` and `ieee802154.tables` give more attributes.
+    `frames`, `start_s` (when the transmission began) and `messages` have one entry per frame, and `free` lists the unused
+    entries. `rules` is the module with the MAC protocol. `transmissions.tables` and `ieee802154.tables` add attributes.
     """
 
     def __init__(self, sim: SimulatorState, given: Medium, hand_over: HandOver) -> None:
@@ -67,23 +67,25 @@ class FramesInFlight:
         self._take_air({})
 
     def lay_out(self, gain: Sequence[Sequence[tuple[int, float]]]) -> None:
-        """Take over the signals of the present network; frames in flight stay."""
+        """Rebuild the signal and link tables for a changed network, keeping the frames in flight."""
         air = plain_air(self)
         self._take_signals(gain)
         self._take_air(air)
 
     def _take_air(self, air: dict[str, Any]) -> None:
-        """Take over what `plain_air` gave."""
+        """Restore the ongoing transmissions and the transceivers from the result of `plain_air`."""
         tables = transmissions.tables(air, self.signals_at)
         if self.mac[STANDARD]:
             tables |= ieee802154.tables(air, self.signals_at, self.signal_to)
         self._set(tables)
 
     def _set(self, tables: dict[str, Any]) -> None:
+        """Store each table as an attribute under its name."""
         for name, table in tables.items():
             setattr(self, name, table)
 
     def _take_signals(self, gain: Sequence[Sequence[tuple[int, float]]]) -> None:
+        """Build the tables of links and signal powers. `gain[v]` lists (receiver, mW) for the frames of node v."""
         sim = self.sim
         while len(self.queue) < sim.n:
             self.queue.append([NONE, NONE, 0])
@@ -111,7 +113,7 @@ class FramesInFlight:
         self.probabilities: list[tuple[int, dict[int, list[float]]]] = [(NONE, {})] * sim.n
 
     def set_powers(self, mean_mw: list[float], signal_mw: list[float]) -> None:
-        """Use these mean powers by link and by pair, where nodes move. Delays do not depend on them."""
+        """Set new mean powers per link and per pair after nodes have moved. An unfair scheduler ignores them."""
         if self.mac[ORDER] == FIFO:
             self.mean_mw, self.signal_mw = mean_mw, signal_mw
             self.link_period = [NONE] * len(mean_mw)
@@ -119,7 +121,7 @@ class FramesInFlight:
             transmissions.clear_lists(self)
 
     def change_slots(self, changes: Sequence[SlotChange], left: Collection[tuple[int, int]]) -> None:
-        """See the simulator; `left`: slots whose neighbour lost them."""
+        """Assign slots to new neighbours. Frames for the slots in `left`, whose neighbour is gone, get the last slot."""
         for v, j, w, back in changes:
             self.link[self.offset[v] + j] = w, self.offset[w] + back
         for frame in self.frames:
@@ -147,13 +149,16 @@ class FramesInFlight:
         return mix((key + (period + 1) * GOLD) & MASK) >> 56
 
     def call_at(self, x: int, t: float) -> None:
-        """Continue frame x at t."""
+        """Schedule the next step of frame x for time t."""
         sim = self.sim
         sim.event_queue.push((t, sim.seq, self.frames[x][M_NODE], FRAME_DUE, x, None))
         sim.seq += 1
 
     def count_transmission(self, kind: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
-        """Count that v sends these bits for a message of this kind. The loop is `occupy`, but faster in silence."""
+        """Add a transmission by v to its byte count, and to the busy time of v and its receivers.
+
+        The loop has the effect of `occupy`, but is faster for an idle radio.
+        """
         sim = self.sim
         radio_s, early = sim.radio_s, begin > now
         until, pause_begin, pause_end = radio_s[BUSY_UNTIL], radio_s[PAUSE_BEGIN], radio_s[PAUSE_END]
@@ -167,7 +172,7 @@ class FramesInFlight:
                 until[w] = end
 
     def free_frame(self, x: int) -> None:
-        """Frame x is over."""
+        """Release the entry of frame x for reuse."""
         self.frames[x][M_STATE] = UNUSED
         self.messages[x] = None
         self.free.append(x)
@@ -186,7 +191,7 @@ class FramesInFlight:
     # --- for the simulator
 
     def send(self, event: Event) -> None:
-        """Put a frame into its node's queue; under an unfair scheduler one for each receiver, with a delay of its own."""
+        """Put a frame into its node's queue. An unfair scheduler instead delays a separate frame for each receiver."""
         t, seq, v, j, kind, m = event
         if j < NONE:  # an access link is not part of this medium
             self.sim.frames_in_flight.append(event)
@@ -211,6 +216,7 @@ class FramesInFlight:
             sim.trace.append((AIRBORNE, t, frame[M_SEQ], until, v, to, kind, self.messages[x]))
 
     def _frame(self, seq: int, v: int, j: int, kind: int, m: Any) -> int:
+        """Allocate an entry for a new frame from node v to slot j, and return its index."""
         if not self.free:
             self.free.append(len(self.frames))
             self.frames.append([0] * FRAME_WIDTH)
@@ -223,7 +229,10 @@ class FramesInFlight:
         return x
 
     def play(self, x: int, t: float) -> int:
-        """Continue frame x; at its end serve whoever receives it. Returns how many might have."""
+        """Simulate the next step of frame x. If its transmission has ended, let the receivers handle its message.
+
+        Return the number of nodes that the ended frame was addressed to, or 0 if it has not ended.
+        """
         if transmissions.lacks_room(self):
             self._set(transmissions.enlarged(self))
         rules = self.rules
@@ -248,9 +257,9 @@ class FramesInFlight:
     def _receivers(
         self, x: int, t: float, slots: Sequence[int], clear: bool
     ) -> tuple[list[tuple[int, int]], int]:
-        """Who hears frame x at these slots, and whether a unicast frame is to be answered.
+        """Return the (node, slot) pairs that receive frame x, and 1 if a unicast frame is to be acknowledged, else 0.
 
-        `clear`: all of these links work.
+        Losses are recorded. `slots` are the addressed slots of the sender, and `clear` means that all their links work.
         """
         sim, frame, frame_loss = self.sim, self.frames[x], self.rules.frame_loss
         v, j, kind, seq = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ]
@@ -285,7 +294,7 @@ class FramesInFlight:
         return reached, heard
 
     def _receivers_undisturbed(self, x: int, t: float) -> list[tuple[int, int]]:
-        """Who hears frame x, a broadcast, while nobody else sends: the same as `_receivers`, but faster."""
+        """Return the receivers of broadcast frame x when no other node sends. This is a fast path of `_receivers`."""
         frame = self.frames[x]
         v, kind, seq, bits = frame[M_NODE], frame[M_KIND], frame[M_SEQ], frame[M_BITS]
         sim, gate, chance, period = self.sim, self.sim.gates[kind], self.chance, medium.fading_period(self, t)
@@ -327,7 +336,7 @@ class FramesInFlight:
             ieee802154.switch_off(self, v)
 
     def move_slot(self, v: int, j: int) -> None:
-        """Raise slots of v from j on by one, because it has a new neighbour."""
+        """Renumber the frames of node v after a new neighbour has been inserted at slot j."""
         for frame in self.frames:
             if frame[M_STATE] != UNUSED and frame[M_NODE] == v and frame[M_SLOT] >= j:
                 frame[M_SLOT] += 1
@@ -341,13 +350,13 @@ class FramesInFlight:
     # --- checkpoints
 
     def saved(self) -> tuple[dict[str, Any], dict[int, int]]:
-        """Plain data for a snapshot, and the number there of every frame."""
+        """Return the medium as plain data for a snapshot, and a map from each frame's index to its index in that data."""
         messages = [None if m is None else storage.listed(m) for m in self.messages]
         stamp = None if self.mac[ORDER] == FIFO else self.link_period  # else a cache, filled anew
         return plain(self.frames, self.start_s, messages, self.queue, plain_air(self), stamp)
 
     def load(self, saved: dict[str, Any]) -> None:
-        """Take over what `saved` returned for the same network."""
+        """Restore the medium from the data that `saved` returned for the same network."""
         self.frames, self.start_s, self.queue = saved["frames"], saved["start_s"], saved["queue"]
         self.free = []
         self._take_air(saved)
@@ -361,7 +370,7 @@ class FramesInFlight:
 
 
 def plain_air(net: Any) -> dict[str, Any]:
-    """The transmissions of either engine as plain data, and under IEEE 802.15.4 what the transceivers do."""
+    """Return either engine's transmissions as plain data, with the state of the transceivers under IEEE 802.15.4."""
     return transmissions.plain(net) | (ieee802154.plain(net) if net.mac[STANDARD] else {})
 
 
@@ -373,7 +382,7 @@ def plain(
     air: dict[str, Any],
     link_period: list[int] | None,
 ) -> tuple[dict[str, Any], dict[int, int]]:
-    """The frames in flight as plain data, equal for both engines, and the new number of each."""
+    """Return the frames in flight as plain data that is equal for both engines, and a map from old to new frame indices."""
     used = [x for x, frame in enumerate(frames) if frame[M_STATE] != UNUSED]
     used.sort(key=lambda x: (frames[x][M_SEQ], frames[x][M_SLOT]))
     number = {x: i for i, x in enumerate(used)} | {NONE: NONE}

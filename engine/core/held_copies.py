@@ -1,4 +1,4 @@
-"""The copies of messages that commands hold back, indexed so that no arrival and no command looks through all of them."""
+"""Stores the copies of messages that commands have delayed, with indexes so that no operation scans all of them."""
 
 from bisect import bisect_left, insort
 from collections.abc import Iterable
@@ -11,7 +11,10 @@ _Entry = tuple[int, float]  # the sequence number of a copy, and when it is due
 
 
 class HeldCopies:
-    """`copies` is in order of arrival. Other code may replace the message of a copy, but must not add or remove copies."""
+    """The delayed copies of messages. `copies` lists them in order of arrival.
+
+    Other code may replace the message of a copy, but must not add or remove copies.
+    """
 
     def __init__(self, spec: ProtocolSpec) -> None:
         self.copies: list[MessageCopy] = []
@@ -47,7 +50,7 @@ class HeldCopies:
         return False
 
     def oldest(self, v: int, w: int, name: str, ranks: slice) -> list[MessageCopy]:
-        """A slice of the copies of this message on the hop from v to w, which are ranked from the oldest."""
+        """Return the slice `ranks` of the delayed copies of message `name` from v to w, ordered from the oldest."""
         entries = self._by_name.get((v, w, name), [])[ranks]
         return [self.copies[self._places(v, w, entry)[0]] for entry in entries]
 
@@ -60,10 +63,11 @@ class HeldCopies:
                     self.copies[k] = self.copies[k]._replace(overtaken=max(mark, self.copies[k].overtaken))
 
     def _entries_like(self, copy: MessageCopy) -> list[_Entry]:
+        """Return the index entries of all copies with the same sender, receiver and message name as this copy."""
         return self._by_name.setdefault((copy.sender, copy.receiver, self._spec.messages[copy.kind].name), [])
 
     def _places(self, v: int, w: int, entry: _Entry) -> range:
-        """Where the copy of an entry is in `copies`; empty if it has left."""
+        """Return the indices in `copies` that match an entry for the hop from v to w; empty if the copy is gone."""
         seq, due = entry
         return range(
             bisect_left(self.copies, (due, seq, v, w)), bisect_left(self.copies, (due, seq, v, w + 1))

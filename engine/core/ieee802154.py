@@ -1,4 +1,4 @@
-"""The medium access of IEEE 802.15.4 without beacons, at 2.4 GHz. It takes the place of the rules in `engine.core.medium`.
+"""Simulates the MAC of IEEE 802.15.4 without beacons, at 2.4 GHz. It replaces the simple CSMA of `engine.core.medium`.
 
 Both engines run this source. `net` is described there; it also brings `link_loss` (why a link loses a frame now, apart
 from the medium) and `in_reach` (whether a broadcast is for the node behind a link).
@@ -14,10 +14,11 @@ Theory of operation. The first frame of a queue goes through these states. Each 
 
 A pause follows a frame that is done. A message that is too long goes in fragments, each through all these states.
 
-The standard leaves the receiver open; these choices are ns-3's. A receiver follows the first frame that begins while it is
-idle and that is at most 5 dB weaker than noise and interference. It misses all others until that frame ends, and its CCA
-says busy. Otherwise CCA compares the peak power of the signals with a threshold. Interference is measured whenever
-another frame begins and at the end, so a signal that ends in between does less harm than it would in the air.
+The standard leaves the receiver open; these choices are ns-3's. A receiver follows (locks on to) the first frame that
+begins while it is idle and that is at most 5 dB weaker than noise and interference. Until that frame ends, it misses
+all others and its CCA says busy. Otherwise CCA compares the peak power of the signals with a threshold. Interference is
+measured whenever another frame begins and at the end, so a signal that ends in between does less harm than it would in
+the air.
 
 Source: IEEE 802.15.4-2006: 7.5.1.4 (CSMA-CA), 7.5.1.3 (pauses), 7.5.6.4 (ACKs). A fragment's header is that of RFC 4944.
 """
@@ -95,12 +96,12 @@ AT_POWER_ON = (float(NONE), 0.0, 0.0, 0.0, 0.0, 0.0, float(NONE), float(NONE))
 
 
 def fragment_room(net: Any) -> int:
-    """The bits of a message that fit into a fragment."""
+    """Return how many bits of a message fit into one fragment."""
     return max(8, LONGEST_BITS - net.mac[OVERHEAD_BITS] - FRAGMENT_HEADER_BITS)
 
 
 def bits_left(net: Any, x: int) -> int:
-    """The bits of the message in frame x from its present fragment on, without headers."""
+    """Return how many bits of frame x's message remain to be sent, including the current fragment but no headers."""
     frame = net.frames[x]
     sent = int(net.transceiver[frame[M_NODE]][FRAGMENT]) * fragment_room(net)
     return frame[M_BITS] - net.mac[OVERHEAD_BITS] - sent
@@ -112,7 +113,7 @@ def is_last_fragment(net: Any, x: int) -> bool:
 
 
 def bits_on_air(net: Any, x: int) -> int:
-    """The size of what frame x transmits: all of it, or its present fragment."""
+    """Return the size in bits of frame x's current transmission: the whole frame, or its current fragment."""
     if net.frames[x][M_BITS] <= LONGEST_BITS:
         return net.frames[x][M_BITS]
     return net.mac[OVERHEAD_BITS] + FRAGMENT_HEADER_BITS + min(bits_left(net, x), fragment_room(net))
@@ -122,7 +123,7 @@ def bits_on_air(net: Any, x: int) -> int:
 
 
 def enqueue(net: Any, x: int, t: float) -> None:
-    """Append frame x to its node's queue; a full queue loses it."""
+    """Append frame x to its node's queue, and start sending if it is the first. A full queue drops the frame."""
     if join_queue(net, x):
         start_fragment(net, x, t, 0.0)
 
@@ -135,7 +136,7 @@ def dequeue(net: Any, x: int, t: float) -> None:
 
 
 def start_fragment(net: Any, x: int, t: float, fragment: float) -> None:
-    """Begin with this fragment of frame x; a short frame has only the first."""
+    """Start CSMA for this fragment of frame x. A short frame has only fragment 0."""
     frame = net.frames[x]
     net.transceiver[frame[M_NODE]][FRAGMENT] = fragment
     frame[M_RETRIES], frame[M_BACKOFFS] = 0, 0
@@ -163,14 +164,17 @@ def sleep(net: Any, x: int, t: float) -> None:
         net.call_at(x, radio[CCA_END])
         return
     received = radio[IDLE_AT] if radio[IDLE_AT] >= t else t + net.mac[OVERHEAD_BITS] * net.radio[BIT_S]
-    if radio[SINCE] > t - SAME_MOMENT_S:  # a stronger and shorter frame may still take its place
+    if radio[SINCE] > t - SAME_MOMENT_S:  # a stronger and shorter frame may still replace it
         received = t
     answered = received + 2.0 * net.radio[TURNAROUND_S] + net.radio[ACK_S]
     net.call_at(x, min(radio[CCA_END], answered))
 
 
 def continue_frame(net: Any, x: int, t: float) -> int:
-    """Do what frame x waited for. ENDED: the caller finds out who received it, then calls `finish_transmission`."""
+    """Perform the next step of frame x's state machine. Return ENDED if its last fragment has been transmitted, else 0.
+
+    After ENDED, the caller determines the receivers, and then calls `finish_transmission`.
+    """
     state = net.frames[x][M_STATE]
     if state == WAITING:
         assess_channel(net, x, t)
@@ -194,7 +198,7 @@ def continue_frame(net: Any, x: int, t: float) -> int:
 
 
 def assess_channel(net: Any, x: int, t: float) -> None:
-    """When CCA ends, turn around to send frame x, back off, or give up. After an ACK, CSMA starts anew."""
+    """Handle the end of CCA for frame x: turn around to send, back off, or give up. Sending an ACK restarts CSMA."""
     frame = net.frames[x]
     v = frame[M_NODE]
     if net.transceiver[v][CCA_END] == NONE:
@@ -214,8 +218,9 @@ def assess_channel(net: Any, x: int, t: float) -> None:
 
 
 def channel_busy(net: Any, v: int, t: float) -> bool:
-    """Whether v follows a frame at t, or the signals were too strong then or when one began during CCA.
+    """Whether v's CCA, which ends at t, finds the channel busy: v is receiving a frame, or the power is too high.
 
+    The power is measured at t, and whenever a transmission began during CCA.
     Signals take a moment to arrive, so CCA misses a frame that begins just as it ends.
     """
     radio, start = net.transceiver[v], t - CCA * net.radio[BIT_S]
@@ -233,7 +238,7 @@ def channel_busy(net: Any, v: int, t: float) -> bool:
 
 
 def turn_around(net: Any, x: int, v: int, t: float, sending_s: float) -> None:
-    """Node v stops receiving in order to send for frame x, and needs as long to turn back."""
+    """Switch v's radio from receiving to sending, for frame x or its ACK. It needs the same time to switch back."""
     radio, begin = net.transceiver[v], t + net.radio[TURNAROUND_S]
     radio[FOLLOWED], radio[POWER], radio[CCA_END] = float(NONE), 0.0, float(NONE)
     radio[IDLE_AT] = begin + sending_s + net.radio[TURNAROUND_S]
@@ -242,7 +247,7 @@ def turn_around(net: Any, x: int, v: int, t: float, sending_s: float) -> None:
 
 
 def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
-    """Node v transmits frame x or its ACK from now on. Idle receivers follow it if it is strong enough."""
+    """Start v's transmission of frame x or its ACK. Idle receivers lock on to it if its signal is strong enough."""
     transmit(net, x, v, bits, t, t, end)
     net.call_at(x, end)
     period, alone = fading_period(net, t), not others_send(net, v, t, t)
@@ -265,7 +270,7 @@ def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
 
 
 def find_listeners(net: Any, v: int, t: float, weakest: float) -> int:
-    """Put the signals of v into `reached`, except some that their receivers cannot follow from t on; returns how many."""
+    """List in `net.reached` the signals of v whose receivers may be able to lock on at time t, and return their number."""
     reached, signal_mw, count, left = net.reached, net.signal_mw, 0, 0
     least = weakest if net.radio[COHERENCE_S] == 0.0 else -1.0  # fading may strengthen any signal
     for signal in range(net.signals_at[v], net.signals_at[v + 1]):
@@ -279,7 +284,7 @@ def find_listeners(net: Any, v: int, t: float, weakest: float) -> int:
 
 
 def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
-    """After its end a unicast frame waits for its ACK, which the receiver sends if it `heard` the frame (1 or 0)."""
+    """Complete frame x, or wait for its ACK if it is a unicast. `heard` is 1 if the receiver got the frame, else 0."""
     frame = net.frames[x]
     if frame[M_SLOT] == NONE or net.mac[ACKS] == 0:
         complete(net, x, t)
@@ -293,7 +298,7 @@ def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
 
 
 def complete(net: Any, x: int, t: float) -> None:
-    """Frame x, or its fragment, is done: pause, then go on."""
+    """Finish frame x or its fragment. Start the next fragment or the next frame after the interframe pause."""
     radio = net.transceiver[net.frames[x][M_NODE]]
     pause = SHORT_PAUSE if bits_on_air(net, x) <= SHORT_BITS else LONG_PAUSE
     radio[READY_AT] = max(radio[READY_AT], t + pause * net.radio[BIT_S])
@@ -304,7 +309,7 @@ def complete(net: Any, x: int, t: float) -> None:
 
 
 def give_up(net: Any, x: int, t: float) -> None:
-    """Stop trying. The message is lost unless the receiver has all of it and only ACKs were lost."""
+    """Stop retrying frame x. Report it as lost, unless the receiver has the whole message and only ACKs were lost."""
     if net.frames[x][M_RECEIVED] == 0:
         net.report_loss(x)
     dequeue(net, x, t)
@@ -314,7 +319,7 @@ def give_up(net: Any, x: int, t: float) -> None:
 
 
 def send_ack(net: Any, x: int, t: float) -> None:
-    """The receiver of frame x has turned around. It answers without CCA, unless it has failed."""
+    """Let the receiver of frame x transmit its ACK, without CCA. A receiver that has failed sends nothing."""
     w = int(net.transceiver[net.frames[x][M_NODE]][ANSWERER])
     net.frames[x][M_STATE] = ACK_ON_AIR
     if net.transceiver[w][POWER] != NONE:
@@ -324,7 +329,7 @@ def send_ack(net: Any, x: int, t: float) -> None:
 
 
 def check_ack(net: Any, x: int, t: float) -> None:
-    """The ACK of frame x ends."""
+    """Handle the end of frame x's ACK: complete the frame if the ACK arrived, and otherwise wait for the timeout."""
     frame = net.frames[x]
     v = frame[M_NODE]
     e, w = net.offset[v] + frame[M_SLOT], int(net.transceiver[v][ANSWERER])
@@ -344,7 +349,7 @@ def check_ack(net: Any, x: int, t: float) -> None:
 
 
 def await_ack(net: Any, x: int, end: float) -> None:
-    """Wait in vain: macAckWaitDuration lasts one backoff period beyond the `end` of an ACK."""
+    """Schedule the ACK timeout of frame x. macAckWaitDuration lasts one backoff period beyond the `end` of an ACK."""
     net.frames[x][M_STATE] = AWAITING_ACK
     net.call_at(x, end + BACKOFF_PERIOD * net.radio[BIT_S])
 
@@ -364,7 +369,7 @@ def retry(net: Any, x: int, t: float) -> None:
 
 
 def reception_loss(net: Any, v: int, w: int, e: int, end: float, bits: int) -> int:
-    """Why w, at the other end of link e, did not receive the bits that v has sent until now; NONE: it did."""
+    """Return why w, at the other end of link e, missed v's transmission that ends now, or NONE if it was received."""
     period, radio = fading_period(net, end), net.transceiver[w]
     if net.link_period[e] != period:
         update_link(net, v, w, e, period)
@@ -381,7 +386,7 @@ def reception_loss(net: Any, v: int, w: int, e: int, end: float, bits: int) -> i
 
 
 def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: float, end: float) -> float:
-    """The hazard of a frame that has the power `signal` at w, with the interference of the `count` in `nearby`.
+    """Return the hazard of a frame with the power `signal` at w, under interference from the first `count` in `net.nearby`.
 
     As in ns-3, a stretch of time ends only where another frame begins, and has the interference of its last moment.
     """
@@ -396,7 +401,7 @@ def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: floa
 
 
 def find_later(net: Any, count: int, t: float) -> int:
-    """How many of the `count` in `nearby` begin after t. They are the first ones."""
+    """Return how many of the first `count` transmissions in `net.nearby` begin after t. These come first in that list."""
     later = 0
     for k in range(count):
         later += net.tx_time[net.nearby[k]][BEGIN] > t
@@ -404,7 +409,7 @@ def find_later(net: Any, count: int, t: float) -> int:
 
 
 def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
-    """Why w, at the other end of link e, lacks frame x, which ends now, or a fragment before it; NONE: it has all."""
+    """Return why w, at the other end of link e, missed frame x or an earlier fragment of it, or NONE if it has them all."""
     frame = net.frames[x]
     v = frame[M_NODE]
     fragment = int(net.transceiver[v][FRAGMENT])
@@ -419,7 +424,7 @@ def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
 
 
 def end_fragment(net: Any, x: int, t: float) -> None:
-    """A fragment of frame x ends, and more are to come.
+    """Handle the end of a fragment of frame x that is not the last: record which receivers got it, and continue.
 
     `reassembly` has an entry for each signal: how many fragments its receiver has, or ~reason once it has missed one.
     With ACKs nothing is counted: the sender only goes on when a fragment has arrived.
@@ -446,11 +451,11 @@ def end_fragment(net: Any, x: int, t: float) -> None:
     finish_transmission(net, x, first, t, heard)
 
 
-# --- between stretches of play
+# --- between calls of the engine's `run`
 
 
 def switch_off(net: Any, w: int) -> None:
-    """Node w fails. It loses the frame that it follows and its fragments, and ACKs no more of their messages."""
+    """Handle the failure of node w. It loses the frame and the fragments that it is receiving, and does not ACK them."""
     radio = net.transceiver[w]
     if radio[FOLLOWED] != NONE:
         radio[IDLE_AT] = 0.0
@@ -464,7 +469,7 @@ def switch_off(net: Any, w: int) -> None:
 
 
 def plain(net: Any) -> dict[str, Any]:
-    """The transceivers, and (sender, receiver, entry) of `reassembly` for messages under way, as plain data."""
+    """Return the transceivers, and (sender, receiver, entry) of `reassembly` for unfinished messages, as plain data."""
     radios = [[float(x) for x in row] for row in net.transceiver]
     return {
         "transceiver": radios,
@@ -481,7 +486,7 @@ def plain(net: Any) -> dict[str, Any]:
 def tables(
     saved: dict[str, Any], signals_at: Sequence[int], signal_to: Sequence[int]
 ) -> dict[str, list[Any]]:
-    """The tables of `net` with what `plain` gave, perhaps for fewer nodes and other signals."""
+    """Rebuild the tables of `net` from the result of `plain`, which may have fewer nodes or other signals."""
     radios, reassembly = saved.get("transceiver", []), [0] * len(signal_to)
     for v, w, entry in saved.get("reassembly", []):
         for signal in range(signals_at[v], signals_at[v + 1]):

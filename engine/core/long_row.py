@@ -1,4 +1,4 @@
-"""Room for the positions of all neighbours in a dense network, of which rules use little."""
+"""Stores the ring positions of all neighbours sparsely, because this table is large and little used in a dense network."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from engine.core.declare import NONE
 from engine.core.rng import GOLD, MASK, Stream, mix
 
 LONG = 64
-"""A node with so many rows, one of them with so many entries, keeps them this way. Lists are quicker to use."""
-PLACE = 20  # bits for the place of an entry within its row
+"""`LongRows` is used from this many rows on, if one of them has this many entries. Plain lists are faster otherwise."""
+PLACE = 20  # bits for the index of an entry within its row
 
 
 class LongRows(list["LongRow"]):
-    """A node's rows. `stored` has the entries that were stored; the others are worked out when they are first read.
+    """A node's table with one row per neighbour. `stored` has the written entries; others are computed when first read.
 
-    `drawn` is what the latest corruption drew from: (key of the stream, smallest value, how many values there are); `read`
-    has the entries that were read since.
+    `drawn` describes the latest corruption as (key of the random stream, smallest value, number of values). `read` caches
+    the random entries that have been read since then.
     """
 
     def __init__(self, sizes: Iterable[int], start: Any) -> None:
@@ -25,7 +25,7 @@ class LongRows(list["LongRow"]):
         self.stored: dict[int, Any] = {}
         self.read: dict[int, Any] = {}
         self.drawn = (0, 0, 0)
-        self.changes = 0  # of all entries at once
+        self.changes = 0  # counts the changes of whole rows
 
     def add(self, j: int, size: int, start: Any) -> None:
         """Insert a new row before row j."""
@@ -51,7 +51,7 @@ class LongRows(list["LongRow"]):
             row.start, row.before = value, NONE
 
     def corrupt(self, stream: Stream, low: int, count: int) -> None:
-        """Give every entry one of `count` values from `low` on: what `Kind.draw` would draw for it."""
+        """Give every entry a random value from `low` to `low + count - 1`, the same value that `Kind.draw` would draw."""
         self.stored.clear()
         self.read.clear()
         self.changes += 1
@@ -62,11 +62,11 @@ class LongRows(list["LongRow"]):
         stream.drawn = before
 
     def contents(self) -> tuple[dict[int, Any], int]:
-        """Differs from an earlier answer if an entry has changed since."""
+        """Return a value that differs from an earlier result whenever an entry has changed in between."""
         return self.stored.copy(), self.changes
 
     def as_plain(self) -> list[Any]:
-        """Plain data, for snapshots; begins with None, as no list of rows does."""
+        """Return the rows as plain data for a snapshot. It begins with None, to tell it from an ordinary list of rows."""
         rows = [x for row in self for x in (row.first, row.size, row.start, row.before)]
         return [None, list(self.drawn), rows, list(self.stored), list(self.stored.values())]
 
@@ -85,9 +85,10 @@ class LongRows(list["LongRow"]):
 
 
 class LongRow:
-    """One of the rows: `size` entries, used as a list.
+    """One row of `LongRows`, which behaves like a list of `size` entries.
 
-    `before`: how many numbers the stream had drawn before this row; NONE: its entries begin as `start`.
+    `before` is how many numbers the random stream had drawn before it corrupted this row. If it is NONE, the row is not
+    corrupted, and unwritten entries have the value `start`.
     """
 
     __slots__ = ("before", "first", "rows", "size", "start")
@@ -120,7 +121,7 @@ class LongRow:
         return map(self.__getitem__, range(self.size))
 
     def lengthen(self, size: int, start: Any) -> None:
-        """Append this value until there are `size` entries."""
+        """Append the value `start` until the row has `size` entries."""
         if self.before != NONE or start != self.start:
             self.rows.stored.update((self.first + i, start) for i in range(self.size, size))
         self.size = max(self.size, size)

@@ -1,4 +1,4 @@
-"""Loop fusion: call a handler once per broadcast instead of once per receiver.
+"""Speeds up broadcasts by loop fusion: it rewrites a handler to be called once per broadcast instead of once per receiver.
 
 Theory of operation. Many nodes receive a broadcast, and most handlers only store a few values. Calling the handler and
 looking up what is the same for all receivers costs more than that. So the handler on the left becomes the one on the right:
@@ -13,7 +13,7 @@ Expressions that leave the loop are stored in locals named by their text, which 
 handled in the same order. Both versions do the same if
 
 - what leaves the loop is constant while a frame is handled: messages are immutable, handlers cannot replace the fields of
-  the state, `net.now()` is the time of the event, and a name for one of these is assigned in one place only;
+  the state, `net.now()` is the time of the event, and a name for one of these is assigned only once;
 - no value passes from one receiver to the next: a local is read only where it certainly has a value (`_assigned`);
 - `return` can become `continue`: it is not in an inner loop;
 - the source belongs to the running code: compiling it again gives the same code.
@@ -45,7 +45,7 @@ class _Unfit(Exception):
 
 @lru_cache(maxsize=256)
 def fuse(handler: Callable[..., None]) -> Fused | None:
-    """`handler(st, net, v, j, m)` as a function of (st, net, [(v, j) …], m); None if it cannot be fused."""
+    """Return `handler(st, net, v, j, m)` as a function of (st, net, [(v, j) …], m), or None if it cannot be fused."""
     try:
         return getattr(handler, "fused", None) or _fused(handler)  # `engine.plain` brings its own
     except (_Unfit, OSError, SyntaxError):  # OSError: there is no source
@@ -53,6 +53,7 @@ def fuse(handler: Callable[..., None]) -> Fused | None:
 
 
 def _fused(handler: Callable[..., None]) -> Fused:
+    """Compile a version of the handler that loops over all receivers. Raises _Unfit if that could change its behaviour."""
     if not isinstance(handler, FunctionType) or handler.__closure__:
         raise _Unfit
     code = handler.__code__
@@ -93,13 +94,15 @@ def _fused(handler: Callable[..., None]) -> Fused:
 
 
 def _content(code: CodeType) -> tuple[Any, ...]:
+    """Return the attributes of a code object that tell whether two functions were compiled from the same source."""
     return code.co_code, repr(code.co_consts), code.co_names, code.co_varnames
 
 
 def _assigned(body: Sequence[ast.stmt], known: Names, local: Names, *, inner: bool) -> Names:
-    """The locals that certainly have a value after `body` if `known` had one before; all locals if `body` does not end.
+    """Return the locals that certainly have a value after `body`, given that those in `known` had a value before.
 
-    Raises _Unfit for reading any other local, for a `return` within a loop, and for all statements not listed here.
+    If `body` never reaches its end, return all locals. Raises _Unfit if it reads any other local, has a `return` within a
+    loop, or has a kind of statement that is not listed here.
     """
     for statement in body:
         match statement:
@@ -129,7 +132,7 @@ def _assigned(body: Sequence[ast.stmt], known: Names, local: Names, *, inner: bo
 
 
 def _read(node: ast.AST, known: Names, local: Names) -> Names:
-    """The names assigned in this code without branches. Raises _Unfit if it reads a local that is not `known`."""
+    """Return the names that this branch-free code assigns. Raises _Unfit if it reads a local that is not `known`."""
     names = [x for x in ast.walk(node) if isinstance(x, ast.Name)]
     if any(isinstance(x.ctx, ast.Load) and x.id in local - known for x in names):
         raise _Unfit
@@ -145,7 +148,10 @@ class _Constants(ast.NodeTransformer):
         self.found: dict[str, ast.expr] = {}  # text: first occurrence
 
     def constant(self, node: ast.expr) -> str | None:
-        """The text of a constant: `st.tree`, `st.tree.heard`, `m.dist`, `net.now()`, or a name for one of these."""
+        """Return the text of an expression that is the same for all receivers, or None for any other expression.
+
+        Such constants are `st.tree`, `st.tree.heard`, `m.dist`, `net.now()`, and names for them.
+        """
         match node:
             case ast.Name(name, ast.Load()):
                 return self.alias.get(name)

@@ -1,4 +1,4 @@
-"""The medium that frames share under a real radio: who sends when, who receives it, and who does not and why.
+"""Simulates a shared radio medium: when each node sends, which nodes receive a frame, and why the others miss it.
 
 Both engines run this source. `net` holds nested lists in one and arrays in the other, and brings its own functions:
 `chance` (the next random number of a node), `fade_index`, `ratio_index` and `signal_index` (where to find something
@@ -31,7 +31,7 @@ from engine.core.portable_math import exp
 from engine.core.trace import BUSY, COLLISION, FADING
 from engine.core.transmissions import BEGIN, END, add_transmission, find_nearby, others_send, search_all
 
-FRAME_DUE = -3  # in place of a slot in the event queue: `continue_frame` is due
+FRAME_DUE = -3  # a pseudo-slot in the event queue, which means that `continue_frame` is due
 
 # Columns of `frames`. M_BACKOFFS: how often the channel was busy; M_RETRIES: how often the frame was sent again;
 # M_RECEIVED: 1 once the receiver has it; M_HEARD: 1 if the receiver heard the latest copy; M_REASON: why it did not;
@@ -74,7 +74,7 @@ class Physical(NamedTuple):
 
 
 class Mac(NamedTuple):
-    """How a radio shares the medium. Bits: of every frame, of a number in it, of a publication's data, of an ACK."""
+    """The MAC settings of a radio. The sizes are those of a frame's overhead, one field, a payload and an ACK."""
 
     carrier_sense: int = 0
     backoffs: int = 0
@@ -95,11 +95,11 @@ class Mac(NamedTuple):
 
 
 class Medium(NamedTuple):
-    """What a run's radio is made of.
+    """The radio model of a run: physical constants, MAC settings, bit error rates, fading and signal powers.
 
-    `bit_hazards[k]` belongs to signal to noise ratios from `ratios[k-1]` up to `ratios[k]`. `fades`: equally likely factors
-    of power, 256 or one. `gain[v]`: (receiver, mW) of every node that v's frames may reach, loud or not.
-    `qualities` gives the share of frames that arrive in silence at each of some mean powers; None: all frames arrive.
+    `bit_hazards[k]` belongs to signal to noise ratios from `ratios[k-1]` up to `ratios[k]`. `fades` has 256 equally likely
+    factors of power, or only one. `gain[v]` lists (receiver, mW) for every node that v's frames may reach, however weakly.
+    `qualities` maps mean powers to the shares of frames that arrive without interference. If it is None, all frames arrive.
     """
 
     radio: Physical
@@ -111,7 +111,7 @@ class Medium(NamedTuple):
     qualities: Callable[[Sequence[float]], list[float]] | None = None
 
     def ratio_index(self, ratio: float) -> int:
-        """How many of `ratios` are at most this ratio."""
+        """Return the index in `bit_hazards` for this signal to noise ratio."""
         return bisect_right(self.ratios, ratio)
 
 
@@ -119,7 +119,7 @@ class Medium(NamedTuple):
 
 
 def join_queue(net: Any, x: int) -> bool:
-    """Append frame x to its node's queue, unless that is full and loses it. Returns whether it is the first there."""
+    """Append frame x to its node's queue, or drop it if the queue is full. Return whether it is now first in the queue."""
     frame = net.frames[x]
     queue = net.queue[frame[M_NODE]]
     frame[M_NEXT] = NONE
@@ -166,20 +166,23 @@ def clear_queue(net: Any, v: int) -> None:
 
 
 def enqueue(net: Any, x: int, t: float) -> None:
-    """Append frame x to its node's queue; a full queue loses it."""
+    """Append frame x to its node's queue, and start sending if it is the first. A full queue drops the frame."""
     if join_queue(net, x):
         schedule_attempt(net, x, t)
 
 
 def schedule_attempt(net: Any, x: int, t: float) -> None:
-    """Let frame x, the first of its queue, listen after a random moment."""
+    """Schedule carrier sense for frame x, the first of its queue, after a random delay."""
     frame = net.frames[x]
     frame[M_STATE], frame[M_BACKOFFS] = WAITING, 0
     net.call_at(x, t + net.radio[JITTER_S] * net.chance(frame[M_NODE]))
 
 
 def continue_frame(net: Any, x: int, t: float) -> int:
-    """Do what frame x waited for. ENDED: the caller finds out who received it, then calls `finish_transmission`."""
+    """Perform the next step of frame x's state machine. Return ENDED if its transmission is over, else 0.
+
+    After ENDED, the caller determines the receivers, and then calls `finish_transmission`.
+    """
     state = net.frames[x][M_STATE]
     if state == WAITING:
         try_to_send(net, x, t)
@@ -212,7 +215,7 @@ def try_to_send(net: Any, x: int, t: float) -> None:
 
 
 def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
-    """After its end a unicast frame waits for its ACK, which the receiver sends if it `heard` the frame (1 or 0)."""
+    """Complete frame x, or wait for its ACK if it is a unicast. `heard` is 1 if the receiver got the frame, else 0."""
     frame = net.frames[x]
     if frame[M_STATE] == DELAYED:
         net.free_frame(x)
@@ -229,7 +232,7 @@ def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
 
 
 def check_ack(net: Any, x: int, t: float) -> None:
-    """The ACK of frame x has had its time: send the frame again if it did not arrive."""
+    """Handle the end of the wait for frame x's ACK: complete the frame if the ACK arrived, else retry or give up."""
     frame = net.frames[x]
     v = frame[M_NODE]
     if frame[M_HEARD] == 1:
@@ -246,7 +249,7 @@ def check_ack(net: Any, x: int, t: float) -> None:
 
 
 def give_up(net: Any, x: int, t: float) -> None:
-    """Stop trying. The frame is lost unless the receiver has it and only ACKs were lost."""
+    """Stop retrying frame x. Report it as lost, unless the receiver has it and only ACKs were lost."""
     if net.frames[x][M_RECEIVED] == 0:
         net.report_loss(x)
     dequeue(net, x, t)
@@ -260,7 +263,7 @@ def dequeue(net: Any, x: int, t: float) -> None:
 
 
 def bits_on_air(net: Any, x: int) -> int:
-    """The size of what frame x transmits: all of it."""
+    """Return the size of frame x in bits. This MAC does not fragment frames."""
     return net.frames[x][M_BITS]
 
 
@@ -274,13 +277,13 @@ def channel_busy(net: Any, v: int, t: float) -> bool:
 
 
 def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
-    """Why w, at the other end of link e, did not receive frame x, which ends now; NONE: it did."""
+    """Return why w, at the other end of link e, missed frame x, which ends now, or NONE if it was received."""
     frame = net.frames[x]
     return reception_loss(net, frame[M_NODE], w, e, net.start_s[x], t, frame[M_BITS])
 
 
 def reception_loss(net: Any, v: int, w: int, e: int, begin: float, end: float, bits: int) -> int:
-    """Why w, at the other end of link e, did not receive what v sent from `begin` to `end`; NONE: it did."""
+    """Return why w, at the other end of link e, missed v's transmission from `begin` to `end`; NONE if it arrived."""
     period = fading_period(net, end)
     if net.link_period[e] != period:
         update_link(net, v, w, e, period)
@@ -300,13 +303,16 @@ def reception_loss(net: Any, v: int, w: int, e: int, begin: float, end: float, b
 
 
 def transmit(net: Any, x: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
-    """Node v sends so many bits: frame x, a fragment of it, or its ACK. Every transmission passes here."""
+    """Put a transmission by node v on the air, and count it. This applies to frame x, its fragments and its ACKs alike."""
     add_transmission(net, v, now, begin, end)
     net.count_transmission(net.frames[x][M_KIND], v, bits, now, begin, end)
 
 
 def draw_loss(net: Any, v: int, e: int, bits: int, hazard: float) -> int:
-    """Why so many bits with this hazard are lost on v's link e, whose power is up to date; NONE: they are not."""
+    """Decide at random whether a frame with this hazard is lost on v's link e. Return FADING, COLLISION, or NONE if not.
+
+    The power of the link must be up to date (see `update_link`).
+    """
     quiet_hazard = net.link_hazard[e] * bits
     if net.link_mw[e] < net.radio[SENSITIVITY] or quiet_hazard >= MAX_HAZARD:
         return FADING
@@ -321,7 +327,7 @@ def draw_loss(net: Any, v: int, e: int, bits: int, hazard: float) -> int:
 
 
 def nearby_power(net: Any, w: int, count: int, begun: float, t: float) -> float:
-    """The power at w, at time t, of those among the `count` in `nearby` that have begun by the time `begun`."""
+    """Return the total power at w at time t of the first `count` transmissions in `net.nearby` that began by `begun`."""
     total, nearby, nearby_mw, tx_time = 0.0, net.nearby, net.nearby_mw, net.tx_time
     if net.radio[COHERENCE_S] == 0.0:
         for k in range(count - 1, -1, -1):
@@ -337,7 +343,7 @@ def nearby_power(net: Any, w: int, count: int, begun: float, t: float) -> float:
 
 
 def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: float, end: float) -> float:
-    """The hazard of a frame that has the power `signal` at w, with the interference of the `count` in `nearby`."""
+    """Return the hazard of a frame with the power `signal` at w, while the first `count` in `net.nearby` interfere."""
     t, total = begin, 0.0
     while t < end:
         until, noise, period = end, net.radio[NOISE], fading_period(net, t)
@@ -354,7 +360,7 @@ def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: floa
 
 
 def fading_period(net: Any, t: float) -> int:
-    """The number of the coherence time at t, during which fading is constant."""
+    """Return the index of the coherence interval that contains time t. Fading is constant within an interval."""
     return int(t / net.radio[COHERENCE_S]) if net.radio[COHERENCE_S] > 0.0 else 0
 
 
@@ -378,7 +384,10 @@ def bit_hazard(net: Any, ratio: float) -> float:
 
 
 def survival(decay: Any, hazard: float) -> float:
-    """e^-hazard, for hazards below MAX_HAZARD: an entry of DECAY and four terms of the series, exact to 10⁻¹¹."""
+    """Return e^-hazard, the probability that a frame arrives intact, for hazards below MAX_HAZARD.
+
+    It uses an entry of DECAY and four terms of the Taylor series, and is exact to 10⁻¹¹.
+    """
     k = int(hazard * DECAY_STEPS)
     r = hazard - k / DECAY_STEPS
     return decay[k] * (1.0 - r * (1.0 - r * (0.5 - r * (1.0 / 6.0 - r / 24.0))))

@@ -1,4 +1,4 @@
-"""One receiver's copy of a message in flight, which a scheduling command can deliver, delay or drop."""
+"""Describes one receiver's copy of a message in flight, which a scheduling command can deliver, delay or drop."""
 
 from typing import Any, NamedTuple
 
@@ -10,15 +10,16 @@ IN_ORDER, ACROSS_LAYERS, WITHIN_LAYER = range(3)
 
 
 def disorder(spec: ProtocolSpec, kind: int, other: int) -> int:
-    """What it means if messages of these two kinds swap places on a link."""
+    """Classify a reordering of two message kinds on a link as WITHIN_LAYER or ACROSS_LAYERS."""
     return WITHIN_LAYER if spec.order_groups[kind] == spec.order_groups[other] else ACROSS_LAYERS
 
 
 class MessageCopy(NamedTuple):
-    """It names nodes instead of slots, so it stays valid when slots are renumbered. Copies sort in order of arrival.
+    """One receiver's copy of a message. Copies sort in order of arrival.
 
-    `is_access`: it travels between a client and its router. `overtaken`: the worst `disorder` with the messages that the
-    sender had sent later, and that the receiver got while this copy was delayed.
+    It names nodes instead of slots, so it stays valid when slots are renumbered. `is_access` means that it travels between
+    a client and its router. `overtaken` is the worst `disorder` with the messages that the sender had sent later, and that
+    the receiver got while this copy was delayed.
     """
 
     due: float

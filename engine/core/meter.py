@@ -1,9 +1,9 @@
-"""What the radio of each node has done, as both engines count it. `engine.run.energy` turns it into seconds and joules.
+"""Counts the bytes and times of each node's radio in both engines. `engine.run.energy` turns them into seconds and joules.
 
-Theory of operation. A frame only adds its bytes to its sender. Who hears a node changes seldom, so
-its bytes are *settled* late: they are added to all its receivers before these change, and before anybody reads the meter.
-Without a shared medium, overhearing thus costs nothing for each frame. On one, frames can overlap at a node, and that time
-counts once: `occupy` sums up what would count twice.
+Theory of operation. Sending a frame only adds its bytes to the sender. The receivers of a node seldom change, so its bytes
+are *settled* late: they are added to all its receivers before these change, and before the meter is read. Without a shared
+medium, overhearing thus costs no work per frame. On a shared medium, frames can overlap at a node, and that time must count
+only once, so `occupy` sums up the time that would count twice.
 
 Both tables have a row for each name below and a column for each node: lists in one engine, arrays in the other.
 """
@@ -20,7 +20,7 @@ OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES, BITRATE_BPS = 17, 2, 20, 250_000.0
 """The defaults of a shared medium. Radios without one are measured by them."""
 ROUTE_NUMBERS = 3  # in a routing table, for each router
 
-# Rows of `traffic`, in bytes: sent for upkeep and for publications; how many of those are settled; heard from others.
+# Rows of `traffic`, in bytes: sent as control overhead; sent for publications; settled so far; heard from others.
 UPKEEP, PUBLISHED, SETTLED, HEARD = range(4)
 TRAFFIC_ROWS = 4
 # Rows of `radio_s`. SWITCHED: the sum of the times at which the node went off, less those at which it came on.
@@ -31,7 +31,7 @@ RADIO_ROWS = 5
 
 
 class Meter(NamedTuple):
-    """The tables of an engine, all bytes settled."""
+    """The radio counters of all nodes: the tables `traffic` in bytes and `radio_s` in seconds, with all bytes settled."""
 
     traffic: list[list[int]]
     radio_s: list[list[float]]
@@ -45,12 +45,12 @@ class Meter(NamedTuple):
 
 
 def is_shared(medium: Medium | None) -> bool:
-    """Whether frames count when they go on the air. Otherwise they count when they are sent."""
+    """Whether nodes compete for a shared medium. Frames then count when they go on the air, not when a rule sends."""
     return medium is not None and medium.mac.order == FIFO
 
 
 def part_sizes(medium: Medium | None) -> tuple[int, int, int]:
-    """The bytes of a frame's overhead, of a number, and of a payload."""
+    """Return the sizes in bytes of a frame's overhead, of one field, and of a payload."""
     if medium is None or not is_shared(medium):
         return OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES
     mac = medium.mac
@@ -60,7 +60,7 @@ def part_sizes(medium: Medium | None) -> tuple[int, int, int]:
 def frame_sizes(
     spec: ProtocolSpec, medium: Medium | None, home: Sequence[int] = ()
 ) -> list[tuple[int, int, int]]:
-    """Per kind of message: its row of `traffic`, the bytes of its frame, and those of each entry of its list.
+    """Return for each message kind its row in `traffic`, the bytes of its frame, and the bytes per entry of its list.
 
     The frame of a `Packed` message has only its overhead here, because each message tells its own fields and payloads.
     A routing table grows with the number of routers, which are the nodes that are their own `home`.
@@ -86,7 +86,7 @@ def count_access(net: Any, v: int, w: int, row: int, size: int) -> None:
 
 
 def occupy(radio_s: Any, w: int, now: float, begin: float, end: float) -> None:
-    """Node w sends or hears a frame from `begin` to `end`, on a shared medium."""
+    """Record that node w's radio is busy from `begin` to `end`, and add any overlap with earlier frames to OVERLAP."""
     until = radio_s[BUSY_UNTIL][w]
     if until > begin:
         overlap = min(until, end) - begin
@@ -102,7 +102,7 @@ def occupy(radio_s: Any, w: int, now: float, begin: float, end: float) -> None:
 
 
 def settle(traffic: Any, v: int, receivers: Iterable[int]) -> None:
-    """Add to v's receivers what it has sent since the last call."""
+    """Add the bytes that v has sent since the last call to the HEARD count of each of its receivers."""
     if new := traffic[UPKEEP][v] + traffic[PUBLISHED][v] - traffic[SETTLED][v]:
         traffic[SETTLED][v] += new
         heard = traffic[HEARD]
@@ -111,5 +111,5 @@ def settle(traffic: Any, v: int, receivers: Iterable[int]) -> None:
 
 
 def switch(radio_s: Any, v: int, on: bool, t: float) -> None:
-    """Node v comes on, or goes off, at time t."""
+    """Record that node v is switched on or off at time t, from which its uptime is computed."""
     radio_s[SWITCHED][v] += -t if on else t

@@ -1,4 +1,4 @@
-"""Where a protocol from outside the package comes from."""
+"""Records where a plug-in's protocol comes from."""
 
 from dataclasses import dataclass
 from pathlib import PurePath
@@ -6,7 +6,7 @@ from pathlib import PurePath
 
 @dataclass(frozen=True)
 class Origin:
-    """The place of a plug-in's declaration, and the hash of its source.
+    """The file and source line of a plug-in's declaration, and the hash of its source.
 
     text: the source of a plug-in file as it was loaded. Empty for a protocol that Python code has registered.
     in_editor: whether it runs in the editor of the web UI, which stops message storms early and gives its own advice.

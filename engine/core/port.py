@@ -1,4 +1,4 @@
-"""`net`: the only part of the engine that a handler can use."""
+"""Implements `net`, the only object through which a rule can act on the interpreted engine."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from engine.core.simulator_state import SimulatorState
 from engine.core.trace import DEAD_LINK, DELIVER, ROUTE, SEND, UNTRACED
 from engine.core.underlay import ACCESS, HOPS, ROUTED, access_slot
 
-LOCAL = -1  # in place of a slot: the node itself, or its application
+LOCAL = -1  # the pseudo-slot of a message from the node itself, or from its application
 _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
 
 
@@ -69,7 +69,7 @@ class Port:
         self.forward(v, m)
 
     def forward(self, v: int, m: Any) -> None:
-        """Send a message for `m.to` one hop further. The engine calls this on the way."""
+        """Send a message one hop further towards `m.to`. The engine calls this at each node of the route."""
         sim = self._sim
         kind, j = sim.kinds[type(m)], sim.underlay.next_slot(v, m.to)
         if j == -1:
@@ -100,13 +100,14 @@ class Port:
         sim.seq += 1
 
     def _own_list(self, m: Any, kind: int) -> Any:
-        """The message with a copy of its list, cut to `size` entries. Raises ProtocolBug."""
+        """Return the message with a copy of its list field, cut to `size` entries. Raises ProtocolBug for a bad size."""
         if not 0 <= m.size <= len(m[-1]):
             name = self._sim.spec.messages[kind].name
             raise self._bug(f"{name}.size is {m.size}, but {name}.{m._fields[-1]} has {len(m[-1])} entries")
         return _new_tuple(type(m), (*m[:-1], tuple(m[-1][: m.size])))
 
     def _bug(self, problem: str) -> ProtocolBug:
+        """Return a ProtocolBug whose message begins with the protocol's name."""
         return ProtocolBug(f"{self._sim.spec.name}: {problem}")
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
@@ -116,7 +117,7 @@ class Port:
             sim.record((DELIVER, sim.now, sim.cause, v, channel, publication))
 
     def count_routed(self, v: int, publication: int) -> None:
-        """Count that the system knows how to reach subscriber v with a publication. Nothing follows from it."""
+        """Record that the nodes know a route to subscriber v for this publication. This affects only the metrics."""
         sim = self._sim
         if sim.observing:
             sim.trace.append((ROUTE, sim.now, sim.cause, v, publication))
@@ -126,7 +127,7 @@ class Port:
         return self._sim.streams[P_PROTOCOL].next(v)
 
     def now(self) -> float:
-        """Virtual seconds."""
+        """Return the simulated time in seconds."""
         return self._sim.now
 
     # --- only for `engine.plain`
@@ -148,12 +149,12 @@ class Port:
         raise ProtocolBug(f"node {self.node_name(v)} sends to {whom}", remedy=remedy)
 
     def note_hops(self, v: int, publication: int, hops: int) -> None:
-        """The copy that node v is about to deliver has made so many hops."""
+        """Record the hop count of the copy of a publication that node v is about to deliver."""
         if self._sim.observing and hops < UNTRACED:
             self._sim.delivered_hops.setdefault((v, publication), hops)
 
     def repeat(self, v: int, period_s: float, m: Any) -> None:
-        """The same as `after`, for the next period of a timer whose arguments have been checked."""
+        """Schedule the next firing of a periodic timer. This is `after` without its checks, which the timer has passed."""
         sim = self._sim
         sim.event_queue.push((sim.now + period_s, sim.seq, v, LOCAL, sim.kinds[type(m)], m))
         sim.seq += 1
@@ -164,7 +165,7 @@ class Port:
 
 
 def add_to_counter(counters: dict[str, float], name: object, amount: object) -> None:
-    """Raises ProtocolBug for an unknown counter, or an amount that is not a finite number."""
+    """Add `amount` to `counters[name]`. Raises ProtocolBug for an unknown name, or if the amount is not a finite number."""
     if not (isinstance(name, str) and name in counters):
         remedy = 'Write the name in quotes, as in self.count("retries"), or list it in the class: counters = ("retries",)'
         raise ProtocolBug(f"{name!r:.60} is not among the names that the class counts", remedy=remedy)

@@ -1,4 +1,4 @@
-"""Logarithm and exponential from + − × / alone: the same bits on every machine, which digests require.
+"""Computes log and exp from + − × / alone, so the results have the same bits on every machine, as digests require.
 
 The last bit of exp and log in the C library differs between systems; IEEE 754 fixes only the basic operations. So all code
 that influences a run uses these functions. Both are within 1 ulp of the true value and can be compiled like protocols.

@@ -1,4 +1,4 @@
-"""How a protocol introduces itself, in the page and in the documentation. Nothing here changes a run."""
+"""Defines the description of a protocol that the web UI and the documentation show. Nothing here affects a run."""
 
 from dataclasses import dataclass
 from enum import StrEnum
@@ -7,7 +7,7 @@ from engine.core.errors import ProtocolBug
 
 
 class Family(StrEnum):
-    """Protocols for the same kind of network, in the order in which they are listed."""
+    """A group of protocols for the same kind of network. The families are listed in this order."""
 
     RINGS = "Virtual rings"
     TREES = "Trees and flooding"
@@ -28,11 +28,11 @@ SUMMARIES = {
 
 @dataclass(frozen=True)
 class Profile:
-    """A protocol for somebody who meets it for the first time.
+    """An introduction to a protocol for a reader who does not know it.
 
-    full_name: without abbreviations that it does not explain. By default the title.
+    full_name: its name, without unexplained abbreviations. By default the title.
     how: how it works, in three sentences. By default the summary.
-    assumes: what it is given for free, a sentence each.
+    assumes: what the simulation provides to it at no cost, with one sentence for each assumption.
     """
 
     full_name: str = ""

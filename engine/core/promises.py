@@ -1,4 +1,4 @@
-"""What a protocol promises. `ringcast check` tests each promise, and the documentation lists them."""
+"""Defines the promises that a protocol can make. `ringcast check` tests each promise, and the documentation lists them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -9,7 +9,10 @@ CHECKED_NODES = 24
 
 
 class Promise(StrEnum):
-    """After this, and time to settle, each publication reaches each connected subscriber once, and nobody else."""
+    """A kind of fault or change that a protocol guarantees to cope with.
+
+    After it, and a settling time, each publication reaches each connected subscriber exactly once, and no other node.
+    """
 
     QUIET = "quiet"
     BURST = "burst"
@@ -97,7 +100,7 @@ class Promises:
 
 
 def undeclared(stabilises: bool) -> Promises:
-    """The promises of a protocol that declares none: one that stabilises recovers from every fault."""
+    """Return the default promises of a protocol that declares none. If it stabilises, it recovers from every fault."""
     if stabilises:
         return Promises(dict.fromkeys((Promise.BURST, Promise.CHURN), "Stabilisation does not imply it."))
     return Promises({p: "The protocol does not stabilise." for p in Promise if p is not Promise.QUIET})

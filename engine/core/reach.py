@@ -1,10 +1,10 @@
-"""Who hears whom where nodes move."""
+"""Defines the updates that tell an engine which mobile nodes are in radio range of each other."""
 
 from typing import Any, NamedTuple
 
 
 class SlotChange(NamedTuple):
-    """A slot of a node is for another neighbour now, whose slot for it is `back`; a free slot names the node itself."""
+    """Assigns a slot of `node` to the neighbour `peer`, whose slot for `node` is `back`. A free slot has `peer == node`."""
 
     node: int
     slot: int
@@ -13,13 +13,13 @@ class SlotChange(NamedTuple):
 
 
 class Reach(NamedTuple):
-    """Arrays with an entry a slot, node after node.
+    """The current links of mobile nodes, as flat arrays with one entry per slot, ordered by node.
 
-    A slot is room for a neighbour; whether that node is in reach now is another matter. Broadcasts go to those in reach.
+    The neighbour in a slot may be out of reach at present. Broadcasts go only to the neighbours in reach.
     """
 
     near: Any  # whether the node behind the slot is in reach
     works: Any  # the same, unless a command has failed the link
-    mean_mw: Any  # the power that arrives there
-    signal_mw: Any  # the same for every node and every other one, node after node
-    changes: list[SlotChange]  # since the last time
+    mean_mw: Any  # the mean power that arrives at the node behind the slot
+    signal_mw: Any  # the mean power for each ordered pair of different nodes
+    changes: list[SlotChange]  # since the previous update

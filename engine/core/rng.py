@@ -1,4 +1,4 @@
-"""Counter-based random numbers: named substreams of one seed, equal on every machine.
+"""Generates counter-based random numbers in named substreams of one seed, with equal results on every machine.
 
 Draw k of a stream is `mix(key + (k + 1)·GOLD)`: splitmix64 as a function of a counter. So the state of a stream is one
 integer, streams are independent, and both engines draw the same numbers.
@@ -25,7 +25,7 @@ FIRST_BATCH, LARGEST_BATCH, NODES_PER_BATCH = 32, 256, 64
 
 
 def mix(z: int) -> int:
-    """A bijection on 64 bits; every input bit influences every output bit."""
+    """Scramble a 64-bit integer as splitmix64 does. In this bijection, each input bit affects every output bit."""
     z = ((z ^ (z >> 30)) * 0xBF58476D1CE4E5B9) & MASK
     z = ((z ^ (z >> 27)) * 0x94D049BB133111EB) & MASK
     return z ^ (z >> 31)
@@ -45,7 +45,7 @@ def stream_key(seed: int, purpose: str, node: int = 0) -> int:
 
 
 def uniform_of(key: int, number: int) -> float:
-    """Draw `number` (1, 2, …) of the stream with this key, in [0, 1), 53 bits."""
+    """Return the random number with index `number` (1, 2, …) of the stream with this key, in [0, 1) with 53 bits."""
     z = (key + number * GOLD) & MASK  # `mix`, inlined for speed
     z = ((z ^ (z >> 30)) * 0xBF58476D1CE4E5B9) & MASK
     z = ((z ^ (z >> 27)) * 0x94D049BB133111EB) & MASK
@@ -63,13 +63,13 @@ def uniforms_of(key: int, first: int, count: int) -> list[float]:
 
 
 def _uniforms(keys: Any, numbers: Any) -> Any:
-    """`uniform_of` for arrays, as lists."""
+    """Compute `uniform_of` for numpy arrays of keys and indices, and return the results as lists."""
     words: Any = mix(numbers * GOLD + keys)  # an array wraps at 64 bits as the mask does
     return ((words >> 11) * UNIT).tolist()
 
 
 class Streams:
-    """One substream a node for the same purpose.
+    """The random streams of all nodes for one purpose, with one substream per node.
 
     Numbers are computed in batches: for the node that has none left, and for nodes next to it that have few.
     """
@@ -94,7 +94,7 @@ class Streams:
         return row.pop() if row else self.more(v)
 
     def more(self, v: int) -> float:
-        """The same, for a node whose row is empty."""
+        """Compute a new batch for node v, whose precomputed numbers are used up, and return its next number."""
         rows, computed = self.rows, self._computed
         if not NUMPY:
             rows[v] = uniforms_of(self._keys[v], computed[v] + 1, FIRST_BATCH)[::-1]
@@ -115,19 +115,19 @@ class Streams:
         return rows[v].pop()
 
     def grow(self) -> None:
-        """Add a node, the last one."""
+        """Append a stream for a new node."""
         self._keys.append(stream_key(self._seed, self._purpose, len(self._keys)))
         self._computed.append(0)
         self.rows.append([])
 
     def restore(self, drawn: Iterable[int]) -> None:
-        """Continue after `drawn` numbers of each node."""
+        """Set each node's stream to continue after the given count of drawn numbers."""
         self._computed[:] = drawn
         self.rows[:] = [[] for _ in self._computed]
 
 
 class Stream:
-    """One substream; `drawn` numbers have been taken from it."""
+    """One stream of random numbers. `drawn` counts the numbers that have been taken from it."""
 
     __slots__ = ("drawn", "key")
 
@@ -151,5 +151,5 @@ class Stream:
         return uniforms_of(self.key, first, count)
 
     def below(self, n: int) -> int:
-        """Uniform in 0 … n-1 (n ≥ 1; the bias is below n/2^64)."""
+        """Draw a uniform integer from 0 to n-1 (n ≥ 1; the bias is below n/2^64)."""
         return (self.word() * n) >> 64

@@ -1,4 +1,4 @@
-"""Changes to the schedule of a run: when one message arrives, and when one timer fires.
+"""Changes the schedule of a run: when a single message arrives, and when a single timer fires.
 
 Theory of operation. The event loops rely on frames arriving in the order in which they were sent, so a rescheduled copy
 leaves them and waits in `sim.held`, which lists its copies in `sim.delayed`. When it is due, the caller pauses the engine
@@ -88,7 +88,7 @@ def set_timer(sim: Simulator, v: int, timer: int, due: float) -> None:
 
 
 def _not_delayed(sim: Simulator, v: int, w: int) -> list[MessageCopy]:
-    """The messages on the hop from v to w that the radio still carries."""
+    """Return the messages in flight from v to w, without those that a command has delayed."""
     return [
         MessageCopy(t, seq, v, w, kind, m, is_access=j < NONE)
         for t, seq, sender, j, kind, m in (*sim.frames_in_flight, *_under_scheduler(sim).values())
@@ -104,7 +104,7 @@ def _receivers(sim: Simulator, v: int, j: int) -> list[int]:
 
 
 def _under_scheduler(sim: Simulator) -> dict[int, Event]:
-    """The frames of an unfair scheduler in the form of `frames_in_flight`, by their number in the radio."""
+    """Return the frames that an unfair scheduler is delaying, as events, keyed by their index in `sim.radio.frames`."""
     found: dict[int, Event] = {}
     if sim.radio is not None:
         for t, _, _, slot, x, _ in sim.event_queue:
@@ -115,10 +115,11 @@ def _under_scheduler(sim: Simulator) -> dict[int, Event]:
 
 
 def _withdraw(sim: Simulator, copy: MessageCopy) -> None:
-    """Remove a copy from wherever it waits."""
+    """Remove a copy from the delayed copies or the frames in flight. Other receivers of a broadcast keep theirs."""
     v, w, frames = copy.sender, copy.receiver, sim.frames_in_flight
 
     def carries(frame: Event) -> bool:
+        """Whether this frame contains the copy."""
         return frame[1] == copy.seq and w in _receivers(sim, v, frame[3])
 
     if sim.held.remove(copy):

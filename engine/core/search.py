@@ -1,9 +1,9 @@
-"""Loops over the places of a row that hold a value, or any other value. Rules of both engines may use them.
+"""Iterates over the indices at which a row holds, or does not hold, a value. Rules may use this in both engines.
 
     for s in where_not(st.routes.next[v], NONE):    # every node to which v has a route, in order
 
 They do the same as a loop over `range(len(row))` with a condition, also if the loop changes the row. But they are
-much faster, and in the compiled engine they skip the unused places of a `Sparse` row (see engine.compiled.sparse).
+much faster, and in the compiled engine they skip the unused entries of a `Sparse` row (see engine.compiled.sparse).
 """
 
 from collections.abc import Iterator
@@ -14,7 +14,7 @@ from typing import Any
 
 
 class where:  # noqa: N801 (it is used as `range` is)
-    """The places of a row, from `begin` on and before `end`, that hold this value."""
+    """Iterates over the indices of a row, from `begin` on and before `end`, whose entry equals `value`."""
 
     __slots__ = ("begin", "end", "row", "value")
 
@@ -32,7 +32,7 @@ class where:  # noqa: N801 (it is used as `range` is)
 
 
 class where_not(where):  # noqa: N801
-    """The same for the places that hold any other value."""
+    """Iterates over the indices of a row, from `begin` on and before `end`, whose entry differs from `value`."""
 
     __slots__ = ()
 

@@ -1,7 +1,7 @@
-"""How loud moving nodes hear each other, read from tables: to work out every power anew would take most of the time.
+"""Looks up the signal powers between mobile nodes in tables, because computing each power would take most of a run's time.
 
-Both engines get the same powers to the bit: `hear` works them out for the interpreted one, and `engine.compiled.signals`
-for the other.
+Both engines get the same powers to the bit: `hear` computes them for the interpreted engine, and `engine.compiled.signals`
+for the compiled engine.
 """
 
 from typing import Any, NamedTuple
@@ -19,25 +19,25 @@ CELL_BITS = 24
 
 
 class Signals(NamedTuple):
-    """The mean power between two nodes is that of their distance times that of their cells."""
+    """Tables for the mean power between two nodes: the power at their distance times the shadowing of their grid cells."""
 
-    power_mw: Any  # by step of the squared distance from 1 m² on; in between straight on
+    power_mw: Any  # by step of the squared distance from 1 m² on; interpolated linearly in between
     farthest_m2: float  # the largest squared distance over which anything is heard
     shadowing: Any  # equally likely factors: SHADOWING_BITS random bits of a pair of cells choose one
     cell_m: float  # the width of a cell
-    base: Any  # of these bits
-    weakest_mw: float  # what is weaker counts as silence
-    least_mw: float  # what makes a link
+    base: Any  # the random key from which these bits are derived
+    weakest_mw: float  # a weaker signal counts as 0
+    least_mw: float  # the least power that makes a link
 
 
 def steps_up_to(farthest_m2: float) -> Any:
-    """The squared distances at which `power_mw` has an entry, two beyond the farthest."""
+    """Return the squared distances at which `power_mw` has an entry, up to two steps beyond `farthest_m2`."""
     last = int(np.float64(max(farthest_m2, 1.0)).view(np.int64)) >> STEP
     return (np.arange(FIRST, last + 3, dtype=np.int64) << STEP).view(np.float64)  # browsers have 32 bits
 
 
 def node_keys(signals: Signals, x: Any, y: Any) -> tuple[Any, Any]:
-    """By node: its cell, and the key of the random bits that it shares with nodes in larger cells."""
+    """Return each node's grid cell, and the random key for its shadowing towards nodes in cells with higher numbers."""
     column, row = (
         np.floor(axis / signals.cell_m).astype(np.int64) & ((1 << CELL_BITS) - 1) for axis in (x, y)
     )
@@ -46,7 +46,7 @@ def node_keys(signals: Signals, x: Any, y: Any) -> tuple[Any, Any]:
 
 
 class Pairs(NamedTuple):
-    """All pairs (a, b) of n nodes, and for every node and every other one, node after node, the number of their pair."""
+    """All unordered pairs (a, b) of n nodes. `number` has the pair's index for each ordered pair of different nodes."""
 
     a: Any
     b: Any
@@ -54,7 +54,7 @@ class Pairs(NamedTuple):
 
     @classmethod
     def of(cls, n: int) -> "Pairs":
-        """Those of n nodes."""
+        """Return the pairs of n nodes."""
         a, b = np.triu_indices(n, 1)
         number = np.zeros((n, n), np.int64)
         number[a, b] = number[b, a] = np.arange(len(a))
@@ -62,7 +62,7 @@ class Pairs(NamedTuple):
 
 
 def hear(signals: Signals, positions: Any, pairs: Pairs) -> tuple[Any, Any]:
-    """For every node and every other one, node after node: the mean power in mW, and whether that makes a link.
+    """Return the mean power in mW for each ordered pair of different nodes, and whether it is enough for a link.
 
     positions: a row each for x, y and z.
     """

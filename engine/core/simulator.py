@@ -1,6 +1,6 @@
-"""The interpreted engine: state in nested lists. It can be traced, played event by event, saved and restored.
+"""Implements the interpreted engine, whose state is nested lists. It can be traced, stepped, saved and restored.
 
-Theory of operation. Future events are ordered by (time, sequence number) and lie in two places:
+Theory of operation. Future events are ordered by (time, sequence number) and are kept in two queues:
 
 - `frames_in_flight`: a double-ended queue. All frames take the same time, so they arrive in the order they were sent and
   need no heap. A broadcast is one frame; its receivers handle it in slot order.
@@ -40,16 +40,16 @@ from engine.core.trace import CHUNK, DEAD_NODE, FILTERED, RECV
 from engine.core.underlay import access_slot, uses_etx
 
 JITTER = 0.1
-TIMER = -2  # in place of a slot: the event is a timer of the node
+TIMER = -2  # the pseudo-slot of an event that is a timer of the node
 
 
 class Simulator(SimulatorState):
-    """An `Engine` that also adds nodes and links, and whose rules can be watched.
+    """The interpreted `Engine`. Beyond that interface, it can add nodes and links, and tools can observe its rules.
 
     `peers[v]` lists v's radio neighbours in node order; a slot is an index into it. `delay_s` is the time a frame takes,
-    `loss` the probability that a receiver misses it, `tries` how often it is sent to a single one until it is lost. With a
+    `loss` the probability that a receiver misses it, and `tries` how often a unicast is sent before it is lost. With a
     `medium`, the medium determines all three. `home` is the router of each node (engine.core.underlay); by default all
-    are routers. `columns` are the fields of the nodes, if these are not at power-on.
+    nodes are routers. `columns` gives the nodes' fields if the run does not start from the state at power-on.
     """
 
     def __init__(
@@ -88,7 +88,7 @@ class Simulator(SimulatorState):
         self.timers = [self._guarded_rule(rule) for layer in spec.layers for rule in layer.every]
         self.handlers, self.gates = self._dispatch()
         self.fused: dict[Any, Fused | None] = {h: None if self.guarded else fuse(h) for h in self.handlers}
-        # Of the first frame in flight, while `step` plays it.
+        # The receivers that the first frame in flight has yet to reach, while `step` serves them one by one.
         self.pending_receivers: list[tuple[int, int]] | None = None
         self.radio = None if medium is None else FramesInFlight(self, medium, self.hand_over)
         if self.radio is not None:
@@ -98,7 +98,7 @@ class Simulator(SimulatorState):
             self._start_timers(v)
 
     def _dispatch(self) -> tuple[list[Any], list[Any]]:
-        """Per message kind: its handler, and the gate that filters it (None in the layer of the gate and below)."""
+        """Return each message kind's handler, and the gate that filters the kind (None in the gate's layer and below)."""
         handlers: dict[int, Any] = {}
         gates: dict[int, Any] = {}
         gate = None
@@ -117,7 +117,7 @@ class Simulator(SimulatorState):
         return [handlers[k] for k in order], [gates[k] for k in order]
 
     def _guarded_rule(self, rule: Callable[..., None]) -> Callable[..., None]:
-        """Under a guard: the rule, which then sets `acting_node` while it runs. Otherwise the rule itself."""
+        """If the state has a write guard, wrap the rule so that it sets `acting_node`. Otherwise return the rule itself."""
         if not self.guarded:
             return rule
 
@@ -140,10 +140,12 @@ class Simulator(SimulatorState):
         return ratios
 
     def _start_object(self, v: int) -> None:
+        """Send node v the message that creates its object, if the protocol is written in ordinary Python."""
         if self.spec.objects is not None:
             self.inject(v, self.spec.objects.at_start)
 
     def _start_timers(self, v: int) -> None:
+        """Start node v: create its object if any, and schedule each periodic timer at a random time in its first period."""
         self._start_object(v)
         for k, period in enumerate(self.periods):
             self.event_queue.push(
@@ -258,7 +260,7 @@ class Simulator(SimulatorState):
         self.handlers[kind](self.st, self.net, v, j, m)
 
     def _let_through(self, t: float, seq: int, v: int, kind: int, gate: Any) -> list[tuple[int, int]]:
-        """The same as `_receivers_of`, for a broadcast that no link loses: only the gate filters it."""
+        """Return the receivers of a lossless broadcast that only the gate filters: a fast path of `_receivers_of`."""
         reached, words = [], self.digest.words if self.observing else []
         words.append(seq)
         for receiver in self.receivers[v]:
@@ -271,7 +273,7 @@ class Simulator(SimulatorState):
         return reached
 
     def _receivers_of(self, t: float, seq: int, v: int, j: int, kind: int, m: Any) -> list[tuple[int, int]]:
-        """Who receives a frame, in slot order; drops are recorded.
+        """Return the (node, slot) pairs that receive a frame, in slot order, and record the drops.
 
         This is determined before the first handler runs. Handlers cannot change it: they do not change links, and handlers
         above the layer of the gate do not change the gate.
@@ -322,7 +324,7 @@ class Simulator(SimulatorState):
     def hand_over(
         self, t: float, seq: int, v: int, kind: int, m: Any, receivers: list[tuple[int, int]]
     ) -> None:
-        """Let the receivers handle v's message."""
+        """Call the handler of v's message at each of these receivers."""
         if self.delayed:
             self.note_overtaking(seq, v, kind, receivers)
         if self.traced[kind]:
@@ -344,7 +346,7 @@ class Simulator(SimulatorState):
         return self.events - 1
 
     def step(self) -> bool:
-        """Play exactly one event: a timer, a local message, or one receiver of a frame; False if there is none left."""
+        """Simulate one event: a timer, a local message, or one receiver of a frame. Return False if none is left."""
         if self.pending_receivers is None and not (
             self.frames_in_flight
             and (not self.event_queue.near or self.frames_in_flight[0] < self.event_queue.near[0])
@@ -372,6 +374,7 @@ class Simulator(SimulatorState):
         return True
 
     def _finish_frame(self) -> None:
+        """Serve the remaining receivers of a broadcast that `step` has begun."""
         while self.pending_receivers is not None:
             self.step()
 
@@ -478,6 +481,7 @@ class Simulator(SimulatorState):
             storage.make_crowded(self.spec, self.st, self.peers)
 
         def moved(event: Event) -> Event:
+            """Return the event with its slot renumbered for the inserted slots."""
             t, seq, x, slot, kind, m = event
             for j in inserted.get(x, ()):
                 slot += slot >= j
@@ -521,6 +525,7 @@ class Simulator(SimulatorState):
             storage.reset_slot(self.spec, self.st, v, j)
 
         def moved(event: Event) -> Event:
+            """Return the event, redirected to the last slot if the neighbour in its slot has gone."""
             t, seq, v, slot, kind, m = event
             return (t, seq, v, len(self.peers[v]) - 1, kind, m) if (v, slot) in left else event
 
@@ -535,6 +540,7 @@ class Simulator(SimulatorState):
             self.event_queue.replace(list(map(moved, self.event_queue)))
 
     def _rewrite_frames(self, changed: Callable[[Event], Event]) -> None:
+        """Replace each frame in flight by `changed(frame)`."""
         frames = list(map(changed, self.frames_in_flight))
         self.frames_in_flight.clear()
         self.frames_in_flight.extend(frames)
@@ -553,6 +559,7 @@ class Simulator(SimulatorState):
         """Give this share of the messages in flight random fields; a list keeps its length."""
 
         def changed(v: int, kind: int, m: Any) -> Any:
+            """Return a corrupted version of message m with probability `share`, and otherwise m itself."""
             if stream.uniform() >= share:
                 return m
             if isinstance(m, Packed):
@@ -572,7 +579,7 @@ class Simulator(SimulatorState):
 
 
 def _or_forward(rule: Callable[..., None]) -> Callable[..., None]:
-    """The handler of a message that may be for another node, to whom it is then passed on."""
+    """Wrap the rule of a routed message, so that it runs only at the destination and other nodes forward the message."""
 
     def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
         if m.to == v or m.to == NONE:

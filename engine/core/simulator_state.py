@@ -1,4 +1,4 @@
-"""The data of the interpreted engine, which its event loop, `net` and its radio share.
+"""Holds the data of the interpreted engine, which its event loop, `net` and its radio share.
 
 `receivers[v]` lists who receives v's frames. It is updated when a fault or a repair changes it, so sending costs nothing
 extra.
@@ -19,7 +19,7 @@ from engine.core.underlay import Underlay
 
 
 class SimulatorState:
-    """Links, pending events, counters and trace. It calls no rule: `engine.core.simulator.Simulator` does."""
+    """The links, pending events, counters and trace of a run. Only the subclass `Simulator` calls rules."""
 
     gates: list[Any]  # per message kind: the column that filters it, or None
     shares_medium: bool  # see engine.core.meter.is_shared
@@ -98,7 +98,7 @@ class SimulatorState:
         self.receiver_nodes[v] = [w for w, _ in receivers]
 
     def update_receivers_around(self, v: int) -> None:
-        """The same for v and its neighbours: v failed, was restored, or one of its links changed."""
+        """Update the receivers of v and its neighbours, after v has failed or recovered or one of its links changed."""
         self.update_receivers(v)
         for w in self.peers[v]:
             self.update_receivers(w)
@@ -116,7 +116,7 @@ class SimulatorState:
         return size + entry * len(m[-1]) if self.listed[kind] else size
 
     def return_message(self, v: int, j: int, kind: int, m: Any) -> None:
-        """Nobody acknowledged what v sent to slot j: the message comes back to v if its layer has a rule for that."""
+        """Return an unacknowledged message for slot j to its sender v, if the message has a rule in `Layer.back`."""
         if self.spec.returned[kind] != NONE:
             self.event_queue.push((self.now, self.seq, v, j, self.spec.returned[kind], m))
             self.seq += 1
@@ -135,7 +135,7 @@ class SimulatorState:
             self.held.note_arrival(seq, v, w, kind)
 
     def loss_reason(self, v: int, slot: int, tries: int = 1) -> int:
-        """Why the link at this slot loses what v sends now, so often; NONE if it does not."""
+        """Return why the link in this slot of v loses all `tries` attempts to send a frame now, or NONE if one arrives."""
         if not self.alive[self.peers[v][slot]]:
             return DEAD_NODE
         if not self.works[v][slot]:

@@ -1,4 +1,4 @@
-"""What functions are made of: the names that they read, and the functions that they call."""
+"""Inspects bytecode to find the names that a function reads and the functions that it calls."""
 
 import dis
 from collections.abc import Callable, Iterable
@@ -13,14 +13,14 @@ def names(code: CodeType) -> set[str]:
 
 
 def global_names(code: CodeType) -> set[str]:
-    """The same without attributes, whose names a notebook often has as unrelated variables too."""
+    """Return the global names that this code reads. Attribute names are left out: a notebook may have such variables."""
     inner = [c for c in code.co_consts if isinstance(c, CodeType)]
     own = {step.argval for step in dis.get_instructions(code) if step.opname in ("LOAD_GLOBAL", "LOAD_NAME")}
     return own.union(*map(global_names, inner))
 
 
 def reachable(functions: Iterable[Callable[..., Any]]) -> list[FunctionType]:
-    """These functions and all that they call by a name of their module, each once."""
+    """Return these functions and all functions that they reach through global names, without duplicates."""
     found: dict[int, FunctionType] = {}
     ahead = list(functions)
     while ahead:

@@ -1,4 +1,4 @@
-"""The state of a protocol in nested lists: created, enlarged, reset and corrupted by its declarations."""
+"""Creates, enlarges, resets, corrupts and saves a protocol's state as nested lists, following its declarations."""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -29,7 +29,7 @@ from engine.core.rng import NUMPY, Stream
 Peers = list[list[int]]
 Wrap = Callable[[list[Any]], list[Any]]
 FEW, TOGETHER = 64, 1 << 16
-"""Entries to corrupt: fewer are drawn one by one; about so many are drawn at once."""
+"""Corruption draws fewer than FEW values one by one, and otherwise draws batches of about TOGETHER values."""
 
 
 def widths(field: Field, v: int, peers: Peers, env: Env, par: Any) -> list[Any]:
@@ -43,7 +43,7 @@ def widths(field: Field, v: int, peers: Peers, env: Env, par: Any) -> list[Any]:
 
 
 def _width(axis: str, degree: int, env: Env, par: Any) -> int:
-    """Entries of one axis at a node with so many neighbours."""
+    """Return the length of an axis at a node with `degree` neighbours."""
     if axis.isdigit():
         return int(axis)
     if axis == SLOTS_AND_TRAILER:
@@ -53,9 +53,9 @@ def _width(axis: str, degree: int, env: Env, par: Any) -> int:
 
 
 def entries(spec: ProtocolSpec, degrees: Sequence[int], env: Env, par: Any, known: int | None = None) -> int:
-    """How many entries the state has in a network whose nodes have so many neighbours; nothing is allocated.
+    """Count the entries of the state in a network whose nodes have these degrees, without allocating it.
 
-    With `known`, a sparse row over all nodes counts only with so many entries and those of the neighbours.
+    With `known`, a sparse row over all nodes counts as `known` entries plus one for each neighbour.
     """
     nodes = Counter(degrees)
     total = 0
@@ -72,7 +72,7 @@ def entries(spec: ProtocolSpec, degrees: Sequence[int], env: Env, par: Any, know
 
 
 def make(field: Field, v: int, peers: Peers, env: Env, par: Any) -> Any:
-    """Node v's part of a field at power-on."""
+    """Return node v's part of a field with its values at power-on."""
     start = field.kind.initial(env, v)
     sizes = widths(field, v, peers, env, par)
     if not sizes:
@@ -94,13 +94,13 @@ def columns(spec: ProtocolSpec) -> Iterator[tuple[str, Field]]:
 
 
 def crowded(spec: ProtocolSpec, par: Any, degree: int) -> int:
-    """`Env.crowded` for a network in which no node has more slots than `degree`."""
+    """Return `Env.crowded` for this maximum degree: 1 if it exceeds the neighbour limit and some field needs CROWDED."""
     is_over = degree > getattr(par, spec.name_of(Role.MOST_NEIGHBOURS), degree)
     return int(is_over and any(field.kind.needs == CROWDED for _, field in columns(spec)))
 
 
 def make_crowded(spec: ProtocolSpec, st: Any, peers: Peers) -> None:
-    """The network has become crowded: all nodes get the fields for that."""
+    """Mark the network as crowded, and allocate the fields that need CROWDED at all nodes."""
     st.env.crowded = 1
     for key, field in columns(spec):
         if field.kind.needs == CROWDED:
@@ -111,7 +111,7 @@ def make_crowded(spec: ProtocolSpec, st: Any, peers: Peers) -> None:
 
 @lru_cache(maxsize=256)
 def slotted(shape: type) -> type:
-    """A class with the fields and methods of a named tuple, whose fields Python reads several times as fast."""
+    """Return a class with `__slots__` that mirrors a named tuple. Python reads its fields several times as fast."""
     methods = {k: f for k, f in vars(shape).items() if isinstance(f, FunctionType) and not k.startswith("_")}
     names = shape._fields  # type: ignore[attr-defined]
     return type(shape.__name__, (), {"__slots__": names, "_fields": names, **methods})
@@ -134,9 +134,10 @@ def create(
     content: Content | None = None,
     given: dict[str, Any] | None = None,
 ) -> Any:
-    """The stack's state with every node at power-on. `wrap` makes the outermost list of a field (a guard under test).
+    """Create the protocol's state with every node at power-on.
 
-    `given`: all fields as `plain` names them, to be taken over instead.
+    `wrap` makes the outermost list of each field; tests pass a write guard. `given` has existing fields to use instead,
+    named as in `plain`.
     """
     declared = list(columns(spec))
     lists: list[list[Any]] = [[] for _ in declared]
@@ -152,7 +153,7 @@ def create(
 
 
 def declared(shape: type, env: Env, par: Any, peers: Peers) -> Any:
-    """A named tuple of declared fields outside the state, every entry at its start."""
+    """Create a named tuple of declared fields outside the state, such as a ground truth, with their initial values."""
     return shape(*([make(field, v, peers, env, par) for v in range(env.n)] for field in fields(shape)))
 
 
@@ -164,7 +165,7 @@ def reset_node(spec: ProtocolSpec, st: Any, v: int, peers: Peers) -> None:
 
 
 def reset_slot(spec: ProtocolSpec, st: Any, v: int, j: int) -> None:
-    """Slot j of node v has another neighbour: forget all about the old one, except for inputs."""
+    """Reset what node v has stored about slot j, and its pointers to that slot, for a new neighbour. Inputs are kept."""
     for key, field in columns(spec):
         if isinstance(field.kind, Input):
             continue
@@ -179,14 +180,14 @@ def reset_slot(spec: ProtocolSpec, st: Any, v: int, j: int) -> None:
 
 
 def _without(pointers: Any, j: int, start: Any) -> Any:
-    """Pointers to slots, those to slot j as at power-on."""
+    """Return the (nested) slot pointers, with each pointer to slot j replaced by `start`."""
     if isinstance(pointers, list):
         return [_without(x, j, start) for x in pointers]
     return start if pointers == j else pointers
 
 
 def append_node(spec: ProtocolSpec, st: Any, peers: Peers) -> None:
-    """Add a node, the last one; `insert_slot` adds its slots."""
+    """Append the state of a new node, which is the last in `peers`. `insert_slot` adds its slots."""
     v = len(peers) - 1
     for key, field in columns(spec):
         column = getattr(getattr(st, key), field.name)
@@ -197,7 +198,7 @@ def append_node(spec: ProtocolSpec, st: Any, peers: Peers) -> None:
 
 
 def insert_slot(spec: ProtocolSpec, st: Any, v: int, j: int, peers: Peers) -> None:
-    """Node v has a new neighbour behind slot j (already in `peers`): shift rows and pointers."""
+    """Insert slot j into node v's rows, and renumber its slot pointers. The new neighbour is already in `peers`."""
     for key, field in columns(spec):
         column = getattr(getattr(st, key), field.name)
         if isinstance(field.kind, Slot):
@@ -213,7 +214,7 @@ def insert_slot(spec: ProtocolSpec, st: Any, v: int, j: int, peers: Peers) -> No
 
 
 def remove_slot(spec: ProtocolSpec, st: Any, v: int, j: int, peers: Peers) -> None:
-    """The reverse of `insert_slot`: the neighbour behind slot j of node v is gone (already from `peers`)."""
+    """Remove slot j from node v's rows, and renumber its slot pointers. The neighbour is already gone from `peers`."""
     reset_slot(spec, st, v, j)
     for key, field in columns(spec):
         column = getattr(getattr(st, key), field.name)
@@ -230,7 +231,7 @@ def remove_slot(spec: ProtocolSpec, st: Any, v: int, j: int, peers: Peers) -> No
 def make_room_for_positions(
     spec: ProtocolSpec, st: Any, nodes: Iterable[int], peers: Peers, reverse_slots: Peers
 ) -> None:
-    """These nodes have new neighbours, so they may have more positions: all neighbours need room to note them."""
+    """Lengthen the rows in which neighbours store the ring positions of these nodes, which have gained neighbours."""
     for key, field in columns(spec):
         if field.axes == ("slot", "near"):
             column = getattr(getattr(st, key), field.name)
@@ -255,12 +256,13 @@ def _widen(row: list[Any], field: Field, v: int, peers: Peers, st: Any, j: int) 
 
 
 def _insert(row: list[Any], fresh: list[Any], axis: str, j: int) -> None:
+    """Insert the `fresh` entries into a row: at index j on the axis "slot", and at the end on any other axis."""
     place = j if axis == "slot" else len(row)
     row[place:place] = fresh
 
 
 def _shifted(pointers: Any, j: int, by: int = 1) -> Any:
-    """Pointers to slots after the slots from j on have moved."""
+    """Return the (nested) slot pointers, with `by` added to each pointer to slot j or higher."""
     if isinstance(pointers, list):
         return [_shifted(x, j, by) for x in pointers]
     return pointers + by if pointers >= j else pointers
@@ -278,7 +280,7 @@ def corrupt(
     value: float | None = None,
     now: float = 0.0,
 ) -> None:
-    """Put any value of its domain (or `value`) into each variable of these nodes, of one layer or field or of all.
+    """Overwrite the variables of these nodes with random values or with `value`: all of them, or one layer's or one field.
 
     The fields for crowded networks come last, so they do not change what is drawn for the others.
     """
@@ -306,6 +308,7 @@ def corrupt(
             slots: list[int] = slots,
             value: float | None = value,
         ) -> None:
+            """Fill the rows that have been collected so far with one batch of values, and empty the collection."""
             sizes, end = list(map(len, rows)), 0
             drawn = _values(field.kind, stream, st.env, slots, sizes, value)
             for row, size in zip(rows, sizes, strict=True):
@@ -337,7 +340,10 @@ def corrupt(
 def _values(
     kind: Kind, stream: Stream, env: Env, slots: list[int], sizes: list[int], value: float | None
 ) -> list[Any]:
-    """For each entry of rows of these sizes, given the slots of their nodes: `value`, or any of the domain."""
+    """Return a flat list of values for rows of these `sizes`: `value`, or random values if it is None.
+
+    `slots` has the number of slots of each row's node.
+    """
     if value is not None:
         return [value] * sum(sizes)
     if sum(sizes) < FEW or not NUMPY:
@@ -358,13 +364,13 @@ def _values(
 
 
 def plain(st: Any) -> dict[str, list[Any]]:
-    """`layer.field` -> nested lists, shared with the state (copy before keeping)."""
+    """Return the state's nested lists by "layer.field". They are shared with the state, so copy them to keep them."""
     keys = [k for k in st._fields if k not in ("env", "par", "content")]
     return {f"{k}.{f}": getattr(getattr(st, k), f) for k in keys for f in getattr(st, k)._fields}
 
 
 def save(spec: ProtocolSpec, st: Any) -> dict[str, list[Any]]:
-    """The same as lists and numbers only."""
+    """Return the state by "layer.field" as JSON-compatible data, with long rows and node objects serialised."""
     saved = plain(st)
     for path in _with_long_rows(spec):
         saved[path] = [rows.as_plain() if isinstance(rows, LongRows) else rows for rows in saved[path]]
@@ -375,7 +381,7 @@ def save(spec: ProtocolSpec, st: Any) -> dict[str, list[Any]]:
 
 
 def refill(spec: ProtocolSpec, st: Any, saved: dict[str, list[Any]], net: Any = None) -> None:
-    """Put saved columns back into a state of the same stack. The objects of nodes get `net`."""
+    """Restore the result of `save` into a state of the same protocol. Node objects are connected to `net`."""
     for path, column in saved.items():
         key, name = path.split(".")
         getattr(getattr(st, key), name)[:] = column
@@ -389,9 +395,10 @@ def refill(spec: ProtocolSpec, st: Any, saved: dict[str, list[Any]], net: Any = 
 
 
 def _with_long_rows(spec: ProtocolSpec) -> list[str]:
+    """Return the "layer.field" names of the fields that may be stored as `LongRows`."""
     return [f"{key}.{field.name}" for key, field in columns(spec) if field.axes[1:] == ("near",)]
 
 
 def listed(m: Any) -> list[Any]:
-    """A message as plain data: its list as a list."""
+    """Return a message as plain data: a list of its fields, in which a tuple becomes a list."""
     return [list(x) if isinstance(x, tuple) else x for x in m]

@@ -1,4 +1,4 @@
-"""Trace records: the engine's only output. Everything that is shown, measured or exported comes from them.
+"""Defines trace records and the digest. Records are the engine's only output, and the source of all views and metrics.
 
 Records are plain tuples, the code first (times in virtual seconds, nodes as indices):
 
@@ -61,7 +61,7 @@ class Digest:
 
 
 def chained(value: str, words: Any) -> str:
-    """The next value of the digest, 16 hexadecimal digits; `words`: an array of 64-bit numbers (little-endian)."""
+    """Hash the previous digest `value` with an array of 64-bit `words` (little-endian). Return 16 hexadecimal digits."""
     digest = blake2b(value.encode(), digest_size=8)
     digest.update(words)
     return digest.hexdigest()
@@ -104,7 +104,7 @@ def as_json(record: Record, ids: list[str], names: list[str]) -> dict[str, Any]:
 
 
 def plain_fields(m: Any, ids: Sequence[str] = ()) -> dict[str, Any]:
-    """The fields of a message by name. The arguments of a method give nodes by their `ids`."""
+    """Return a message's fields by name as JSON values. In a `Packed` message, nodes appear as their `ids`."""
     if isinstance(m, Packed):
         found: dict[str, Any] = json_of(m.arguments(lambda w: ids[w] if 0 <= w < len(ids) else str(w)))
         return found

@@ -1,4 +1,4 @@
-"""The transmissions on the air, and which of them a node hears. The cost depends on its surroundings alone.
+"""Tracks the transmissions on the air, and finds those that a node hears, at a cost that depends only on its surroundings.
 
 Both engines run this source; `net` is described in `engine.core.medium`.
 
@@ -68,9 +68,9 @@ def lasts_beyond(net: Any, end: float, t: float) -> bool:
 
 
 def find_nearby(net: Any, w: int, but: int, t: float) -> int:
-    """Find the transmissions beyond t that w sends or hears, except those of node `but`; returns how many.
+    """Find the transmissions that w sends or hears and that end after t, except those of node `but`. Return their number.
 
-    `nearby` gets their places in the ring, the latest first, and `nearby_mw` their mean powers at w.
+    `nearby` gets their indices in the ring buffer, the latest first, and `nearby_mw` their mean powers at w.
     """
     counters, mask = net.tx_counters, len(net.tx_node) - 1
     first, count = counters[FIRST], 0
@@ -96,7 +96,7 @@ def find_nearby(net: Any, w: int, but: int, t: float) -> int:
 
 
 def search_all(net: Any, w: int, but: int, t: float, unheard: int) -> int:
-    """The same as `find_nearby`, without the lists. `unheard`: 1 to find also what w does not hear."""
+    """Do the work of `find_nearby` by scanning all transmissions. If `unheard` is 1, include those that w does not hear."""
     mask, count = len(net.tx_node) - 1, 0
     for number in range(net.tx_counters[NEXT] - 1, net.tx_counters[FIRST] - 1, -1):
         i = number & mask
@@ -111,7 +111,7 @@ def search_all(net: Any, w: int, but: int, t: float, unheard: int) -> int:
 
 
 def fill_lists(net: Any) -> None:
-    """Put the transmissions that are in no list yet into those of their senders and hearers."""
+    """Add the transmissions that are not yet indexed to the list of their sender, and of each node that hears them."""
     counters, heard, heard_count = net.tx_counters, net.heard, net.heard_count
     signal_to, signal_mw, room = net.signal_to, net.signal_mw, counters[ROOM]
     for number in range(max(counters[INDEXED], counters[FIRST]), counters[NEXT]):
@@ -126,11 +126,11 @@ def fill_lists(net: Any) -> None:
     counters[INDEXED] = counters[NEXT]
 
 
-# --- between stretches of play
+# --- between calls of the engine's `run`
 
 
 def clear_lists(net: Any) -> None:
-    """Have the lists filled anew, because powers have changed."""
+    """Empty each node's list of transmissions, so that the lists are rebuilt after signal powers have changed."""
     net.heard_count[:] = [0] * len(net.heard_count)
     net.tx_counters[INDEXED] = 0
 
@@ -146,7 +146,7 @@ def plain(net: Any) -> dict[str, Any]:
 
 
 def tables(saved: dict[str, Any], signals_at: Sequence[int], room: int = LEAST_ROOM) -> dict[str, Any]:
-    """The tables of `net` with the transmissions that `plain` gave, and at least as much room again."""
+    """Rebuild the tables of `net` from the result of `plain`, with room for at least twice as many transmissions."""
     nodes, n = saved.get("tx_node", []), len(signals_at) - 1
     size = 2 << (len(nodes) + 8).bit_length()
     free = size - len(nodes)
@@ -164,5 +164,5 @@ def tables(saved: dict[str, Any], signals_at: Sequence[int], room: int = LEAST_R
 
 
 def enlarged(net: Any) -> dict[str, Any]:
-    """The tables of `net` with the room that `lacks_room` has asked for."""
+    """Return larger copies of the transmission tables of `net`. Call it when `lacks_room` is true."""
     return tables(plain(net), net.signals_at, int(net.tx_counters[ROOM] << net.tx_counters[CROWDED]))

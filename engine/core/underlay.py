@@ -1,4 +1,4 @@
-"""The network below an overlay: a message to any node travels hop by hop over the routers.
+"""Routes the messages of an overlay protocol to distant nodes, hop by hop over the routers.
 
     client → its router → … → the router of the other client → that client
 
@@ -22,7 +22,7 @@ from typing import Any, NamedTuple
 
 from engine.core.declare import NONE, Param, ProtocolSpec
 
-# Of `travel`: messages sent by `net.send`, their hops between routers, and to or from clients.
+# Columns of `travel`: messages sent by `net.send`, their hops between routers, and their hops to or from clients.
 ROUTED, HOPS, ACCESS = range(3)
 ASSUMES_ROUTES = (
     "Routing is assumed to have converged: routes to distant nodes are correct even right after a fault. "
@@ -35,8 +35,8 @@ ROUTE_METRIC = Param(
     "What the routes to distant nodes minimise. The expected number of transmissions (ETX) avoids weak links.",
     choices=(("hops", "the number of hops"), ("etx", "the expected number of transmissions")),
 )
-ETX = 1  # of that choice
-PERFECT_COST = 1000  # of a link that loses nothing
+ETX = 1  # the index of "etx" among the choices
+PERFECT_COST = 1000  # the cost of a link that loses nothing
 LEAST_RATIO = 1e-5  # limits the cost, so a link that works is always a last resort
 
 
@@ -51,7 +51,10 @@ def link_cost(forward: float, backward: float) -> int:
 
 
 def access_slot(w: int) -> int:
-    """What stands for the access link to node w in place of a slot, below NONE; it is its own inverse."""
+    """Return the pseudo-slot, below NONE, for the link between a client and its router that leads to node w.
+
+    The function is its own inverse, so it also turns such a slot into its node.
+    """
     return NONE - 1 - w
 
 
@@ -92,13 +95,13 @@ class Underlay:
         self._costs: list[list[tuple[int, int, int]]] = []  # per node and usable link: peer, its slot, cost
 
     def forget(self) -> None:
-        """A link or node has changed."""
+        """Discard the cached routes, because a link or node has changed."""
         self._searches.clear()
         self._links.clear()
         self.ratios_changed()
 
     def ratios_changed(self) -> None:
-        """A link loses more frames, or fewer."""
+        """Discard the cached ETX routes and costs, because a link's delivery ratio has changed."""
         self._routes.clear()
         self._costs.clear()
 
@@ -129,7 +132,7 @@ class Underlay:
         return NONE
 
     def _hops_to(self, goal: int, v: int) -> list[int]:
-        """The hops to a router from v, and from all routers that are closer to it. Of the others some are still NONE."""
+        """Return each router's hop count to `goal`. The search stops at v, so farther routers may still have NONE."""
         if (search := self._searches.get(goal)) is None:
             self._links = self._links or [self._usable(x) for x in range(len(self._peers))]
             search = self._searches[goal] = _Search([NONE] * len(self._peers), deque())
@@ -147,7 +150,10 @@ class Underlay:
         return hops
 
     def _cheapest_to(self, goal: int) -> _Routes:
-        """Dijkstra's algorithm. Costs are positive, so a router has seen all its cheapest next hops when its turn comes."""
+        """Return each router's route to `goal` with the least ETX, by Dijkstra's algorithm.
+
+        Costs are positive, so a router has seen all its cheapest next hops when it leaves the heap.
+        """
         if (routes := self._routes.get(goal)) is not None:
             return routes
         self._costs = self._costs or self._link_costs()
@@ -168,6 +174,7 @@ class Underlay:
         return routes
 
     def _link_costs(self) -> list[list[tuple[int, int, int]]]:
+        """Return for each node and usable link the neighbour, the neighbour's slot for the node, and the ETX cost."""
         assert self.ratios is not None
         ratios = self.ratios()
         return [
@@ -176,7 +183,7 @@ class Underlay:
         ]
 
     def _usable(self, v: int) -> dict[int, int]:
-        """The slot of each neighbour that works, and whose link with v works both ways."""
+        """Return v's slot for each neighbour that is alive and whose link with v works in both directions."""
         works, back = self._open, self._back[v]
         return {
             peer: j

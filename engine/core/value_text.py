@@ -1,4 +1,4 @@
-"""Any value of a protocol in ordinary Python, as short text or as JSON.
+"""Formats any value of a protocol in ordinary Python as short text or as JSON.
 
 The text resembles `repr`, but its length is bounded, it says what it leaves out, and it has no memory addresses.
 """
@@ -17,9 +17,10 @@ COLLECTIONS = (list, tuple, set, frozenset, deque)
 
 
 def text_of(value: Any, room: int = MOST_LETTERS, depth: int = 0) -> str:
-    """The value in about `room` letters, such as `{1, 2, 3, … 997 more}`."""
+    """Format a value in about `room` characters, such as `{1, 2, 3, … 997 more}`."""
 
     def listed(left: str, entries: Iterable[tuple[str, Any]], count: int, right: str) -> str:
+        """Join as many (prefix, value) entries as fit between the brackets, and say how many are left out."""
         shown, free = list[str](), room
         for prefix, entry in entries if depth < DEEPEST else ():
             if free <= 0 and count - len(shown) > 1:
@@ -55,12 +56,14 @@ def attributes_of(value: Any) -> Mapping[str, Any] | None:
 
 
 def _has_own_repr(kind: type) -> bool:
+    """Whether the class's author has written a `__repr__`, as opposed to a default or generated method."""
     shown: object = kind.__repr__
     is_generated = hasattr(shown, "__wrapped__") or getattr(shown, "__module__", "") == "collections"
     return shown is not object.__repr__ and not is_generated and not issubclass(kind, tuple)
 
 
 def _single(value: Any, room: int) -> str:
+    """Format a value that is not a container, and cut it to `room` characters."""
     if isinstance(value, FunctionType | MethodType):
         return f"<function {getattr(value, '__name__', '')}>"
     if isinstance(value, Enum):
@@ -78,7 +81,7 @@ def _single(value: Any, room: int) -> str:
 
 
 def json_of(value: Any) -> Any:
-    """An argument of a message, in full. A node, a member of an enumeration and a key become text."""
+    """Convert a message's argument to JSON without shortening it. Nodes, members of enumerations and keys become text."""
     if isinstance(value, Enum):
         return value.name
     if value is None or type(value) in (bool, int, str):
