@@ -1,1 +1,1 @@
-"""Live sessions: a run stepped at the chosen speed, streamed to its viewers over WebSockets."""
+"""Runs live sessions: simulates each run at the chosen speed, and streams it to its viewers over WebSockets."""

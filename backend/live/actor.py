@@ -1,4 +1,4 @@
-"""An actor: one asyncio task that alone touches its data. Others post actions to it, done one after the other."""
+"""Defines the actor: an asyncio task that owns its data, and executes the actions that other tasks post, in order."""
 
 import asyncio
 from collections import deque
@@ -10,11 +10,11 @@ Action = Callable[[], Awaitable[None] | None]
 
 
 class Stopped(Exception):
-    """The actor's task is over: it was stopped, or it failed."""
+    """Raised by `Actor.call` when the actor's task was stopped or has failed before the action ran."""
 
 
 class Actor:
-    """Subclasses say in `work` what the task does; it calls `handle_inbox` and `rest` by turns."""
+    """A task with an inbox of actions. A subclass implements `work`, which alternates `handle_inbox` and `rest`."""
 
     def __init__(self, name: str) -> None:
         self.name = name
@@ -23,43 +23,44 @@ class Actor:
         self._task: asyncio.Task[None] | None = None
 
     async def work(self) -> None:
-        """Until the task is cancelled."""
+        """Run the actor's main loop until the task is cancelled."""
         raise NotImplementedError
 
     def start(self) -> asyncio.Task[None]:
-        """Begin to work, or go on after a stop."""
+        """Run `work` in a new task, and return that task. A stopped actor can be started again."""
         self._task = asyncio.create_task(self.work(), name=self.name)
         return self._task
 
     @property
     def task(self) -> asyncio.Task[None]:
-        """Done when the actor was stopped or has failed."""
+        """The task that runs `work`. It is done when the actor was stopped or has failed."""
         assert self._task is not None, f"{self.name} was not started"
         return self._task
 
     @property
     def failed(self) -> bool:
-        """Whether an error ended it."""
+        """Whether the task has ended without being cancelled, which only an error causes."""
         return self._task is not None and self._task.done() and not self._task.cancelled()
 
     def post(self, action: Action) -> None:
-        """Have the task do something."""
+        """Append an action to the inbox, for the actor's task to execute."""
         self._inbox.append(action)
         self._posted.set()
 
     def post_first(self, actions: Iterable[Action]) -> None:
-        """Have the task do these before everything else that was posted."""
+        """Put these actions at the front of the inbox, keeping their order."""
         self._inbox.extendleft(reversed(list(actions)))
         self._posted.set()
 
     async def call(self, action: Callable[[], T], post: Callable[[Action], None] | None = None) -> T:
-        """Have the task do something and wait for the result; `post` hands it over, if not `self.post`.
+        """Execute an action in the actor's task, and return its result. `post` replaces `self.post` for queuing it.
 
         Raises what `action` raises, or Stopped.
         """
         future: asyncio.Future[T] = asyncio.get_running_loop().create_future()
 
         def act() -> None:
+            """Execute the action and pass its outcome to the future, unless the caller has given up."""
             if not future.done():
                 try:
                     future.set_result(action())
@@ -74,10 +75,10 @@ class Actor:
                 raise Stopped
             return future.result()
         finally:
-            future.cancel()  # in case that nobody waits for it any more
+            future.cancel()  # so that `act` does nothing if the caller has stopped waiting
 
     async def handle_inbox(self) -> None:
-        """Do everything that was posted; other tasks have their turn after each action."""
+        """Execute all posted actions, and yield to other tasks after each action."""
         while self._inbox:
             pending = self._inbox.popleft()()
             if pending is not None:
@@ -85,7 +86,7 @@ class Actor:
             await asyncio.sleep(0)
 
     async def rest(self, seconds: float | None) -> None:
-        """Until something is posted, for so many seconds at most (None: however long)."""
+        """Wait until an action is posted, for at most `seconds` (None means no limit)."""
         if not self._inbox:
             self._posted.clear()
             try:

@@ -1,4 +1,4 @@
-"""The document of a session for a run that is compared with it: the same but for the protocol or the radio."""
+"""Adapts a session's scenario for a compared run, which differs only in its protocol or radio."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ MAX_TEXT = 300
 
 
 class AdaptedDocument:
-    """A note takes the place of a command that the compared run cannot take, and says why."""
+    """Derives a compared run's scenario. A command that this run cannot execute is replaced by a note that says why."""
 
     def __init__(self, scenario: Scenario, variant: Variant) -> None:
         self.variant = variant
@@ -28,17 +28,20 @@ class AdaptedDocument:
         ] = {}  # by the id of the command, which is kept with it
 
     def settle(self, run: Run) -> None:
-        """Keep the sizes of this run's tables, so that later documents fit its snapshots."""
+        """Fix the table sizes at those of this run, so that scenarios derived later fit the run's snapshots."""
         self.protocol = run.sized_document().protocol
 
     def of(self, scenario: Scenario) -> Scenario:
-        """The document for the compared run."""
+        """Return the session's scenario with the compared run's protocol and radio, and with its commands adapted."""
         events = tuple(self.command(event) for event in scenario.events)
         choices = {"protocol": self.protocol, "radio": self.radio}
         return scenario.model_copy(update={**choices, "events": events, "compare": ()})
 
     def command(self, event: AnyCommand) -> AnyCommand:
-        """The command, or the note in its place. Always the same object, by which snapshots know it."""
+        """Return the command, or the note that replaces it if the protocol or radio does not support it.
+
+        Each call returns the same object for a command, because snapshots compare commands by identity.
+        """
         if id(event) in self._notes:
             return self._notes[id(event)][1]
         try:
@@ -49,14 +52,17 @@ class AdaptedDocument:
         return event
 
     def leave_out(self, event: AnyCommand, error: ScenarioError) -> Note:
-        """The note in place of this command from now on."""
+        """Replace this command from now on by a note that states the error, and return the note."""
         text = f"“{event.title}” is left out: {error.problem or 'not possible here'}"
         note = Note.at(event.t, text=text[:MAX_TEXT])
         self._notes[id(event)] = event, note
         return note
 
     def playable(self, source: Scenario, play: Callable[[Scenario], Run]) -> Run:
-        """What `play` makes of the document, without those commands that it refuses. Raises ScenarioError."""
+        """Return the run that `play` builds from the adapted scenario, leaving out each command that `play` rejects.
+
+        Raises ScenarioError if an error is not about a command.
+        """
         while True:
             try:
                 return play(self.of(source))
@@ -65,7 +71,7 @@ class AdaptedDocument:
                     raise
 
     def without_cause(self, scenario: Scenario, error: ScenarioError) -> bool:
-        """Leave out the command of the session's document that the error is about; False: it is about none."""
+        """Leave out the scenario's command that caused the error. Return False if the error is not about a command."""
         found = re.match(r"events\[(\d+)\]", error.path)
         if found is None:
             return False

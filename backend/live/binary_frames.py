@@ -1,4 +1,4 @@
-"""Binary state frames: columns of numbers after a 32-byte header, little-endian, described in docs/wire.md."""
+"""Encodes binary state frames: a 32-byte header and little-endian columns of numbers, as docs/wire.md describes."""
 
 from __future__ import annotations
 
@@ -29,17 +29,17 @@ MAGIC, VERSION = b"RC", 1
 ) = range(1, 13)
 
 Send = tuple[float, float, int, int, int, int, int, int]
-"""start, flight, from, to, from_pos, to_pos, publication, kind."""
+"""A message in flight: start time, duration, from, to, from_pos, to_pos, publication, kind."""
 Drop = tuple[float, int, int, int, int]
-"""t, from, to, kind, reason."""
+"""A lost message: t, from, to, kind, reason."""
 Rescheduled = tuple[float, float, int, int, int, int]
-"""old end, new end, from, to, publication, kind."""
+"""A message whose arrival time has changed: old arrival, new arrival, from, to, publication, kind."""
 Delivery = tuple[float, int, int]
-"""t, node, publication."""
+"""A delivery: t, node, publication."""
 
 
 def pack(code: str, values: Iterable[float]) -> bytes:
-    """Numbers as an array of the struct type `code`; whole numbers beyond its range wrap around."""
+    """Encode numbers as a little-endian array of the struct type `code`. Integers beyond its range wrap around."""
     try:
         column = array(code, values)
     except OverflowError:
@@ -52,7 +52,7 @@ def pack(code: str, values: Iterable[float]) -> bytes:
 
 
 def section(tag: int, id: int, count: int, *columns: bytes) -> bytes:
-    """One section, padded to a multiple of 8 bytes."""
+    """Encode one section of a frame: its header and its columns, padded to a multiple of 8 bytes."""
     payload = b"".join(columns)
     return SECTION.pack(tag, id, 0, count) + payload + bytes(-len(payload) % 8)
 
@@ -60,7 +60,7 @@ def section(tag: int, id: int, count: int, *columns: bytes) -> bytes:
 def frame(
     kind: int, number: int, t: float, n: int, m: int, epoch: int, sections: Sequence[bytes], left_out: int = 0
 ) -> bytes:
-    """A complete frame; `left_out` messages in flight found no room."""
+    """Encode a frame for `n` nodes and `m` links. `left_out` counts the messages in flight that did not fit."""
     head = HEADER.pack(
         MAGIC,
         VERSION,
@@ -77,11 +77,12 @@ def frame(
 
 
 def column_full(id: int, values: Sequence[int]) -> bytes:
+    """Encode a section with all values of the node column `id`."""
     return section(COLUMN_FULL, id, len(values), pack("i", values))
 
 
 def column_changes(id: int, old: Sequence[int], new: Sequence[int]) -> bytes | None:
-    """What differs, or None; a full column where that is shorter."""
+    """Encode the changed values of a node column, or the full column if that is shorter. Return None if equal."""
     if old == new:
         return None
     index = [i for i, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
@@ -91,10 +92,12 @@ def column_changes(id: int, old: Sequence[int], new: Sequence[int]) -> bytes | N
 
 
 def links_full(values: bytes) -> bytes:
+    """Encode a section with the state of every link, one byte each."""
     return section(LINKS_FULL, 0, len(values), values)
 
 
 def links_changes(old: bytes, new: bytes) -> bytes | None:
+    """Encode the changed link states, or all link states if that is shorter. Return None if nothing changed."""
     if old == new:
         return None
     index = [k for k, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
@@ -104,11 +107,13 @@ def links_changes(old: bytes, new: bytes) -> bytes | None:
 
 
 def places(columns: tuple[Sequence[float], Sequence[float]]) -> bytes:
+    """Encode a section with the x and y coordinates of all nodes."""
     x, y = columns
     return section(PLACES, 0, len(x), pack("f", x), pack("f", y))
 
 
 def _ragged(rows: Iterable[Sequence[int]]) -> tuple[list[int], list[int]]:
+    """Flatten rows of different lengths. Return the offset of each row plus the end offset, and all values."""
     start: list[int] = [0]
     value: list[int] = []
     for row in rows:
@@ -118,11 +123,13 @@ def _ragged(rows: Iterable[Sequence[int]]) -> tuple[list[int], list[int]]:
 
 
 def positions_full(rows: Sequence[Sequence[int]]) -> bytes:
+    """Encode a section with the ring positions of every node."""
     start, value = _ragged(rows)
     return section(POSITIONS_FULL, 0, len(value), pack("I", start), pack("i", value))
 
 
 def positions_changes(old: Sequence[Sequence[int]], new: Sequence[Sequence[int]]) -> bytes | None:
+    """Encode the ring positions of the changed nodes, or of all if half or more changed. Return None if equal."""
     if old == new:
         return None
     index = [v for v, (a, b) in enumerate(zip(old, new, strict=True)) if a != b]
@@ -133,12 +140,13 @@ def positions_changes(old: Sequence[Sequence[int]], new: Sequence[Sequence[int]]
 
 
 def table(tag: int, codes: str, rows: Sequence[tuple[float, ...]]) -> bytes:
-    """Rows of numbers as a section, column by column; `codes` are the struct types of the columns."""
+    """Encode rows of numbers as a section, column by column. `codes` are the struct types of the columns."""
     columns = zip(codes, zip(*rows, strict=True), strict=True)
     return section(tag, 0, len(rows), *(pack(code, column) for code, column in columns))
 
 
 def legitimacy(layers: int, samples: Sequence[tuple[float, Sequence[int]]]) -> bytes:
+    """Encode a section of samples, each a time and the number of wrong variables in each layer."""
     wrong = [row[layer] for layer in range(layers) for _, row in samples]
     return section(LEGITIMACY, layers, len(samples), pack("d", [t for t, _ in samples]), pack("i", wrong))
 
@@ -151,7 +159,7 @@ def events(
     delivered: Sequence[Delivery] = (),
     rescheduled: Sequence[Rescheduled] = (),
 ) -> list[bytes]:
-    """The sections about what happened since the last frame; none for what did not happen."""
+    """Encode what happened since the last frame, with one section for each kind of event that occurred."""
     found = [
         table(SENDS, "dfIIiiiB", flights) if flights else b"",
         table(RESCHEDULED, "ddIIiB", rescheduled) if rescheduled else b"",
@@ -164,9 +172,9 @@ def events(
 
 @dataclass(frozen=True)
 class State:
-    """The state of a run at time t: node columns by name, a byte a link, the ring positions of each node.
+    """The state of a run at time t: node columns by name, one byte for each link, and the ring positions of each node.
 
-    places: x and y of all nodes, where they move.
+    `places` holds the x and y coordinates of all nodes, or None if the nodes are static.
     """
 
     t: float
@@ -176,13 +184,13 @@ class State:
     places: tuple[list[float], list[float]] | None = None
 
     def full(self) -> list[bytes]:
-        """Sections that replace everything."""
+        """Return the sections of a complete frame, which replace the viewer's whole state."""
         columns = [column_full(k, values) for k, values in enumerate(self.columns.values())]
         moving = [] if self.places is None else [places(self.places)]
         return [*columns, links_full(self.links), positions_full(self.positions), *moving]
 
     def since(self, before: State) -> list[bytes]:
-        """Sections that turn `before`, of the same network, into this."""
+        """Return the sections that turn `before`, an earlier state of the same network, into this state."""
         sections = [
             *(
                 column_changes(k, before.columns[name], new)

@@ -1,12 +1,12 @@
-"""The branches of a session: the ways that its run has gone.
+"""Keeps the branches of a session: the alternative histories of its run that undo, redo and forking create.
 
-Theory of operation. A run follows from its document, so a document and a time say exactly where it is: a `Branch`. The
-session plays one of them, the current branch. Undo, redo, "continue from here" and switching all do the same: they leave
-the current branch for another one. What is left is kept, unless it is a moment of another branch's past, from where it can
-be had again. So nothing that was played is ever lost, until somebody deletes it.
+Theory of operation. A run is determined by its scenario, so a scenario and a time identify its state exactly: that is a
+`Branch`. The session simulates the current branch. Undo, redo, "continue from here" and switching all do the same: they
+leave the current branch for another branch. The branch that was left is kept, unless it ends at a moment of another
+branch's past, from which it can be recreated. So nothing that was simulated is lost until somebody deletes it.
 
-Commands are given in the order of time, and branches share the events of their common beginning. So two documents have the
-same events up to `n` if they share the one before.
+Commands are given in the order of time, and branches share the event objects of their common prefix. So two scenarios
+agree in their first `n` events if their `n`-th event is the same object.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ MAX_UNDO = 100
 
 
 def common_events(a: Sequence[Command], b: Sequence[Command]) -> int:
-    """How many events two documents of a session begin with."""
+    """Return the length of the common prefix of two event lists of one session, found by binary search."""
     low, high = 0, min(len(a), len(b))
     while low < high:
         middle = (low + high + 1) // 2
@@ -37,10 +37,10 @@ def common_events(a: Sequence[Command], b: Sequence[Command]) -> int:
 
 @dataclass(eq=False)
 class Branch:
-    """A document, and how far it was played.
+    """A scenario, and the time `t` up to which it was simulated.
 
-    `own`: how many events it had when it began; undo takes back those after them, and then returns to the branch `before`.
-    `reached`, `expected`: how many subscribers the latest finished publication had reached, and how many it should.
+    `own`: the number of events when the branch began. Undo removes later events, then returns to the branch `before`.
+    `reached`, `expected`: how many subscribers the latest finished publication reached, and how many it should have.
     """
 
     scenario: Scenario
@@ -55,24 +55,27 @@ class Branch:
     expected: int = 0
 
     def common(self, other: Branch) -> int:
-        """How many events both documents begin with."""
+        """Return the number of leading events that the scenarios of both branches share."""
         return common_events(self.scenario.events, other.scenario.events)
 
     def passes(self, other: Branch) -> bool:
-        """Whether the end of the other branch is a moment of this one."""
+        """Return whether this branch passes through the state at which the other branch ends."""
         events, given = self.scenario.events, len(other.scenario.events)
         if self.common(other) < given:
             return False
         return other.t <= (self.t if given == len(events) else events[given].t)
 
     def leaves_at(self, other: Branch) -> float:
-        """When this branch goes another way than the other one, or ends."""
+        """Return the time at which the two branches diverge, or at which either of them ends."""
         given = self.common(other)
         following = [branch.scenario.events[given:] for branch in (self, other)]
         return min([self.t, other.t, *(events[0].t for events in following if events)])
 
     def without_latest(self) -> Branch:
-        """The branch before its latest command; or the one that it was left for. Raises ScenarioError."""
+        """Return the branch that undo leads to: this branch without its latest command, or else the branch it forked from.
+
+        Raises ScenarioError if there is nothing to undo.
+        """
         events = self.scenario.events
         if len(events) <= self.own:
             if self.before is None:
@@ -87,7 +90,7 @@ class Branch:
 
 
 class Branches:
-    """The current branch, the others, and those that redo leads to, the next one last."""
+    """A session's `current` branch, its `others`, and the stack `undone` of the branches that redo leads to."""
 
     def __init__(self, current: Branch) -> None:
         self.ids = count(1)
@@ -97,29 +100,29 @@ class Branches:
         current.id = next(self.ids)
 
     def undoable(self, scenario: Scenario) -> int:
-        """How often undo is possible at least, if this is the current document by now."""
+        """Return a lower bound on the number of possible undos, given the current branch's up-to-date scenario."""
         return len(scenario.events) - self.current.own + (self.current.before is not None)
 
-    # --- going on with another branch; the current one must say how far it was played
+    # --- changing to another branch; the caller must first update the time `t` of the current branch
 
     def undo(self, to: Branch) -> None:
-        """Go on with the branch that `without_latest` gave."""
+        """Change to the branch that `Branch.without_latest` returned, and remember the current branch for redo."""
         self.undone = [*self.undone[1 - MAX_UNDO :], self.current]
         self._leave_for(to)
 
     def redoable(self) -> Branch:
-        """The branch that redo leads to. Raises ScenarioError."""
+        """Return the branch that redo leads to. Raises ScenarioError if there is nothing to redo."""
         if not self.undone:
             allowed = "after an undo, as long as no command was given"
             raise ScenarioError("redo", None, allowed, "there is nothing to redo")
         return self.undone[-1]
 
     def redo(self) -> None:
-        """Go on with the branch that was undone last."""
+        """Change to the branch that was undone last."""
         self._leave_for(self.undone.pop())
 
     def fork(self, scenario: Scenario, t: float) -> None:
-        """Go on from a moment of the past, with the document as it was then."""
+        """Start a new branch at the past time t, with the scenario as it was then. Limit the undo chain to MAX_UNDO."""
         here = self.current
         self.switch(Branch(scenario, t, len(scenario.events), here, here.curves.until(t), here.log[:]))
         for _ in range(MAX_UNDO):
@@ -129,11 +132,15 @@ class Branches:
         here.before = None
 
     def switch(self, to: Branch) -> None:
-        """Go on with another branch."""
+        """Change to another branch, and clear the redo stack."""
         self.undone.clear()
         self._leave_for(to)
 
     def _leave_for(self, to: Branch) -> None:
+        """Make `to` the current branch, and keep the previous branch unless it is unnamed and another branch contains it.
+
+        Beyond MAX_BRANCHES, the oldest unnamed branch is dropped, or the oldest branch if all have names.
+        """
         here, self.current = self.current, to
         to.id = to.id or next(self.ids)
         others = [branch for branch in self.others if branch is not to]
@@ -147,7 +154,7 @@ class Branches:
     # --- by their ids
 
     def find(self, id: int) -> Branch:
-        """The branch of this id. Raises ScenarioError."""
+        """Return the branch with this id. Raises ScenarioError if there is none."""
         branches = self.current, *self.others
         found = next((branch for branch in branches if branch.id == id), None)
         if found is None:
@@ -156,13 +163,14 @@ class Branches:
         return found
 
     def delete(self, branch: Branch) -> None:
-        """Forget a branch for good. Raises ScenarioError for the current one."""
+        """Delete a branch permanently. Raises ScenarioError for the current branch."""
         if branch is self.current:
             raise ScenarioError("branch", branch.id, "another branch", "the run is currently on this branch")
         self.undone = [other for other in self.undone if other is not branch]
         self._forget(branch)
 
     def _forget(self, branch: Branch) -> None:
+        """Remove a branch from `others`, and link the branches that forked from it to its predecessor."""
         self.others.remove(branch)
         for other in (self.current, *self.others, *self.undone):
             if other.before is branch:

@@ -1,4 +1,4 @@
-"""Playing until something happens: a layer breaks, a node gets a publication, one misses somebody, or it is time."""
+"""Detects when a run must pause: a layer breaks, a node receives or misses a publication, or a time is reached."""
 
 from backend.live.messages import Until
 from engine.core.errors import ScenarioError
@@ -6,11 +6,11 @@ from engine.run.delivery_states import missed
 from engine.run.run import Run
 
 LOOK_S = 0.01
-"""Virtual time from one look to the next, so a run may pause so much later."""
+"""The virtual time between two checks of the condition. A run may pause this much after the condition became true."""
 
 
 class Breakpoint:
-    """What a run plays until, from where it is now. Raises ScenarioError for an unknown layer or node."""
+    """The condition of an `until` request, watched from now on. Raises ScenarioError for an unknown layer or node."""
 
     def __init__(self, run: Run, until: Until) -> None:
         self.until = until
@@ -33,11 +33,11 @@ class Breakpoint:
             self._somebody_missed(run)
 
     def next_look(self, now: float) -> float:
-        """The virtual time up to which the run may play before the next look."""
+        """Return the virtual time up to which the run may advance before the condition is checked again."""
         return self.until.t if self.until.what == "time" else now + LOOK_S
 
     def happened(self, run: Run) -> bool:
-        """Whether it has happened since the last look."""
+        """Return whether the condition has occurred since the last check."""
         if self.until.what == "time":
             return run.now >= self.until.t
         if self.until.what == "layer":
@@ -48,7 +48,7 @@ class Breakpoint:
         return any(p.delivered.get(self._index, (0.0, 0))[0] > before for p in run.publications)
 
     def _somebody_missed(self, run: Run) -> bool:
-        """Since the last call."""
+        """Return whether another subscriber has missed a publication since the last call."""
         published, found = run.publications, False
         before = self._missed | {p.number: 0 for p in published[self._published :]}
         self._published, self._missed = len(published), {}
@@ -60,7 +60,7 @@ class Breakpoint:
         return found
 
     def _layer_broke(self, run: Run) -> bool:
-        """It must have been right before."""
+        """Return whether the watched layer is wrong now, and was legitimate at the previous call."""
         is_wrong = bool(run.samples) and run.samples[-1][1][self._index] > 0
         broke = is_wrong and self._was_right
         self._was_right = not is_wrong

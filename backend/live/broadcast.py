@@ -1,8 +1,8 @@
-"""What the viewers of a session are sent about its run, made once for all of them.
+"""Sends the messages and state frames about one run to its viewers, and encodes them only once for all viewers.
 
 The state of a run is the same for everybody. Messages in flight depend on the kinds that a viewer asked for, so they
 are encoded once for each choice, of which there are few. The first frame that a viewer gets is complete, and so is the
-first after it lagged. Such a frame has the state and what is still in the air; what happened before is in the history.
+first after it lagged. Such a frame has the state and the messages still in flight; earlier events are in the history.
 
 While a moment of the past is shown, the history stays that of the present, and nothing is added to it.
 """
@@ -46,16 +46,16 @@ LATEST_PUBLICATIONS = 200
 MAX_EVENTS = 200
 MAX_SAMPLES = 500
 TRACE_ALL = 500
-"""Up to so many nodes every message is traced, so that a node's last messages are there when it is selected."""
+"""Up to this number of nodes, every message is traced, so that a node's last messages are there when it is selected."""
 
 Progress = tuple[bool, bool, Copies, int, int, int]
-"""Of a publication: whether everybody got it, whether it is final, its copies, deliveries, duplicates and messages."""
+"""Whether all subscribers got a publication, whether it is final, and its copies, deliveries, duplicates and messages."""
 
 
 class Broadcast:
-    """The viewers, and what they have been sent. The owner gave all commands from `first_command` on.
+    """The viewers of one track, and what they have been sent. The owner gave all commands from index `first_command` on.
 
-    `main`: the broadcast of the session's main track, unless this is it. It knows what concerns the whole session.
+    `main`: the broadcast of the session's main track, which knows what concerns the whole session. None means this is it.
     """
 
     def __init__(
@@ -68,7 +68,7 @@ class Broadcast:
         main: "Broadcast | None" = None,
     ) -> None:
         self.main: Broadcast = main or self
-        self.goal: float | None = None  # while this run alone is replayed, to the session's moment
+        self.goal: float | None = None  # the session's time, while only this track is replayed towards it
         self.viewers: list[Viewer] = []
         self.playback, self.branches = playback, branches
         self.first_command, self.expected = first_command, expected
@@ -78,18 +78,18 @@ class Broadcast:
         self.replace_run(run)
 
     def replace_run(self, run: Run) -> None:
-        """Go on with this run, along the current branch. Call `resync` when it is at the moment to be seen."""
+        """Make this run the present of the current branch. Call `resync` once it has reached the moment to be shown."""
         self.present = run
         branch = self.branches.current
         branch.curves = (
             branch.curves.until(run.now) if run.now else Curves()
-        )  # its start will be sampled again
+        )  # a run at time 0 takes its first sample again
         branch.log = [entry for entry in branch.log if entry.t <= run.now]
         self._logged_until = run.now if branch.log else -1.0
         self.show_run(run)
 
     def show_run(self, run: Run) -> None:
-        """Show this run from now on: the present one, or another that is at a moment of its past."""
+        """Show this run from now on. It is either the present run, or a replay at a moment of its past."""
         self.run = run
         self.reader = TraceReader(run)
         self.meter = RadioMeter(run)
@@ -109,18 +109,21 @@ class Broadcast:
 
     @property
     def replaying(self) -> bool:
+        """Whether the session, or this track alone, is being replayed towards a goal."""
         return self.playback.replaying or self.goal is not None
 
     # --- viewers
 
     def join(self, viewer: Viewer, **about: Any) -> None:
-        """Send a viewer everything it needs to start. `about`: the fields of `Welcome` that the run does not know."""
+        """Add a viewer, and send it `Welcome` and a complete frame. `about` has the other fields of `Welcome`."""
         run = self.run
-        if not self.viewers or self._emitted != (run.now, run.events):  # a class joins all at once
+        if not self.viewers or self._emitted != (run.now, run.events):  # one frame serves many joins
             self.emit(self._run_state_due)
         if not self.viewers:
             self.frames.take()
-        self.viewers.insert(0 if viewer.role == "owner" else len(self.viewers), viewer)  # in order of sending
+        self.viewers.insert(
+            0 if viewer.role == "owner" else len(self.viewers), viewer
+        )  # the owner is served first
         viewer.send(
             Welcome(
                 v=messages.VERSION,
@@ -144,18 +147,18 @@ class Broadcast:
         self.trace()
 
     def leave(self, viewer: Viewer) -> None:
-        """Send nothing more to a viewer."""
+        """Remove a viewer, so that it is sent nothing more."""
         if viewer in self.viewers:
             self.viewers.remove(viewer)
             self.trace()
 
     def dismiss(self, message: str, code: int) -> None:
-        """Say bye to everybody."""
+        """Send `bye` with this message and close code to every viewer, and close their connections."""
         for viewer in self.viewers:
             viewer.dismiss(message, code)
 
     def select(self, viewer: Viewer, node: str | None, channel: str | None) -> None:
-        """Send `inspect` messages about this node from now on. Raises ScenarioError."""
+        """Send the viewer `inspect` messages about this node from now on. Raises ScenarioError for an unknown node."""
         if node is not None and node not in self.run.network:
             raise ScenarioError("select.node", node, "a node of this network", "there is no such node")
         viewer.selected = None if node is None else self.run.network.index(node)
@@ -166,7 +169,10 @@ class Broadcast:
             viewer.send(self._inspect(viewer.selected, channel), "inspect")
 
     def show(self, viewer: Viewer, names: list[str], losses: bool) -> None:
-        """Show these messages in flight too, and every loss. Raises ScenarioError."""
+        """Choose the further kinds of message that the viewer sees in flight, and whether it sees every radio loss.
+
+        Raises ScenarioError for an unknown message name.
+        """
         kinds = {m.name: k for k, m in enumerate(self.run.protocol.messages) if m.shape != "local"}
         for name in names:
             if name not in kinds:
@@ -175,7 +181,7 @@ class Broadcast:
         self.trace()
 
     def trace(self) -> None:
-        """Have the run trace what somebody may want to see, and no more."""
+        """Tell the run to trace only the messages and nodes that the current viewers may want to see."""
         run, kinds = self.run, self.run.protocol.messages
         selected = {viewer.selected for viewer in self.viewers if viewer.selected is not None}
         shown = frozenset().union(*(viewer.show for viewer in self.viewers))
@@ -190,13 +196,13 @@ class Broadcast:
     # --- everything, for one viewer or all
 
     def send(self, message: BaseModel, key: str | None = None) -> None:
-        """A message to every viewer."""
+        """Queue a message for every viewer. It replaces an unsent message with the same `key`."""
         text = message.model_dump_json()
         for viewer in self.viewers:
             viewer.send(text, key)
 
     def run_state(self) -> RunState:
-        """How the run stands."""
+        """Return the `run` message, which describes the current status of the run."""
         run, playback, main = self.run, self.playback, self.main
         recovery, travel = run_messages.recovery(run), run.travel if run.protocol.has_far_messages else {}
         return RunState(
@@ -237,7 +243,7 @@ class Broadcast:
         )
 
     def _latest_warnings(self) -> list[str]:
-        """The run's warnings, which can only change with its network, document, scheduling commands or overflows."""
+        """Return the run's warnings, recomputed only when its network, scenario, scheduling or overflows change."""
         simulation = self.run.simulation
         scheduled = len(simulation.interventions.without_effect) + simulation.has_reordered()
         scenario = self.run.scenario
@@ -250,11 +256,12 @@ class Broadcast:
         return [*self._warnings, untraced] if untraced else self._warnings
 
     def _history(self) -> messages.History:
+        """Return the `history` message of the present run, with a complete event log."""
         self._complete_log()
         return history(self.present, self.branches.current.curves, self.branches.current.log)
 
     def _complete_log(self) -> None:
-        """Log what was played for nobody, or replayed."""
+        """Add the log lines for the period that was simulated without viewers, or replayed."""
         run, branch = self.present, self.branches.current
         if self._logged_until < run.now:
             branch.log += event_log.of_past(run, branch.curves.rows, self._logged_until)
@@ -265,13 +272,13 @@ class Broadcast:
         return [run_messages.publication(self.run, p) for p in self.run.publications[-LATEST_PUBLICATIONS:]]
 
     def catch_up(self, viewer: Viewer) -> None:
-        """What a viewer missed while it lagged; to be posted when it can take more."""
+        """Send the history and a complete frame to a viewer that lagged. Post this when its queue has drained."""
         if viewer in self.viewers and viewer.wants_full:
             viewer.send(self._history(), "history")
             viewer.send_frame(self.frames.for_newcomers(), full=True)
 
     def resync(self, now: float, *, history: bool) -> None:
-        """Everything to everybody, after a jump in time. `history`: the present has another one than before."""
+        """Send the complete state to every viewer after a jump in time. With `history`, send the history again too."""
         self._read()
         self.trace()
         self.jumps += 1
@@ -292,7 +299,7 @@ class Broadcast:
         self._inspections(now, at_once=True)
 
     def send_document(self, common: int) -> None:
-        """The document of the current branch, which has so many events in common with the one before, and the branches."""
+        """Send the current scenario's events after the first `common`, which viewers already have, and the branches."""
         events = [
             event.model_dump(mode="json", by_alias=True, exclude_none=True)
             for event in self.present.scenario.events[common:]
@@ -301,13 +308,16 @@ class Broadcast:
         self.send_branches()
 
     def send_branches(self) -> None:
-        """A branch is new, gone or named."""
+        """Send the list of branches to every viewer, after a branch was added, deleted or renamed."""
         self.send(run_messages.branches(self.branches, self.present), "branches")
 
     # --- what is new
 
     def emit(self, now: float, at_once: bool = False) -> None:
-        """A frame to everybody, with all that happened since the last one. `at_once`: after a command or a step."""
+        """Send every viewer a frame and the messages about all that happened since the last frame.
+
+        `at_once` also sends the messages that are usually throttled, as is needed after a command or a step.
+        """
         batch, self._emitted = self._read(), (self.run.now, self.run.events)
         if not self.viewers:
             self.frames.forget()
@@ -334,11 +344,11 @@ class Broadcast:
         self._inspections(now, at_once)
 
     def take_in(self) -> None:
-        """Take notice of what the run has done, without telling anybody."""
+        """Read the run's new trace records and update the history curves, without sending anything."""
         self._read()
 
     def _read(self) -> TraceBatch:
-        """What happened since the last time."""
+        """Return the trace since the last call, and add its samples to the history curves unless the past is shown."""
         batch = self.reader.read()
         if not self.looks_back:
             for t, wrong in batch.samples:
@@ -348,7 +358,7 @@ class Broadcast:
         return batch
 
     def _events(self, batch: TraceBatch) -> None:
-        """Commands that took effect. Viewers first learn whether the protocol promises to heal them."""
+        """Send the commands that took effect, preceded by the run state if they changed the outlook for recovery."""
         if batch.commands and (state := outlook(self.run).state) != self._outlook:
             self._outlook = state
             self.send(self.run_state())
@@ -361,10 +371,10 @@ class Broadcast:
             self.send(EventMessage(index=of, event=event, by=by))
 
     def _frames(self, batch: TraceBatch) -> None:
-        """A frame to everybody."""
+        """Send the next state frame to every viewer, preceded by `world` if the network has changed."""
         if self.frames.take():
             self.send(self.frames.world)
-        # Also without further messages, though nobody may want that: newcomers get what is still in the air.
+        # The empty choice is always encoded, because that records the messages in flight for viewers who join later.
         choices: set[Shown] = {
             frozenset(),
             *(viewer.show for viewer in self.viewers if not viewer.wants_full),
@@ -377,18 +387,18 @@ class Broadcast:
                 viewer.send_frame(self.frames.for_newcomers(), full=True)
 
     def _note_progress(self) -> None:
-        """Consider the publications sent as they are."""
+        """Mark the current progress of the publications as sent, so that only later changes are sent."""
         self._progress = {p.number: (_progress(self.run, p), 0.0) for p in self._followed(self.run.copies)}
 
     def _followed(self, open_numbers: Iterable[int]) -> list[Publication]:
-        """The latest publications, after the older ones of the history that are among these."""
+        """Return the latest publications, preceded by the older ones in the history that `open_numbers` lists."""
         published = self.run.publications
         first, last = max(0, len(published) - MAX_HISTORY), len(published) - LATEST_PUBLICATIONS
         older = [published[number - 1] for number in sorted(open_numbers) if first < number <= last]
         return older + published[-LATEST_PUBLICATIONS:]
 
     def _publications(self, batch: TraceBatch, now: float, at_once: bool) -> None:
-        """New publications, and those that got further; big ones not with every frame."""
+        """Send the new and changed publications. Updates of those with over 100 deliveries are throttled."""
         previous, self._progress = self._progress, {}
         for p in self._followed(number for number, ((_, final, *_), _) in previous.items() if not final):
             sent, due = previous.get(p.number, (None, 0.0))
@@ -405,7 +415,7 @@ class Broadcast:
             self.send(run_messages.publication(self.run, p), p.id)
 
     def _log(self, batch: TraceBatch) -> None:
-        """Log lines for everybody, then what the selected nodes did apart from traffic."""
+        """Store the batch's log lines and send them to all viewers, then send each the lines of its selected node."""
         chosen = sorted(batch.lines, key=lambda line: line.t)[: 2 * MAX_LINES]
         text = Log(lines=chosen).model_dump_json() if chosen else ""
         log = self.branches.current.log
@@ -425,7 +435,7 @@ class Broadcast:
                     viewer.send_log(more[v])
 
     def _inspections(self, now: float, at_once: bool) -> None:
-        """The selected nodes, less often when many are selected."""
+        """Send each viewer `inspect` about its selected node if that is due, less often when many have a selection."""
         asking = [viewer for viewer in self.viewers if viewer.selected is not None]
         pause = 0.0 if at_once else INSPECT_S * max(1.0, len(asking) / 16)
         answers: dict[tuple[int, str | None], str] = {}
@@ -438,11 +448,12 @@ class Broadcast:
                 viewer.send(answers[request], "inspect")
 
     def _inspect(self, v: int, channel: str | None) -> str:
-        """The `inspect` message about node v."""
+        """Return the `inspect` message about node v as JSON."""
         lines, usage = self.reader.node_lines(v), self.meter.of(v)
         return run_messages.inspect(self.run, v, channel, lines, usage).model_dump_json()
 
 
 def _progress(run: Run, p: Publication) -> Progress:
+    """Return the values of a publication whose change makes it necessary to send the publication again."""
     done = p.expected <= p.delivered.keys()
     return done, is_at_rest(run, p), copies_of(run, p), len(p.delivered), p.duplicates, p.messages

@@ -1,4 +1,4 @@
-"""Whether a stored session comes back under another engine or plug-in than it was simulated with, and the note about it."""
+"""Detects whether the engine or a plug-in has changed since a session was stored, and writes a note about that."""
 
 from backend.live.start import Start
 from engine import ENGINE_VERSION
@@ -10,15 +10,15 @@ from engine.run.run import Run
 
 
 def plugin_hashes(run: Run) -> dict[str, str]:
-    """The hashes of the loaded plug-ins that a run and its compared runs use, by protocol name."""
+    """Return the hashes of the loaded plug-ins that a run and its compared runs use, by protocol name."""
     return {name: origin.digest for name, origin in _origins(run).items()}
 
 
 def note(start: Start, engine: str, run: Run, *, replayed: bool) -> str | None:
-    """The session's note, with what has changed since it was stored by this version of the engine.
+    """Return the session's note, extended by what has changed since the engine version `engine` stored the session.
 
     `replayed`: the main run was not resumed from a snapshot. Compared runs are always replayed.
-    Raises ScenarioError if a built-in protocol would take the place of the main run's plug-in.
+    Raises ScenarioError if a built-in protocol would replace the main run's plug-in.
     """
     if _was_plugin(start, engine, run.protocol.name):
         problem = f"this session used a plug-in named {run.protocol.name}, not the built-in protocol"
@@ -60,6 +60,7 @@ def _was_plugin(start: Start, engine: str, name: str) -> bool:
 
 
 def _origins(run: Run) -> dict[str, Origin]:
+    """Return the origin (file and hash) of each plug-in that the run or a compared run uses, by protocol name."""
     known = protocols()
     compared = (known.get(variant.protocol.name) for variant in run.scenario.compare if variant.protocol)
     return {spec.name: spec.origin for spec in (*compared, run.protocol) if spec and spec.origin}

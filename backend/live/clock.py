@@ -1,4 +1,4 @@
-"""Virtual time against the wall clock: how far to play now, the measured speed, and how much fits in a slice."""
+"""Paces virtual time against the wall clock, measures the achieved speed, and sizes the slices of simulation."""
 
 import asyncio
 import time
@@ -9,18 +9,18 @@ from typing import TypeVar
 from engine.core.deprecation import keep_constants
 
 MAX_LAG_S = 0.25
-"""Wall time that a run may be behind. What is lost beyond that is not made up for."""
+"""The wall time by which a run may fall behind. The run does not catch up on any longer delay."""
 
 
 SHORTEST_SHARE = 0.2
-"""Part of a slice that is left to a run, however many others are busy."""
+"""The fraction of a full slice that a run always gets, however many other runs are busy."""
 
 cpu_time: Callable[[], float] = getattr(time, "thread_time", time.process_time)
-"""The CPU time of this thread in seconds. A browser has only one thread, and no clock for it."""
+"""The CPU time of this thread in seconds. A browser has only one thread, and no thread clock."""
 
 
 class Pace:
-    """The clock of one run. Wall times in seconds of any monotonic clock."""
+    """Maps wall time to the virtual time of one run. Wall times are seconds of any monotonic clock."""
 
     def __init__(self, speed: float = 1.0) -> None:
         self.speed = speed
@@ -29,12 +29,12 @@ class Pace:
         self._marks: deque[tuple[float, float]] = deque()
 
     def restart(self) -> None:
-        """Measure from the next call of `target`: after a pause, a change of speed, or a jump in time."""
+        """Start measuring anew at the next call of `target`, after a pause, a change of speed or a jump in time."""
         self._start = None
         self._marks.clear()
 
     def target(self, wall: float, t: float) -> float:
-        """The virtual time due now, for a run that is at t: at most `MAX_LAG_S` ahead."""
+        """Return the virtual time that a run at time t should reach now, at most `MAX_LAG_S` of wall time ahead."""
         if self._start is None:
             self._start = wall, t
         speed = self.hurrying or self.speed
@@ -45,13 +45,13 @@ class Pace:
         return max(t, round(due, 4))
 
     def mark(self, wall: float, t: float) -> None:
-        """Note where the run is, for `achieved`."""
+        """Record that the run was at virtual time t at this wall time, for `achieved`."""
         self._marks.append((wall, t))
         while len(self._marks) > 2 and self._marks[1][0] < wall - 1.0:
             self._marks.popleft()
 
     def achieved(self) -> float:
-        """Virtual seconds a second over the last second or so; at first, the speed asked for."""
+        """Return the measured speed over about the last second, or the requested speed if there are too few marks."""
         if len(self._marks) < 2:
             return self.speed
         (w0, t0), (w1, t1) = self._marks[0], self._marks[-1]
@@ -62,22 +62,22 @@ T = TypeVar("T")
 
 
 class Load:
-    """How many runs of a process have more to do than one slice, and the worker threads that build runs, two at a time."""
+    """Counts the busy runs of a process, and limits the work in worker threads to two jobs at a time."""
 
     def __init__(self) -> None:
         self.busy = 0
         self._building = asyncio.Semaphore(2)
 
     async def build(self, make: Callable[[], T]) -> T:
-        """What `make` returns, which may take seconds on a big network."""
+        """Call `make` in a worker thread and return its result. Building a large run may take seconds."""
         async with self._building:
             return await asyncio.to_thread(make)
 
 
 class Slices:
-    """How many engine events fit in a slice of `slice_s` seconds, estimated from the slices before.
+    """Estimates from earlier slices how many engine events can be simulated in a slice of `slice_s` seconds.
 
-    The more runs are busy, the shorter their slices, so that each gets its turn as often as before.
+    The more runs are busy, the shorter their slices, so that each run gets its turn as often as before.
     """
 
     def __init__(self, slice_s: float, load: Load | None = None) -> None:
@@ -86,21 +86,22 @@ class Slices:
         self.restart()
 
     def restart(self) -> None:
-        """Forget the estimate: another engine plays."""
+        """Reset the estimated event rate, as is needed when the run changes to another engine."""
         self._rate = 50_000.0
 
     @property
     def budget(self) -> int:
+        """The number of engine events that the next slice may simulate."""
         share = min(1.0, max(SHORTEST_SHARE, 3.0 / max(1, self.load.busy)))
         return max(1, int(self._rate * self.slice_s * share))
 
     def busy(self, busy: bool) -> None:
-        """Whether this run has more to do at once."""
+        """Record in the shared `Load` whether this run needs another slice immediately."""
         self.load.busy += busy - self._busy
         self._busy = busy
 
     def learn(self, events: int, took: float) -> None:
-        """A slice of `events` took so many seconds. The estimate falls at once, then at most doubles each time."""
+        """Update the event rate from a slice that took `took` seconds. The rate falls quickly, and at most doubles."""
         if events == 0 or took <= 0.0:
             return
         rate = events / took

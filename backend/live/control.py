@@ -1,4 +1,4 @@
-"""What viewers ask for: who may, within which limits, and the answer."""
+"""Handles the requests of viewers: checks their permissions and limits, carries them out, and replies."""
 
 from typing import Any
 
@@ -46,15 +46,15 @@ from engine.core.errors import ScenarioError
 from engine.scenario.scenario import load_event, load_variants
 
 ABOUT_MOMENT = (Command, Find, Fork, Link, Redo, Reset, Step, Switch, Undo, Until)
-"""These are about the moment shown, so they wait until a replay has led there."""
+"""These requests refer to the moment shown, so they wait until a replay has reached that moment."""
 TAKE_OVER = (Command, Find, Fork, Pause, Play, Redo, Reset, Seek, Speed, Step, Switch, Undo, Until)
-"""With these the owner takes over, so the run stops hurrying through its start-up."""
+"""With these requests the owner takes over, so the run stops hurrying through its start-up."""
 
 
 def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
-    """Have the session do what a viewer of one of its tracks asks for.
+    """Queue a viewer's request in the session's inbox.
 
-    Of moments that wait to be shown, only the latest will be. The same holds for searches, which may take seconds each.
+    Of several queued seeks, only the latest is carried out. The same holds for searches, which may take seconds each.
     """
     if isinstance(message, Seek) and viewer.role == "owner":
         session.latest_seek = message
@@ -64,7 +64,7 @@ def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
 
 
 async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
-    """Do what a viewer asks for, or answer why not; to be posted to the session."""
+    """Carry out a viewer's request, or send the viewer an error message. Call this in the session's task."""
     ref = getattr(message, "ref", None)
 
     def done(index: int) -> None:
@@ -167,7 +167,7 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
 
 
 def _check_limits(session: Session, event: dict[str, Any]) -> None:
-    """Refuse a command that makes the document or the network too big. Raises ScenarioError."""
+    """Raise ScenarioError if a command has a time of its own, or would exceed the limit on events or nodes."""
     if "t" in event:
         raise ScenarioError("event.t", event["t"], "no time: a command takes effect now", "not allowed here")
     events, nodes = len(session.run.scenario.events), len(session.run.network.ids)

@@ -1,7 +1,7 @@
-"""What the owner does to a session's document: commands, other branches, and the runs to compare.
+"""Carries out the owner's changes to a session's scenario: commands, changes of branch, and the choice of compared runs.
 
-Only the main track takes these; the others follow. Each raises ScenarioError when it is not possible, and then changes
-nothing. A change is on disk before it is confirmed.
+These changes apply to the main track, and the other tracks follow it. Each function raises ScenarioError if its change is
+not possible, and then changes nothing. A change is on disk before it is confirmed.
 """
 
 import asyncio
@@ -21,12 +21,13 @@ from engine.scenario.scenario import Variant
 
 
 async def command(session: Session, event: dict[str, Any], seq: int | None = None) -> int:
-    """Let a command take effect now; its index in the document. At a moment of the past, the run forks there.
+    """Apply a command now, and return its index in the scenario's events. If the past is shown, fork the run there.
 
     `seq`: the sequence number of the message that a scheduling command is meant for.
     """
 
     def give(run: Run) -> int:
+        """Apply the command to this run, and return its index in the scenario's events."""
         return run.command(event) if seq is None else run.take(aimed(run, event, seq))
 
     main = session.main
@@ -34,11 +35,11 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
     if main.looks_back:
         run = await _fork_of_run(session)
         then = run.scenario
-        index = give(run)  # first, for it may be refused
+        index = give(run)  # before the fork, because the command may be refused
         await _go_on(session, run, lambda: main.branches.fork(then, run.now))
         return index
     session.play_slice()  # up to this moment
-    await asyncio.sleep(0)  # on a large network each of these takes a while
+    await asyncio.sleep(0)  # let other tasks run, because each stage is slow on a large network
     try:
         index = give(main.run)
     except ScenarioError:
@@ -62,7 +63,7 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
 
 
 async def compare(session: Session, variants: Sequence[Variant]) -> None:
-    """Play these runs beside the main track, and no others."""
+    """Replace the compared runs by these variants, and disconnect the viewers of the tracks that end."""
     ended = await session.comparison.choose(variants)
     await session.record.save()
     session.comparison.announce()
@@ -71,7 +72,7 @@ async def compare(session: Session, variants: Sequence[Variant]) -> None:
 
 
 async def fork(session: Session) -> int:
-    """Go on from the moment shown, without the commands given after it; from where on the document differs."""
+    """Continue from the moment shown without the later commands. Return the number of events that remain."""
     session.playback.check(Trigger.SWITCH)
     if not session.main.looks_back:
         raise ScenarioError("fork", session.run.now, "a moment of the past", "the present is shown")
@@ -80,7 +81,7 @@ async def fork(session: Session) -> int:
 
 
 async def _fork_of_run(session: Session) -> Run:
-    """A copy of the shown run, with the document as it was then, advanced to the end of the shown moment.
+    """Return a copy of the shown run with the scenario as it was then, advanced to the end of the shown moment.
 
     After a single step, some commands of this moment may still lie ahead. The copy leaves them out.
     """
@@ -99,12 +100,12 @@ async def undo(session: Session, done: Callable[[int], None]) -> None:
 
 
 async def redo(session: Session, done: Callable[[int], None]) -> None:
-    """Go back to where the latest undo was asked for."""
+    """Return to the branch and time at which the latest undo was requested."""
     await _go_to(session, session.main.branches.redoable(), session.main.branches.redo, done)
 
 
 async def switch(session: Session, id: int, done: Callable[[int], None]) -> None:
-    """Go on with a branch."""
+    """Change to the branch with this id."""
     branch = session.main.branches.find(id)
     await _go_to(session, branch, lambda: session.main.branches.switch(branch), done)
 
@@ -112,7 +113,10 @@ async def switch(session: Session, id: int, done: Callable[[int], None]) -> None
 async def _go_to(
     session: Session, branch: Branch, change: Callable[[], None], done: Callable[[int], None]
 ) -> None:
-    """Go on with another branch from where it ended. Once there, `done` is told from where on the document differs."""
+    """Change to another branch, and replay it to the time at which it ended.
+
+    `change` updates `Branches`. After the replay, `done` gets the number of events that the old and new scenarios share.
+    """
     session.playback.check(Trigger.SWITCH)
     run = await session.load.build(lambda: session.snapshots.run_towards(branch.scenario, branch.t))
     session.look_up()
@@ -122,7 +126,10 @@ async def _go_to(
 
 
 async def _go_on(session: Session, run: Run, change: Callable[[], None]) -> int:
-    """Leave the current branch for the one that `change` makes current, which `run` plays."""
+    """Call `change` to make another branch current, continue that branch with `run`, and save the session.
+
+    Return the number of leading events that the old and new scenarios share.
+    """
     main = session.main
     before = main.current_branch()
     main.snapshots.add(main.present)
@@ -140,14 +147,14 @@ async def _go_on(session: Session, run: Run, change: Callable[[], None]) -> int:
 
 
 def rename(session: Session, id: int, name: str) -> None:
-    """Name a branch, the current one or another."""
+    """Set the name of the branch with this id, and tell the viewers."""
     session.main.branches.find(id).name = name.strip()
     session.main.changed = True
     session.main.broadcast.send_branches()
 
 
 def delete(session: Session, id: int) -> None:
-    """Forget a branch for good."""
+    """Delete the branch with this id permanently, and tell the viewers."""
     session.main.branches.delete(session.main.branches.find(id))
     session.main.changed = True
     session.main.broadcast.send_branches()

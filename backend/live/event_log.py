@@ -1,4 +1,4 @@
-"""Lines of the event log, made from trace records, samples of the layers, and publications."""
+"""Builds the lines of the event log from trace records, samples of the layers, and publications."""
 
 from collections.abc import Iterable, Sequence
 
@@ -22,11 +22,11 @@ from engine.run.run import Run
 from engine.run.simulation import Simulation
 
 LONGEST_S = 60.0
-"""For so long a publication may still reach somebody."""
+"""The log assumes that a publication reaches its subscribers within this time, if at all."""
 
 
 def of_record(record: Record, kinds: Sequence[Message], simulation: Simulation | None = None) -> Line | None:
-    """A send, receipt, loss or delivery as a line of the node it happened at; None for what has no line.
+    """Return the log line for the trace record of a send, receipt, loss or delivery, and None for other records.
 
     With the `simulation`, the fields of a message give nodes by name instead of by index.
     """
@@ -52,7 +52,7 @@ def of_record(record: Record, kinds: Sequence[Message], simulation: Simulation |
 
 
 class LayerLines:
-    """Lines about layers that turn legitimate or stop being so, from samples of their wrong variables."""
+    """Makes a log line whenever a layer becomes legitimate or stops being so, from samples of its wrong variables."""
 
     def __init__(self, layers: Sequence[str]) -> None:
         self.layers = layers
@@ -60,7 +60,7 @@ class LayerLines:
         self._since: list[float | None] = [None] * len(layers)
 
     def read(self, samples: Iterable[tuple[float, Sequence[int]]]) -> list[Line]:
-        """A line for each layer that changed; of one that flickers, the last change."""
+        """Return one line for each layer whose legitimacy changed in these samples, about its last change."""
         found: dict[int, Line] = {}
         for t, wrong in samples:
             for k, count in enumerate(wrong):
@@ -76,7 +76,7 @@ class LayerLines:
 
 
 def of_past(run: Run, samples: Iterable[tuple[float, Sequence[int]]], since: float) -> list[Line]:
-    """What happened after `since`, for a run that was played without a log: publications and layers."""
+    """Rebuild the log lines about publications and layers after `since`, for a run simulated without a log."""
     layers = LayerLines(run.layers)
     lines = [line for sample in samples for line in layers.read([sample])][-MAX_LOG:]
     for p in reversed(run.publications):
@@ -90,12 +90,15 @@ def of_past(run: Run, samples: Iterable[tuple[float, Sequence[int]]], since: flo
 
 
 def of_publication(p: Publication, channel: str) -> Line:
-    """Something was published."""
+    """Return the log line which says that a node has published."""
     return PublicationLine(t=p.t, node=p.node, publication=p.id, channel=channel, expected=len(p.expected))
 
 
 def of_completion(p: Publication, final: bool = False) -> Line:
-    """Everybody expected got it. `final`: see `engine.run.delivery_states.is_at_rest`."""
+    """Return the log line which says that all expected subscribers have received a publication.
+
+    For `final`, see `engine.run.delivery_states.is_at_rest`.
+    """
     last = max(t for t, _ in p.delivered.values())
     return CompletionLine(
         t=last,

@@ -1,4 +1,4 @@
-"""What the page needs to explain a run: whether it will heal, and whether it floods."""
+"""Tells the web UI whether a run's protocol promises to recover, and whether it has fallen back on flooding."""
 
 from backend.live.messages import Flooded, Outlook
 from engine.run.hunt import hunt_of
@@ -7,7 +7,10 @@ from engine.run.run import Run
 
 
 def outlook_of(run: Run, present: Run) -> Outlook | None:
-    """Whether the protocol promises to heal. While a fault is hidden in `present`, nothing tells its kind."""
+    """Return whether the protocol promises to recover, or None if no layer is judged.
+
+    While a fault is hidden in `present`, the reason and the damage are left out, because they would reveal its kind.
+    """
     if not run.layers:
         return None
     state, reason = outlook(run)
@@ -17,7 +20,7 @@ def outlook_of(run: Run, present: Run) -> Outlook | None:
 
 
 def flooded(run: Run) -> Flooded | None:
-    """The latest publication, if a message of a fallback has carried it."""
+    """Return the latest publication's number and the reason if a fallback message carried it, or else None."""
     counts = run.counts
     reasons = {m.type: m.fallback for m in run.protocol.messages if m.fallback and counts[m.name]}
     if not reasons or not run.publications:

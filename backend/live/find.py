@@ -1,4 +1,4 @@
-"""The debugger's steps: search a copy of a track, then move the session to the step that was found."""
+"""Implements the debugger's search: finds a matching step in a copy of a track, and moves the session to that step."""
 
 import asyncio
 from collections.abc import Mapping
@@ -22,7 +22,7 @@ CPU_S = 3.0
 
 
 async def find(session: Session, asked: Find) -> None:
-    """Pause, and go to the step that matches. Raises ScenarioError if there is none; the run then stays where it is."""
+    """Pause, and go to the next or previous matching step. If there is none, raise ScenarioError and do not move."""
     track = track_of(session, asked)
     files = shown_files(track)
     target = target_of(track, files.texts, asked)
@@ -58,7 +58,7 @@ async def find(session: Session, asked: Find) -> None:
 
 
 def track_of(session: Session, asked: Find | Breakpoints) -> Track:
-    """The track whose rules are meant. Raises ScenarioError."""
+    """Return the track that a `find` or `breakpoints` request names. Raises ScenarioError if there is none."""
     if asked.run >= len(session.tracks):
         allowed = f"0 to {len(session.tracks) - 1}"
         raise ScenarioError(f"{asked.type}.run", asked.run, allowed, "there is no such run")
@@ -66,7 +66,7 @@ def track_of(session: Session, asked: Find | Breakpoints) -> Track:
 
 
 def target_of(track: Track, texts: Mapping[str, str], asked: Find | Breakpoints) -> Target:
-    """What to stop at. Raises ScenarioError."""
+    """Return the lines, messages and node that a request searches for. Raises ScenarioError if they are invalid."""
     run = track.present
     for file in asked.lines:
         if file not in texts:
@@ -87,14 +87,14 @@ def target_of(track: Track, texts: Mapping[str, str], asked: Find | Breakpoints)
 
 
 def _origin(session: Session, track: Track, asked: Find) -> Position:
-    """Where the search begins. The step that is shown is not found again."""
+    """Return the position at which the search begins, chosen so that the step shown is not found again."""
     run = track.run
     if asked.from_s is not None:
         events = track.present.events if asked.back else -1
         if asked.from_events is not None:
             events = min(asked.from_events - asked.back, track.present.events)
         return Position(min(asked.from_s, track.present.now), events)
-    # A compared run shows whole instants, so its way back from an error leaves the instant.
+    # A compared run shows whole instants, so a backward search from its error starts before that instant.
     if not asked.back or (has_stopped(run) and track is session.main):
         return Position(run.now, run.events)
     if run.before_step is not None:
@@ -103,6 +103,7 @@ def _origin(session: Session, track: Track, asked: Find) -> Position:
 
 
 def _not_found(t: float, found: Outcome) -> ScenarioError:
+    """Return the error for a search from time t that found no matching event."""
     first, last = sorted((t, found.reached))
     problem = f"no event matches between {first:.1f} s and {last:.1f} s"
     if found.cut_short:
@@ -111,7 +112,7 @@ def _not_found(t: float, found: Outcome) -> ScenarioError:
 
 
 async def _go_to_error(session: Session, t: float) -> None:
-    """Show the present, which a rule stops with an error at time t."""
+    """Advance the present run to time t, at which a rule raises an error, and show that error."""
     session.look_up()
     session.playback.fire(Trigger.PAUSE)
     try:
@@ -123,7 +124,7 @@ async def _go_to_error(session: Session, t: float) -> None:
 
 
 async def go_to_step(session: Session, t: float, events: int | None, back: bool) -> None:
-    """Show the step that ends with this number of events. None: show the end of the instant t."""
+    """Show the step at time t after which `events` engine events are done. If `events` is None, show the end of t."""
     main, present = session.main, session.main.present
     # A present that was not reached by a step shows its whole instant, so even its last step needs a replay.
     is_shown_alone = events == present.events and present.before_step is not None

@@ -1,9 +1,9 @@
-"""The tracks that are compared with a session's main track: the same document under another protocol or radio.
+"""Keeps the compared tracks, which run the same scenario with another protocol or radio, in step with the main track.
 
-Theory of operation. Such a track has neither a clock nor commands of its own. In each turn of the session's task it follows
-the main track: it takes the commands that were given there, and plays up to the same time. When the main track has jumped,
-in time or to another branch, it replays to the same moment in the same way. The main track waits meanwhile, so that all are
-at the same time whenever somebody looks.
+Theory of operation. A compared track has neither a clock nor commands of its own. In each iteration of the session's task
+it follows the main track: it applies the commands that were given there, and simulates up to the same time. When the main
+track has jumped, in time or to another branch, the compared track replays to the same moment. The main track waits
+meanwhile, so that all tracks are at the same time whenever somebody looks.
 """
 
 from collections.abc import Callable, Sequence
@@ -24,18 +24,18 @@ from engine.scenario.scenario import Scenario, Variant
 
 
 class Follower:
-    """Keeps `track` at the moment of `main`."""
+    """Keeps one compared track at the same virtual time as the main track, and gives it the same commands."""
 
     def __init__(self, main: Track, track: Track, document: AdaptedDocument) -> None:
         self.main, self.track, self.document = main, track, document
-        self.problem = ""  # why it cannot go on
-        self._source = main.present.scenario  # the main track's document, as far as it was taken over
-        self._jumps = None if main.present.now else main.broadcast.jumps  # of the main track, followed so far
-        self._refused = False  # its run has refused a command, which the document leaves out by now
+        self.problem = ""  # why the compared run cannot continue
+        self._source = main.present.scenario  # the main track's scenario, as far as it was applied here
+        self._jumps = None if main.present.now else main.broadcast.jumps  # the main track's jumps so far
+        self._refused = False  # the run has refused a command, which the adapted scenario now leaves out
         self._busy = self._seeks = self._new_history = self._keeps = False
 
     def is_behind(self) -> bool:
-        """Whether the main track has to wait for this one."""
+        """Whether this track must catch up before the main track may continue."""
         main = self.main
         has_jumped = self._jumps != main.broadcast.jumps  # perhaps to a moment before the problem
         return not (main.broadcast.replaying or (self.problem and not has_jumped)) and (
@@ -46,7 +46,7 @@ class Follower:
         )
 
     async def follow(self) -> None:
-        """Play a slice towards the main track's moment."""
+        """Simulate one slice towards the main track's time, and update the viewers once that time is reached."""
         self.problem = ""
         try:
             self._busy = not await self._play()
@@ -67,7 +67,7 @@ class Follower:
             track.broadcast.emit(track.shared.clock(), at_once=True)
 
     async def _play(self) -> bool:
-        """True when the track is there."""
+        """Follow any jump of the main track, and simulate one slice. Return True once the track has caught up."""
         main, track = self.main, self.track
         if self._refused or self._jumps != main.broadcast.jumps:
             await self._jump()
@@ -81,7 +81,7 @@ class Follower:
         return not track.looks_back or await self._advance(main.run.now)
 
     async def _jump(self) -> None:
-        """Begin a replay, with a present from which the main track's can be reached."""
+        """Begin a replay after the main track has jumped. Rebuild the present run if it cannot reach the new moment."""
         main, track, build = self.main, self.track, self.track.shared.load.build
         source, goal, now = main.present.scenario, main.present.now, track.present.now
         self._jumps, self._seeks, track.broadcast.goal = main.broadcast.jumps, main.looks_back, main.run.now
@@ -107,7 +107,7 @@ class Follower:
                 await track.fast_forward(goal)
 
     async def _play_present(self) -> bool:
-        """Take the main track's next command, or play to where it has got; True when nothing is left."""
+        """Apply the main track's next command, or simulate a slice towards its present. Return True when caught up."""
         present, run = self.main.present, self.track.present
         given = len(self._source.events)
         if given == len(present.scenario.events):
@@ -124,6 +124,7 @@ class Follower:
         return False
 
     async def _advance(self, until: float) -> bool:
+        """Simulate one slice towards `until`, and return True if the run has reached that time."""
         await self.track.end_fast_forward(until)
         return self.track.advance(until)
 
@@ -137,7 +138,7 @@ class Unavailable(NamedTuple):
 
 
 class Comparison:
-    """The followers of a main track, at first none. Only the session's task calls the methods."""
+    """Manages the compared tracks of a session, of which there are none at first. Use it only in the session's task."""
 
     def __init__(self, main: Track, numbers: TrackNumbers) -> None:
         self.main, self._numbers = main, numbers
@@ -147,14 +148,14 @@ class Comparison:
 
     @property
     def problems(self) -> list[str]:
-        """In words, which runs of the document cannot be simulated."""
+        """A message for each compared run of the scenario that this server cannot simulate."""
         return [
             f"One of the runs to compare cannot be simulated: {run.problem}. The session keeps that run."
             for run in self._unavailable.values()
         ]
 
     def infos(self) -> list[messages.ComparedInfo]:
-        """What viewers of the main track are told."""
+        """Return the descriptions of the compared runs for the viewers of the main track."""
         return [
             messages.ComparedInfo(
                 id=follower.track.id,
@@ -165,13 +166,13 @@ class Comparison:
         ]
 
     def announce(self) -> None:
-        """Tell them again."""
+        """Send the current list of compared runs to the viewers of the main track."""
         self.main.broadcast.send(messages.Compared(runs=self.infos()), "compared")
 
     # --- which tracks
 
     async def open(self) -> list[str]:
-        """Begin with those of the main track's document. Returns the `problems`."""
+        """Create the compared tracks that the main track's scenario lists, and return `problems`."""
         variants = () if self.followers or self._unavailable else self.main.present.scenario.compare
         for index, (variant, number) in enumerate(
             zip_longest(variants, self._numbers.compared[: len(variants)])
@@ -184,9 +185,10 @@ class Comparison:
         return self.problems
 
     async def choose(self, variants: Sequence[Variant]) -> list[Track]:
-        """Compare these from now on; the tracks that have ended. Raises ScenarioError, and then changes nothing.
+        """Compare exactly these variants from now on, and return the tracks that have ended.
 
         Unavailable runs stay, because viewers do not see them and so cannot have chosen to end them.
+        Raises ScenarioError, and then changes nothing.
         """
         unavailable = [run.variant for run in self._unavailable.values()]
         variants = [variant for variant in variants if variant not in unavailable]
@@ -207,7 +209,7 @@ class Comparison:
         return [follower.track for follower in before]
 
     async def _made(self, variant: Variant, number: int | None = None) -> Follower:
-        """A new follower, at its start. Raises ScenarioError."""
+        """Build a follower for this variant, with its run at time 0. Raises ScenarioError."""
         main, shared, source = self.main, self.main.shared, self.main.present.scenario
         document = AdaptedDocument(source, variant)
         run = await shared.load.build(
@@ -218,22 +220,24 @@ class Comparison:
         return Follower(main, track, document)
 
     def _new_number(self) -> int:
+        """Return an unused number k for the id `ID.k` of a compared track."""
         self._numbers.highest += 1
         return self._numbers.highest
 
     def _all(self) -> list[tuple[int, Variant]]:
-        """The number and variant of each compared run, with the unavailable runs in their places."""
+        """Return the number and variant of each compared run, with the unavailable runs at their original indices."""
         runs = [(int(one.track.id.rpartition(".")[2]), one.document.variant) for one in self.followers]
         for index, run in self._unavailable.items():
             runs.insert(index, (run.number, run.variant))
         return runs
 
     def note_in(self, scenario: Scenario) -> Scenario:
-        """The document with the runs that are compared now."""
+        """Return the scenario with its field `compare` set to the variants that are compared now."""
         variants = tuple(variant for _, variant in self._all())
         return scenario if scenario.compare == variants else scenario.model_copy(update={"compare": variants})
 
     def _write(self) -> None:
+        """Record the current comparison in the track numbers and in the main track's scenario."""
         self._numbers.compared = [number for number, _ in self._all()]
         for run in {self.main.run, self.main.present}:
             run.scenario = self.note_in(run.scenario)
@@ -241,18 +245,18 @@ class Comparison:
     # --- following
 
     def is_behind(self) -> bool:
-        """Whether the main track has to wait."""
+        """Whether any compared track must catch up before the main track may continue."""
         return any(follower.is_behind() for follower in self.followers)
 
     def when_there(self, action: Callable[[], object]) -> None:
-        """Do this as soon as all tracks show the same moment."""
+        """Call `action` as soon as all tracks show the same moment."""
         if self.is_behind():
             self._waiting.append(action)
         else:
             action()
 
     async def follow(self) -> bool:
-        """Let each play a slice; True if there is more to do at once."""
+        """Simulate one slice of each track that is behind, and return True if any track is still behind."""
         for follower in self.followers:
             if follower.is_behind():
                 before = follower.problem

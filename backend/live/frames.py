@@ -1,4 +1,4 @@
-"""The binary frames of a session: the state of its run, complete or as changes, and the messages that are in flight."""
+"""Builds a track's binary state frames from the state of its run and the messages that are in flight."""
 
 from collections import Counter, deque
 from typing import Any
@@ -16,28 +16,31 @@ from engine.run.hunt import hunt_of
 from engine.run.run import Run
 
 Shown = frozenset[int]
-"""Numbers of messages that a viewer wants to see beside publications and subscriptions, and perhaps EVERY_LOSS."""
+"""The kinds of message that a viewer wants to see besides publications and subscriptions, and perhaps EVERY_LOSS."""
 EVERY_LOSS = -1
-"""What the radio loses of any message."""
+"""In `Shown`, this value asks for the radio's losses of every kind of message."""
 BY_RADIO = (LOSS, FADING, COLLISION, BUSY)
 IN_BATCH = -2
-"""In place of `from_pos`: the row is no message, but a further publication in the message of the row before it."""
+"""As `from_pos`, this value marks a row as a further publication in the message of the previous row."""
 
 
 class Frames:
-    """Call `replace_run` first, `take` for each frame, then `encode` for each choice of messages to show."""
+    """Builds the state frames of one track.
+
+    Call `replace_run` first. For each frame, call `take`, and then `encode` for each choice of messages to show.
+    """
 
     def __init__(self) -> None:
         self.number = 0
         self._world: World | None = None  # None: no frame was taken yet
 
     def replace_run(self, run: Run, present: Run) -> None:
-        """Show this run from now on. If it is a past moment of `present`, complete frames say what was wrong."""
+        """Use this run from now on. If it is a past moment of `present`, complete frames include its latest sample."""
         self.run, self._present = run, present
         self._kinds = {m.type: k for k, m in enumerate(run.protocol.messages)}
         self.traffic = frozenset(k for k, m in enumerate(run.protocol.messages) if m.shape in TRAFFIC)
         delay_s = run.scenario.radio.constant_delay_s
-        self._takes_off = AIRBORNE if delay_s is None else SEND  # what is sent may have to wait
+        self._takes_off = AIRBORNE if delay_s is None else SEND  # a sent frame may wait for the medium
         self._delay_s = delay_s or 0.0
         self._in_flight: deque[Send] = deque(maxlen=MAX_SENDS)
         self._layers = len(run.layers)
@@ -45,18 +48,18 @@ class Frames:
         self.forget()
 
     def forget(self) -> None:
-        """Nobody watches: the next frame is complete."""
+        """Drop the cached state, so that the next frame is complete."""
         self._state: State | None = None
         self._newcomers: bytes | None = None
 
     @property
     def world(self) -> World:
-        """The message about the network of the latest frame."""
+        """The `world` message, which describes the network of the latest frame."""
         assert self._world is not None
         return self._world
 
     def _has_new_world(self) -> bool:
-        """Whether the network is another one than that of the latest frame. Another run may have the same."""
+        """Update `world`, and return whether the network differs from that of the latest frame, even of another run."""
         network, before = (self.run.network.epoch, len(self.run.channels)), self._world
         if network == self._network:
             return False
@@ -81,7 +84,7 @@ class Frames:
         return self._state
 
     def take(self) -> bool:
-        """Begin the next frame with the run as it is; True if the `world` message must go out first."""
+        """Capture the run's current state for the next frame. Return True if a new `world` message must be sent first."""
         before = self._state
         self.forget()
         self.number += 1
@@ -91,7 +94,7 @@ class Frames:
         return new
 
     def encode(self, batch: TraceBatch, shown: Shown) -> bytes:
-        """The frame, with what happened since the last one."""
+        """Return the captured frame, with the batch's events for the traffic and for the `shown` kinds of message."""
         sends, drops, left_out = self._flights(batch, shown)
         if not shown:
             self._in_flight.extend(sends)
@@ -106,7 +109,7 @@ class Frames:
         return self._frame(self.complete, [*self._sections, *events], left_out)
 
     def for_newcomers(self) -> bytes:
-        """The state as of the last frame, with the traffic that was in the air."""
+        """Return a complete frame for a viewer who joins: the latest captured state, and the traffic then in flight."""
         if self._newcomers is None:
             state, path = self.state, self._latest_path()
             drawn = set(path)
@@ -120,14 +123,16 @@ class Frames:
 
     @property
     def _knows_flights(self) -> bool:
+        """Whether the messages in flight can be read from the engine: it is interpreted, and the delay is constant."""
         return self._takes_off != AIRBORNE and not self.run.simulation.compiled
 
     def _not_among(self, rows: list[Send]) -> list[Send]:
-        """The traffic in flight that these rows lack, because a replay sends no frames. Only for the interpreted engine."""
+        """Return rows for the traffic in flight that `rows` lacks because it was sent during a replay."""
         if not self._knows_flights:
             return []
 
         def arrival(row: Send) -> tuple[float, ...]:
+            """Return a key that identifies a row by its arrival time and contents."""
             return round(row[0] + row[1], 6), *row[2:]
 
         sim, known = self.run.simulation.readable(), Counter(map(arrival, rows))
@@ -141,7 +146,7 @@ class Frames:
         return missing
 
     def _with_delayed(self, rows: list[Send]) -> list[Send]:
-        """These rows, with the traffic that commands have delayed in flight until it is due."""
+        """Return the rows, extended so that traffic that a command has delayed is in flight until it is due."""
         rows, delayed = [*rows], list[Send]()
         for due, _, v, w, kind, m, *_ in self.run.simulation.sim.delayed[:MAX_SENDS]:
             if kind in self.traffic:
@@ -153,7 +158,7 @@ class Frames:
         return [*rows, *delayed]
 
     def _without_lost(self, rows: list[Send]) -> list[Send]:
-        """These rows, without finished or dropped hops to nodes that never received the latest publication.
+        """Return the rows without the finished or dropped hops to nodes that never received the latest publication.
 
         A newcomer is not told of past losses, and would draw such a hop as if it had arrived. Routers that only relay a
         far message do not count as receivers, so its hops stay.
@@ -173,7 +178,7 @@ class Frames:
         return [row for row in rows if not is_lost(row)]
 
     def _latest_path(self) -> list[Send]:
-        """The messages that carried the latest publication so far; none where the radio decides how long they take."""
+        """Return rows for all messages that carried the latest publication, or no rows unless the delay is constant."""
         latest = self.run.publications[-1:]
         if not latest or self._takes_off == AIRBORNE:
             return []
@@ -186,7 +191,7 @@ class Frames:
         ]
 
     def _rows(self, t: float, delay: float, v: int, to: int, kind: int, m: Any, only: int = -1) -> list[Send]:
-        """A message as it is drawn, once for each receiver and publication, or `only` for this publication."""
+        """Return the rows that draw a message: one for each receiver and publication, or for the publication `only`."""
         goal = m.to if self.run.protocol.messages[kind].is_far else getattr(m, "goal", -1)
         first, position = getattr(m, "publication", -1), getattr(m, "from_pos", -1)
         numbers = (only,) if only >= 0 else publications_in(m) or (first,)
@@ -195,12 +200,13 @@ class Frames:
         return [(t, delay, v, w, *fields, kind) for w in targets for fields in carried]
 
     def _frame(self, complete: bool, sections: list[bytes], left_out: int) -> bytes:
+        """Encode the sections as a complete or delta frame, with the header for the current state."""
         kind, state = binary_frames.FULL if complete else binary_frames.DELTA, self.state
         n, m = len(state.positions), len(state.links)
         return binary_frames.frame(kind, self.number, state.t, n, m, self.world.epoch, sections, left_out)
 
     def _flights(self, batch: TraceBatch, shown: Shown) -> tuple[list[Send], list[Drop], int]:
-        """Messages that took off and were lost: traffic and what is `shown`. Last: how many found no room."""
+        """Return the batch's sends and losses of traffic and `shown` messages, and how many sends did not fit."""
         records = batch.traffic
         if shown:  # traffic first: it must not be crowded out
             records = records + [r for r in batch.records if self._is_shown(r, shown)]
@@ -209,7 +215,7 @@ class Frames:
         left_out = 0
         for record in records:
             if record[0] == self._takes_off and left_out:
-                left_out += 1  # at least: nobody needs its receivers
+                left_out += 1  # a lower bound, which saves listing the receivers
             elif record[0] == self._takes_off:
                 _, t, _, until, v, to, kind, m = record
                 delay = until - t if record[0] == AIRBORNE else self._delay_s
@@ -223,7 +229,7 @@ class Frames:
         return sends, drops, left_out
 
     def _is_shown(self, record: Record, shown: Shown) -> bool:
-        """Whether a record that is no traffic is wanted."""
+        """Whether a trace record is the send or loss of a message that is not traffic, but that `shown` asks for."""
         if record[0] == self._takes_off:
             return record[6] in shown and record[6] not in self.traffic
         if record[0] != DROP or record[5] in self.traffic:

@@ -1,6 +1,6 @@
-"""What a presenter shares with the watchers beside the run: pointer, view, the way to the next run, and polls.
+"""Shares the presenter's pointer, view, next session and polls with the audience.
 
-None of it is part of the document, and only the way to the next run is written to disk.
+None of these is part of the scenario, and only the id of the next session is written to disk.
 """
 
 import secrets
@@ -19,7 +19,7 @@ MOST_VOTES = 5_000
 
 
 class Hall:
-    """The presenter and the watchers of one session."""
+    """The audience of one session: relays the presenter's pointer and view to the watchers, and runs polls."""
 
     def __init__(self, broadcast: Broadcast, led: Led | None) -> None:
         self._broadcast = broadcast
@@ -30,7 +30,7 @@ class Hall:
         self._voters: WeakKeyDictionary[Viewer, str] = WeakKeyDictionary()
 
     def join(self, viewer: Viewer) -> None:
-        """Tell a viewer what it has missed."""
+        """Send a new viewer the current poll, and send a new watcher the presenter's view or next session."""
         if viewer.role == "owner":
             self.led = None  # the presenter is back
         else:
@@ -39,6 +39,7 @@ class Hall:
             viewer.send(Polled(poll=self._poll), "polled")
 
     def _send(self, role: str | None, message: BaseModel, key: str, but: Viewer | None = None) -> None:
+        """Send a message to the viewers with this role (None means all), except the viewer `but`."""
         text = message.model_dump_json()
         for viewer in self._broadcast.viewers:
             if role in (None, viewer.role) and viewer is not but:
@@ -51,24 +52,24 @@ class Hall:
         self._send(None, Pointed(x=x, y=y), "pointed", but=presenter)
 
     def look(self, presenter: Viewer, box: list[float] | None, **view: Any) -> None:
-        """Tell the viewers what the presenter sees, also those who come later. `view`: further fields of `Looked`."""
+        """Send the presenter's view to the other viewers, and keep it for later watchers. `view` has `Looked` fields."""
         self._looked = Looked(box=box, **view)
         self._send(None, self._looked, "looked", but=presenter)
 
     def follow(self, watcher: Viewer, follows: bool) -> None:
-        """Note whether a watcher's map follows, and tell the presenter how many do."""
+        """Record whether a watcher's map follows the presenter's map, and send the presenter the new count."""
         watcher.follows = follows
         self._send("owner", self._broadcast.run_state(), "run")
 
     def lead(self, session: str) -> None:
-        """Send the watchers on to another session, also those who come later."""
+        """Redirect the watchers to another session, including the watchers who join later."""
         self.led = Led(session=session)
         self._send("watcher", self.led, "led")
 
     # --- polls
 
     def ask(self, asked: Ask) -> None:
-        """Begin a poll. Raises ScenarioError."""
+        """Open a poll. Raises ScenarioError if a multiple-choice poll has repeated options, or fewer than two."""
         if asked.about == "option" and not 2 <= len(set(asked.options)) == len(asked.options):
             raise ScenarioError(
                 "ask.options", asked.options, "two or more, all different", "nothing to choose from"
@@ -95,6 +96,7 @@ class Hall:
         self._send("owner", Polled(poll=poll), "polled")
 
     def _is_answer(self, asked: Ask, answer: list[str]) -> bool:
+        """Whether the answer is valid for the poll: one of its options, or a node or link of the network."""
         network = self._broadcast.run.network
         match asked.about, answer:
             case "option", [option]:
@@ -106,7 +108,7 @@ class Hall:
         return False
 
     def close_poll(self, forget: bool) -> None:
-        """Show everybody the answers, or remove the poll."""
+        """Close the poll and show everybody its result, or remove the poll if `forget` is set."""
         if forget:
             self._show(None)
         elif self._poll is not None and self._poll.result is None:
@@ -115,7 +117,7 @@ class Hall:
             self._show(self._poll)
 
     def _show(self, poll: Poll | None) -> None:
-        """Send everybody the poll, and forget who answered what."""
+        """Make this the current poll, send it to every viewer, and discard the individual votes."""
         self._poll = poll
         self._answers.clear()
         self._voters.clear()

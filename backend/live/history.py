@@ -1,4 +1,4 @@
-"""The past of a run in bounded room: how many variables were wrong in each layer, and who was reached."""
+"""Keeps a run's history in bounded memory: the wrong variables of each layer, and the reach of each publication."""
 
 from __future__ import annotations
 
@@ -10,17 +10,17 @@ from engine.run.delivery_states import DeliveryState, awaited
 from engine.run.run import Run
 
 Sample = tuple[float, tuple[int, ...]]
-"""A time, and the wrong variables of each layer."""
+"""A time, and the number of wrong variables in each layer."""
 
 MAX_ATTACHED = 5_000
 
 
 @dataclass
 class Curves:
-    """The layers' wrong variables over a whole run, at most `limit` samples.
+    """The number of wrong variables in each layer over a whole run, in at most `limit` rows.
 
-    When there are more, each two neighbours in time become one. It has the larger counts, so that a short fault remains
-    visible. `stride`: how many samples are in a row now; `fill`: how many are in the last one.
+    Beyond the limit, adjacent rows are merged in pairs. A merged row has the larger counts, so that a short fault remains
+    visible. `stride` is the number of samples that a row now stands for, and `fill` is the number in the last row.
     """
 
     limit: int = MAX_HISTORY
@@ -28,10 +28,10 @@ class Curves:
     rows: list[Sample] = field(default_factory=list)
     fill: int = 0
     attached: list[tuple[float, int, int]] = field(default_factory=list)
-    """(time, node, broker): since then the node has been with this broker, or with none."""
+    """(time, node, broker): from that time on, the node was attached to this broker, or to none."""
 
     def follow(self, t: float, brokers: Sequence[int]) -> None:
-        """Note who is with another broker than before; `brokers`: by node."""
+        """Record the nodes whose broker has changed. `brokers` gives the broker of each node at time t."""
         before = {node: broker for _, node, broker in self.attached}
         self.attached += [(t, v, broker) for v, broker in enumerate(brokers) if before.get(v) != broker]
         if len(self.attached) > MAX_ATTACHED:
@@ -53,13 +53,13 @@ class Curves:
             self.fill = self.stride if len(pairs[-1]) == 2 else self.stride // 2
 
     def until(self, t: float) -> Curves:
-        """A copy that ends at t."""
+        """Return a copy of the curves that ends at time t."""
         copy = replace(self, rows=self.rows[:], attached=self.attached[:])
         copy.cut(t)
         return copy
 
     def end_with(self, t: float, wrong: Sequence[int]) -> None:
-        """Make this sample the last one. Rows that contradict it belong to a command of another branch."""
+        """Make this sample the last row. Remove the rows that contradict it, which belong to another branch."""
         rows, sample = self.rows, (t, tuple(wrong))
         # A merged row also stands for earlier samples, so it stays.
         while rows and (rows[-1][0] > t or (rows[-1][0] == t and rows[-1] != sample and self.stride == 1)):
@@ -69,7 +69,7 @@ class Curves:
             self.add(*sample)
 
     def cut(self, t: float) -> None:
-        """Forget what lies after t."""
+        """Remove the samples and broker changes after time t."""
         while self.rows and self.rows[-1][0] > t:
             self.rows.pop()
         self.fill = 0
@@ -77,11 +77,12 @@ class Curves:
 
 
 def _larger(a: Sequence[int], b: Sequence[int]) -> tuple[int, ...]:
+    """Return the element-wise maximum of two rows."""
     return tuple(max(x, y) for x, y in zip(a, b, strict=True))
 
 
 def thinned(samples: list[Sample], limit: int) -> list[Sample]:
-    """At most `limit` of the samples."""
+    """Return the samples merged into at most `limit` samples, keeping the largest counts."""
     if len(samples) <= limit:
         return samples
     curves = Curves(limit)
@@ -91,7 +92,7 @@ def thinned(samples: list[Sample], limit: int) -> list[Sample]:
 
 
 def reached(run: Run) -> Reached:
-    """What became of the latest publications for their expected subscribers."""
+    """Count the expected, reached and still waiting subscribers of each of the latest publications."""
     latest = run.publications[-MAX_HISTORY:]
     waiting = [awaited(run, p) for p in latest]
     return Reached(
@@ -105,7 +106,7 @@ def reached(run: Run) -> Reached:
 
 
 def history(run: Run, curves: Curves, log: list[Line]) -> History:
-    """The curves as a message, with the log and what became of the run's publications."""
+    """Return the `history` message, made from the curves, the log and the outcome of the run's publications."""
     return History(
         t=[t for t, _ in curves.rows],
         wrong=[[row[k] for _, row in curves.rows] for k in range(len(run.layers))],

@@ -1,7 +1,7 @@
-"""What hosts the sessions of a server, and the rule for how many are in memory.
+"""Defines the session host, which keeps a server's sessions and decides which of them stay in memory.
 
-A session is in memory (`live`) or on disk, never in both: whatever moves it between the two holds the session's lock.
-`backend.live.sessions` plays sessions in this process, `backend.http.players` each in a process of its own.
+A session is in memory (`live`) or parked on disk, never both: code that moves it holds the session's lock.
+`backend.live.sessions` hosts sessions in this process, and `backend.http.players` hosts each in a session process.
 """
 
 import asyncio
@@ -22,16 +22,16 @@ from backend.store import Store
 log = logging.getLogger("ringcast")
 
 Live = TypeVar("Live")
-"""What a host has of a session in memory."""
+"""The object by which a host represents a session in memory."""
 
 JANITOR_S = 1.0
 PRUNE_S = 3_600.0
 RETURN_S = 10.0
-"""For so long an unwatched session is not parked if its holder could take the place back: its page may be connecting."""
+"""For this long, an unwatched session is not parked if its holder could take the slot back: a browser may be connecting."""
 
 
 class SessionHost(ABC, Generic[Live]):
-    """Decides when a session is woken, parked or ended. A subclass says how."""
+    """Decides when a session is loaded from disk (woken), moved to disk (parked) or ended. Subclasses implement how."""
 
     def __init__(self, settings: Settings, store: Store, clock: Callable[[], float] = time.monotonic) -> None:
         self.clock = clock
@@ -44,19 +44,19 @@ class SessionHost(ABC, Generic[Live]):
 
     @abstractmethod
     def viewers_by_session(self) -> dict[str, int]:
-        """How many people watch each session in memory."""
+        """Return the number of viewers of each session in memory, by session id."""
 
     @abstractmethod
     def _left_at(self, live: Live) -> float | None:
-        """When somebody last watched it or asked for its run; None while it has a viewer."""
+        """Return when the session was last watched or requested, or None while it has a viewer."""
 
     @abstractmethod
     async def _wake(self, id: str) -> Live:
-        """Bring a session from disk into `live`, inside a `_place`. Raises Refusal."""
+        """Load a session from disk into `live`, within a slot that `_place` reserves. Raises Refusal."""
 
     @abstractmethod
     async def _park(self, id: str, live: Live) -> None:
-        """Write a session to disk and free its memory. If the disk refuses, put it back into `live`."""
+        """Write a session to disk and free its memory. If the write fails, put the session back into `live`."""
 
     @abstractmethod
     async def _end(self, live: Live, reason: str) -> None:
@@ -64,18 +64,18 @@ class SessionHost(ABC, Generic[Live]):
 
     @abstractmethod
     async def _save(self, now: float) -> None:
-        """Write what is due, once in `JANITOR_S`."""
+        """Write the pending changes of the sessions to disk. This is called every `JANITOR_S` seconds."""
 
     @abstractmethod
     async def _park_all(self) -> None:
         """Put all sessions on disk within about `Settings.stop_s`."""
 
     def start(self, prune: bool = True) -> None:
-        """Begin to look after the sessions; inside a running event loop. `prune`: and after those on disk."""
+        """Start the housekeeping task in the running event loop. With `prune`, it also deletes expired stored data."""
         self._janitor = asyncio.create_task(self._look_after(prune), name="janitor")
 
     async def visit(self, id: str) -> Live:
-        """The session of this id or of this compared run (`ID.1`), from disk if need be. Raises Refusal."""
+        """Return the session with this id or compared run (`ID.1`), loading it from disk if needed. Raises Refusal."""
         id = id.partition(".")[0]
         async with self._lock(id):
             return self.live[id] if id in self.live else await self._wake(id)
@@ -87,7 +87,7 @@ class SessionHost(ABC, Generic[Live]):
                 await self._park(id, live)
 
     async def delete(self, id: str, reason: str) -> None:
-        """End a session for good, and tell its viewers why."""
+        """End a session, tell its viewers the reason, and delete the session from disk."""
         async with self._lock(id):
             if (live := self.live.pop(id, None)) is not None:
                 await self._end(live, reason)
@@ -104,22 +104,23 @@ class SessionHost(ABC, Generic[Live]):
         return self._locks.setdefault(id, asyncio.Lock())
 
     def _check_open(self) -> None:
+        """Raise Refusal if the server is stopping."""
         if self._closing:
             message = "the server is stopping"
             raise Refusal(503, "server", None, "another attempt in a few seconds", message, retry_s=5)
 
     def _unwatched(self) -> list[tuple[float, str]]:
-        """The sessions without a viewer, and since when; the longest first."""
+        """Return (unwatched since, id) for each session without a viewer, the longest unwatched first."""
         left = ((self._left_at(live), id) for id, live in self.live.items())
         return sorted((since, id) for since, id in left if since is not None)
 
     def _hold(self, id: str, live: Live) -> None:
-        """Put a session into `live`. Its place counts for the visitor who opened or woke it."""
+        """Put a session into `live`, and count its slot against the visitor who opened or woke it."""
         self.live[id] = live
         self._holders.setdefault(live, VISITOR.get())
 
     def _to_park(self, newcomer: Visitor) -> Iterator[str]:
-        """The sessions that may make room for one in `_opening`, best first: unwatched ones, then by `Shares`."""
+        """Yield the ids of the sessions that may be parked for the newcomer: unwatched sessions, then by `Shares`."""
         holders = {id: self._holders[live] for id, live in self.live.items()}
         places, now = [*holders.values(), *self._opening], self.clock()
         for since, id in self._unwatched():
@@ -134,11 +135,11 @@ class SessionHost(ABC, Generic[Live]):
 
     @asynccontextmanager
     async def _place(self) -> AsyncIterator[None]:
-        """A place for one more session. If none is free, parks another. Raises Refusal."""
+        """Reserve a slot for one more session, parking another session if necessary. Raises Refusal if that fails."""
         self._check_open()
-        most, tried = self.settings.max_sessions, set[str]()  # the disk may refuse
+        most, tried = self.settings.max_sessions, set[str]()  # parking may fail on a full disk
         newcomer = VISITOR.get()
-        self._opening.append(newcomer)  # before parking, so that nobody else takes the freed place
+        self._opening.append(newcomer)  # before parking, so that nobody else takes the freed slot
         try:
             while len(self.live) + len(self._opening) > most:
                 id = next((id for id in self._to_park(newcomer) if id not in tried), None)
@@ -154,6 +155,7 @@ class SessionHost(ABC, Generic[Live]):
             self._opening.remove(newcomer)
 
     async def _look_after(self, prune: bool) -> None:
+        """Run the housekeeping loop: prune the store, park long-unwatched sessions, and save changes."""
         s, pruned = self.settings, float("-inf")
         limits = s.keep_links_days, s.keep_sessions_days, s.max_parked
         while True:
@@ -165,11 +167,11 @@ class SessionHost(ABC, Generic[Live]):
                 while (alone := self._unwatched()) and now - alone[0][0] > s.park_s:
                     await self.park(alone[0][1])
                 await self._save(now)
-            except Exception as error:  # the next round may do better
+            except Exception as error:  # the next iteration may succeed
                 log.error("looking after the sessions failed", exc_info=error)
             await asyncio.sleep(JANITOR_S)
 
 
 def unknown(id: str) -> Refusal:
-    """There is no such session."""
+    """Return the 404 refusal for a session id that does not exist."""
     return Refusal(404, "session", id, "the id of a session of this server", "there is no such session")

@@ -27,20 +27,20 @@ SPEEDS = ((0.0, 10.0), (10.0, 25.0), (30.0, 50.0), (80.0, 100.0))
 
 
 def hurrying_speed(run: Run) -> float:
-    """Virtual seconds per second for a run that hurries."""
+    """Return the speed, in virtual seconds per second, at which the run hurries at its current time."""
     if required_quality(run) > 0 and run.now < measured_at(run):
         return SPEEDS[-1][1]  # there is little to see before the nodes use their links
     return max(speed for since, speed in SPEEDS if since <= run.now)
 
 
 class Hurry:
-    """Decides how far one run hurries."""
+    """Decides up to which virtual time a run hurries through its start-up."""
 
     def __init__(self) -> None:
         self._has_started = False
 
     def limit(self, run: Run) -> float | None:
-        """The virtual time up to which the run may hurry before it asks again; None: the hurry is over."""
+        """Return the virtual time up to which the run may hurry before it asks again, or None if the hurry is over."""
         measured = measured_at(run)
         settled = measured + AFTER_MEASURING_S
         if not run.scenario.radio.shares_medium:

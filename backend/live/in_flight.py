@@ -1,4 +1,4 @@
-"""A page of the messages in flight in a paused track. Each moment is listed once, however many viewers ask."""
+"""Lists the messages in flight in a paused track, page by page. Each moment is listed once for all viewers."""
 
 from collections import Counter
 from collections.abc import Collection
@@ -14,15 +14,15 @@ from engine.run.run import Progress, Run
 
 PAGE = 50
 MOST_COPIES = 20_000
-"""The other sessions of the process wait while the copies are listed and filtered."""
+"""The most message copies that are listed. The process's other sessions wait while the copies are listed and filtered."""
 
 _latest: WeakKeyDictionary[Run, tuple[tuple[float, Progress], list[Flight]]] = WeakKeyDictionary()
 
 
 def page(track: Track, names: Collection[str], node: str | None, held: bool, offset: int) -> dict[str, Any]:
-    """The fields of `InFlight`; to be asked in the session's turn. Without `names`, all messages match.
+    """Return one page of the matching messages in flight, as the fields of `InFlight`. Call this in the session's task.
 
-    Raises Refusal if there are too many copies.
+    If `names` is empty, every kind of message matches. Raises Refusal if there are too many copies.
     """
     run = track.run
     found = [] if track.shared.playback.state in (State.PLAYING, State.STEPPING) else _flights(run)
@@ -43,6 +43,7 @@ def page(track: Track, names: Collection[str], node: str | None, held: bool, off
 
 
 def _flights(run: Run) -> list[Flight]:
+    """Return all messages in flight, cached for the run's current moment. Raises Refusal if there are too many."""
     moment = run.now, run.progress
     if run not in _latest or _latest[run][0] != moment:
         _latest[run] = moment, flights(run, MOST_COPIES + 1)
@@ -58,6 +59,7 @@ def _flights(run: Run) -> list[Flight]:
 
 
 def _row(run: Run, flight: Flight) -> dict[str, Any]:
+    """Describe one message in flight as plain data for the list."""
     copy, ids = flight.copy, run.network.ids
     return {
         "seq": copy.seq,

@@ -1,4 +1,4 @@
-"""How many nodes a session may have, so that none of its steps holds up the others."""
+"""Limits the size of a session's network, so that no step of one session delays the other sessions for long."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ if TYPE_CHECKING:
     from engine.run.movement import Movement
 
 MOST_ENTRIES = 5_000_000
-"""Of a field with an entry for each neighbour and each node: more take longer than a quarter of a second to change."""
+"""The size limit of a field with an entry for each neighbour and each node. Changing more entries takes over 0.25 s."""
 
 
 def most_nodes(spec: ProtocolSpec, settings: Settings) -> int:
-    """The largest network for a session with this protocol."""
+    """Return the largest number of nodes that a session with this protocol may have."""
     return min(settings.max_nodes, settings.max_nodes_pairwise) if _pairwise(spec) else settings.max_nodes
 
 
@@ -36,7 +36,7 @@ def _pairwise(spec: ProtocolSpec) -> bool:
 
 
 def build(scenario: Scenario, settings: Settings) -> Run:
-    """The run of a new session; for worker threads. Raises ScenarioError, also for a network that is too large."""
+    """Build the run of a new session in a worker thread. Raises ScenarioError if it is invalid or too large."""
     _check_before_building(scenario, settings)
     run = Run(scenario, trace="none", engine="live")
     _check(len(run.network.ids), run.protocol, settings)
@@ -45,7 +45,7 @@ def build(scenario: Scenario, settings: Settings) -> Run:
 
 
 def check(scenario: Scenario, settings: Settings) -> Setup:
-    """Raises ScenarioError where `build` does, but neither draws the network nor allocates the state of its nodes."""
+    """Validate a scenario as `build` does, without laying out the network or allocating node state. Return its setup."""
     _check_before_building(scenario, settings)
     made = Setup(scenario, None, drawn=False, judged=False)
     made.check_memory(compiled=made.is_large)
@@ -70,6 +70,7 @@ def check_network(network: Network, spec: ProtocolSpec, settings: Settings) -> N
 
 
 def _check_before_building(scenario: Scenario, settings: Settings) -> None:
+    """Apply the size limits that can be checked before the run is built. Raises ScenarioError."""
     check_node_count(scenario, settings)
     spec = protocol(scenario.protocol.name)
     if _pairwise(spec):  # the state of a large network takes long to build
@@ -77,15 +78,16 @@ def _check_before_building(scenario: Scenario, settings: Settings) -> None:
 
 
 def _check_movement(movement: Movement | None, nodes: int) -> None:
+    """Raise ScenarioError if there are too many mobile nodes for a live session."""
     if movement is not None and movement.slots is not None:
-        from engine.run.movement import MOST_NODES, SLOTS_FOR_ALL  # and numpy, which is here by now
+        from engine.run.movement import MOST_NODES, SLOTS_FOR_ALL  # imports numpy, already loaded here
 
         allowed = f"at most {SLOTS_FOR_ALL} nodes, or `ringcast run` and sweeps, which simulate up to {MOST_NODES:,}"
         raise ScenarioError("topology", f"{nodes} nodes", allowed, "too many mobile nodes to watch")
 
 
 def _check_links(links: int, nodes: int, spec: ProtocolSpec) -> None:
-    """Refuse a dense network if nodes keep something about all others for each of their neighbours."""
+    """Raise ScenarioError if the network is too dense for a protocol with state for each neighbour and each node."""
     for_neighbours = any({"slot", "node"} <= set(field.axes) for _, field in columns(spec))
     most = MOST_ENTRIES // (2 * nodes)
     if for_neighbours and links > most:
@@ -98,6 +100,7 @@ def _check_links(links: int, nodes: int, spec: ProtocolSpec) -> None:
 
 
 def _check(nodes: int, spec: ProtocolSpec, settings: Settings) -> None:
+    """Raise ScenarioError if a session with this protocol may not have this many nodes."""
     most = most_nodes(spec, settings)
     if nodes <= most:
         return

@@ -1,7 +1,7 @@
-"""Breakpoints on lines of code, at which a playing session pauses.
+"""Pauses a running session when a rule reaches a breakpoint on a line of code.
 
 Theory of operation. Watching the rules of the run itself would notice a breakpoint only after the slice that contains it.
-So a copy of the run with traced rules stays a little ahead, and the session plays only as far as that copy has found no
+So a copy of the run with traced rules stays a little ahead, and the session advances only as far as that copy has found no
 breakpoint. When the session has come up to a hit, it goes to that step as `find` does. The copy is dropped whenever the run
 may take another course: after a pause, a jump or a command. The run itself is never traced, so its digest cannot change.
 
@@ -31,7 +31,10 @@ SLICE_S = 0.05
 
 
 class _Lookahead:
-    """The copy. No step before the time `clear_until` reaches a breakpoint; `hit` is the first step that does."""
+    """A traced copy of the run that searches ahead for breakpoints.
+
+    No step up to the time `clear_until` reaches a breakpoint. `hit` is the first step that does.
+    """
 
     def __init__(self, steps: Iterator[tuple[Position, bool] | None]) -> None:
         self._steps = steps
@@ -39,7 +42,7 @@ class _Lookahead:
         self.hit: Position | None = None
 
     def advance(self, until: float) -> None:
-        """Look beyond this time, or as far as one slice allows. For a worker thread."""
+        """Search until a breakpoint is hit, `until` is passed or the slice is used up. Call this in a worker thread."""
         deadline = cpu_time() + SLICE_S
         for found in self._steps:
             if found is not None:
@@ -70,6 +73,7 @@ class LineBreakpoints:
         return Position(self._track.run.now, self._track.run.events)
 
     def _applies(self) -> bool:
+        """Whether the breakpoints are active: the session is running, and their track and viewer are still there."""
         session = self._session
         return (
             session.playback.state is State.PLAYING
@@ -78,12 +82,12 @@ class LineBreakpoints:
         )
 
     def forget_course(self) -> None:
-        """The owner has moved the run, so the search begins again at the moment shown."""
+        """Discard the lookahead after the owner has moved the run, so that the search restarts at the moment shown."""
         self._ahead = None
 
     @property
     def limit(self) -> float:
-        """The virtual time up to which the session may play now."""
+        """The virtual time up to which the session may advance without passing a breakpoint."""
         if not self._applies():
             return inf
         is_current = self._scenario is self._track.present.scenario
@@ -118,7 +122,7 @@ class LineBreakpoints:
             session.block(error)
 
     def _lookahead(self) -> _Lookahead:
-        """A copy that follows the present course of the run."""
+        """Return the lookahead, and create a new one if there is none or the run has jumped or received a command."""
         track = self._track
         scenario, jumps = track.present.scenario, track.broadcast.jumps
         went_on = self._ahead is not None and jumps == self._jumps
@@ -133,7 +137,7 @@ class LineBreakpoints:
     def _steps_after(
         self, here: Position, until: float, scenario: Scenario, snapshots: Snapshots
     ) -> Iterator[tuple[Position, bool] | None]:
-        """Each step of a copy after `here`, and whether it is a hit. None: the copy is still catching up."""
+        """Yield each step after `here` and whether it hits a breakpoint. Yield None while the copy is catching up."""
         before = nextafter(here.t, -inf)
         with suppress(ScenarioError):  # the run reports the error when it gets there
             run = snapshots.run_towards(scenario, before, judged=False)

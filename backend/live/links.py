@@ -1,4 +1,4 @@
-"""What a share link says about a live run."""
+"""Builds the contents of a share link from a live run."""
 
 from dataclasses import replace
 from math import ceil
@@ -11,9 +11,9 @@ from engine.scenario.share_link import Shared
 
 
 def shared_run(run: Run, first_command: int | None = None, present_s: float = 0.0) -> Shared:
-    """The run's scenario for a link. The events from `first_command` on were given during the run.
+    """Return the run's scenario as the contents of a link. The events from `first_command` on were given during the run.
 
-    `present_s`: how far the session has got, if `run` is a moment of its past.
+    `present_s`: the time that the session has reached, if `run` shows a moment of its past.
     """
     is_changed = first_command is not None and len(run.scenario.events) > first_command
     scenario = run.scenario.without_expectation() if is_changed else run.scenario
@@ -21,7 +21,10 @@ def shared_run(run: Run, first_command: int | None = None, present_s: float = 0.
 
 
 def _including_later_events(scenario: Scenario, now: float, present_s: float) -> Scenario:
-    """A session goes on beyond `duration_s`. A copy that opens earlier must not warn that those events come too late."""
+    """Return the scenario with `duration_s` extended to the last event that the session has reached, if necessary.
+
+    A session continues beyond `duration_s`. A link that opens earlier must not warn that those events come too late.
+    """
     last_s = max((event.t for event in scenario.events if event.t <= present_s), default=0.0)
     if last_s <= max(scenario.duration_s, now):
         return scenario
@@ -32,7 +35,7 @@ def _including_later_events(scenario: Scenario, now: float, present_s: float) ->
 
 
 def link_to_current_moment(run: Run, first_command: int, present_s: float = 0.0) -> str:
-    """The fragment of a link to the moment shown, without simulating anything.
+    """Return the URL fragment of a link to the moment shown, without simulating anything.
 
     A replay processes all events of its last moment. If this run may have some left, the link has no digest.
     """

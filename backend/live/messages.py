@@ -1,4 +1,4 @@
-"""The messages on the socket, version 1: these models are the protocol, docs/wire.md explains it.
+"""Defines the JSON messages of the WebSocket protocol, version 1, which docs/wire.md explains.
 
 `tools/gen_wire.py` turns them into `frontend/src/wire/messages.gen.ts`. `backend.live.binary_frames` has the state frames.
 Times are virtual seconds. A node is an index into the latest world where the field says so, its id elsewhere.
@@ -29,7 +29,7 @@ Pane = Annotated[
 
 
 class Strict(BaseModel):
-    """A model that refuses fields it does not know and values that only look right."""
+    """A model that refuses unknown fields, and does not convert values of the wrong type."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
@@ -38,7 +38,7 @@ class Strict(BaseModel):
 
 
 class Hello(Strict):
-    """Must come first. The owner's token makes an owner, none a watcher."""
+    """The first message of a connection. With the owner's token the viewer is an owner, and without it a watcher."""
 
     type: Literal["hello"]
     v: int = Field(description="the version of this protocol, 1")
@@ -52,7 +52,7 @@ class Play(Strict):
 
 
 class Pause(Strict):
-    """Hold virtual time."""
+    """Stop virtual time."""
 
     type: Literal["pause"]
 
@@ -67,7 +67,7 @@ class Seek(Strict):
 
 
 class Reset(Strict):
-    """Deprecated: `seek` to 0, and `play` if the run was playing."""
+    """Deprecated: `seek` to 0, and then `play` unless the run was paused."""
 
     type: Literal["reset"]
 
@@ -85,14 +85,14 @@ class Until(Strict):
 
 
 class Speed(Strict):
-    """How fast virtual time passes."""
+    """Set how fast virtual time passes."""
 
     type: Literal["speed"]
     value: Annotated[float, Field(ge=MIN_SPEED, le=MAX_SPEED, description="virtual seconds a second")]
 
 
 class Step(Strict):
-    """One engine event, or until every live node has ticked once more, or a second; pauses first."""
+    """Pause, then advance by one engine event, one round (every live node's timers fire) or one second."""
 
     type: Literal["step"]
     what: Literal["event", "round", "second"]
@@ -103,7 +103,7 @@ Lines = dict[Annotated[str, Field(max_length=300)], Annotated[list[int], Field(m
 
 
 class Breakpoints(Strict):
-    """From now on, pause a playing run after each event in which a rule executes one of these lines."""
+    """From now on, pause the run after each event in which a rule executes one of these lines."""
 
     type: Literal["breakpoints"]
     lines: Lines = Field(max_length=50, description="as in `find`; without a file, there are no breakpoints")
@@ -151,28 +151,28 @@ class Command(Strict):
 
 
 class Fork(Strict):
-    """Go on from the moment shown, without the commands given after it. What the run was until now stays as a branch."""
+    """Continue from the moment shown, without the commands given after it. The run so far is kept as a branch."""
 
     type: Literal["fork"]
     ref: Ref
 
 
 class Undo(Strict):
-    """Back to the moment before the latest command, which leaves the document; or back from a fork."""
+    """Remove the latest command from the scenario and return to the moment before it, or take back a fork."""
 
     type: Literal["undo"]
     ref: Ref
 
 
 class Redo(Strict):
-    """Back to where the latest undo was asked for."""
+    """Return to the branch and time at which the latest undo was requested."""
 
     type: Literal["redo"]
     ref: Ref
 
 
 class Switch(Strict):
-    """Go on with a branch. What the run was until now becomes one."""
+    """Change to another branch. The run so far is kept as a branch."""
 
     type: Literal["switch"]
     ref: Ref
@@ -180,7 +180,7 @@ class Switch(Strict):
 
 
 class Rename(Strict):
-    """Name a branch, or the run as it is now."""
+    """Name a branch, which may be the current branch."""
 
     type: Literal["rename"]
     branch: int
@@ -188,7 +188,7 @@ class Rename(Strict):
 
 
 class Delete(Strict):
-    """Forget a branch for good."""
+    """Delete a branch permanently."""
 
     type: Literal["delete"]
     branch: int
@@ -214,7 +214,7 @@ class Select(Strict):
 
 
 class Show(Strict):
-    """What to stream besides publications and subscriptions in flight and what is lost of them."""
+    """Choose what to stream besides the publications and subscriptions in flight and their losses."""
 
     type: Literal["show"]
     messages: Annotated[list[Short], Field(max_length=64, description="names: these in flight, and lost")]
@@ -258,7 +258,7 @@ class Look(Strict):
 
 
 class Follow(Strict):
-    """Whether a watcher's map follows the owner's; it does until he moves it."""
+    """Whether a watcher's map follows the owner's map. It follows until the watcher moves it."""
 
     type: Literal["follow"]
     value: bool
@@ -272,7 +272,7 @@ class Lead(Strict):
 
 
 class Ask(Strict):
-    """Ask all watchers a question, in place of any earlier one."""
+    """Ask all watchers a question, which replaces any earlier question."""
 
     type: Literal["ask"]
     question: Annotated[Short, Field(min_length=1)]
@@ -281,7 +281,7 @@ class Ask(Strict):
 
 
 class Vote(Strict):
-    """Answer the question, in place of an earlier answer of the same voter."""
+    """Answer the question. This replaces an earlier answer of the same voter."""
 
     type: Literal["vote"]
     poll: Short = Field(description="its id")
@@ -305,7 +305,7 @@ class Link(Strict):
 
 
 class Ping(Strict):
-    """Answered by `pong`."""
+    """Check that the connection is alive. The server answers with `pong`."""
 
     type: Literal["ping"]
     ref: Ref
@@ -386,7 +386,7 @@ class World(Outgoing):
 
 
 class Recovery(Outgoing):
-    """What followed the latest fault, power-on the first; lists by judged layer, null: not legitimate now."""
+    """How long each judged layer took to recover from the latest fault or from power-on; null: not legitimate now."""
 
     t: float = Field(description="the virtual time of the fault")
     caused_by: dict[str, int] = Field(description="commands by what they do; empty: power-on")
@@ -424,7 +424,7 @@ class SpecialNode(Outgoing):
 
 
 class Travel(Outgoing):
-    """What messages between any two nodes cost, in messages."""
+    """The cost of messages between distant nodes, counted in three categories."""
 
     overlay: int = Field(description="sent by a rule of the protocol")
     underlay: int = Field(description="hops between routers")
@@ -519,7 +519,7 @@ class Reached(Outgoing):
 
 
 class Document(Outgoing):
-    """The run has another document from now on: the first events of the one before, then these."""
+    """The run's scenario has changed: it keeps its first `common` events, and `events` follow them."""
 
     type: Literal["document"] = "document"
     common: int = Field(description="how many events stay")
@@ -527,7 +527,7 @@ class Document(Outgoing):
 
 
 class Difference(Outgoing):
-    """The first commands that one of two documents has, and how many more follow."""
+    """The first few commands that only one of two branches has, and the number of further commands."""
 
     events: list[dict[str, Any]]
     more: int
@@ -547,7 +547,7 @@ class Branch(Outgoing):
 
 
 class Branches(Outgoing):
-    """All branches but the present one, which has this `id` and `name`."""
+    """The `id` and `name` of the current branch, and all other branches."""
 
     type: Literal["branches"] = "branches"
     id: int
@@ -571,7 +571,7 @@ class EventMessage(Outgoing):
 
 
 class Delivered(Outgoing):
-    """One delivery."""
+    """The time and hop count of one delivery."""
 
     t: float
     hops: int | None = Field(description="null: the route is unknown")
@@ -682,7 +682,7 @@ Line: TypeAlias = Annotated[
 
 
 class Attached(Outgoing):
-    """Since when nodes have been with which broker, in the order of time; empty where nobody needs one."""
+    """The times at which nodes attached to brokers, in order. It is empty if no node needs a broker."""
 
     t: list[float]
     node: list[int]
@@ -690,7 +690,7 @@ class Attached(Outgoing):
 
 
 class History(Outgoing):
-    """The layers' curves so far, thinned to at most 2,000 samples; of samples merged the worst is kept."""
+    """The run's history. Its curves have at most 2,000 samples, and merged samples keep the largest counts."""
 
     type: Literal["history"] = "history"
     t: list[float]
@@ -720,7 +720,7 @@ class Fact(Outgoing):
 
 
 class LayerFacts(Outgoing):
-    """What a node's layer holds."""
+    """The values of one layer of a node."""
 
     name: str
     title: str
@@ -747,7 +747,7 @@ class Table(Outgoing):
 
 
 class Usage(Outgoing):
-    """What one radio or all have used since the start, as in the run report."""
+    """The bytes, air time and energy that one node or all nodes have used since the start, as in the run report."""
 
     bytes: int = Field(description="sent")
     publication_bytes: int
@@ -772,7 +772,7 @@ class RadioUse(Outgoing):
 
 
 class Inspect(Outgoing):
-    """The selected node from inside."""
+    """The internal state of the selected node."""
 
     type: Literal["inspect"] = "inspect"
     node: str = Field(description="id")
@@ -796,7 +796,7 @@ class Done(Outgoing):
 
 
 class ErrorMessage(Outgoing):
-    """Something asked for was refused."""
+    """A request was refused."""
 
     type: Literal["error"] = "error"
     ref: int | None
@@ -833,7 +833,7 @@ class Looked(Outgoing):
 
 
 class Linked(Outgoing):
-    """Answers `link`."""
+    """The answer to `link`, with the share link."""
 
     type: Literal["linked"] = "linked"
     fragment: str = Field(description="a share link's part after `#`")
@@ -847,7 +847,7 @@ class Led(Outgoing):
 
 
 class Tally(Outgoing):
-    """How many gave one answer."""
+    """The number of votes for one answer."""
 
     answer: list[str]
     votes: int
@@ -863,7 +863,7 @@ class Poll(Outgoing):
 
 
 class Polled(Outgoing):
-    """The poll has begun, changed or gone."""
+    """The poll was opened, changed or removed."""
 
     type: Literal["polled"] = "polled"
     poll: Poll | None
@@ -893,7 +893,7 @@ class ComparedInfo(Outgoing):
 
 
 class Compared(Outgoing):
-    """Other runs are compared from now on."""
+    """The list of compared runs has changed."""
 
     type: Literal["compared"] = "compared"
     runs: list[ComparedInfo]

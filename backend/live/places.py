@@ -1,7 +1,7 @@
-"""Who gives up a place for a session when the server is full.
+"""Decides which visitor gives up a session slot when the server is full.
 
-A place moves only to somebody who holds at least two fewer. Each move makes the shares more even, first those of the
-addresses, then those of the browsers of one address. So two visitors cannot take a place from each other in turns.
+A slot moves only to a visitor who holds at least two fewer. Each move makes the shares more even, first those of the
+addresses, then those of the browsers of one address. So two visitors cannot keep taking a slot from each other.
 """
 
 from collections import Counter
@@ -23,19 +23,19 @@ VISITOR = ContextVar("visitor", default=NOBODY)
 
 
 class Shares:
-    """How many places each address and each browser holds. `holders`: one entry for each place."""
+    """Counts the session slots that each address and each browser holds. `holders` has one entry for each slot."""
 
     def __init__(self, holders: Iterable[Visitor]) -> None:
         self.browsers = Counter(holders)
         self.addresses = Counter(holder.address for holder in self.browsers.elements())
 
     def must_yield(self, holder: Visitor, newcomer: Visitor) -> bool:
-        """Whether the holder has to give a place to the newcomer. A browser always keeps one."""
+        """Whether the holder must give up a session slot to the newcomer. A browser always keeps one slot."""
         if holder.address == newcomer.address:
             return self.browsers[holder] >= self.browsers[newcomer] + 2
         lead = self.addresses[holder.address] - self.addresses[newcomer.address]
         return lead >= 2 and self.browsers[holder] >= 2
 
     def rank(self, holder: Visitor) -> tuple[int, int]:
-        """Sorts those who hold most first: by address, then by browser."""
+        """Return a sort key that puts the holders of the most slots first: by address, then by browser."""
         return -self.addresses[holder.address], -self.browsers[holder]

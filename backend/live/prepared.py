@@ -1,12 +1,12 @@
-"""Runs at the moments where sessions begin, so that each is played there once.
+"""Caches snapshots of examples and shared runs at the moment where their sessions begin, so each is simulated once.
 
-Playing an example or a shared run up to its moment takes a second or more, at worst minutes. Whoever comes first leaves
-a snapshot for those who come later. Who comes meanwhile waits, as long as the first one goes on: a session has a lease of
-its replay, and renews it while it plays.
+Simulating an example or a shared run up to its moment takes a second or more, at worst minutes. The first session stores
+a snapshot for later sessions. Sessions that open meanwhile wait as long as the first one makes progress: it holds a lease
+on the replay, and renews the lease while it simulates.
 
-Snapshots and leases are files, since sessions may play in different processes. A run is found by a hash of its document,
-and only the server's own replays are kept, so nobody can leave another run in its place. Snapshots of shared runs have
-bounded room; those of examples stay.
+Snapshots and leases are files, since sessions may run in different processes. A run is found by a hash of its scenario,
+and only the server's own replays are kept, so nobody can substitute another run. Snapshots of shared runs have a bounded
+total size; snapshots of examples are never evicted.
 """
 
 from __future__ import annotations
@@ -30,11 +30,11 @@ from engine.scenario.scenario import Scenario, canonical, load_scenario
 
 LEASE_S = 10.0
 LARGEST_SHARE = 0.25
-"""Of the room, for one shared run."""
+"""The largest fraction of the cache that one shared run may occupy."""
 LOOK_S = 0.1
-"""Who waits for an example looks so often whether it is there."""
+"""The interval at which a waiting thread checks whether an example's snapshot is ready."""
 EVENTS_AT_ONCE = 50_000
-"""Of the engine, until the lease of an example is renewed."""
+"""The number of engine events between two renewals of an example's lease."""
 CHECKSUM_BYTES = 4
 OWN_FILE = re.compile(r"(example|shared|lease)-[0-9a-f]{64}\.(run|\d+)")
 """Only files with such names are ever deleted."""
@@ -42,20 +42,23 @@ OWN_FILE = re.compile(r"(example|shared|lease)-[0-9a-f]{64}\.(run|\d+)")
 
 @dataclass(frozen=True)
 class PreparedRun:
-    """A compressed snapshot, and the curves up to there."""
+    """A compressed snapshot of a run, and the history curves up to that moment."""
 
     data: bytes
     curves: Curves
 
     def resume(self, scenario: Scenario | None = None) -> tuple[Run, Curves]:
-        """A run of its own that goes on from here, perhaps with this equal document. For worker threads."""
+        """Return a new run from the snapshot, and a copy of the curves. Call this in a worker thread.
+
+        `scenario`, if given, must equal the snapshot's scenario, and is used instead of loading that scenario.
+        """
         saved = marshal.loads(zlib.decompress(self.data))
         run = Run(scenario or load_scenario(saved["scenario"]), trace="none", saved=saved)
         return run, deepcopy(self.curves)
 
 
 class Prepared:
-    """The prepared runs of a server by key, in a folder; at most `most_bytes` of shared ones.
+    """A cache of prepared runs in a folder. The shared runs in it occupy at most `most_bytes`.
 
     On a full disk nothing is kept, and each session replays for itself.
     """
@@ -67,15 +70,19 @@ class Prepared:
         ] = {}  # by key and session: when the lease was last written
 
     def clear(self) -> None:
-        """Forget what an earlier server has left: its engine may have been another one."""
+        """Delete the files that an earlier server has left, because it may have had another version of the engine."""
         for path in self._own_files("*"):
             _remove(path)
 
     def _own_files(self, pattern: str) -> list[Path]:
+        """Return the files in the folder that match the glob pattern and belong to this cache."""
         return [path for path in self.folder.glob(pattern) if OWN_FILE.fullmatch(path.name)]
 
     def example(self, name: str, t: float, build: Callable[[], Run]) -> tuple[Run, Curves]:
-        """A run of its own at time t, and its curves; `build` makes the first one. For worker threads."""
+        """Return a new run of an example at time t, and its curves. Call this in a worker thread.
+
+        If the example is not cached, simulate the run that `build` returns, or wait for the thread that is doing so.
+        """
         path, holder = self._file("example", name), f"{os.getpid()}-{get_ident()}"
         while (found := _read(path)) is None:
             if self.may_replay(name, holder):
@@ -86,7 +93,7 @@ class Prepared:
         return found.resume()
 
     def shared(self, key: str) -> PreparedRun | None:
-        """What somebody has replayed before."""
+        """Return the cached shared run with this key and mark it as recently used, or return None."""
         path = self._file("shared", key)
         found = _read(path)
         if found is not None:
@@ -95,16 +102,19 @@ class Prepared:
         return found
 
     def may_replay(self, key: str, session: str) -> bool:
-        """Whether this session is to replay the run, since no other one does. A session that does asks all along."""
+        """Take or renew the lease on replaying this run. Return False if another session holds the lease.
+
+        The holder must keep calling this during its replay.
+        """
         now, path = self.clock(), self._file("lease", key)
         if now < self._renewed.get((key, session), -LEASE_S) + LEASE_S / 4:
             return True
         holder, end = _lease(path)
-        if holder not in ("", session) and now < end < now + 2 * LEASE_S:  # a later end is damage
+        if holder not in ("", session) and now < end < now + 2 * LEASE_S:  # a later end means a damaged file
             return False
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
-            with path.open("w" if holder else "x") as file:  # of two who come at once, one makes it
+            with path.open("w" if holder else "x") as file:  # "x" lets only one of two sessions create it
                 file.write(f"{session} {now + LEASE_S}")
         except FileExistsError:
             return False
@@ -114,26 +124,26 @@ class Prepared:
         return True
 
     def keep(self, key: str, run: PreparedRun) -> None:
-        """Keep a shared run for others, unless it is very large."""
+        """Cache a shared run unless it is very large, and release the lease on its replay."""
         if len(run.data) <= LARGEST_SHARE * self.most_bytes:
             self._write(self._file("shared", key), run)
             self._thin_out()
         _remove(self._file("lease", key))
 
     def save(self, path: Path) -> None:
-        """Write the examples to a file, for the version of Python that runs this."""
+        """Write the cached examples to one file, which only the same version of Python can load."""
         path.write_bytes(
             marshal.dumps({file.name: file.read_bytes() for file in self.folder.glob("example-*")})
         )
 
     def load(self, path: Path) -> None:
-        """Take over the examples of a file that `save` has written."""
+        """Add the examples to the cache from a file that `save` has written."""
         self.folder.mkdir(parents=True, exist_ok=True)
         for name, data in marshal.loads(path.read_bytes()).items():
             (self.folder / name).write_bytes(data)
 
     def _thin_out(self) -> None:
-        """Delete the shared runs that nobody has opened for longest, if all together are too large."""
+        """Delete the least recently used shared runs until the rest fit into `most_bytes`."""
         files = {}
         for path in self._own_files("shared-*.run"):
             with suppress(OSError):  # another process has deleted it
@@ -149,6 +159,7 @@ class Prepared:
         return self.folder / f"{kind}-{hashlib.sha256(key.encode()).hexdigest()}.run"
 
     def _write(self, path: Path, run: PreparedRun) -> None:
+        """Write a prepared run atomically, with a checksum. If the write fails, nothing is cached."""
         part = path.with_suffix(f".{os.getpid()}")
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
@@ -160,12 +171,12 @@ class Prepared:
 
 
 def key_of(scenario: Scenario, t: float) -> str:
-    """The same for runs of equal documents at the same time."""
+    """Return the cache key for a run of this scenario at time t. Equal scenarios have equal keys."""
     return hashlib.sha256(canonical(scenario) + f" at {t!r}".encode()).hexdigest()
 
 
 def _lease(path: Path) -> tuple[str, float]:
-    """Which session has it, and until when; an empty name if there is none."""
+    """Read a lease file, and return its holder and expiry time. The holder is empty if there is no file."""
     try:
         holder, end = path.read_text().split()
         return holder, float(end)
@@ -176,7 +187,7 @@ def _lease(path: Path) -> tuple[str, float]:
 
 
 def _read(path: Path) -> PreparedRun | None:
-    """None if the file is missing or damaged: the run is then replayed, and the file written again."""
+    """Read a prepared run. Return None if the file is missing or damaged, so that the run is replayed instead."""
     try:
         stored = path.read_bytes()
     except OSError:
@@ -188,10 +199,12 @@ def _read(path: Path) -> PreparedRun | None:
 
 
 def _checksum(path: Path, content: bytes) -> bytes:
+    """Return the CRC-32 of a file's name and content."""
     return zlib.crc32(content, zlib.crc32(path.name.encode())).to_bytes(CHECKSUM_BYTES)
 
 
 def _played(run: Run, t: float, renew: Callable[[], object]) -> PreparedRun:
+    """Simulate the run up to time t, calling `renew` between slices, and return its snapshot and curves."""
     while not run.advance(t, EVENTS_AT_ONCE):
         renew()
     curves = Curves()
@@ -201,6 +214,6 @@ def _played(run: Run, t: float, renew: Callable[[], object]) -> PreparedRun:
 
 
 def _remove(path: Path) -> None:
-    """The file may be gone already. On Windows it stays while another session has it open."""
+    """Delete a file and ignore errors: it may be gone already, or another session may have it open on Windows."""
     with suppress(OSError):
         path.unlink()

@@ -1,4 +1,4 @@
-"""Bytes, air time and energy of a run, for the viewers who ask. Without any, nothing is counted."""
+"""Sends a run's bytes, air time and energy to the viewers who ask for them, and computes them only on demand."""
 
 from collections.abc import Sequence
 
@@ -8,12 +8,12 @@ from engine.run import energy
 from engine.run.run import Run
 
 PAUSE_S = 0.25
-"""Between two counts while time passes. A count visits every link, so above NODES the pause grows with the network."""
+"""The wall time between two counts. A count visits every link, so above NODES nodes the pause grows with the network."""
 NODES = 1_000
 
 
 class RadioMeter:
-    """All viewers share one count, until `emit` finds it too old."""
+    """Counts a run's radio use, and shares each count among all viewers until `emit` finds it too old."""
 
     def __init__(self, run: Run) -> None:
         self.run = run
@@ -21,12 +21,12 @@ class RadioMeter:
         self.forget()
 
     def forget(self) -> None:
-        """Count anew for the next viewer who asks."""
+        """Discard the cached count, so that the next request counts again."""
         self._counted: tuple[float, energy.RadioUse] | None = None
         self._texts: dict[Tint | None, str] = {}
 
     def emit(self, viewers: Sequence[Viewer], now: float, at_once: bool) -> None:
-        """Send new numbers to those who want them, if it is time."""
+        """Send a fresh count to the viewers who asked for radio use, if one is due or `at_once` is set."""
         if at_once or now >= self._due:
             self._due = now + PAUSE_S * max(1.0, len(self.run.network.ids) / NODES)
             self.forget()
@@ -34,24 +34,25 @@ class RadioMeter:
                 self.send(viewer)
 
     def send(self, viewer: Viewer) -> None:
-        """Send the numbers to a viewer who wants them."""
+        """Send the viewer the `radio-use` message, if the viewer has asked for totals or for a tint."""
         if viewer.totals or viewer.tint is not None:
             if viewer.tint not in self._texts:
                 self._texts[viewer.tint] = self._message(viewer.tint).model_dump_json()
             viewer.send(self._texts[viewer.tint], "radio-use")
 
     def of(self, v: int) -> Usage:
-        """The numbers of node v."""
+        """Return the bytes, air time and energy of node v."""
         _, use = self._count()
         return Usage.model_validate(use.of(v))
 
     def _count(self) -> tuple[float, energy.RadioUse]:
-        """The latest count and its time. It has all nodes, also those that have just joined."""
+        """Return the time and result of the cached count. Count again if there is none, or if nodes have joined."""
         if self._counted is None or len(self._counted[1].bytes) != len(self.run.network.ids):
             self._counted = self.run.now, energy.radio_use(self.run.simulation)
         return self._counted
 
     def _message(self, tint: Tint | None) -> RadioUse:
+        """Return the `radio-use` message: the totals, the busiest node, and each node's value of the metric `tint`."""
         t, use = self._count()
         busiest = use.busiest()
         return RadioUse(

@@ -1,4 +1,4 @@
-"""A session whose run is a testbed of real processes. Its time is the wall clock, and nothing of it can be replayed."""
+"""Shows a testbed of real processes as a session. Its time is the wall clock, and it cannot be replayed."""
 
 import secrets
 from math import inf
@@ -38,7 +38,7 @@ class RealPace(Pace):
 
 
 class RealSession(Session):
-    """Shows a `real_run`. The nodes start when the first viewer arrives."""
+    """A session that shows a testbed's `real_run`. The nodes start when the first viewer arrives."""
 
     real_commands = testbed.COMMANDS
 
@@ -46,7 +46,7 @@ class RealSession(Session):
         own = settings.model_copy(update={"snapshots_mb": 0, "pause_s": inf, "max_virtual_s": MAX_TIME_S})
         super().__init__(secrets.token_hex(8), secrets.token_urlsafe(24), run, own, Start(play=True))
         self.playback.pace = RealPace(run)
-        self.record.sound = False  # from a disk, it would return as a simulation
+        self.record.sound = False  # never save it: it would be loaded as a simulation
 
     def check(self, message: Any) -> None:
         if not isinstance(message, IN_REAL_TIME):

@@ -1,4 +1,4 @@
-"""The special nodes of a protocol, which the web UI marks on the map.
+"""Finds the special nodes of a protocol, such as hashed brokers, which the web UI marks on the map.
 
 Roots and the brokers of mobile clients are node columns. The nodes here follow from a hash instead, so no
 variable names them. Like a judge, this module works out the correct nodes for the present network.
@@ -21,10 +21,11 @@ from engine.run.run import Run
 from engine.run.simulation import Simulation
 
 Finder = Callable[[int, int], int]
-"""From a key and a component to the node of that component which is responsible for the key."""
+"""Maps a key and a component to the node of that component which is responsible for the key."""
 
 
 def _brokers(simulation: Simulation, part: Sequence[int]) -> Finder:
+    """Return a finder of the first broker candidate for a key in a component. `part` has each node's component."""
     state = simulation.state()
 
     def find(key: int, component: int) -> int:
@@ -35,6 +36,7 @@ def _brokers(simulation: Simulation, part: Sequence[int]) -> Finder:
 
 
 def _rendezvous(_: Simulation, part: Sequence[int]) -> Finder:
+    """Return a finder of a key's successor on a component's Chord ring. `part` has each node's component."""
     circles: dict[int, list[int]] = {}
     for v in sorted(range(len(part)), key=id_of):
         circles.setdefault(part[v], []).append(v)
@@ -58,7 +60,7 @@ ROLES = (Role("broker", BROKER, _brokers), Role("rendezvous", RENDEZVOUS, _rende
 
 
 def _role_in(layers: Sequence[Layer]) -> Role | None:
-    """The role whose layer is among these layers, or was copied: a copy has the same key and all the same variables."""
+    """Return the role whose layer, or a copy with the same key and variables, is among the layers, or else None."""
     for role in ROLES:
         variables = set(role.layer.state.__annotations__)
         if any(
@@ -69,7 +71,7 @@ def _role_in(layers: Sequence[Layer]) -> Role | None:
 
 
 def special_nodes(run: Run) -> list[SpecialNode]:
-    """The nodes that are responsible for the present subscriptions, in each component with a subscriber."""
+    """Return the nodes that are responsible for the present subscriptions, in each component with a subscriber."""
     role, simulation = _role_in(run.protocol.layers), run.simulation
     topics = simulation.topics
     if role is None or topics.tables is None or not topics.subscriptions:
@@ -91,6 +93,7 @@ def special_nodes(run: Run) -> list[SpecialNode]:
                 filters.setdefault(node, []).append(wanted)
 
     def subject(wanted: list[int]) -> str:
+        """Return the name of the filter, or the number of filters if there are several."""
         return topics.filter_name(wanted[0]) if len(wanted) == 1 else f"{len(wanted)} filters"
 
     return [

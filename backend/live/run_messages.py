@@ -1,4 +1,4 @@
-"""The messages that describe a run: its network, a publication, a node from inside, and its branches."""
+"""Builds the messages that describe a run: its network, its publications, a node's state, and its branches."""
 
 from dataclasses import replace
 
@@ -13,11 +13,11 @@ from engine.run.recoveries import rounds
 from engine.run.run import Run
 
 SHOWN_COMMANDS = 3
-"""Of what only one of two branches has."""
+"""The number of commands that are listed from those that only one of two branches has."""
 
 
 def world(run: Run, epoch: int) -> World:
-    """The network as it is now."""
+    """Return the `world` message, which describes the run's current network."""
     network, movement = run.network, run.simulation.movement
     by_place = network.range_m is not None or network.link_quality is not None
     return World(
@@ -38,11 +38,12 @@ def world(run: Run, epoch: int) -> World:
 
 
 def _short(x: float) -> float:
+    """Round a coordinate to seven significant digits."""
     return float(f"{x:.7g}")
 
 
 def recovery(run: Run) -> Recovery:
-    """The latest fault, and how long the layers took after it."""
+    """Return the latest fault, and how long each layer took to recover from it."""
     last = run.recoveries.last
     seconds = last.seconds()
     in_rounds = [rounds(s, run.round_s) for s in seconds]
@@ -50,7 +51,7 @@ def recovery(run: Run) -> Recovery:
 
 
 def hunt(run: Run) -> messages.Hunt | None:
-    """How the hunt for a hidden fault stands."""
+    """Return the status of the hunt for a hidden fault, or None if no fault was hidden."""
     found = hunt_of(run)
     if found is None:
         return None
@@ -65,7 +66,7 @@ def hunt(run: Run) -> messages.Hunt | None:
 
 
 def publication(run: Run, p: deliveries.Publication) -> Publication:
-    """A publication and what has become of it."""
+    """Return the `publication` message, which describes a publication and the state of its deliveries."""
     ids, waiting = run.network.ids, pending(run, p)
     return Publication(
         id=p.id,
@@ -89,18 +90,19 @@ def publication(run: Run, p: deliveries.Publication) -> Publication:
 def inspect(
     run: Run, v: int, channel: str | None, lines: list[messages.Line], usage: messages.Usage
 ) -> Inspect:
-    """Node v from inside, with its latest log lines."""
+    """Return the `inspect` message with node v's internal state, its latest log lines and its radio use."""
     return Inspect.model_validate(
         {**views.inspect(run.simulation, v, channel), "messages": lines, "radio_use": usage}
     )
 
 
 def branches(branches: Branches, run: Run) -> messages.Branches:
-    """All branches, compared with the current one, which `run` plays."""
+    """Return the `branches` message, which compares each branch with the current branch that `run` simulates."""
     here = branches.current
     here = replace(here, scenario=run.scenario, t=max(here.t, run.now))  # a replay has yet to get there
 
     def difference(branch: Branch, common: int) -> Difference:
+        """Summarise the branch's commands after its first `common` events."""
         own = branch.scenario.events[common:]
         shown = [
             event.model_dump(mode="json", by_alias=True, exclude_none=True) for event in own[:SHOWN_COMMANDS]

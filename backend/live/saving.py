@@ -1,4 +1,4 @@
-"""Keeps the sessions in memory on disk, too.
+"""Saves the sessions that are in memory to disk while they run.
 
 A command is on disk before it is confirmed, and so is every other change of the document. The time is written once a
 second. One thread writes in the order of the calls, so that an older state never replaces a newer one.
@@ -27,7 +27,7 @@ log = logging.getLogger("ringcast")
 
 
 class Record:
-    """What is stored of a session, and whether the disk has it. `on_saved` is called when that changes."""
+    """Collects the data that is stored for a session. `on_saved` is called when saving fails or works again."""
 
     def __init__(
         self, token: str, start: Start, main: Track, hall: Hall, on_saved: Callable[[], None]
@@ -36,22 +36,22 @@ class Record:
         self.note, self.moment, self.tracks = start.note, start.moment, start.tracks
         self._plugins, self._unknown = start.plugins, start.unknown
         self.saving: Saving | None = None  # None: it is not kept on disk
-        self.sound = True  # False after an error of ours: what is on disk is better
+        self.sound = True  # False after an internal error, so that the stored copy is not overwritten
         self.saved_progress: Progress | None = None
 
     async def save(self, command: int | None = None) -> None:
-        """Write everything, or only the latest command, which has this index in the document."""
+        """Write the whole session, or only the latest command if `command` gives its index in the scenario's events."""
         if self.saving is not None:
             await (self.saving.everything(self) if command is None else self.saving.command(self, command))
 
     def set_saved(self, saved: bool) -> None:
-        """Tell the viewers whether the session is on disk."""
+        """Record whether the session is on disk, and tell the viewers if that has changed."""
         if saved != self.main.broadcast.saved:
             self.main.broadcast.saved = saved
             self._on_saved()
 
     def progress(self) -> Progress:
-        """How far the session is; while it is being replayed, how far it will be."""
+        """Return the present's virtual time and whether it is running. During a replay, the time is the replay's goal."""
         id, playback = self.main.id, self.main.shared.playback
         if playback.present is not None:
             return Progress(id, playback.present.t, playback.present.playing)
@@ -60,7 +60,7 @@ class Record:
         return Progress(id, self.main.present.now, playback.playing)
 
     def parked(self, snapshot: bool) -> Parked:
-        """The session as it is stored. `snapshot`: with the state of the engine, so that it need not be replayed.
+        """Return the session in its stored form. `snapshot` includes the engine's state, which saves a replay.
 
         A compiled run is always replayed: another version of the program could not read its arrays.
         """
@@ -97,21 +97,21 @@ class Record:
 
 
 class Saving:
-    """Writes sessions into a store. If the disk refuses, they go on, and say that they are not saved."""
+    """Writes sessions into a store. If a write fails, the sessions continue, and report that they are not saved."""
 
     def __init__(self, store: Store) -> None:
         self.store = store
         self._thread = ThreadPoolExecutor(1, "saving")
 
     async def command(self, record: Record, index: int) -> None:
-        """Write the latest command; its index in the document."""
+        """Write the latest command, which has this index in the scenario's events."""
         event = record.main.present.scenario.events[index]
         plain = event.model_dump(mode="json", by_alias=True, exclude_none=True)
         if not await self._write([record], partial(self.store.add_command, record.progress(), index, plain)):
             record.main.changed = True
 
     async def everything(self, record: Record) -> bool:
-        """Write a session that remains in memory. False when the disk refused."""
+        """Write a whole session that remains in memory, without a snapshot. Return False if the write failed."""
         if not record.sound:
             return True
         record.main.changed = False
@@ -122,23 +122,24 @@ class Saving:
         return written
 
     async def park(self, record: Record, snapshot: bool) -> bool:
-        """Write a session that has stopped and leaves the memory. False when the disk refused."""
+        """Write a session that has stopped and is leaving memory. Return False if the write failed."""
         if not record.sound:
             return True
         stored = await asyncio.to_thread(record.parked, snapshot)
         return await self._write([record], partial(self.store.save, stored))
 
     async def progress(self, records: Iterable[Record]) -> None:
-        """Write how far these sessions are, if that has changed."""
+        """Write the virtual time and running state of each of these sessions in which either has changed."""
         late = [record for record in records if record.progress() != record.saved_progress]
         if late:
             await self._write(late, partial(self.store.save_progress, [record.progress() for record in late]))
 
     async def delete(self, id: str) -> None:
-        """Delete a session, after all that is being written of it."""
+        """Delete a session from the store, after its pending writes."""
         await self._write([], partial(self.store.delete, id))
 
     async def _write(self, records: list[Record], write: Callable[[], None]) -> bool:
+        """Call `write` in the writer thread, mark the records as saved or unsaved, and return whether it succeeded."""
         progress = [record.progress() for record in records]
         try:
             await asyncio.get_running_loop().run_in_executor(self._thread, write)
@@ -154,5 +155,5 @@ class Saving:
         return True
 
     def close(self) -> None:
-        """Wait for what is being written."""
+        """Wait for the pending writes, and stop the writer thread."""
         self._thread.shutdown()

@@ -1,8 +1,8 @@
-"""One live session: a clock, and a list of tracks that it plays at the chosen speed.
+"""Runs one live session, which simulates its tracks at the chosen speed on a common clock.
 
 Theory of operation. A session is one asyncio task, and only that task touches the runs. Messages of viewers wait in an
 inbox and are handled between two slices of a few milliseconds, so that many sessions share a process and a click is
-answered at once. `backend.live.state_machine` says what is legal now and how far to play the main track, and
+answered at once. `backend.live.state_machine` says what is legal now and how far to simulate the main track, and
 `backend.live.follow` keeps the other tracks at the same moment. After each change, and some twenty times a second while
 time passes, each track puts what differs from its last frame into its viewers' queues, which never blocks.
 """
@@ -40,9 +40,9 @@ log = logging.getLogger("ringcast")
 
 REPLAY_FRAME_S = 0.25
 FOLLOW_S = 0.25
-"""While another session replays for this one, too, it looks so often how far that is."""
+"""The interval at which a session checks whether another session has finished the replay that both need."""
 MOST_WAITING = 200
-"""Requests that wait for the end of a replay."""
+"""The largest number of requests that may wait for the end of a replay."""
 FRAME_SHARE = 4.0
 """Frames may take a quarter of the time; on a big network they come less often."""
 CROWD = 100
@@ -50,7 +50,7 @@ CROWD = 100
 
 
 class BreakpointGuard(Protocol):
-    """What keeps a playing session from passing a breakpoint; see `backend.live.line_breakpoints`."""
+    """Keeps a running session from passing a line breakpoint. `backend.live.line_breakpoints` implements it."""
 
     @property
     def limit(self) -> float: ...
@@ -61,7 +61,10 @@ class BreakpointGuard(Protocol):
 
 
 class Session(Actor):
-    """Make and `start` it inside a running event loop. `run` and `snapshots` are those of the main track."""
+    """A live session. Create and `start` it inside a running event loop.
+
+    `run` and `snapshots` belong to the main track.
+    """
 
     real_commands: tuple[str, ...] | None = None
     """If the nodes are real processes: the commands that they can carry out."""
@@ -99,22 +102,22 @@ class Session(Actor):
         self.comparison = Comparison(self.main, start.tracks)
         self.hall = Hall(self.main.broadcast, start.led)
         self.record = Record(token, start, self.main, self.hall, lambda: self.post(self.send_state))
-        self.set_back: float | None = None  # where it was found after the server had been killed
+        self.set_back: float | None = None  # the time at which the run was recovered after a crash
         self.latest_seek: messages.Seek | None = None
         self.latest_find: messages.Find | None = None
         self.breakpoints: BreakpointGuard | None = None
         self._next_frame = 0.0
-        self._replay_key = replay_key  # of the replay that others may do, too; None: it is over
+        self._replay_key = replay_key  # the cache key of the first replay; None once that is over
         self._arrived: Callable[[], None] | None = None  # called once a replay has arrived
-        self._waiting: deque[Action] = deque()  # what was asked for during a replay
+        self._waiting: deque[Action] = deque()  # requests that arrived during a replay
 
     @property
     def tracks(self) -> list[Track]:
-        """The main track, which takes the commands, then those that are compared with it."""
+        """The main track, which receives the commands, followed by the compared tracks."""
         return [self.main, *(follower.track for follower in self.comparison.followers)]
 
     def track(self, id: str) -> Track:
-        """The track of this id: that of the session, or `ID.1` and so on. Raises Refusal."""
+        """Return the track with this id: the session's id, or `ID.1` and so on for compared runs. Raises Refusal."""
         for track in self.tracks:
             if track.id == id:
                 return track
@@ -126,26 +129,26 @@ class Session(Actor):
 
     @property
     def note(self) -> str | None:
-        """What viewers are told. Why a compared run is missing is not stored, because that may change."""
+        """The note for viewers: the stored note, followed by the current reasons why compared runs are missing."""
         return " ".join(filter(None, (self.record.note, *self.comparison.problems))) or None
 
     @property
     def viewers(self) -> list[Viewer]:
-        """One socket of each person: those of the track that has the most."""
+        """The viewers of the most watched track. A person has a socket for each track, so this counts people once."""
         return max((track.broadcast.viewers for track in self.tracks), key=len)
 
     @property
     def plays_for_crowd(self) -> bool:
-        """Whether news for everybody should wait for the regular frames, which are coming anyway."""
+        """Whether the session is running for so many sockets that updates should wait for the next regular frame."""
         return self.playback.state is State.PLAYING and self.playback.sockets.total() > CROWD
 
     def check(self, message: Any) -> None:
-        """Raises ScenarioError for a viewer's message that this kind of session never accepts."""
+        """Raise ScenarioError if this kind of session never accepts the message. A simulation accepts all messages."""
 
     # --- the task
 
     async def work(self) -> None:
-        """Handle messages and play a slice of each track, by turns."""
+        """Run the main loop: handle the inbox, simulate a slice of each track, and send frames when they are due."""
         try:
             await self._begin()
             while True:
@@ -175,7 +178,7 @@ class Session(Actor):
             self.record.sound = False
             self._dismiss("this run needs more memory than a session may have", messages.Close.MISTAKE)
             raise
-        except Exception as error:  # ours: this session ends, the server goes on
+        except Exception as error:  # an internal error ends this session, but not the server
             self.record.sound = False
             number = secrets.token_hex(4)
             log.error("error %s in %s", number, self.name, exc_info=error)
@@ -185,7 +188,7 @@ class Session(Actor):
             self._slices.busy(False)
 
     async def _begin(self) -> None:
-        """Open the other tracks, and find the quickest way to the goal of the first replay."""
+        """Open the compared tracks, and shorten the first replay with a cached snapshot or the compiled engine."""
         await self.comparison.open()
         self.main.changed = True
         while (key := self._replay_key) is not None:
@@ -193,45 +196,47 @@ class Session(Actor):
                 self._replay_key = None
             elif self.prepared.may_replay(key, self.id):
                 break
-            else:  # another session replays for this one, too
+            else:  # another session is doing the same replay, so wait for its snapshot
                 await self.handle_inbox()
                 await self.rest(FOLLOW_S)
         if self.playback.goal is not None:
             await self.main.fast_forward(self.playback.goal)
 
     async def stop(self, message: str, code: int) -> None:
-        """End the work and say bye to everybody; the runs stay as they are."""
+        """Disconnect all viewers with this message and close code, and cancel the task. The runs stay as they are."""
         self._dismiss(message, code)
         self.task.cancel()
         await asyncio.wait([self.task])
 
     def _dismiss(self, message: str, code: int) -> None:
+        """Disconnect the viewers of all tracks with this message and close code."""
         for track in self.tracks:
             track.broadcast.dismiss(message, code)
 
     # --- requests about the moment that a replay leads to
 
     def must_wait(self, *, seeks: bool = False) -> bool:
-        """Whether such a request has to wait, for the replay or for requests before it.
+        """Whether a request about the moment shown has to wait, for a replay or for earlier requests.
 
-        `seeks`: it asks for another moment of the past, which may replace one that is on its way.
+        `seeks`: the request is a seek, which may replace a replay to another moment of the past.
         """
         return bool(self._waiting) or (self.playback.replaying and not (seeks and self.main.looks_back))
 
     def wait(self, action: Action) -> bool:
-        """Do this once the replay is over. False: too much is waiting already."""
+        """Queue an action for the end of the replay. Return False if too many actions are waiting already."""
         if len(self._waiting) < MOST_WAITING:
             self._waiting.append(action)
             return True
         return False
 
     async def ask(self, id: str, action: Callable[[Track], T], *, together: bool = False) -> T:
-        """What `action` makes of a track, once that shows the session's moment. Raises Refusal or Stopped.
+        """Call `action` on the track with this id once it shows the session's moment, and return the result.
 
-        `together`: the main track waits for the others, too.
+        `together`: wait for all tracks, even if `id` names the main track. Raises Refusal or Stopped.
         """
 
         def attempt(act: Action) -> Awaitable[None] | None:
+            """Execute `act` now, or postpone it until the replay is over and the tracks have caught up."""
             if self.must_wait():
                 self.wait(lambda: attempt(act))
             elif together or id != self.id:
@@ -243,14 +248,14 @@ class Session(Actor):
         return await self.call(lambda: action(self.track(id)), lambda act: self.post(lambda: attempt(act)))
 
     def replay(self, quiet_s: float = REPLAY_FRAME_S, on_arrival: Callable[[], None] | None = None) -> None:
-        """A replay has begun. It sends no frame for `quiet_s`, and calls `on_arrival` after its last one."""
+        """Note that a replay has begun. It sends no frame for `quiet_s`, and calls `on_arrival` after its last frame."""
         self._arrived = on_arrival
         self._next_frame = self.clock() + quiet_s
 
     # --- time
 
     def play_slice(self) -> bool:
-        """Play the main track towards where it should be now; True if there is more to do at once."""
+        """Simulate one slice of the main track towards its target time. Return True if another slice is due at once."""
         playback, run = self.playback, self.run
         limit = self._hurry_limit()
         target = playback.target(self.clock(), run.now)
@@ -271,7 +276,7 @@ class Session(Actor):
             return False
         if breakpoint is not None and breakpoint.happened(run):
             playback.fire(Trigger.PAUSE)
-            playback.breakpoint = breakpoint  # viewers learn what has happened
+            playback.breakpoint = breakpoint  # so that viewers learn which breakpoint was reached
             self.emit(at_once=True)
             return False
         if not done:
@@ -290,7 +295,7 @@ class Session(Actor):
         return target == limit
 
     def _hurry_limit(self) -> float:
-        """How far the next slice may hurry. Sets the speed for that, or ends the hurry."""
+        """Return the virtual time up to which the next slice may hurry. Also set the speed, or end the hurry."""
         if self._hurry is None or self.playback.state is not State.PLAYING:
             return inf
         limit = self._hurry.limit(self.run)
@@ -301,11 +306,12 @@ class Session(Actor):
         return limit
 
     def stop_hurrying(self) -> None:
-        """Return to the speed that was asked for, for good."""
+        """End the hurry through the start-up permanently, and return to the requested speed."""
         self._hurry = None
         self._hurry_at(None)
 
     def _hurry_at(self, speed: float | None) -> None:
+        """Set the hurrying speed (None means the requested speed), and tell the viewers if it has changed."""
         pace = self.playback.pace
         if speed != pace.hurrying:
             pace.hurrying = speed
@@ -313,7 +319,7 @@ class Session(Actor):
             self.send_state()
 
     def block(self, error: ScenarioError) -> None:
-        """Pause at a rule that raises an error, or before a command of the document that cannot take effect."""
+        """Pause and report the error, because a rule has raised it or a command of the scenario cannot take effect."""
         replayed = self.playback.replaying
         self.playback.fire(Trigger.BLOCK)
         self.playback.problem = error.problem or str(error)
@@ -326,14 +332,14 @@ class Session(Actor):
         self.main.broadcast.send(messages.ErrorMessage(ref=None, **error.as_dict()))
 
     def arrive(self) -> None:
-        """A replay is over."""
+        """Finish a replay: send the complete state to the viewers, and call the replay's `on_arrival`."""
         arrived, self._arrived, self._replay_key = self._arrived, None, None
         self.main.resync()
         if arrived is not None:
             arrived()
 
     def look_up(self) -> None:
-        """Show the present, which goes on as it did."""
+        """Return from the past to the present, which resumes running or stays paused as it was before."""
         if self.main.looks_back:
             self.main.look_up()
             self.playback.look_up(self.run.now)
@@ -342,7 +348,7 @@ class Session(Actor):
     # --- viewers
 
     def emit(self, at_once: bool = False) -> None:
-        """A frame to everybody. `at_once`: something was done, so that everything else is sent, too."""
+        """Send a frame of each track, and schedule the next frame. `at_once` also sends the throttled messages."""
         now, tracks = self.clock(), self.tracks
         if self.playback.state is State.PLAYING:
             self.playback.pace.mark(now, self.run.now)
@@ -356,12 +362,12 @@ class Session(Actor):
         self._next_frame = max(self._next_frame + pause, now + max(0.6 * pause, FRAME_SHARE * took))
 
     def send_state(self) -> None:
-        """How the runs stand, to everybody."""
+        """Send each track's `run` message to its viewers."""
         for track in self.tracks:
             track.broadcast.send(track.broadcast.run_state(), "run")
 
     def join(self, viewer: Viewer, track: Track) -> None:
-        """Welcome a viewer, who has entered before; to be posted."""
+        """Welcome a viewer whom `Playback.enter` has already counted. Call this in the session's task."""
         count, record = len(self.viewers), self.record
         if track is self.main:
             moment = None if record.moment is None else asdict(record.moment)
@@ -376,7 +382,7 @@ class Session(Actor):
             self.send_state()
 
     def leave(self, viewer: Viewer, track: Track) -> None:
-        """A viewer is gone; to be posted."""
+        """Remove a viewer who has disconnected. Call this in the session's task."""
         count = self.playback.viewers
         self.playback.leave(self.clock(), track.id)
         track.broadcast.leave(viewer)
@@ -384,7 +390,7 @@ class Session(Actor):
             self.send_state()
 
     def notice(self) -> None:
-        """Somebody asks for the run, though not as a viewer: a replay that waits goes on for a while."""
+        """Reset the idle timer because a request needs the run, so that a replay continues even without viewers."""
         self.playback.left_at = self.clock()
 
 

@@ -1,4 +1,4 @@
-"""The host that plays its sessions in this process.
+"""Hosts sessions in the server's own process.
 
 Building a run takes seconds for a big network, so that happens in worker threads, two at a time.
 """
@@ -36,13 +36,13 @@ log = logging.getLogger("ringcast")
 T = TypeVar("T")
 
 SAVE_S = 5.0
-"""What is not confirmed, such as the name of a branch, is written at most this often."""
+"""Changes that need no confirmation, such as the name of a branch, are written at most this often."""
 REPLAY_WAIT_S = 20.0
-"""For so long a request waits for a replay."""
+"""The longest time that a request waits for a replay."""
 
 
 class Sessions(SessionHost[Session]):
-    """The sessions of one process."""
+    """The session host that runs all its sessions as tasks of this process."""
 
     def __init__(self, settings: Settings, store: Store, clock: Callable[[], float] = time.monotonic) -> None:
         super().__init__(settings, store, clock)
@@ -51,7 +51,7 @@ class Sessions(SessionHost[Session]):
         self.prepared = Prepared(settings.data / "prepared", int(settings.prepared_mb * 1e6))
         self.answers = Answers(self.load)
         self._saved_at = clock()
-        self._testbed: str | None = None  # the id of its session
+        self._testbed: str | None = None  # the id of the testbed's session, if there is one
 
     def start(self, prune: bool = True) -> None:
         super().start(prune)
@@ -69,9 +69,9 @@ class Sessions(SessionHost[Session]):
     # --- from disk to memory
 
     async def create(self, scenario: Scenario, start: Start, example: str | None = None) -> Session:
-        """A new session. `example`: the name of the one that begins at its own time.
+        """Create, save and start a new session. `example` names an example whose starting moment is cached.
 
-        Raises ScenarioError for what cannot be played, Refusal when there is no room or the server shows a testbed.
+        Raises ScenarioError if the scenario cannot be simulated, and Refusal if the server is full or shows a testbed.
         """
         if self._testbed:  # a simulation would delay the testbed's events and measurements
             message = "this server shows a testbed, and starts no simulations"
@@ -104,7 +104,10 @@ class Sessions(SessionHost[Session]):
     async def _begin(
         self, scenario: Scenario, start: Start, example: str | None
     ) -> tuple[Run, Start, str | None]:
-        """The run of a new session: where it begins if somebody was there before, else with the replay's key."""
+        """Build the run of a new session, from a cached snapshot of its starting moment if possible.
+
+        Return the run, the adjusted `Start`, and the cache key under which to store the replay's result, or None.
+        """
         build = partial(limits.build, scenario, self.settings)
         if not start.goal:
             return await self.load.build(build), start, None
@@ -130,7 +133,10 @@ class Sessions(SessionHost[Session]):
             return self._admit(await self._revive(parked))
 
     async def look(self, id: str) -> Track | Parked:
-        """A track as it is. Only the main one is stored, so any other wakes the session. Raises Refusal."""
+        """Return the track with this id, or the stored session if it is on disk. Raises Refusal.
+
+        Only the main track is stored, so the id of a compared track wakes the session.
+        """
         if "." in id:
             return await self.on(id, lambda track: track)
         if id in self.live:
@@ -141,19 +147,20 @@ class Sessions(SessionHost[Session]):
         return parked
 
     async def on(self, id: str, action: Callable[[Track], T]) -> T:
-        """Visit a session and do something with its run, or a compared one, after a replay.
+        """Call `action` on the track with this id in the session's task, after any replay, and return the result.
 
-        Raises Refusal if that takes long.
+        Wakes the session if necessary. Raises Refusal if the replay takes too long.
         """
         return await self._ask(id, lambda session: session.ask(id, action))
 
     async def on_all(self, id: str, action: Callable[[list[Track]], T]) -> T:
-        """Like `on`, with all tracks of the session, once they show the same moment."""
+        """Like `on`, but call `action` with all tracks of the session, once they show the same moment."""
         return await self._ask(
             id, lambda session: session.ask(id, lambda _: action(session.tracks), together=True)
         )
 
     async def _ask(self, id: str, ask: Callable[[Session], Awaitable[T]]) -> T:
+        """Wake a session and return the result of `ask`. Raises Refusal for a testbed, a timeout or a stopped session."""
         session = await self.visit(id)
         if session.real_commands:
             message = "this needs a replay, which a testbed of real processes cannot give"
@@ -172,10 +179,11 @@ class Sessions(SessionHost[Session]):
             raise Refusal(503, "session", id, "another attempt in a moment", message, retry_s=1) from None
 
     def _admit(self, session: Session) -> Session:
-        """Let a session work, until it is parked or fails."""
+        """Put a session into `live` and start its task, which runs until the session is parked or fails."""
         self._check_open()
 
         def forget(task: asyncio.Task[None]) -> None:
+            """Remove the session from `live` if its task has failed, and note whether it ran out of memory."""
             if session.failed and task.exception() is not None:
                 self.out_of_memory = True
             if session.failed and self.live.get(session.id) is session:
@@ -187,7 +195,7 @@ class Sessions(SessionHost[Session]):
         return session
 
     async def _revive(self, parked: Parked) -> Session:
-        """A parked session as it was: from its snapshot, or replayed to the same time."""
+        """Rebuild a parked session from its snapshot, or else set it up to replay to its stored time."""
         start = from_stored(parked.extra)
         run = await self._resume(parked)
         replayed = run is None
@@ -206,7 +214,7 @@ class Sessions(SessionHost[Session]):
         return session
 
     async def _resume(self, parked: Parked) -> Run | None:
-        """The run from its snapshot; None if there is none that leads to the very same run."""
+        """Return the run from the stored snapshot, or None if that is missing, unusable or of another moment."""
         packed = parked.snapshot
         if packed is None:
             return None
@@ -245,7 +253,7 @@ class Sessions(SessionHost[Session]):
                     await self.saving.everything(session.record)
 
     async def _park_all(self) -> None:
-        """Small networks first. After `stop_s` seconds only documents are written, to be replayed."""
+        """Park all sessions, small networks first. After `stop_s` seconds, write them without snapshots."""
         end = time.monotonic() + self.settings.stop_s
         for id in [id for id, session in self.live.items() if session.real_commands]:
             await self._end(self.live.pop(id), "the operator has stopped the testbed")

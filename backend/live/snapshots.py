@@ -1,13 +1,14 @@
-"""Snapshots of a run, so that no moment of its past takes long to replay.
+"""Keeps snapshots of a run, so that no moment of its past takes long to replay.
 
-Theory of operation. Every branch of a session (see `backend.live.branches`) is a document, and documents with a common
-beginning have a common past. So one collection serves them all, and each snapshot knows the commands given by then.
-Taking one takes as long as a slice or more, so the next one waits until playing has taken a multiple of that time. When
-they need too much memory, the one goes that leaves the smallest gap for its age: they are thinner in the long past.
+Theory of operation. Every branch of a session (see `backend.live.branches`) is a scenario, and scenarios with a common
+beginning have a common past. So one collection serves all branches, and each snapshot knows the commands given by then.
+Taking a snapshot takes as long as a slice or more, so the next snapshot waits until simulating has taken a multiple of that
+time. When the snapshots need too much memory, the snapshot that leaves the smallest gap for its age is dropped, so they
+are sparser in the distant past.
 
-Where the way from the nearest snapshot is long, as in a session that was opened by a link, the compiled engine plays from
-the start: it is some twenty times as fast. A large network is played by the compiled engine all along, and its snapshots
-are arrays.
+If the replay from the nearest snapshot is long, as in a session that was opened by a link, the compiled engine simulates
+from the start: it is some twenty times as fast. A large network always runs on the compiled engine, and its snapshots are
+arrays.
 """
 
 import zlib
@@ -27,22 +28,22 @@ from engine.scenario.scenario import Scenario
 REPLAY_S = 0.06
 """A replay from the nearest snapshot should not take longer than this, as far as memory allows."""
 COST, LONG_S = 5.0, 0.05
-"""Playing between two snapshots takes at least `COST` times as long as taking one; more if that takes over `LONG_S`."""
+"""Simulating between two snapshots takes at least `COST` times as long as taking one; more if that takes over `LONG_S`."""
 BYTES_A_NODE = {"interpreted": 4_000, "compiled": 500}
-"""The room that snapshots need to be worth taking, by the engine that plays the session."""
+"""The memory for each node that snapshots need to be worth taking, by the session's engine."""
 RECENT_S = 30.0
 """Gaps may be longer the older they are, from this age on."""
 LAST_S = 1.0
-"""Of a way on the compiled engine, which the interpreted one plays."""
+"""The virtual time at the end of a fast-forward that the interpreted engine simulates instead of the compiled engine."""
 STEPS = 10_000
-"""About so many events are played one by one to reach a certain event."""
+"""About this many events are simulated one by one to reach a certain event."""
 LONG_EVENTS, SPEED_UP = 200_000, 20.0
-"""From so many events on, the compiled engine is worth its start, unless its way is so many times as long."""
+"""A replay of `LONG_EVENTS` events or more uses the compiled engine, unless that must cover `SPEED_UP` times the time."""
 
 
 @dataclass(frozen=True, eq=False)
 class Snapshot:
-    """A run at time t, after so many engine events. Its document had `given` events by then, `latest` the last of them."""
+    """A run's state at time t, after `events` engine events and `given` commands, of which `latest` is the last."""
 
     t: float
     events: int
@@ -51,7 +52,7 @@ class Snapshot:
     data: bytes
 
     def leads_to(self, scenario: Scenario, t: float) -> bool:
-        """Whether a run of this document is in this state on its way to time t."""
+        """Whether a run of this scenario passes through the snapshot's state before or at time t."""
         events, given = scenario.events, self.given
         if self.t > t or len(events) < given or (given and events[given - 1] is not self.latest):
             return False
@@ -59,9 +60,9 @@ class Snapshot:
 
 
 class Snapshots:
-    """The snapshots of one session, by time; `most_bytes` and `most_nodes` in all of them together.
+    """The snapshots of one track, sorted by time. Together they hold at most `most_bytes` and `most_nodes`.
 
-    The first `planned` events of the document are the same on every branch. `run`: the first one.
+    The first `planned` events of the scenario are the same on every branch. `run` is the track's initial run.
     """
 
     def __init__(self, most_bytes: int, planned: int, run: Run, most_nodes: int | None = None) -> None:
@@ -73,7 +74,7 @@ class Snapshots:
         self._played_s = 0.0
 
     def played(self, seconds: float) -> None:
-        """Playing took so many seconds of CPU time, which does not depend on what else the machine does."""
+        """Add the CPU time spent simulating since the last snapshot. CPU time does not depend on the machine's load."""
         self._played_s += seconds
 
     def take(self, run: Run) -> None:
@@ -105,6 +106,7 @@ class Snapshots:
         return taken
 
     def _thin_out(self, nodes: int) -> None:
+        """Drop snapshots until the limits hold, each time the snapshot that leaves the smallest gap for its age."""
         kept, size = self.all, sum(len(snapshot.data) for snapshot in self.all)
         while (size > self.most_bytes or nodes * len(kept) > self.most_nodes) and len(kept) > 1:
             now = kept[-1].t + RECENT_S
@@ -115,14 +117,15 @@ class Snapshots:
             size -= len(kept.pop(_smallest(gaps)).data)
 
     def nearest(self, scenario: Scenario, t: float, events: float = inf) -> Snapshot | None:
-        """The latest state of a run of this document by time t, after so many engine events at most."""
+        """Return the latest snapshot of this scenario up to time t and `events` engine events, or None."""
         states = (s for s in reversed(self.all) if s.events <= events and s.leads_to(scenario, t))
         return next(states, None)
 
     def run_towards(self, scenario: Scenario, t: float, events: float = inf, *, judged: bool = True) -> Run:
-        """A run of this document, to be played on: from the nearest snapshot, or from the start.
+        """Return a run of this scenario for the caller to advance to time t, from the nearest snapshot or from the start.
 
-        `events`: it must not have played more. `judged`: see `Run`. For worker threads. Raises ScenarioError.
+        The run has processed at most `events` engine events. For `judged`, see `Run`.
+        Call this in a worker thread. Raises ScenarioError.
         """
         found = self.nearest(scenario, t, events)
         if run := self.compiled(scenario, 0.0 if found is None else found.t, t):
@@ -132,7 +135,7 @@ class Snapshots:
         return Run(scenario, trace="none", engine=self.engine, judged=judged, saved=saved)
 
     def run_before(self, scenario: Scenario, t: float, events: int) -> Run:
-        """A run shortly before it has played so many events, which it has by time t. For worker threads."""
+        """Return a run shortly before the engine event number `events`, which occurs by time t. For worker threads."""
         before_s = STEPS / max(self.events_per_s, STEPS)
         while True:
             # A snapshot between two commands of time t would divide the step that they form in a replay.
@@ -148,7 +151,7 @@ class Snapshots:
         return run
 
     def compiled(self, scenario: Scenario, since: float, t: float) -> Run | None:
-        """The run on the compiled engine, at its start; None if playing from `since` on the other is quicker.
+        """Return a compiled run at time 0 if it reaches t sooner than the interpreted engine does from `since`, else None.
 
         Also None if the protocol would have to be compiled first, or if the session is compiled anyway. For worker threads.
         """
@@ -168,12 +171,12 @@ class Snapshots:
 
 
 def is_fast_forwarding(run: Run) -> bool:
-    """Whether the compiled engine only plays most of a long way, and the other one is to take over."""
+    """Whether the run uses the compiled engine only for a long replay, after which the interpreted engine takes over."""
     return run.engine == "compiled" and not run.is_large
 
 
 def commands_given(run: Run, planned: int) -> int:
-    """How many events the document had when the run was where it is, if all but the `planned` ones were live commands."""
+    """Return how many events the scenario had at the run's current moment. Only `planned` were there from the start."""
     return max(planned, 1 + max(run.applied, default=-1))
 
 

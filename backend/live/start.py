@@ -1,4 +1,4 @@
-"""How a session begins, besides its document; also what is stored of it while it is parked."""
+"""Describes how a session begins, apart from its scenario. The same data is stored while the session is parked."""
 
 from dataclasses import dataclass, field, fields
 from typing import Any
@@ -20,9 +20,9 @@ class ExpectedDigest:
     verified: bool | None = None
 
     def is_due(self, run: Run, until: float, planned: int) -> bool:
-        """Whether the run passes t on its way to `until`, and no command has made it another one.
+        """Whether the digest must be compared now: the run passes t before `until`, and has received no command.
 
-        `planned`: how many events the document had at first.
+        `planned`: how many events the scenario had at first.
         """
         unchanged = self.verified is None and len(run.scenario.events) == planned
         return unchanged and run.now <= self.t <= until
@@ -30,7 +30,7 @@ class ExpectedDigest:
 
 @dataclass
 class Moment:
-    """A moment that somebody shared, perhaps with a question about it. `from_s`: where it is played from."""
+    """A moment that somebody shared, perhaps with a question about it. The run is shown from the earlier time `from_s`."""
 
     t: float
     from_s: float
@@ -39,7 +39,7 @@ class Moment:
 
 @dataclass
 class TrackNumbers:
-    """The k of `ID.k` for each compared run, and the highest so far. A number never names another run."""
+    """The k of `ID.k` for each compared run, and the highest k so far. A number is never reused for another run."""
 
     compared: list[int] = field(default_factory=list)
     highest: int = 0
@@ -47,12 +47,13 @@ class TrackNumbers:
 
 @dataclass
 class Start:
-    """`goal`: a virtual time to replay to first. `play`: play from there as soon as somebody watches.
+    """The initial settings and the restored state with which a session begins.
 
+    `goal`: a virtual time to replay to first. `play`: run on from there as soon as somebody watches.
     `hurry`: simulate the start-up faster; a session that returns from disk does not.
-    `moment`: what the session is about. `first_command`: how many events the document had before the owner gave
-    commands; None: all of them. `led`: where the owner has gone on. `plugins`: by protocol name, the hash of each
-    plug-in that its runs were simulated with. `unknown`: stored fields that this version does not know, but keeps.
+    `moment`: what the session is about. `first_command`: how many events the scenario had before the owner gave
+    commands; None: all of them. `led`: the session to which the owner has moved. `plugins`: by protocol name, the hash of
+    each plug-in that its runs were simulated with. `unknown`: stored fields that this version does not know, but keeps.
     """
 
     note: str | None = None
@@ -72,16 +73,16 @@ class Start:
 
 
 PLAIN_START = TypeAdapter(Start)
-"""Turns one into plain data and back."""
+"""Converts a `Start` to plain data and back."""
 
 
 def to_stored(start: Start) -> dict[str, Any]:
-    """As plain data, for `Parked.extra`."""
+    """Convert a `Start` to plain data for `Parked.extra`."""
     return {**start.unknown, **PLAIN_START.dump_python(start, mode="json", exclude={"unknown", "hurry"})}
 
 
 def from_stored(stored: dict[str, Any]) -> Start:
-    """The reverse of `to_stored`."""
+    """Rebuild a `Start` from the data that `to_stored` returned, and keep unknown fields in `unknown`."""
     known = {one.name for one in fields(Start)} - {"unknown"}
     unknown = {name: value for name, value in stored.items() if name not in known}
     return PLAIN_START.validate_python({**stored, "unknown": unknown})

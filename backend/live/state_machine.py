@@ -1,18 +1,18 @@
-"""What a session does with its run: a state machine without sockets, tasks or a clock of its own.
+"""Defines a session's playback state machine, which has no sockets, tasks or clock of its own.
 
-Theory of operation. `TRANSITIONS` lists which triggers are legal in each state, and the state that follows. Viewers
-trigger by their messages, the run by where it has got to, time by passing without a viewer. `fire` refuses whatever the
+Theory of operation. `TRANSITIONS` lists which triggers are legal in each state, and the state that follows. Triggers come
+from the messages of viewers, from the run's progress, and from time passing without a viewer. `fire` refuses whatever the
 table does not list, and then changes nothing. The session, which has the run and the wall clock, repeats three steps:
-it asks `target` how far to play now, plays a slice, and reports to `reached` when the run is there. Wall times are
+it asks `target` how far to simulate now, simulates a slice, and calls `reached` when the run is there. Wall times are
 seconds of any monotonic clock.
 
-A replay plays to `goal` as fast as it can: for an opened link, another branch of the session, a moment of the past, or a
-session that comes back from disk without a usable snapshot. Commands are illegal meanwhile, because "now" is not a moment
-that the user sees; the session lets them wait for its end. What follows a replay is part of the state: REPLAYING pauses
-there, CATCHING_UP plays on.
+A replay simulates up to `goal` as fast as it can: for an opened link, another branch of the session, a moment of the past,
+or a session that comes back from disk without a usable snapshot. Commands are illegal meanwhile, because "now" is not a
+moment that the user sees; the session lets them wait for its end. What follows a replay is part of the state: REPLAYING
+pauses there, and CATCHING_UP continues to run.
 
-Looking at the past is a state of its own beside these: `present` then says how the run stood when it was left. The same
-table holds for what is shown instead, which can be played and stepped, too, up to that time.
+Looking at the past is independent of these states: `present` then records the status of the run when it was left. The same
+table holds for the past run that is shown instead, which can also be run and stepped, up to the time of the present.
 """
 
 from collections import Counter
@@ -28,12 +28,12 @@ class State(Enum):
     """What a session is doing."""
 
     READY = "ready"
-    """Plays as soon as somebody watches."""
+    """The run starts as soon as somebody watches."""
     PAUSED = "paused"
     PLAYING = "playing"
     """Virtual time follows the wall clock."""
     STEPPING = "stepping"
-    """Plays to the end of one step, then pauses."""
+    """The run advances to the end of one step, then pauses."""
     REPLAYING = "replaying"
     CATCHING_UP = "catching up"
     ENDED = "ended"
@@ -118,7 +118,7 @@ WITH_GOAL = (State.STEPPING, *REPLAYS)
 
 
 class Present(NamedTuple):
-    """How the run stood when the session began to look at its past."""
+    """The time, running state and speed of the present run when the session began to show its past."""
 
     t: float
     playing: bool
@@ -128,8 +128,8 @@ class Present(NamedTuple):
 class Playback:
     """The state of one session, its pace and its number of viewers, for a run that begins at t.
 
-    `goal`: a virtual time to replay to first. `play`: play from there as soon as somebody watches. `end_s`: how much
-    virtual time the session may use. `pause_s`: the wall time without a viewer after which nothing is played.
+    `goal`: a virtual time to replay to first. `play`: run on from there as soon as somebody watches. `end_s`: how much
+    virtual time the session may use. `pause_s`: the wall time without a viewer after which the simulation stops.
     """
 
     def __init__(
@@ -146,10 +146,10 @@ class Playback:
         self.end_s, self.pause_s = end_s, pause_s
         self.pace = Pace(speed)
         self.goal: float | None = None
-        self.present: Present | None = None  # None: it is shown
-        self.breakpoint: Breakpoint | None = None  # None from the next transition on
+        self.present: Present | None = None  # None while the present is shown
+        self.breakpoint: Breakpoint | None = None  # cleared by the next transition
         self.at_breakpoint = False  # paused at a line of code, until the owner moves the run
-        self.problem = ""  # why the run is blocked; empty from the next attempt to continue on
+        self.problem = ""  # why the run is blocked; cleared by the next attempt to continue
         self.sockets: Counter[str] = Counter()  # by track
         self.left_at = wall  # when the last viewer went, or somebody asked for the run
         self._rest(t, play)
@@ -202,14 +202,14 @@ class Playback:
             self.fire(Trigger.WATCH)
 
     def set_speed(self, speed: float) -> None:
-        """Virtual seconds a second, from now on."""
+        """Set the speed in virtual seconds per second."""
         self.pace.speed = speed
         self.pace.restart()
 
     # --- the past
 
     def look_back(self, t: float, now: float) -> None:
-        """Show time t of a run that is at `now`. Raises ScenarioError."""
+        """Begin a replay to the past time t, and remember the present, which is at `now`. Raises ScenarioError."""
         playing = self.playing
         self.check(Trigger.SEEK)
         if self.present is None:
@@ -217,14 +217,14 @@ class Playback:
         self.fire(Trigger.SEEK, goal=t)
 
     def look_up(self, t: float) -> None:
-        """Go on with a run that is at t as the present did before the session looked back."""
+        """Return from the past to a present at time t, and restore the present's speed and running state."""
         if self.present is not None:
             play, self.pace.speed = self.present.playing, self.present.speed
             self.present = None
             self._rest(t, play)
 
     def _rest(self, t: float, play: bool) -> None:
-        """Nothing is to be replayed for a run that is at t."""
+        """Clear the goal, and enter the state for a run at time t: ended, running if `play` is set, or else paused."""
         self.goal = self.breakpoint = None
         self.pace.restart()
         self.state = State.ENDED if t >= self.end_s else State.READY if play else State.PAUSED
@@ -235,28 +235,28 @@ class Playback:
 
     @property
     def viewers(self) -> int:
-        """How many people watch: each has at most one socket on a track."""
+        """The number of people who watch, which is the largest number of sockets on any track."""
         return max(self.sockets.values(), default=0)
 
     def enter(self, track: str = "") -> None:
-        """A viewer comes to a track."""
+        """Count a new viewer of a track, and start the run if it was waiting for a viewer."""
         self.sockets[track] += 1
         if self.state is State.READY:
             self.fire(Trigger.WATCH)
 
     def leave(self, wall: float, track: str = "") -> None:
-        """A viewer leaves a track."""
+        """Stop counting a viewer of a track, and record the wall time at which it left."""
         self.sockets -= Counter([track])
         self.left_at = wall
 
     def alone_s(self, wall: float) -> float:
-        """For how long nobody has watched."""
+        """Return the number of seconds for which the session has had no viewer."""
         return 0.0 if self.viewers else wall - self.left_at
 
     # --- time
 
     def target(self, wall: float, t: float) -> float | None:
-        """The virtual time to play to now, for a run that is at t; None: wait for a message or a viewer."""
+        """Return the virtual time that a run at time t should reach now, or None to wait for a message or a viewer."""
         if self.alone_s(wall) > self.pause_s:
             if self.state is State.PLAYING:
                 self.fire(Trigger.DESERT)
@@ -266,7 +266,7 @@ class Playback:
         return self.goal
 
     def reached(self, t: float) -> None:
-        """The run is at t, and nothing is left to play there."""
+        """Report that the run has finished time t. This ends a step or replay at its goal, and a session at its limit."""
         if self.goal is not None and t >= self.goal:
             self.fire(Trigger.ARRIVE)
         if self.present is None and t >= self.end_s and Trigger.END in TRANSITIONS[self.state]:

@@ -1,4 +1,4 @@
-"""What the rules did in the step that a track shows. Each step is replayed once, however many ask."""
+"""Traces what the rules did in the step that a track shows. Each step is replayed once, however many viewers ask."""
 
 from dataclasses import dataclass, replace
 from typing import Any
@@ -16,7 +16,10 @@ from engine.run.run import Run
 
 @dataclass
 class StepQuestion:
-    """About a step. `answer`: None until it is known, or the arguments of the error, whose traceback would keep a run."""
+    """A request for the trace of one step, which caches its result.
+
+    `answer` is None until it is known. An error is kept as its arguments, because its traceback would keep a run alive.
+    """
 
     step: Step
     past: Past
@@ -26,7 +29,7 @@ class StepQuestion:
     """The arguments of the error with which a rule has stopped the run."""
 
     def find(self) -> dict[str, Any]:
-        """The answer; for one worker thread at a time. Raises ScenarioError."""
+        """Return the step's trace, replayed on the first call. For one worker thread at a time. Raises ScenarioError."""
         if self.answer is None:
             try:
                 trace = trace_failure if self.mistake else trace_step
@@ -42,7 +45,10 @@ _latest: WeakKeyDictionary[Run, StepQuestion] = WeakKeyDictionary()
 
 
 def step_question(track: Track) -> StepQuestion:
-    """To be asked in the session's turn. While time passes there is no step, and nothing is replayed."""
+    """Return the cached request for the step that the track shows. Call this in the session's task.
+
+    While time passes there is no step to show, so the request is answered without a replay.
+    """
     run, step = track.run, Step.latest(track.run)
     error = mistake_of(run)
     mistake = (error.path, error.value, error.allowed, error.problem) if error else None

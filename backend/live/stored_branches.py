@@ -1,4 +1,4 @@
-"""The branches of a session as they are stored: a server may stop, and nothing that was undone is lost."""
+"""Converts a session's branches to plain data and back, so that undone work survives a restart of the server."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from backend.live.branches import Branch, Branches
 from engine.scenario.scenario import load_event
 
 MAX_EVENTS = 5_000
-"""Of all branches together. Those that would need more are forgotten, so that storing them takes little time."""
+"""The most events that are stored for all branches together. Further branches are dropped, so that saving stays fast."""
 
 
 @dataclass
 class StoredBranch:
-    """Its document is given by the events that follow the first `common` ones of the current branch's document."""
+    """A branch as plain data. Its events are the first `common` events of the current branch, followed by `events`."""
 
     id: int
     name: str
@@ -32,7 +32,7 @@ class StoredBranch:
 
 @dataclass
 class StoredBranches:
-    """`all`: the current branch first; `others` and `undone`: their ids, as in `Branches`."""
+    """The stored branches. `all` begins with the current branch; `others` and `undone` list ids, as in `Branches`."""
 
     all: list[StoredBranch] = field(default_factory=list)
     others: list[int] = field(default_factory=list)
@@ -40,7 +40,7 @@ class StoredBranches:
 
 
 def store(branches: Branches) -> StoredBranches:
-    """The branches as plain data."""
+    """Convert the branches to plain data, with at most MAX_EVENTS events in total."""
     current, left = branches.current, MAX_EVENTS
     found: dict[int, StoredBranch] = {}
     for branch in _reachable(branches):
@@ -67,7 +67,7 @@ def store(branches: Branches) -> StoredBranches:
 
 
 def restore(branches: Branches, stored: StoredBranches) -> None:
-    """Bring back what was stored, beside the current branch."""
+    """Add the stored branches to `branches`, which must contain only the current branch."""
     if not stored.all:
         return
     current, known = branches.current, dict[str, Any]()
@@ -94,7 +94,7 @@ def restore(branches: Branches, stored: StoredBranches) -> None:
 
 
 def _reachable(branches: Branches) -> Iterator[Branch]:
-    """The current branch, then all that undo, redo or a switch can lead to."""
+    """Yield the current branch, then each branch that undo, redo or a switch can lead to."""
     seen: set[int] = set()
     for start in (branches.current, *reversed(branches.undone), *reversed(branches.others)):
         branch: Branch | None = start

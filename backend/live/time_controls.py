@@ -1,6 +1,6 @@
-"""What the owner does with a session's time.
+"""Carries out the owner's time controls: run, pause, step and seek.
 
-Each raises ScenarioError when it is not possible, and then changes nothing.
+Each function raises ScenarioError if its action is not possible, and then changes nothing.
 """
 
 from backend.live.breakpoint import Breakpoint
@@ -9,11 +9,11 @@ from backend.live.session import Session
 from backend.live.state_machine import Trigger
 
 SEEK_S = 1.0
-"""Only a replay to a moment of the past that takes longer shows what is on the way."""
+"""A replay to a moment of the past sends intermediate frames only if it takes longer than this."""
 
 
 def play(session: Session, playing: bool = True, until: Until | None = None) -> None:
-    """Let virtual time pass, perhaps only until something happens, or hold it."""
+    """Resume the run, or pause it if `playing` is False. With `until`, it pauses again when that condition occurs."""
     playback, before = session.playback, session.playback.state
     breakpoint = None if until is None else Breakpoint(session.run, until)
     playback.fire(Trigger.PLAY if playing else Trigger.PAUSE)
@@ -23,7 +23,7 @@ def play(session: Session, playing: bool = True, until: Until | None = None) -> 
 
 
 async def step(session: Session, what: str, back: bool) -> None:
-    """Play one engine event, or begin to play one round or second, and pause; or go back by as much."""
+    """Advance by one engine event, round or second, and then pause. With `back`, go back by the same amount."""
     main, run = session.main, session.run
     seconds = {"event": 0.0, "round": run.round_s, "second": 1.0}[what]
     if back and what != "event":
@@ -52,7 +52,7 @@ async def step(session: Session, what: str, back: bool) -> None:
 
 
 async def seek(session: Session, t: float | None) -> None:
-    """Show another moment; None, or a time that is yet to come: the present."""
+    """Show the run at time t of its past. If t is None or not in the past, show the present."""
     if t is None or t >= session.main.present.now:
         session.look_up()
         session.send_state()  # an answer, also if the present was shown already

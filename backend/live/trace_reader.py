@@ -1,4 +1,4 @@
-"""What happened since the last frame: trace records, sorted into what frames show, what is logged, and what is left out.
+"""Reads a run's trace records since the last frame, and sorts them into data for frames and lines for the log.
 
 A busy network makes tens of thousands of records a second, so one pass looks at each of them once, and only the few
 that are shown become lines of the log.
@@ -45,7 +45,7 @@ class TraceBatch:
 
 
 class TraceReader:
-    """Reads a run's trace; one for each run that is played."""
+    """Reads the trace of one run in batches, and remembers the latest records for the logs of single nodes."""
 
     def __init__(self, run: Run) -> None:
         messages = run.protocol.messages
@@ -60,7 +60,7 @@ class TraceReader:
         self._layers = event_log.LayerLines(run.layers)
 
     def read(self) -> TraceBatch:
-        """Everything since the last call."""
+        """Return the trace records, samples and log lines that are new since the last call."""
         batch = TraceBatch(records=self.run.drain())
         self.remembered.extend(batch.records[-REMEMBERED:])
         traffic = self.traffic
@@ -70,7 +70,7 @@ class TraceReader:
                 if record[6] in traffic:
                     batch.traffic.append(record)
             elif code == DROP:
-                # What spreads over an overlay reaches others too, who were not meant: no loss.
+                # A broadcast on an overlay also reaches nodes outside it. That they filter it out is not a loss.
                 is_overheard = record[6] == FILTERED and record[5] in self.spread
                 if record[5] in traffic and not is_overheard and not self._is_out_of_contact(record):
                     batch.traffic.append(record)
@@ -96,7 +96,7 @@ class TraceReader:
         return drop[6] == DEAD_LINK and network.is_silent(v, w) and network.is_silent(w, v)
 
     def _traffic_lines(self, records: list[Record]) -> list[Line]:
-        """Lines of the most informative records: deliveries, then losses, publications, subscriptions."""
+        """Return log lines for at most MAX_LINES records, preferring those with the lowest `_rank`."""
         if len(records) > MAX_LINES:
             order = sorted(range(len(records)), key=lambda i: (self._rank(records[i]), i))
             records = [records[i] for i in sorted(order[:MAX_LINES])]
@@ -104,13 +104,17 @@ class TraceReader:
         return [line for line in found if line is not None]
 
     def _rank(self, record: Record) -> int:
+        """Return a record's priority for the log, lowest first: deliveries, then publications, then subscriptions.
+
+        Within each of the last two groups, losses come before sends.
+        """
         if record[0] == DELIVER:
             return 0
         kind = record[6] if record[0] in (SEND, AIRBORNE) else record[5]
         return (1 if record[0] == DROP else 2) + (0 if kind in self.publications else 2)
 
     def node_lines(self, v: int) -> list[Line]:
-        """The latest lines of one node, of every kind, newest last."""
+        """Return the latest log lines of node v, of every kind, newest last."""
         found: list[Line] = []
         for record in reversed(self.remembered):
             if self._concerns(record, v):
@@ -122,7 +126,7 @@ class TraceReader:
         return found[::-1]
 
     def structure_lines(self, batch: TraceBatch, v: int) -> list[Line]:
-        """What the selected node sent and missed apart from traffic, for its viewer's log."""
+        """Return log lines for the control messages that node v sent or lost in this batch, apart from subscriptions."""
         chosen = [
             r
             for r in batch.records
@@ -134,6 +138,7 @@ class TraceReader:
         return [line for line in found if line is not None]
 
     def _concerns(self, record: Record, v: int) -> bool:
+        """Whether a record is a non-local send by node v, or a receipt, loss or delivery at node v."""
         code = record[0]
         if code == SEND:
             return bool(record[4] == v) and record[6] not in self.local

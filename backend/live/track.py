@@ -1,7 +1,7 @@
-"""One run of a session with all that belongs to it: its past, its branches and its viewers.
+"""Defines the track: one run of a session, with its snapshots, its branches and its viewers.
 
-`present` is the run that goes on. To look at the past, a track replays its document from the nearest snapshot and shows
-that as `run`; otherwise `run` is the present. A track never decides where to play. The session does that for its main
+`present` is the run that goes on. To look at the past, a track replays its scenario from the nearest snapshot and shows
+that as `run`; otherwise `run` is the present. A track never decides how far to simulate. The session does that for its main
 track, and `backend.live.follow` for the others. Only the session's task calls the methods.
 """
 
@@ -30,9 +30,9 @@ from engine.scenario.scenario import as_document
 RECENT = 10
 """The number of recent publications among which a branch looks for a finished publication."""
 EVENTS_AT_ONCE = 1_000
-"""Single steps until other sessions have their turn."""
+"""The number of events that are simulated one by one before other sessions get their turn."""
 START_S = 1.0
-"""A run that begins later than at 0 counts as so much playing: its first snapshot is taken soon."""
+"""A run that begins after time 0 is credited with this much CPU time, so that its first snapshot is taken soon."""
 
 
 @dataclass(frozen=True)
@@ -67,6 +67,7 @@ class Track:
 
     @property
     def present(self) -> Run:
+        """The run at the latest time that the track has reached, even while its past is shown."""
         return self.broadcast.present
 
     @property
@@ -81,7 +82,7 @@ class Track:
 
     @property
     def document(self) -> dict[str, Any]:
-        """The document so far; a big one takes a while to write out, so that is done once."""
+        """The present scenario as plain data. It is cached, because converting a large scenario is slow."""
         if self._document[0] is not self.present.scenario:
             self._document = (self.present.scenario, as_document(self.present.scenario))
         return self._document[1]
@@ -91,7 +92,7 @@ class Track:
         self.broadcast.join(viewer, session=self.id, scenario=self.document, compared=compared, **about)
 
     def current_branch(self) -> Branch:
-        """The current branch, up to date."""
+        """Update the current branch's scenario, time and delivery counts from the present run, and return the branch."""
         branch, run = self.branches.current, self.present
         branch.scenario, branch.t = run.scenario, run.now
         for latest in reversed(run.publications[-RECENT:]):
@@ -103,12 +104,12 @@ class Track:
             branch.reached = branch.expected = 0
         return branch
 
-    # --- playing
+    # --- simulating
 
     def advance(self, goal: float, stop: float = inf) -> bool:
-        """Play a slice towards `goal`, not beyond `stop`; True when the run is at the goal. Raises ScenarioError.
+        """Simulate one slice towards `goal`, but not beyond `stop`. Return True if the run has reached the goal.
 
-        Compares the digest where one is expected on the way.
+        Compares the digest if the run passes a time at which a digest is expected. Raises ScenarioError.
         """
         run, expected = self.run, self.broadcast.expected
         if expected is not None and not expected.is_due(run, goal, self.shared.first_command):
@@ -126,7 +127,7 @@ class Track:
         return done and stop >= goal
 
     async def fast_forward(self, goal: float) -> None:
-        """Let the compiled engine play the present towards `goal`, if that is a long way."""
+        """Replace the present by a run on the compiled engine, if that engine reaches `goal` sooner."""
         run = self.present
         if run.engine == "interpreted":
             fast = await self.shared.load.build(lambda: self.snapshots.compiled(run.scenario, run.now, goal))
@@ -134,21 +135,21 @@ class Track:
                 self.broadcast.replace_run(fast)
 
     async def end_fast_forward(self, goal: float | None) -> None:
-        """Let the interpreted engine take over if `goal` is near, or if there is none."""
+        """Switch from the compiled engine back to the interpreted engine if `goal` is near, or is None."""
         if is_fast_forwarding(self.run) and (goal is None or self.run.now >= goal - LAST_S):
             await self.shared.load.build(self.run.leave_compiled)
             self.slices.restart()
             self.broadcast.trace()
 
     def take_snapshot(self) -> None:
-        """Take a snapshot if one is due, but first show a moment of the past that was asked for."""
+        """Take a snapshot if one is due, except during a replay to a moment of the past, which a viewer is waiting for."""
         if not (self.looks_back and self.broadcast.replaying):
             self.snapshots.take(self.run)
 
     # --- jumps in time: `resync` follows each, once the run is at the moment to be seen
 
     async def seek(self, t: float) -> None:
-        """Show a run that is at time t of the past, or shortly before."""
+        """Show a run that is at or before the past time t. The caller then advances that run to t."""
         scenario = self.present.scenario
         nearest = self.snapshots.nearest(scenario, t)
         since = 0.0 if nearest is None else nearest.t
@@ -157,7 +158,7 @@ class Track:
             self.broadcast.show_run(run)
 
     async def seek_event(self, t: float, events: int) -> None:
-        """Show the run after the step by which it has played so many engine events, which is by time t."""
+        """Show the run after the step that completes `events` engine events, which happens by time t."""
         scenario, before = self.present.scenario, max(0, events - 1)
         run = await self.shared.load.build(lambda: self.snapshots.run_before(scenario, t, before))
         self.broadcast.show_run(run)
@@ -168,25 +169,25 @@ class Track:
             await asyncio.sleep(0)
 
     def look_up(self) -> None:
-        """Show the present."""
+        """Show the present again, if a moment of the past is shown."""
         if self.looks_back:
             self.broadcast.show_run(self.present)
 
     def replace(self, run: Run, common: int) -> None:
-        """Go on with the run of another document, which begins with `common` events of the one before."""
+        """Continue with a run of another scenario, which shares its first `common` events with the previous scenario."""
         self.broadcast.replace_run(run)
         if run.samples:  # the branches may differ by a command of this very moment, which has its own sample
             self.branches.current.curves.end_with(*run.samples[-1])
         self.broadcast.send_document(common)
 
     def resync(self, *, history: bool = False) -> None:
-        """Everything to everybody. `history`: the present has another one, though the past is shown."""
+        """Send the complete state to every viewer. `history` sends the history even while the past is shown."""
         self.broadcast.resync(self.shared.clock(), history=history or not self.looks_back)
 
     # --- moments that several sessions begin at
 
     async def resume(self, key: str) -> bool:
-        """Go on from the moment of this key, if another session has left it."""
+        """Continue from the cached snapshot with this key, and return whether the cache had that snapshot."""
         found, scenario = self.shared.prepared.shared(key), self.present.scenario
         if found is not None:
             run, self.branches.current.curves = await self.shared.load.build(lambda: found.resume(scenario))
@@ -194,13 +195,13 @@ class Track:
         return found is not None
 
     def keep(self, key: str) -> None:
-        """Leave the moment shown to other sessions."""
+        """Store a snapshot of the moment shown in the server's cache, for other sessions that begin there."""
         if self.shared.prepared.most_bytes and (snapshot := self.snapshots.add(self.run)) is not None:
             curves = self.branches.current.curves.until(self.run.now)
             self.shared.prepared.keep(key, PreparedRun(snapshot.data, curves))
 
     def finish_moment(self) -> Run:
-        """The run, after what is left of this very moment: a single step stops within it, a replay does not."""
+        """Simulate the remaining events of the current instant, which a single step may have left, and return the run."""
         try:
             self.run.advance(self.run.now)
         finally:  # viewers also learn that a rule has stopped the run
@@ -208,9 +209,9 @@ class Track:
         return self.run
 
     def share(self, *, stay: bool = False) -> Run:
-        """The run for a link to this moment. Those who open it need no replay.
+        """Return the run for a link to this moment, and cache its snapshot so that opening the link needs no replay.
 
-        `stay`: after a single step, a copy plays the rest of the moment.
+        `stay`: after a single step, leave the track as it is, and return a copy that has finished the instant.
         """
         if stay and self.run.before_step is not None:
             copy = Run(self.run.scenario, trace="none", saved=self.run.kept())

@@ -1,4 +1,4 @@
-"""Whether a session's protocol fails in a counterexample. Each session is tested once, however many viewers ask."""
+"""Checks whether a session's protocol fails in a counterexample, once for each session, however many viewers ask."""
 
 import sys
 from collections import Counter
@@ -23,13 +23,16 @@ CPU_S = 25.0 if sys.platform == "emscripten" else 8.0
 
 @dataclass
 class VerdictQuestion:
-    """`scenario`: the document without the owner's commands; None: it is too large to be a counterexample."""
+    """A request for the checker's verdict, which caches its result.
+
+    `scenario` is the scenario without the owner's commands, or None if it is too large to be a counterexample.
+    """
 
     scenario: Scenario | None
     answer: dict[str, Any] | None = None
 
     def find(self) -> dict[str, Any]:
-        """The answer as plain data; for one worker thread at a time."""
+        """Return the verdict as plain data, computing it on the first call. For one worker thread at a time."""
         deadline = cpu_time() + CPU_S
 
         def check_time() -> None:
@@ -49,7 +52,7 @@ _asked: WeakKeyDictionary[Track, VerdictQuestion] = WeakKeyDictionary()
 
 
 def verdict_question(track: Track) -> VerdictQuestion:
-    """To be asked in the session's turn."""
+    """Return the track's cached request for a verdict. Call this in the session's task."""
     if track not in _asked:
         run = track.present
         scenario = run.scenario.model_copy(

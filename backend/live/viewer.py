@@ -1,4 +1,4 @@
-"""One viewer of a session: what it wants to see, and a bounded queue of what it has yet to be sent.
+"""Represents one viewer of a session: what it wants to see, and a bounded queue of outgoing messages.
 
 Theory of operation. The session puts messages and frames into every viewer's queue and never waits. `pump`, a task for
 each viewer, sends them as fast as the connection takes them. When the queue grows, the viewer skips frames and log
@@ -25,7 +25,7 @@ MAX_BYTES = 16_000_000
 
 
 class Connection(Protocol):
-    """What a viewer needs of a WebSocket."""
+    """The methods of a WebSocket that a viewer needs."""
 
     async def send_text(self, data: str) -> None: ...
     async def send_bytes(self, data: bytes) -> None: ...
@@ -34,7 +34,7 @@ class Connection(Protocol):
 
 @dataclass(eq=False, slots=True)
 class Item:
-    """Something to be sent. A later item with the same `key` replaces it."""
+    """A queued message or frame. A later item with the same `key` replaces it."""
 
     data: str | bytes
     key: str | None = None
@@ -58,7 +58,7 @@ class Viewer:
         self.wants_full = True
         self.lagging = False  # it skipped frames; a complete one follows when the rest is sent
         self.gone = False
-        self.drained: Callable[[], None] = lambda: None  # called when one that lagged can take more
+        self.drained: Callable[[], None] = lambda: None  # called when a lagging viewer's queue is empty again
         self._queue: deque[Item] = deque()
         self._latest: dict[str, Item] = {}
         self._bytes = 0
@@ -80,7 +80,7 @@ class Viewer:
             self._put(Item(text, skippable=True))
 
     def send_frame(self, data: bytes, full: bool) -> None:
-        """Queue a frame. Changes are only for a viewer that got every frame before."""
+        """Queue a state frame. A delta frame is skipped if the viewer has missed a frame, or if too many are queued."""
         if full:
             self.wants_full = False
         elif self.wants_full:
@@ -94,6 +94,7 @@ class Viewer:
         self._put(Item(data, skippable=True))
 
     def _put(self, item: Item) -> None:
+        """Append an item to the queue, and dismiss the viewer if the queue is then too large."""
         if self.gone or self._bye is not None:
             return
         self._queue.append(item)
@@ -105,7 +106,7 @@ class Viewer:
         self._filled.set()
 
     def dismiss(self, message: str, code: int) -> None:
-        """Say bye and close, instead of whatever is still queued."""
+        """Discard the queue, so that `pump` sends `bye` with this message and code, and closes the connection."""
         if self._bye is None:
             self._bye = Bye(message=message, code=code)
             self._queue.clear()
@@ -141,5 +142,5 @@ class Viewer:
 
 
 def close_reason(message: str) -> str:
-    """The part of a message that fits into a close frame: 123 bytes."""
+    """Shorten a message to the 123 bytes that fit into a WebSocket close frame."""
     return message.encode()[:123].decode(errors="ignore")

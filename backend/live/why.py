@@ -1,4 +1,4 @@
-"""Answers about the past of a session. A worker thread replays it while the session goes on."""
+"""Answers questions about a session's past, by replaying it in a worker thread while the session continues."""
 
 from __future__ import annotations
 
@@ -29,20 +29,20 @@ from engine.scenario.scenario import Scenario
 
 KEPT = 100
 SAID_S = 1.0
-"""For so long the messages of a layer are listed."""
+"""The length of the period of virtual time for which a layer's messages are listed."""
 ANSWERING = ContextVar("answering", default=False)
 """Whether rules run in a replay that answers a question, and not in a run that somebody sees."""
 
 
 @dataclass(frozen=True)
 class Past:
-    """What can be replayed of a track."""
+    """The scenario and snapshots from which a track's past can be replayed."""
 
     scenario: Scenario
     snapshots: Snapshots
 
     def start(self, t: float) -> Run:
-        """A run from the nearest snapshot at that time, or else from the start. It need not be judged."""
+        """Return a run at or before time t, from the nearest snapshot or from the start. The run may be unjudged."""
         run = self.snapshots.run_towards(self.scenario, t, judged=False)
         if run.engine == "compiled" and run.now < t:  # far quicker than the engine that will watch the rules
             run.advance(t)
@@ -52,7 +52,7 @@ class Past:
 
 @dataclass(frozen=True)
 class Question:
-    """About a publication of the run, with a copy of how it stands now."""
+    """A request to explain a publication's deliveries, with a copy of the publication's current state."""
 
     publication: Publication
     copy: Publication
@@ -63,7 +63,7 @@ class Question:
 
     @classmethod
     def about(cls, track: Track, number: int) -> Question:
-        """To be asked in the session's turn. Raises ScenarioError."""
+        """Create the request for publication `number`. Call this in the session's task. Raises ScenarioError."""
         run = track.present
         if not 1 <= number <= len(run.publications):
             allowed = f"1 to {len(run.publications)}" if run.publications else "after something was published"
@@ -74,7 +74,7 @@ class Question:
         return cls(found, copy, past, run.now, pending(run, found), shown_files(track))
 
     def answer(self) -> dict[str, Any]:
-        """As plain data; for a worker thread. Raises ScenarioError."""
+        """Replay the publication, and return its explanation as plain data. For a worker thread. Raises ScenarioError."""
         return as_plain(why(self.past.start, self.copy, self.now, self.waiting, self.files))
 
 
@@ -86,10 +86,10 @@ def shown_files(track: Track) -> Files:
 def who_set(
     track: Track, node: str, shown: tuple[str, str] | int, channel: str, t: float | None
 ) -> Callable[[], dict[str, Any]]:
-    """Finds since when a node shows a fact, given by layer and label, or an entry of its routing table, and why.
+    """Return a function for a worker thread that finds when and why a node's variable or routing entry got its value.
 
-    To be asked in the session's turn; what it returns is for a worker thread. `t`: when the node showed that; None: at the
-    moment that the session shows. Raises ScenarioError.
+    `shown` is the layer and label of a variable, or the key of a routing entry. `t` is the time at which the node had the
+    value; None means the moment shown. Call this in the session's task. Raises ScenarioError.
     """
     run, past = track.run, Past(track.present.scenario, track.snapshots)
     ids, names = tuple(run.network.ids), tuple(run.network.names)
@@ -109,7 +109,10 @@ def who_set(
 
 
 def what_was_said(track: Track, layer: str, t: float) -> Callable[[], dict[str, Any]]:
-    """Finds the messages of a layer in the second after time t. Like `who_set`, and with the same errors."""
+    """Return a function for a worker thread that lists the messages of a layer in the second after time t.
+
+    Call this in the session's task. Raises ScenarioError for an unknown layer.
+    """
     run, past = track.present, Past(track.present.scenario, track.snapshots)
     found, at = _layer(run, layer), max(0.0, min(t, _latest(run)))
     until = min(at + SAID_S, _latest(run))
@@ -122,6 +125,7 @@ def _latest(run: Run) -> float:
 
 
 def _layer(run: Run, name: str) -> Layer:
+    """Return the protocol's layer with this name. Raises ScenarioError if there is none."""
     layers = {layer.name: layer for layer in run.protocol.layers}
     if name not in layers:
         raise ScenarioError("layer", name, ", ".join(layers), "there is no such layer")
@@ -130,7 +134,7 @@ def _layer(run: Run, name: str) -> Layer:
 
 @dataclass(frozen=True)
 class Kept:
-    """An answer, as long as the publication has got no further. It does not keep the run in memory."""
+    """A cached explanation, valid while the publication does not change. It does not keep the run in memory."""
 
     publication: ref[Publication]
     copy: Publication
@@ -138,14 +142,17 @@ class Kept:
     answer: dict[str, Any]
 
     def fits(self, question: Question) -> bool:
-        """Whether this is still the answer."""
+        """Whether the question is about the same publication in the same state, so that the answer still holds."""
         a, b = self.copy, question.copy
         same = (a.messages, a.duplicates, a.delivered) == (b.messages, b.duplicates, b.delivered)
         return same and self.waiting == question.waiting and self.publication() is question.publication
 
 
 class Answers:
-    """The latest answers, for a class that asks the same. One replay at a time, so that sessions go on."""
+    """Runs the replays that answer questions, one at a time so that sessions can continue.
+
+    The latest explanations are cached, because many viewers of a session ask the same question.
+    """
 
     def __init__(self, load: Load) -> None:
         self._load = load
@@ -156,7 +163,7 @@ class Answers:
         return len(self._kept)
 
     async def to(self, question: Question) -> dict[str, Any]:
-        """The answer as plain data. Raises ScenarioError."""
+        """Return the explanation of a publication as plain data, from the cache if possible. Raises ScenarioError."""
         async with self._working:
             for kept in self._kept:
                 if kept.fits(question):
@@ -167,11 +174,12 @@ class Answers:
             return answer
 
     async def find(self, search: Callable[[], dict[str, Any]]) -> dict[str, Any]:
-        """The result of one more replay. Raises ScenarioError."""
+        """Run `search` in a worker thread once no other replay is running, and return its result. Raises ScenarioError."""
         async with self._working:
             return await self._replay(search)
 
     async def _replay(self, search: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+        """Run `search` in a worker thread, with ANSWERING set."""
         token = ANSWERING.set(True)
         try:
             return await self._load.build(search)

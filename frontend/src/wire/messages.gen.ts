@@ -1,7 +1,7 @@
 // Written by tools/gen_wire.py from the models in backend/. Do not edit.
 /* eslint-disable */
 
-/** Ask all watchers a question, in place of any earlier one. */
+/** Ask all watchers a question, which replaces any earlier question. */
 export interface Ask {
   type: 'ask';
   question: string;
@@ -19,7 +19,7 @@ export interface AssumptionCase {
   counterexample: Demo | null;
 }
 
-/** Since when nodes have been with which broker, in the order of time; empty where nobody needs one. */
+/** The times at which nodes attached to brokers, in order. It is empty if no node needs a broker. */
 export interface Attached {
   t: number[];
   node: number[];
@@ -44,7 +44,7 @@ export interface Branch {
   reached: number;
 }
 
-/** All branches but the present one, which has this `id` and `name`. */
+/** The `id` and `name` of the current branch, and all other branches. */
 export interface Branches {
   type: 'branches';
   id: number;
@@ -52,7 +52,7 @@ export interface Branches {
   others: Branch[];
 }
 
-/** From now on, pause a playing run after each event in which a rule executes one of these lines. */
+/** From now on, pause the run after each event in which a rule executes one of these lines. */
 export interface Breakpoints {
   type: 'breakpoints';
   /** as in `find`; without a file, there are no breakpoints */
@@ -246,7 +246,7 @@ export interface Compare {
   runs: (Record<string, unknown>)[];
 }
 
-/** Other runs are compared from now on. */
+/** The list of compared runs has changed. */
 export interface Compared {
   type: 'compared';
   runs: ComparedInfo[];
@@ -328,13 +328,13 @@ export interface DeclaredMessage {
   fields: string[];
 }
 
-/** Forget a branch for good. */
+/** Delete a branch permanently. */
 export interface Delete {
   type: 'delete';
   branch: number;
 }
 
-/** One delivery. */
+/** The time and hop count of one delivery. */
 export interface Delivered {
   t: number;
   /** null: the route is unknown */
@@ -376,13 +376,13 @@ export interface Demos {
   searches: PassedSearch[];
 }
 
-/** The first commands that one of two documents has, and how many more follow. */
+/** The first few commands that only one of two branches has, and the number of further commands. */
 export interface Difference {
   events: (Record<string, unknown>)[];
   more: number;
 }
 
-/** The run has another document from now on: the first events of the one before, then these. */
+/** The run's scenario has changed: it keeps its first `common` events, and `events` follow them. */
 export interface Document {
   type: 'document';
   /** how many events stay */
@@ -414,7 +414,7 @@ export interface ErrorBody {
   preview: FilePreview | null;
 }
 
-/** Something asked for was refused. */
+/** A request was refused. */
 export interface ErrorMessage {
   type: 'error';
   ref: number | null;
@@ -638,13 +638,13 @@ export interface Flooded {
   reason: string;
 }
 
-/** Whether a watcher's map follows the owner's; it does until he moves it. */
+/** Whether a watcher's map follows the owner's map. It follows until the watcher moves it. */
 export interface Follow {
   type: 'follow';
   value: boolean;
 }
 
-/** Go on from the moment shown, without the commands given after it. What the run was until now stays as a branch. */
+/** Continue from the moment shown, without the commands given after it. The run so far is kept as a branch. */
 export interface Fork {
   type: 'fork';
   /** chosen by the browser, repeated in the answer */
@@ -741,7 +741,7 @@ export interface Health {
   docs: boolean;
 }
 
-/** Must come first. The owner's token makes an owner, none a watcher. */
+/** The first message of a connection. With the owner's token the viewer is an owner, and without it a watcher. */
 export interface Hello {
   type: 'hello';
   /** the version of this protocol, 1 */
@@ -749,7 +749,7 @@ export interface Hello {
   token?: string | null;
 }
 
-/** The layers' curves so far, thinned to at most 2,000 samples; of samples merged the worst is kept. */
+/** The run's history. Its curves have at most 2,000 samples, and merged samples keep the largest counts. */
 export interface History {
   type: 'history';
   t: number[];
@@ -792,7 +792,7 @@ export interface InFlight {
   messages: MessageInFlight[];
 }
 
-/** The selected node from inside. */
+/** The internal state of the selected node. */
 export interface Inspect {
   type: 'inspect';
   /** id */
@@ -846,7 +846,7 @@ export interface Job {
   format_warning: string | null;
 }
 
-/** What a node's layer holds. */
+/** The values of one layer of a node. */
 export interface LayerFacts {
   name: string;
   title: string;
@@ -972,7 +972,7 @@ export interface Link {
   type: 'link';
 }
 
-/** Answers `link`. */
+/** The answer to `link`, with the share link. */
 export interface Linked {
   type: 'linked';
   /** a share link's part after `#` */
@@ -1228,12 +1228,12 @@ export interface PassedSearch {
   states: number;
 }
 
-/** Hold virtual time. */
+/** Stop virtual time. */
 export interface Pause {
   type: 'pause';
 }
 
-/** Answered by `pong`. */
+/** Check that the connection is alive. The server answers with `pong`. */
 export interface Ping {
   type: 'ping';
   /** chosen by the browser, repeated in the answer */
@@ -1269,7 +1269,7 @@ export interface Poll {
   result: Tally[] | null;
 }
 
-/** The poll has begun, changed or gone. */
+/** The poll was opened, changed or removed. */
 export interface Polled {
   type: 'polled';
   poll: Poll | null;
@@ -1500,7 +1500,7 @@ export interface ReceiveLine {
   sender: number;
 }
 
-/** What followed the latest fault, power-on the first; lists by judged layer, null: not legitimate now. */
+/** How long each judged layer took to recover from the latest fault or from power-on; null: not legitimate now. */
 export interface Recovery {
   /** the virtual time of the fault */
   t: number;
@@ -1512,14 +1512,14 @@ export interface Recovery {
   rounds: (number | null)[];
 }
 
-/** Back to where the latest undo was asked for. */
+/** Return to the branch and time at which the latest undo was requested. */
 export interface Redo {
   type: 'redo';
   /** chosen by the browser, repeated in the answer */
   ref: number;
 }
 
-/** Name a branch, or the run as it is now. */
+/** Name a branch, which may be the current branch. */
 export interface Rename {
   type: 'rename';
   branch: number;
@@ -1542,7 +1542,7 @@ export interface RepeatedValue {
   times: number;
 }
 
-/** Deprecated: `seek` to 0, and `play` if the run was playing. */
+/** Deprecated: `seek` to 0, and then `play` unless the run was paused. */
 export interface Reset {
   type: 'reset';
 }
@@ -1780,7 +1780,7 @@ export interface ShortLink {
   kept_until: string;
 }
 
-/** What to stream besides publications and subscriptions in flight and what is lost of them. */
+/** Choose what to stream besides the publications and subscriptions in flight and their losses. */
 export interface Show {
   type: 'show';
   /** names: these in flight, and lost */
@@ -1829,7 +1829,7 @@ export interface SpecialNode {
   of: string;
 }
 
-/** How fast virtual time passes. */
+/** Set how fast virtual time passes. */
 export interface Speed {
   type: 'speed';
   /** virtual seconds a second */
@@ -1874,7 +1874,7 @@ export interface StateTable {
   has_unused: boolean;
 }
 
-/** One engine event, or until every live node has ticked once more, or a second; pauses first. */
+/** Pause, then advance by one engine event, one round (every live node's timers fire) or one second. */
 export interface Step {
   type: 'step';
   what: 'event' | 'round' | 'second';
@@ -2063,7 +2063,7 @@ export interface SweepValues {
   problems: (string | null)[];
 }
 
-/** Go on with a branch. What the run was until now becomes one. */
+/** Change to another branch. The run so far is kept as a branch. */
 export interface Switch {
   type: 'switch';
   /** chosen by the browser, repeated in the answer */
@@ -2080,7 +2080,7 @@ export interface Table {
   note: string;
 }
 
-/** How many gave one answer. */
+/** The number of votes for one answer. */
 export interface Tally {
   answer: string[];
   votes: number;
@@ -2100,7 +2100,7 @@ export interface Thumbnail {
   is_ring: boolean;
 }
 
-/** What messages between any two nodes cost, in messages. */
+/** The cost of messages between distant nodes, counted in three categories. */
 export interface Travel {
   /** sent by a rule of the protocol */
   overlay: number;
@@ -2120,7 +2120,7 @@ export interface Unavailable {
   protocols: Record<string, Obstacle>;
 }
 
-/** Back to the moment before the latest command, which leaves the document; or back from a fork. */
+/** Remove the latest command from the scenario and return to the moment before it, or take back a fork. */
 export interface Undo {
   type: 'undo';
   /** chosen by the browser, repeated in the answer */
@@ -2173,7 +2173,7 @@ export interface UploadedNetwork {
   mobility: Record<string, unknown> | null;
 }
 
-/** What one radio or all have used since the start, as in the run report. */
+/** The bytes, air time and energy that one node or all nodes have used since the start, as in the run report. */
 export interface Usage {
   /** sent */
   bytes: number;
@@ -2217,7 +2217,7 @@ export interface VerdictAnswer {
   verdict: Verdict | null;
 }
 
-/** Answer the question, in place of an earlier answer of the same voter. */
+/** Answer the question. This replaces an earlier answer of the same voter. */
 export interface Vote {
   type: 'vote';
   /** its id */
