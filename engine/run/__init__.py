@@ -1,4 +1,4 @@
-"""Runs of a scenario: the simulation, its live network, commands, legitimacy over time, and views for readers.
+"""Simulates one run of a scenario on either engine, applies its commands, measures it, and reports the results.
 
 Start with `run`. The modules, by purpose:
 
@@ -11,8 +11,9 @@ Controlling a run
     worst_start            searches for initial states from which recovery is slow
 
 Setting a run up
-    setup                  builds the simulation of a scenario and chooses an engine
-    checks                 whether protocol, network, parameters and events fit together
+    setup                  builds the simulation of a scenario
+    engine_choice          estimates whether the compiled engine finishes a run sooner
+    checks                 checks that protocol, network, parameters and events fit together
     link_selection         the thresholds and the timeout that keep routes on good links
     weak_links             the note about that selection, and warnings about nodes behind weak links
     sizes, memory          the automatic sizes of tables, and the memory that a run needs
@@ -21,7 +22,7 @@ Setting a run up
 
 Simulating
     simulation             what judges and views can read, on either engine
-    compiled_simulation    the same for the compiled engine
+    compiled_simulation    the simulation on the compiled engine
     environment            applies commands to links, losses, movement and applications
     live_network, losses   the present nodes and links, and the loss rate of each link
     movement               the positions of mobile nodes, and which nodes are in range
@@ -38,7 +39,7 @@ Measuring
     link_measurement       whether nodes are still finding out which links are good enough
     deliveries             who should have received each publication, and who did
     copies                 where the copies of a publication are at the moment
-    delivery_states        whether a delivery is on its way, kept, arrived or missed
+    delivery_states        whether a delivery is in transit, stored, arrived or missed
     _books                 the delivery ratio, and the final state of every pair of a publication and a subscriber
     _untraced              when the hops and transmissions of publications are unknown
     energy                 the bytes, air time and energy of each node
@@ -46,7 +47,7 @@ Measuring
     figures                the few metrics by which runs are compared side by side
 
 Presenting
-    report                 the run report
+    report                 builds the run report
     views                  the data for the socket, the inspector and the report
     hunt                   the classroom game in which an audience looks for a hidden fault
     code/                  which lines ran in a step, for the Code view

@@ -1,4 +1,4 @@
-"""The books of a run: the state in which each pair of a publication and a subscriber ends, and the sums over them.
+"""Does a run's delivery accounting (its "books"): the final state of each publication-subscriber pair, and the totals.
 
 The delivery ratio is `delivered` ÷ `expected` over all publications, so no pair is left out because of its outcome or its
 age. Counting pairs that are still on their way as lost would lower the ratio, and leaving them out would raise it, because
@@ -37,7 +37,10 @@ _latest: WeakKeyDictionary[RunState, tuple[tuple[int, int, float], Books]] = Wea
 
 
 def books_of(run: RunState, most_events: int | None = None) -> Books:
-    """The books of a run as it is now. The run itself does not change. `most_events`: a stricter limit for its copy."""
+    """Return the delivery accounting of the run at its current time, without changing the run.
+
+    `most_events` sets a stricter limit on the events that the continued copy of the run may simulate.
+    """
     if most_events is not None:
         return Books(run, most_events)
     moment = len(run.applied), run.events, run.now
@@ -47,13 +50,14 @@ def books_of(run: RunState, most_events: int | None = None) -> Books:
 
 
 def delivery_counts(run: RunState, publications: Sequence[Publication]) -> dict[str, Any]:
-    """The released `engine.run.delivery_states.delivery_counts`."""
+    """Return `Books.sums` for these publications. This was released as `engine.run.delivery_states.delivery_counts`."""
     return books_of(run).sums(publications)
 
 
 class Books:
-    """`publications` are those of the run, with all that has happened to them in its continuation.
+    """The final delivery results of a run, found by continuing a copy of the run until no publication is in transit.
 
+    `publications` are the run's publications, including what happened to them in that continuation.
     `untraced` says why their hops and transmissions are unknown, and is empty if they are known.
     """
 
@@ -80,7 +84,7 @@ class Books:
         self.untraced = why_untraced(run.protocol, self.publications)
 
     def counts(self, publications: Sequence[Publication] | None = None) -> dict[str, Any]:
-        """The pairs by their state, as in the report: of these publications of the run, by default of all."""
+        """Count the publication-subscriber pairs by delivery state, for these publications or by default for all."""
         chosen = self._chosen(publications)
         expected, out_of_reach, after_end = Counter[DeliveryState](), Counter[DeliveryState](), 0
         for p in chosen:
@@ -99,14 +103,14 @@ class Books:
         }
 
     def sums(self, publications: Sequence[Publication] | None = None) -> dict[str, Any]:
-        """The counts and the `tally` as columns of a row. A sum that is unknown is None."""
+        """Return `counts` and `tally` together as the columns of a result row. A sum that is unknown is None."""
         counts = self.counts(publications)
         unknown = dict.fromkeys(("hops", "transmissions") if self.untraced else ())
         pairs = counts["out_of_reach"]["pairs"]
         return tally(self._chosen(publications)) | counts | {"out_of_reach": pairs} | unknown
 
     def warnings(self) -> list[str]:
-        """What a reader must know in order not to misread these numbers."""
+        """Return warnings about circumstances that could make the delivery counts misleading."""
         counts, found = self.counts(), [self.untraced] if self.untraced else []
         found += [
             f"While the simulation was continued after its end, {text}." for text in self._later_overflows
@@ -147,12 +151,14 @@ class Books:
         return found
 
     def _chosen(self, publications: Sequence[Publication] | None) -> Sequence[Publication]:
+        """Return the continued versions of these publications, or of all publications for None."""
         if publications is None:
             return self.publications
         return [self.publications[p.number - 1] for p in publications]
 
 
 def _by_name(states: Counter[DeliveryState]) -> dict[str, int]:
+    """Return the counts of delivery states under their field names in the report."""
     return {
         "delivered": states[DeliveryState.ARRIVED],
         "kept": states[DeliveryState.KEPT],
@@ -162,12 +168,12 @@ def _by_name(states: Counter[DeliveryState]) -> dict[str, int]:
 
 
 def _any_travels(run: RunState, count: int) -> bool:
-    """Whether one of the first `count` publications travels."""
+    """Return whether any of the first `count` publications is still in transit."""
     return any(is_travelling(run, p) for p in reversed(run.publications[:count]))
 
 
 def _may_change(run: RunState, count: int) -> bool:
-    """Whether the first `count` publications may get further soon.
+    """Return whether any of the first `count` publications may still be forwarded or delivered soon.
 
     A store that is being emptied pauses between its bursts. A plug-in may hold copies where Ringcast does not see them.
     """
@@ -185,9 +191,10 @@ def _may_change(run: RunState, count: int) -> bool:
 
 
 def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, str]:
-    """A copy of the run in which its publications have come to rest.
+    """Continue a copy of the run until its publications stop moving, or until a limit is reached.
 
-    Also returns the reason if some of them still travel, and a warning if timers may still send some of them.
+    Return the continued run (the run itself if nothing was left to simulate), the reason why it stopped if publications
+    are still in transit, and a warning if timers may still send some of them.
     """
     later, count, step_s, held = run, len(run.publications), FIRST_STEP_S, HeldPublications()
     last_s = run.now + MOST_S + run.protocol.promised.deliver_s

@@ -31,7 +31,10 @@ def has_records(layer: Layer) -> bool:
 
 
 class ByFilter:
-    """The subscriptions and records of a layer as they were at the last sample. `fields`: their names."""
+    """Remembers a layer's subscription tables from the last sample, so that only changed filters are judged again.
+
+    `fields` has the names of the remembered fields.
+    """
 
     def __init__(self, layer: Layer, judge: Callable[..., None]) -> None:
         read = names_read(judge) - {"own", "filter"}
@@ -43,14 +46,17 @@ class ByFilter:
         self._filters = 0
 
     def remember(self, st: Any, nodes: Collection[int]) -> None:
-        """Note the present tables of these nodes."""
+        """Store the current tables of these nodes."""
         for table in self._tables:
             table.apply(table.changes(getattr(st, self._key), nodes))
 
     def difference(
         self, st: Any, nodes: Collection[int], judge: Callable[[Any], list[int]]
     ) -> list[int] | None:
-        """`remember`, and return by how much each node's result has changed. None: it is faster to judge everything."""
+        """Store the current tables of these nodes, and return the change in each node's count of wrong variables.
+
+        Return None if so many filters have changed that it is faster to judge everything.
+        """
         changes = [table.changes(getattr(st, self._key), nodes) for table in self._tables]
         changed = {entry[0] for found in changes for _, *entries in found for entry in entries if entry}
         filters = self._with_related(changed, st.content.covered_by)
@@ -73,7 +79,7 @@ class ByFilter:
         return affected.union(*(covered_by[f] for f in affected if 0 <= f < len(covered_by)))
 
     def _only(self, st: Any, filters: set[int]) -> Any:
-        """The state with the remembered entries of these filters, and no others."""
+        """Return a copy of the state whose tables hold only the remembered entries of these filters."""
         columns = {name: x for table in self._tables for name, x in table.only(filters, st.env.n).items()}
         return _replaced(st, {self._key: _replaced(getattr(st, self._key), columns)})
 
@@ -87,7 +93,7 @@ class _Table:
         self._rows: dict[int, list[list[Any]]] = defaultdict(lambda: [[] for _ in names])
 
     def changes(self, layer: Any, nodes: Collection[int]) -> list[Change]:
-        """How the tables of these nodes have changed since the last call. Pass the result to `apply`."""
+        """Return the entries of these nodes that have changed since the last call. Pass the result to `apply`."""
         found: list[Change] = []
         sizes, columns = getattr(layer, self.size), [getattr(layer, name) for name in self.names]
         for v in nodes:
@@ -99,6 +105,7 @@ class _Table:
         return found
 
     def apply(self, changes: Iterable[Change]) -> None:
+        """Update the index `by_filter` with these changes."""
         for place, old, new in changes:
             if old:
                 del self.by_filter[old[0]][place]
@@ -106,7 +113,7 @@ class _Table:
                 self.by_filter[new[0]][place] = new
 
     def only(self, filters: set[int], n: int) -> dict[str, list[Any]]:
-        """The fields with only the entries of these filters, in their order."""
+        """Return the table's fields for `n` nodes, reduced to the entries of these filters in their original order."""
         sizes, columns = [0] * n, [[list[Any]() for _ in range(n)] for _ in self.names]
         for (v, _), entry in sorted(x for f in filters for x in self.by_filter.get(f, {}).items()):
             sizes[v] += 1
@@ -124,6 +131,7 @@ def _differences(a: list[Any], b: list[Any]) -> Iterator[int]:
 
 
 def _entry(rows: list[list[Any]], k: int) -> Entry | None:
+    """Return entry `k` of these parallel rows as a tuple, or None if the rows are shorter."""
     return tuple([row[k] for row in rows]) if k < len(rows[0]) else None
 
 

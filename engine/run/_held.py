@@ -1,7 +1,7 @@
-"""Undelivered publications that the objects of nodes still hold, and which a timer may send later.
+"""Finds undelivered publications that nodes of an ordinary-Python protocol still hold, and that a timer may send later.
 
-Holding alone says nothing, because many protocols keep every publication for ever. So a held publication counts as
-missed once it has been quiet, and each timer that was still pending then has expired once.
+Holding a publication proves nothing, because many protocols keep every publication for ever. So a held publication counts
+as missed once every timer that was pending after its last transmission or delivery has expired once.
 """
 
 from collections.abc import Sequence
@@ -12,13 +12,13 @@ from engine.run.views import due_timers
 
 
 class HeldPublications:
-    """Follows one run as it advances."""
+    """Tracks, while one run advances, until when a timer may still send a held publication."""
 
     def __init__(self) -> None:
         self._last_s = self._until_s = -1.0
 
     def waiting(self, run: RunState, publications: Sequence[Publication]) -> int:
-        """How many of these publications a timer may still send."""
+        """Return how many of these publications are undelivered, held by a node, and may still be sent by a timer."""
         simulation, objects = run.simulation, run.protocol.objects
         if objects is None or simulation.is_real or not (missing := [p for p in publications if p.missing()]):
             return 0

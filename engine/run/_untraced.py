@@ -1,4 +1,4 @@
-"""When the hops and transmissions of publications are unknown.
+"""Detects when Ringcast cannot trace a protocol's publications, so that their hops and transmissions are unknown.
 
 Ringcast follows a publication through the messages that have the shape `publication` and its number in the field
 `publication`. It cannot follow a declared batch, and it cannot tell an undescribed announcement from a copy. In a protocol
@@ -14,7 +14,7 @@ _UNKNOWN = "Hops, transmissions of publications and bytes for publications are n
 
 
 def unclear_messages(spec: ProtocolSpec) -> list[str]:
-    """The undescribed message types of a protocol in which several types name a publication."""
+    """Return the undescribed message types that may carry a publication, if the protocol has several such carriers."""
     described = {m.type for layer in spec.layers for m in layer.messages}
     naming = [
         m.type for m in spec.messages if m.shape == "publication" and "publication" in m.type.__annotations__
@@ -34,7 +34,7 @@ def _sends_only_unseen(spec: ProtocolSpec) -> bool:
 
 
 def why_untraced(spec: ProtocolSpec, publications: Sequence[Publication]) -> str:
-    """Why the hops and transmissions of these publications are unknown; empty if they are known."""
+    """Return a warning if the hops and transmissions of these publications are unknown, and "" if they are known."""
     if not publications:
         return ""
     if unclear := unclear_messages(spec):

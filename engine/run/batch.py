@@ -1,10 +1,10 @@
-"""Many runs of one scenario: seeds and parameters vary, results come back as columns.
+"""Simulates many runs of one scenario with varied seeds and parameters, and returns the results as columns.
 
     columns = run_batch(document, [{"seed": s, "radio.loss": x} for x in (0.0, 0.1) for s in range(100)], threads=2)
     columns["legitimate_s.ring"]
 
 Runs use the compiled engine where the protocol can be compiled. It releases the interpreter's lock, so threads help.
-A row holds the parameters of its run and its digest, so any row can be played again on the interpreted engine.
+A row holds the parameters of its run and its digest, so any row can be reproduced on the interpreted engine.
 """
 
 import sys
@@ -40,14 +40,14 @@ def run_batch(
     judged: bool = True,
     on_progress: Callable[[int], None] | None = None,
 ) -> dict[str, list[Any]]:
-    """Play `base` once for each of `runs` to the end of its `duration_s`; one row a run, in order, as columns.
+    """Simulate the scenario `base` once for each entry of `runs`, and return columns with one row per run, in order.
 
-    A run maps fields of the document by dotted path (`seed`, `radio.loss`, `protocol.params.max_neighbours`, `topology.n`)
-    to its values. `on_progress` is called with the number of runs done. With `judged=False` wrong variables are not
+    An entry of `runs` maps dotted field paths (`seed`, `radio.loss`, `protocol.params.max_neighbours`, `topology.n`) to
+    values. `on_progress` is called with the number of runs done. With `judged=False` wrong variables are not
     counted, which can save most of the time, and columns about layers are missing. Columns, besides every path given:
 
-    - `method` (the engine that played it), `digest`, `events`, `end_s`, and `error`: None, or why this run could not be
-      played (its results are None then);
+    - `method` (the engine that ran it), `digest`, `events`, `end_s`, and `error`: None, or why this run could not be
+      simulated (its results are None then);
     - `travel.NAME.PART`: messages in the overlay, the underlay and over access links, for subscriptions by content;
     - `count.NAME`: what the protocol counts with `self.count`;
     - `records.mean`, `records.most`: subscriptions that a node keeps for others;
@@ -57,12 +57,12 @@ def run_batch(
     - `overflows`: live entries and messages that bounded tables and rate limits have lost;
     - `warnings`: None, or what a reader must know about these results;
     - `subscribed` and `received`: the same for all subscribers, with those `out_of_reach`;
-      `routed`: the subscribers that a broker on the way knew, if the protocol counts them;
-    - `upkeep.PURPOSE`: transmissions of a node a second for subscriptions and for structure;
+      `routed`: the subscribers that a broker on the route knew, if the protocol counts them;
+    - `upkeep.PURPOSE`: control overhead in transmissions per node and second, for subscriptions and for structure;
     - `bytes`, `bytes_for.PART`, `air_time_s`, `energy_j`, `listening_j`: of all radios (`engine.run.energy`);
       `most_bytes`, `most_air_time_s`, `most_energy_j`: the most of one node;
     - `delay_s`, `last_delivery_s` and `most_hops`: from publication to a subscriber and to the last one, on average, and
-      the longest way;
+      the longest route;
     - `healed_s`: from the last fault until all layers were legitimate;
     - `wrong.LAYER`: variables wrong at the latest sample; `legitimate_s.LAYER`: since when none is (s; None: some are);
     - `stabilised_s.LAYER` and `stabilised_rounds.LAYER`: how long after the last fault that was
@@ -72,6 +72,7 @@ def run_batch(
     done, reporting = count(1), Lock()
 
     def play(parameters: Mapping[str, Any]) -> Row:
+        """Simulate one run, report the progress, and return the run's row."""
         row = play_one(base, parameters, engine, judged=judged, runs=len(runs))
         if on_progress is not None:
             with reporting:  # otherwise another thread could report a higher count first
@@ -90,7 +91,7 @@ def run_batch(
 
 
 def columns(rows: Iterable[Row]) -> dict[str, list[Any]]:
-    """Turns rows into columns; a value that a row lacks is None."""
+    """Convert rows to columns. A value that a row lacks is None."""
     rows = list(rows)
     names = dict.fromkeys(name for row in rows for name in row)
     return {name: [row.get(name) for row in rows] for name in names}
@@ -106,10 +107,11 @@ def play_one(
     metrics: Collection[str] = (),
     runs: int = 1,
 ) -> Row:
-    """Plays one run. `pause` is called every `SLICE` events; an exception from it ends the run.
+    """Simulate `base` with the fields in `parameters` set, and return the row of results or of the error.
 
-    `metrics`: those that are needed. The row has others, too, but none that takes long.
-    `runs`: how many similar runs share the time that the engine auto needs to load or compile code.
+    `pause` is called every `SLICE` events; an exception from it ends the run.
+    `metrics` names the required metrics. The row also has the other metrics, except those that are slow to compute.
+    `runs` is the number of similar runs that share the time that the engine `auto` needs to load or compile code.
     """
     row: Row = {**parameters, "digest": None, "events": None, "end_s": None, "error": None}
     try:
@@ -128,7 +130,7 @@ def play_one(
 def varied(base: Mapping[str, Any], parameters: Mapping[str, Any]) -> dict[str, Any]:
     """Copies the document with these fields set; a number in a path is an index into a list, as in events.2.t.
 
-    Parts that no path changes are shared with `base`. Raises ScenarioError for a path that does not exist.
+    Subtrees that no path changes are shared with `base`. Raises ScenarioError for a path that does not exist.
     """
     document: dict[str, Any] = dict(base)
     for path, value in parameters.items():
@@ -150,7 +152,7 @@ def varied(base: Mapping[str, Any], parameters: Mapping[str, Any]) -> dict[str, 
 
 
 def _child(parent: Any, name: str, path: str, value: object) -> Any:
-    """The value of this name or index; {} for an object that is missing. Raises ScenarioError."""
+    """Return the field or list item `name` of `parent`, or {} for a missing field. Raises ScenarioError for a bad path."""
     if isinstance(parent, dict):
         return parent.get(name, {})
     if isinstance(parent, list) and name.isdecimal() and int(name) < len(parent):
@@ -160,7 +162,7 @@ def _child(parent: Any, name: str, path: str, value: object) -> Any:
 
 
 def results(run: Run, metrics: Collection[str] = ()) -> Row:
-    """The results of a run, in the columns of `run_batch`. `metrics`: see `play_one`."""
+    """Return the results of a run as a row with the columns of `run_batch`. For `metrics`, see `play_one`."""
     measured = Results(run)
     worst_s, worst_why = worst_moment(run, measured.deliveries.all)
     asked = {name.split(".")[0] for name in metrics}
@@ -178,9 +180,10 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
 
 
 def worst_moment(run: Run, publications: Sequence[Publication]) -> tuple[float, str] | tuple[None, None]:
-    """The moment to look at first (s, reason): a publication that went wrong, else the longest recovery.
+    """Return the time and the reason of the moment in a run that is most worth inspecting.
 
-    (None, None): all publications went well, and the run is not judged.
+    That is the first publication with a missed or duplicate delivery, or else the fault with the longest recovery.
+    The result is (None, None) if all publications were delivered correctly and the run has no judges.
     """
     for p in publications:
         if missed(run, p):

@@ -1,4 +1,4 @@
-"""Whether a scenario's protocol, network, parameters and events go together."""
+"""Checks that a scenario's protocol, network, parameters and events are compatible with each other."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ from engine.scenario.schedule import check_events
 
 
 def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[str, Any], int]:
-    """The network, all parameters, and how many subscriptions there are at most at once. `drawn`: see Run.
+    """Validate a scenario, and return its network, all parameter values, and the peak number of subscriptions.
 
-    Raises ScenarioError if protocol, network, parameters and events do not go together.
+    For `drawn`, see Run. Raises ScenarioError if protocol, network, parameters and events are incompatible.
     """
     spec = protocol(scenario.protocol.name)
     network = scenario.network(drawn=drawn or knows_places(spec))
@@ -35,7 +35,10 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[st
 
 
 def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dict[str, Any]:
-    """All parameters before link selection. A lone `quality_out` is checked against the threshold that will be selected."""
+    """Return the validated values of all protocol parameters, before automatic link selection.
+
+    If only `quality_out` is given, it is checked against the `quality_in` that link selection will choose.
+    """
     given, begin, end = (
         scenario.protocol.params,
         spec.name_of(Role.QUALITY_IN),
@@ -58,14 +61,14 @@ def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dic
 def most_subscriptions(
     spec: ProtocolSpec, values: dict[str, Any], network: Network, scenario: Scenario
 ) -> int:
-    """How many there are at most at once. Raises ScenarioError for events that do not fit the network."""
+    """Return the peak number of simultaneous subscriptions. Raises ScenarioError for events that do not fit the network."""
     # A broker that misses an unsubscription keeps the record.
     kept_s = values.get(spec.name_of(Role.FORGET), inf if "brokers" in spec.overlays else 0.0)
     return check_events(scenario, network, kept_s)
 
 
 def check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
-    """Raises ScenarioError for a workload that the protocol cannot serve."""
+    """Raise ScenarioError if the protocol does not support the scenario's workload."""
     if scenario.workload is not None and not {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
         allowed = f"no workload with protocol {spec.name}, or another protocol"
         raise ScenarioError("workload", "a workload", allowed, f"{spec.title} serves no applications")
@@ -75,6 +78,7 @@ def check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
 
 
 def check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:
+    """Raise ScenarioError if the workload and the events use more than `room` different channels."""
     setting = spec.name_of(Role.CHANNELS)
     if spec.by_content and setting not in scenario.protocol.params:
         return
@@ -93,7 +97,10 @@ def check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:
 
 
 def check_later_events(grown: Scenario, event: Command, network: Network, now: float) -> None:
-    """Refuse a command after which the rest of the document could not be played, and so not be opened again."""
+    """Raise ScenarioError if the live command `event` makes a later event of the scenario impossible.
+
+    `grown` is the scenario with the command appended. Such a scenario could be neither simulated nor opened again.
+    """
     last_s = max(later.t for later in grown.events)
     if last_s <= now:
         return

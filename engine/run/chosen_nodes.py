@@ -1,4 +1,4 @@
-"""The nodes that a parameter such as `brokers` means, also among those that join."""
+"""Resolves a parameter that selects nodes, such as `brokers`, to a set of nodes, including nodes that join later."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -11,10 +11,11 @@ from engine.scenario.scenario import Scenario
 
 
 class ChosenNodes:
-    """A set of nodes by index. `ids` are those of the live network, which grow. Raises ScenarioError.
+    """The set of node indices that a parameter selects. Raises ScenarioError for an invalid choice.
 
-    A pattern and a list mean the nodes that join, too. A share takes as many of them as keeps it, a count none.
-    Clients are meant only where they are listed, or where routers cannot satisfy the choice.
+    `ids` is the live network's list of ids, which grows when nodes join. A pattern or a list also selects matching nodes
+    that join. A share selects as many of them as keep the share, and a count selects none of them.
+    Clients are selected only if they are listed, or if the routers cannot satisfy the choice.
     """
 
     def __init__(
@@ -38,6 +39,7 @@ class ChosenNodes:
         self._at_start = frozenset(choose(choice, network, stream, f"protocol.params.{name}", among))
 
     def _names(self, node: str) -> bool:
+        """Return whether the choice is a pattern or a list that matches this node id."""
         if isinstance(self._choice, str):
             return node.startswith(self._choice.removesuffix(REST))
         return isinstance(self._choice, tuple) and node in self._choice

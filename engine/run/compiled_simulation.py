@@ -1,4 +1,4 @@
-"""A simulation on the compiled engine. Commands act on it, and readers look at it, as on any other."""
+"""Implements the Simulation interface on the compiled engine."""
 
 from collections.abc import Callable, Collection, Sequence
 from itertools import pairwise
@@ -21,7 +21,11 @@ from engine.run.simulation import InterpretedSimulation, Simulation, Trees
 
 
 class CompiledSimulation(Simulation):
-    """`sample_s`: time between two counts of wrong variables. Raises OutsideSubset."""
+    """A simulation on the compiled engine.
+
+    `sample_s` is the time between two counts of wrong variables. Raises OutsideSubset if the protocol cannot be
+    compiled.
+    """
 
     compiled = True
     sim: CompiledSimulator
@@ -33,7 +37,9 @@ class CompiledSimulation(Simulation):
         self.sim.run(-1.0)  # compiles, or raises OutsideSubset
         if model.movement is not None:
             model.movement.hear = hear
-        self._overlays: dict[tuple[str, str], list[Any] | None] = {}  # as lists, until anything happens
+        self._overlays: dict[
+            tuple[str, str], list[Any] | None
+        ] = {}  # cached as lists until the state changes
         self._power_on()
         self._counts_compiled = bool(self.legitimacy.layers) and self.sim.sample_layers(
             self.legitimacy.layers, sample_s
@@ -42,18 +48,21 @@ class CompiledSimulation(Simulation):
             self.sim.legitimate_structure()  # compiles it now
         self.sim.by_use = self.by_use
         self._logged_deliveries = self._logged_events = 0  # of the engine's own logs
-        self._part, self._part_of = list[int](), (-1, -1)  # and the state of the network that it is about
-        self._link_slots = np.zeros(0, np.int64)  # by link: that of its first node
-        # Where Python judges: the state as lists, the latest result, and the truth it was compared with.
+        self._part, self._part_of = list[int](), (-1, -1)  # cached partitions, and their network version
+        self._link_slots = np.zeros(0, np.int64)  # by link: its slot at the link's first node
+        # For judges that run in Python: the state as lists, the latest result, and the truth it was compared with.
         self._state, self._wrong = StateView(self.sim), tuple[int, ...]()
         self._judged_truth = self.legitimacy.truth
 
     @property
     def _samples_in_run(self) -> bool:
-        """Not where the truth follows the nodes, because it may then change with every sample."""
+        """Whether the compiled loop takes the samples itself, without returning to Python.
+
+        It cannot if the ground truth depends on the links that the nodes choose, which may change with every sample.
+        """
         return self._counts_compiled and not self.sim.follows_nodes
 
-    # --- playing
+    # --- simulating
 
     def run(self, until: float, budget: int | None = None) -> bool:
         self._overlays.clear()
@@ -81,7 +90,7 @@ class CompiledSimulation(Simulation):
         return found
 
     def judged(self) -> tuple[int, ...]:
-        self.changes += self.sim.follows_nodes  # perhaps
+        self.changes += self.sim.follows_nodes  # the links in use may have changed
         if self._counts_compiled:
             wrong = self.sim.count_wrong()
             self.legitimacy.bits = self.sim.net.bits.tolist()
@@ -119,7 +128,7 @@ class CompiledSimulation(Simulation):
         self._overlays.clear()
         convert.reshape(self.sim, change)
 
-    # --- looking
+    # --- reading the state
 
     def overlay(self, name: str, part: str) -> list[Any] | None:
         if (name, part) not in self._overlays:
@@ -168,7 +177,7 @@ class CompiledSimulation(Simulation):
         return bytes(states.astype(np.uint8))
 
     def delivery_log(self) -> DeliveryLog:
-        """The same as the interpreted engine collects from its records."""
+        """Update the delivery log from the compiled engine's arrays, and return it."""
         sim, published = self.sim, self.deliveries.all
         if self._logged_events != sim.events:
             self._logged_events = sim.events
@@ -223,7 +232,7 @@ class CompiledSimulation(Simulation):
         self.last_send = self.sim.last_sent([v])
         return super().last_sent(v)
 
-    # --- keeping
+    # --- snapshots
 
     def interpreted(self) -> InterpretedSimulation:
         other = InterpretedSimulation(self._model._replace(par=self.par), convert.to_interpreted(self.sim))

@@ -1,4 +1,4 @@
-"""Where copies of publications are right now: in messages that are yet to be handled, and in the state of nodes.
+"""Finds the current copies of each publication, in unhandled messages and in the state of nodes.
 
 A message is a copy if it has a field `publication`, whether it is in the air, in a radio's queue, on its way back to its
 sender, or a node's message to itself. State holds copies where a layer says so, by the overlays `queue` and `store`.
@@ -18,9 +18,10 @@ ANYBODY = NONE
 
 @dataclass
 class Copies:
-    """Whom the copies of one publication are for: subscribers, or ANYBODY.
+    """The subscribers that the copies of one publication are addressed to. ANYBODY stands for an unaddressed copy.
 
-    `travelling`: in messages, or in a node's `queue`. `kept`: in a node's `store`, until the subscriber can be reached.
+    `travelling` copies are in messages or in a node's `queue`. `kept` copies wait in a node's `store` until the subscriber
+    can be reached.
     """
 
     travelling: set[int] = field(default_factory=set)
@@ -28,7 +29,7 @@ class Copies:
 
 
 def find_copies(simulation: Simulation) -> dict[int, Copies]:
-    """The copies of every publication that has any, by its number."""
+    """Return the copies of every publication that has any, by publication number."""
     spec, found = simulation.spec, defaultdict[int, Copies](Copies)
     only_for = {m.type: m.only_for for m in spec.messages}
     kinds = {k for k, message in enumerate(spec.message_types) if "publication" in message.__annotations__}
@@ -46,9 +47,9 @@ def find_copies(simulation: Simulation) -> dict[int, Copies]:
 
 
 def buffers_are_idle(simulation: Simulation) -> bool:
-    """Whether all of MPL's timers have expired.
+    """Return whether the protocol is MPL and all its timers have expired.
 
-    Its copies are still kept: a new publication restarts the timers, and deletes only copies older than `keep_s`.
+    MPL's copies still count as kept: a new publication restarts the timers, and deletes only copies older than `keep_s`.
     """
     if not _is_mpl(simulation) or simulation.is_real:
         return False
@@ -62,7 +63,10 @@ def _is_mpl(simulation: Simulation) -> bool:
 
 
 def _held(simulation: Simulation, overlay: str) -> list[tuple[int, int]]:
-    """(publication, subscriber) in the state of nodes. A node that is off holds nothing: it will start empty."""
+    """Return a (publication, subscriber) pair for each copy in the nodes' `queue` or `store` overlay.
+
+    A failed node holds nothing, because it restarts empty.
+    """
     parts = simulation.spec.overlays.get(overlay, {})
     if "publication" not in parts:
         return []

@@ -1,4 +1,4 @@
-"""Delivery, from the trace: who should have got a publication, who did, how often, over how many hops."""
+"""Records from the trace which nodes should receive each publication, which did, how often, and over how many hops."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -8,12 +8,12 @@ from engine.core.contents import hops_in, publications_in
 from engine.core.declare import NONE
 from engine.core.trace import DELIVER, RECV, ROUTE, SEND, UNTRACED, Record
 
-KEPT_SENDS = 10_000  # a publication that goes in circles is still counted, but not listed without end
+KEPT_SENDS = 10_000  # the most sends that are listed for one publication; further sends are only counted
 
 
 @dataclass
 class Publication:
-    """One publication and what became of it."""
+    """One publication with its expected subscribers, its deliveries and its transmissions."""
 
     number: int
     t: float
@@ -29,7 +29,7 @@ class Publication:
     messages: int = 0
     sends: list[tuple[float, int, int, Any]] = field(default_factory=list)  # (time, from, to, message)
     hops: dict[int, int] = field(default_factory=dict)  # node: over how many hops it first received it
-    last: float = 0.0
+    last: float = 0.0  # the time of its latest transmission or delivery
 
     @property
     def id(self) -> str:
@@ -37,16 +37,22 @@ class Publication:
         return f"p{self.number}"
 
     def missing(self) -> set[int]:
-        """Expected, but not delivered (yet)."""
+        """Return the expected subscribers that have not received the publication yet."""
         return self.expected - self.delivered.keys()
 
     def arrivals(self) -> list[tuple[float, int | None]]:
-        """The entries of `delivered` for the nodes that were subscribers when it was published, without the publisher."""
+        """Return (time, hops) of the first delivery to each node that was a subscriber at the time of publication.
+
+        The publisher is left out.
+        """
         return [first for v, first in self.delivered.items() if v in self.expected or v in self.out_of_reach]
 
 
 def tally(publications: Sequence[Publication]) -> dict[str, int]:
-    """Sums over these publications so far. `hops` leaves out unknown routes."""
+    """Return the totals of deliveries, duplicates, transmissions and hops over these publications so far.
+
+    `hops` leaves out unknown routes.
+    """
     expected = sum(len(p.expected) for p in publications)
     delivered = sum(len(p.expected & p.delivered.keys()) for p in publications)
     return {
@@ -63,7 +69,7 @@ def tally(publications: Sequence[Publication]) -> dict[str, int]:
 
 
 class DeliveryLog:
-    """All publications of a run. Feed it every record of a publication kind.
+    """The log of all publications of a run. Pass it every trace record of the message `kinds` that carry publications.
 
     `all_carry`: whether each of these kinds is known to carry the payload. Otherwise no route is known.
     `only_for`: by kind of message, the field with the one subscriber that a copy is for.
@@ -92,13 +98,13 @@ class DeliveryLog:
         out_of_reach: set[int],
         number: int,
     ) -> Publication:
-        """Note a new publication."""
+        """Add a new publication to the log, and return its entry."""
         entry = Publication(number, t, node, channel, data, expected, out_of_reach, hops={node: 0}, last=t)
         self.all.append(entry)
         return entry
 
     def get(self, number: int) -> Publication | None:
-        """The publication of this number; None for a number that no one published (a corrupt message)."""
+        """Return the publication with this number, or None if there is none, as for the number in a corrupt message."""
         return self.all[number - 1] if 1 <= number <= len(self.all) else None
 
     def tallies(self) -> dict[str, int]:
@@ -106,6 +112,7 @@ class DeliveryLog:
         return tally(self.all)
 
     def _note_frame(self, seq: int, number: int, hops: int, subscriber: int) -> None:
+        """Record that frame `seq` carries publication `number` at this hop count, for `subscriber` (NONE: anybody)."""
         if self.frames.setdefault(seq, (number, hops))[0] != number:
             self._batched.setdefault(seq, {})[number] = hops
         if subscriber != NONE:
@@ -118,7 +125,7 @@ class DeliveryLog:
             self._note_frame(*frame)
 
     def _frame(self, seq: int) -> list[tuple[int, int, int]]:
-        """Each publication of a frame, with its hops, and the one subscriber that it is for or NONE."""
+        """Return (publication, hops, addressed subscriber or NONE) for each publication in frame `seq`."""
         found = [(*self.frames[seq], self._frame_for.get(seq, NONE))]
         if seq in self._batched:
             found += [(number, hops, NONE) for number, hops in self._batched[seq].items()]
@@ -138,11 +145,11 @@ class DeliveryLog:
         return self._copy_hops.get((entry.number, v, subscriber), entry.hops.get(v, UNTRACED))
 
     def note_first(self, entry: Publication, v: int, t: float, hops: int) -> None:
-        """Note the first delivery of a publication to node v."""
+        """Record the first delivery of a publication to node v."""
         entry.delivered[v] = (t, hops if self._all_carry and hops < UNTRACED else None)
 
     def feed(self, record: Record, delivered_hops: Mapping[tuple[int, int], int] | None = None) -> None:
-        """Take one SEND, RECV, DELIVER or ROUTE record into account; others are ignored.
+        """Update the log with one SEND, RECV, DELIVER or ROUTE record of the trace. Other records are ignored.
 
         Hops that a copy has counted itself, in its message or in `delivered_hops`, replace those that the trace suggests.
         """
@@ -180,5 +187,5 @@ class DeliveryLog:
 
 
 def _without_list(m: Any) -> Any:
-    """The message with an empty list, if it ends in one: the compiled engine does not log lists."""
+    """Return the message with its trailing list emptied, if it has one, because the compiled engine logs no lists."""
     return type(m)(*m[:-1], ()) if isinstance(m[-1], tuple) else m

@@ -1,4 +1,4 @@
-"""The state of a delivery: on its way, arrived, kept or missed. Everything that speaks of a miss asks here.
+"""Determines the state of a delivery: in transit, arrived, stored or missed. All reports of misses use this module.
 
 States follow from where the copies of a publication are (`engine.run.copies`), not from its age. A subscriber has missed
 it when no copy is left that could reach it. That is final, unless a later command forges a message or a stored copy.
@@ -31,7 +31,7 @@ class DeliveryState(StrEnum):
 
 
 def states(run: RunState, publication: Publication) -> dict[int, DeliveryState]:
-    """The state for each subscriber, whether expected or out of reach."""
+    """Return the delivery state for each subscriber of a publication, including the unreachable subscribers."""
     copies, found = copies_of(run, publication), {}
     for v in publication.expected | publication.out_of_reach:
         found[v] = DeliveryState.ARRIVED if v in publication.delivered else _state(copies, v)
@@ -39,7 +39,7 @@ def states(run: RunState, publication: Publication) -> dict[int, DeliveryState]:
 
 
 def pending(run: RunState, publication: Publication) -> dict[int, DeliveryState]:
-    """Those of `states` that are not final: on its way, or kept."""
+    """Return the delivery state of each subscriber for which the publication is still in transit or stored."""
     copies = copies_of(run, publication)
     if copies == _NOWHERE:
         return {}
@@ -48,34 +48,34 @@ def pending(run: RunState, publication: Publication) -> dict[int, DeliveryState]
 
 
 def missed(run: RunState, publication: Publication) -> set[int]:
-    """The expected subscribers that will never get it."""
+    """Return the expected subscribers that will never receive the publication."""
     missing = publication.missing()
     copies = copies_of(run, publication) if missing else _NOWHERE
     return {v for v in missing if _state(copies, v) is DeliveryState.MISSED}
 
 
 def awaited(run: RunState, publication: Publication) -> list[DeliveryState]:
-    """The states of the expected deliveries that are not final."""
+    """Return the states of the publication's expected deliveries that are still in transit or stored."""
     return [state for v, state in pending(run, publication).items() if v in publication.expected]
 
 
 def finished(run: RunState, publications: Sequence[Publication]) -> list[Publication]:
-    """The publications that are not on their way to any expected subscriber."""
+    """Return the publications that are no longer in transit to any expected subscriber."""
     return [p for p in publications if DeliveryState.ON_ITS_WAY not in awaited(run, p)]
 
 
 def is_travelling(run: RunState, publication: Publication) -> bool:
-    """Whether a copy is on its way. One that is kept is not."""
+    """Return whether a copy of the publication is in transit. A stored copy does not count."""
     return bool(copies_of(run, publication).travelling)
 
 
 def is_final(run: RunState, publication: Publication) -> bool:
-    """Whether nothing more will happen to it: no delivery, no duplicate, no send. Never while a copy is kept."""
+    """Return whether no copy of the publication is left, in transit or stored, so that its counts cannot change."""
     return copies_of(run, publication) == _NOWHERE
 
 
 def is_at_rest(run: RunState, publication: Publication) -> bool:
-    """Whether its results can be shown as complete: it is final, or only buffered although every subscriber has it.
+    """Return whether a publication's results are complete: it is final, or merely buffered after all have received it.
 
     A buffer such as MPL's may hold a publication for ever, and sends it again only to a node that lacks it.
     """
@@ -84,6 +84,7 @@ def is_at_rest(run: RunState, publication: Publication) -> bool:
 
 
 def _state(copies: Copies, v: int) -> DeliveryState:
+    """Return the delivery state for a subscriber v that has not received the publication, given its copies."""
     if v in copies.travelling:
         return DeliveryState.ON_ITS_WAY
     if v in copies.kept:
@@ -94,7 +95,10 @@ def _state(copies: Copies, v: int) -> DeliveryState:
 
 
 def copies_of(run: RunState, publication: Publication) -> Copies:
-    """Whom its copies are for. The states change only with this, or with a delivery."""
+    """Return the current copies of a publication.
+
+    Delivery states change only if these copies change, or with a delivery.
+    """
     found = run.copies.get(publication.number, _NOWHERE)
     if _may_hide_copies(run):
         quiet_s = run.protocol.promised.deliver_s + run.round_s + run.scenario.radio.slow_hop_s
@@ -104,6 +108,7 @@ def copies_of(run: RunState, publication: Publication) -> Copies:
 
 
 def _may_hide_copies(run: RunState) -> bool:
+    """Return whether the protocol is a plug-in that declares no `queue` or `store`, and so may hold copies unseen."""
     spec = run.protocol
     if is_built_in(spec):
         return False

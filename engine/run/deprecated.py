@@ -1,4 +1,4 @@
-"""The members that `Run` had in earlier versions."""
+"""Keeps the deprecated methods and properties of `Run` working."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""The members that `Simulation` had in earlier versions, which users' own commands may use."""
+"""Keeps the deprecated members of `Simulation` working, because users' own commands may use them."""
 
 from typing import Any
 
@@ -8,6 +8,8 @@ from engine.run.memory import check_memory
 
 
 def _of_losses(old: str, new: str) -> property:
+    """Return a property that warns that `Simulation.<old>` is deprecated, and forwards to `simulation.losses.<new>`."""
+
     def losses(simulation: Environment) -> Any:
         deprecated(f"Simulation.{old}", f"simulation.losses.{new}", depth=2)
         return simulation.losses

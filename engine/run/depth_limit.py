@@ -1,4 +1,4 @@
-"""The automatic limit on the depth of a tree: twice the depth of the network's tree, plus 8.
+"""Chooses the automatic limit on the depth of a spanning tree: twice the depth of the network's tree, plus 8.
 
 Nodes forget a failed root by counting up to the limit, so a low limit heals sooner. But faults, joins and moves can make
 the tree deeper than any limit below the number of nodes. So the limit follows from the first network, and is worked out
@@ -16,10 +16,10 @@ from engine.run.simulation import Simulation
 
 
 def first_limit(network: Network, root: int, most: int, ways: Ways) -> int:
-    """The limit at the start; `most`: links that a node may use.
+    """Return the depth limit at the start of a run. `most` is the largest number of links that a node may use.
 
-    Where that limit binds, the greedy choice of links stands in for the choice that the nodes will make.
-    Where nodes move, the tree is at least as deep as there are hops across their area.
+    If a node has more links than that, a greedy choice of links stands in for the choice that the nodes will make.
+    With mobile nodes, the tree is assumed to be at least as deep as the number of hops across their area.
     """
     (left, top), (right, bottom) = ways.corners
     across = ceil(sqrt((right - left) ** 2 + (bottom - top) ** 2) / (network.range_m or inf))
@@ -45,7 +45,7 @@ def links_vary(simulation: Simulation) -> bool:
 
 
 def next_limit(simulation: Simulation, limit: int) -> int:
-    """A higher limit if the nodes' tree has grown to this one and the network goes on beyond it; else the same."""
+    """Return a higher depth limit if the tree has reached `limit` and nodes lie beyond it, and `limit` otherwise."""
     sim, path = simulation.sim, simulation.spec.overlays.get("tree", {}).get("depth")
     if path is None or limit >= sim.n - 1:
         return limit
@@ -66,7 +66,7 @@ def _limit_for(depth: int) -> int:
 
 
 def _links_in_use(simulation: Simulation) -> list[list[int]]:
-    """Per node: its neighbours over working links that both ends use. Loss and limits on the degree leave out some."""
+    """Return each node's neighbours over working links that both ends use. Loss and degree limits exclude some links."""
     sim = simulation.sim
     works = sim.works
     up = simulation.overlay("neighbourhood", "up") or works

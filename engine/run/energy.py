@@ -1,4 +1,4 @@
-"""Bytes, air time and energy of each node. docs/reference.md defines them.
+"""Computes the bytes, air time and energy of each node's radio, as docs/reference.md defines them.
 
 Source of the currents: the CC2420's data sheet (Texas Instruments, SWRS041).
 """
@@ -13,7 +13,7 @@ from engine.run.simulation import Simulation
 SUPPLY_V = 3.3
 RECEIVE_MA = 18.8
 SEND_MA = ((-25, 8.5), (-15, 9.9), (-10, 11.2), (-7, 12.5), (-5, 13.9), (-3, 15.2), (-1, 16.5), (0, 17.4))
-"""(dBm, mA), by rising power."""
+"""The current while sending, as (transmit power in dBm, mA), by rising power."""
 
 
 class RadioUse(NamedTuple):
@@ -22,13 +22,14 @@ class RadioUse(NamedTuple):
     bytes: list[int]
     publication_bytes: list[int]
     upkeep_bytes: list[int]
+    """The control overhead."""
     air_time_s: list[float]
-    """Sending."""
+    """The time spent sending."""
     receiving_s: list[float]
     listening_s: list[float]
-    """On, but neither sending nor receiving."""
+    """The time in which the radio was on, but neither sending nor receiving."""
     energy_j: list[float]
-    """Sending and receiving."""
+    """The energy for sending and receiving."""
     listening_j: list[float]
 
     def total(self) -> dict[str, Any]:
@@ -40,12 +41,12 @@ class RadioUse(NamedTuple):
         return {name: column[v] for name, column in self._asdict().items()}
 
     def busiest(self) -> int:
-        """The node that has used the most energy to send and receive; of equal ones the first."""
+        """Return the node that has used the most energy to send and receive. The lowest index wins a tie."""
         return self.energy_j.index(max(self.energy_j))
 
 
 def send_ma(tx_dbm: float) -> float:
-    """The current while sending: linear between the data sheet's powers, and that of the nearest one beyond them."""
+    """Return the current in mA at this transmit power, interpolated from the data sheet and clamped to its range."""
     for (low, low_ma), (high, high_ma) in pairwise(SEND_MA):
         if tx_dbm < high:
             return low_ma + (high_ma - low_ma) * max(0.0, tx_dbm - low) / (high - low)
@@ -53,7 +54,7 @@ def send_ma(tx_dbm: float) -> float:
 
 
 def radio_use(simulation: Simulation) -> RadioUse:
-    """What the radio of each node has done so far."""
+    """Compute the bytes, times and energy of each node's radio so far."""
     sim, radio = simulation.sim, simulation.radio
     (traffic, radio_s), now = sim.meter(), sim.now
     byte_s = BYTE / getattr(radio, "bitrate_bps", BITRATE_BPS)

@@ -1,4 +1,4 @@
-"""Whether the compiled engine pays for a run: that depends on the run's length, and on where the machine code is.
+"""Estimates whether the compiled engine finishes a run sooner, from the run's length and the cache state of the code.
 
 The engine has no clock, so it compares estimated numbers of events. An estimate counts only what timers send, and is
 therefore rather too low. `backend.cli.switching` measures the time, and corrects the choice during the run.
@@ -16,6 +16,7 @@ from engine.core.declare import ProtocolSpec
 from engine.radios.radio import Radio
 
 Place = Literal["loaded", "cached", "missing"]
+"""The cache state of a protocol's machine code: in this process, on the disk, or not compiled yet."""
 
 WORTH_LOADING = 200_000
 EVENTS_NEEDED: dict[Place, int] = {"loaded": 20_000, "cached": WORTH_LOADING, "missing": 5_000_000}
@@ -27,7 +28,7 @@ _interpreted: Counter["Code"] = Counter()
 
 
 class Code(NamedTuple):
-    """The machine code for a protocol and a kind of radio. `digest`: of a plug-in's source."""
+    """Identifies the machine code for a protocol and a kind of radio. `digest` is the hash of a plug-in's source."""
 
     protocol: str
     digest: str
@@ -39,22 +40,22 @@ class Code(NamedTuple):
         return cls(spec.name, spec.origin.digest if spec.origin else "", radio.shares_medium)
 
     def place(self) -> Place:
-        """Where the code is. "cached" is only a hint, because the exact answer needs numba."""
+        """Return the cache state of the code. "cached" is only a hint, because the exact answer needs numba."""
         return "loaded" if self in _loaded else "cached" if self._notes() else "missing"
 
     def pays(self, events: float) -> bool:
-        """Whether the compiled engine finishes sooner. A series of runs counts as a whole."""
+        """Return whether the compiled engine finishes this many events sooner. Earlier long interpreted runs count too."""
         if self not in _loaded and events <= WORTH_LOADING:
             return False  # without a look at the disk
         return events + _interpreted[self] > EVENTS_NEEDED[self.place()]
 
     def note_interpreted(self, events: float) -> None:
-        """A run of this length is interpreted."""
+        """Record that a run of this many events is interpreted, so that a series of such runs can justify compiling."""
         if events > WORTH_LOADING:
             _interpreted[self] += int(events)
 
     def note_loaded(self, folder: Path) -> None:
-        """The code has been loaded from this folder of the cache, or compiled into it."""
+        """Record that the code was loaded from, or compiled into, this cache folder, and leave a marker file there."""
         if self not in _loaded:
             _loaded.add(self)
             _interpreted.pop(self, None)
@@ -62,13 +63,14 @@ class Code(NamedTuple):
                 (folder / self._note_name()).touch()
 
     def note_missing(self) -> None:
-        """The code has to be compiled, whatever the hint says: its sources have changed, or it is damaged."""
+        """Record that the code must be compiled again because it is outdated or damaged, and delete its marker files."""
         _loaded.discard(self)
         for note in self._notes():
             with suppress(OSError):
                 note.unlink()
 
     def _notes(self) -> list[Path]:
+        """Return the marker files that say that this code is in the cache."""
         from engine.compiled.location import home  # the standalone HTML file does not have it
 
         with suppress(OSError):
@@ -76,5 +78,6 @@ class Code(NamedTuple):
         return []
 
     def _note_name(self) -> str:
+        """Return the name of the marker file for this code, engine version and Python version."""
         key = ascii((*self, ENGINE_VERSION, sys.version))
         return f"{blake2b(key.encode(), digest_size=8).hexdigest()}.ready"

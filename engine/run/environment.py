@@ -1,4 +1,4 @@
-"""What surrounds the nodes of a run: links, losses, movement and applications. Commands change it."""
+"""Applies commands to the environment of a run's nodes: links, losses, movement and applications."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -32,7 +32,7 @@ E = TypeVar("E", bound=Engine)
 
 
 class Model(NamedTuple):
-    """What is simulated, on either engine. `measured`: what links lose by themselves."""
+    """Everything that is needed to create a simulation on either engine. `measured` is the measured loss of each link."""
 
     spec: ProtocolSpec
     network: LiveNetwork
@@ -47,11 +47,11 @@ class Model(NamedTuple):
 
     @property
     def nodes_meet(self) -> bool:
-        """Whether nodes with a radio move, so that any two may come into each other's reach."""
+        """Whether nodes with a radio are mobile, so that any two nodes may come into each other's range."""
         return self.movement is not None and not self.movement.of_clients
 
     def medium(self) -> Medium | None:
-        """What frames travel through now; None: straight to whoever is linked, all in the same time."""
+        """Return the radio medium for the current positions, or None if all links have the same constant delay."""
         if self.radio.constant_delay_s is not None:
             return None
         if self.nodes_meet:  # nobody hears anybody until the first `_hear`
@@ -61,7 +61,7 @@ class Model(NamedTuple):
         return self.radio.medium(self.seed, self.network.peers(), self.network.positions())
 
     def new_engine(self, engine: Callable[..., E]) -> E:
-        """An engine of this class, with every node at power-on."""
+        """Create an engine of the given class, with every node in its power-on state."""
         slots = None if self.movement is None else self.movement.slots
         return engine(
             self.spec,
@@ -80,7 +80,7 @@ class Model(NamedTuple):
 
 
 class Environment(ABC):
-    """Makes each change in both the live network and the engine. It knows nothing of judges and readers."""
+    """The operations that commands use. Each updates both the live network and the engine; `Simulation` adds measuring."""
 
     def __init__(self, model: Model, sim: Engine) -> None:
         self._model, self.sim = model, sim
@@ -94,6 +94,7 @@ class Environment(ABC):
         self.interventions = Interventions()
 
     def _power_on(self) -> None:
+        """Give a new engine its inputs, link losses and radio reach, and start the broadcasts of routing tables."""
         self.sync_inputs(range(self.sim.n))
         if self.losses.measured:
             self.losses.apply(self.sim, self.network.links)
@@ -104,7 +105,7 @@ class Environment(ABC):
         self._start_route_tables(range(self.sim.n))
 
     def _start_route_tables(self, nodes: Iterable[int]) -> None:
-        """These nodes have been switched on. The routers among them begin to broadcast their tables, if they are to."""
+        """Make the routers among these newly started nodes broadcast their routing tables, if the protocol does that."""
         if self.spec.has_routing and self.par.route_table_s > 0.0:
             for v in nodes:
                 if self.network.home[v] == v:
@@ -112,17 +113,17 @@ class Environment(ABC):
 
     @abstractmethod
     def reshape(self, change: Callable[[Simulator], object]) -> None:
-        """Make a change that only the interpreted engine can make."""
+        """Apply `change`, a function that needs the interpreted engine, to this simulation's engine."""
 
     @abstractmethod
     def world_changed(self) -> None:
-        """A node or link failed, came back or is new."""
+        """Record that a node or link has failed, recovered or been added, so that the ground truth is computed again."""
 
-    # --- what commands ask
+    # --- queries for commands
 
     @property
     def env(self) -> Env:
-        """What the domains of variables depend on."""
+        """The facts about the run, such as the number of nodes, on which the value ranges of variables depend."""
         env: Env = self.sim.st.env
         return env
 
@@ -139,7 +140,7 @@ class Environment(ABC):
         return self.sim.alive[v]
 
     def is_down_by_trace_alone(self, ways: set[Pair]) -> bool:
-        """Whether the trace closes any of these directions, while no command has cut any of them."""
+        """Return whether the trace blocks any of these link directions, while no command has cut any of them."""
         return self.cut.isdisjoint(ways) and any(self.network.is_silent(*way) for way in ways)
 
     def serves(self, v: int) -> bool:
@@ -147,7 +148,7 @@ class Environment(ABC):
         return not self.inputs.only_peers or self.network.is_peer(v)
 
     def check_room(self, path: str, linked: Sequence[int] = (), *, joins: bool = False) -> None:
-        """Refuse one more link at each of `linked`, and a node that joins, if there is no room. Raises ScenarioError."""
+        """Raise ScenarioError if there is no room for one more link at each node in `linked`, or for a new node."""
         degrees = list(map(len, self.sim.peers))
         for v in linked:
             degrees[v] += 1
@@ -158,7 +159,7 @@ class Environment(ABC):
         check_memory(self.spec, degrees, self.env.channels, self.par, path)
 
     def check_records(self) -> None:
-        """Refuse one more subscription than nodes have room for. Raises ScenarioError."""
+        """Raise ScenarioError if the nodes' subscription tables have no room for one more subscription."""
         name = self.spec.name_of(Role.RECORDS)
         if name and self.topics.subscriptions >= getattr(self.par, name):
             allowed = "a larger number, or 0 for as many as the scenario has"
@@ -168,7 +169,7 @@ class Environment(ABC):
     # --- nodes
 
     def fail_node(self, v: int) -> None:
-        """Switch node v off, unless it is."""
+        """Switch node v off, unless it is already off."""
         if self.sim.alive[v]:
             self.sim.set_alive(v, False)
             self.sim.clear_queue(v)
@@ -180,7 +181,7 @@ class Environment(ABC):
             self.sim.inject(v, Leave(v))
 
     def restore_node(self, v: int) -> None:
-        """Switch node v on, unless it is. It starts as at power-on."""
+        """Switch node v on in its power-on state, unless it is already on."""
         if not self.sim.alive[v]:
             self.sim.reset_node(v)
             if Subscribed in self.spec.message_types:  # a layer has lost what it knew of the subscriptions
@@ -192,7 +193,7 @@ class Environment(ABC):
             self.world_changed()
 
     def add_node(self, node_id: str, x: float, y: float, z: float, links: Sequence[int]) -> None:
-        """Add a node with links to these others; without any, to those in its reach."""
+        """Add a node with links to the nodes in `links`, or to all nodes in its range if `links` is empty."""
         v = self.network.add_node(node_id, x, y, z)
         self.reshape(Simulator.add_node)
         self.sync_inputs([v])
@@ -203,7 +204,7 @@ class Environment(ABC):
         self.world_changed()
 
     def remove_node(self, v: int) -> None:
-        """Take node v and its links away for good."""
+        """Remove node v and its links permanently."""
         self.fail_node(v)
         self.network.remove_node(v)
         if not self.nodes_meet:
@@ -215,17 +216,17 @@ class Environment(ABC):
         self.corrupted.update(nodes)
 
     def subscribe(self, v: int, topic: int, on: bool) -> None:
-        """The application of node v subscribes, or unsubscribes."""
+        """Subscribe node v's application to a topic, or unsubscribe it if `on` is false."""
         self.topics.subscribe(v, topic, on)
         self.inputs.fill_wants(self.sim.st, self.topics, range(self.sim.n), of=[v])
         self.sim.inject(v, self.spec.services["subscribe" if on else "unsubscribe"](topic))
 
     def sync_inputs(self, nodes: Iterable[int]) -> None:
-        """Tell the layers of these nodes what they know from outside, such as whom the radio can reach."""
+        """Write the current values of the layers' inputs, such as the radio neighbours, into the state of these nodes."""
         self.inputs.fill(self.sim.st, self.network, self.sim.peers, nodes)
 
     def set_parameter(self, name: str, value: int) -> None:
-        """Change a parameter that only rules read: neither a period nor the size of a table."""
+        """Change a protocol parameter during the run. It must be neither a period nor the size of a table."""
         self.par = self.par._replace(**{name: value})
         self.sim.set_parameter(name, value)
 
@@ -242,7 +243,7 @@ class Environment(ABC):
         self.refresh_links([link])
 
     def restore_all_links(self) -> None:
-        """The same for all that are cut."""
+        """Restore all links that commands have cut."""
         failed = {(min(pair), max(pair)) for pair in self.cut}
         self.cut.clear()
         self.refresh_links(failed)
@@ -256,12 +257,12 @@ class Environment(ABC):
         self.update_signals()
 
     def remove_link(self, a: int, b: int) -> None:
-        """Take a link away for good."""
+        """Remove a link permanently."""
         self.network.set_cable(a, b, there=False)
         self.refresh_links([(a, b)])
 
     def connect(self, v: int, others: Iterable[int]) -> None:
-        """Add links from a node to others that it has none with."""
+        """Add links from node v to `others`, which must not be linked to v yet."""
         losses = {w: self.losses.of(v, w) for w in others}
         if not losses:
             return
@@ -272,7 +273,7 @@ class Environment(ABC):
         self.world_changed()
 
     def refresh_links(self, links: Iterable[Pair]) -> None:
-        """Set whether these links work, each way, and who hears whom."""
+        """Recompute whether each direction of these links works, and update the engine."""
         if self.nodes_meet:
             self.update_reach()
             return
@@ -285,11 +286,12 @@ class Environment(ABC):
         self.world_changed()
 
     def set_ratios(self, ratios: Mapping[Pair, float]) -> None:
-        """The trace gives these directions new delivery ratios. Failures and losses that commands have set remain."""
+        """Apply the trace's new delivery ratios to these directed links. Failures and losses from commands remain."""
         self.network.set_ratios(ratios)
         self._apply_ratios(ratios)
 
     def _apply_ratios(self, ways: Collection[Pair]) -> None:
+        """Update the loss rate and the state of these directed links in the engine, from their delivery ratios."""
         self.sim.set_link_losses({way: self.losses.of(*way) for way in ways})
         self.refresh_links(ways)
 
@@ -304,12 +306,12 @@ class Environment(ABC):
         self.losses.apply(self.sim, self.network.links)
 
     def begin_burst(self, key: int, burst: Burst) -> None:
-        """Lose more until `end_burst` with the same key."""
+        """Start a loss burst, which lasts until `end_burst` is called with the same key."""
         self.losses.bursts[key] = burst
         self.losses.apply(self.sim, self.network.links)
 
     def end_burst(self, key: int) -> None:
-        """See `begin_burst`."""
+        """End the loss burst that `begin_burst` started with this key."""
         del self.losses.bursts[key]
         self.losses.apply(self.sim, self.network.links)
 
@@ -325,7 +327,10 @@ class Environment(ABC):
     # --- the schedule
 
     def reschedule(self, index: int, hop: Pair, message: str, nth: int, shift_s: float) -> None:
-        """Command `index` moves the arrival of the nth oldest such message on a hop, to no earlier than now."""
+        """Shift the arrival of the `nth` oldest `message` in flight on `hop` by `shift_s`, but not to before now.
+
+        If there is no such message, command `index` is recorded as having no effect.
+        """
 
         def change(sim: Simulator) -> None:
             copy = scheduling.nth_in_flight(sim, *hop, message, nth)
@@ -351,6 +356,7 @@ class Environment(ABC):
         self.reshape(self._release)
 
     def _release(self, sim: Simulator) -> None:
+        """Release the delayed message that is due, and record whether it arrives out of order."""
         self.interventions.released_s = sim.now
         disorder = scheduling.release(sim)
         if disorder != IN_ORDER:
@@ -374,7 +380,7 @@ class Environment(ABC):
     # --- movement
 
     def move_node(self, v: int, x: float, y: float) -> None:
-        """Put node v elsewhere; links that follow from positions change with it."""
+        """Move node v to (x, y), and update the links that depend on positions."""
         self.network.move(v, x, y)
         self.connect(v, [w for w in self.possible_neighbours(v) if self.network.link(v, w) is None])
         self.refresh_links([(v, w) for w in self.sim.peers[v]])
@@ -387,12 +393,12 @@ class Environment(ABC):
         self.update_signals()
 
     def set_standing(self, stands: bool) -> None:
-        """Stop all nodes that move by themselves, or let them go on."""
+        """Pause all mobile nodes if `stands` is true, and let them continue otherwise."""
         assert self.movement is not None
         self.movement.stands = stands
 
     def move(self) -> None:
-        """Nodes that move go on by a step, unless they were stopped."""
+        """Advance the mobile nodes by one step and update their links, unless movement is paused."""
         assert self.movement is not None
         if self.movement.stands:
             return
@@ -409,7 +415,10 @@ class Environment(ABC):
         self.inputs.fill_places(self.sim.st, self.network, self.sim.peers)
 
     def hand_over(self, v: int, router: int) -> None:
-        """The network has client v at another router: tell the engine. A client with a radio has a link to it alone."""
+        """Tell the engine that client v is now attached to `router`.
+
+        A client with a radio is linked only to that router.
+        """
         if self.spec.has_far_messages:
             self.sim.attach(v, router)
         else:
@@ -419,26 +428,26 @@ class Environment(ABC):
         self.sync_inputs([v])
 
     def possible_neighbours(self, v: int) -> list[int]:
-        """The nodes that v has links with because of where they are, now or, if nodes move, at some time."""
+        """Return the nodes that v needs links to: the nodes in range, or all nodes if nodes with a radio are mobile."""
         if self.nodes_meet:
             return [w for w in range(len(self.network.ids)) if w != v]
         return self.network.within_range(v)
 
     def update_signals(self) -> None:
-        """Nodes or links are new, or elsewhere."""
+        """Recompute the radio's signal strengths and reach after nodes or links were added or moved."""
         if (medium := self._model.medium()) is not None:
             self.sim.update_signals(medium)
         if self.nodes_meet:
             self.update_reach()
 
     def update_reach(self) -> None:
-        """Nodes are new, or links have failed or been restored where nodes move: determine who hears whom."""
+        """Recompute which mobile nodes hear each other, after nodes were added or links failed or recovered."""
         assert self.movement is not None
         self.movement.fail_links(self.cut, len(self.network.ids))
         self._hear()
 
     def _hear(self) -> None:
-        """Nodes have moved: determine who hears whom."""
+        """Compute from the current positions which nodes hear each other, and update the engine and its neighbour slots."""
         assert self.movement is not None
         reach = self.movement.reach(self.network)
         if changes := reach.changes:

@@ -1,4 +1,4 @@
-"""The few figures that compare a run with another one on the same network, at any moment of it."""
+"""Computes the metrics by which runs on the same network are compared side by side, at any simulated time."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -19,19 +19,19 @@ from engine.run.report import counters
 from engine.run.run import Run
 
 LATEST = 10
-"""Healings to report."""
+"""How many of the latest recoveries are reported."""
 
 
 def figures(run: Run) -> dict[str, Any]:
-    """The figures of a run so far. Messages are counted at every hop, so that those to far nodes compare."""
+    """Return the comparison metrics of a run so far. Messages count at every hop, so multi-hop protocols are comparable."""
     return compared_figures([run])[0]
 
 
 def compared_figures(runs: Sequence[Run]) -> list[dict[str, Any]]:
-    """The figures of each run.
+    """Return the comparison metrics of each run.
 
-    The counts of deliveries cover all publications. The costs, delays and duplicates of publications cover those that are
-    final in all runs of its moment.
+    The counts of deliveries cover all publications. Costs, delays and duplicates cover only the publications that are
+    final in all runs that are at the same simulated time.
     """
     pending = defaultdict[float, set[tuple[float, int]]](set)
     for run in runs:
@@ -40,7 +40,11 @@ def compared_figures(runs: Sequence[Run]) -> list[dict[str, Any]]:
 
 
 def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
-    """`pending`: time and publisher of the publications that are not final. Their numbers may differ between runs."""
+    """Return the comparison metrics of one run.
+
+    `pending` identifies the publications that are not final by (time, publisher), because their numbers may differ
+    between runs.
+    """
     results = Results(run)
     published, sent = results.deliveries.all, results.transmissions
     final = [p for p in published if (p.t, p.node) not in pending]
@@ -77,13 +81,13 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
 
 
 def _is_kept(run: Run, publication: Publication) -> bool:
-    """Whether a node stores it for a subscriber that should have got it."""
+    """Return whether a node stores the publication for an expected subscriber that has not received it."""
     found = states(run, publication)
     return any(found[v] is DeliveryState.KEPT for v in publication.missing())
 
 
 def subscription_seconds(run: Run) -> float:
-    """For how long all subscriptions together have lasted.
+    """Return the sum of the durations of all subscriptions so far, in seconds.
 
     Nodes renew the subscriptions of many others in one message. So each subscription gets an equal share of all
     messages about subscriptions, for as long as it lasts.
@@ -100,11 +104,12 @@ def subscription_seconds(run: Run) -> float:
 
 
 def _plain(part: Part) -> dict[str, Any]:
-    """A part of the document as the document has it."""
+    """Return a section of the scenario document as JSON data."""
     return part.model_dump(mode="json", by_alias=True, exclude_none=True)
 
 
 def _receivers(publications: list[Publication]) -> dict[str, int]:
+    """Count the expected and the completed deliveries of these publications."""
     return {
         "expected": sum(len(p.expected) for p in publications),
         "delivered": sum(len(p.expected & p.delivered.keys()) for p in publications),
@@ -112,7 +117,10 @@ def _receivers(publications: list[Publication]) -> dict[str, int]:
 
 
 def _healings(run: Run, published: list[Publication], waiting: list[Publication]) -> Iterator[dict[str, Any]]:
-    """What followed power-on and each fault, until all layers were correct or until the next fault."""
+    """Yield the duration and the deliveries of each of the latest recoveries, from power-on or from a fault.
+
+    A recovery lasts until all layers are legitimate, or until the next fault.
+    """
     causes: dict[float, list[Command]] = {0.0: []}
     for event in run.disturbances():
         if event.t > 0 and not event.service:  # a new subscription is nothing to heal

@@ -1,7 +1,8 @@
-"""The hunt for a hidden fault: whether it was found, and what the map must not show until then.
+"""Implements the hunt, a classroom game in which viewers guess the location of a hidden fault.
 
-All of it follows from the document, so a link or a copy has the same hunt. The document also names the fault: this is a
-game, not an exam.
+This module tracks the guesses, and masks whatever would reveal the fault on the map. The state of a hunt follows from the
+scenario document, so a share link or a copy has the same hunt. The document also names the fault: this is a game, not an
+exam.
 """
 
 from dataclasses import dataclass, field
@@ -30,7 +31,7 @@ class Hunt:
     state: Literal["open", "found", "given up"] = "open"
 
     def guess(self, where: tuple[str, ...]) -> None:
-        """Judge a guess; the ends of a link may come in any order."""
+        """Record a guess of a node or a link, whose ends may come in any order. An empty guess gives up."""
         if not where:
             self.state = "given up"
             return
@@ -56,7 +57,7 @@ class Hunt:
         return columns, links, lists
 
     def hide(self, run: Run, flags: list[int], links: bytes) -> tuple[list[int], bytes]:
-        """Node flags and link bytes of a moment, without the fault and the verdicts. What nodes believe remains."""
+        """Return the node flags and link bytes without the fault and the judges' verdicts. The nodes' beliefs remain."""
         if not self._is_hidden(run):
             return flags, links
         network, cut, where = run.network, run.simulation.cut, self._nodes(run)
@@ -66,6 +67,7 @@ class Hunt:
                 flags[v] |= views.ALIVE | views.ROOT * views.believes_root(run.simulation, v)
 
         def works(v: int, w: int) -> bool:
+            """Return whether the direction from v to w is shown as working."""
             return (v, w) == where or (v, w) not in cut
 
         for k, (a, b) in enumerate(network.links):
@@ -77,6 +79,7 @@ class Hunt:
         return self.state == "open" and run.now >= self.plant.t
 
     def _nodes(self, run: Run) -> tuple[int, ...]:
+        """Return the indices of the nodes at which the fault is hidden."""
         return tuple(run.network.index(node) for node in self.plant.where if node in run.network)
 
 
@@ -103,7 +106,10 @@ def _rejoined(run: Run, columns: dict[str, list[int]], links: bytes, where: set[
 
 
 def _with_remembered(run: Run, flags: list[int], lists: list[list[int]], where: set[int]) -> list[list[int]]:
-    """`views.lists`, with the contacts or positions that a silent node held. It would be the only node without any."""
+    """Return `views.lists` with the contacts or ring positions that a silent node held before it failed.
+
+    Otherwise it would stand out as the only node without any.
+    """
     simulation, rows = run.simulation, list(lists)
     declared = (simulation.overlay(name, "contacts") for name in simulation.spec.overlays)
     contacts = next((column for column in declared if column is not None), None)
@@ -119,7 +125,7 @@ def _with_remembered(run: Run, flags: list[int], lists: list[list[int]], where: 
 
 
 def hunt_of(run: Run) -> Hunt | None:
-    """The hunt for the latest hidden fault; None: no fault has been hidden so far."""
+    """Return the hunt for the latest hidden fault, or None if no fault has been hidden so far."""
     hunt = None
     for event in _moves(run):
         if event.t > run.now:
@@ -135,7 +141,10 @@ _searched: WeakKeyDictionary[Run, tuple[Scenario, list[Plant | Guess]]] = WeakKe
 
 
 def _moves(run: Run) -> list[Plant | Guess]:
-    """Hidden faults and guesses by time. Every frame asks, so a document is searched only once."""
+    """Return the scenario's `plant` and `guess` events by time.
+
+    The result is cached, because every state frame needs it.
+    """
     if run not in _searched or _searched[run][0] is not run.scenario:
         moves = (event for event in run.scenario.events if event.do in ("plant", "guess"))
         _searched[run] = run.scenario, sorted(moves, key=lambda event: event.t)

@@ -1,4 +1,4 @@
-"""The messages in flight, each with the `nth` by which a scheduling command that is given now selects it.
+"""Lists the messages in flight, each with the number `nth` by which a scheduling command would select it now.
 
 A single step can stop within an instant, but a command first completes that instant. A copy that is due now therefore
 arrives before any command, and does not count for the `nth` of the later copies.
@@ -18,7 +18,7 @@ from engine.scenario.scenario import load_event
 
 
 class Flight(NamedTuple):
-    """`nth`: None if no command can select the copy. `is_held`: a command has delayed it."""
+    """One copy of a message in flight. `nth` is None if no command can select it; `is_held` if a command delayed it."""
 
     copy: MessageCopy
     name: str
@@ -27,7 +27,7 @@ class Flight(NamedTuple):
 
 
 def flights(run: Run, most: int | None = None) -> list[Flight]:
-    """All copies in order of arrival. A shared medium has none, because it does not know when a frame will arrive.
+    """Return the messages in flight in order of arrival; none on a shared medium, where arrival times are unknown.
 
     `most`: the listing stops after so many copies, in no particular order. Their `nth` may then be wrong.
     """
@@ -47,10 +47,10 @@ def flights(run: Run, most: int | None = None) -> list[Flight]:
 
 
 def aimed(run: Run, event: dict[str, Any], seq: int) -> AnyCommand:
-    """The scheduling command, for the copy of the message with sequence number `seq`. Raises ScenarioError.
+    """Return the scheduling command `event` with the `nth` that selects the message with sequence number `seq`.
 
     Unlike `nth`, this number does not change when other messages arrive, so a late or repeated click cannot hit another
-    message.
+    message. Raises ScenarioError.
     """
     command = load_event({**event, "t": run.now})
     if not isinstance(command, Reschedule):

@@ -1,4 +1,4 @@
-"""What the engine writes into the inputs of layers, by the name and the axes of the input."""
+"""Fills the input variables of layers, such as a node's neighbours or position. An input's name and axes identify it."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, TypeAlias
@@ -8,7 +8,7 @@ from engine.run.live_network import LiveNetwork
 from engine.run.topics import Channels
 
 Value: TypeAlias = Callable[[LiveNetwork, int, Sequence[int]], Any]
-"""Of a node, given its radio neighbours."""
+"""Computes the value of an input from the network, a node and that node's radio neighbours."""
 
 VALUES: Mapping[tuple[str, tuple[str, ...]], Value] = {
     ("degree", ()): lambda network, v, peers: len(peers),
@@ -25,18 +25,18 @@ VALUES: Mapping[tuple[str, tuple[str, ...]], Value] = {
 
 
 PLACES = ("x", "y", "peer_x", "peer_y")
-"""Those that change when nodes move."""
+"""The inputs that hold positions, and so change when nodes move."""
 ALL_WANTS = ("all_wants", ("node",))
 """The channels that each node subscribes to, as bits. For protocols whose publishers know all subscribers."""
 
 
 def _chosen(field: Field) -> Value:
-    """Whether a parameter that chooses nodes means a node."""
+    """Return the function for an input that is 1 at the nodes that the parameter of the same name selects."""
     return lambda network, v, peers: int(v in network.chosen[field.name])
 
 
 def knows_places(spec: ProtocolSpec) -> bool:
-    """Whether nodes know where they are, so that a run follows from positions too."""
+    """Return whether the protocol reads node positions, so that the results of a run depend on them."""
     known = (f for layer in spec.layers for f in fields(layer.state) if isinstance(f.kind, Input))
     return any(f.name in PLACES for f in known)
 
@@ -65,11 +65,11 @@ class Inputs:
         self._write(self._filled, st, network, peers, nodes)
 
     def fill_places(self, st: Any, network: LiveNetwork, peers: Sequence[Sequence[int]]) -> None:
-        """The same for all nodes after they moved: only what tells where they are."""
+        """Write the position inputs of all nodes into the state, after nodes have moved."""
         self._write(self._places, st, network, peers, range(len(peers)))
 
     def fill_wants(self, st: Any, topics: Channels, nodes: Sequence[int], *, of: Sequence[int]) -> None:
-        """Tell `nodes` what the nodes `of` subscribe to."""
+        """Write the channels that the nodes `of` subscribe to into the `all_wants` input of `nodes`."""
         for key in self._with_all_wants:
             table = getattr(st, key).all_wants
             for w in of:
@@ -85,6 +85,7 @@ class Inputs:
         peers: Sequence[Sequence[int]],
         nodes: Iterable[int],
     ) -> None:
+        """Compute each input in `filled` for these nodes, and store it in the state `st`."""
         for key, field, value in filled:
             column = getattr(getattr(st, key), field.name)
             for v in nodes:

@@ -1,4 +1,4 @@
-"""Distance to legitimacy: how many variables of each layer are wrong, node by node.
+"""Runs the judges of a protocol's layers, which count the wrong variables of each layer at each node.
 
 The layers bring their judges. A node is judged again only when a row that the judge reads has changed. A judge of
 all nodes is called every time, unless it is `cached`. Messages on their way do not count.
@@ -19,10 +19,10 @@ from engine.run._by_filter import FEW_FILTERS, ByFilter, has_records
 
 
 class Legitimacy:
-    """What the judges of a stack find.
+    """The latest counts of wrong variables in a protocol's layers, and the ground truth that they were compared with.
 
-    `layers` are the judged ones, bottom up; `wrong[k]` is the number of wrong variables of layer k of these, `bits[v]` has
-    bit k set if some of them are node v's.
+    `layers` names the layers that have a judge, bottom up. `wrong[k]` is the number of wrong variables in `layers[k]`, and
+    `bits[v]` has bit k set if some of these variables belong to node v.
     """
 
     def __init__(self, spec: ProtocolSpec) -> None:
@@ -44,7 +44,7 @@ class Legitimacy:
         self._shape = _shape(*own)
 
     def network_changed(self) -> None:
-        """A node or link failed, came back or is new: the truth must be worked out again."""
+        """Discard the ground truth, because a node or link has failed, recovered or been added."""
         self.truth = None
 
     def restore_bits(self, bits: list[int]) -> None:
@@ -53,7 +53,7 @@ class Legitimacy:
             self.bits, self.truth = bits, None
 
     def look(self, st: Any, peers: list[list[int]], works: Sequence[Sequence[int]], alive: list[bool]) -> Any:
-        """The truth for the present network."""
+        """Return the ground truth for the current network, and compute it first if the network has changed."""
         if self.truth is None:
             most = getattr(st.par, self._most, st.env.n)
             found = structure(peers, works, alive, root=st.env.root, most=most)
@@ -94,7 +94,10 @@ class Legitimacy:
         return self.wrong
 
     def _count_again(self, k: int, st: Any, changed: Collection[int]) -> list[int]:
-        """The result of `everywhere` for layer k, after the rows of these nodes have changed."""
+        """Return each node's count of wrong variables in layer k, after the rows of the nodes `changed` have changed.
+
+        The layer's judge is of the kind `everywhere`. If possible, only the changed filters are judged again.
+        """
         judge = partial(self._everywhere, self._judged[k][1])
         if (tables := self._by_filter.get(k)) and self._filters > FEW_FILTERS:
             if not self._rows[k].changed_only(tables.fields):
@@ -104,12 +107,14 @@ class Legitimacy:
         return judge(st)
 
     def _everywhere(self, judge: Judge, st: Any) -> list[int]:
+        """Call a judge of the whole network, and return each node's count of wrong variables."""
         assert judge.everywhere is not None
         wrong = [0] * st.env.n
         judge.everywhere(st, self.truth, wrong)
         return wrong
 
     def _update(self, st: Any) -> None:
+        """Let the judges update their ground truth. A layer whose truth changed, and all above it, are judged afresh."""
         filters = len(st.content.filter_keys) if hasattr(st, "content") else 0
         changed = filters != self._filters  # a change also counts for the layers above
         self._filters = filters
@@ -120,7 +125,7 @@ class Legitimacy:
                 rows.forget()
 
     def at(self, st: Any, v: int, alive: bool) -> dict[str, int]:
-        """The wrong variables at node v right now, by judged layer (`look` must have been called)."""
+        """Count node v's wrong variables in each judged layer now. `look` must have been called."""
         if not alive:
             return dict.fromkeys(self.layers, 0)
         self._update(st)
@@ -139,11 +144,12 @@ class Legitimacy:
 
 @cache
 def _shape(*own: str) -> Any:
+    """Return the named tuple type for the ground truth, with an additional field for each of these layer keys."""
     return namedtuple("Truth", (*Truth._fields, *own))  # fields are known only here
 
 
 class _Rows:
-    """The fields that a layer's judge reads, as they were at the last look."""
+    """A copy of the state fields that a layer's judge reads, for finding the nodes that changed since the last sample."""
 
     def __init__(self, spec: ProtocolSpec, layer: Layer, judge: Judge) -> None:
         function = judge.at_node or (judge.everywhere if judge.cached else None)
@@ -155,7 +161,7 @@ class _Rows:
         self._changed_fields: set[tuple[str, str]] | None = None  # at the last look; None: all
 
     def forget(self) -> None:
-        """At the next look every node counts as changed."""
+        """Make the next call of `changed` report every node."""
         self._all_changed = True
 
     def changed(self, st: Any) -> Collection[int]:
@@ -184,7 +190,7 @@ class _Rows:
 
 
 def _copy(row: Any, axes: int) -> Any:
-    """A copy of a node's part of a field with so many axes."""
+    """Return a copy of one node's value or row in a field with this many axes."""
     if isinstance(row, list):
         return [inner.copy() for inner in row] if axes == 2 else row.copy()
     return row

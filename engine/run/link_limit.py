@@ -1,4 +1,7 @@
-"""Whether the limit on a node's links cuts a network. Deciding that in general is NP-hard, so some cases need a run."""
+"""Warns if the limit on the number of a node's links partitions the network.
+
+Deciding that in general is NP-hard, so some cases depend on the links that the nodes choose in the run.
+"""
 
 from collections.abc import Sequence
 
@@ -11,8 +14,10 @@ Rows = Sequence[Sequence[int]]
 
 
 def must_cut(near: Rows, most: int) -> bool:
-    """Whether certainly no choice of links connects all that `near` connects: a node is the only connection between more
-    than `most` pieces, or three connected nodes may have one link each. The pieces follow from a depth-first search.
+    """Return whether every choice of at most `most` links per node is certain to partition the adjacency lists `near`.
+
+    That is so if a node is the only connection between more than `most` pieces, which a depth-first search finds, or if
+    three connected nodes may have only one link each.
     """
     if most == 1:
         return any(len(row) > 1 for row in near)
@@ -38,14 +43,14 @@ def must_cut(near: Rows, most: int) -> bool:
 
 
 def likely_parts(near: Rows, most: int) -> list[list[int]]:
-    """The parts under one plausible choice of links. A run may find another choice."""
+    """Return the partitions under one plausible choice of at most `most` links per node. A run may choose differently."""
     alive, works = [1] * len(near), [[1] * len(row) for row in near]
     chosen = completed(near, works, alive, [[0] * len(row) for row in near], most)
     return parts(structure(near, chosen, alive, root=NONE, most=most))
 
 
 def warnings(simulation: Simulation) -> list[str]:
-    """What the limit does to the network as it is now."""
+    """Return warnings if the limit on a node's links partitions the current network, or excludes links that routes use."""
     sim, name = simulation.sim, simulation.spec.name_of(Role.MOST_NEIGHBOURS)
     most = getattr(simulation.par, name, sim.n)
     if not any(sum(row) > most for row in sim.works):
@@ -61,7 +66,7 @@ def warnings(simulation: Simulation) -> list[str]:
 
 
 def _of_cut(simulation: Simulation, whole: Truth, name: str, most: int) -> list[str]:
-    """A sentence if the limit cuts the network, unless the nodes are still working on a choice that may connect it."""
+    """Return a warning if the limit partitions the network, unless the nodes may still find links that connect it."""
     sim = simulation.sim
     chosen: Rows = sim.works
     if simulation.is_crowded:

@@ -1,8 +1,8 @@
-"""Whether nodes are still finding out which of their links are good enough to use.
+"""Estimates whether nodes are still measuring which of their links are good enough to use.
 
-On such radios the layers are judged by the links in use, so nodes that use no link yet count as correct. A poor link is
-never used, which looks the same as a link that is not used yet. The measurement therefore counts as running for the time
-that a good link needs, from the start and from each command that may have brought new links. The changes of a trace
+Where links are measured, the layers are judged by the links in use, so nodes that use no link yet count as correct. A poor
+link is never used, which looks the same as a link that is not used yet. The measurement therefore counts as running for the
+time that a good link needs, from the start and from each command that may have brought new links. The changes of a trace
 do not count, like the steps of mobile nodes: they may never end.
 """
 
@@ -26,14 +26,14 @@ def required_quality(run: RunState) -> float:
 
 
 def measuring_s(run: RunState) -> float:
-    """How long it takes until both ends use a good link."""
+    """Return the estimated seconds until both ends of a new, good link use it."""
     quality = required_quality(run)
     periods = log(max(1 - quality, 1 / WHOLE)) / log(1 - 1 / STEP)  # of the moving average, from zero
     return float(SLACK * periods + HANDSHAKE_PERIODS) * float(run.params.get("hello_s", run.round_s))
 
 
 def measured_at(run: RunState) -> float:
-    """When the measurement that begins with the start is over; 0: links are used without being measured."""
+    """Return the time at which the initial link measurement ends, or 0 if links are used without being measured."""
     return measuring_s(run) if run.simulation.by_use else 0.0
 
 

@@ -1,4 +1,4 @@
-"""Automatic link selection: the parameters with which a protocol builds its routes only on good, stable links.
+"""Implements automatic link selection: it chooses parameters with which a protocol routes only over good, stable links.
 
 PSVR §3 assumes such links. A weak link often misses several hellos in a row, and each time the tree and the ring change
 and publications are lost. If the scenario sets no threshold itself, this module therefore chooses two things:
@@ -53,7 +53,10 @@ History: TypeAlias = list[tuple[float, float]]
 def selected_params(
     scenario: Scenario, spec: ProtocolSpec, network: Network, values: Mapping[str, Any], mobile: int
 ) -> dict[str, Any]:
-    """The parameters that automatic selection changes. `values`: all parameters without it. `mobile`: a count of nodes."""
+    """Return the parameters that automatic link selection changes, with their new values.
+
+    `values` has all parameters before the selection, and `mobile` is the number of mobile nodes.
+    """
     given, radio = scenario.protocol.params, scenario.radio
     if (
         scenario.link_selection == "off"
@@ -80,7 +83,10 @@ def needs_weak_link(network: Network, radio: Radio, quality_in: float) -> bool:
 
 
 def _surveyed(network: Network, radio: Radio) -> tuple[float, list[dict[Link, float]], list[float]]:
-    """The lowest ratio of any working link, and the mean ratios and the bottlenecks at the start and overall."""
+    """Return the lowest delivery ratio of any working link, each link's mean ratio, and the ratios of the bottlenecks.
+
+    Means and bottlenecks are computed twice: for the start of the trace, and for the whole trace.
+    """
     history = defaultdict[Link, History](list)
     for t, link, ratio in link_ratios(network, radio):
         rows, arrives = history[link], with_loss(ratio, radio)
@@ -111,7 +117,7 @@ def _mean(rows: History, end_s: float) -> float:
 
 
 def link_ratios(network: Network, radio: Radio) -> Iterator[tuple[float, Link, float]]:
-    """(time, link, share) for each share of frames that the worse direction of a link delivers from some time on."""
+    """Yield (time, link, delivery ratio of its worse direction) for each initial link and each change in the trace."""
     losses, first = radio.link_losses(network), network.first_ratios()
     for k, (a, b) in enumerate(network.links):
         if radio.needs_metres and network.quality:
@@ -123,22 +129,33 @@ def link_ratios(network: Network, radio: Radio) -> Iterator[tuple[float, Link, f
 
 
 def with_loss(ratio: float, radio: Radio) -> float:
-    """The radio's own loss adds to that of a signal, but is only a lower bound for a measured loss."""
+    """Return a link's delivery ratio combined with the radio's own `loss`.
+
+    That loss adds to the loss of a signal model, but is only a lower bound for a measured loss.
+    """
     return ratio * (1.0 - radio.loss) if radio.needs_metres else min(ratio, 1.0 - radio.loss)
 
 
 def _builds_routes(spec: ProtocolSpec) -> bool:
-    """Flooding judges only its neighbourhood, and messages to distant nodes take routes that ignore the threshold."""
+    """Return whether the protocol builds routes on the links that pass its quality threshold.
+
+    Flooding does not, because it has only a neighbourhood layer. Messages to distant nodes take routes that ignore the
+    threshold.
+    """
     has_routes = sum(layer.judge is not None for layer in spec.layers) > 1 and not spec.has_far_messages
     return has_routes and bool(spec.name_of(Role.QUALITY_IN))
 
 
 def _bottleneck(nodes: int, ratios: Mapping[Link, float]) -> float:
-    """The ratio of the weakest link to admit, from a maximum spanning forest (Kruskal); 0: all links are hopeless."""
+    """Return the delivery ratio of the weakest link that must be admitted, or 0 if all links are below HOPELESS.
+
+    The link is taken from a maximum spanning forest (Kruskal's algorithm).
+    """
     leader, size = list(range(nodes)), [1] * nodes
     forest: list[tuple[float, int]] = []  # for each link its ratio, and the nodes on its smaller side
 
     def leader_of(v: int) -> int:
+        """Return the representative of v's set in the union-find structure."""
         while leader[v] != v:
             v = leader[v]
         return v
@@ -158,7 +175,10 @@ def _bottleneck(nodes: int, ratios: Mapping[Link, float]) -> float:
 
 
 def _thresholds(spec: ProtocolSpec, radio: Radio, bottleneck: float, weakest: float) -> dict[str, Any]:
-    """Thresholds that soon admit the bottleneck and then keep it; none if they would admit even the weakest link."""
+    """Return quality thresholds that soon admit the bottleneck link and then keep it, and sticky parents if available.
+
+    The result is empty if the thresholds would admit even the weakest link.
+    """
     hinted = radio.protocol_hints.values or Measured.protocol_hints.values
     begin = min(hinted[Role.QUALITY_IN], _rounded_down(bottleneck + 1 / STEPS))
     if weakest >= begin - LUCK - 1e-9:
@@ -177,7 +197,10 @@ def _rounded_down(share: float) -> float:
 def _timeout(
     spec: ProtocolSpec, values: Mapping[str, Any], in_use: list[list[float]], least: int
 ) -> dict[str, float]:
-    """The shortest multiple of the default timeout, from `least` on, with which the links of each list rarely time out."""
+    """Return the hello timeout parameter with which the links `in_use` rarely time out, or {} if it need not rise.
+
+    The value is the smallest sufficient multiple of the default, from `least` to LONGEST_TIMEOUT times.
+    """
     declared = {p.name: p for p in spec.all_params()}
     timeout = declared.get(spec.name_of(Role.TIMEOUT))
     if timeout is None or timeout.multiple_of not in declared:

@@ -1,4 +1,4 @@
-"""The network of a running scenario: it starts as the document says and grows with commands."""
+"""Holds the current nodes, links and positions of a run, which start as the scenario says and change with commands."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ from engine.networks.network import Network, Position
 from engine.radios.radio import LinkQuality
 
 PLACES = 1 << 20
-"""How finely nodes know positions, along each side of the network."""
+"""The number of integer coordinates along each side of the network, in which nodes know their positions."""
 
 
 class LiveNetwork:
-    """Nodes in node order, links as (smaller, larger) in order of appearance. `epoch` rises with every change, except when
-    nodes move by themselves: then any two have a link.
+    """The mutable network of a run. Nodes are indices, and links are (smaller, larger) pairs in order of appearance.
 
-    Where links follow from positions, `link_quality` says between which, or `range_m` how far. `home` is the router that a
-    node is attached to; a router is its own. `square` is the smallest around all routers at the start: corner and side.
+    `epoch` rises with every change, except for the steps of mobile nodes; in a mobile network every pair has a link.
+    If links depend on positions, either `link_quality` or `range_m` determines them. `home[v]` is the router that node v is
+    attached to, or v itself for a router. `square` is the corner and side of the initial routers' bounding square.
     """
 
     def __init__(
@@ -49,23 +49,23 @@ class LiveNetwork:
         self.columns = columns
         self.routers = sum(v == w for v, w in enumerate(self.home)) if routers is None else routers
         self.epoch = 1
-        self.moved: set[int] = set()  # between all others every link is in reach
+        self.moved: set[int] = set()  # only the links of these nodes can be out of range
         self.cables: set[tuple[int, int]] = set()  # links that hold at any distance
-        self.removed: set[tuple[int, int]] = set()  # links that are no more
+        self.removed: set[tuple[int, int]] = set()  # links that a command has removed
         self.removed_nodes: set[int] = set()
         self.ratios: dict[tuple[int, int], float] = {}  # from one node to another, as the trace says now
         self.chosen: dict[str, Container[int]] = {}
-        """By parameter that chooses nodes: those that are meant."""
+        """The nodes that each node-selecting parameter selects, by the name of the parameter."""
         self._index = {name: v for v, name in enumerate(ids)}
 
     @cached_property
     def _link(self) -> dict[tuple[int, int], int]:
-        """The number of each link. Most runs never ask for one."""
+        """The index of each link in `links`. It is built on demand, because most runs never need it."""
         return {pair: k for k, pair in enumerate(self.links)}
 
     @classmethod
     def of(cls, network: Network, link_quality: LinkQuality | None) -> LiveNetwork:
-        """The network as a run starts on it."""
+        """Create the live network for the start of a run."""
         z = None if network.z is None else list(network.z)
         columns = (list(network.ids), list(network.names), list(network.x), list(network.y))
         home = None if network.home is None else list(network.home)
@@ -76,7 +76,7 @@ class LiveNetwork:
         return made
 
     def index(self, node_id: str) -> int:
-        """The node of this id. Raises KeyError."""
+        """Return the index of the node with this id. Raises KeyError."""
         return self._index[node_id]
 
     def __contains__(self, node_id: str) -> bool:
@@ -87,7 +87,7 @@ class LiveNetwork:
         return self._link.get((min(a, b), max(a, b)))
 
     def peers(self) -> list[list[int]]:
-        """Per node: the nodes in radio reach, in node order."""
+        """Return each node's radio neighbours, sorted by index."""
         rows: list[list[int]] = [[] for _ in self.ids]
         for a, b in self.links:
             rows[a].append(b)
@@ -95,7 +95,7 @@ class LiveNetwork:
         return [sorted(row) for row in rows]
 
     def neighbours(self) -> list[list[int]]:
-        """Per node: whom it reaches directly, by radio or between a client and its router."""
+        """Return each node's direct neighbours: its radio neighbours, and its router or its clients."""
         rows = self.peers()
         for v, router in enumerate(self.home):
             if v != router:
@@ -104,7 +104,7 @@ class LiveNetwork:
         return rows
 
     def add_node(self, node_id: str, x: float, y: float, z: float = 0.0) -> int:
-        """A new node without links; returns its index."""
+        """Add a node without links, and return its index."""
         v = len(self.ids)
         self.ids.append(node_id)
         self.names.append(node_id)
@@ -120,25 +120,25 @@ class LiveNetwork:
         return v
 
     def add_link(self, a: int, b: int) -> None:
-        """A new link between two nodes that have none."""
+        """Add a link between two nodes that are not linked yet."""
         pair = (min(a, b), max(a, b))
         self._link[pair] = len(self.links)
         self.links.append(pair)
         self.epoch += 1
 
     def set_cable(self, a: int, b: int, *, there: bool) -> None:
-        """Two nodes have a link at any distance, or none at all."""
+        """Mark the link between two nodes as working at any distance if `there` is true, and as removed otherwise."""
         pair = (min(a, b), max(a, b))
         (self.cables if there else self.removed).add(pair)
         (self.removed if there else self.cables).discard(pair)
 
     def remove_node(self, v: int) -> None:
-        """Node v is gone. It keeps its index."""
+        """Mark node v as removed. It keeps its index."""
         self.removed_nodes.add(v)
         self.epoch += 1
 
     def is_removed(self, link: tuple[int, int]) -> bool:
-        """Whether a link is no more, given as in `links`."""
+        """Return whether a link, given as (smaller, larger), or one of its nodes has been removed."""
         return link in self.removed or not self.removed_nodes.isdisjoint(link)
 
     def is_silent(self, v: int, w: int) -> bool:
@@ -151,7 +151,7 @@ class LiveNetwork:
         return self.is_removed(link) or (self.is_silent(a, b) and self.is_silent(b, a))
 
     def set_ratios(self, ratios: Mapping[tuple[int, int], float]) -> None:
-        """The trace gives these directions new delivery ratios."""
+        """Store the trace's new delivery ratios for these directed links."""
         self.ratios.update(ratios)
         self.epoch += 1
 
@@ -163,18 +163,18 @@ class LiveNetwork:
         return pair in self.cables or self.moved.isdisjoint(pair) or self.in_reach(a, b)
 
     def move(self, v: int, x: float, y: float) -> None:
-        """Node v is somewhere else; its links are the caller's business."""
+        """Set the position of node v. The caller must update its links."""
         self.x[v], self.y[v] = x, y
         self.moved.add(v)
         self.epoch += 1
 
     def set_home(self, v: int, router: int) -> None:
-        """Client v is attached to another router."""
+        """Attach client v to another router, without moving it."""
         self.home[v] = router
         self.epoch += 1
 
     def attach(self, v: int, router: int) -> None:
-        """The same, and it is drawn beside the new router."""
+        """Attach client v to another router, and move it so that it keeps its offset from its router."""
         before = self.home[v]
         self.set_home(v, router)
         self.move(v, self.x[v] + self.x[router] - self.x[before], self.y[v] + self.y[router] - self.y[before])
@@ -184,7 +184,7 @@ class LiveNetwork:
         return self.home[v] != v or not self.has_clients
 
     def place(self, v: int) -> tuple[int, int]:
-        """Where the router of node v is in `square`, in both directions 0 … PLACES - 1."""
+        """Return the position of node v's router within `square`, as integer coordinates from 0 to PLACES - 1."""
         left, top, side = self.square
         x, y = self.x[self.home[v]] - left, self.y[self.home[v]] - top
         return min(max(0, int(x / side * PLACES)), PLACES - 1), min(
@@ -192,8 +192,9 @@ class LiveNetwork:
         )
 
     def in_reach(self, v: int, w: int) -> bool:
-        """Whether two nodes hear each other: by `link_quality` or `range_m`; always, where links are given. A client
-        reaches its router.
+        """Return whether two nodes are close enough to hear each other, by `link_quality` or `range_m`.
+
+        Without either, links do not depend on distance, and the answer is yes. A client reaches only its router.
         """
         if self.home[v] != v or self.home[w] != w:
             return self.home[v] == w or self.home[w] == v
@@ -216,7 +217,7 @@ class LiveNetwork:
         return [self.position(v) for v in range(len(self.ids))]
 
     def as_plain(self) -> dict[str, Any]:
-        """Plain data, for snapshots."""
+        """Return the network as plain data, for snapshots."""
         return {
             "ids": list(self.ids),
             "names": list(self.names),

@@ -1,4 +1,4 @@
-"""How much each link loses: by the radio, as measured, as a trace says, as commands set it, and in bursts."""
+"""Combines the loss rates from the radio, measurements, the trace, commands and bursts into one rate for each link."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -9,7 +9,7 @@ from engine.core.engine import Engine
 
 @dataclass
 class Losses:
-    """Shares of frames, from one node to another."""
+    """The sources of frame loss in a run. Each loss is the share of frames that are lost on a directed link."""
 
     base: float
     measured: Mapping[Pair, float]
@@ -18,7 +18,11 @@ class Losses:
     ratios: Mapping[Pair, float] = field(default_factory=dict)  # those of the live network, from its trace
 
     def of(self, v: int, w: int) -> float:
-        """The share that is lost from v to w now: what was set there, else what was measured; at least that of bursts."""
+        """Return the current loss rate from v to w.
+
+        A rate that a command set for the link replaces the base and measured rates, and an active burst is a lower
+        bound.
+        """
         own = self.by_link.get((v, w))
         if own is None:
             ratio = self.ratios.get((v, w))
@@ -26,7 +30,7 @@ class Losses:
         return max([own, *(burst.loss for burst in self.bursts.values() if burst.covers(v, w))])
 
     def apply(self, sim: Engine, links: Sequence[Pair]) -> None:
-        """Give the engine the loss of all its links."""
+        """Set the current loss rate of every link in the engine."""
         bursts = self.bursts.values()
         sim.set_loss(max([self.base, *(b.loss for b in bursts if b.is_everywhere)]))
         special = {*self.measured, *self.ratios, *self.by_link}
@@ -40,5 +44,5 @@ class Losses:
 
 
 def _lost(ratio: float) -> float:
-    """A direction with a ratio of 0 is closed, like a failed link, so it needs no random loss."""
+    """Convert a delivery ratio to a loss rate. A ratio of 0 closes the link like a failure, so it needs no random loss."""
     return 1.0 - ratio if ratio else 0.0

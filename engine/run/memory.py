@@ -1,4 +1,4 @@
-"""The memory of nodes: what a run needs is estimated and refused before it is allocated; what nodes use is counted."""
+"""Estimates the memory that a run needs before allocating it, and counts the values that the nodes store."""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,7 @@ PROGRAM = 300_000_000
 
 
 class Bytes(NamedTuple):
-    """What a part of a run takes at its peak, measured and rounded up."""
+    """The peak bytes that one component of a run needs per node, slot, state entry and route; measured and rounded up."""
 
     node: int
     slot: int = 0
@@ -36,7 +36,7 @@ PUBLICATION = 9
 
 
 def parts_of(commands: Sequence[Command], *, compiled: bool, medium: bool) -> list[Bytes]:
-    """What takes memory in a run with these commands."""
+    """Return the memory costs of the components (medium, engines, publication log) of a run with these commands."""
     parts = [MEDIUM] if medium else []
     if compiled:
         # A node has entries about those who subscribe or publish, and after a memory fault about all nodes.
@@ -56,15 +56,16 @@ def check_memory(
     path: str,
     parts: Sequence[Bytes] = (INTERPRETED,),
 ) -> None:
-    """Refuse a network, given by the number of neighbours of each node, that is too large. Raises ScenarioError.
+    """Raise ScenarioError if a network with these node degrees would need more memory than the limit.
 
-    Within `limits.by_memory` all `parts` of the run count, else only its state.
+    Within `limits.by_memory`, all components in `parts` count. Otherwise only the state of the nodes counts.
     """
     limit, program = limits.memory(), PROGRAM
     if limit is None:
         limit, program, parts = limits.MAX_STATE, 0, [Bytes(node=0, entry=ENTRY)]
 
     def needed(rows: Sequence[int]) -> int:
+        """Estimate the bytes for a network with these node degrees."""
         n, slots = len(rows), sum(rows)
         env = Env(n, NONE, channels, crowded(spec, par, max(rows, default=0)))
         routes = n * n if spec.has_far_messages else 0
@@ -72,7 +73,7 @@ def check_memory(
         return program + state + sum(x.node * n + x.slot * slots + x.route * routes for x in parts)
 
     def smaller(n: int) -> int:
-        """The same for a network of n nodes of the same kind: every so many-th node, those with most links first."""
+        """Estimate the bytes for a similar network of n nodes, whose degrees are sampled evenly from the real ones."""
         return needed([min(n - 1, ranked[k * len(ranked) // n]) for k in range(n)])
 
     if (size := needed(degrees)) <= limit:
@@ -107,6 +108,7 @@ def values_in_use(layer: Layer, st: Any) -> int:
 
 
 def _values_in_tables(declared: Sequence[Field], state: Any, env: Env, nodes: Sequence[int]) -> int:
+    """Count the values in the used rows of these nodes' tables, as `values_in_use` describes."""
     tables: dict[tuple[str, ...], list[Field]] = {}
     for field in declared:
         tables.setdefault(field.axes, []).append(field)
@@ -120,6 +122,7 @@ def _values_in_tables(declared: Sequence[Field], state: Any, env: Env, nodes: Se
 
 
 def _entries(row: Any) -> Iterator[Any]:
+    """Yield the numbers in a nested row."""
     for x in row:
         if isinstance(x, int | float):
             yield x

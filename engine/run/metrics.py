@@ -1,4 +1,4 @@
-"""The metrics of a run. One entry declares a metric: how it is measured, and how the page words it."""
+"""Declares the metrics of a run. One entry in METRICS says how a metric is measured, and how the web UI labels it."""
 
 from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
@@ -22,18 +22,18 @@ from engine.run.run import Run
 LATE_S = 1.0
 PARTS = ("overlay", "underlay", "access")
 PURPOSES = ("subscriptions", "structure")
-"""What a protocol does besides publishing: it knows who subscribes, and builds what it needs for that."""
+"""The kinds of control overhead: managing subscriptions, and maintaining structures such as the tree."""
 
 
 class Results:
-    """A run, and what several metrics need of it."""
+    """A run with cached intermediate results that several metrics share."""
 
     def __init__(self, run: Run) -> None:
         self.run = run
 
     @cached_property
     def deliveries(self) -> DeliveryLog:
-        """What became of every publication, without the single messages."""
+        """The log of all publications. Their lists of single transmissions may be incomplete."""
         return self.run.simulation.delivery_log()
 
     @cached_property
@@ -52,23 +52,23 @@ class Results:
 
     @cached_property
     def delays_s(self) -> list[float]:
-        """Of every first delivery to a subscriber: the time since publication."""
+        """The seconds from publication to delivery, for each first delivery to a subscriber."""
         return [t - p.t for p in self._books.publications for t, _ in p.arrivals()]
 
     @cached_property
     def stabilised_s(self) -> dict[str, float | None]:
-        """From the last fault until each layer was legitimate."""
+        """The seconds from the last fault until each layer was legitimate, or None for a layer that is not."""
         return dict(zip(self.run.layers, self.run.recoveries.last.seconds(), strict=True))
 
     @cached_property
     def last_delivery_s(self) -> float | None:
-        """From publication to its last subscriber, on average; None: nothing was delivered."""
+        """The mean seconds from a publication to its last delivery, or None if nothing was delivered."""
         took = [max(t for t, _ in found) - p.t for p in self._books.publications if (found := p.arrivals())]
         return fmean(took) if took else None
 
     @cached_property
     def transmissions(self) -> dict[str, int]:
-        """Messages by what they are for (`Message.shape`), one at every hop, so that those to far nodes compare."""
+        """The number of transmissions by purpose (`Message.shape`). A multi-hop message counts at every hop."""
         sent = dict.fromkeys(("publication", "subscription", "structure"), 0)
         for m in self.run.protocol.messages:
             if m.shape in sent:
@@ -78,7 +78,7 @@ class Results:
 
     @property
     def knows_purposes(self) -> bool:
-        """Whether it is known which messages are about subscriptions. A class does not say what its messages are for."""
+        """Whether it is known which messages are about subscriptions. An ordinary-Python protocol does not declare that."""
         spec = self.run.protocol
         return spec.objects is None or all(m.shape != "structure" for m in spec.layers[-1].messages)
 
@@ -89,7 +89,7 @@ class Results:
 
     @property
     def healed_s(self) -> float | None:
-        """From the last fault until all layers were legitimate; None: they are not, or nobody judged them."""
+        """The seconds from the last fault until all layers were legitimate; None if they are not, or were not judged."""
         return self.run.recoveries.last.healed_s(self.run.protocol) if self.run.layers else None
 
 
@@ -116,14 +116,14 @@ class Metric(NamedTuple):
     on_request: bool = False
     """Whether it takes long, so that only sweeps that ask for it measure it."""
     of_delivered: bool = False
-    """Whether it looks better the fewer subscribers are reached: near ones get a publication first, and more surely."""
+    """Whether the metric improves when fewer subscribers are reached, because the distant subscribers are missed first."""
     of_routed: bool = False
-    """Whether only protocols have it that tell whom they know how to reach (`Layer.counts_routed`)."""
+    """Whether the metric exists only for protocols that report the subscribers they know (`Layer.counts_routed`)."""
     null_is_worst: bool = False
     """Whether a run without a value has not healed by its end."""
 
     def names(self, spec: ProtocolSpec) -> list[str]:
-        """The metrics of this family that a protocol has."""
+        """Return this metric's column names for a protocol: one per member of a family, and none if it does not apply."""
         if self.of_routed and not spec.counts_routed:
             return []
         sent = [m.name for m in spec.messages if m.shape != "local"]
@@ -141,7 +141,7 @@ class Metric(NamedTuple):
         return [f"{self.name}.{member}" for member in members[self.family]] if self.family else [self.name]
 
     def columns(self, results: Results) -> Iterator[tuple[str, Any]]:
-        """The names and values for a run."""
+        """Yield (column name, value) for this metric in a run. Ratio metrics yield nothing."""
         if self.value is None or (self.of_routed and not results.run.protocol.counts_routed):
             return
         if not self.family:
@@ -151,22 +151,25 @@ class Metric(NamedTuple):
             yield f"{self.name}.{member}", value
 
     def describe(self) -> dict[str, Any]:
-        """The declaration as plain data, for the page."""
+        """Return the declaration as plain data, for the web UI."""
         shown = ("title", "group", "better", "unit", "counted", "help", "family", "of_delivered")
         return {name: getattr(self, name) for name in shown}
 
 
 def _tally(name: str) -> Callable[[Results], int | None]:
+    """Return a metric function that reads the total `name` from `Results.tallies`."""
     return lambda results: results.tallies[name]
 
 
 def _wrong(results: Results) -> Mapping[str, int]:
+    """Return the number of wrong variables in each layer at the latest sample."""
     run = results.run
     latest = run.samples[-1][1] if run.samples else (0,) * len(run.layers)
     return dict(zip(run.layers, latest, strict=True))
 
 
 def _costs(results: Results) -> Mapping[str, int]:
+    """Return each message type's counts in the overlay, underlay and access links, for content-based protocols only."""
     run = results.run
     if not run.protocol.by_content:
         return {}
@@ -174,7 +177,7 @@ def _costs(results: Results) -> Mapping[str, int]:
 
 
 def _records(results: Results) -> Mapping[str, float]:
-    """The subscriptions that a node keeps for others (`engine.layers.records`)."""
+    """Return the mean and the largest number of subscriptions that a node stores for others (`engine.layers.records`)."""
     run = results.run
     kept = []
     for layer in run.protocol.layers:
@@ -186,6 +189,7 @@ def _records(results: Results) -> Mapping[str, float]:
 
 
 def _upkeep(results: Results) -> Mapping[str, float | None]:
+    """Return the control overhead by purpose, in transmissions per node and second. An unknown value is None."""
     run, sent = results.run, results.transmissions
     if results._books.untraced:
         return dict.fromkeys(PURPOSES)
@@ -197,6 +201,7 @@ def _upkeep(results: Results) -> Mapping[str, float | None]:
 
 
 def _memory(results: Results) -> Mapping[str, float]:
+    """Return the mean number of values that a node stores for subscriptions and for structure."""
     run, kept = results.run, dict.fromkeys(PURPOSES, 0)
     requests = {m.type for m in run.protocol.requests}
     for layer in run.protocol.layers:
@@ -210,18 +215,20 @@ def _mean_delay(results: Results) -> float | None:
 
 
 def _most_hops(results: Results) -> int | None:
+    """Return the hops of the longest route of any delivery, or None if there is none or hops are unknown."""
     books = results._books
     found = (hops or 0 for p in books.publications for _, hops in p.arrivals())
     return None if books.untraced else max(found, default=None)
 
 
 def _late(results: Results) -> float | None:
+    """Return the share of deliveries that took longer than LATE_S, or None without deliveries."""
     delays_s = results.delays_s
     return sum(delay_s > LATE_S for delay_s in delays_s) / len(delays_s) if delays_s else None
 
 
 def _sent_by(results: Results) -> Mapping[str, float]:
-    """The messages of a node, one at every hop: of all on average, of the busiest, of a broker, of a client."""
+    """Return the transmissions per node: the mean, the maximum, and the means of any brokers and their clients."""
     simulation = results.run.simulation
     sent, is_broker = simulation.sim.sent_by, simulation.overlay("brokers", "is_broker")
     found: dict[str, float] = {"mean": fmean(sent), "most": max(sent)}
@@ -233,6 +240,7 @@ def _sent_by(results: Results) -> Mapping[str, float]:
 
 
 def _bytes_for(results: Results) -> Mapping[str, int | None]:
+    """Return the bytes sent for publications and for control overhead, or None for both if they cannot be told apart."""
     use = results.radio_use
     if results._books.untraced:
         return dict.fromkeys(("publications", "upkeep"))
@@ -401,4 +409,4 @@ METRICS = (
         lambda r: dict.fromkeys(REASONS, 0) | views.dropped(r.run.simulation), family="reason",
     ),
 )  # fmt: skip
-"""All metrics. A new one is an entry here."""
+"""All metrics. To add a metric, add an entry here."""

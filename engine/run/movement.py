@@ -1,11 +1,12 @@
-"""Nodes that move: where everybody is at a time, and who then hears whom how loud, or which router a client is attached to.
+"""Moves the mobile nodes of a run, and computes which nodes hear each other, or which router each client is attached to.
 
-Where there are clients, only they move. Each is attached to the nearest router in reach; routers and their links stay.
+In a network with clients, only the clients move. Each is attached to the nearest router in range, and the routers and their
+links do not change.
 
-Else everybody has a slot for everybody else from the start, so nothing is addressed anew when two nodes meet. Only in
-large networks slots change hands (engine.run.neighbour_slots). Both engines get the same powers and the same pairs in
-reach; they know nothing of positions. This happens on a grid of time, at every step after the events up to then. Frames
-on the air during a step are judged by the powers at their end.
+In other networks, every node has a neighbour slot for every other node from the start, so no slot changes when two nodes
+meet. Only large networks reuse slots (engine.run.neighbour_slots). Both engines get the same signal powers and the same
+pairs in range, and know nothing of positions. Nodes move in fixed time steps, each after the events up to its time. A frame
+that is on the air during a step is received according to the powers at the end of the frame.
 """
 
 from __future__ import annotations
@@ -29,11 +30,11 @@ from engine.run.neighbour_slots import NeighbourSlots
 
 MOST_NODES = 1000
 SLOTS_FOR_ALL = 200
-"""In larger networks slots change hands: else their number would grow with the square of the nodes."""
+"""Larger networks reuse neighbour slots, because otherwise their number would grow with the square of the nodes."""
 
 
 class Movement:
-    """The moving nodes of one run. Raises ScenarioError for a network in which nobody can move.
+    """The mobile nodes of one run. Raises ScenarioError if the network does not support mobility.
 
     `has_brokers`: whether the protocol's clients look for a broker by radio.
     """
@@ -51,42 +52,42 @@ class Movement:
                 allowed = f"at most {MOST_NODES:,} nodes if some of them are mobile, or mobility static"
                 raise ScenarioError("topology", f"{network.n:,} nodes", allowed, "too many nodes to move")
         self.step_s, self.corners = ways.step_s, ways.corners
-        self.steps = 0  # that everybody has walked
-        self.stands = False  # by command
+        self.steps = 0  # the number of movement steps so far
+        self.stands = False  # whether a command has paused the movement
         self.left_range = False  # whether a client has been out of range of all working routers
         coordinates = (*network.x, *network.y, *(network.z or ()), *ways.corners[0], *ways.corners[1])
         self._reach_m = None if network.range_m is None else widened(network.range_m, coordinates)
         self._places, self._signals = Places(ways), radio.signals(seed, self._reach_m or 0.0)
         self._of, self._pairs = 0, Pairs.of(0)
         self._failed = np.zeros(0, np.int64)  # pairs, as `hear` orders them
-        self.hear = hear  # the compiled engine brings a quicker one
-        self.slots: NeighbourSlots | None = None  # where they change hands
+        self.hear = hear  # the compiled engine substitutes a faster function
+        self.slots: NeighbourSlots | None = None  # only in networks that reuse slots
         if network.n > SLOTS_FOR_ALL and not self.of_clients:
             links = Counter(v for link in network.links for v in link)
             self.slots = NeighbourSlots.free(network.n, max(links.values(), default=0))
 
     def go_on(self, steps: int, stands: bool, peers: Sequence[Sequence[int]]) -> None:
-        """From a snapshot; `peers`: whom every node had slots for."""
+        """Resume the movement from a snapshot. `peers` has the neighbour in each slot of each node."""
         self.steps, self.stands = steps, stands
         if self.slots is not None:
             self.slots = NeighbourSlots(peers)
 
     def check_newcomer(self, n: int, path: str) -> None:
-        """Refuse a node that joins n others if they have no room for it. Raises ScenarioError."""
+        """Raise ScenarioError if a mobile network of n nodes is too large for another node to join."""
         if n >= SLOTS_FOR_ALL and not self.of_clients:
             allowed = f"at most {SLOTS_FOR_ALL} nodes where nodes join and some move"
             raise ScenarioError(path, f"{n + 1:,} nodes", allowed, "too many nodes for another one")
 
     def put(self, network: LiveNetwork) -> None:
-        """Everybody is where they are after so many steps, which are no fewer than the last time."""
+        """Write the positions after `self.steps` steps into the network. The number of steps must never decrease."""
         self._places.put(self.steps * self.step_s, network.x, network.y)
 
     def fail_links(self, cut: Iterable[tuple[int, int]], n: int) -> None:
-        """Of n nodes these directed links, and no others, fail from now on, whenever their nodes meet."""
+        """Replace the set of directed links, among n nodes, that stay failed even when their nodes are in range."""
         self._failed = np.array([v * (n - 1) + w - (w > v) for v, w in cut], np.int64)
 
     def reach(self, network: LiveNetwork) -> Reach:
-        """Who hears whom how loud."""
+        """Compute from the current positions which nodes are in range of each other, and with which signal power."""
         n = len(network.ids)
         if self._of != n:
             self._of, self._pairs = n, Pairs.of(n)
@@ -103,7 +104,10 @@ class Movement:
         return Reach(near[pairs] & used, works[pairs] & used, mean_mw[pairs] * used, mean_mw, changes)
 
     def new_routers(self, network: LiveNetwork, alive: Sequence[bool]) -> list[tuple[int, int]]:
-        """The clients that another router is nearest to now, with that router; out of reach of all they keep their own."""
+        """Return (client, router) for each client whose nearest working router has changed.
+
+        A client that is out of range of all routers keeps its router.
+        """
         home = np.array(network.home)
         walking = np.array(self._places.nodes)
         routers = np.flatnonzero((home == np.arange(len(home))) & np.array(alive, bool))
@@ -120,6 +124,7 @@ class Movement:
 
 
 def _without_range(network: Network) -> ScenarioError:
+    """Return the error for mobile nodes in a network that has no radio range."""
     if network.metric:
         allowed = "a range (range_m in Python, --range on the command line), or a radio such as log-distance"
         problem = "mobile nodes need a range, and the links of this network follow from none"
@@ -132,7 +137,7 @@ def _without_range(network: Network) -> ScenarioError:
 
 
 def check_clients(ways: Ways, network: Network, has_brokers: bool) -> None:
-    """Refuse clients that keep their router, and routers that move. Raises ScenarioError."""
+    """Raise ScenarioError if routers would move, or if the protocol's clients cannot change their router."""
     if network.access_links and not has_brokers:
         allowed = "static, or a protocol whose clients can change their router, such as spine, hash or mft"
         raise ScenarioError("mobility.kind", "clients that move", allowed, "here a client keeps its router")

@@ -1,8 +1,9 @@
-"""Slots that change hands, for networks in which too many nodes move for everybody to have one for everybody else.
+"""Reuses neighbour slots in mobile networks that are too large to give every node a slot for every other node.
 
-Every node has so many slots, as a real radio's neighbour table has entries. Two nodes that come into reach get one each. If
-all are taken, the neighbour that is farthest away loses its own, and both forget each other. A free slot names the node
-itself. The last slot always stays free: frames that are on their way to a neighbour without a slot go there, and get lost.
+Every node has a fixed number of slots, like the neighbour table of a real radio. Two nodes that come into range get a slot
+for each other. If all slots are taken, the farthest neighbour loses its slot, and the two nodes forget each other. A free
+slot names the node itself. The last slot always stays free: frames in flight to a neighbour without a slot go there, and
+are lost.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ FEWEST_SLOTS = 32
 
 
 class NeighbourSlots:
-    """Whom each node has slots for: `peers[v, j]`, the node itself where slot j is free."""
+    """The neighbour tables of all nodes. `peers[v, j]` is the neighbour in node v's slot j, or v if the slot is free."""
 
     def __init__(self, peers: Sequence[Sequence[int]]) -> None:
         self.peers = np.array(peers, np.int64)
@@ -31,11 +32,12 @@ class NeighbourSlots:
 
     @classmethod
     def free(cls, n: int, most: int) -> NeighbourSlots:
-        """n nodes that know nobody; `most`: how many neighbours one has at the start."""
+        """Create empty tables for n nodes. `most` is the largest number of neighbours of a node at the start."""
         size = min(n, max(FEWEST_SLOTS, 1 << (2 * most).bit_length()))
         return cls([[v] * size for v in range(n)])
 
     def _find_pairs(self) -> None:
+        """Recompute `used` and `pairs` from `peers`."""
         n, peers = len(self.peers), self.peers
         used = peers != self._nodes
         self.used = used.ravel()
@@ -44,7 +46,10 @@ class NeighbourSlots:
         """By slot: the number of its pair, if it is taken."""
 
     def meet(self, near: Any, x: Any, y: Any) -> list[SlotChange]:
-        """Give slots to all who have come into reach; `near`: by pair, whether it is. Returns what changes, in order."""
+        """Assign slots to all pairs that have come into range, and return the slot changes in order.
+
+        `near` says for each pair whether it is in range, and `x` and `y` are the coordinates of the nodes.
+        """
         others, changes = len(self.peers) - 1, list[SlotChange]()
         for pair in (near & ~self._known).nonzero()[0].tolist():
             v, k = divmod(pair, others)
@@ -61,7 +66,7 @@ class NeighbourSlots:
         return changes
 
     def _slot_for_another(self, v: int, near: Any, x: Any, y: Any) -> int:
-        """A free slot of v, or that of its farthest neighbour out of reach; NONE: all are in reach."""
+        """Return a free slot of v, or else the slot of its farthest out-of-range neighbour, or NONE if all are in range."""
         row = self.peers[v, :-1]
         free = (row == v).nonzero()[0]
         if len(free):
@@ -80,6 +85,7 @@ class NeighbourSlots:
             self._set(SlotChange(w, back, w, back), changes)
 
     def _set(self, change: SlotChange, changes: list[SlotChange]) -> None:
+        """Apply one slot change, and append it to `changes`."""
         v, j, w, _ = change
         for other, known in ((int(self.peers[v, j]), False), (w, True)):
             if other != v:

@@ -1,4 +1,4 @@
-"""Whether the protocol promises to recover from all that has happened since it was last correct.
+"""Determines a run's outlook: whether the protocol promises to recover from the faults since it was last legitimate.
 
 Commands declare the promises that cover them. This adds what depends on the network: partitions and merges, who is a
 client, links that still work one way only, and a radio that loses messages. Parameters can void promises, and so can
@@ -34,10 +34,10 @@ _GROUPS: WeakKeyDictionary[RunState, dict[tuple[Promise, ...] | None, list[int]]
 
 
 class Outlook(NamedTuple):
-    """promised: it will heal. Else it may or may not, and `reason` says why.
+    """Whether the protocol is guaranteed to recover, and otherwise the `reason` why it may not.
 
-    unpromised: the protocol does not promise it. lossy: it would, but messages keep getting lost. overdue: it does, but
-    its time to settle is over.
+    promised: it will recover. unpromised: no promise covers these faults. lossy: a promise would cover them, but messages
+    keep getting lost. overdue: a promise covers them, but its settling time has passed.
     """
 
     state: State
@@ -45,7 +45,7 @@ class Outlook(NamedTuple):
 
 
 def outlook(run: RunState, at: float | None = None) -> Outlook:
-    """What is promised after the commands up to time `at`; by default now. The radio counts as it is now."""
+    """Return the outlook after the commands up to time `at`, by default now. The radio counts in its current state."""
     until = run.now if at is None else at
     commands, weak = _decisive_commands(run, until), weaknesses(run)
     if reason := run.broken_assumption(since=commands[0].t if commands else 0.0):
@@ -77,7 +77,7 @@ def _postponed_until(run: RunState, commands: list[Command]) -> float:
 
 
 def _outside_promises(run: RunState) -> str:
-    """Which setting of the scenario may keep any protocol from healing; empty: none."""
+    """Return a sentence about a scenario setting that may keep any protocol from recovering, or "" if there is none."""
     radio, depth = run.scenario.radio, run.protocol.name_of(Role.MAX_DEPTH)
     if radio.constant_delay_s is None and radio.slow_hop_s > run.round_s:
         return "Messages may arrive later than the protocol's timers allow."
@@ -112,7 +112,7 @@ def commands_since_correct(run: RunState, until: float) -> list[Command]:
 
 
 def _decisive_commands(run: RunState, until: float) -> list[Command]:
-    """The same, but of the trace's changes that need the same promises only the first and the last.
+    """Return `commands_since_correct`, with only the first and last of the trace's changes that need the same promises.
 
     The web UI asks for the outlook after every change, so the cost must not grow with the changes so far.
     """
@@ -131,7 +131,7 @@ def _decisive_commands(run: RunState, until: float) -> list[Command]:
 
 
 def _since_correct(run: RunState, until: float) -> tuple[int, int]:
-    """Where `commands_since_correct` begin and end among the run's `disturbances`."""
+    """Return the start and end index of `commands_since_correct` in the run's `disturbances`."""
     since, following, round_s = 0.0, None, run.round_s
     for recovery in reversed(run.recoveries.all):
         if following is not None and (end := recovery.end) is not None and following - end >= round_s:
@@ -144,7 +144,7 @@ def _since_correct(run: RunState, until: float) -> tuple[int, int]:
 
 
 def damage(run: RunState) -> list[Damage]:
-    """What has been hit since the run was last correct. The network that it starts with is no damage."""
+    """Return the kinds of damage since the run was last legitimate. Commands at time 0 do not count."""
     commands = [command for command in _decisive_commands(run, run.now) if command.t > 0]
     found: dict[Damage, bool] = {
         "links": any(map(_changes_links, commands)),
@@ -155,7 +155,10 @@ def damage(run: RunState) -> list[Damage]:
 
 
 def _needed(run: RunState, commands: list[Command], *, by_parts: bool) -> Iterator[Promise]:
-    """The promises that it takes to recover, the most telling first."""
+    """Yield the promises that a recovery from these commands requires, the most informative first.
+
+    Partitions and merges are included only if `by_parts` is set.
+    """
     for command in commands:
         moves_client = isinstance(command, MoveNode) and _is_client(run, command.node)
         yield from (Promise.CLIENT_MOVES,) if moves_client else command.promises
@@ -185,14 +188,17 @@ def _has_lost(run: RunState, commands: list[Command]) -> bool:
 
 
 def _is_lossy(run: RunState) -> bool:
-    """Whether messages get lost with no end in sight."""
+    """Return whether the radio or the links lose messages permanently, and not only during a burst."""
     losses = run.simulation.losses
     shares = losses.base, *losses.by_link.values(), *losses.measured.values()
     return run.scenario.radio.shares_medium or any(shares) or run.schedule.registry.network.has_lossy_trace
 
 
 def _partitions_and_merges(run: RunState, commands: list[Command]) -> Iterator[Promise]:
-    """What these commands did to the number of parts, from a replay of the document without the protocol."""
+    """Yield PARTITION or MERGE for each of these commands that raised or lowered the number of partitions.
+
+    The numbers come from a replay of the scenario's commands without the protocol.
+    """
     if not commands:
         return
     schedule = Schedule(run.scenario, run.schedule.registry.network)
@@ -210,7 +216,7 @@ def _partitions_and_merges(run: RunState, commands: list[Command]) -> Iterator[P
 
 
 def _parts(registry: NodeRegistry) -> int:
-    """How many parts the working routers form over links that work both ways."""
+    """Count the partitions that the working routers form over links that work in both directions."""
     routers = (node for node in registry.ids() if node not in registry.failed and registry.home(node) == node)
     index = {node: v for v, node in enumerate(routers)}
     neighbours: list[list[int]] = [[] for _ in index]

@@ -1,4 +1,4 @@
-"""What goes wrong while a plug-in plays is the plug-in's mistake, with its file and line."""
+"""Converts an exception in a plug-in's rule during a run into an error that names the plug-in's file and line."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -11,7 +11,7 @@ Method = TypeVar("Method", bound=Callable[..., Any])
 
 
 def mistake_of(run: object) -> ScenarioError | None:
-    """The error with which a rule has stopped the run."""
+    """Return the error with which a plug-in's rule has stopped the run, or None if the run has not stopped."""
     return vars(run).get("mistake")
 
 
@@ -21,15 +21,15 @@ def has_stopped(run: object) -> bool:
 
 
 def problem_of(run: object) -> str:
-    """That error in words; empty: there is none."""
+    """Return the message of the error that stopped the run, or "" if there is none."""
     mistake = mistake_of(run)
     return str(mistake.problem or mistake) if mistake else ""
 
 
 def blames_plugin(method: Method) -> Method:
-    """For methods of a run. They raise PluginError, with the exception as its cause.
+    """Decorate a method of `Run` so that an exception in a plug-in raises PluginError, with the exception as its cause.
 
-    A rule that raised has done half of its work, so the run does not go on: it raises the same error again.
+    A rule that raised has done only some of its work, so the run cannot continue: later calls raise the same error again.
     """
 
     @wraps(method)

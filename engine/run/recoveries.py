@@ -1,4 +1,4 @@
-"""How long the layers take to become legitimate again after each fault, and what that costs.
+"""Records how long the layers take to become legitimate again after each fault, and how many messages that costs.
 
 Every command but a publication counts as a fault, because it may make variables wrong. Faults of one moment count as one.
 A layer has recovered when it is legitimate and stays so until the next fault; the layers below may upset it in between.
@@ -19,7 +19,7 @@ KEPT = 1_000
 
 @dataclass
 class Recovery:
-    """What followed a fault at time `t`.
+    """The recovery from a fault at time `t`.
 
     `since`: by layer, since when it has been legitimate; None: it is not. `before`, `after`: messages sent by kind until
     the fault, and until all layers were legitimate.
@@ -38,20 +38,20 @@ class Recovery:
         return max(times, default=None) if len(times) == len(self.since) else None
 
     def is_judged(self, spec: ProtocolSpec) -> bool:
-        """Whether the judges can see the damage. No judge sees the attributes of a corrupted class."""
+        """Return whether the judges can see the damage. They cannot see corrupted attributes of ordinary-Python nodes."""
         return spec.objects is None or "corrupt" not in self.caused_by
 
     def healed_s(self, spec: ProtocolSpec) -> float | None:
-        """From the fault to `end`; None: it has not healed, or that is unknown."""
+        """Return the seconds from the fault to `end`, or None if the run has not recovered or that is unknown."""
         return self.end - self.t if self.end is not None and self.is_judged(spec) else None
 
     def seconds(self) -> list[float | None]:
-        """From the fault to legitimacy, by layer."""
+        """Return for each layer the seconds from the fault until it was legitimate, or None if it is not."""
         return [None if t is None else t - self.t for t in self.since]
 
 
 class Recoveries:
-    """What followed each fault of a run so far. The first is power-on."""
+    """The recoveries from the faults of a run so far. The first is the start-up."""
 
     def __init__(self, layers: int, kinds: int) -> None:
         self.layers = layers
@@ -59,18 +59,18 @@ class Recoveries:
 
     @property
     def last(self) -> Recovery:
-        """What followed the latest fault."""
+        """The recovery from the latest fault."""
         return self.all[-1]
 
     def fault(self, t: float, do: str, counts: Sequence[int]) -> None:
-        """A command took effect after so many messages."""
+        """Record that the command `do` caused a fault at time t. `counts` has the messages sent so far, by kind."""
         if not (self.last.t == t and self.last.caused_by):
             self.all.append(Recovery(t, list(counts), [None] * self.layers))
         recovery = self.last
         recovery.caused_by[do] = recovery.caused_by.get(do, 0) + 1
 
     def note(self, t: float, wrong: Sequence[int], counts: Sequence[int]) -> None:
-        """A sample: wrong variables by layer, and messages sent so far by kind."""
+        """Update the latest recovery with a sample: the wrong variables by layer, and the messages sent so far by kind."""
         recovery = self.last
         for k, count in enumerate(wrong):
             if count:
@@ -83,16 +83,16 @@ class Recoveries:
             recovery.after = list(counts)
 
     def as_plain(self) -> list[list[Any]]:
-        """Plain data, for snapshots."""
+        """Return the recoveries as plain data, for snapshots."""
         return [[r.t, r.before, r.since, r.caused_by, r.after] for r in self.all]
 
     def fill(self, saved: Sequence[Sequence[Any]]) -> None:
-        """Read back what `as_plain` returned."""
+        """Replace the recoveries with those that `as_plain` saved."""
         self.all.clear()
         for t, before, since, caused_by, after in saved:
             self.all.append(Recovery(t, list(before), list(since), dict(caused_by), after))
 
 
 def rounds(seconds: float | None, round_s: float) -> int | None:
-    """A time in rounds of this length, rounded up."""
+    """Convert seconds to rounds of length `round_s`, rounded up. None stays None."""
     return None if seconds is None else ceil(round(seconds / round_s, 9))

@@ -1,4 +1,4 @@
-"""The run report: what was sent, who got what, how legitimate each layer is, and how long it took after every fault."""
+"""Builds the run report: messages sent, deliveries, the legitimacy of each layer, and the recovery from each fault."""
 
 from bisect import bisect_left
 from collections.abc import Callable
@@ -19,7 +19,7 @@ from engine.scenario.scenario import as_document
 
 
 def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, Any]:
-    """The run report of the contract: what was sent, who got what, how legitimate each layer is.
+    """Return the report of a run as JSON data: the messages sent, the deliveries, and the legitimacy of each layer.
 
     `most_events`: a limit on the events that are simulated to find the outcome of travelling publications.
     """
@@ -69,7 +69,7 @@ def counters(simulation: Simulation) -> dict[str, float]:
 
 
 def radios(simulation: Simulation, *, split: bool = True) -> dict[str, Any]:
-    """Bytes, air time and energy: of all nodes, of the busiest one, and of each in columns, which take less memory.
+    """Return the report's bytes, air time and energy: in total, for the busiest node, and per node in compact columns.
 
     `split`: whether it is known which bytes were sent for publications.
     """
@@ -77,6 +77,7 @@ def radios(simulation: Simulation, *, split: bool = True) -> dict[str, Any]:
     busiest = use.busiest()
 
     def shown(name: str, x: float) -> float | None:
+        """Return the value rounded, or None if it belongs to a split of the bytes that is unknown."""
         return round(x, 9) if split or name not in ("publication_bytes", "upkeep_bytes") else None
 
     return {
@@ -90,7 +91,7 @@ def radios(simulation: Simulation, *, split: bool = True) -> dict[str, Any]:
 
 
 def publication(simulation: Simulation, p: Publication) -> dict[str, Any]:
-    """One publication, as the report has it."""
+    """Return the report's entry for one publication."""
     ids = simulation.network.ids
     shown = {m.type: m.shown for m in simulation.spec.messages}
     return {
@@ -118,6 +119,7 @@ def publication(simulation: Simulation, p: Publication) -> dict[str, Any]:
 
 
 def _pending(run: RunState, p: Publication) -> dict[str, list[str]]:
+    """Return the ids of the subscribers for which the publication is still in transit, and for which it is stored."""
     found, ids = pending(run, p), run.network.ids
     return {
         "on_its_way": [ids[v] for v, state in found.items() if state is DeliveryState.ON_ITS_WAY],
@@ -126,11 +128,12 @@ def _pending(run: RunState, p: Publication) -> dict[str, list[str]]:
 
 
 def delivery(run: RunState, published: list[Publication]) -> dict[str, Any]:
-    """The counts for the delivery ratio of these publications."""
+    """Count the deliveries of these publications by their final state, as the delivery ratio needs them."""
     return books_of(run).counts(published)
 
 
 def _totals(published: list[Publication]) -> dict[str, int]:
+    """Count these publications and their expected and completed deliveries so far."""
     sums = tally(published)
     return {name: sums[name] for name in ("publications", "expected", "delivered")}
 
@@ -142,7 +145,7 @@ def faults(
     round_s: float,
     count: Callable[[list[Publication]], dict[str, int]] = _totals,
 ) -> list[dict[str, Any]]:
-    """What followed each fault: how long each layer took, what was sent meanwhile, and what was delivered."""
+    """Return the report's entry for each fault: each layer's recovery time, and the messages and deliveries meanwhile."""
     names = simulation.legitimacy.layers if recoveries.layers else []
     times = [p.t for p in published]
     kept = list(recoveries.all)
@@ -174,7 +177,7 @@ def faults(
 
 
 def parts(simulation: Simulation, trees: Trees, *, judged: bool = True) -> list[dict[str, Any]]:
-    """The connected parts, largest first: how many nodes, the true root, the wrong variables of each layer in it."""
+    """Return the report's partitions, largest first, each with its size, true root, and incorrect nodes per layer."""
     bits, layers = wrong_bits(simulation), simulation.legitimacy.layers if judged else []
     by_root: dict[int, list[int]] = {}
     for v, root in enumerate(trees.root):
@@ -191,7 +194,7 @@ def parts(simulation: Simulation, trees: Trees, *, judged: bool = True) -> list[
 
 
 def ring(simulation: Simulation, trees: Trees) -> dict[str, Any]:
-    """The ring as the nodes believe it is; its length as the root of the largest part has it."""
+    """Return the ring positions that the nodes hold, and the ring length that the root of the largest partition holds."""
     ids = simulation.network.ids
     top = trees.root[trees.part.index(0)] if 0 in trees.part else NONE
     length = simulation.overlay("ring", "length")

@@ -1,11 +1,11 @@
-"""A run of a scenario: play it, give it commands, take snapshots of it.
+"""Defines the class Run, which simulates a scenario, applies commands to it, and takes snapshots of it.
 
     run = Run(load_scenario(text))
     run.advance(scenario.duration_s)
     run_report(run)
 
-A run follows from its document: the events by (time, place in the document), and the seed. A live command is appended to
-the document with the present time, so every click replays exactly.
+The scenario document determines a run: its seed, and its events in the order of (time, index in the document). A live
+command is appended to the document with the current time, so every click replays exactly.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ keep_constants(__name__, "engine.run.setup", **{name: vars(setup)[name] for name
 
 
 class Progress(NamedTuple):
-    """Engine events played, and commands that have taken effect."""
+    """The numbers of engine events that have been simulated, and of commands that have taken effect."""
 
     events: int
     commands: int
@@ -63,9 +63,9 @@ class Run(DeprecatedMembers):
     compiling: called with the protocol's title before its code is compiled, which takes some seconds, once a machine.
     drawn: whether nodes without a position get one; not needed for runs that nobody looks at, unless nodes know theirs.
     judged: whether wrong variables are counted. Without that, which can save most of the time, `layers` is empty.
-    saved: a snapshot to go on from, as plain data or as `kept` wrote it. It determines the engine.
+    saved: a snapshot to resume from, as plain data or as `kept` wrote it. It determines the engine.
 
-    Raises ScenarioError for a document that cannot be played, and OutsideSubset for a protocol that `compiled` cannot play.
+    Raises ScenarioError for an invalid document, and OutsideSubset for a protocol that the engine `compiled` cannot run.
     """
 
     @blames_plugin
@@ -110,11 +110,11 @@ class Run(DeprecatedMembers):
 
     @blames_plugin
     def advance(self, until: float, budget: int | None = None) -> bool:
-        """Play to virtual time `until`; False if about `budget` engine events were played before that.
+        """Simulate until virtual time `until`. Return False if it stopped earlier, after about `budget` engine events.
 
-        It never stops within a moment: at the same time a run is always in the same state.
-        Raises ScenarioError when a command cannot take effect; the run then stays right before it. The same for a table
-        that was too small: the run stays at the next whole second, command or end of the scenario.
+        It always completes the current instant, so that a run is always in the same state at the same time.
+        Raises ScenarioError if a command cannot take effect; the run then stays right before that command. It also raises
+        if a table was too small; the run then stays at the next whole second, command or end of the scenario.
         """
         sim, end, last_check = self.simulation.sim, until, self._last_check()
         while True:
@@ -160,33 +160,34 @@ class Run(DeprecatedMembers):
         return command if release is None or (command is not None and command < release) else release
 
     def _last_check(self) -> float:
-        """The end of the scenario, if tables are still to be checked there."""
+        """Return the end time of the scenario if the tables must still be checked then, and infinity otherwise."""
         end = self.scenario.duration_s
         return end if self.simulation.has_tables and self.now <= end else inf
 
     def _follow_depth(self) -> None:
-        """Raise an automatic limit on the depth that the tree has outgrown."""
+        """Raise the automatic depth limit if the tree has outgrown it."""
         name = self._setup.automatic_depth
         if name and (limit := next_limit(self.simulation, self.params[name])) != self.params[name]:
             self.params[name] = limit
             self.simulation.set_parameter(name, limit)
 
     def _follow_tree_setup(self) -> None:
+        """Release the subscriptions that wait for the first tree, if that tree is now complete."""
         if self._tree_setup is not None:
             self._tree_setup.release_if_ready(self.simulation)
 
     def _check_tables(self) -> None:
-        """Raises ScenarioError when a table was too small, unless a memory fault may have filled it."""
+        """Raise ScenarioError if a table was too small, unless a memory fault may have filled it."""
         error = self.simulation.too_small()
         if error is not None and not any(self.event(k)[1].corrupts for k in self.applied):
             raise error
 
     @blames_plugin
     def step_event(self) -> bool:
-        """Play one engine event, after any command, sample and check that is due before it; False if none is left.
+        """Simulate one engine event, after any command, sample and check that is due. Return False if no event is left.
 
-        The events that the commands and delayed messages of one moment start are a step together. The compiled engine and
-        a real radio play a broadcast with all its receivers.
+        The events that the commands and delayed messages of one instant start count as one step. The compiled engine and
+        a realistic radio model simulate a broadcast with all its receivers in one step.
         """
         begin, last_check = self.progress, self._last_check()
         while self.events == begin.events:
@@ -208,16 +209,17 @@ class Run(DeprecatedMembers):
 
     @property
     def progress(self) -> Progress:
-        """How far it has played."""
+        """The numbers of engine events and commands so far."""
         return Progress(self.events, len(self.applied))
 
     @property
     def before_step(self) -> Progress | None:
-        """The progress before the step or live command that has led here; None: something else has."""
+        """The progress before the latest single step or live command, or None if the run has advanced since then."""
         begin, end, t = self._latest_step
         return begin if (end, t) == (self.progress, self.now) else None
 
     def _apply(self, index: int, event: Command) -> None:
+        """Execute a command, record it in the trace and the recoveries, and sample the wrong variables afterwards."""
         self._follow_tree_setup()
         event.apply(self.simulation, index)
         self.simulation.sim.record((COMMAND, self.now, index))
@@ -245,7 +247,7 @@ class Run(DeprecatedMembers):
         )
 
     def command(self, document: dict[str, Any]) -> int:
-        """Check a command, let it take effect now, append it to the document; its index there.
+        """Validate a command given as JSON data, execute it now, append it to the scenario, and return its index there.
 
         Raises ScenarioError; the run is then as before.
         """
@@ -253,7 +255,7 @@ class Run(DeprecatedMembers):
 
     @blames_plugin
     def take(self, command: AnyCommand) -> int:
-        """The same with a command whose `t` is now."""
+        """Check and execute a parsed command whose `t` is now, append it to the scenario, and return its index there."""
         index = len(self.scenario.events)
         self.advance(self.now)  # what is left of this moment comes first, also when the document is replayed
         self._check_tables()
@@ -285,11 +287,13 @@ class Run(DeprecatedMembers):
     # --- the judge
 
     def _sample(self) -> None:
+        """Count and record the wrong variables of each layer now, and unmark the corrupted nodes that are correct again."""
         self._note(self.now, self.simulation.judged(), self.simulation.sim.counts)
         bits = self.simulation.legitimacy.bits
         self.simulation.corrupted = {v for v in self.simulation.corrupted if bits[v]}
 
     def _note(self, t: float, wrong: tuple[int, ...], counts: list[int]) -> None:
+        """Record a sample of the wrong variables by layer, and update since when each layer has been legitimate."""
         self.samples.append((t, wrong))
         self.recoveries.note(t, wrong, counts)
         for k, count in enumerate(wrong):
@@ -301,29 +305,30 @@ class Run(DeprecatedMembers):
     # --- records
 
     def watch(self, trace: str, nodes: Collection[int] | None = None) -> None:
-        """Choose whose records `drain` hands out from now on: none, publications, all, or comma-separated message names.
+        """Choose the messages whose trace records `drain` returns: none, publications, all, or comma-separated names.
 
-        `nodes`: all records of these, but only a brief trace of the others. The compiled engine then leaves out what has
-        reached those, and after `BRIEF` records all but publications, until the next `drain`.
+        All records of `nodes` are kept, but only a brief trace of the other nodes. The compiled engine then leaves out what
+        those other nodes receive, and after `BRIEF` records everything but publications, until the next `drain`.
         """
         self._keep, self._watched = trace, nodes
         self._trace(trace)
 
     def _trace(self, trace: str) -> None:
+        """Tell the engine which kinds of message to trace. `trace` is as in `watch`."""
         messages = self.protocol.messages
         names = {m.name for m in messages} if trace == "all" else set(trace.split(","))
         kinds = [m.shape == "publication" or m.name in names for m in messages]
         self.simulation.watch(None if trace == "none" else kinds, self._watched)
 
     def _collecting(self, play: Callable[..., T], *arguments: float | None) -> T:
-        """Play, then take the new records. If a rule raises, the run still shows all that has happened until then."""
+        """Call `play` to simulate, and then collect the new samples and trace records, even if a rule raises an error."""
         try:
             return play(*arguments)
         finally:
             self._collect()
 
     def _collect(self) -> None:
-        """Take the new records: the delivery books read them first."""
+        """Take the new samples and trace records from the engine, update the delivery log, and keep records for `drain`."""
         for t, wrong, counts in self.simulation.taken():
             self._ticks += 1
             self._note(t, wrong, counts)
@@ -338,23 +343,23 @@ class Run(DeprecatedMembers):
             self._trace("publications")
 
     def drain(self) -> list[Record]:
-        """The records since the last call, in order (see engine.core.trace)."""
+        """Return the trace records since the last call, in order (see engine.core.trace)."""
         records, self._records = self._records, []
         if len(records) > BRIEF:
             self._trace(self._keep)
         return records
 
-    # --- keeping
+    # --- snapshots
 
     def snapshot(self) -> dict[str, Any]:
-        """The whole run as plain data; `resume` goes on from it exactly."""
+        """Return the whole state of the run as plain data, from which `resume` continues exactly."""
         copied: dict[str, Any] = marshal.loads(self._written(self.simulation.interpreted()))
         return copied
 
     def kept(self) -> bytes:
-        """The same as `marshal` bytes, for this process only: quicker to make, and far smaller in memory.
+        """Return a snapshot as `marshal` bytes, which is faster and far smaller than `snapshot`, but only for this process.
 
-        A large run goes on from it on the engine that it has now, any other on the interpreted one.
+        A large run resumes from it on its current engine, and any other run on the interpreted engine.
         """
         return self._written(self.simulation if self.is_large else self.simulation.interpreted())
 
@@ -364,6 +369,7 @@ class Run(DeprecatedMembers):
         return Run(self.scenario, trace="none", drawn=False, judged=False, saved=self._written(simulation))
 
     def _written(self, simulation: Simulation) -> bytes:
+        """Serialise the run with `marshal`, using `simulation` as the state of its engine."""
         movement = self.simulation.movement
         state = {
             "engine": ENGINE_VERSION,
@@ -386,7 +392,7 @@ class Run(DeprecatedMembers):
         return marshal.dumps(state)
 
     def leave_compiled(self, *, judged: bool = True) -> None:
-        """Go on with the interpreted engine, whose rules can be watched one by one. `judged`: see the class."""
+        """Switch to the interpreted engine, whose rules can be watched one by one. For `judged`, see the class."""
         if self.simulation.compiled:
             self.simulation = self.simulation.interpreted()
             self.sample_s = self.sample_s if judged else inf
@@ -395,7 +401,7 @@ class Run(DeprecatedMembers):
     @staticmethod
     @renamed_argument("snapshot", "saved")
     def can_resume(saved: dict[str, Any]) -> bool:
-        """Whether this engine wrote it, with all its counters, and for a plug-in with the same source."""
+        """Return whether a snapshot is complete, and is from this engine version and the same source of its plug-in."""
         if saved.get("plugin") != digest_of(saved["scenario"]["protocol"]["name"]):
             return False
         return saved.get("engine") == ENGINE_VERSION and "meter" in saved["simulation"]["sim"]
@@ -403,10 +409,11 @@ class Run(DeprecatedMembers):
     @classmethod
     @renamed_argument("snapshot", "saved")
     def resume(cls, saved: dict[str, Any], *, trace: str = "publications") -> Run:
-        """The run of a snapshot."""
+        """Create a run that continues from a snapshot."""
         return cls(load_scenario(saved["scenario"]), trace=trace, saved=saved)
 
     def _load(self, saved: dict[str, Any]) -> None:
+        """Restore the schedule, the simulation and the samples of this new run from a snapshot."""
         self.applied = [self.schedule.pop()[0] for _ in saved["applied"]]
         if self.applied != saved["applied"]:
             raise ValueError("the snapshot's commands are not those of its document")

@@ -1,4 +1,4 @@
-"""From a scenario to its simulation: parameters, network, schedule and the choice of an engine."""
+"""Prepares the simulation of a scenario: it resolves the parameters, builds network and schedule, and picks an engine."""
 
 from __future__ import annotations
 
@@ -38,11 +38,14 @@ RAREST_SAMPLES = 50  # times `sample_s`; else the largest networks would not be 
 WORTH_COMPILING = 300_000  # only for programs that import it: `engine_choice` has the thresholds in use
 LARGE_NODES = 2_000  # with more, the interpreted engine does not keep up with the clock for long
 HAS_NUMBA = find_spec("numba") is not None  # else there is no compiled engine, as in a browser
-CHANNELS = 8  # room for them, where the protocol has no parameter for that
+CHANNELS = 8  # the largest number of channels, if the protocol has no parameter for that
 
 
 class Setup:
-    """What follows from a scenario before it is played. `state`: a snapshot. For the other arguments see `Run`."""
+    """The parameters, network and schedule of a run before it is simulated.
+
+    `state` is a snapshot to resume from, or None. For the other arguments, see `Run`.
+    """
 
     def __init__(
         self, scenario: Scenario, state: dict[str, Any] | None, *, drawn: bool, judged: bool
@@ -68,7 +71,7 @@ class Setup:
         quality = scenario.radio.link_quality(scenario.seed)
         movement, start = None, network
         if scenario.mobility.moves:
-            from engine.run.movement import Movement  # and numpy, only for those who move
+            from engine.run.movement import Movement  # imports numpy, which only mobile networks need
 
             movement = Movement(
                 ways, network, scenario.radio, scenario.seed, has_brokers="brokers" in spec.overlays
@@ -105,9 +108,9 @@ class Setup:
 
     @property
     def is_large(self) -> bool:
-        """Whether the network is so large that even a run that is watched is better played by the compiled engine.
+        """Whether the network is so large that even an interactive run should use the compiled engine.
 
-        Not where nodes move or messages go to far nodes: then its arrays grow with the square of the nodes.
+        It is false if nodes move or messages go to distant nodes, because the engine's arrays then grow quadratically.
         """
         in_pairs = self.scenario.mobility.moves or self.protocol.has_far_messages
         return len(self.network.ids) > LARGE_NODES and not in_pairs
@@ -123,6 +126,7 @@ class Setup:
         )
 
     def _fits(self, *, compiled: bool) -> bool:
+        """Return whether the run fits into memory on the compiled or the interpreted engine."""
         try:
             self.check_memory(compiled=compiled)
         except ScenarioError:
@@ -135,7 +139,7 @@ class Setup:
         compiling: Callable[[str], None] | None,
         planned_s: float | None = None,
     ) -> Simulation:
-        """The simulation on the chosen engine."""
+        """Choose the engine and create the simulation, without advancing it. For the arguments, see `Run`."""
         movement, planned, nodes = self.movement, self.schedule.planned, len(self.network.ids)
         spec, par = self.protocol, as_tuple(self.protocol, self.params)
         model = Model(
@@ -162,7 +166,7 @@ class Setup:
         wanted = spec.compiled and HAS_NUMBA and (engine == "auto" or (engine == "live" and self.is_large))
 
         def prefers_interpreted() -> bool:
-            """The faster engine is preferred, unless it needs too much memory."""
+            """Return whether `auto` picks the interpreter: it fits in memory, and compiling is slower or does not fit."""
             if not weighs:
                 return False
             if code.pays(events) and self._fits(compiled=True):
@@ -170,6 +174,7 @@ class Setup:
             return self._fits(compiled=False)
 
         def before_compiling(title: str) -> None:
+            """Abort compiling with OutsideSubset if it is not worth the time, and otherwise notify `compiling`."""
             code.note_missing()
             if prefers_interpreted():
                 raise OutsideSubset(title, ["compiling would take longer than the run"])
@@ -196,9 +201,9 @@ class Setup:
 
 
 def _topics(spec: ProtocolSpec, scenario: Scenario, workload: Sequence[Command]) -> Channels:
-    """All that workload and document subscribe to and publish, numbered in this order; a live command comes after that.
+    """Return the run's table of topics, with the filters and events of the workload and the document numbered in order.
 
-    A protocol with channels numbers them at first use instead.
+    Those of live commands get later numbers. A protocol with channels numbers its topics at first use instead.
     """
     if not spec.by_content:
         return Channels()

@@ -1,4 +1,4 @@
-"""What a share link says about the program that made it, and whether this program can play it."""
+"""Records the engine version and the plug-ins in a share link, and checks whether this Ringcast can reproduce its run."""
 
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
@@ -8,7 +8,7 @@ from engine.scenario.share_link import Shared
 
 
 def shared(scenario: Scenario) -> Shared:
-    """A link to the start of this scenario, with the version of the engine and the plug-ins that it needs."""
+    """Return the content of a share link to the start of this scenario, with the engine version and the needed plug-ins."""
     known = protocols()
     choices = [scenario.protocol, *(variant.protocol for variant in scenario.compare)]
     specs = [known.get(choice.name) for choice in choices if choice]
@@ -27,7 +27,7 @@ def require_plugins(link: Shared) -> None:
 
 
 def differences(link: Shared) -> str | None:
-    """Why this program may play the link differently; None if it has the same engine and plug-ins."""
+    """Return a note if the link was made with another engine version or other plug-ins, and None otherwise."""
     notes = []
     if link.engine != ENGINE_VERSION:
         ours = f"Engine {ENGINE_VERSION} simulates the same document, but the results may differ."

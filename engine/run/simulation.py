@@ -1,4 +1,4 @@
-"""What judges and readers see of a run, on either engine: legitimacy, deliveries and the state of nodes."""
+"""Defines Simulation, through which judges and views read a run on either engine, and its interpreted subclass."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from engine.run.legitimacy import Legitimacy
 
 
 class Trees(NamedTuple):
-    """Per node: its connected part, its root and the hops to it, as in `engine.layers.truth.Truth`."""
+    """For each node: its partition, its true root, and its distance to that root, as in `engine.layers.truth.Truth`."""
 
     part: list[int]
     root: list[int]
@@ -34,7 +34,7 @@ class Trees(NamedTuple):
 
 
 class Simulation(DeprecatedSimulation):
-    """An environment under observation. Its two subclasses read what the engines keep in different forms."""
+    """An Environment that also tracks legitimacy and deliveries. Each engine has a subclass that reads its state."""
 
     compiled = False
     is_real = False
@@ -57,8 +57,8 @@ class Simulation(DeprecatedSimulation):
         self.deliveries = DeliveryLog(carriers, all_carry=not unclear_messages(spec), only_for=only_for)
         self.last_send: dict[int, int] = {}  # node: publication
         self._kinds = {f"{key}.{f.name}": f.kind.name for key, f in columns(spec)}
-        # Which links are good enough, by a real radio or by their quality, is the neighbourhood's to say: the layers above
-        # are judged by those.
+        # On a shared medium, or with a quality threshold, the neighbourhood layer decides which links are good enough.
+        # The layers above are then judged by the links in use.
         weighed = self.radio.shares_medium or getattr(self.par, spec.name_of(Role.QUALITY_IN), 0.0) > 0.0
         self.by_use = weighed and "up" in spec.overlays.get("neighbourhood", {})
         self._used: list[list[int]] = []
@@ -70,7 +70,7 @@ class Simulation(DeprecatedSimulation):
         return bool(self.sim.st.env.crowded)
 
     def overlay(self, name: str, part: str) -> list[Any] | None:
-        """The column that is drawn as this part of an overlay; None if the protocol has no such thing."""
+        """Return the per-node state field that the protocol declares as `part` of the overlay `name`, or None."""
         path = self.spec.overlays.get(name, {}).get(part)
         if path is None:
             return None
@@ -79,12 +79,15 @@ class Simulation(DeprecatedSimulation):
         return column
 
     def state(self) -> Any:
-        """The state for readers, in Python's own numbers: `state.layer.field[v]`. Valid until anything happens."""
+        """Return the nodes' state with Python numbers, read as `state.layer.field[v]`.
+
+        It is valid until the run changes.
+        """
         return self.sim.st
 
     @abstractmethod
     def receivers(self, v: int) -> list[int]:
-        """Who receives v's frames."""
+        """Return the nodes that currently receive v's frames."""
 
     def wrong_at(self, v: int) -> dict[str, int]:
         """How many variables of each judged layer are wrong at node v right now."""
@@ -96,17 +99,17 @@ class Simulation(DeprecatedSimulation):
         return self.legitimacy.entries(self.state(), layer, v, c, entries)
 
     def truth(self) -> Any:
-        """The legitimate structure right now."""
+        """Return the ground truth: the legitimate structure of the current network."""
         sim = self.sim
         return self.legitimacy.look(sim.st, sim.peers, self._counted(), sim.alive)
 
     def trees(self) -> Trees:
-        """The part of `truth` that a report needs."""
+        """Return each node's partition, root and depth according to the ground truth."""
         truth = self.truth()
         return Trees(truth.part, truth.root, truth.dist)
 
     def _counted(self) -> Sequence[Sequence[int]]:
-        """The links that the truth is about: those that work, or those of them that the nodes choose."""
+        """Return the links from which the ground truth is computed: all working links, or those that the nodes choose."""
         if not (self.by_use or self.is_crowded):
             return self.sim.works
         used = self._links_in_use()
@@ -118,10 +121,13 @@ class Simulation(DeprecatedSimulation):
 
     @abstractmethod
     def _links_in_use(self) -> list[list[int]]:
-        """Per node and slot: with `by_use`, whether the link works and both ends use it; else see `completed`."""
+        """Return for each node and slot whether the ground truth includes that link.
+
+        With `by_use`, the link must work and both ends must use it. Otherwise `engine.layers.truth.completed` decides.
+        """
 
     def part(self) -> list[int]:
-        """Per node: its connected part, 0 the largest; NONE if it failed."""
+        """Return each node's partition number, where 0 is the largest partition, and NONE for a failed node."""
         if not (self.by_use or self.is_crowded):
             return self.with_clients(self.truth().part)
         sim = self.sim
@@ -132,7 +138,7 @@ class Simulation(DeprecatedSimulation):
         return self.spec.has_far_messages and self.network.home[v] != v
 
     def with_clients(self, part: list[int]) -> list[int]:
-        """Per node its part, clients in that of their router."""
+        """Return the partition numbers `part` with each client assigned to the partition of its router."""
         if not self.spec.has_far_messages:
             return part
         return [part[router] if self.sim.alive[v] else NONE for v, router in enumerate(self.network.home)]
@@ -142,53 +148,56 @@ class Simulation(DeprecatedSimulation):
         self.legitimacy.network_changed()
 
     def run(self, until: float, budget: int | None = None) -> bool:
-        """Play to `until`; False if the budget ran out."""
+        """Simulate until time `until`. Return False if the `budget` of events ran out first."""
         return self.sim.run(until, budget)
 
     def step(self) -> None:
-        """Play the next event."""
+        """Simulate the next event."""
         self.sim.step()
 
     @abstractmethod
     def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
-        """Trace at least what `Run.watch` asks for; `kinds`: None for nothing. The delivery log needs publications."""
+        """Trace at least the message `kinds` (None for none) and the `nodes` that `Run.watch` asks for.
+
+        The delivery log needs publications in any case.
+        """
 
     def log_deliveries(self, records: Iterable[Record]) -> None:
-        """Note what these new records tell about publications. The compiled engine has done that by itself."""
+        """Update the delivery log from these new trace records. The compiled engine keeps its own log instead."""
 
     def next_sample(self, due: float) -> float:
-        """When playing must stop for the judge: when a sample is due, or never if they are taken on the way."""
+        """Return when simulating must pause for the judges: at `due`, or never if the engine takes samples itself."""
         return due
 
     def taken(self) -> list[tuple[float, tuple[int, ...], list[int]]]:
-        """Samples that were taken on the way since the last call: time, wrong variables, messages sent by then."""
+        """Return the samples that the engine took itself since the last call, as (time, wrong variables, messages sent)."""
         return []
 
     def judged(self) -> tuple[int, ...]:
-        """The wrong variables of each judged layer right now."""
+        """Count the wrong variables of each judged layer now."""
         sim = self.sim
         self.changes += self.is_crowded  # groups may have settled
         return tuple(self.legitimacy.judge(sim.st, sim.peers, self._counted(), sim.alive))
 
     def publish(self, v: int, topic: int, data: str) -> None:
-        """The application of node v publishes."""
+        """Log a new publication, and let node v's application publish it."""
         number = len(self.deliveries.all) + 1
         self.expect(v, topic, data, number)
         self.sim.inject(v, self.spec.services["publish"](topic, number))
 
     def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
-        """Node v is about to publish: the log notes the subscribers, and who of them can get it now."""
+        """Log that node v publishes, with the subscribers that it can reach now and the subscribers that it cannot."""
         part, alive = self.part(), self.sim.alive
         subscribers = self.topics.matching(channel) - {v}
         expected = {w for w in subscribers if alive[w] and part[w] == part[v] != NONE}
         self.deliveries.published(self.sim.now, v, channel, data, expected, subscribers - expected, number)
 
     def delivery_log(self) -> DeliveryLog:
-        """What has become of every publication so far. Call `list_sends` before reading `sends`."""
+        """Return the up-to-date log of all publications. Call `list_sends` before reading their `sends`."""
         return self.deliveries
 
     def list_sends(self, publications: Sequence[Publication]) -> None:
-        """Bring the `sends` of these publications up to date. Only the compiled engine does not by itself."""
+        """Update the `sends` of these publications. Only the compiled engine needs this."""
 
     def receivers_of(self, publication: Publication) -> set[int]:
         """The publisher, and the nodes that have received a message with this publication."""
@@ -200,7 +209,7 @@ class Simulation(DeprecatedSimulation):
 
     @abstractmethod
     def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
-        """(value, key) of two fields `layer.field` of the same shape, where the key is not NONE and the node is on."""
+        """Return the (value, key) pairs of two parallel fields `layer.field` at working nodes, unless the key is NONE."""
 
     def last_sent(self, v: int) -> Publication | None:
         """The publication that node v has sent last, with its `sends`."""
@@ -210,7 +219,7 @@ class Simulation(DeprecatedSimulation):
 
     @abstractmethod
     def interpreted(self) -> InterpretedSimulation:
-        """The same on the interpreted engine. Only one of the two may play on."""
+        """Return this simulation on the interpreted engine. Only one of the two may be advanced afterwards."""
 
     @abstractmethod
     def readable(self) -> Simulator:
@@ -222,7 +231,7 @@ class Simulation(DeprecatedSimulation):
 
     @abstractmethod
     def restore(self, saved: dict[str, Any]) -> None:
-        """Bring a new engine to a checkpoint."""
+        """Load a checkpoint into this new simulation's engine."""
 
     def overflows(self) -> Counter[Overflows]:
         """How often the tables and rate limits of all nodes have overflowed, if they have."""
@@ -238,7 +247,7 @@ class Simulation(DeprecatedSimulation):
         return bool(self._tables)
 
     def too_small(self) -> ScenarioError | None:
-        """The error for a table that had no room for something; None: there was room for everything."""
+        """Return the error for a table that has run out of room at some node, or None if no table has."""
         for key, field, parameter in self._tables:
             column = getattr(getattr(self.sim.st, key), field)
             if 1 in column:
@@ -249,11 +258,12 @@ class Simulation(DeprecatedSimulation):
         return None
 
     def link_bytes(self) -> bytes:
-        """A byte a link, bits: 0 works onwards, 1 works back, 2 second accepts first, 3 first accepts second.
+        """Return one status byte for each link (a, b).
 
-        Bit 4: the link was removed, or is absent from its trace now; or nodes move, and its ends are out of each other's
-        reach. Such a link works unless a command failed it.
-        Where slots change hands there are no bytes: nobody looks at so many links.
+        Bit 0: it works from a to b. Bit 1: it works from b to a. Bit 2: b accepts a. Bit 3: a accepts b.
+        Bit 4: the link was removed, is currently absent from its trace, or its mobile nodes are out of range. An
+        out-of-range link counts as working unless a command has failed it.
+        The result is empty in mobile networks that reuse neighbour slots, because they have too many links to show.
         """
         if self.movement is not None and self.movement.slots is not None:
             return b""
@@ -266,14 +276,14 @@ class Simulation(DeprecatedSimulation):
 
     @abstractmethod
     def link_states(self) -> bytes:
-        """`link_bytes` without regard to what was removed."""
+        """Return `link_bytes` without marking the links that were removed or are absent from the trace."""
 
     def parent(self, v: int) -> int:
         """The node that v takes as its parent, or NONE."""
         return self.parents([v])[0]
 
     def parents(self, nodes: Sequence[int]) -> list[int]:
-        """The same for several nodes."""
+        """Return the node that each of these nodes takes as its parent, or NONE."""
         column, peers = self.overlay("tree", "parent"), self.sim.peers
         if column is None:
             return [NONE] * len(nodes)
@@ -283,7 +293,7 @@ class Simulation(DeprecatedSimulation):
 
 
 class InterpretedSimulation(Simulation):
-    """A simulation on the interpreted engine. `sim`: an engine to go on with, instead of a new one."""
+    """A simulation on the interpreted engine. `sim` is an existing engine to continue with, instead of a new one."""
 
     sim: Simulator
 
@@ -323,6 +333,7 @@ class InterpretedSimulation(Simulation):
 
     def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
         def in_use(keys: Any, values: Any) -> Iterator[tuple[int, int]]:
+            """Yield (value, key) from two parallel nested lists, for each key that is not NONE."""
             if not isinstance(keys, list):
                 yield from [(values, keys)] if keys != NONE else []
             elif keys.count(NONE) < len(keys):

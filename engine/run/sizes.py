@@ -1,7 +1,7 @@
-"""The sizes of tables, where they follow from the scenario (see `engine.core.demand`), and the warnings about them.
+"""Chooses the sizes of a protocol's tables from the scenario (see `engine.core.demand`), and warns of too small tables.
 
-Tables are allocated once. A live command would change what the document needs, and with that its replay. So the first one
-writes the sizes into the document.
+Tables are allocated once. A live command could change the sizes that the document needs, and with them its replay. So the
+first live command writes the sizes into the document.
 """
 
 from bisect import bisect_left, bisect_right
@@ -35,9 +35,10 @@ ECHO_HOPS = 2  # a neighbour sends a flood back
 
 
 class ScenarioDemand:
-    """The `Demand` of a scenario. `workload`: its commands. Each part is worked out when a table asks for it.
+    """Implements `engine.core.demand.Demand` for a scenario: the quantities from which the sizes of tables are computed.
 
-    count_subscriptions: the most that a document has at once.
+    Each quantity is computed when a table first needs it. `workload` has the commands of the workload, and
+    `count_subscriptions` returns the peak number of simultaneous subscriptions in a scenario.
     """
 
     def __init__(
@@ -52,15 +53,17 @@ class ScenarioDemand:
         self.params, self.nodes, self._count_subscriptions = dict(params), network.n, count_subscriptions
 
     def after(self, grown: Scenario) -> "ScenarioDemand":
-        """The demand of the same document with a live command."""
+        """Return the demand of `grown`, which is this scenario with a live command appended."""
         return ScenarioDemand(grown, self._network, self.params, self._workload, self._count_subscriptions)
 
     @cached_property
     def subscriptions(self) -> int:
+        """The peak number of simultaneous subscriptions."""
         return self._count_subscriptions(self._scenario)
 
     @cached_property
     def joins(self) -> int:
+        """The number of nodes that the scenario's events add."""
         return ceil(sum(event.new_nodes for event in self._scenario.events))
 
     @cached_property
@@ -73,6 +76,7 @@ class ScenarioDemand:
 
     @cached_property
     def _published(self) -> list[float]:
+        """The sorted times of all publications."""
         return self._times_of(Publish)
 
     def _times_of(self, kind: type[Command]) -> list[float]:
@@ -98,23 +102,29 @@ class ScenarioDemand:
 
     @property
     def hop_s(self) -> float:
+        """The seconds that a message takes to a neighbour if the medium is free."""
         radio = self._scenario.radio
         return radio.slow_hop_s / (1 + radio.backoffs if isinstance(radio, SharedMedium) else 1)
 
     @cached_property
     def movers(self) -> int:
+        """The number of mobile nodes plus the number of nodes that commands move or attach."""
         scenario = self._scenario
         moved = {event.node for event in scenario.events if isinstance(event, Attach | MoveNode)}
         return len(moved) + len(scenario.mobility.ways(self._network, scenario.seed).legs)
 
     @cached_property
     def peer_places(self) -> list[tuple[int, int]]:
+        """The integer coordinates of the nodes that take part in an overlay."""
         network = LiveNetwork.of(self._network, None)
         return [network.place(v) for v in range(self.nodes) if network.is_peer(v)]
 
     @cached_property
     def _unqueued_s(self) -> float:
-        """No route is longer than twice the depth of a tree. Where links change, it may pass every node."""
+        """An upper bound on the seconds that a message needs to cross the network without waiting in queues.
+
+        No route is longer than twice the depth of a tree. If links change, a route may pass every node.
+        """
         scenario, hops = self._scenario, self.nodes + self.joins
         if not scenario.mobility.moves and not self._network.changes and self._keeps_links:
             hops = min(hops, 2 * max(depths(self._network.adjacency, [])))
@@ -122,7 +132,10 @@ class ScenarioDemand:
 
     @cached_property
     def crossing_s(self) -> float:
-        """A publication waits for the backlog of earlier publications, but at most for a full queue at each hop."""
+        """The seconds that a publication may need to cross the network, including its time in queues.
+
+        It waits for the backlog of earlier publications, but at most for a full queue at each hop.
+        """
         radio = self._scenario.radio
         if not isinstance(radio, SharedMedium):
             return self._unqueued_s
@@ -134,7 +147,10 @@ class ScenarioDemand:
 
     @cached_property
     def latest_copy_s(self) -> float:
-        """After losses a copy may pass every node. On a shared medium it also waits for the other publications."""
+        """The seconds after a publication at which its last copy may still arrive.
+
+        After losses a copy may pass every node. On a shared medium it also waits for the other publications.
+        """
         radio, hops = self._scenario.radio, self.nodes + self.joins + ECHO_HOPS
         if radio.shares_medium:
             hops += ECHO_HOPS * self.publications_within(self._unqueued_s)
@@ -142,12 +158,15 @@ class ScenarioDemand:
         return hops * radio.slow_hop_s + delays_s
 
     def publications_within(self, seconds: float) -> int:
+        """Return the largest number of publications in any interval of this length."""
         return _most_within(self._published, seconds)
 
     def subscribes_within(self, seconds: float) -> int:
+        """Return the largest number of subscribe commands in any interval of this length."""
         return _most_within(self._times_of(Subscribe), seconds)
 
     def publications_in_outages(self, after_s: float) -> int:
+        """Count the publications made while a node or link is down, or up to `after_s` seconds later."""
         times, count, counted = self._published, 0, 0
         for begin, end in self._outages:
             first, counted = max(counted, bisect_left(times, begin)), bisect_right(times, end + after_s)
@@ -172,11 +191,12 @@ class ScenarioDemand:
 
 
 def _most_within(times: Sequence[float], seconds: float) -> int:
+    """Return the largest number of the sorted `times` that fall into one interval of this length."""
     return max((bisect_right(times, t + seconds) - k for k, t in enumerate(times)), default=0)
 
 
 class Sizes:
-    """The tables of a run. `automatic` has the sizes that the document leaves open, by parameter."""
+    """The sizes of a run's tables. `automatic` has the sizes that the document leaves open, by parameter name."""
 
     def __init__(self, spec: ProtocolSpec, given: Mapping[str, Any], demand: ScenarioDemand) -> None:
         self.demand = demand
@@ -189,7 +209,7 @@ class Sizes:
         }
 
     def written_into(self, scenario: Scenario) -> Scenario:
-        """The document with these sizes."""
+        """Return the scenario with the automatic sizes as explicit parameters, except defaults that have room to spare."""
         choice = scenario.protocol
         spare = {
             p.name for p, size in self._declared if size.grows_by_one and size.needed(self.demand) < p.default
@@ -211,7 +231,7 @@ class Sizes:
         return all(self._values[kind.parameter] >= needed for needed in needs)
 
     def overflow_warning(self, kind: Overflows, count: int) -> str:
-        """A sentence about a table or a rate limit that has overflowed so often."""
+        """Return the warning that a table or a rate limit has overflowed `count` times, with the remedy."""
         name, times = kind.parameter, "once" if count == 1 else f"{count:,} times"
         if name not in self._params:
             return f"a table of fixed size was too small {times}: {kind.label}. Enlarge it in the protocol's code"
@@ -232,11 +252,12 @@ class Sizes:
 
 
 def _size_of(p: Param) -> Size | None:
+    """Return the rule that computes the needed size for a table parameter, or None for other parameters."""
     return p.size or (SIZE_OF_RECORDS if p.role is Role.RECORDS else None)
 
 
 def _is_open(p: Param, given: Mapping[str, Any]) -> bool:
-    """Whether the document leaves a size to the run: by silence, or with a 0 that stands for that."""
+    """Return whether the document leaves this size to be chosen: by omitting it, or by a 0 that means automatic."""
     if p.default == 0 or p.role is Role.RECORDS:
         return bool(given.get(p.name, p.default) == 0)
     return p.name not in given

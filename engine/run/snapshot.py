@@ -1,4 +1,4 @@
-"""A simulation as plain data, and back: the engine's checkpoint and the books beside it."""
+"""Converts a simulation to plain data and back: the engine's checkpoint, the network, the losses and the delivery log."""
 
 from dataclasses import asdict
 from typing import Any
@@ -12,8 +12,10 @@ from engine.run.simulation import Simulation
 
 
 def save(simulation: Simulation) -> dict[str, Any]:
-    """Everything about a simulation that is not in its document. Shares lists with the simulation: copy before it goes
-    on."""
+    """Return as plain data all state of a simulation that is not in its scenario document.
+
+    The result shares lists with the simulation, so copy it before the simulation continues.
+    """
     names = {m.type: m.name for m in simulation.spec.messages}
     sim, log = simulation.checkpoint(), simulation.deliveries
     logged = not simulation.compiled  # else the messages of publications are part of the checkpoint
@@ -61,14 +63,14 @@ def _in_flight(sim: dict[str, Any]) -> set[int]:
 
 
 def network(saved: dict[str, Any], link_quality: LinkQuality | None) -> LiveNetwork:
-    """The live network of a saved simulation, where positions make links by their `link_quality`, if they do."""
+    """Rebuild the live network of a saved simulation. `link_quality` is given if links depend on positions."""
     network = LiveNetwork.from_plain(saved["network"])
     network.link_quality = link_quality
     return network
 
 
 def load(simulation: Simulation, saved: dict[str, Any]) -> None:
-    """Bring a new simulation, staged on the saved network, to where the saved one was."""
+    """Restore the saved state into a new simulation, which must have been created on the saved network."""
     simulation.restore(saved["sim"])
     simulation.cut = {(a, b) for a, b in saved["cut"]}
     simulation.losses.base = saved["base_loss"]

@@ -1,4 +1,4 @@
-"""A run as it is now: all that can be read without playing it."""
+"""Defines RunState, the base class of Run with everything that can be read without advancing the simulation."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from engine.scenario.warnings import document_warnings
 
 
 class RunState:
-    """What reports and views read of a `Run`."""
+    """The read-only side of a `Run`, which reports and views use."""
 
     def __init__(self, setup: Setup, simulation: Simulation) -> None:
         self._setup, self.simulation = setup, simulation
@@ -49,7 +49,7 @@ class RunState:
         self._copies: tuple[tuple[int, int, float], dict[int, Copies]] = (-1, 0, 0.0), {}
 
     def advance(self, until: float, budget: int | None = None) -> bool:
-        """See `Run`. A reader advances only a `_copy`."""
+        """Simulate until time `until`, as `Run.advance` does. Code that only reads a run calls this on a `_copy`."""
         raise NotImplementedError
 
     def _copy(self) -> RunState:
@@ -58,17 +58,17 @@ class RunState:
 
     @property
     def engine(self) -> str:
-        """Which engine plays it: interpreted or compiled."""
+        """The name of the engine that simulates the run: interpreted or compiled."""
         return "compiled" if self.simulation.compiled else "interpreted"
 
     @property
     def now(self) -> float:
-        """Virtual seconds."""
+        """The current virtual time in seconds."""
         return self.simulation.sim.now
 
     @property
     def events(self) -> int:
-        """Engine events played: timers, arrivals, drops, commands to nodes."""
+        """The number of engine events so far: timers, arrivals, drops, and commands to nodes."""
         return self.simulation.sim.events
 
     @property
@@ -83,7 +83,7 @@ class RunState:
 
     @property
     def publications(self) -> list[Publication]:
-        """All publications, the first first."""
+        """All publications so far, oldest first."""
         return self.simulation.delivery_log().all
 
     @property
@@ -105,7 +105,7 @@ class RunState:
 
     @property
     def travel(self) -> dict[str, dict[str, int]]:
-        """Messages by name in three parts: of the overlay, from router to router, and between clients and their routers."""
+        """For each message name: the messages sent in the overlay, their hops between routers, and their access hops."""
         sim = self.simulation.sim
         rows = zip(self.protocol.messages, sim.counts, sim.travel, strict=True)
         return {
@@ -116,7 +116,7 @@ class RunState:
 
     @property
     def is_large(self) -> bool:
-        """Whether even a run that is watched is better played by the compiled engine."""
+        """Whether the network is so large that even an interactive run should use the compiled engine."""
         return self._setup.is_large
 
     @property
@@ -132,13 +132,14 @@ class RunState:
         return (1 + JITTER) * longest
 
     def sized_document(self) -> Scenario:
-        """The document with the sizes of this run's tables, which else would follow from its events."""
+        """Return the scenario with this run's table sizes as explicit parameters, so that new events cannot change them."""
         return self.sizes.written_into(self.scenario)
 
     def event(self, index: int) -> tuple[int | None, Command]:
-        """A command by its index: the event of the document that it belongs to (None: the workload), and itself.
+        """Return (source, command) for a command index. The source is the index of the event that the command comes from.
 
-        Those of the document are their own; -1 - k is the k-th that was written out of the workload, a storm or a burst.
+        An index from 0 is an event of the document, and is its own source. Index -1 - k is the k-th command that was
+        generated from a fault storm, a burst, the workload or the trace; for the last two the source is None.
         """
         if index >= 0:
             return index, self.scenario.events[index]
@@ -153,7 +154,7 @@ class RunState:
         return self._disturbances
 
     def last_fault_s(self, until: float) -> float:
-        """When the document's last fault up to `until` happens; 0: it has none. Nothing is played."""
+        """Return the time of the scenario's last fault up to `until`, or 0 if it has none. Nothing is simulated."""
         schedule, last = Schedule(self.scenario, self.schedule.registry.network), 0.0
         while schedule.due is not None and schedule.due <= until:
             _, event = schedule.pop()
@@ -161,7 +162,10 @@ class RunState:
         return last
 
     def link_quality(self) -> list[tuple[float, float]]:
-        """Per link the share of frames that get through in silence, there and back (0…1, 0: not known); empty: of none."""
+        """Return each link's delivery ratio without interference, in both directions, from 0 (unknown) to 1.
+
+        The list is empty if no link has a known quality, or if nodes are mobile.
+        """
         network, known, quality = self.network, self._setup.reported_quality, self.network.link_quality
         if self.scenario.mobility.moves:
             return []
@@ -181,7 +185,7 @@ class RunState:
         ]
 
     def warnings(self, until: float = 0.0) -> list[str]:
-        """What the document and its parameters do to this network as it is now that one might not expect: in words.
+        """Return all current warnings about the scenario, its parameters, its tables and its network, as sentences.
 
         `until`: a time beyond the scenario's end that the run is going to reach.
         """
@@ -202,7 +206,7 @@ class RunState:
 
     @property
     def selection_note(self) -> str:
-        """The same in words, with the way to turn it off; empty: it has set no parameter."""
+        """A note on what automatic link selection has set and how to turn it off, or "" if it has set nothing."""
         return selection_note(self._setup)
 
     def overflows(self) -> dict[str, int]:
@@ -213,14 +217,17 @@ class RunState:
         return dict(found)
 
     def _overflow_warnings(self) -> dict[Overflows, str]:
+        """Return a warning for each table or rate limit that has overflowed."""
         return {kind: self.sizes.overflow_warning(kind, count) for kind, count in self._overflows()}
 
     def _overflows(self) -> list[tuple[Overflows, int]]:
+        """Return the overflow count of each table or rate limit, except for tables that a memory fault has filled."""
         counts = self.simulation.overflows().items()
         return [(kind, count) for kind, count in counts if not self.sizes.is_due_to_fault(kind)]
 
     @cached_property
     def _of_weak_links(self) -> list[str]:
+        """The warnings about nodes that weak links make unreachable."""
         return threshold_warnings(self._setup)
 
     def _of_clients(self) -> list[str]:
@@ -248,7 +255,10 @@ class RunState:
         ]
 
     def broken_assumption(self, since: float = 0.0) -> str:
-        """What the protocol needs and this run does not provide; empty: nothing. Commands count from time `since` on."""
+        """Return a sentence if the protocol needs FIFO links and this run reorders messages, and "" otherwise.
+
+        Reordering by commands counts from time `since` on.
+        """
         reason = self.protocol.promised.assumptions.get(Assumption.FIFO)
         if reason is None:
             return ""

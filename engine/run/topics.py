@@ -1,4 +1,4 @@
-"""What subscriptions and publications are about, by number, and who subscribes: channels, or filters and events."""
+"""Numbers the channels, or the content-based filters and events, of a run, and records which nodes subscribe to them."""
 
 from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import Any, TypeAlias
@@ -23,7 +23,11 @@ Key: TypeAlias = int | tuple[str, str]
 
 
 class Channels:
-    """Channels. A new name takes the next number; there is room, because documents and commands are checked."""
+    """The channels of a run and their subscribers.
+
+    A new name gets the next number. The number of channels needs no check here, because documents and commands are
+    checked beforehand.
+    """
 
     def __init__(self) -> None:
         self.names: list[str] = []  # by the number of a publication's topic
@@ -31,48 +35,48 @@ class Channels:
 
     @property
     def tables(self) -> Content | None:
-        """What nodes can work out of filters and events; None: they need nothing."""
+        """The lookup tables about filters and events that the nodes may read, or None for plain channels."""
         return None
 
     @property
     def subscriptions(self) -> int:
-        """How many there are now."""
+        """The current number of subscriptions of all nodes."""
         return sum(map(len, self.subscribers.values()))
 
     def filter(self, content: Mapping[str, Any]) -> int:
-        """The number of what a subscription wants."""
+        """Return the number of a subscription's channel or filter, and assign a number if it is new."""
         return self.event(content)
 
     def event(self, content: Mapping[str, Any]) -> int:
-        """The number of what a publication is about."""
+        """Return the number of a publication's channel or event, and assign a number if it is new."""
         name = str(content["channel"])
         if name not in self.names:
             self.names.append(name)
         return self.names.index(name)
 
     def subscribe(self, v: int, wanted: int, on: bool) -> None:
-        """Node v subscribes, or no longer does."""
+        """Record that node v subscribes to the channel or filter `wanted`, or unsubscribes if `on` is false."""
         nodes = self.subscribers.setdefault(wanted, set())
         (nodes.add if on else nodes.discard)(v)
 
     def of_node(self, v: int) -> list[str]:
-        """What node v subscribes to, for readers."""
+        """Return the display names of the channels or filters that node v subscribes to."""
         return [self.filter_name(number) for number, nodes in sorted(self.subscribers.items()) if v in nodes]
 
     def matching(self, event: int) -> set[int]:
-        """The nodes with a subscription that matches."""
+        """Return the nodes with a subscription that matches this channel or event."""
         return self.subscribers.get(event, set())
 
     def filter_name(self, number: int) -> str:
-        """What a subscription wants, for readers."""
+        """Return the display name of a channel or filter."""
         return self.names[number]
 
     def channel_bits(self, n: int) -> list[int] | None:
-        """Per node: its channels as bits, where the protocol has channels but keeps no such bits itself."""
+        """Return each node's subscribed channels as a bit mask if the protocol keeps no such masks, or else None."""
         return None
 
     def as_plain(self) -> dict[str, Any]:
-        """Plain data, for snapshots."""
+        """Return the names and the subscribers as plain data, for snapshots."""
         return {
             "names": list(self.names),
             "subscribers": [[c, sorted(nodes)] for c, nodes in sorted(self.subscribers.items())],
@@ -85,7 +89,9 @@ class Channels:
 
 
 class Contents(Channels):
-    """Filters and events. Equal ones have the same number; `tables` grow in place.
+    """The content-based filters and events of a run.
+
+    Equal contents have the same number, and `tables` is updated in place.
 
     A filter that begins with a wildcard is filed under the `wildcard_key` of its attribute. Events get that key too, but
     only from the first such subscription on: before, it would cost messages that the papers do not have. The moment is that
@@ -152,17 +158,18 @@ class Contents(Channels):
             self._tables.keys[:] = map(self._row_of_keys, self._events)
 
     def _row_of_keys(self, event: Mapping[str, Any]) -> list[int]:
-        """The compiled engine sees by the length of the rows that they have changed."""
+        """Return an event's keys, padded with NONE. The compiled engine detects new keys by the length of the rows."""
         keys = _keys(event, self._with_wildcard_key)
         return keys + [NONE] * (MAX_VALUES + len(self._with_wildcard_key) - len(keys))
 
     def _number(self, what: str, content: Mapping[str, Any], following: int) -> tuple[int, bool]:
-        """The number of this content, and whether it is new."""
+        """Return the number of this filter or event, and whether it is new. A new content gets the number `following`."""
         name = (what, repr(sorted(content.items())))
         is_new = name not in self._numbers
         return self._numbers.setdefault(name, following), is_new
 
     def _compare(self, filters: Iterable[int], events: Iterable[int]) -> None:
+        """Match these filters against these events, and record each match."""
         for f in filters:
             for e in events:
                 if matches(self._filters[f], self._events[e]):
@@ -181,7 +188,7 @@ class Contents(Channels):
             self._filters_with_key.setdefault(k, []).append(new)
 
     def restore(self, saved: dict[str, Any]) -> None:
-        """The names follow from the document, which may have later commands than when they were saved."""
+        """Restore the subscribers from a snapshot. The names come from the document, which may have gained commands."""
         self.subscribers = {c: set(nodes) for c, nodes in saved["subscribers"]}
         for f in self.subscribers:
             self._add_wildcard_keys(f)
@@ -194,7 +201,10 @@ class Contents(Channels):
 
 
 class ChannelsAndContents(Contents):
-    """For protocols that take both. Numbers are given at first use, so channels alone get those of `Channels`."""
+    """The topics of a protocol that supports both channels and contents.
+
+    Numbers are assigned at first use, so a scenario with only channels gets the same numbers as from `Channels`.
+    """
 
     def filter(self, content: Mapping[str, Any]) -> int:
         if is_channel(content):

@@ -1,7 +1,8 @@
-"""The start of a protocol whose paper computes its tree in advance: subscriptions wait until the tree first stands.
+"""Holds back subscriptions until the first tree is complete, for a protocol whose paper computes its tree in advance.
 
-The nodes cannot tell when that is, so the run does, through the input that `Layer.waits_for_tree` names. It looks every
-second and before each command. It tells them once: later changes of the tree are the protocol's own business.
+The nodes cannot tell when the tree is complete, so the run tells them, through the input that `Layer.waits_for_tree` names.
+The run checks every second and before each command. It tells the nodes only once; the protocol itself must handle later
+changes of the tree.
 """
 
 from typing import Any
@@ -22,7 +23,7 @@ class TreeSetup:
         self._tell(simulation, 1)
 
     def release_if_ready(self, simulation: Simulation) -> None:
-        """If the tree stands for the first time, the applications repeat their subscriptions."""
+        """If the tree has just become complete for the first time, end the wait and repeat all subscriptions."""
         sim = simulation.sim
         if sim.now > 0 and self._waits(simulation)[0] and self._stands(simulation):
             self._tell(simulation, 0)
@@ -31,7 +32,10 @@ class TreeSetup:
                     sim.inject(v, simulation.spec.services["subscribe"](topic))
 
     def _stands(self, simulation: Simulation) -> bool:
-        """Whether each part has one tree, and the layers below are correct. Loss or motion may never allow that."""
+        """Return whether each partition has one tree and the layers below are legitimate, or the wait has timed out.
+
+        The timeout is needed because loss or mobility may never allow a complete tree.
+        """
         sim = simulation.sim
         roots = simulation.parents([v for v in range(sim.n) if sim.alive[v]]).count(NONE)
         if roots > 1 + max(simulation.part()):
@@ -41,7 +45,9 @@ class TreeSetup:
         return sim.now >= self._enough_s or not any(simulation.judged()[:below])
 
     def _waits(self, simulation: Simulation) -> Any:
+        """Return the per-node input that tells the nodes to wait for the tree."""
         return getattr(getattr(simulation.sim.st, self._layer.key), self._layer.waits_for_tree)
 
     def _tell(self, simulation: Simulation, waits: int) -> None:
+        """Set the waiting input of every node to 1 or 0."""
         self._waits(simulation)[:] = [waits] * simulation.sim.n

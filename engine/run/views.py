@@ -1,4 +1,4 @@
-"""What readers see of a simulation: wire columns, the inspector, the parts of a report. Nothing here changes anything."""
+"""Extracts the data for state frames, the node inspector and the report from a simulation, without changing it."""
 
 from collections.abc import Iterator
 from math import inf
@@ -23,7 +23,7 @@ def dropped(simulation: Simulation) -> dict[str, int]:
 
 
 def receivers(simulation: Simulation, v: int, kind: int) -> list[int]:
-    """Whom a broadcast of this kind is meant for and can reach."""
+    """Return the nodes that a broadcast of this message kind from v is meant for and can reach."""
     reach = simulation.receivers(v)
     if simulation.spec.messages[kind].over == "tree":
         above, *theirs = simulation.parents([v, *reach])
@@ -32,7 +32,7 @@ def receivers(simulation: Simulation, v: int, kind: int) -> list[int]:
 
 
 def wrong_bits(simulation: Simulation) -> list[int]:
-    """Per node: bit k if layer k had wrong variables there at the latest sample."""
+    """Return a bit mask for each node, with bit k set if layer k had wrong variables there at the latest sample."""
     bits = simulation.legitimacy.bits
     return bits + [0] * (simulation.sim.n - len(bits))
 
@@ -43,11 +43,12 @@ def believes_root(simulation: Simulation, v: int) -> bool:
 
 
 def _is_top(parent: list[int] | None, root: list[int] | None, v: int) -> bool:
+    """Return whether node v has no parent and, if the protocol stores roots, names itself as the root."""
     return parent is not None and parent[v] == NONE and (root is None or root[v] == v)
 
 
 def node_columns(simulation: Simulation) -> dict[str, list[int]]:
-    """The node columns of the wire; see docs/wire.md."""
+    """Return the per-node columns of a state frame, such as flags, parent and depth; see docs/wire.md."""
     sim, wrong = simulation.sim, wrong_bits(simulation)
     publishers = {p.node for p in simulation.deliveries.all}
     wants, parent = simulation.overlay("subscriptions", "wants"), simulation.overlay("tree", "parent")
@@ -98,7 +99,7 @@ def brokers(simulation: Simulation) -> list[int] | None:
 
 
 def positions(simulation: Simulation) -> list[list[int]]:
-    """Per node: its own ring positions as it believes."""
+    """Return the ring positions that each node believes it has. A failed node has none."""
     own, sizes = simulation.overlay("ring", "positions"), simulation.overlay("ring", "size")
     if own is None or sizes is None:
         return [[] for _ in range(simulation.sim.n)]
@@ -108,7 +109,7 @@ def positions(simulation: Simulation) -> list[list[int]]:
 
 
 def lists(simulation: Simulation) -> list[list[int]]:
-    """Per node, for the page: the contacts that its protocol declares, else its ring positions."""
+    """Return a list for each node in the web UI: its contacts if the protocol declares any, or else its ring positions."""
     declared = (simulation.overlay(name, "contacts") for name in simulation.spec.overlays)
     contacts = next((column for column in declared if column is not None), None)
     if contacts is None:
@@ -117,7 +118,7 @@ def lists(simulation: Simulation) -> list[list[int]]:
 
 
 def inspect(simulation: Simulation, v: int, channel: str | None = None) -> dict[str, Any]:
-    """What node v knows, layer by layer, and what of it is wrong; see docs/wire.md."""
+    """Return the inspector's data for node v: its variables by layer, and which are wrong; see docs/wire.md."""
     sim, network = simulation.sim, simulation.network
     wrong = simulation.wrong_at(v)
     layers = []
@@ -139,7 +140,7 @@ def inspect(simulation: Simulation, v: int, channel: str | None = None) -> dict[
 
 
 def facts(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, str]]:
-    """What node v knows in a layer: (label, value, help)."""
+    """Return (label, value, help) for each fact that the inspector shows about a layer at node v."""
     if layer.facts is None:
         return _declared(simulation, layer, v)
     found = layer.facts(simulation.state(), v, lambda w: node_name(simulation, w))
@@ -147,7 +148,7 @@ def facts(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, 
 
 
 def due_timers(simulation: Simulation) -> Iterator[tuple[float, int, Any]]:
-    """The time, node and message of each pending timer of an object."""
+    """Yield the time, node and message of each pending timer of an ordinary-Python protocol."""
     if (objects := simulation.spec.objects) is None:
         return
     sim = simulation.readable()
@@ -161,13 +162,17 @@ def due_timers(simulation: Simulation) -> Iterator[tuple[float, int, Any]]:
 
 
 def pending_timers(simulation: Simulation, v: int) -> list[tuple[Call, str]]:
-    """The timers of the object of node v, the next first, each with its time in words. A crash has cancelled them."""
+    """Return the pending timers of node v in an ordinary-Python protocol, the next first, each with its time as text.
+
+    A failed node has no timers.
+    """
     objects = simulation.spec.objects
     if objects is None or not simulation.sim.alive[v] or not (calls := objects.timers(simulation.state(), v)):
         return []
     due = {m: t for t, w, m in due_timers(simulation) if w == v}
 
     def when(m: Any) -> str:
+        """Describe when a timer fires next, and its period if it has one."""
         at, period_s = [f"at {due[m]:.3f} s"] if m in due else [], calls[m].period_s
         return " and ".join(at if period_s is None else [*at, f"every {period_s:g} s"])
 
@@ -175,6 +180,7 @@ def pending_timers(simulation: Simulation, v: int) -> list[tuple[Call, str]]:
 
 
 def _timer_facts(simulation: Simulation, v: int) -> list[tuple[str, str, str]]:
+    """Return the inspector's facts about node v's next timers, and the number of later timers."""
     timers = pending_timers(simulation, v)
     found = [(f"Timer {call.number}", f"{call} {when}", "") for call, when in timers[:SHOWN_ENTRIES]]
     more = len(timers) - len(found)
@@ -182,7 +188,7 @@ def _timer_facts(simulation: Simulation, v: int) -> list[tuple[str, str, str]]:
 
 
 def _declared(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, str]]:
-    """Facts of a layer that brings none: its fields with at most one axis, as they are declared."""
+    """Return the default facts for a layer that defines none: its declared fields with at most one axis."""
     found = []
     own, state = _own(simulation, v), getattr(simulation.state(), layer.key)
     for field in fields(layer.state):
@@ -207,6 +213,7 @@ def _declared(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, s
 
 
 def _shown(simulation: Simulation, kind: Kind, v: int, value: float) -> str:
+    """Format the value of one of node v's variables for the inspector, according to its kind."""
     if kind.name == "flag":
         return "yes" if value else "no"
     if kind.name in ("node", "slot"):
@@ -220,18 +227,18 @@ def _shown(simulation: Simulation, kind: Kind, v: int, value: float) -> str:
 
 
 def _own(simulation: Simulation, v: int) -> list[int]:
-    """Node v's ring positions as it believes."""
+    """Return the ring positions that node v believes it has."""
     own, sizes = simulation.overlay("ring", "positions"), simulation.overlay("ring", "size")
     return [] if own is None or sizes is None else list(own[v][: sizes[v]])
 
 
 def node_name(simulation: Simulation, w: int) -> str:
-    """The name of node w, even if a corrupted value stands for no node."""
+    """Return the name of node w, or "?" if a corrupted value refers to no node."""
     return simulation.network.names[w] if 0 <= w < simulation.sim.n else "?"
 
 
 def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any] | None:
-    """The routing table of node v for one channel: as the protocol tells it, with what is wrong and what was used last."""
+    """Return node v's routing table for one channel, with the wrong rows and the last used rows marked, or None."""
     sim = simulation.sim
     layer = next((x for x in simulation.spec.layers if x.table is not None), None)
     names = simulation.topics.names
@@ -275,7 +282,7 @@ def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any
 
 
 def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -> str:
-    """A cell of a table: a ring position with the node it belongs to, a node, or the value as it is."""
+    """Format a cell of a routing table according to its kind. `owner` maps ring positions to their nodes."""
     if value is None or (value == NONE and kind):
         return "–"
     if kind == "node":
@@ -292,7 +299,10 @@ def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -
 
 
 def warnings(simulation: Simulation, *, fixed_depth: bool = True) -> list[str]:
-    """What limits among the parameters do to the network as it is now. `fixed_depth`: that limit does not rise."""
+    """Return warnings if the limits on a node's links or on the tree's depth cut nodes off in the current network.
+
+    `fixed_depth` says that the depth limit does not rise automatically.
+    """
     sim, par = simulation.sim, simulation.par
     depth = simulation.spec.name_of(Role.MAX_DEPTH)
     deepest, found = getattr(par, depth, sim.n), link_limit.warnings(simulation)

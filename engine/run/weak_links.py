@@ -1,4 +1,4 @@
-"""What a user should know about weak links: what automatic selection has chosen, and which nodes are cut off."""
+"""Builds the notes and warnings about weak links: what automatic link selection chose, and which nodes are cut off."""
 
 from dataclasses import replace
 from math import ceil, log
@@ -88,15 +88,16 @@ def threshold_warnings(made: Setup) -> list[str]:
 
 
 def _in_run(made: Setup) -> list[tuple[Link, float]]:
-    """The shares that the links deliver during the run, while they work in both directions."""
+    """Return (link, delivery ratio) for each ratio that a link has during the run while it works in both directions."""
     ratios, end_s = link_ratios(made.first_network, made.scenario.radio), made.scenario.duration_s
     return [(link, ratio) for t, link, ratio in ratios if t <= end_s and ratio > 0]
 
 
 def _cut_off(network: Network, ratios: list[tuple[Link, float]], least: float) -> list[int]:
-    """The nodes that only links below this share connect to the largest part of their component."""
+    """Return the nodes that lose their connection to most of their partition without the links below the ratio `least`."""
 
     def components(least: float) -> list[list[int]]:
+        """Return the partitions that the links with at least this delivery ratio form."""
         links = tuple(sorted({link for link, ratio in ratios if ratio >= least - 1e-9}))
         return replace(network, links=links, quality=None).components()
 
@@ -107,6 +108,7 @@ def _cut_off(network: Network, ratios: list[tuple[Link, float]], least: float) -
 
 
 def _unreachable(made: Setup) -> list[str]:
+    """Return a warning about the nodes of a static, measured network that only links below HOPELESS connect."""
     network, scenario = made.first_network, made.scenario
     if (
         scenario.radio.needs_metres
@@ -118,6 +120,7 @@ def _unreachable(made: Setup) -> list[str]:
 
 
 def _hopeless(network: Network, nodes: list[int]) -> list[str]:
+    """Return the warning that these nodes are practically unreachable with any protocol, or [] if there are none."""
     if not nodes:
         return []
     return [
@@ -127,6 +130,7 @@ def _hopeless(network: Network, nodes: list[int]) -> list[str]:
 
 
 def _left_out(made: Setup, name: str) -> list[str]:
+    """Return warnings about the nodes that the automatically selected threshold parameter `name` cuts off."""
     network, radio, least = made.first_network, made.scenario.radio, max(HOPELESS, made.params[name] - LUCK)
     ratios = [(link, with_loss(ratio, radio)) for link, ratio in _in_run(made)]
     left_out = _cut_off(network, ratios, least)
@@ -145,6 +149,7 @@ def _left_out(made: Setup, name: str) -> list[str]:
 
 
 def _unreachable_nodes(network: Network, nodes: list[int], least: float) -> str:
+    """Return the sentence that names these nodes as reachable only over links below the ratio `least`."""
     names = ", ".join(network.ids[v] for v in nodes[:8]) + (", …" if nodes[8:] else "")
     return (
         f"{len(nodes):,} of {network.n:,} nodes {'are' if nodes[1:] else 'is'} practically unreachable ({names}): "
@@ -153,6 +158,7 @@ def _unreachable_nodes(network: Network, nodes: list[int], least: float) -> str:
 
 
 def _too_strict(made: Setup, name: str) -> list[str]:
+    """Return a warning if the scenario's own threshold `name` partitions the network, with a value that would not."""
     radio, network, threshold = made.scenario.radio, made.first_network, made.params[name]
     if made.scenario.mobility.moves or not (radio.loss or network.quality or network.has_lossy_trace):
         return []

@@ -24,7 +24,7 @@ from engine.run.batch import run_batch
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, as_document, load_scenario
 
-BATCH = 16  # tries played before the next ones are chosen
+BATCH = 16  # tries simulated before the next ones are chosen
 POOL = 6  # the worst states so far, which are mutated further
 
 Start = dict[str, list[float]]
@@ -91,11 +91,15 @@ def worst(
 
 
 def _whole(rounds: float) -> int | None:
+    """Return the rounds as an integer, or None if they are infinite."""
     return None if rounds == inf else int(rounds)
 
 
 def _without_domains(run: Run) -> ScenarioError:
-    """The refusal of a protocol in ordinary Python. Its lower layers alone would give a result that is too good."""
+    """Return the error for an ordinary-Python protocol, whose attributes have no declared value ranges to search.
+
+    A search of its lower layers alone would give a result that is too good.
+    """
     spec = run.protocol
     problem = why_not_corruptible(spec) or (
         f"the search cannot choose values for the attributes of {spec.title}, and no judge tells when they are correct"
@@ -106,7 +110,7 @@ def _without_domains(run: Run) -> ScenarioError:
 
 
 class _SearchSpace:
-    """The variables of a scenario that a start sets, their domains, and the moment at which it sets them."""
+    """The variables that an initial state sets in a scenario, their value ranges, and the time at which it sets them."""
 
     def __init__(self, scenario: Scenario, layer: str | None) -> None:
         run = Run(scenario, trace="none", drawn=False)
@@ -138,11 +142,11 @@ class _SearchSpace:
         self.engine = "compiled" if run.protocol.compiled else "interpreted"
 
     def random(self, stream: Stream) -> Start:
-        """A random start."""
+        """Draw a random initial state."""
         return {node: self._values(stream, node) for node in self.nodes}
 
     def changed(self, stream: Stream, bad: list[Start]) -> Start:
-        """One of the bad starts, with some nodes changed."""
+        """Mutate one of the `bad` states: some nodes get new values, or the values that they have in another bad state."""
         start = dict(bad[stream.below(len(bad))])
         other = bad[stream.below(len(bad))]
         for _ in range(1 + stream.below(max(1, len(self.nodes) // 6))):
@@ -160,12 +164,14 @@ class _SearchSpace:
         return start
 
     def _values(self, stream: Stream, node: str) -> list[float]:
+        """Draw random values for all variables of a node."""
         return [self._value(stream, node, kind) for _, _, kind in self.kinds]
 
     def _value(self, stream: Stream, node: str, kind: Kind) -> float:
         return kind.draw(stream, self.env, self.degree[node])
 
     def _events(self, start: Start) -> Iterator[dict[str, Any]]:
+        """Yield the scenario's events, followed by the `corrupt` events that set this initial state."""
         yield from self.base["events"]
         for node, values in start.items():
             for (layer, name, _), value in zip(self.kinds, values, strict=True):
@@ -173,11 +179,11 @@ class _SearchSpace:
                 yield {"t": self.t, "do": "corrupt", **where}
 
     def document(self, start: Start) -> dict[str, Any]:
-        """The scenario with this start."""
+        """Return the scenario document that sets this initial state."""
         return {**deepcopy(self.base), "events": list(self._events(start))}
 
     def play(self, starts: list[Start], threads: int) -> Iterator[tuple[float, float, Start]]:
-        """Rounds and seconds that each start takes; ∞: it did not end in time."""
+        """Simulate each initial state, and yield (rounds, seconds, state). The times are infinite without recovery."""
         runs = [{"events": list(self._events(start))} for start in starts]
         try:
             found = run_batch(self.base, runs, threads=threads, engine=self.engine)
