@@ -1,4 +1,4 @@
-"""Ringcast in Python: simulate a scenario, sweep it on Spark, check a protocol. See docs/python.md.
+"""Provides Ringcast's Python API, which simulates scenarios, runs sweeps on Spark and checks protocols (docs/python.md).
 
     run = ringcast.run(topology=graph, protocol="psvr", duration_s=90, workload={"subscribers": 5})
     run.report, run.deliveries, run.graph("tree")

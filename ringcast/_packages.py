@@ -1,4 +1,4 @@
-"""Ringcast's other packages have common names. A user's own file of such a name hides them from Python."""
+"""Detects when a user's file, such as `engine.py`, hides one of Ringcast's packages, which have common names."""
 
 import sys
 from importlib.util import find_spec
@@ -6,7 +6,7 @@ from pathlib import Path
 
 
 def check_packages(*names: str) -> None:
-    """Raises: ImportError naming the file that Python finds instead of one of these packages."""
+    """Raise ImportError, naming the file, if Python finds another file instead of one of these packages."""
     for name in names:
         if name in sys.modules:
             origin = getattr(sys.modules[name], "__file__", None)

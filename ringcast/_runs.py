@@ -1,4 +1,4 @@
-"""One run: `ringcast.run` and its result."""
+"""Defines `ringcast.run`, which simulates one scenario, and its result `Run`."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def run(
 
 
 def examples() -> dict[str, str]:
-    """What each example is about, by the name that `run` or `sweep` takes."""
+    """Return a description of each built-in example, by the name that `run` or `sweep` takes."""
     return {x.name: f"A sweep. {x.summary}" if x.is_sweep else x.summary for x in built_in.listed()}
 
 
@@ -87,7 +87,7 @@ class Run:
 
     @cached_property
     def nodes(self) -> dict[Hashable, Any]:
-        """The object of each node at the end of the run, by its label. A failed node has its last object.
+        """The protocol object of each node at the end of the run, by the node's label. A failed node has its last object.
 
         Raises: ScenarioError unless the protocol is a subclass of `ringcast.Protocol`.
         """

@@ -1,4 +1,4 @@
-"""Many runs: `ringcast.sweep`, and the results of any sweep."""
+"""Defines `ringcast.sweep`, which runs a sweep on Spark, and `ringcast.read_sweep`, which reads a sweep's results."""
 
 from __future__ import annotations
 
@@ -87,5 +87,6 @@ class SweepResults:
 
 
 def _require_spark(name: str) -> None:
+    """Raise ImportError, naming the function `name`, unless the extra `spark` is installed."""
     if advice := missing("spark"):
         raise ImportError(f"{name} {advice}")

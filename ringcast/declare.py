@@ -1,4 +1,4 @@
-"""Everything that a declared protocol needs, in one import. The guide is docs/declared-protocols.md."""
+"""Exports everything that a declared protocol needs, for a single import. The guide is docs/declared-protocols.md."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -58,7 +58,7 @@ __all__ = [
 
 
 def psvr_with(name: str, forwarding: Mapping[type, Handler]) -> ProtocolSpec:
-    """PSVR with other rules for `Publish` and `PsvrPub`, and without the parameters of its own forwarding rule."""
+    """Return a PSVR variant with other rules for `Publish` and `PsvrPub`, without the built-in forwarding's parameters."""
     *lower, top = psvr.PSVR.layers
     return replace(
         psvr.PSVR,

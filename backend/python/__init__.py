@@ -1,1 +1,1 @@
-"""What `import ringcast` does: from Python's objects to documents, and from a run back to Python's objects."""
+"""Implements the Python API: converts Python objects to scenario and sweep documents, and runs back to Python objects."""

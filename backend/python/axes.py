@@ -1,7 +1,8 @@
-"""The base and the axes of a sweep. Each value on an axis is converted like the field that it goes into.
+"""Converts the base scenario and the axes of a sweep to JSON data. Each value is converted like the field that it sets.
 
-A movement file sets two fields as a topology, and depends on the topology as a mobility. In both cases the axis
-`topology` gets a second column, `mobility`, so that each run is the same as `ringcast.run` with those values.
+A movement file that is given as a topology sets two fields, and a movement file that is given as a mobility depends on the
+topology. In both cases the axis `topology` gets a second column, `mobility`, so that each run is the same as `ringcast.run`
+with those values.
 """
 
 import json
@@ -23,7 +24,7 @@ LONGEST_LABEL = 90
 
 
 def base_and_axes(base: Mapping[str, Any], axes: Sequence[Any]) -> tuple[dict[str, Any], list[Any]]:
-    """The fields `base` and `axes` of a sweep document. Raises: ScenarioError"""
+    """Return the fields `base` and `axes` of a sweep document as JSON data. Raises: ScenarioError"""
     converter, axes = Converter(), list(map(_with_lists, axes))
     varied = {
         part["path"]: (axis, part)
@@ -43,7 +44,7 @@ def base_and_axes(base: Mapping[str, Any], axes: Sequence[Any]) -> tuple[dict[st
 
 
 def _with_lists(axis: Any) -> Any:
-    """A copy of an axis that can be changed, in which the values are a list. The sweep's loader refuses the rest."""
+    """Return a mutable copy of an axis whose values are a list. Invalid axes pass through, for the loader to reject."""
     if not isinstance(axis, Mapping):
         return axis
     if is_list(axis.get("zip")):
@@ -55,17 +56,19 @@ def _with_lists(axis: Any) -> Any:
 
 
 def _parts(axis: Any) -> list[Any]:
+    """Return the axes that a `zip` axis combines, or else a list of just this axis."""
     return axis["zip"] if isinstance(axis, dict) and isinstance(axis.get("zip"), list) else [axis]
 
 
 def _is_listed(part: Any) -> bool:
+    """Whether this is an axis with a path and a non-empty list of values."""
     if not isinstance(part, dict) or not isinstance(part.get("path"), str):
         return False
     return isinstance(part.get("values"), list) and bool(part["values"])
 
 
 def _own_fields(base: Mapping[str, Any], varied: Mapping[str, Any]) -> dict[str, Any]:
-    """The base without the files and options that can only be read together with the values of the axes."""
+    """Return the base scenario without the files and options that can only be read together with the axes' values."""
     fields = dict(base)
     if is_file(fields.get("mobility")):
         del fields["mobility"]
@@ -77,14 +80,20 @@ def _own_fields(base: Mapping[str, Any], varied: Mapping[str, Any]) -> dict[str,
 def _read_inputs(
     base: Mapping[str, Any], converted: dict[str, Any], varied: Mapping[str, Any], converter: Converter
 ) -> None:
-    """Convert the values of the axes `topology` and `mobility` in place, and complete the converted base."""
+    """Convert the values of the axes `topology` and `mobility` in place, and add the topology to the `converted` base.
+
+    `varied` maps each of these two fields that the sweep varies to its axis, and to the part of that axis with its values.
+    """
     (network_axis, networks), (moving_axis, movements) = (varied.get(name, (None, None)) for name in FIELDS)
     topologies = networks["values"] if networks else [base.get("topology")]
 
     def read(topology: Any, mobility: Any = None) -> dict[str, Any]:
+        """Return the converted fields `topology` and `mobility` for one pair of values, using the base's file options."""
         inherited = None if movements else base.get("mobility")
         given = {**base, "topology": topology, "mobility": mobility}
-        if not any(map(is_file, (topology, mobility, inherited))):  # the options are for other values
+        if not any(
+            map(is_file, (topology, mobility, inherited))
+        ):  # the file options are meant for other values
             given = {name: value for name, value in given.items() if name not in OPTIONS or name == "range_m"}
         return converter.inputs.fields(given, inherited)
 
@@ -118,7 +127,7 @@ def _read_inputs(
 
 
 def _set_values(part: dict[str, Any], converted: list[Any]) -> None:
-    """Replace the values. Files, DataFrames and graphs get labels, because their content is too long for a row."""
+    """Give an axis its converted values. Files, DataFrames and graphs get labels, as they are too long for a result row."""
     pairs = zip(part["values"], converted, strict=True)
     if "labels" not in part and any(_has_content(value, plain) for value, plain in pairs):
         names = [_name(value, k)[:LONGEST_LABEL] for k, value in enumerate(part["values"])]
@@ -130,11 +139,12 @@ def _set_values(part: dict[str, Any], converted: list[Any]) -> None:
 
 
 def _has_content(value: Any, plain: Any) -> bool:
+    """Whether an axis value is a graph, a DataFrame or a file, whose whole content is in its converted form `plain`."""
     return is_graph(data_of(value)) or (is_file(value) and plain["kind"] != "builtin")
 
 
 def _name(value: Any, k: int) -> str:
-    """The label of the k-th value: a name followed by the options, or else the value as JSON."""
+    """Return a label for the k-th value of an axis: its name followed by its options, or else the value as JSON."""
     data = data_of(value)
     if isinstance(data, str | os.PathLike):
         name = Path(data).name

@@ -1,4 +1,4 @@
-"""`ringcast.check`: the checker, as `ringcast check` runs it."""
+"""Implements `ringcast.check`, which runs the checker as the command `ringcast check` does."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -100,6 +100,7 @@ def check(
 
 
 def _whole(name: str, value: Any, least: int, most: int) -> int:
+    """Return the argument `name` as an int. Raise ScenarioError unless it is a whole number from `least` to `most`."""
     number = as_whole(builtin(value))
     if type(number) is not int or not least <= number <= most:
         raise ScenarioError(name, number, f"a whole number from {least} to {most:,}")

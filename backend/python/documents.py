@@ -1,4 +1,4 @@
-"""The arguments of `ringcast.run` and `ringcast.sweep` as checked documents."""
+"""Turns the arguments of `ringcast.run` and `ringcast.sweep` into validated scenarios and sweeps."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class Frame(Protocol):
     """A pandas DataFrame, for type checkers: this package does not import pandas."""
 
     def itertuples(self) -> Any:
-        """Its rows."""
+        """Iterate over the rows."""
 
 
 Source: TypeAlias = "Mapping[str, Any] | str | os.PathLike[str] | nx.Graph[Any] | Frame"
@@ -40,7 +40,7 @@ LINK = re.compile(r"\s*(https?://|#|s\d+\.[\w-]{12})")
 
 
 class Request(NamedTuple):
-    """What to play, up to which time, and what the caller calls its nodes."""
+    """The scenario to simulate, the time at which to stop, and the caller's labels for the nodes."""
 
     scenario: Scenario
     end_s: float
@@ -48,7 +48,7 @@ class Request(NamedTuple):
 
 
 def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
-    """The scenario of a source, with these fields replaced. The link of a run ends where that run was shared.
+    """Load the scenario from `source`, with `fields` replaced. For a share link of a run, stop at the shared moment.
 
     Raises: ScenarioError
     """
@@ -63,7 +63,7 @@ def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
 
 
 def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
-    """The sweep of a source, with these fields replaced. Its base is any source of a scenario. Raises: ScenarioError"""
+    """Load the sweep from `source`, with `fields` replaced. Its base may be any scenario source. Raises: ScenarioError"""
     given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
     document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
     axes: Any = document.get("axes")
@@ -82,7 +82,7 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
 
 
 def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float | None]:
-    """The fields of a scenario, and the time at which it was shared."""
+    """Return the fields of a scenario source, and the shared moment if the source is the share link of a run."""
     if is_graph(source) or is_table(source):
         return {"topology": source}, None
     if isinstance(source, str) and LINK.match(source) and not os.path.exists(source):
@@ -97,7 +97,10 @@ def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float |
 def _document(
     source: Any, what: str, names: Sequence[str], example: Callable[[str], dict[str, Any]]
 ) -> Mapping[str, Any]:
-    """A document as it is, from a file, or from the examples with these names."""
+    """Return the document that `source` stands for: a dict, a JSON file, or one of the examples in `names`.
+
+    `what` names the kind of document in errors, and `example` loads an example by its name.
+    """
     if source is None or isinstance(source, Mapping):
         return source or {}
     if not isinstance(source, str | os.PathLike):

@@ -1,4 +1,4 @@
-"""pandas DataFrames as input: as a table that the readers of files understand, or as the rows of a field."""
+"""Converts pandas DataFrames to input: to a CSV table for the network readers, or to the entries of a scenario field."""
 
 import csv
 import io
@@ -30,25 +30,28 @@ LISTS = {
 
 
 def is_frame(value: object) -> bool:
-    """Whether it is a DataFrame. A program that has a DataFrame has imported pandas."""
+    """Whether the value is a pandas DataFrame. This does not import pandas: a program with a DataFrame has done so."""
     return isinstance(value, getattr(sys.modules.get("pandas"), "DataFrame", ()))
 
 
 def is_table(value: object) -> bool:
-    """Whether it is a DataFrame, or a Series with a named index such as `groupby` returns."""
+    """Whether the value is a DataFrame, or a Series with a named index such as `groupby` returns."""
     series: Any = getattr(sys.modules.get("pandas"), "Series", ())
     return is_frame(value) or (isinstance(value, series) and any(value.index.names))
 
 
 def as_frame(table: Any) -> Any:
-    """The DataFrame of a value for which `is_table` holds."""
+    """Return a DataFrame unchanged, or convert a Series to a DataFrame with one column."""
     if is_frame(table):
         return table
     return table.to_frame("value" if table.name in (None, *table.index.names) else table.name)
 
 
 def as_rows(frame: Any, path: str) -> list[Any]:
-    """The entries of the field at this path. An empty cell leaves its field out. Raises: ScenarioError"""
+    """Convert a DataFrame to the list of entries of the scenario field at `path`. Raises: ScenarioError
+
+    Each row becomes a dict without its empty cells, or a list if the field is in LISTS.
+    """
     items = next((items for pattern, items in LISTS.items() if pattern.fullmatch(path)), None)
     frame = _with_flat_columns(frame)
     if items is None or len(frame.columns) != len(items) or _roles_of_index(frame).keys() & items:
@@ -72,7 +75,7 @@ def as_rows(frame: Any, path: str) -> list[Any]:
 
 
 def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
-    """The DataFrame as a CSV file. Raises: ScenarioError"""
+    """Convert a DataFrame to a CSV file in memory, with the options for reading it. Raises: ScenarioError"""
     if frame.empty:
         raise ScenarioError("DataFrame", "no rows", "a row for each link, node or position", "empty")
     options = dict(options)
@@ -99,7 +102,10 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
 
 
 def _write_neighbours(names: list[str], roles: Sequence[str], rows: list[list[Any]]) -> None:
-    """Write lists of neighbours as a CSV file has them, unless the ids themselves are sequences. Raises: ScenarioError"""
+    """Replace the lists of neighbours in `rows` by text such as "[a, b]", except lists that are themselves node ids.
+
+    `names` are the column names, and `roles` is the option `columns`. Raises: ScenarioError
+    """
     known = {role: k for k, role in enumerate(roles[: len(names)])} or columns_of(names)
     likely = [
         k for k, name in enumerate(names) if not roles and (is_neighbour(name) or k == 1 == len(names) - 1)
@@ -113,7 +119,10 @@ def _write_neighbours(names: list[str], roles: Sequence[str], rows: list[list[An
 
 
 def _list_as_text(nodes: list[Any] | set[Any], column: str, *, is_end: bool) -> str:
-    """Raises: ScenarioError if the column holds one end of a link, or if the text would give other ids."""
+    """Format a list of nodes as "[a, b]".
+
+    Raises: ScenarioError if the column holds one end of a link (`is_end`), or if the text would be read as other ids.
+    """
     items = [text_of(as_whole(node)) for node in nodes if sys.modules["pandas"].isna(node) is not True]
     text = f"[{', '.join(sorted(items) if isinstance(nodes, set) else items)}]"
     if is_end or sorted(listed_in(text)) != sorted(items):
@@ -123,7 +132,10 @@ def _list_as_text(nodes: list[Any] | set[Any], column: str, *, is_end: bool) -> 
 
 
 def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
-    """Positions without a column of ids take them from the index, whatever the columns are called. Raises: ScenarioError"""
+    """Return the loaded network with node ids from the DataFrame's index, if it has positions but no column of ids.
+
+    The names of the columns do not matter. Raises: ScenarioError if it is ambiguous whether the index holds the ids.
+    """
     topology, index = loaded.topology, frame.index.to_flat_index()
     if not isinstance(topology, Explicit) or not index.is_unique or index.dtype.kind in "mM":
         return loaded
@@ -152,7 +164,7 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
 
 
 def _lists_neighbours(frame: Any, topology: object) -> bool:
-    """Whether each row may list the neighbours of its index label. Numbered nodes must list each other."""
+    """Whether each row may list the neighbours of the node in its index. Numbered nodes must list each other."""
     if (
         not isinstance(topology, Explicit)
         or _named_levels(frame)
@@ -180,7 +192,7 @@ def _may_lack_ids(frame: Any) -> bool:
 def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:
     """Remember the values that became these node ids, so that results name the nodes as the DataFrame does."""
     columns = [list(column) for column in zip(*_cells(frame), strict=True)]
-    if _as_matrix(frame, None) is not None:  # its entries are no nodes
+    if _as_matrix(frame, None) is not None:  # the entries of a matrix are not nodes
         columns = []
     else:
         columns += [frame.index.get_level_values(k).tolist() for k in _named_levels(frame)]
@@ -192,17 +204,20 @@ def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:
 
 
 def _texts(labels: Any) -> list[str]:
+    """Return the labels of an index or the values of a Series as text, with 1.0 written as "1"."""
     return [text_of(as_whole(label)) for label in labels.tolist()]
 
 
 def _is_default(labels: Any) -> bool:
+    """Whether the labels are pandas' default 0, 1, 2, … in this order."""
     return _texts(labels) == list(map(str, range(len(labels))))
 
 
 def _as_matrix(frame: Any, chosen: str | None) -> Any:
-    """The rows in the order of the columns if both have the same labels, as in `networkx.to_pandas_adjacency`; or None.
+    """Return the DataFrame with its rows in the order of its columns if it is an adjacency matrix, or else None.
 
-    Under default labels, a few rows of links may be square too. `chosen` is the format that the user gave.
+    A matrix has the same labels on both axes, as in `networkx.to_pandas_adjacency`. With default labels, a short list of
+    links may be square too, so the cells decide. `chosen` is the format that the user gave.
     """
     if len(frame) != len(frame.columns) or sorted(rows := _texts(frame.index)) != sorted(
         _texts(frame.columns)
@@ -218,7 +233,7 @@ def _as_matrix(frame: Any, chosen: str | None) -> Any:
 
 
 def check_labels(frame: Any, loaded: Loaded, given: Input) -> None:
-    """Refuse neighbours or a matrix that were read without the labels of the rows or columns. Raises: ScenarioError"""
+    """Raise ScenarioError if neighbour lists or a matrix were read without row or column labels that may name the nodes."""
     is_chosen = "columns" in given.options or given.options.get("format") == "edgelist"
     if (
         loaded.format in ("edgelist", "adjlist")
@@ -244,7 +259,7 @@ def check_labels(frame: Any, loaded: Loaded, given: Input) -> None:
 
 
 def _meaning_of_index(frame: Any) -> str:
-    """What an index without a name holds: times, the ids of positions, or nothing but the numbers of the rows."""
+    """Guess what an unnamed index holds: "time", "id" for the ids of positions, or "" for mere row numbers."""
     known = columns_of(list(map(str, frame.columns)))
     if frame.index.dtype.kind in "mM":
         return "" if "time" in known else "time"
@@ -255,24 +270,28 @@ def _meaning_of_index(frame: Any) -> str:
 
 
 def _with_flat_columns(frame: Any) -> Any:
-    """The DataFrame with `pdr_mean` for the column `("pdr", "mean")`."""
+    """Flatten multi-level column names, so that `("pdr", "mean")` becomes `pdr_mean`."""
     if frame.columns.nlevels == 1:
         return frame
     return frame.set_axis(["_".join(filter(None, map(str, name))) for name in frame.columns], axis=1)
 
 
 def _named_levels(frame: Any) -> list[int]:
-    """The levels of the index that count as columns: none unless a level has a name that no column has."""
+    """Return the levels of the index that count as columns: none unless a level has a name that no column has."""
     levels = {k: name for k, name in enumerate(frame.index.names) if name not in list(frame.columns)}
     return list(levels) if any(name is not None for name in levels.values()) else []
 
 
 def _roles_of_index(frame: Any) -> dict[str, int]:
+    """Map each role that a name of the index stands for, such as "source", to its position among the named levels."""
     return columns_of([str(frame.index.names[k]) for k in _named_levels(frame)])
 
 
 def _counts_index(frame: Any, roles: Sequence[str]) -> bool:
-    """Whether the roles that the user gave begin at the index. Raises: ScenarioError"""
+    """Whether the index counts as the first columns, given the `roles` in the option `columns`.
+
+    Raises: ScenarioError if the roles could be meant with or without the index.
+    """
     if len(roles) != len(frame.columns):
         return True
     levels, known = _named_levels(frame), _roles_of_index(frame)
@@ -286,7 +305,7 @@ def _counts_index(frame: Any, roles: Sequence[str]) -> bool:
 
 
 def _with_index(frame: Any, name: str) -> Any:
-    """The DataFrame with its index as the first columns, if the index has names or gets this `name`."""
+    """Move the index into the first columns. An unnamed index becomes the column `name`, or stays if `name` is empty."""
     if levels := _named_levels(frame):
         return frame.reset_index(levels)
     if not name or None not in frame.index.names:
@@ -295,7 +314,7 @@ def _with_index(frame: Any, name: str) -> Any:
 
 
 def _cells(frame: Any) -> list[list[Any]]:
-    """The rows in Python's own types: None for a missing value, and a duration in the unit of its column's name."""
+    """Return the rows as lists of built-in values: None if missing, and durations in the unit of the column's name."""
     columns = []
     for column in (frame.iloc[:, k] for k in range(len(frame.columns))):
         # Through text, a float32 of 1.2 stays 1.2 instead of becoming 1.2000000476837158.
@@ -307,4 +326,5 @@ def _cells(frame: Any) -> list[list[Any]]:
 
 
 def _cell(value: Any, unit_s: float) -> Any:
+    """Convert a cell to a built-in value. A duration becomes a number of units of `unit_s` seconds."""
     return value.total_seconds() / unit_s if isinstance(value, timedelta) else builtin(value)

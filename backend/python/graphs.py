@@ -1,4 +1,4 @@
-"""NetworkX graphs: one as the topology of a scenario, and those of a run."""
+"""Converts a NetworkX graph to the topology of a scenario, and the links, tree or ring of a run to a NetworkX graph."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ RELABEL = "networkx.convert_node_labels_to_integers(graph)"
 
 
 def is_graph(value: object) -> bool:
-    """Whether it is a NetworkX graph. Whoever has one has imported NetworkX."""
+    """Whether the value is a NetworkX graph. This does not import NetworkX: a program with a graph has done so."""
     return isinstance(value, getattr(sys.modules.get("networkx"), "Graph", ()))
 
 
 def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, Any]:
-    """The graph as an explicit topology, with its nodes in their order. Adds its labels.
+    """Convert a graph to an explicit topology with the nodes in the same order, and record their labels in `labels`.
 
     Raises: ScenarioError for a graph that a network cannot express.
     """
@@ -53,6 +53,7 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
 
 
 def _coordinates(position: Any, path: str) -> dict[str, float]:
+    """Convert a node's attribute `pos` to a dict of x, y and perhaps z; None gives an empty dict. Raises: ScenarioError"""
     if position is None:
         return {}
     position = builtin(position)
@@ -63,7 +64,7 @@ def _coordinates(position: Any, path: str) -> dict[str, float]:
 
 
 def _links(graph: nx.Graph[Any], path: str) -> Iterator[tuple[Hashable, Hashable]]:
-    """Each link once. A link works both ways, and two nodes have at most one."""
+    """Yield each link of the graph once. Raise ScenarioError for self-loops, parallel edges and one-way edges."""
     seen: set[tuple[Hashable, Hashable]] = set()
     for a, b in graph.edges():
         edge = f"{a!r} to {b!r}"
@@ -86,7 +87,7 @@ def _links(graph: nx.Graph[Any], path: str) -> Iterator[tuple[Hashable, Hashable
 def of_run(
     simulation: Simulation, nodes: Sequence[Hashable], coordinates: Iterable[Sequence[float]], kind: str
 ) -> nx.Graph[Hashable]:
-    """The links, tree or ring of a run. Every node is in it, with `pos` and `alive`. Raises: ScenarioError"""
+    """Return the links, tree or ring of a run as a graph of all nodes, with `pos` and `alive`. Raises: ScenarioError"""
     import networkx as nx
 
     spec = simulation.spec
@@ -106,20 +107,20 @@ def of_run(
 
 
 def _working_links(simulation: Simulation) -> Iterator[tuple[int, int]]:
-    """Those that work both ways, and those between a client and its router."""
+    """Yield the links that work in both directions, and the links between each client and its router."""
     receivers = [set(simulation.receivers(v)) for v in range(simulation.sim.n)]
     yield from ((v, w) for v, row in enumerate(receivers) for w in sorted(row) if v < w and v in receivers[w])
     yield from ((router, v) for v, router in enumerate(simulation.network.home) if router not in (v, NONE))
 
 
 def _tree_edges(simulation: Simulation) -> Iterator[tuple[int, int]]:
-    """From a parent to its child."""
+    """Return the edges of the spanning tree as (parent, child)."""
     parents = simulation.parents(range(simulation.sim.n))
     return ((parent, v) for v, parent in enumerate(parents) if parent not in (v, NONE))
 
 
 def _ring_edges(simulation: Simulation) -> Iterator[tuple[int, int]]:
-    """From the node at each position to the node at the next one. Each root has a ring of its own."""
+    """Yield an edge from the node at each ring position to the node at the next position. Each root has its own ring."""
     positions, n = views.positions(simulation), simulation.sim.n
     roots = simulation.overlay("tree", "root") or [NONE] * n
     lengths = simulation.overlay("ring", "length") or [0] * n

@@ -1,4 +1,4 @@
-"""The values of `topology` and `mobility` that the loader reads: names, files and DataFrames, with their options."""
+"""Loads the fields `topology` and `mobility` from built-in names, files and DataFrames, with their reading options."""
 
 import logging
 import os
@@ -27,12 +27,12 @@ FIELDS = ("topology", "mobility")
 
 
 def data_of(value: Any) -> Any:
-    """The value of a field without the options around it."""
+    """Return the `data` entry of a dict of options, or any other value unchanged."""
     return value[DATA] if isinstance(value, Mapping) and DATA in value else value
 
 
 def is_file(value: Any) -> bool:
-    """Whether the loader reads this value of a field. That includes a DataFrame and the name of a built-in network."""
+    """Whether the value needs the file loader: it is a path, a DataFrame or the name of a built-in network."""
     return isinstance(data := data_of(value), str | os.PathLike) or frames.is_table(data)
 
 
@@ -44,7 +44,7 @@ class Inputs:
         self._warned: set[str] = set()
 
     def fields(self, given: Mapping[str, Any], inherited: Any = None) -> dict[str, Any]:
-        """`topology` and `mobility` of a document, from these two fields and the options in `given`.
+        """Return the converted fields `topology` and `mobility`, from these two fields and the file options in `given`.
 
         inherited: the mobility of the scenario whose topology is being replaced. The movements in a file replace it too,
         unless it is a model such as random waypoint.
@@ -78,7 +78,7 @@ class Inputs:
         return found if mobility is None else found | {"mobility": self._convert(mobility, "mobility")}
 
     def _network(self, value: Any, options: Mapping[str, Any]) -> dict[str, Any]:
-        """The topology, and the mobility of a movement file."""
+        """Convert a topology value to the field `topology`, and also to `mobility` if its file contains movements."""
         if not is_file(value):
             plain = self._convert(value, "topology")
             if "range_m" in options:
@@ -102,11 +102,13 @@ class Inputs:
 
     @staticmethod
     def _input(value: Any, options: Mapping[str, Any]) -> Input:
+        """Wrap a path or a DataFrame, with its options, as input for the file loader."""
         if frames.is_table(value):
             return frames.as_input(frames.as_frame(value), options)
         return Input(os.fspath(value), options)
 
     def _plain(self, loaded: Loaded, file: Input) -> dict[str, Any]:
+        """Return the loaded topology and mobility as JSON data, and issue the loader's notes as warnings."""
         if loaded.read_as:
             log.info("%s: %s", file.name, loaded.read_as)
         for note in loaded.notes:
@@ -115,18 +117,19 @@ class Inputs:
         return {name: _dump(part) for name, part in parts.items() if part is not None}
 
     def _warn(self, text: str) -> None:
-        """A sweep may read a file once for each value of an axis."""
+        """Issue each warning only once, because a sweep may read a file for each value of an axis."""
         if text not in self._warned:
             self._warned.add(text)
             warn(text)
 
 
 def _dump(part: Any) -> Any:
+    """Convert a pydantic model to JSON data."""
     return part.model_dump(mode="json", by_alias=True, exclude_none=True)
 
 
 def _options(values: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
-    """The options of each field that takes some: the keywords, and those in a dict around the field's value."""
+    """Return the reading options by field, from the keywords in `given` and from a dict around the field's value."""
     keywords = [_parsed(name, given[name]) for name in OPTIONS if given.get(name) is not None]
     of_files = [option for option in keywords if option.name != "range_m"]
     found = by_file(of_files, [field for field, value in values.items() if is_file(value)])
@@ -149,7 +152,7 @@ def _options(values: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, d
 
 
 def _parsed(name: str, value: Any, prefix: str = "") -> Given:
-    """An option, checked as the text of its flag is."""
+    """Validate a reading option with the parser of its command-line flag, and return it. Raises: ScenarioError"""
     if name not in OPTIONS:
         raise ScenarioError(f"{prefix}{name}", value, one_of(str(name), [DATA, *OPTIONS]), "unknown option")
     value = builtin(value)

@@ -1,4 +1,4 @@
-"""Node labels. A graph's labels are any hashable objects, and the id of a node in a document is its label as text."""
+"""Maps between a graph's node labels, which are any hashable objects, and node ids, which are the labels as text."""
 
 import sys
 from collections.abc import Hashable
@@ -6,7 +6,7 @@ from typing import Any
 
 
 def builtin(value: Any) -> Any:
-    """Python's own number or list for one of NumPy or pandas. Anything else stays."""
+    """Convert a NumPy or pandas scalar or array to a built-in number or list. Return any other value unchanged."""
     is_foreign = any(
         isinstance(value, getattr(sys.modules.get(module), name, ()))
         for module, name in (
@@ -20,13 +20,13 @@ def builtin(value: Any) -> Any:
 
 
 def _hashable(label: Any) -> Any:
-    """A label with Python's own numbers, and with tuples for lists."""
+    """Make a label hashable, by converting NumPy numbers to built-in numbers and lists to tuples."""
     label = builtin(label)
     return tuple(map(_hashable, label)) if isinstance(label, list | tuple) else label
 
 
 def text_of(label: Any) -> str:
-    """Equal labels give equal text, in every process."""
+    """Return a label as text. Equal labels give equal text in every process."""
     if isinstance(label, frozenset):
         return "{" + ", ".join(sorted(map(text_of, label))) + "}"
     return str(_hashable(label))
@@ -52,7 +52,7 @@ class Labels:
             return False
 
     def id_of(self, label: Any, *, is_new: bool = False) -> Any:
-        """The id of a node. What can be no label stays, for the document's own checks to refuse.
+        """Return the node id for a label. A value that cannot be a label passes through, for validation to reject.
 
         is_new: the node joins the graph, so its label is remembered.
         """

@@ -1,4 +1,4 @@
-"""The live page, served by a thread of this process: so it plays the protocols that were registered here."""
+"""Serves the web UI from a thread of this process, so that it can simulate the protocols that were registered here."""
 
 import atexit
 import concurrent.futures.thread  # noqa: F401  # registers its exit hook before ours
@@ -47,7 +47,7 @@ class LivePage:
 
 
 def show(fragment: str, wait: bool | None) -> LivePage:
-    """The page of a share link. Outside a notebook the browser opens it. See `ringcast.Run.show`."""
+    """Serve the run of a share link's fragment, and open a browser unless in a notebook. See `ringcast.Run.show`."""
     page = LivePage(_server(), fragment)
     if not is_notebook():
         webbrowser.open(page.url)

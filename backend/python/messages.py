@@ -1,4 +1,4 @@
-"""Messages for a Python program: warnings that point at the caller's line, and keywords instead of flags."""
+"""Adapts messages to Python programs: warnings point at the caller's line, and errors name keywords instead of flags."""
 
 import inspect
 import re
@@ -29,11 +29,12 @@ def warn(text: str) -> None:
 
 
 def with_keywords(text: str) -> str:
-    """The text with `columns="id,x,y"` for `--columns id,x,y`, and so on."""
+    """Replace command-line flags in a message by keyword arguments, such as `--columns id,x,y` by `columns="id,x,y"`."""
     return _FLAG.sub(lambda found: _as_keyword(found) + "," * text.startswith(" --", found.end()), text)
 
 
 def _as_keyword(found: re.Match[str]) -> str:
+    """Rewrite one matched flag and its value as a keyword argument."""
     name, word = _KEYWORDS[found[1]], found[2] or ""
     match name:
         case "format" if word == "list":
@@ -51,7 +52,7 @@ def _as_keyword(found: re.Match[str]) -> str:
 
 @contextmanager
 def errors_with_keywords() -> Iterator[None]:
-    """Reword the errors of the loader, which name the flags of the command line."""
+    """Reword a ScenarioError from the `with` block so that it names keyword arguments instead of command-line flags."""
     try:
         yield
     except ScenarioError as error:

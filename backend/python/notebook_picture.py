@@ -1,4 +1,4 @@
-"""The picture of a run in a notebook: an SVG file with its own colours, a caption and a legend."""
+"""Draws a run for a notebook, as an SVG picture with its own colours, a caption and a legend."""
 
 from html import escape
 
@@ -9,7 +9,7 @@ from engine.documents.field_types import is_printable
 MOST_NODES = 3_000
 MOST_LABELS = 60
 MOST_CHARACTERS = 72
-"""In a line of the caption."""
+"""The maximum length of a line of the caption."""
 HEAD, FOOT = 44, 40
 LEGEND = {
     "publisher": "publishes",
@@ -18,7 +18,7 @@ LEGEND = {
     "root": "root",
     "failed": "failed",
 }
-# The colours of the page. The picture has its own background, since a notebook's theme need not be the system's.
+# The colours of the web UI. The picture has its own background, since a notebook's theme need not be the system's.
 STYLE = """
 .ringcast{--panel:#fff;--line:#c9c3b5;--ink:#15171c;--soft:#474b54;--pub:#ce0f57;--tree:#2a2d34;
 fill:none;stroke-linecap:round;stroke-linejoin:round;font:12px system-ui,sans-serif;max-width:100%;height:auto}
@@ -41,7 +41,7 @@ fill:none;stroke-linecap:round;stroke-linejoin:round;font:12px system-ui,sans-se
 
 
 def svg(played: Played) -> str | None:
-    """The network at the end, and the way of the last publication. None for a network that is too large."""
+    """Draw the network at the end of the run, with the route of the last publication. Return None if it is too large."""
     run = played.run
     if len(run.network.ids) > MOST_NODES:
         return None
@@ -67,7 +67,7 @@ def svg(played: Played) -> str | None:
 
 
 def _legend(shapes: str, y: int) -> str:
-    """The symbols that occur."""
+    """Return the SVG of a legend at height `y`, for the node symbols that occur in `shapes`."""
     roles = [role for role in LEGEND if f'class="{role}"' in shapes]
     return "".join(
         picture.node(role, (26 + 104 * k, y), 5) + _text("", 42 + 104 * k, y + 4, LEGEND[role])
@@ -76,10 +76,11 @@ def _legend(shapes: str, y: int) -> str:
 
 
 def _text(kind: str, x: int, y: int, text: str, most: int = MOST_CHARACTERS) -> str:
+    """Return an SVG text element of the CSS class `kind`, shortened to `most` characters."""
     text = text if len(text) <= most else text[: most - 1] + "…"
     return f'<text class="{kind}" x="{x}" y="{y}">{_safe(text)}</text>'
 
 
 def _safe(text: str) -> str:
-    """XML has no way to write control characters."""
+    """Escape text for XML, and replace control characters, which XML cannot represent, by spaces."""
     return escape("".join(c if is_printable(c) else " " for c in text))

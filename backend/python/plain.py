@@ -1,4 +1,4 @@
-"""From what Python programs have to the JSON data of a document. It checks nothing that the document's loader checks.
+"""Converts Python objects to the JSON data of a document, and leaves validation to the document's loader.
 
 NumPy's numbers, arrays, ranges and sets become numbers and lists, and a DataFrame becomes its rows. A graph becomes a
 topology, and a protocol's name becomes its field. A label becomes an id only in a field that names nodes: elsewhere 5 is
@@ -38,11 +38,11 @@ class Converter:
     def __init__(self) -> None:
         self.labels = Labels()
         self.inputs = Inputs(self.labels, self.value)
-        self._protocol = ""  # the latest one, whose parameters follow
+        self._protocol = ""  # the name of the protocol converted last, whose parameters come next
         self._classes: dict[str, type] = {}  # by the name of their protocol
 
     def scenario(self, fields: Mapping[str, Any], inherited: Any = None) -> dict[str, Any]:
-        """A scenario document. `fields` may include options for files; for `inherited` see `Inputs.fields`.
+        """Convert fields to a scenario document. They may include options for files; for `inherited` see `Inputs.fields`.
 
         Raises: ScenarioError
         """
@@ -53,7 +53,7 @@ class Converter:
         return document
 
     def value(self, value: Any, path: str) -> Any:
-        """The value of the field at this path. Raises: ScenarioError"""
+        """Convert the value of the field at this path to JSON data. Raises: ScenarioError"""
         if path.count(".") > MAX_DEPTH:
             raise ScenarioError(path[:80], "…", f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
         if is_graph(value) and path == "topology":
@@ -81,7 +81,7 @@ class Converter:
         return value
 
     def _registered(self, value: Any, path: str) -> Any:
-        """The name of a class or a ProtocolSpec, which is then registered. Any other value stays as it is."""
+        """Register a protocol class or a ProtocolSpec, and return its name. Return any other value unchanged."""
         if is_protocol_class(type(value)):
             name = type(value).__name__
             raise ScenarioError(
@@ -96,6 +96,7 @@ class Converter:
         return name
 
     def _named_protocol(self, value: Any, path: str) -> Any:
+        """Convert a protocol that is given as a name, a class or a ProtocolSpec to the form {"name": …}."""
         value = self._registered(value, path)
         if isinstance(value, Mapping) and "name" in value:
             value = {**value, "name": self._registered(value["name"], f"{path}.name")}
@@ -106,7 +107,7 @@ class Converter:
         return value
 
     def _role(self, path: str) -> re.Pattern[str] | None:
-        """How the field names nodes; None if it does not."""
+        """Return the pattern that says how this field refers to nodes, such as ONE_NODE, or None if it does not."""
         if found := PARAMETER.fullmatch(path):
             known = protocols()
             specs = sorted(known.values(), key=lambda spec: spec.name != self._protocol)
@@ -120,7 +121,7 @@ class Converter:
 
 
 def is_list(value: object) -> bool:
-    """Whether it is a list of any kind: also a tuple, a range, a set, or the nodes or edges of a graph."""
+    """Whether the value counts as a list: also a tuple, a range, a set, or the nodes or edges of a graph."""
     if type(value).__name__.endswith(("NodeView", "EdgeView")):  # they are mappings, too
         return True
     is_other = isinstance(value, str | bytes | Mapping) or is_graph(value) or is_frame(value)

@@ -1,4 +1,4 @@
-"""A scenario that was played as `ringcast run` plays it, and what can be read from it."""
+"""Simulates a scenario as `ringcast run` does, and provides the results for `ringcast.Run`."""
 
 from collections.abc import Callable, Hashable, Sequence
 from contextlib import redirect_stdout
@@ -33,11 +33,13 @@ DELIVERY_COLUMNS = {
     "hops": "int64",
     "expected": "bool",
 }
-"""With their types in pandas."""
+"""The columns of the table of deliveries, with their types in pandas."""
 
 
 class Played:
-    """Plays what `read` returns. It reads, too, since the memory limits what a document may ask for.
+    """A finished run. The constructor simulates the scenario that `read` returns.
+
+    It calls `read` itself, because the available memory limits what a document may ask for.
 
     Raises: ScenarioError
     """
@@ -57,7 +59,7 @@ class Played:
                     lambda run: bar.update(run.now - bar.n),
                     may_switch=engine == "auto",
                 )
-            # The books are closed now, because a later run may register another protocol of this name.
+            # The deliveries are counted now, because a later run may register another protocol of this name.
             with _QUIET, redirect_stdout(StringIO()):
                 self.books = books_of(self.run)
 
@@ -74,7 +76,7 @@ class Played:
         return network.x, network.y
 
     def objects(self) -> dict[Hashable, Any]:
-        """The object of each node that has started, by its label. Raises: ScenarioError"""
+        """Return the protocol object of each node that has started, by the node's label. Raises: ScenarioError"""
         spec = self.run.protocol
         if spec.objects is None:
             problem = f"{spec.title} keeps its state in declared fields, so its nodes have no objects"
@@ -116,12 +118,12 @@ class Played:
         return columns
 
     def title(self) -> str:
-        """What was played."""
+        """Return a caption with the protocol, the number of nodes and the simulated time."""
         run = self.run
         return f"{run.protocol.title} on {len(run.network.ids):,} nodes for {run.now:g} s"
 
     def outcome(self) -> str:
-        """How many publications arrived."""
+        """Return a short text with the numbers of publications and deliveries."""
         counts = self.books.counts()
         if not counts["publications"]:
             return "Nothing was published."

@@ -1,4 +1,4 @@
-"""The rows of a sweep, from its folder or from a Parquet file that the page exported."""
+"""Reads the rows of a sweep from its result folder, or from a Parquet file that the web UI exported."""
 
 import warnings
 from collections import Counter
@@ -19,7 +19,7 @@ ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, Al
 
 
 def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
-    """The sweep, and its finished rows in the order of their runs. `folder` may be the file.
+    """Return the sweep and its finished rows, in the order of their runs. `folder` may also name an exported file.
 
     Each run has one row at most. Warns if the folder has a run twice or lacks runs,
     and about everything in `engine.sweeps.problems`. Raises: ScenarioError
@@ -39,11 +39,12 @@ def _has_values(table: pa.Table, column: str) -> bool:
 
 
 def _format_of(table: pa.Table) -> int:
-    """The format as far as the rows show it, because an export has no versions.json. Format 1 counts as 2."""
+    """Infer the version of the result format from the rows, because an export has no versions.json. 1 counts as 2."""
     return 4 if _has_values(table, "out_of_reach") else 3 if _has_values(table, "unfinished") else 2
 
 
 def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
+    """Read the sweep and one row for each finished run from a result folder. Warn if runs are missing or duplicated."""
     name = str(folder)
     if not folder.exists("sweep.json"):
         exists = folder.path.exists() if folder.local else folder.files.entries()
@@ -69,6 +70,7 @@ def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
 
 
 def _read_chunks(folder: Folder, numbers: list[int]) -> pa.Table:
+    """Read these chunks into one table. Raises: ScenarioError, or DamagedFile for a damaged or mismatched chunk."""
     tables = {}
     try:
         for name, data in zip(map(chunk_name, numbers), folder.read_chunks(numbers), strict=True):
