@@ -1,4 +1,4 @@
-"""A subclass of Protocol as an argument of the Python API, and on its way to another process."""
+"""Tests subclasses of `Protocol` as arguments of the Python API, and their transfer to other processes."""
 
 import json
 import linecache
@@ -78,7 +78,7 @@ class FromCell(Base):
 
 
 def run_cell(text, monkeypatch, has_source=True):
-    """As IPython does, which keeps the source of a cell only in `linecache`."""
+    """Execute text as IPython executes a cell, with its source only in `linecache`, and return its class `FromCell`."""
     path, namespace = f"<cell {len(linecache.cache)} {hash(text)}>", {"__name__": "__main__"}
     if has_source:
         monkeypatch.setitem(linecache.cache, path, (len(text), None, text.splitlines(keepends=True), path))
@@ -88,7 +88,7 @@ def run_cell(text, monkeypatch, has_source=True):
     return namespace["FromCell"]
 
 
-def test_a_run_gives_the_object_of_each_node_by_its_label():
+def test_run_nodes_maps_each_label_to_the_nodes_protocol_object():
     events = [{"t": 1, "do": "publish", "node": (0, 0), "channel": "a"}]
     events += [{"t": 0.5, "do": "fail-node", "node": (1, 1)}]
     run = ringcast.run(nx.grid_2d_graph(2, 2), protocol=MyFlood, events=events, duration_s=2)
@@ -100,14 +100,14 @@ def test_a_run_gives_the_object_of_each_node_by_its_label():
 
 
 @pytest.mark.parametrize(("relays", "delivered"), [(True, 3), (False, 0), (0, 0)])
-def test_a_class_takes_parameters(relays, delivered):
+def test_a_protocol_class_accepts_parameters(relays, delivered):
     run = ringcast.run(on_a_line(), protocol={"name": Batcher, "params": {"relays": relays}})
     assert run.report["delivery"]["delivered"] == delivered
     assert run.nodes["0"].relays is bool(relays)
     assert json.dumps(run.report["scenario"]["protocol"]["params"]) == f'{{"relays": {relays:d}}}'
 
 
-def test_the_compiled_engine_is_refused():
+def test_the_compiled_engine_is_refused_for_a_protocol_class():
     with pytest.raises(ringcast.ScenarioError, match="MyFlood is written in ordinary Python"):
         ringcast.run(on_a_line(), protocol=MyFlood, engine="compiled")
 
@@ -120,13 +120,13 @@ def test_the_compiled_engine_is_refused():
         (Batcher, "protocol.params.relays", [False, True], [0, 1]),
     ],
 )
-def test_a_sweep_takes_classes(base, path, values, ratios):
+def test_a_sweep_accepts_protocol_classes_in_its_base_and_on_its_axes(base, path, values, ratios):
     fields = {"base": on_a_line(protocol=base), "axes": [{"path": path, "values": values}]}
     sweep = read_sweep_document(None, fields | {"method": "interpreted"})
     assert [Player(sweep).row(run)["delivery_ratio"] for run in range(2)] == ratios
 
 
-def test_two_classes_of_one_name_cannot_be_compared(monkeypatch):
+def test_a_sweep_refuses_two_protocol_classes_with_the_same_name(monkeypatch):
     classes = [run_cell(text, monkeypatch) for text in (CELL, CELL.replace("STEP = 1", "STEP = 2"))]
     with pytest.raises(ringcast.ScenarioError, match="two classes give a protocol of this name"):
         read_sweep_document(None, {"base": on_a_line(), "axes": [{"path": "protocol", "values": classes}]})
@@ -149,7 +149,7 @@ def test_a_class_that_is_defined_again_replaces_the_earlier_class(monkeypatch):
     ("kind", "pickler"),
     [("cell", "numba"), ("cell", "pyspark"), ("prompt", "numba"), ("module", "numba"), ("file", "numba")],
 )
-def test_another_process_simulates_the_same_run(kind, pickler, monkeypatch, tmp_path):
+def test_a_protocol_class_sent_to_another_process_gives_the_same_digest(kind, pickler, monkeypatch, tmp_path):
     if kind == "file":
         ringcast.register(classes_for_runs.__file__)
         given = "batcher"
@@ -179,5 +179,5 @@ def test_another_process_simulates_the_same_run(kind, pickler, monkeypatch, tmp_
 
 
 @pytest.mark.slow
-def test_the_checker_takes_a_class():
+def test_the_checker_accepts_a_protocol_class():
     assert ringcast.check(MyFlood, cases=3, processes=1).summary == "MyFlood passes 3 of 3 cases."

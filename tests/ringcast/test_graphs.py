@@ -1,4 +1,4 @@
-"""NetworkX graphs into a run and out of it. NetworkX says what to expect."""
+"""Tests NetworkX graphs as input and output of a run. The expected values come from NetworkX."""
 
 from typing import get_args
 
@@ -12,6 +12,7 @@ from engine.commands.registry import AnyCommand
 
 
 def play(graph, events=(), protocol="flooding", **more):
+    """Simulate the protocol on the graph with these events, for 60 s by default."""
     return ringcast.run(graph, protocol=protocol, events=events, **{"duration_s": 60, **more})
 
 
@@ -32,7 +33,7 @@ def edges(graph):
         nx.MultiDiGraph(nx.cycle_graph(5)),
     ],
 )
-def test_flooding_takes_shortest_paths_between_the_graphs_own_labels(graph):
+def test_flooding_takes_shortest_paths_and_results_keep_the_graphs_node_labels(graph):
     first, *others = graph
     events = [{"t": 0, "do": "subscribe", "node": v, "channel": "a"} for v in others]
     run = play(graph, [*events, {"t": 10, "do": "publish", "node": first, "channel": "a"}], duration_s=11)
@@ -61,7 +62,7 @@ def test_the_tree_has_shortest_paths_from_the_chosen_root_and_the_ring_walks_aro
     assert set(ring.edges) == {(at[p], at[(p + 1) % 22]) for p in at}
 
 
-def test_each_part_of_a_divided_network_has_its_own_ring():
+def test_each_partition_of_a_network_has_its_own_ring():
     graph = nx.disjoint_union(nx.path_graph(3), nx.path_graph(4))
     assert set(play(graph, protocol="psvr").graph("ring").edges) == set(graph.to_directed().edges)
 
@@ -83,7 +84,7 @@ def test_events_name_nodes_by_their_labels():
     assert [v for v, alive in links.nodes(data="alive") if not alive] == [(1, 1), (2, 2)]
 
 
-def test_a_number_counts_where_a_field_chooses_nodes():
+def test_an_integer_in_the_field_nodes_is_a_count_and_not_a_label():
     links = play(nx.path_graph(6), [{"t": 1, "do": "fail-node", "nodes": 4}], duration_s=2).graph()
     assert sum(not alive for _, alive in links.nodes(data="alive")) == 4
 
@@ -99,7 +100,7 @@ def test_parameters_clients_and_paths_name_nodes_by_their_labels():
     assert mobility == {"paths": {"2": [[0, 0, 0]]}}
 
 
-def test_every_field_of_a_command_is_known_to_name_nodes_or_not():
+def test_every_command_field_that_names_nodes_converts_labels_to_ids():
     """A new field with text fails here until backend/python/plain.py, or the list below, has it."""
     no_nodes = {"layer", "field", "channel", "content", "data", "message", "fields", "text", "timer"}
     for command in get_args(get_args(AnyCommand)[0]):
@@ -109,7 +110,7 @@ def test_every_field_of_a_command_is_known_to_name_nodes_or_not():
                 assert Converter().value(5, path) == "5" or Converter().value([5], path) == ["5"], path
 
 
-def test_positions_are_kept():
+def test_a_graphs_node_positions_are_preserved_in_the_result():
     graph = nx.random_geometric_graph(12, 0.6, seed=1)
     graph.nodes[3]["pos"] = np.array([0.25, 0.5], dtype=np.float32)
     graph.nodes[4]["pos"] = (np.int64(1), np.float64(0.5))
@@ -117,11 +118,12 @@ def test_positions_are_kept():
     assert found == {v: tuple(position) for v, position in graph.nodes(data="pos")}
 
 
-def test_nodes_without_positions_get_different_ones():
+def test_nodes_without_positions_get_distinct_positions():
     assert len({pos for _, pos in play(nx.path_graph(5), duration_s=1).graph().nodes(data="pos")}) == 5
 
 
 def placed(position):
+    """Return a graph of two nodes in which node 1 has this value as its `pos`."""
     graph = nx.path_graph(2)
     graph.nodes[1]["pos"] = position
     return graph
@@ -144,11 +146,11 @@ def placed(position):
         (placed((np.nan, 2)), "not a position"),
     ],
 )
-def test_what_a_network_cannot_express_is_refused(graph, says):
+def test_a_graph_with_unsupported_edges_labels_or_positions_is_refused(graph, says):
     with pytest.raises(ringcast.ScenarioError, match=says):
         play(graph)
 
 
-def test_a_graph_that_the_protocol_does_not_build_is_refused():
+def test_asking_for_the_tree_of_a_protocol_without_a_tree_is_an_error():
     with pytest.raises(ringcast.ScenarioError, match=r"no such graph.*allowed: links$"):
         play(nx.path_graph(2), duration_s=1).graph("tree")

@@ -1,4 +1,4 @@
-"""`import ringcast` in a new process: what it loads, and what it says when a user's file hides one of our packages."""
+"""Tests what `import ringcast` loads in a new process, and its error when a user's file hides one of our packages."""
 
 import subprocess
 import sys
@@ -17,13 +17,14 @@ def python(code, folder):
 
 
 def loaded(code, folder):
+    """Return the top-level packages that a new process has loaded after importing ringcast and running `code`."""
     done = python(f"import sys, ringcast; {code}; print(*sys.modules)", folder)
     assert done.returncode == 0, done.stderr
     return {name.partition(".")[0] for name in done.stdout.split()}
 
 
 @pytest.mark.slow
-def test_the_import_loads_nothing_heavy_and_no_server(tmp_path):
+def test_importing_ringcast_loads_no_large_library_and_no_server_code(tmp_path):
     assert loaded("pass", tmp_path) & {*HEAVY, "backend", "spark_batch", "numpy"} == set()
     assert (
         loaded("import ringcast.declare; ringcast.register", tmp_path) & {*HEAVY, "backend", "spark_batch"}
@@ -32,11 +33,11 @@ def test_the_import_loads_nothing_heavy_and_no_server(tmp_path):
 
 
 @pytest.mark.slow
-def test_a_small_run_needs_neither_the_compiler_nor_tables(tmp_path):
+def test_a_small_run_imports_neither_numba_nor_pandas(tmp_path):
     assert loaded("ringcast.run('psvr-fig5').report", tmp_path) & HEAVY <= {"tqdm"}
 
 
-def test_all_names_exist_and_no_others():
+def test_every_exported_name_resolves_and_an_unknown_name_does_not():
     assert [getattr(ringcast, name).__name__ for name in ringcast.__all__] == ringcast.__all__
     assert not hasattr(ringcast, "play")
 
@@ -52,7 +53,7 @@ def test_all_names_exist_and_no_others():
         ("spark_batch/__init__.py", "ringcast.sweep('density')", "spark_batch"),
     ],
 )
-def test_a_file_in_the_way_is_named_and_not_run(file, code, named, tmp_path):
+def test_a_users_file_that_shadows_our_package_is_reported_and_not_executed(file, code, named, tmp_path):
     (tmp_path / file).parent.mkdir(exist_ok=True)
     (tmp_path / file).write_text("print('was run')")
     done = python(f"import ringcast; {code}", tmp_path)
@@ -60,7 +61,7 @@ def test_a_file_in_the_way_is_named_and_not_run(file, code, named, tmp_path):
     assert done.stdout == ""
 
 
-def test_a_module_of_the_users_that_is_already_imported_is_named(tmp_path):
+def test_an_already_imported_module_that_shadows_our_package_is_reported(tmp_path):
     (tmp_path / "engine.py").touch()
     assert (
         f"{tmp_path / 'engine.py'} hides Ringcast's own package"
@@ -69,7 +70,7 @@ def test_a_module_of_the_users_that_is_already_imported_is_named(tmp_path):
 
 
 @pytest.mark.slow
-def test_plain_folders_of_these_names_disturb_nothing(tmp_path):
+def test_folders_named_like_our_packages_are_harmless_without_an_init_file(tmp_path):
     for name in ("engine", "backend", "spark_batch"):
         (tmp_path / name).mkdir()
         (tmp_path / name / "main.py").touch()

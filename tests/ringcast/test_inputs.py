@@ -1,4 +1,4 @@
-"""Files and DataFrames in Python: the same networks, movements and options as on the command line."""
+"""Tests that the Python API reads networks, movements and options from files and DataFrames as the command line does."""
 
 import json
 import sys
@@ -39,6 +39,7 @@ FILES = {
 
 
 def traffic(publisher, *subscribers):
+    """Return the scenario fields for flooding one publication from the publisher to the subscribers."""
     events = [{"t": 0, "do": "subscribe", "node": node, "channel": "x"} for node in subscribers]
     events.append({"t": 10, "do": "publish", "node": publisher, "channel": "x"})
     return {"protocol": {"name": "flooding"}, "duration_s": 12, "events": events}
@@ -49,7 +50,7 @@ pytestmark = [
     pytest.mark.filterwarnings(r"ignore:(\S+\.\w+|DataFrame). :UserWarning"),  # notes on the files
     pytest.mark.filterwarnings(
         "ignore:The delivery ratio covers only 0 of 1 pairs"
-    ),  # a node has walked away
+    ),  # a node has moved out of range
 ]
 
 
@@ -67,6 +68,7 @@ def _files(tmp_path, monkeypatch):
 
 
 def hops(run):
+    """Return the hop count of the delivery to each subscriber."""
     return dict(zip(run.deliveries["subscriber"], run.deliveries["hops"], strict=True))
 
 
@@ -126,7 +128,7 @@ def hops(run):
         ),
     ],
 )
-def test_python_and_the_command_line_read_the_same(base, words, fields, expected):
+def test_the_python_api_and_the_command_line_read_input_files_identically(base, words, fields, expected):
     document = as_document(load_scenario({"version": 1, "topology": {"kind": "line", "n": 2}, **base}))
     Path("scenario.json").write_text(json.dumps(document))
     arguments = [word.replace("_", " ") for word in words.split()]
@@ -136,7 +138,7 @@ def test_python_and_the_command_line_read_the_same(base, words, fields, expected
     assert hops(run) == expected
 
 
-def test_a_mobility_that_is_given_replaces_the_movements_of_the_topology():
+def test_an_explicit_mobility_replaces_the_movements_in_the_topology_file():
     assert hops(ringcast.run(topology="walk.csv", mobility={"kind": "static"}, **PAIR)) == {"a": 1}
     assert hops(ringcast.run(topology="walk.csv", mobility="stay.csv", **PAIR)) == {"a": 1}
     model = {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 5, "height_m": 5}
@@ -145,13 +147,14 @@ def test_a_mobility_that_is_given_replaces_the_movements_of_the_topology():
 
 
 def points(base, *axes):
+    """Simulate each point of a sweep over these axes, and return its axis values and its run."""
     sweep = read_sweep_document(None, {"base": base, "axes": axes})
     return [(sweep.shown(k), ringcast.run(sweep.document(k))) for k in range(sweep.points)]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("own", [None, nx.path_graph("ab"), "walk.csv"])
-def test_each_network_on_an_axis_keeps_its_own_movements(own):
+def test_each_network_on_a_sweep_axis_keeps_its_own_movements(own):
     values = ["walk.csv", Path("stay.csv"), "pair.csv", nx.path_graph("acb"), pd.read_csv("walk.csv")]
     values.append({"data": "pair.csv", "range_m": 5})
     found = points({"topology": own, **PAIR}, {"path": "topology", "values": values})
@@ -173,7 +176,7 @@ def test_a_movement_file_is_read_for_each_network_of_a_sweep():
 
 
 @pytest.mark.slow
-def test_an_axis_lists_movement_files_and_the_options_of_the_base_apply_to_its_files():
+def test_files_on_a_sweep_axis_are_read_with_the_options_of_the_base_scenario():
     axis = {"path": "mobility", "values": ["walk.csv", {"kind": "static"}, "stay.csv"]}
     found = points({"topology": "pair.csv", **PAIR}, axis)
     expected = [("walk.csv", {}), ("static", {"a": 1}), ("stay.csv", {"a": 1})]
@@ -239,14 +242,14 @@ def test_the_rows_and_columns_of_a_matrix_are_matched_by_their_labels(nodes, kin
 @pytest.mark.parametrize(
     ("index", "columns"), [("abc", range(3)), (range(3), [5, 6, 7]), ("abc", "bcd"), ([2, 0, 1], "abc")]
 )
-def test_the_labels_of_a_matrix_are_never_dropped(index, columns):
+def test_a_matrix_with_different_row_and_column_labels_is_refused(index, columns):
     frame = pd.DataFrame(nx.to_numpy_array(nx.path_graph(3)), list(index), list(columns))
     with pytest.raises(ringcast.ScenarioError, match="the same labels on both axes"):
         ringcast.run(frame, protocol="flooding", duration_s=1)
 
 
 @pytest.mark.parametrize("data", [b"a,b\nb,c\n", b"\x1f\x8b\x08\x00\x00"])
-def test_a_network_file_in_place_of_a_scenario_names_the_keyword(data, tmp_path):
+def test_passing_a_network_file_as_a_scenario_suggests_the_topology_keyword(data, tmp_path):
     (path := tmp_path / "links").write_bytes(data)
     with pytest.raises(ringcast.ScenarioError, match="topology="):
         ringcast.run(path)
@@ -257,7 +260,7 @@ def test_a_square_data_frame_of_links_is_not_taken_for_a_matrix():
     assert hops(run) == {1: 2}
 
 
-def test_data_frames_give_the_nodes_links_and_paths_of_a_document():
+def test_nodes_links_and_mobility_paths_may_be_given_as_data_frames():
     links = LINKS.assign(weight=3)[["weight", "target", "source"]]
     topology = {"kind": "explicit", "nodes": PLACES.set_index("id"), "links": links, "unit": "m"}
     paths = {2: pd.DataFrame({"x": [2.4], "y": [0], "t": [pd.Timedelta(seconds=3)]})}
@@ -271,7 +274,7 @@ def test_data_frames_give_the_nodes_links_and_paths_of_a_document():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("start", [0, pd.Timedelta(0), pd.Timestamp("2024-03-01 23:59:58")])
-def test_a_data_frame_holds_movements(start):
+def test_movements_from_a_data_frame_give_the_same_run_as_from_a_file(start):
     walk = pd.read_csv("walk.csv")
     if start != 0:
         walk = walk.set_index((start + pd.to_timedelta(walk.pop("time"), "s")).rename(None))
@@ -280,7 +283,7 @@ def test_a_data_frame_holds_movements(start):
     assert ringcast.run(topology="pair.csv", mobility=walk, **PAIR).report == expected
 
 
-def test_the_rows_of_a_data_frame_are_events_and_an_empty_cell_is_no_field():
+def test_events_may_be_a_data_frame_whose_empty_cells_are_omitted():
     base = traffic(2, 0)
     events = [*base.pop("events"), {"t": 11, "do": "fail-link", "link": (0, 1), "oneway": True}]
     events.append({"t": 11.5, "do": "fail-node", "nodes": 1})
@@ -297,6 +300,7 @@ def test_the_rows_of_a_data_frame_are_events_and_an_empty_cell_is_no_field():
 
 
 def placed(graph, *xs):
+    """Give the graph's nodes these x coordinates, and return the graph."""
     nx.set_node_attributes(graph, {node: (x, 0) for node, x in zip(graph, xs, strict=True)}, "pos")
     return graph
 
@@ -320,7 +324,7 @@ def test_the_positions_of_a_graph_work_with_every_radio_also_if_nodes_move(kind,
         assert ranged.digest == run.digest
 
 
-def test_a_graph_whose_links_follow_from_no_range_needs_one_to_move():
+def test_mobility_needs_range_m_if_no_radio_range_explains_the_graphs_links():
     graph = placed(nx.path_graph(3), 0, 40, 20)
     with pytest.raises(ringcast.ScenarioError, match=r"mobile nodes need a range.*range_m"):
         ringcast.run(graph, mobility=WALK, **traffic(0, 1))
@@ -344,7 +348,7 @@ def test_warnings_and_notes_point_at_the_line_of_the_caller():
 
 
 @pytest.mark.slow
-def test_whole_numbers_may_be_floats():
+def test_integer_arguments_accept_floats_with_whole_values():
     for n in np.linspace(4, 8, 3):
         run = ringcast.run(topology={"kind": "line", "n": n}, seed=n, protocol="flooding", duration_s=1)
         assert len(run.graph()) == run.report["scenario"]["seed"] == n
@@ -379,13 +383,13 @@ def test_whole_numbers_may_be_floats():
         ),
     ],
 )
-def test_mistakes_name_keywords_and_not_flags(fields, says):
+def test_input_errors_name_python_keywords_instead_of_command_line_flags(fields, says):
     with pytest.raises(ringcast.ScenarioError, match=says) as caught:
         ringcast.run(**(PAIR | fields))
     assert "--" not in str(caught.value)
 
 
-def test_advice_names_the_keywords_with_their_values():
+def test_flags_in_a_message_are_rewritten_as_keyword_arguments_with_their_values():
     advice = "--columns=-,source,target --sheet 'It'\"'\"'s new' --header 0, --format adjlist or --columns names them"
     expected = (
         'columns="-,source,target", sheet="It\'s new", header=0, format="adjlist" or columns= names them'
@@ -393,7 +397,7 @@ def test_advice_names_the_keywords_with_their_values():
     assert with_keywords(advice) == expected
 
 
-def test_the_earlier_loader_of_the_command_line_is_forwarded():
+def test_the_deprecated_network_loader_of_the_cli_still_works_and_warns():
     sys.modules.pop("backend.cli.networks", None)
     with pytest.deprecated_call():
         from backend.cli.documents import column_names

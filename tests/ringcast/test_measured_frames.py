@@ -1,4 +1,4 @@
-"""DataFrames whose index names the nodes, and DataFrames of measured links."""
+"""Tests DataFrames whose index names the nodes, and DataFrames of measured links, as topologies."""
 
 import re
 
@@ -22,25 +22,25 @@ def run(frame, **options):
 @pytest.mark.parametrize(
     ("names", "options"), [(None, {}), (["x", "y"], {}), (["Ost", "Nord"], {"columns": "x,y"})]
 )
-def test_the_index_names_the_positions(ids, names, options):
+def test_the_index_of_a_data_frame_of_positions_gives_the_node_ids(ids, names, options):
     graph = run(pd.DataFrame(PLACES, ids, names), range_m=12, **options).graph()
     assert set(map(frozenset, graph.edges)) == {frozenset(ids[k : k + 2]) for k in range(3)}
 
 
-def test_an_index_of_names_is_not_dropped_for_links():
+def test_unnamed_numeric_columns_with_a_text_index_are_refused_as_ambiguous():
     with pytest.raises(ringcast.ScenarioError, match=r'the index may name nodes.*columns="x,y"'):
         run(pd.DataFrame([(0, 5), (10, 5), (20, 0)], ["gw", "s1", "s2"]))
     assert set(run(pd.DataFrame([(1, 2), (2, 3)], [7, 9])).graph().edges) == {(1, 2), (2, 3)}
 
 
-def test_a_mark_in_a_matrix_is_asked_about():
+def test_a_matrix_with_minus_one_for_no_link_needs_an_explicit_format():
     frame = pd.DataFrame([[0, 5, -1], [5, 0, 7], [-1, 7, 0]], [*"abc"], [*"abc"])
     with pytest.raises(ringcast.ScenarioError, match=r'-1 may mean that there is no link.*"marked-matrix"'):
         run(frame)
     assert set(run(frame, format="marked-matrix").graph().edges) == {("a", "b"), ("b", "c")}
 
 
-def test_candidates_can_be_pasted_into_a_call(tmp_path):
+def test_the_error_for_an_ambiguous_table_suggests_options_in_python_syntax(tmp_path):
     (path := tmp_path / "rooms.csv").write_text("V1,V2\nkitchen,hall\nhall,attic\n")
     with pytest.raises(ringcast.ScenarioError) as caught:
         run(path)
@@ -75,18 +75,18 @@ BY_LINK = PACKETS.groupby(["src", "dst"])
         BY_LINK.agg({"pdr": ["mean", "count"]}).reset_index(),
     ],
 )
-def test_named_index_levels_are_columns(table, options):
+def test_named_index_levels_are_read_as_columns(table, options):
     assert set(run(table, **options).graph().edges) == {(1, 2), (2, 3)}
 
 
-def test_roles_that_fit_with_and_without_the_index_are_refused():
+def test_a_columns_option_that_fits_with_and_without_the_index_is_refused():
     frame = BY_LINK.pdr.agg(["min", "max"]).rename_axis(["p", "q"])
     with pytest.raises(ringcast.ScenarioError, match=r"with or without the index.*p, q, min, max"):
         run(frame, columns="source,target")
     assert set(run(frame, columns="source,target,-,-").graph().edges) == {(1, 2), (2, 3), (1, 3)}
 
 
-def test_the_reading_of_a_table_is_logged(caplog):
+def test_the_interpretation_of_a_tables_columns_is_logged(caplog):
     with caplog.at_level("INFO", "ringcast"):
         run(PACKETS[["src", "dst"]])
     assert "DataFrame: read as links: header in line 1, source = src, target = dst, 5 rows" in caplog.messages
@@ -94,14 +94,14 @@ def test_the_reading_of_a_table_is_logged(caplog):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["duration", "duration_min", "duration (ms)"])
-def test_a_timedelta_keeps_its_length_whatever_unit_its_column_names(name):
+def test_a_timedelta_keeps_its_duration_regardless_of_the_unit_in_the_column_name(name):
     contacts = pd.DataFrame({"source": [*"ab"], "target": [*"bc"], "start": [0, 10]})
     found = run(contacts.assign(**{name: pd.to_timedelta([5, 10], unit="min")}), duration_s=20).link
     assert found == run(contacts.assign(duration=[300, 600]), duration_s=20).link
 
 
 @pytest.mark.parametrize("collect", [list, set, pd.unique])
-def test_lists_of_neighbours_are_no_nodes(collect):
+def test_a_column_of_neighbour_lists_needs_the_adjlist_format(collect):
     lists = PACKETS[["src", "dst"]].drop_duplicates().groupby("src").dst.apply(collect).reset_index()
     with pytest.raises(ringcast.ScenarioError, match='format="adjlist"'):
         run(lists)
@@ -112,13 +112,13 @@ def test_lists_of_neighbours_are_no_nodes(collect):
     ]
 
 
-def test_lists_that_are_ids_or_have_spaces_are_not_cut_apart():
+def test_node_ids_that_are_lists_or_contain_spaces_are_never_split():
     assert len(run(pd.DataFrame({"source": [(0, 0), (0, 1)], "target": [[0, 1], [1, 1]]})).graph()) == 3
     with pytest.raises(ringcast.ScenarioError, match="explode"):
         run(pd.DataFrame({"src": ["Lab 1", "Lab 2"], "dst": [["Lab 2"], [None]]}))
 
 
-def test_the_given_columns_say_which_lists_are_neighbours():
+def test_the_columns_option_decides_which_list_cells_are_neighbours():
     sites = pd.DataFrame({"id": ["Lab 1", "Lab 2"], "x": [0, 5], "y": [0, 0], "neighbours": [["Lab 2"], []]})
     assert set(run(sites, columns="id,x,y,-").graph()) == {"Lab 1", "Lab 2"}
     with pytest.raises(ringcast.ScenarioError, match="explode"):
@@ -126,7 +126,7 @@ def test_the_given_columns_say_which_lists_are_neighbours():
     assert len(run(pd.DataFrame({"src": [1], "dst": [[2, pd.NA]]}), format="adjlist").graph()) == 2
 
 
-def test_an_attribute_does_not_silently_replace_the_index_as_ids():
+def test_an_attribute_column_does_not_silently_replace_the_index_as_node_ids():
     frame = pd.DataFrame({"battery": [97, 85, 60], "x": [0, 10, 20], "y": 0}, [1, 2, 3])
     with pytest.raises(ringcast.ScenarioError, match="the index or this column"):
         run(frame)
@@ -136,7 +136,7 @@ def test_an_attribute_does_not_silently_replace_the_index_as_ids():
         run(frame.reset_index(drop=True))
 
 
-def test_a_matrix_of_losses_is_asked_about():
+def test_a_matrix_that_may_contain_loss_rates_is_refused_as_ambiguous():
     frame = pd.DataFrame([[0, 0, 100], [0, 0, 10], [100, 10, 0]], [*"abc"], [*"abc"])
     with pytest.raises(ringcast.ScenarioError, match="may be losses"):
         run(frame.rename_axis("loss"))
@@ -145,7 +145,7 @@ def test_a_matrix_of_losses_is_asked_about():
 @pytest.mark.parametrize(
     "graph", [nx.cycle_graph("abcde"), nx.cycle_graph(range(1, 6)), nx.path_graph(4), nx.petersen_graph()]
 )
-def test_the_neighbours_of_the_index_are_not_linked_to_each_other(graph):
+def test_an_adjacency_list_with_its_nodes_in_the_index_needs_reset_index(graph):
     frame = pd.DataFrame.from_dict(nx.to_dict_of_lists(graph), orient="index")
     for options in ({}, {"format": "adjlist"}):
         with pytest.raises(ringcast.ScenarioError, match="reset_index"):

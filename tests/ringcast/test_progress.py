@@ -1,4 +1,4 @@
-"""tqdm's bar: where somebody watches, and nowhere else."""
+"""Tests that progress bars appear on terminals and in notebooks, but not in logs."""
 
 import sys
 
@@ -22,7 +22,7 @@ def test_a_long_run_shows_a_bar_in_a_notebook_but_not_in_a_log(monkeypatch, caps
     assert "PSVR:   0%|" in capsys.readouterr().err
 
 
-def test_the_line_of_a_command_changes_between_bar_and_text_and_is_removed(monkeypatch, capsys):
+def test_the_terminal_progress_line_switches_from_bar_to_text_and_can_be_cleared(monkeypatch, capsys):
     terminal.show_share("check", 0.5)
     assert capsys.readouterr().err == ""
     monkeypatch.setattr(terminal, "is_terminal", lambda: True)
@@ -38,12 +38,12 @@ def test_the_line_of_a_command_changes_between_bar_and_text_and_is_removed(monke
 @pytest.mark.parametrize(
     ("logs", "expected"), [(False, ""), (True, "1,500 of 3,000 runs, 2 failed, 50.0/s, 30 s left\n")]
 )
-def test_without_a_terminal_only_the_command_logs_a_sweep(logs, expected, capsys):
+def test_without_a_terminal_sweep_progress_is_printed_only_if_logging_is_on(logs, expected, capsys):
     ProgressBar("density", logs=logs).show(Progress(1500, 2, 3000, 50.0, 30.0))
     assert capsys.readouterr().err == expected
 
 
-def test_a_script_without_a_terminal_is_told_of_the_clusters_queue(capsys):
+def test_waiting_in_the_clusters_queue_is_reported_even_without_a_terminal(capsys):
     ProgressBar("density").show(Progress(0, 0, 3000, doing="waiting in the cluster's queue"))
     assert capsys.readouterr().err == "0 of 3,000 runs, waiting in the cluster's queue\n"
 

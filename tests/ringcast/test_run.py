@@ -1,4 +1,4 @@
-"""`ringcast.run`: its arguments, and its result beside that of the command line."""
+"""Tests the arguments of `ringcast.run` and `ringcast.check`, and compares their results with the command line's."""
 
 import json
 import subprocess
@@ -33,6 +33,7 @@ COLUMNS = "publication channel publisher subscriber published_s delivered_s dela
 
 
 def command(*words, document):
+    """Run the `ringcast` command with the document on standard input, and return its output."""
     words = [sys.executable, "-m", "backend.cli", *words]
     return subprocess.run(
         words, input=json.dumps(document), capture_output=True, text=True, check=True
@@ -64,20 +65,20 @@ def test_report_digest_and_link_are_those_of_the_command_line(karate):
     assert karate.link == "http://127.0.0.1:8000/#" + command("link", "-", document=document).strip()
 
 
-def test_a_link_replays_to_its_digest(karate):
+def test_replaying_a_share_link_gives_the_same_digest(karate):
     assert decode(karate.link).digest == karate.digest
     for text in (karate.link, karate.link.partition("#")[2]):
         assert ringcast.run(text).digest == karate.digest
 
 
-def test_a_link_ends_where_it_was_shared_unless_a_duration_is_given():
+def test_a_share_link_runs_until_the_shared_time_unless_a_duration_is_given():
     link = command("link", "-", "--until", "10.015", document=LINE)
     assert ringcast.run(link).digest == decode(link).digest
     assert ringcast.run(link, duration_s=12).digest == ringcast.run(LINE).digest != decode(link).digest
 
 
 @pytest.mark.slow
-def test_a_dict_a_path_and_an_example_are_the_same_run(tmp_path):
+def test_a_scenario_gives_the_same_run_as_a_dict_a_file_or_an_example_name(tmp_path):
     document = json.loads((Path(__file__).parents[2] / "backend/examples/psvr-fig5.json").read_text())[
         "scenario"
     ]
@@ -87,7 +88,7 @@ def test_a_dict_a_path_and_an_example_are_the_same_run(tmp_path):
     assert {"psvr-fig5", "density"} <= ringcast.examples().keys()
 
 
-def test_keywords_replace_fields_and_leave_the_dict_alone():
+def test_keywords_override_scenario_fields_without_modifying_the_given_dict():
     before = json.dumps(LINE)
     scenario = ringcast.run(LINE, protocol="single-tree", seed=7, events=None).report["scenario"]
     assert (scenario["protocol"]["name"], scenario["seed"], scenario["events"]) == ("single-tree", 7, [])
@@ -100,7 +101,7 @@ def test_a_topology_may_be_a_file_or_a_built_in_network(tmp_path):
     assert len(ringcast.run(LINE, topology="mesh-17", events=None).graph()) == 17
 
 
-def test_numpy_and_pandas_values_are_ordinary_input():
+def test_numpy_and_pandas_values_are_accepted_in_scenario_fields():
     events = [
         {"t": np.float32(0), "do": np.str_("subscribe"), "node": v, "channel": "a"} for v in np.array([3, 1])
     ]
@@ -147,7 +148,7 @@ def test_both_engines_give_the_same_results(karate):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["psvr-walk", "passenger", "hash-ring", "out-of-reach"])
-def test_moving_nodes_and_clients_have_graphs_and_a_picture(name):
+def test_runs_with_mobile_nodes_or_clients_give_a_graph_and_an_svg_picture(name):
     run = ringcast.run(name, engine="interpreted")
     graph = run.graph()
     assert set(run.deliveries["subscriber"]) <= set(graph)
@@ -156,7 +157,7 @@ def test_moving_nodes_and_clients_have_graphs_and_a_picture(name):
     assert len(network.findall("{*}g")) == len(graph)
 
 
-def test_the_picture_shows_users_text_as_text():
+def test_the_svg_picture_escapes_markup_in_user_text():
     nasty = '<b a="&'
     events = [{"t": 0, "do": do, "node": nasty, "channel": "<i>&"} for do in ("subscribe", "publish")]
     name = "</svg><script>\x01"
@@ -168,7 +169,7 @@ def test_the_picture_shows_users_text_as_text():
 
 
 @pytest.mark.slow
-def test_a_large_network_is_shown_as_text():
+def test_a_run_on_a_large_network_has_a_text_repr_but_no_svg_picture():
     run = ringcast.run(topology={"kind": "line", "n": 3001}, protocol="flooding", duration_s=0.01)
     assert run._repr_svg_() is None
     assert "on 3,001 nodes" in repr(run)
@@ -195,7 +196,7 @@ def test_a_large_network_is_shown_as_text():
         (LINE, {"events": [object()]}, "not JSON data"),
     ],
 )
-def test_mistakes_are_named(source, fields, says):
+def test_invalid_run_arguments_raise_an_error_that_names_the_problem(source, fields, says):
     with pytest.raises(ringcast.ScenarioError, match=says):
         ringcast.run(source, **fields)
 
@@ -219,7 +220,7 @@ def test_the_checker_passes_a_protocol_and_finds_a_broken_promise(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_exhaustive_check_gives_its_bounds_and_refuses_wrong_options():
+def test_the_exhaustive_check_reports_its_search_bounds_and_refuses_invalid_options():
     result = ringcast.check("flooding", exhaustive=True, nodes=np.int64(2), promises="quiet")
     (networks,) = (search for search in result.searches if search["family"] == "networks")
     assert (result.ok, result.passed, networks["nodes"], networks["state"]) == (True, {}, 2, "complete")

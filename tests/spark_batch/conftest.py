@@ -1,4 +1,4 @@
-"""One Spark session for all tests of this folder."""
+"""Provides one Spark session for all tests in this folder, and an address that refuses connections."""
 
 import socket
 from collections.abc import Iterator

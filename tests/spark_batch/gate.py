@@ -11,6 +11,8 @@ from pathlib import Path
 
 
 class Gate:
+    """Controls which chunks a batch process holds back. `command` starts a process that obeys this gate."""
+
     def __init__(self, file, where):
         self.file = file
         self.command = [sys.executable, "-P", __file__, str(file), where]
@@ -24,6 +26,7 @@ class Gate:
 
 
 def main(file, where):
+    """Run `spark_batch`, patched so that the chunks listed in `file` wait in their "tasks" or before their "waves"."""
     from spark_batch import __main__ as command
     from spark_batch import tasks, waves
 

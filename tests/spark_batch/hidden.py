@@ -16,7 +16,7 @@ libc = ctypes.CDLL(None, use_errno=True)
 
 
 def landlock(hidden):
-    """Allow everything beside the path to `hidden`. False if the kernel cannot."""
+    """Deny this process access to the folder `hidden`, by allowing all other paths. Return False without Landlock."""
     ruleset = libc.syscall(CREATE_RULESET, struct.pack("Q", ALL_RIGHTS), ctypes.c_size_t(8), 0)
     if ruleset < 0:
         return False

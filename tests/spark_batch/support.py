@@ -1,4 +1,4 @@
-"""Small sweeps, and what a plain loop makes of them."""
+"""Provides small sweeps for tests, and their expected rows from a plain loop without Spark."""
 
 import math
 import os
@@ -31,7 +31,10 @@ BASE: dict[str, Any] = {
 
 
 def sweep(**more: Any) -> Sweep:
-    """Two densities, one of them impossible on the smaller network, and two losses; repeated."""
+    """Return a sweep of 48 runs: two densities, two sizes, two loss rates and six seeds. `more` replaces its fields.
+
+    The higher density is impossible on the smaller network, so 12 runs fail.
+    """
     axes = [
         {"path": "topology.mean_degree", "values": [4, 13]},
         {"path": "topology.n", "values": [12, 16]},
@@ -49,19 +52,20 @@ def sweep(**more: Any) -> Sweep:
 
 
 def folder(path: Path, of: Sweep) -> Folder:
-    """A folder with this sweep."""
+    """Create a result folder at `path` for the sweep `of`."""
     made = Folder(path)
     made.claim(of)
     return made
 
 
 def command(out: Folder) -> list[str]:
-    """The command that plays the sweep of a folder into it."""
+    """Return the command line that runs a folder's sweep into that folder."""
     document = str(out.path / "sweep.json")
     return [sys.executable, "-m", "spark_batch", "sweep", document, "--out", str(out.path)]
 
 
 def ringcast(*words: str, text: str | None = None, **env: str) -> subprocess.CompletedProcess[str]:
+    """Run the `ringcast` command with these arguments, `text` on standard input, and more environment variables."""
     command = [sys.executable, "-m", "backend.cli", *words]
     return subprocess.run(
         command, check=False, input=text, capture_output=True, text=True, env=os.environ | env, timeout=600
@@ -69,7 +73,7 @@ def ringcast(*words: str, text: str | None = None, **env: str) -> subprocess.Com
 
 
 def plain_loop(of: Sweep) -> list[dict[str, Any]]:
-    """The rows of all runs, played one after the other."""
+    """Simulate all runs of the sweep one after the other without Spark, and return their rows."""
     player = Player(of)
     return [player.row(run) for run in range(of.runs)]
 
@@ -100,7 +104,7 @@ def aws_variables(endpoint: str, key: str, secret: str) -> dict[str, str]:
 
 
 def check_summary(out: Folder, loop: list[dict[str, Any]]) -> None:
-    """The summary of `sweep()`, against Python's own statistics."""
+    """Check the summary of `sweep()` in `out` against statistics that Python computes from the rows in `loop`."""
     summary = out.read_summary()
     assert summary is not None
     assert (summary["runs_done"], summary["runs_failed"], summary["truncated"]) == (48, 12, False)

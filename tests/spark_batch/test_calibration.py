@@ -1,4 +1,4 @@
-"""How long a run takes is measured once the code is there: chunks are cut by it, and the estimate is told from it."""
+"""Tests that sample runs are timed after their code is loaded, since chunk sizes and estimates depend on that time."""
 
 import json
 import subprocess
@@ -14,7 +14,10 @@ from tests.spark_batch.support import BASE, sweep
 
 
 def _tried(monkeypatch: pytest.MonkeyPatch, *takes: float) -> tuple[calibration.Calibration, list[int]]:
-    """The trial, by a clock of its own, of runs that take this long, the last from then on; and which were played."""
+    """Calibrate on a fake clock, and return the result and the numbers of the runs that were simulated.
+
+    The runs take the durations in `takes`, and the last duration repeats.
+    """
     now, played = 0.0, list[int]()
 
     class Player:
@@ -32,7 +35,7 @@ def _tried(monkeypatch: pytest.MonkeyPatch, *takes: float) -> tuple[calibration.
     return calibration.calibrate(sweep()), played
 
 
-def test_what_is_loaded_once_does_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_calibration_ignores_the_loading_time_of_the_first_run(monkeypatch: pytest.MonkeyPatch) -> None:
     found, played = _tried(monkeypatch, 9.0, 0.01)
     assert found.mean == pytest.approx(0.01)
     assert sorted(set(played)) == calibration.spread_out(48, 9)
@@ -40,7 +43,7 @@ def test_what_is_loaded_once_does_not_count(monkeypatch: pytest.MonkeyPatch) -> 
     assert (behind - first) * found.mean == pytest.approx(calibration.CHUNK_S)
 
 
-def test_long_runs_are_tried_once_or_twice(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_calibration_simulates_a_long_run_only_once_or_twice(monkeypatch: pytest.MonkeyPatch) -> None:
     assert _tried(monkeypatch, 5.0) == (calibration.Calibration((5.0,)), [0, 0])
     assert _tried(monkeypatch, 60.0) == (calibration.Calibration((60.0,)), [0])
 
@@ -61,7 +64,7 @@ print(json.dumps([Player(of).row(0)["error"], compiled]))
 
 @pytest.mark.slow
 @pytest.mark.parametrize("method", ["compiled", "routes"])
-def test_a_process_that_is_warm_compiles_and_loads_nothing_more(method: str) -> None:
+def test_after_load_code_a_run_compiles_nothing_more(method: str) -> None:
     more: dict[str, Any] = {"method": method}
     if method == "routes":
         more["base"] = {**BASE, "events": [e for e in BASE["events"] if e["do"] != "fail-node"]}

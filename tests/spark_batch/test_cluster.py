@@ -1,4 +1,4 @@
-"""A standalone cluster whose two workers cannot reach the result folder. One hangs, and then dies."""
+"""Tests sweeps on a standalone cluster whose two workers cannot reach the result folder, and may hang or die."""
 
 import json
 import os
@@ -55,7 +55,7 @@ print(len(compiled.buffer))
 
 @pytest.fixture
 def cluster(tmp_path: Path) -> Iterator[Cluster]:
-    """Its processes cannot reach `driver`, which has the results and the driver's temporary files."""
+    """Start a cluster that cannot reach the folder `driver`, which has the results and the driver's temporary files."""
     made, scratch = Cluster(tmp_path / "cluster"), tmp_path / "cluster" / "tmp"
     scratch.mkdir(parents=True)
     (tmp_path / "driver").mkdir()
@@ -69,7 +69,9 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
         made.stop()
 
 
-def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: Path, closed_address) -> None:
+def test_a_sweep_completes_although_workers_lack_the_result_folder_hang_or_die(
+    cluster: Cluster, tmp_path: Path, closed_address
+) -> None:
     with pytest.raises(ScenarioError, match="a cluster is already running"):
         cluster.start(workers=1)
     of, driver = sweep(), tmp_path / "driver"
@@ -102,6 +104,7 @@ def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: 
             time.sleep(0.05)
 
     def a_twin_has_won() -> bool:
+        """Suspend the first worker's Python processes, and return whether another speculative task has succeeded."""
         stopped.update(_stop_python_workers(worker))
         if stopped:
             gate.hold(later[-1:])
@@ -133,7 +136,7 @@ def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: 
 
 
 def _stop_python_workers(worker: int) -> list[psutil.Process]:
-    """Suspend the processes that play a worker's tasks. They are forks of Spark's daemon."""
+    """Suspend and return the Python processes that run a worker's tasks. They are forks of Spark's daemon."""
     stopped = []
     for child in psutil.Process(worker).children(recursive=True):
         with suppress(psutil.Error):
@@ -144,20 +147,20 @@ def _stop_python_workers(worker: int) -> list[psutil.Process]:
 
 
 def _events(driver: Path, kind: str) -> list[dict]:
-    """From Spark's event log, whose last line may be incomplete."""
+    """Return the events of this kind in Spark's event log, whose last line may be incomplete."""
     lines = [line for log in driver.glob("app-*") for line in log.read_bytes().split(b"\n")[:-1]]
     return [json.loads(line) for line in lines if line.startswith(b'{"Event":"%b"' % kind.encode())]
 
 
 def _twins(driver: Path) -> list[dict]:
-    """The speculative tasks that have played a chunk to its end."""
+    """Return the end events of the speculative tasks that have simulated a chunk successfully."""
     stages = [event["Stage Info"] for event in _events(driver, "SparkListenerStageSubmitted")]
     playing = {stage["Stage ID"] for stage in stages if "MapInArrow" in str(stage["RDD Info"])}
     ended = [event for event in _events(driver, "SparkListenerTaskEnd") if event["Stage ID"] in playing]
     return [e for e in ended if e["Task Info"]["Speculative"] and e["Task End Reason"]["Reason"] == "Success"]
 
 
-def test_a_worker_compiles_nothing_that_was_sent(tmp_path: Path) -> None:
+def test_a_worker_uses_the_shipped_compiled_code_without_recompiling(tmp_path: Path) -> None:
     program = shipping.program_for(json.dumps(sweep().plain))
     assert program.compiled
     done = subprocess.run(
@@ -171,7 +174,9 @@ def test_a_worker_compiles_nothing_that_was_sent(tmp_path: Path) -> None:
     assert {path.parent.name for path in tmp_path.rglob("*.nbc")} == set(program.compiled)
 
 
-def test_the_program_is_packed_and_unpacked_the_same(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_sources_pack_reproducibly_and_unpack_only_into_a_private_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
     code = shipping.pack_sources()
     assert code == shipping.pack_sources()

@@ -1,4 +1,4 @@
-"""`ringcast sweep`: from a document to a folder, and what it refuses."""
+"""Tests the command `ringcast sweep`: its dry run, its errors, and its checks of Java and of the disk."""
 
 import json
 import subprocess
@@ -14,7 +14,7 @@ from tests.spark_batch.support import folder, ringcast, sweep
 
 
 @pytest.mark.slow
-def test_a_dry_run_tells_and_writes_nothing(tmp_path: Path) -> None:
+def test_a_dry_run_prints_an_estimate_and_writes_no_files(tmp_path: Path) -> None:
     result = ringcast(
         "sweep", "-", "--out", str(tmp_path / "out"), "--dry-run", text=json.dumps(sweep().plain)
     )
@@ -34,7 +34,7 @@ def test_a_dry_run_tells_and_writes_nothing(tmp_path: Path) -> None:
         (("--conf", "memory=2g"), {}, "--conf: not a Spark setting"),
     ],
 )
-def test_mistakes_are_named_before_anything_runs(
+def test_an_invalid_sweep_or_option_is_reported_before_any_run_starts(
     tmp_path: Path, words: tuple[str, ...], document: dict[str, Any], says: str, closed_address: str
 ) -> None:
     words = tuple(word.replace("CLOSED", closed_address) for word in words)
@@ -46,7 +46,9 @@ def test_mistakes_are_named_before_anything_runs(
     assert list(Folder(tmp_path / "out").chunks()) == []
 
 
-def test_java_comes_along_where_there_is_none(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_bundled_java_is_used_if_none_is_installed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("PATH", "/nowhere")
     monkeypatch.delenv("JAVA_HOME", raising=False)
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
@@ -61,7 +63,9 @@ def test_java_comes_along_where_there_is_none(tmp_path: Path, monkeypatch: pytes
         java.java_home()
 
 
-def test_the_disk_is_looked_at_before(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_sweep_that_does_not_fit_on_the_disk_is_refused(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     from spark_batch import job
 
     monkeypatch.setattr(job, "SPARE_BYTES", 10**15)

@@ -1,4 +1,4 @@
-"""Spark Connect: the same command, another address."""
+"""Tests sweeps on a Spark Connect server."""
 
 import json
 import os
@@ -20,7 +20,7 @@ SERVER = "org.apache.spark.sql.connect.service.SparkConnectServer"
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """A Connect server on three cores; it answers once its port is open."""
+    """Start a Connect server with three cores, and yield its URL."""
     tmp_path = tmp_path_factory.mktemp("connect")
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
@@ -64,7 +64,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         drain.wait()
 
 
-def test_connect_gives_the_same_rows(server: str, tmp_path: Path) -> None:
+def test_spark_connect_gives_the_same_rows_as_a_plain_loop(server: str, tmp_path: Path) -> None:
     of = sweep(repetitions=3)
     out = folder(tmp_path / "out", of)
     result = subprocess.run(
@@ -92,7 +92,7 @@ json.dump([refusal, partitions, session.slots, session.master], sys.stdout)
 """
 
 
-def test_connect_takes_settings_or_names_them_and_has_the_servers_slots(server: str) -> None:
+def test_connect_applies_session_settings_refuses_fixed_settings_and_counts_slots(server: str) -> None:
     address = server.replace("127.0.0.1", "localhost")  # elsewhere a token needs TLS
     words = [sys.executable, "-c", SETTINGS, f"{address}/;token=s3cret"]
     result = subprocess.run(words, check=False, capture_output=True, text=True, timeout=900)
@@ -117,7 +117,7 @@ for _ in range(2):  # the second time, the session has the artifact already
 """
 
 
-def test_a_large_program_is_not_part_of_each_task(server: str, tmp_path: Path) -> None:
+def test_large_task_code_is_uploaded_once_instead_of_with_each_task(server: str, tmp_path: Path) -> None:
     (temporary := tmp_path / "tmp #1 ü%20?").mkdir()
     words = [sys.executable, "-c", LARGE_PROGRAM, server]
     printed = subprocess.check_output(words, text=True, env=os.environ | {"TMPDIR": str(temporary)})
@@ -141,7 +141,9 @@ json.dump([rows, in_batches, spark.conf.getAll == before, list(spark.getTags())]
 """
 
 
-def test_a_users_connect_session_needs_no_folder_and_is_left_as_it_was(server: str, tmp_path: Path) -> None:
+def test_a_sweep_on_a_users_connect_session_leaves_its_settings_and_tags_unchanged(
+    server: str, tmp_path: Path
+) -> None:
     of = sweep(repetitions=1, method="interpreted")
     (tmp_path / "sweep.json").write_text(json.dumps(of.plain))
     words = [sys.executable, "-c", OWN_SESSION, server]

@@ -1,4 +1,4 @@
-"""Every derived file of a result folder is named when it is damaged, and the same sweep repairs it."""
+"""Tests that errors name each damaged file of a result folder, and that running the sweep again repairs it."""
 
 import glob
 import json
@@ -65,17 +65,18 @@ def contents(folder):
 
 
 def written(folder):
+    """Return the modification time of each chunk, by its number."""
     return {number: folder.chunk(number).stat().st_mtime_ns for number in folder.chunks()}
 
 
 def as_released(first, end):
-    """A chunk as 2.1.0 wrote it, without a checksum."""
+    """Return a chunk with these runs as version 2.1.0 wrote it, without a checksum."""
     pq.write_table(play_runs(SWEEP, first, end), sink := pa.BufferOutputStream(), compression="zstd")
     return sink.getvalue().to_pybytes()
 
 
 @pytest.mark.slow
-def test_no_changed_byte_of_a_chunk_gives_other_rows(tmp_path):
+def test_a_flipped_bit_in_a_chunk_is_detected_or_leaves_the_rows_unchanged(tmp_path):
     table = play_runs(SWEEP, 0, 2)
     data, unnoticed = to_parquet(table), 0
     assert pq.read_table(pa.BufferReader(data)).equals(table)
@@ -105,7 +106,7 @@ def test_a_damaged_sweep_is_not_complete(out, name, kind):
 @pytest.mark.parametrize(
     ("name", "kind"), list(product([CHUNK, "summary.json", "plan.json"], [*DAMAGE, "lost"]))
 )
-def test_the_servers_readers_name_the_file(out, name, kind):
+def test_the_servers_result_readers_name_the_damaged_file(out, name, kind):
     if kind == "lost":
         out.remove(name)
     else:
@@ -138,7 +139,7 @@ def test_read_sweep_needs_only_the_document_and_the_chunks(out, name):
 @pytest.mark.parametrize(
     "names", [(CHUNK,), (TABLE,), ("summary.json", "_done"), ("plan.json", "versions.json")], ids=" ".join
 )
-def test_the_same_call_repairs_the_folder_and_keeps_intact_chunks(session, intact, out, names):
+def test_running_a_sweep_again_repairs_its_folder_and_keeps_intact_chunks(session, intact, out, names):
     before = written(out)
     for name in names:
         out.write(name, DAMAGE["zeros"](out.read(name)))
@@ -168,7 +169,7 @@ def test_the_server_offers_to_resume_a_damaged_sweep(out, tmp_path, monkeypatch)
         ([(0, 2), (2, 6), (6, 8), (8, 12), (10, 12)], "0 of its 12 runs are missing, and 2 surplus"),
     ],
 )
-def test_what_two_writers_of_2_1_0_left_opens_and_is_repaired(session, out, spans, says):
+def test_overlapping_or_missing_runs_from_version_2_1_0_are_reported_and_repaired(session, out, spans, says):
     out.write("_done", b"")
     for number, span in enumerate(spans):
         out.write(f"rows/chunk={number:06d}/part.parquet", as_released(*span))
@@ -182,7 +183,7 @@ def test_what_two_writers_of_2_1_0_left_opens_and_is_repaired(session, out, span
     assert json.loads(out.read("summary.json"))["points"][0]["metrics"]["messages"]["n"] == 12
 
 
-def test_an_intact_folder_of_2_1_0_is_left_as_it_is(session, out):
+def test_resuming_an_intact_folder_of_version_2_1_0_changes_no_file(session, out):
     out.write("_done", b"")
     for number in range(PLAN.chunks):
         out.chunk(number).write_bytes(as_released(*PLAN.chunk(number)))
@@ -191,7 +192,7 @@ def test_an_intact_folder_of_2_1_0_is_left_as_it_is(session, out):
     assert contents(out) == before
 
 
-def test_a_copy_of_a_chunk_adds_no_rows(session, out):
+def test_a_stray_copy_of_a_chunk_file_adds_no_rows(session, out):
     shutil.copy(out.chunk(1), out.chunk(1).with_name("part (conflicted copy).parquet"))
     shutil.copytree(out.chunk(1).parent, out.rows / "chunk=1")
     assert ringcast.sweep(SWEEP.plain, spark=session.spark, out=out.path).count() == 12
@@ -199,7 +200,7 @@ def test_a_copy_of_a_chunk_adds_no_rows(session, out):
 
 
 @pytest.mark.parametrize("on_summary", [None, lambda: None], ids=["unwatched", "watched"])
-def test_a_chunk_of_a_writer_without_a_lock_keeps_the_sweep_incomplete(session, tmp_path, on_summary):
+def test_a_chunk_overwritten_by_another_writer_keeps_the_sweep_from_completing(session, tmp_path, on_summary):
     out = support.folder(tmp_path, SWEEP)
     out.write_plan(PLAN)
 
@@ -221,7 +222,7 @@ def test_every_small_plan_is_restored_from_its_chunks():
         assert {number: restored.chunk(number) for number in range(restored.chunks)} == chunks, values
 
 
-def test_the_first_chunk_alone_does_not_decide_the_plan():
+def test_a_plan_cannot_be_restored_from_the_first_chunk_alone():
     assert Plan.fitting(100_000, {0: (0, 2)}) is None
 
 
@@ -229,12 +230,13 @@ OTHER = load_sweep({**SWEEP.plain, "base": {**BASE, "duration_s": 20}})
 
 
 def copy_from_other_sweep(out, tmp_path, number):
+    """Overwrite a chunk in `out` with the corresponding chunk of the sweep OTHER."""
     other = support.folder(tmp_path / "other", OTHER)
     out.chunk(number).write_bytes(to_parquet(play_runs(OTHER, *PLAN.chunk(number)), other.origin))
 
 
 @pytest.mark.slow
-def test_the_summaries_of_another_sweep_are_replaced(session, intact, out, tmp_path):
+def test_summary_files_copied_from_another_sweep_are_detected_and_replaced(session, intact, out, tmp_path):
     other = support.folder(tmp_path / "complete", OTHER)
     Job(session, other, "other").play()
     for name in ("summary.json", TABLE, "_done"):
@@ -247,7 +249,7 @@ def test_the_summaries_of_another_sweep_are_replaced(session, intact, out, tmp_p
     assert out.read_summary()["points"] == intact.read_summary()["points"]
 
 
-def test_a_chunk_of_another_sweep_is_named_and_replaced(session, intact, out, tmp_path):
+def test_a_chunk_copied_from_another_sweep_is_reported_and_replaced(session, intact, out, tmp_path):
     copy_from_other_sweep(out, tmp_path, 1)
     with pytest.raises(DamagedFile, match=f"{CHUNK} is damaged: it belongs to another sweep"):
         ringcast.read_sweep(out.path)
@@ -260,7 +262,7 @@ def test_a_chunk_of_another_sweep_is_named_and_replaced(session, intact, out, tm
 @pytest.mark.slow
 @pytest.mark.parametrize("copied", [0, 1, 2])
 @pytest.mark.parametrize("edit", [OTHER.plain, {"repetitions": 13}, {"metrics": ["delivery_ratio"]}])
-def test_an_edited_document_is_named_and_nothing_is_deleted(session, out, tmp_path, edit, copied):
+def test_an_edited_sweep_json_is_reported_and_no_file_is_deleted(session, out, tmp_path, edit, copied):
     for number in range(copied):
         copy_from_other_sweep(out, tmp_path, number)
     out.write("sweep.json", json.dumps(SWEEP.plain | edit).encode())
@@ -271,7 +273,7 @@ def test_an_edited_document_is_named_and_nothing_is_deleted(session, out, tmp_pa
     assert contents(out) == before
 
 
-def test_the_original_sweep_names_an_edited_document_and_restores_a_lost_one(intact, out):
+def test_claiming_a_folder_reports_an_edited_sweep_json_and_restores_a_missing_file(intact, out):
     out.write("sweep.json", json.dumps(OTHER.plain).encode())
     with pytest.raises(ringcast.ScenarioError, match=r"sweep\.json is not the document"):
         out.claim(SWEEP)
@@ -282,7 +284,7 @@ def test_the_original_sweep_names_an_edited_document_and_restores_a_lost_one(int
     assert contents(out) == contents(intact)
 
 
-def test_one_copied_chunk_does_not_give_a_folder_of_2_1_0_to_another_sweep(out, tmp_path):
+def test_one_copied_chunk_does_not_let_another_sweep_claim_a_version_2_1_0_folder(out, tmp_path):
     for number in range(PLAN.chunks):
         out.chunk(number).write_bytes(as_released(*PLAN.chunk(number)))
     copy_from_other_sweep(out, tmp_path, 1)
@@ -291,19 +293,19 @@ def test_one_copied_chunk_does_not_give_a_folder_of_2_1_0_to_another_sweep(out, 
         out.claim(OTHER)
 
 
-def test_the_origin_of_a_known_document_is_not_computed_again(out, monkeypatch):
+def test_folder_origin_is_cached_for_an_unchanged_sweep_json(out, monkeypatch):
     known = out.origin
     for module in ("folder", "origin"):
         monkeypatch.delattr(f"engine.sweeps.{module}.load_sweep")
     assert Folder(out.path).origin == known
 
 
-def test_the_same_sweep_written_differently_keeps_its_chunks(out):
+def test_reformatting_sweep_json_keeps_the_chunks_valid(out):
     out.write("sweep.json", json.dumps({**SWEEP.plain, "base": BASE, "first_seed": 1}, indent=4).encode())
     assert repair.is_complete(out, SWEEP, repair.survey(out))
 
 
-def test_another_canonical_form_keeps_the_chunks(out, monkeypatch):
+def test_chunks_stay_valid_if_the_computation_of_sweep_ids_changes(out, monkeypatch):
     monkeypatch.setattr(origin, "sweep_id", lambda sweep: 16 * "f")
     monkeypatch.setattr("engine.sweeps.folder.origin_of", origin.origin_of.__wrapped__)
     assert out.origin.endswith(16 * "f")
@@ -311,7 +313,7 @@ def test_another_canonical_form_keeps_the_chunks(out, monkeypatch):
 
 
 @pytest.mark.parametrize("lost", [False, True])
-def test_the_error_says_how_to_restore_the_engine_version(out, lost):
+def test_the_error_for_a_damaged_versions_json_says_how_to_restore_it(out, lost):
     out.write("versions.json", b"")
     if lost:
         out.remove("versions.json")

@@ -1,4 +1,4 @@
-"""The example and the notebook that reads its results."""
+"""Tests the example sweep and the notebook that reads its results."""
 
 import json
 from pathlib import Path
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 ROOT = Path(__file__).parents[2]
 
 
-def test_the_notebook_reads_the_example(
+def test_the_notebook_plots_the_results_of_the_example_sweep(
     session: Session, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     document = json.loads((ROOT / "examples/sweeps/density.json").read_text())
@@ -30,10 +30,10 @@ def test_the_notebook_reads_the_example(
     assert len(scope["pairs"]) == 4 * 3 * 2
 
 
-def test_the_notebook_has_the_outputs_that_it_gives(
+def test_the_notebooks_stored_outputs_match_a_fresh_execution(
     session: Session, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """`python -m tests.notebook` writes them anew. Only the text is compared: fonts differ between machines."""
+    """`python -m tests.notebook` rewrites the stored outputs. Only text is compared: fonts differ between machines."""
 
     def texts(notebook: dict[str, Any]) -> list[Any]:
         outputs = [output for cell in notebook["cells"] for output in cell.get("outputs", ())]

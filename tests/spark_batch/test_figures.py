@@ -1,4 +1,4 @@
-"""Figures of the papers through Spark: the same files, byte for byte."""
+"""Tests that the figures of the papers are identical with and without Spark."""
 
 from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
@@ -13,7 +13,9 @@ from tests.spark_batch.support import BASE
 
 
 @pytest.mark.slow
-def test_a_figure_is_the_same_to_the_byte(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_figure_files_are_byte_identical_with_and_without_spark(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setitem(psvr_7.GRAPHS, "quick", 20)
     monkeypatch.setitem(psvr_7.SIZES, "quick", (50,))
     monkeypatch.setitem(psvr_9.NETWORKS, "quick", 12)
@@ -45,7 +47,7 @@ def test_a_figure_is_the_same_to_the_byte(tmp_path: Path, monkeypatch: pytest.Mo
 
 
 @pytest.mark.slow
-def test_a_master_that_does_not_answer_is_the_users_mistake(
+def test_the_figure_command_exits_with_2_if_the_spark_master_is_unreachable(
     closed_address: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     words = ["figure", "psvr-7", "--out", str(tmp_path), "--master", f"spark://{closed_address}"]

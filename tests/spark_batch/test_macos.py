@@ -1,4 +1,4 @@
-"""Spark on an imitation of macOS: see tests/like_macos. The data folder has a space in its path there."""
+"""Tests Spark on an imitation of macOS (tests/like_macos), where the path of the data folder contains a space."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from tests import served
 pytestmark = pytest.mark.long
 
 
-def test_the_sweep_button(tmp_path):
+def test_the_server_completes_a_sweep_on_macos(tmp_path):
     with served.visiting(served.start("serve", "--port", "0", env=served.like_macos(tmp_path))) as http:
         sweep = served.sweep_to_its_end(http)
         assert (sweep["state"], sweep["done"], sweep["failed"]) == ("done", 4, 0), sweep

@@ -1,4 +1,4 @@
-"""Addresses of masters, and Spark's errors as a user reads them."""
+"""Tests how the URLs of Spark masters are parsed and checked, and how Spark's errors are shown to the user."""
 
 import socket
 import threading
@@ -36,7 +36,7 @@ from tests.spark_batch.support import sweep
         ("sc://[::1]:15003/;token=x", [("::1", 15003)]),
     ],
 )
-def test_addresses(master, expected):
+def test_a_master_url_is_parsed_into_hosts_and_ports(master, expected):
     assert addresses(master) == expected
 
 
@@ -44,7 +44,7 @@ def test_addresses(master, expected):
     "master",
     ["spark://", "spark://a:x", "spark://a:99999", "spark://::1", "spark://a,", "k8s://[::1", "sc://a..b"],
 )
-def test_what_is_no_address(master):
+def test_a_master_url_with_an_invalid_host_or_port_is_refused(master):
     with pytest.raises(ScenarioError, match="not a valid host and port"):
         addresses(master)
 
@@ -53,7 +53,7 @@ def test_what_is_no_address(master):
     "master",
     ["localhost:7077", "localhost", "local-spark:7077", "local[", "local[x]", "yarn01:8032", "host:7077"],
 )
-def test_a_host_name_is_not_taken_for_a_kind_of_master(master):
+def test_a_host_name_without_a_scheme_is_refused_as_a_master_url(master):
     with pytest.raises(ScenarioError, match=r"not a Spark master URL.*spark://HOST:PORT"):
         sessions.connect(master)
     assert not is_on_this_machine(master)
@@ -62,12 +62,12 @@ def test_a_host_name_is_not_taken_for_a_kind_of_master(master):
 @pytest.mark.parametrize(
     "master", ["local", "local[4]", "local[*, 2]", "local[2,3]", "local-cluster[2, 1, 1024]"]
 )
-def test_sparks_spellings_of_a_local_master(master):
+def test_every_spelling_of_a_local_master_is_recognised(master):
     assert (addresses(master), is_on_this_machine(master)) == ([], True)
 
 
 @pytest.mark.parametrize("master", ["custom:emr-serverless", "nomad", "armada://queue"])
-def test_a_vendors_master_is_left_to_spark_submit(master, monkeypatch):
+def test_a_vendor_specific_master_from_spark_submit_is_not_validated(master, monkeypatch):
     def start(given, conf):
         raise RuntimeError(f"asked for {given}")
 
@@ -94,7 +94,7 @@ def test_an_old_connect_server_is_refused(monkeypatch):
         sessions.connect("sc://127.0.0.1")
 
 
-def test_one_master_that_answers_is_enough(closed_address):
+def test_the_master_check_passes_if_any_listed_address_is_reachable(closed_address):
     with socket.create_server(("127.0.0.1", 0)) as server:
         place = f"127.0.0.1:{server.getsockname()[1]}"
         check_master(f"spark://{closed_address},{place}")
@@ -103,7 +103,7 @@ def test_one_master_that_answers_is_enough(closed_address):
         check_master(f"k8s://{closed_address}")
 
 
-def test_executors_behind_a_tunnel_are_not_on_this_machine():
+def test_only_local_and_loopback_standalone_masters_count_as_this_machine():
     masters = ["local[2]", "spark://127.0.0.1:1,localhost:2", "spark://a:1", "k8s://127.0.0.1:8001", "yarn"]
     assert list(map(is_on_this_machine, masters)) == [True, True, False, False, False]
 
@@ -112,7 +112,7 @@ def test_executors_behind_a_tunnel_are_not_on_this_machine():
     "master",
     ["sc://CLOSED/;token=s3cret", "sc://CLOSED;s3cret", "sc://:x/;token=s3cret", "cs://a/;token=s3cret"],
 )
-def test_no_message_has_the_token(master, closed_address):
+def test_error_messages_omit_the_token_in_a_master_url(master, closed_address):
     with pytest.raises(ScenarioError) as refusal:
         check_master(master.replace("CLOSED", closed_address))
     assert "s3cret" not in f"{refusal.value} {refusal.value.as_dict()}"
@@ -146,14 +146,14 @@ def test_yarn_may_keep_a_session_in_its_queue_beyond_the_timeout(monkeypatch):
         (None, {"spark.driver.memory": "4g"}, "--conf: Java has started already"),
     ],
 )
-def test_what_belongs_before_the_script_of_spark_submit(master, conf, says, monkeypatch):
+def test_under_spark_submit_another_master_or_driver_memory_is_refused(master, conf, says, monkeypatch):
     monkeypatch.setattr(launch, "submitted_master", lambda: "yarn")
     with pytest.raises(ScenarioError, match=says):
         sessions.connect(master, conf)
 
 
 @pytest.mark.slow
-def test_sparks_own_message_is_the_reason(session, tmp_path):
+def test_a_spark_exception_is_reduced_to_its_own_one_line_message(session, tmp_path):
     with pytest.raises(Exception, match="PATH_NOT_FOUND") as analysis:
         session.spark.read.parquet(str(tmp_path / "nothing"))
     assert reason(analysis.value) == f"Spark: [PATH_NOT_FOUND] Path does not exist: file:{tmp_path}/nothing."
@@ -165,7 +165,7 @@ def test_sparks_own_message_is_the_reason(session, tmp_path):
     assert reason(python.value) == "Python worker: ZeroDivisionError: division by zero"
 
 
-def test_workers_need_the_versions_that_the_project_declares():
+def test_the_minimum_package_versions_for_workers_match_pyproject_toml():
     project = tomllib.loads((shipping.ROOT / "pyproject.toml").read_text())["project"]
     declared = map(Requirement, project["dependencies"] + project["optional-dependencies"]["spark"])
     lowest = {
@@ -174,7 +174,7 @@ def test_workers_need_the_versions_that_the_project_declares():
     assert {name: version for name, (_, version) in PACKAGES.items()}.items() <= lowest.items()
 
 
-def test_only_the_workers_with_a_problem_are_named():
+def test_the_package_check_names_only_the_workers_with_a_problem():
     fine = {"python": "/p", "versions": {"pydantic": "2.12.0", "filelock": "3.100.1"}, "faults": {}}
     old = {**fine, "versions": {"pydantic": "2.9.2"}}
     with pytest.raises(WorkerError) as refusal:

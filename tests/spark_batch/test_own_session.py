@@ -1,4 +1,4 @@
-"""`ringcast.sweep` in a user's process: with a session of the user's, and without."""
+"""Tests `ringcast.sweep` in a user's process, with and without the user's own Spark session."""
 
 import json
 import os
@@ -68,7 +68,7 @@ json.dump({"rows": rows, "same environment": before == dict(os.environ)}, sys.st
 
 
 def play(folder, script, *arguments, **env):
-    """Run a script in a folder whose engine.py the workers would import instead of ours."""
+    """Run a script and return its JSON output. Its folder has an engine.py, which workers must not import."""
     (folder / "engine.py").write_text("raise SystemExit('the wrong engine')")
     (folder / "sweep.json").write_text(json.dumps(SWEEP.plain))
     command = [sys.executable, "-P", "-c", script, *arguments]
@@ -80,7 +80,7 @@ def play(folder, script, *arguments, **env):
 
 
 @pytest.mark.slow
-def test_a_users_session_plays_the_sweep_and_is_left_as_it_was(tmp_path):
+def test_a_sweep_runs_on_a_users_spark_session_and_leaves_it_unchanged(tmp_path):
     env = {"JAVA_HOME": str(java_home()), "PYSPARK_PYTHON": sys.executable, "SPARK_LOCAL_IP": "127.0.0.1"}
     result = play(tmp_path, WITH_OWN_SESSION, java_options(), **env)
     assert result["rows"] == [plain_loop(SWEEP)] * 2
@@ -92,12 +92,12 @@ def test_a_users_session_plays_the_sweep_and_is_left_as_it_was(tmp_path):
 
 
 @pytest.mark.slow
-def test_without_a_session_a_local_one_starts(tmp_path):
+def test_a_sweep_starts_a_local_spark_session_if_none_exists(tmp_path):
     assert play(tmp_path, WITHOUT_SESSION) == {"rows": plain_loop(SWEEP), "same environment": True}
 
 
 @pytest.mark.slow
-def test_graphs_and_labels_on_axes_give_the_runs_of_a_plain_loop(session, tmp_path):
+def test_graphs_and_node_labels_as_axis_values_give_the_same_runs_as_ringcast_run(session, tmp_path):
     graphs, nodes = [nx.grid_2d_graph(2, 3), nx.grid_2d_graph(3, 3)], [(0, 1), (1, 2)]
 
     def fields(graph, node):
@@ -125,7 +125,7 @@ def test_graphs_and_labels_on_axes_give_the_runs_of_a_plain_loop(session, tmp_pa
     assert ringcast.read_sweep(tmp_path).rows["digest"].tolist() == [row["digest"] for row in rows]
 
 
-def test_mistakes_are_refused_before_anything_is_played(tmp_path: Path):
+def test_invalid_sweep_arguments_are_refused_before_any_run_starts(tmp_path: Path):
     with pytest.raises(ringcast.ScenarioError, match="not a Spark session"):
         ringcast.sweep(base=BASE, spark="local[2]")
     with pytest.raises(ringcast.ScenarioError, match="density"):

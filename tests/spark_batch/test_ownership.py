@@ -1,4 +1,4 @@
-"""One writer at a time owns a result folder: by a file lock, or by a lease where there are no locks."""
+"""Tests that only one writer at a time owns a result folder, by a file lock or, where there are none, by a lease."""
 
 import errno
 import json
@@ -45,6 +45,8 @@ def _frequent_renewals(monkeypatch):
 
 
 def without_locks(monkeypatch):
+    """Make file locks fail as on a file system that does not support them."""
+
     def unsupported(descriptor, blocking):
         raise OSError(errno.ENOSYS, os.strerror(errno.ENOSYS))
 
@@ -53,7 +55,7 @@ def without_locks(monkeypatch):
 
 @pytest.fixture(params=["local", "without locks", "store"])
 def open_folder(request, tmp_path, monkeypatch):
-    """Makes another object for the same folder, `bucket`."""
+    """Return a function that opens the same folder, `bucket`, as a new `Folder` object on each call."""
     if request.param == "without locks":
         without_locks(monkeypatch)
     if request.param == "store":
@@ -64,6 +66,7 @@ def open_folder(request, tmp_path, monkeypatch):
 
 @contextmanager
 def owner_process(path, kind):
+    """Start a process that owns the folder by a "lock" or a "lease", and yield it."""
     words = [sys.executable, "-c", OWNER, str(path), kind]
     with subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdout.readline() == b"mine\n"
@@ -105,7 +108,7 @@ def test_exactly_one_of_many_simultaneous_writers_is_admitted(open_folder):
 
 
 @pytest.mark.slow
-def test_writers_that_come_and_go_never_overlap(tmp_path):
+def test_writers_that_repeatedly_lock_a_folder_never_hold_it_together(tmp_path):
     def contend(_):
         try:
             with owned(Folder(tmp_path), "claim"):
@@ -120,7 +123,7 @@ def test_writers_that_come_and_go_never_overlap(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_command_and_python_are_refused_until_the_owner_is_killed(tmp_path):
+def test_the_cli_and_the_python_api_refuse_a_locked_folder_until_its_owner_is_killed(tmp_path):
     out = support.folder(tmp_path, SWEEP)
     with owner_process(tmp_path, "lock") as owner:
         done = subprocess.run(
@@ -136,7 +139,7 @@ def test_the_command_and_python_are_refused_until_the_owner_is_killed(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_lease_of_a_killed_process_on_this_machine_needs_no_timeout(tmp_path, monkeypatch):
+def test_the_lease_of_a_killed_local_process_is_taken_over_without_waiting(tmp_path, monkeypatch):
     monkeypatch.setattr(lease, "EXPIRY_S", float("inf"))
     with owner_process(tmp_path, "lease") as owner:
         owner.kill()
@@ -164,7 +167,7 @@ def test_a_suspended_owner_learns_that_it_has_lost_the_folder(tmp_path, monkeypa
     successor.release()
 
 
-def test_an_owner_whose_lock_file_was_deleted_stops(tmp_path):
+def test_the_ownership_check_fails_after_the_lock_file_is_deleted(tmp_path):
     with owned(Folder(tmp_path), "claim") as first:
         (tmp_path / ownership.LOCK).unlink()
         with owned(Folder(tmp_path), "claim") as second:
@@ -190,7 +193,7 @@ def test_a_complete_sweep_needs_no_permission_to_write(session, tmp_path, monkey
 
 
 @pytest.mark.slow
-def test_a_running_job_owns_its_folder(session, tmp_path):
+def test_a_second_sweep_is_refused_while_a_job_runs_in_the_folder(session, tmp_path):
     refused = []
 
     def start_another(progress):

@@ -1,4 +1,4 @@
-"""Spaces, quotes, percent signs and letters beyond ASCII in every path that a sweep touches."""
+"""Tests sweeps with spaces, quotes, percent signs and non-ASCII letters in every path that they touch."""
 
 import json
 import os
@@ -27,13 +27,13 @@ def complete(session, tmp_path_factory):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [NAME, NAME.replace("ü", "u"), "12:30", "a\\b", "[a]{b,c}*?", "_a/.b/c=1"])
-def test_the_rows_of_any_output_folder_are_returned(session, complete, tmp_path, name):
+def test_rows_are_read_from_an_output_folder_with_special_characters(session, complete, tmp_path, name):
     out = shutil.copytree(complete, tmp_path / name)
     found = ringcast.sweep(SWEEP.plain, spark=session.spark, out=out).collect()
     assert [row.asDict() for row in found] == plain_loop(SWEEP)
 
 
-def test_both_of_sparks_parsers_read_a_quoted_option(session):
+def test_both_of_sparks_parsers_read_a_quoted_java_option_correctly(session):
     option, jvm = f"-XX:SharedArchiveFile=/{NAME}/a\\b", session.spark.sparkContext._jvm
     options = f"-Xa {java.quoted(option)} -Xb"
     launcher = jvm.org.apache.spark.launcher.CommandBuilderUtils
@@ -46,7 +46,7 @@ def test_both_of_sparks_parsers_read_a_quoted_option(session):
     assert jvm.org.apache.spark.util.Utils.splitCommandString(options).mkString("\n") == f"-Xa\n{option}\n-Xb"
 
 
-def test_the_script_calls_a_java_in_any_folder(tmp_path, monkeypatch):
+def test_the_java_wrapper_script_works_with_special_characters_in_paths(tmp_path, monkeypatch):
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path / NAME / "cache"))
     (tmp_path / NAME).mkdir()
     (program := tmp_path / NAME / "java").write_text('#!/bin/sh\necho "$@"\n')
@@ -56,7 +56,7 @@ def test_the_script_calls_a_java_in_any_folder(tmp_path, monkeypatch):
 
 @pytest.fixture(scope="module")
 def installation(tmp_path_factory):
-    """Ringcast, Spark and Python in a folder called NAME: its Python, and an environment that names only such paths."""
+    """Install Ringcast, Spark and Python in a folder called NAME. Return it, and a function to run `spark_batch` there."""
     root = tmp_path_factory.mktemp("paths") / NAME
     for package in (*shipping.PACKAGES, "backend"):
         shutil.copytree(shipping.ROOT / package, root / package)
@@ -85,7 +85,7 @@ def installation(tmp_path_factory):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("locale", [pytest.param("C.UTF-8", marks=pytest.mark.long), "xx_XX.UTF-8"])
-def test_a_sweep_from_such_an_installation(installation, locale):
+def test_a_sweep_runs_from_an_installation_path_with_special_characters(installation, locale):
     root, run = installation
     done = run(
         "sweep",
@@ -103,7 +103,7 @@ def test_a_sweep_from_such_an_installation(installation, locale):
 
 
 @pytest.mark.slow
-def test_a_cluster_from_such_an_installation(installation):
+def test_a_cluster_runs_from_an_installation_path_with_special_characters(installation):
     root, run = installation
     try:
         master = run("cluster", "start", "--workers", "1").stdout.strip()

@@ -1,4 +1,4 @@
-"""Sweeps on Spark: the rows of a plain loop, whatever happens on the way."""
+"""Tests that a sweep on Spark gives the same rows as a plain loop, also after interruptions and errors."""
 
 from pathlib import Path
 from typing import Any
@@ -17,7 +17,7 @@ from spark_batch.summary import Summaries
 from tests.spark_batch.support import BASE, check_summary, folder, plain_loop, rows, sweep
 
 
-def test_spark_equals_the_plain_loop_row_by_row(
+def test_a_sweep_on_spark_gives_the_same_rows_as_a_plain_loop(
     session: Session, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     of = sweep()
@@ -33,7 +33,7 @@ def test_spark_equals_the_plain_loop_row_by_row(
     assert (progress[-1].done, progress[-1].failed, progress[-1].of) == (48, 12, 48)
     assert out.done
     check_summary(out, loop)
-    for few in ("UNCOMPILED_ROWS", "SINGLE_TASK_ROWS"):  # as many rows are asked about
+    for few in ("UNCOMPILED_ROWS", "SINGLE_TASK_ROWS"):  # use the queries that are meant for many rows
         monkeypatch.setattr(summary, few, 0)
     monkeypatch.setattr(upload, "BATCH_VALUES", 400)  # points and pairs lie across batches
     plan = out.plan()
@@ -44,7 +44,9 @@ def test_spark_equals_the_plain_loop_row_by_row(
 
 
 @pytest.mark.slow
-def test_what_is_there_is_kept_and_what_is_torn_is_done_again(session: Session, tmp_path: Path) -> None:
+def test_resuming_keeps_intact_chunks_and_recomputes_missing_or_truncated_chunks(
+    session: Session, tmp_path: Path
+) -> None:
     of = sweep(repetitions=4)
     out = folder(tmp_path, of)
     Job(session, out, "resume").play()
@@ -78,7 +80,7 @@ def test_a_folder_that_cannot_be_written_ends_the_job_with_the_reason(
     assert reason(failed.value) == f"{out.rows / 'chunk=000000'}: File exists"
 
 
-def test_a_chunk_that_another_wrote_meanwhile_is_left_as_it_is(tmp_path: Path) -> None:
+def test_writing_a_chunk_does_not_overwrite_an_existing_file(tmp_path: Path) -> None:
     of, path = sweep(), tmp_path / "chunk" / "rows.parquet"
     failed = to_table(
         of, [{**dict.fromkeys(row_columns(of)), "run": 0, "point": 0, "seed": 1, "error": "oh"}]
@@ -92,7 +94,7 @@ def test_a_chunk_that_another_wrote_meanwhile_is_left_as_it_is(tmp_path: Path) -
 
 
 @pytest.mark.slow
-def test_routes_are_counted_by_the_kernels(session: Session, tmp_path: Path) -> None:
+def test_the_routes_method_gives_the_same_metrics_as_a_simulation(session: Session, tmp_path: Path) -> None:
     events = [event for event in BASE["events"] if event["do"] != "fail-node"]
     of = sweep(base={**BASE, "events": events}, axes=[], method="routes", compare=None)
     out = folder(tmp_path, of)
@@ -108,7 +110,7 @@ def test_routes_are_counted_by_the_kernels(session: Session, tmp_path: Path) -> 
         assert [kernel[name] for name in COUNTS] == [engine[name] for name in COUNTS]
 
 
-def test_runs_are_judged_only_for_metrics_of_layers() -> None:
+def test_judges_run_only_if_the_sweep_has_a_per_layer_metric() -> None:
     judged = Player(sweep(metrics=["delivery_ratio", "wrong.ring"])).row(0)
     unjudged = Player(sweep(metrics=["delivery_ratio"])).row(0)
     assert judged["worst_why"] == "largest repair"
@@ -117,7 +119,7 @@ def test_runs_are_judged_only_for_metrics_of_layers() -> None:
         assert judged[name] == unjudged[name]
 
 
-def test_a_run_that_takes_too_long_is_a_row_with_its_error(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_run_that_times_out_gives_a_row_with_a_timeout_error(monkeypatch: pytest.MonkeyPatch) -> None:
     of = sweep(method="interpreted", timeout_s=5.0)
     monkeypatch.setattr("engine.run.batch.SLICE", 100)
     ticks = iter(range(1000))
@@ -127,7 +129,9 @@ def test_a_run_that_takes_too_long_is_a_row_with_its_error(monkeypatch: pytest.M
     assert row["run"] == 0
 
 
-def test_a_bug_in_one_run_does_not_lose_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_exception_in_a_run_is_recorded_in_its_row_instead_of_raised(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     def play_one(*_: Any, **__: Any) -> Any:
         raise ZeroDivisionError("oh")
 

@@ -1,4 +1,4 @@
-"""Plug-ins on Spark's workers, which have neither their files nor their modules."""
+"""Tests plug-ins on Spark's workers, which have neither the plug-ins' files nor their modules."""
 
 import runpy
 
@@ -19,6 +19,7 @@ SWEEP = {"version": 1, "base": GRID, "axes": [{"path": "topology.rows", "values"
 
 
 def swept(session, out, **changes):
+    """Run SWEEP with these changes on Spark, check its rows against a plain loop, and return them."""
     of = load_sweep(SWEEP | changes)
     results = folder(out, of)
     Job(session, results, "plug-in").play()
@@ -27,7 +28,7 @@ def swept(session, out, **changes):
 
 
 @pytest.mark.slow
-def test_a_file_plays_compiled_and_a_changed_one_takes_its_place(session, tmp_path):
+def test_workers_run_a_plug_in_file_compiled_and_pick_up_its_changed_version(session, tmp_path):
     file = written(tmp_path)
     register(file)
     file.unlink()
@@ -40,7 +41,7 @@ def test_a_file_plays_compiled_and_a_changed_one_takes_its_place(session, tmp_pa
 
 
 @pytest.mark.slow
-def test_a_protocol_of_a_notebook_travels_by_value(session, tmp_path):
+def test_a_protocol_defined_in_a_notebook_is_sent_to_the_workers_by_value(session, tmp_path):
     file = written(tmp_path, '"""Each node passes', 'from __future__ import annotations\n"""Each node passes')
     with pytest.MonkeyPatch.context() as patch:
         patch.syspath_prepend(tmp_path)
@@ -56,12 +57,12 @@ def test_a_protocol_of_a_notebook_travels_by_value(session, tmp_path):
 
 
 @pytest.mark.slow
-def test_the_program_for_a_cluster_has_the_package_that_plug_ins_import():
+def test_the_sources_sent_to_a_cluster_include_ringcast_declare():
     assert (shipping.unpack(shipping.pack_sources()) / "ringcast" / "declare.py").is_file()
 
 
 @pytest.mark.slow
-def test_a_class_of_a_notebook_travels_by_value_and_its_next_version_takes_its_place(
+def test_workers_run_a_protocol_class_from_a_notebook_and_pick_up_its_redefinition(
     session, tmp_path, monkeypatch
 ):
     ratios = []

@@ -1,4 +1,4 @@
-"""Every way to get the results of a sweep reports its failed runs and its runs with warnings."""
+"""Tests that every interface to a sweep's results reports the failed runs and the runs with warnings."""
 
 import json
 import sys
@@ -38,7 +38,7 @@ SWEEP = load_sweep(
 )
 
 
-def test_a_row_has_the_counts_whichever_metrics_the_sweep_names():
+def test_a_row_has_the_delivery_counts_regardless_of_the_chosen_metrics():
     names = ("expected", "delivered", "missed", "kept", "on_its_way", "out_of_reach", "overflows")
     whole, cut, failed = map(Player(SWEEP).row, (0, 2, 4))
     assert [whole[name] for name in (*names, "warnings")] == [3, 3, 0, 0, 0, 0, 0, None]
@@ -48,7 +48,9 @@ def test_a_row_has_the_counts_whichever_metrics_the_sweep_names():
 
 
 @pytest.mark.slow
-def test_python_the_command_and_the_server_report_the_same_runs(session, tmp_path, monkeypatch, capsys):
+def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warnings(
+    session, tmp_path, monkeypatch, capsys
+):
     out = folder(tmp_path / "id", SWEEP)
     out.write_plan(Plan.of(6, 1, 1, 2))
     warning, error = Player(SWEEP).row(2)["warnings"], Player(SWEEP).row(4)["error"]

@@ -1,4 +1,4 @@
-"""The examples of docs/python.md print what the page says."""
+"""Tests that the examples in docs/python.md print what the manual says, and that it covers the whole API."""
 
 import linecache
 import re
@@ -12,7 +12,9 @@ PAGE = (Path(__file__).parents[2] / "docs/python.md").read_text("utf-8")
 
 
 @pytest.mark.slow
-def test_the_examples_print_what_follows_them(session, tmp_path, monkeypatch, capsys):
+def test_the_examples_in_the_python_manual_print_their_documented_output(
+    session, tmp_path, monkeypatch, capsys
+):
     monkeypatch.chdir(tmp_path)
     examples = re.findall(r"```python\n(.*?)```\n\n```text\n(.*?)```", PAGE, re.DOTALL)
     assert len(examples) == PAGE.count("```python") > 0
@@ -25,5 +27,5 @@ def test_the_examples_print_what_follows_them(session, tmp_path, monkeypatch, ca
     assert printed == [expected for _, expected in examples]
 
 
-def test_the_page_has_every_name():
+def test_the_python_manual_mentions_every_public_name():
     assert [name for name in ringcast.__all__ if f"`{name}`" not in PAGE] == []

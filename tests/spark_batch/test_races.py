@@ -1,4 +1,4 @@
-"""Two threads or processes at one file: the slower one must not fail a sweep that is in order."""
+"""Tests that a race between two threads or processes for one file does not make a healthy sweep fail."""
 
 import io
 import os
@@ -14,7 +14,7 @@ from spark_batch import lease, shipping
 from spark_batch.lease import Lease
 
 
-def test_a_write_waits_while_a_late_renewal_looks_for_other_writers(tmp_path, monkeypatch):
+def test_a_lease_check_waits_while_a_late_renewal_looks_for_other_writers(tmp_path, monkeypatch):
     monkeypatch.setattr(Lease, "_keep", lambda self: None)
     held, contend, decided = Lease(Folder(tmp_path)), Lease._contend, threading.Event()
     held._renewed_at -= lease.EXPIRY_S  # as after a pause of the store
@@ -44,7 +44,9 @@ def test_a_write_waits_while_a_late_renewal_looks_for_other_writers(tmp_path, mo
 
 
 @pytest.mark.parametrize("restored", [True, False])
-def test_a_file_that_another_worker_has_restored_need_not_be_replaced(tmp_path, monkeypatch, restored):
+def test_a_failed_file_replacement_is_ignored_only_if_another_worker_restored_the_file(
+    tmp_path, monkeypatch, restored
+):
     data = io.BytesIO()
     with zipfile.ZipFile(data, "w") as archive:
         archive.writestr("code.nbc", "intact")

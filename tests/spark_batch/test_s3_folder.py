@@ -1,4 +1,4 @@
-"""Result folders at an address, without a store. tests/long/test_s3.py has a real one."""
+"""Tests result folders at S3 addresses against a fake store. tests/long/test_s3.py uses a real store."""
 
 import json
 import os
@@ -33,7 +33,7 @@ def _only_loopback(monkeypatch, closed_address):
 
 
 class Store(fs.SubTreeFileSystem):
-    """Like S3, it needs no folder above a new file."""
+    """A fake S3 store on the local disk. As in S3, a new file needs no parent folder."""
 
     def open_output_stream(self, path, **options):
         self.create_dir(path.rpartition("/")[0])
@@ -56,7 +56,7 @@ def folder(request, tmp_path, remote):
     return remote if request.param == "remote" else Folder(tmp_path / "bucket/a/b")
 
 
-def test_files_and_chunks_are_the_same_in_both_places(folder, tmp_path):
+def test_local_and_s3_folders_store_list_and_remove_chunks_alike(folder, tmp_path):
     folder.claim(support.sweep())
     for number in range(20):
         folder.write_chunk(number, b"%d" % number)
@@ -84,14 +84,14 @@ def test_a_sweep_that_never_began_leaves_the_folder_free(folder):
     assert folder.sweep().repetitions == 2
 
 
-def test_a_document_that_was_there_before_stays(folder):
+def test_releasing_a_claim_keeps_a_sweep_json_that_existed_before(folder):
     folder.claim(support.sweep())
     with claimed(folder, support.sweep()):
         pass
     assert folder.exists("sweep.json")
 
 
-def test_other_content_and_other_versions_are_refused(remote):
+def test_an_s3_folder_with_unrelated_files_or_another_engine_version_is_refused(remote):
     remote.write("notes/mine.txt", b"")
     with pytest.raises(ScenarioError, match=r'the folder is not empty \(found "s3://bucket/a/b"\)'):
         remote.claim(support.sweep())
@@ -130,7 +130,7 @@ def test_a_store_that_stops_answering_ends_the_sweep_which_can_be_resumed(sessio
         assert read_rows(remote)[1].to_pylist() == support.plain_loop(sweep)
 
 
-def test_rows_are_read_back_in_order(folder):
+def test_rows_are_read_from_a_folder_in_the_order_of_their_runs(folder):
     with pytest.raises(ScenarioError, match="no such file or folder"):
         read_rows(folder)
     folder.claim(support.sweep())
@@ -149,11 +149,11 @@ def test_rows_are_read_back_in_order(folder):
 @pytest.mark.parametrize(
     "text", ["s3://bucket/a/b", "S3://bucket/a/b/", " s3://bucket//a/b\r\n", "s3://bucket/a%2Fb?"]
 )
-def test_spellings_of_one_address(text):
+def test_equivalent_spellings_of_an_s3_address_parse_equal(text):
     assert parse(text, "out", {}) == S3Address("bucket", "a/b")
 
 
-def test_options_win_over_variables():
+def test_options_in_an_s3_address_override_environment_variables():
     env = {"AWS_ENDPOINT_URL": "http://127.0.0.1:1/", "AWS_DEFAULT_REGION": "r1", "AWS_ENDPOINT_URL_S3": ""}
     assert parse("s3://bucket", "out", env) == S3Address("bucket", "", "127.0.0.1:1", "http", "r1")
     address = parse("s3://key:a%2Fb@bucket/x?endpoint_override=127.0.0.1:2&region=r2", "out", env)
@@ -186,7 +186,7 @@ def test_options_win_over_variables():
         ("s3:/bucket/x?secret_key=hidden", "allowed: a path on this machine, or s3://BUCKET/PATH"),
     ],
 )
-def test_a_wrong_address_is_refused_without_its_secret(text, problem, tmp_path, monkeypatch):
+def test_an_invalid_s3_address_is_refused_without_revealing_its_secret(text, problem, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     for call in (lambda: ringcast.sweep(support.sweep().plain, out=text), lambda: ringcast.read_sweep(text)):
         with pytest.raises(ScenarioError, match=problem) as raised:
@@ -205,7 +205,7 @@ def test_a_wrong_address_is_refused_without_its_secret(text, problem, tmp_path, 
         (400, "QuotaExceeded", "reports an error"),
     ],
 )
-def test_a_refusal_is_one_sentence_without_the_words_of_the_store(status, code, problem, monkeypatch):
+def test_an_s3_error_is_explained_without_quoting_the_stores_message(status, code, problem, monkeypatch):
     class Refusing(BaseHTTPRequestHandler):
         def do_HEAD(self):
             self.send_response(status)
@@ -226,12 +226,12 @@ def test_a_refusal_is_one_sentence_without_the_words_of_the_store(status, code, 
     assert SECRET not in str(raised.value)
 
 
-def test_a_store_that_does_not_answer_is_named(closed_address):
+def test_the_error_for_an_unreachable_s3_store_names_its_address(closed_address):
     with pytest.raises(ScenarioError, match=f"the store at http://{closed_address} does not answer"):
         open_folder("s3://results/x")
 
 
-def test_keys_for_one_folder_may_get_403_for_every_missing_name(remote, monkeypatch):
+def test_an_s3_folder_works_if_the_store_answers_403_for_missing_files(remote, monkeypatch):
     def refusing(method):
         def call(self, path, **options):
             if (
@@ -297,7 +297,9 @@ def set_proxies(monkeypatch):
         ("11.1.2.3", {"HTTPS_PROXY": "proxy:1", "NO_PROXY": "10.0.0.0/8"}, ("http", "proxy", 1, "", "")),
     ],
 )
-def test_which_proxy_the_variables_choose(set_proxies, endpoint, variables, expected):
+def test_the_s3_proxy_is_chosen_from_the_proxy_environment_variables(
+    set_proxies, endpoint, variables, expected
+):
     set_proxies(**variables)
     proxy = proxy_for(S3Address("bucket", "", endpoint), "out")
     assert (proxy and tuple(proxy.values())) == expected
@@ -311,7 +313,7 @@ def test_an_unusable_proxy_is_named_without_its_password(set_proxies, proxy):
     assert SECRET not in str(raised.value)
 
 
-def test_requests_go_through_the_proxy(set_proxies, closed_address):
+def test_s3_requests_go_through_the_configured_proxy(set_proxies, closed_address):
     asked = []
 
     class Proxy(BaseHTTPRequestHandler):
@@ -335,7 +337,7 @@ def test_requests_go_through_the_proxy(set_proxies, closed_address):
     assert SECRET not in str(raised.value)
 
 
-def test_an_exported_file_is_read_by_its_file_address(tmp_path):
+def test_read_sweep_accepts_the_file_url_of_an_export(tmp_path):
     sweep, file = support.sweep(), tmp_path / "all runs.parquet"
     pq.write_table(pa.table({"run": [1, 0]}, metadata={"sweep": json.dumps(sweep.plain)}), file)
     results = ringcast.read_sweep(file.as_uri())

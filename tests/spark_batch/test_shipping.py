@@ -1,4 +1,4 @@
-"""The program goes to the workers once, and its files there are restored when they are lost or damaged."""
+"""Tests that Ringcast's code is sent to the workers once, and that its lost or damaged files are restored there."""
 
 import io
 import os
@@ -45,7 +45,7 @@ def zipped(files):
         ("*.nbc", lambda data: data[:1]),
     ],
 )
-def test_a_workers_files_are_restored(tmp_path, pattern, damage):
+def test_missing_or_damaged_code_files_on_a_worker_are_restored(tmp_path, pattern, damage):
     program = shipping.Program(zipped(FILES), {"code": zipped({"a.nbc": "code"})})
     env = {
         name: value for name, value in os.environ.items() if "BYTECODE" not in name and "PYCACHE" not in name
@@ -67,7 +67,7 @@ def test_a_workers_files_are_restored(tmp_path, pattern, damage):
 
 
 @pytest.mark.slow
-def test_a_large_program_is_sent_once_for_all_waves(session, monkeypatch):
+def test_large_task_code_is_broadcast_once_for_all_spark_jobs_of_a_sweep(session, monkeypatch):
     padding, rows_task = os.urandom(2_000_000), tasks.rows_task
 
     def padded(document, program, origin):

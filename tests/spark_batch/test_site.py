@@ -1,4 +1,4 @@
-"""A cluster that is not ours: it has a queue, settings of its own and other Pythons, and wants `spark-submit`."""
+"""Tests sweeps on an institution's cluster, which has a queue, its own settings, other Pythons and `spark-submit`."""
 
 import json
 import os
@@ -29,7 +29,7 @@ ENV = {name: value for name, value in os.environ.items() if not name.startswith(
 
 
 class Site(Cluster):
-    """A master whose worker, with three cores, comes when a test says so."""
+    """A cluster that has no worker until the test calls `add_worker`, which starts a worker with three cores."""
 
     def add_worker(self):
         if "worker" not in self.processes():
@@ -58,7 +58,7 @@ def site(tmp_path_factory):
 
 
 def python_with(path, names):
-    """A new virtual environment with these packages and those they require: its Python, and its folder of packages."""
+    """Create a virtual environment with these packages and their dependencies. Return its Python and its site-packages."""
     venv.create(path, symlinks=True)
     (packages,), names = path.glob("lib/*/site-packages"), list(names)
     while names:
@@ -72,10 +72,11 @@ def python_with(path, names):
 
 
 def until_waiting(process):
+    """Wait until the process reports on standard error that it is waiting in the cluster's queue."""
     assert any(WAITING in line for line in process.stderr), f"it ended with {process.wait()}"
 
 
-def test_the_servers_sweep_waits_in_the_queue_until_a_cancel_or_a_late_worker(site, tmp_path):
+def test_a_sweep_waits_in_the_clusters_queue_until_it_is_cancelled_or_a_worker_joins(site, tmp_path):
     out, worker = folder(tmp_path / "out", SWEEP), Worker("--master", site.master)
     try:
         worker.say(do="run", job="a", out=str(out.path))
@@ -92,7 +93,7 @@ def test_the_servers_sweep_waits_in_the_queue_until_a_cancel_or_a_late_worker(si
     assert rows(out) == plain_loop(SWEEP)
 
 
-def test_ctrl_c_ends_the_commands_wait(site, tmp_path):
+def test_ctrl_c_stops_a_sweep_that_waits_in_the_clusters_queue(site, tmp_path):
     too_big = ("--master", site.master, "--conf", "spark.executor.memory=100g")
     words = [*command(folder(tmp_path, SWEEP)), *too_big]
     with subprocess.Popen(words, stderr=subprocess.PIPE, text=True) as process:
@@ -102,7 +103,7 @@ def test_ctrl_c_ends_the_commands_wait(site, tmp_path):
     assert process.returncode == 130
 
 
-def test_a_master_that_goes_away_ends_the_wait(tmp_path):
+def test_a_waiting_sweep_fails_if_the_spark_master_stops(tmp_path):
     with running_site(tmp_path / "site") as own:
         words = [*command(folder(tmp_path / "out", SWEEP)), "--master", own.master]
         with subprocess.Popen(words, stderr=subprocess.PIPE, text=True) as process:
@@ -112,7 +113,7 @@ def test_a_master_that_goes_away_ends_the_wait(tmp_path):
     assert process.returncode == 2
 
 
-def test_spark_submit_and_the_sites_settings_win(site, tmp_path):
+def test_spark_submit_options_and_spark_defaults_conf_override_our_defaults(site, tmp_path):
     site.add_worker()
     home, events = tmp_path / "spark", tmp_path / "events"
     (home / "conf").mkdir(parents=True)
@@ -155,7 +156,7 @@ def test_spark_submit_and_the_sites_settings_win(site, tmp_path):
     assert "-XX:+UseSerialGC" not in used["spark.executor.extraJavaOptions"]
 
 
-def test_a_script_under_spark_submit_needs_no_session_of_its_own(tmp_path):
+def test_a_script_under_spark_submit_can_run_a_sweep_without_creating_a_session(tmp_path):
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
     (tmp_path / "script.py").write_text(
         "import ringcast; rows = ringcast.sweep('sweep.json'); print(rows.count(), rows.sparkSession.sparkContext.master)"
@@ -193,7 +194,7 @@ json.dump([row.asDict() for row in rows.collect()], sys.stdout)
 """
 
 
-def test_the_returned_rows_outlive_an_executor(site, tmp_path):
+def test_the_returned_data_frame_survives_the_loss_of_an_executor(site, tmp_path):
     site.add_worker()
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
     words = [sys.executable, "-c", LOSES_AN_EXECUTOR, site.master]
@@ -222,7 +223,7 @@ json.dump([said, slots, session.slots], sys.stdout)
 """
 
 
-def test_a_workers_python_is_checked_first_and_slots_follow_the_executors(site, tmp_path):
+def test_an_unsuitable_worker_python_is_reported_and_the_slot_count_tracks_executors(site, tmp_path):
     site.add_worker()
     bare, packages = python_with(tmp_path / "bare", [])
     version = f"{sys.version_info.major}.{sys.version_info.minor}"

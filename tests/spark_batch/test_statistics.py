@@ -1,4 +1,4 @@
-"""Statistics of rows whose right answers are known."""
+"""Tests Spark's statistics on rows for which the correct results are known."""
 
 import math
 
@@ -16,7 +16,7 @@ from tests.known_rows import NAMES, ROWS, SWEEP, expected
 from tests.spark_batch.support import folder, sweep
 
 
-def test_the_worst_and_the_unhealed_runs_of_every_metric(session, tmp_path):
+def test_the_summary_has_the_correct_worst_run_and_unhealed_count_for_every_metric(session, tmp_path):
     out = folder(tmp_path, SWEEP)
     write(to_table(SWEEP, ROWS), out.chunk(0))
     Summaries(session, SWEEP, out, Plan.of(20, 20, 20, 1), "known").write_final(20, 4)
@@ -31,7 +31,9 @@ def test_the_worst_and_the_unhealed_runs_of_every_metric(session, tmp_path):
 
 
 @pytest.mark.slow
-def test_points_in_several_parts_and_rows_that_are_lost_once(session, tmp_path, monkeypatch):
+def test_a_summary_in_several_files_is_correct_even_if_uploaded_rows_are_lost_once(
+    session, tmp_path, monkeypatch
+):
     out, plan = folder(tmp_path, SWEEP), Plan.of(20, 8, 8, 1)
     for number in range(plan.chunks):  # the second one has runs of both parts
         write(to_table(SWEEP, ROWS[slice(*plan.chunk(number))]), out.chunk(number))
@@ -56,7 +58,7 @@ def test_points_in_several_parts_and_rows_that_are_lost_once(session, tmp_path, 
     assert ([point["point"] for point in summary["points"]], summary["truncated"]) == ([0, 1, 2], True)
 
 
-def test_intervals_are_those_of_students_table(session):
+def test_confidence_intervals_match_the_table_of_students_t_distribution(session):
     table = {2: 12.7062, 20: 2.0930, 31: 2.0423, 34: 2.0345, 61: 2.0003, 121: 1.9799}
     rows = [(run, n, None, float(run)) for n in (1, *table) for run in range(n)]
     frame = session.spark.createDataFrame(rows, "run long, point long, error string, hops double")
@@ -66,7 +68,7 @@ def test_intervals_are_those_of_students_table(session):
     assert found == pytest.approx(table, abs=5e-5)
 
 
-def test_the_rehearsal_computes_every_statistic_of_the_sweep(session):
+def test_the_warm_up_query_computes_statistics_for_every_metric_of_the_sweep(session):
     small = sweep()
     rows = summaries.rehearse(session, small).to_pylist()
     assert [(row["point"], row["metric"]) for row in rows] == [(p, m) for p in (0, 1) for m in small.metrics]

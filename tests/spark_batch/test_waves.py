@@ -1,4 +1,4 @@
-"""What the driver holds at a time is bounded, and a slow wave holds up no other."""
+"""Tests that the driver's memory is bounded, and that a slow wave (a small Spark job) delays no other wave."""
 
 import json
 import sys
@@ -21,7 +21,7 @@ SWEEP = sweep(axes=[], compare=None, repetitions=7)
 
 @pytest.mark.parametrize("slots", [1, 2, 17, 200, 5000])
 @pytest.mark.parametrize("local", [True, False])
-def test_waves_fill_the_slots_twice_within_a_limit_of_bytes(slots, local):
+def test_wave_shape_gives_each_task_slot_two_chunks_within_the_memory_limit(slots, local):
     count, size = wave_shape(slots, 10_000, local=local)
     assert 2 * slots <= count * size <= max(4, 3 * slots)
     assert local or size >= 2
@@ -30,7 +30,7 @@ def test_waves_fill_the_slots_twice_within_a_limit_of_bytes(slots, local):
         assert 0 < count * size * chunk_bytes <= 256_000_000
 
 
-def test_other_waves_go_on_while_one_is_held_up(session):
+def test_a_blocked_chunk_does_not_delay_the_other_chunks(session):
     stored, all_others = [], threading.Event()
 
     def store(number, data):
@@ -44,7 +44,7 @@ def test_other_waves_go_on_while_one_is_held_up(session):
     assert (sorted(stored[:6]), stored[6:]) == ([1, 2, 3, 4, 5, 6], [0])
 
 
-def test_rows_are_read_only_as_batches_need_them(monkeypatch):
+def test_upload_batches_read_their_source_tables_lazily(monkeypatch):
     monkeypatch.setattr(upload, "BATCH_VALUES", 10)
     read = []
 
@@ -57,7 +57,7 @@ def test_rows_are_read_only_as_batches_need_them(monkeypatch):
     assert found == [([0, 1, 2, 3, 4], 14), ([5, 6, 7, 8, 9], 14), ([10, 11, 12, 13, 14], 17), ([15, 16], 17)]
 
 
-def test_the_deprecated_task_still_writes_its_chunks(session, tmp_path):
+def test_the_deprecated_chunk_task_still_writes_its_chunks(session, tmp_path):
     out = folder(tmp_path, SWEEP)
     with pytest.warns(DeprecationWarning, match="rows_task"):
         task = tasks.chunk_task(json.dumps(SWEEP.plain), str(tmp_path), ((0, 0, 7),), None)
@@ -75,7 +75,7 @@ def test_tasks_give_the_same_rows_and_errors_with_and_without_spark_sql(session,
     assert reason(failed.value) == "Python worker: ZeroDivisionError: division by zero"
 
 
-def test_workers_have_no_archive_to_read_before_each_task(session):
+def test_python_workers_have_no_zip_archives_on_their_import_path(session):
     def archives(batches):
         yield pa.record_batch(
             {"n": [sum(isinstance(x, zipimporter) for x in sys.path_importer_cache.values())]}
@@ -84,7 +84,7 @@ def test_workers_have_no_archive_to_read_before_each_task(session):
     assert session.collect(archives, 1, "n long") == [(0,)]
 
 
-def test_the_start_of_the_workers_does_not_count_towards_the_rate(tmp_path, monkeypatch):
+def test_the_estimated_remaining_time_ignores_the_start_up_of_the_workers(tmp_path, monkeypatch):
     monkeypatch.setattr("spark_batch.progress.count_failed", lambda data: 0)
     counter = ChunkCounter(folder(tmp_path, SWEEP), Plan(7, 1, 1, 1), iter([0, 20, 22]).__next__, {})
     counter.store(0, b"")

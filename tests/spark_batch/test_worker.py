@@ -1,4 +1,4 @@
-"""The process that the server starts: its lines, and what is left when it is killed."""
+"""Tests the batch process that the server starts: its JSON messages, and what remains after it is killed."""
 
 import json
 import os
@@ -33,12 +33,13 @@ class Worker:
         self.lines: list[Line] = []
 
     def say(self, **what: object) -> None:
+        """Send a command to the process as a line of JSON."""
         assert self.process.stdin is not None
         self.process.stdin.write(json.dumps(what) + "\n")
         self.process.stdin.flush()
 
     def until(self, right: Callable[[Line], bool]) -> Line:
-        """Read lines up to one that is right; fails when a job ends meanwhile."""
+        """Read messages until one satisfies `right`, and return it. Fail if a job ends first."""
         assert self.process.stdout is not None
         for line in self.process.stdout:
             self.lines.append(json.loads(line))
@@ -48,6 +49,7 @@ class Worker:
         raise AssertionError(f"it ended with {self.process.wait()} after {self.lines[-3:]}")
 
     def ended(self, job: str) -> Line:
+        """Wait for the message that this job has ended, and return it."""
         return self.until(lambda line: line["is"] == "ended" and line["job"] == job)
 
     def close(self) -> None:
@@ -74,11 +76,14 @@ def worker() -> Iterator[Callable[..., Worker]]:
 
 
 def _some_done(job: str) -> Callable[[Line], bool]:
+    """Return a predicate for a progress message in which this job has finished at least one run."""
     return lambda line: line["is"] == "progress" and line["job"] == job and line["done"] > 0
 
 
 @pytest.mark.slow
-def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_path: Path) -> None:
+def test_the_batch_process_runs_and_cancels_jobs_and_resumes_them_after_a_kill(
+    worker: Callable[..., Worker], tmp_path: Path
+) -> None:
     short = sweep(repetitions=2)
     of = sweep(repetitions=24)
     one, other = folder(tmp_path / "one", short), folder(tmp_path / "other", of)
@@ -123,7 +128,7 @@ def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_p
     assert second.ended("b")["state"] == "done"
     assert rows(other) == plain_loop(of)
     now = {number: other.chunk(number).stat().st_mtime_ns for number in other.chunks()}
-    # A task of the killed process may just have finished its chunk; what was whole before was not touched.
+    # A task of the killed process may just have finished its chunk; chunks that were complete are not rewritten.
     assert {number for number in kept if kept[number] != now[number]} == set()
 
     second.say(do="run", job="c", out=str(tmp_path / "nothing"))
@@ -136,7 +141,7 @@ def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_p
 
 
 @pytest.mark.slow
-def test_it_ends_with_its_java_so_that_the_server_starts_another(
+def test_the_batch_process_exits_when_its_java_process_dies(
     worker: Callable[..., Worker], tmp_path: Path
 ) -> None:
     out = folder(tmp_path / "long", sweep(repetitions=250))
@@ -154,7 +159,7 @@ def test_it_ends_with_its_java_so_that_the_server_starts_another(
 
 
 @pytest.mark.slow
-def test_a_master_that_nobody_answers_at_is_trouble(
+def test_the_batch_process_reports_an_unreachable_master_and_exits(
     closed_address: str, worker: Callable[..., Worker]
 ) -> None:
     one = worker("--master", f"spark://{closed_address}")
@@ -164,5 +169,5 @@ def test_a_master_that_nobody_answers_at_is_trouble(
     assert one.process.wait(60) == 1
 
 
-def test_the_folder_says_whose_it_is(tmp_path: Path) -> None:
+def test_a_result_folder_loads_the_sweep_that_claimed_it(tmp_path: Path) -> None:
     assert Folder(folder(tmp_path, sweep()).path).sweep().name == "small"

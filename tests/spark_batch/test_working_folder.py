@@ -1,4 +1,4 @@
-"""Modules of the user's with the names of ours, in the working folder, reach no command and no child process."""
+"""Tests that no command or child process imports a user's module, such as engine.py, from the working folder."""
 
 import json
 import os
@@ -30,14 +30,14 @@ def folder(tmp_path):
     assert not mark.exists()
 
 
-def test_a_server_with_its_sessions_and_its_sweeps(folder):
+def test_server_sessions_and_sweeps_ignore_modules_in_the_working_folder(folder):
     env = ENV | {"RINGCAST_DATA": str(folder / "data")}
     with served.visiting(served.start("serve", "--port", "0", cwd=folder, env=env)) as http:
         served.publish_and_pause(http, served.create(http))
         assert served.sweep_to_its_end(http)["state"] == "done"
 
 
-def test_a_document_becomes_a_folder_and_is_not_begun_twice(folder):
+def test_the_sweep_command_writes_its_results_and_refuses_a_used_output_folder(folder):
     of, out = sweep(repetitions=2), str(folder / "out")
     (folder / "sweep.json").write_text(json.dumps(of.plain))
     words = ("sweep", str(folder / "sweep.json"), "--out", out)
@@ -53,14 +53,14 @@ def test_a_document_becomes_a_folder_and_is_not_begun_twice(folder):
     assert "it holds another sweep" in changed.stderr
 
 
-def test_the_compiler_in_the_background(folder):
+def test_the_background_compiler_ignores_modules_in_the_working_folder(folder):
     done = subprocess.run(
         [*precompile.COMMAND, "--help"], cwd=folder, env=ENV, capture_output=True, check=False
     )
     assert b"usage: ringcast compile" in done.stdout, done.stderr
 
 
-def test_sparks_daemon_where_no_command_has_set_the_environment(folder):
+def test_sparks_daemon_ignores_modules_in_the_working_folder_without_pythonsafepath(folder):
     (folder / "spark_batch.py").unlink()  # Spark finds the daemon itself by that name
     command = [sys.executable, "-c", "import spark_batch.daemon, engine; print(engine.ENGINE_VERSION)"]
     done = subprocess.run(command, cwd=folder, env=ENV, capture_output=True, check=False)

@@ -1,4 +1,4 @@
-"""The engine's side of frontend/src/sweep/questions/questions.slow.test.ts.
+"""Runs the engine for frontend/src/sweep/questions/questions.slow.test.ts.
 
 `starts` prints the runs from which a user can ask questions. `check` and `simulate` read sweep documents from stdin, and
 treat them as the server does, but in a plain loop instead of on Spark.
@@ -32,17 +32,19 @@ RING = {"kind": "ring", "n": 8}
 
 
 def plain(topology, protocol="psvr2", **rest):
+    """Return a scenario of 600 s with the ideal radio on this topology. `rest` adds or replaces fields."""
     radio = {"kind": "ideal", "delay_s": 0.12}
     base = {"version": 1, "topology": topology, "radio": radio, "protocol": {"name": protocol}}
     return base | {"duration_s": 600} | rest
 
 
 def radio(model):
+    """Return the field `radio` for the first preset of this radio model."""
     return {"kind": model.model_fields["kind"].annotation.__args__[0], **model.presets[0].settings}
 
 
 def played():
-    """Runs as users leave them."""
+    """Return scenarios, by title, like those that users leave after experimenting in the web UI."""
     cut = {"t": 590, "do": "fail-link", "link": ["0", "1"]}
     joined = {"t": 5, "do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["0", "4"]}
     storm = {"t": 30, "do": "storm", "duration_s": 200, "crashes_per_s": 0.05}
@@ -90,6 +92,7 @@ def played():
 
 
 def scenarios():
+    """Yield (group, title, document) for every example, protocol, demo, built-in network and edited run."""
     for name in examples.ORDER:
         yield "example", name, examples.scenario(name)
     for name, spec in registry.BUILT_IN.items():
@@ -107,6 +110,7 @@ def scenarios():
 
 
 def starts():
+    """Return every starting scenario with its network, and the protocols and the schema that the web UI needs."""
     found = []
     for group, title, document in scenarios():
         scenario = load_scenario(document)
@@ -127,7 +131,7 @@ def load(document):
 
 
 def check(document):
-    """Why the server would refuse the sweep, or why a run at one of its ends could not begin."""
+    """Return why the server would refuse the sweep or why its first or last run cannot start, or else None."""
     try:
         sweep = load(document)
         for run in (0, sweep.runs - 1):
@@ -138,6 +142,7 @@ def check(document):
 
 
 def interval(values):
+    """Return the count, the mean and the 95 % confidence interval of the values."""
     n, mean = len(values), fmean(values) if values else None
     if n < 2:
         return {"n": n, "mean": mean, "ci95_low": None, "ci95_high": None}
@@ -146,7 +151,7 @@ def interval(values):
 
 
 def simulate(document):
-    """The rows, and the parts of the server's summary that a headline reads."""
+    """Run the sweep, and return its rows and the fields of the server's summary that a headline reads."""
     sweep = load(document)
     player, seeds = Player(sweep), sweep.repetitions
     rows = [player.row(run) for run in range(sweep.runs)]

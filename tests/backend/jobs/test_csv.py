@@ -1,4 +1,4 @@
-"""Texts of strangers are no formulas for a spreadsheet, and numbers remain numbers."""
+"""Tests that CSV exports escape text that a spreadsheet would run as a formula, and leave numbers unchanged."""
 
 from pathlib import Path
 
@@ -12,11 +12,11 @@ TEXTS = ["=1+1", "+1", "-1", "@sum", "\t=1", "a=1", "", None]
 QUOTED = ["'=1+1", "'+1", "'-1", "'@sum", "'\t=1", "a=1", "", ""]
 
 
-def test_a_line_quotes_formulas() -> None:
+def test_csv_line_escapes_spreadsheet_formulas() -> None:
     assert csv_line([*TEXTS, -1.5]).decode().strip().split(",") == [*QUOTED, "-1.5"]
 
 
-def test_exported_rows_quote_formulas(tmp_path: Path) -> None:
+def test_the_csv_export_of_rows_escapes_spreadsheet_formulas(tmp_path: Path) -> None:
     table = pa.table({"name": TEXTS, "value": [-1.5] * len(TEXTS)})
     pq.write_table(table, tmp_path / "rows.parquet")
     text = b"".join(parquet.as_csv([tmp_path / "rows.parquet"], {"name": "string", "value": "double"}))

@@ -1,4 +1,4 @@
-"""The notebook opens whatever the page can sweep: no axis, numbers, names, and fields that change together."""
+"""Tests that the notebook opens every kind of sweep from the web UI: with no, numeric, named or zipped axes."""
 
 from pathlib import Path
 from typing import Any
@@ -44,7 +44,7 @@ SIZES = {
         ([LOSS], {"metrics": ["events"]}, "radio.loss", ["events"]),
     ],
 )
-def test_any_sweep(
+def test_the_notebook_plots_an_exported_sweep_with_any_kind_of_axes(
     axes: list[Any],
     more: dict[str, Any],
     x: str | None,

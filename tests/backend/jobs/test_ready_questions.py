@@ -1,4 +1,4 @@
-"""What the Sweep button offers: whether the server can run sweeps, and the ready questions."""
+"""Tests what the Sweep button offers: whether the server can run sweeps, and the ready-made questions."""
 
 import os
 import subprocess
@@ -9,7 +9,7 @@ from backend.settings import ROOT
 
 
 def run_questions(level):
-    """The questions are written in TypeScript, so vitest holds the test. It says what each level simulates."""
+    """Run the vitest tests of the questions, which are written in TypeScript. They define what each level simulates."""
     command = [ROOT / "node_modules/.bin/vitest", "run", "--root", "frontend", "src/sweep/questions"]
     env = os.environ | {"RINGCAST_QUESTIONS": level}
     done = subprocess.run(command, cwd=ROOT, env=env, capture_output=True, text=True, check=False)
@@ -18,7 +18,7 @@ def run_questions(level):
 
 @pytest.mark.long  # `./test all` simulates the same kinds of question, but about fewer runs
 @pytest.mark.timeout(600)
-def test_the_questions_about_every_example_and_protocol_get_an_answer():
+def test_the_ready_made_sweep_questions_get_an_answer_for_every_example_and_protocol():
     run_questions("reduced")
 
 
@@ -31,6 +31,8 @@ def test_the_questions_about_every_example_and_protocol_get_an_answer():
         ({"max_sweeps": 0}, "Sweeps are disabled on this server.", False),
     ],
 )
-def test_the_server_says_beforehand_whether_it_runs_sweeps(own_server, settings, refusal, needs_key):
+def test_the_availability_route_says_whether_sweeps_are_enabled_and_need_a_key(
+    own_server, settings, refusal, needs_key
+):
     answer = own_server(**settings).http.get("/api/sweeps/availability").json()
     assert answer == {"refusal": refusal, "warning": None, "needs_key": needs_key}

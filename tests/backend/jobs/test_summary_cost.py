@@ -1,4 +1,7 @@
-"""Anybody may fetch a summary as often as they like. It can have tens of megabytes, and parsing it stalls all threads."""
+"""Tests that the server parses each summary only once.
+
+Anybody may fetch a summary as often as they like. It can have tens of megabytes, and parsing it stalls all threads.
+"""
 
 import json
 

@@ -1,4 +1,4 @@
-"""A server with a key runs sweeps only for those who have it, and shows results to everybody."""
+"""Tests that a server with a sweep key runs sweeps only for clients with the key, and shows results to everybody."""
 
 import httpx2
 import pytest
@@ -14,7 +14,9 @@ RIGHT, WRONG = {HEADER: KEY}, {HEADER: KEY[:-1]}
 
 
 @pytest.mark.slow
-def test_work_on_the_cluster_needs_the_key(own_server, monkeypatch, caplog):
+def test_starting_or_resuming_a_sweep_needs_the_key_but_reading_results_does_not(
+    own_server, monkeypatch, caplog
+):
     server, prepared = own_server(sweep_key=KEY), []
     http, document = server.http, sweep("wait")
     monkeypatch.setattr(server.server.state.jobs.scheduler, "prepare", prepared.append)
@@ -47,7 +49,7 @@ def test_work_on_the_cluster_needs_the_key(own_server, monkeypatch, caplog):
 
 
 @pytest.mark.slow
-def test_guessing_is_limited_and_locks_out_no_other_browser(own_server):
+def test_wrong_sweep_keys_are_rate_limited_without_locking_out_other_browsers(own_server):
     server = own_server(sweep_key=KEY)
 
     def resume(client, headers):
@@ -60,19 +62,19 @@ def test_guessing_is_limited_and_locks_out_no_other_browser(own_server):
         assert {resume(browser, RIGHT) for _ in range(12)} == {404}
 
 
-def test_without_a_key_the_header_is_ignored(server):
+def test_a_server_without_a_sweep_key_ignores_the_key_header(server):
     assert server.http.post("/api/sweeps/unknown/resume", headers=WRONG).status_code == 404
 
 
 @pytest.mark.parametrize("key", ["hunter2", "hunter2 with some spaces", "hunter2-äöü-äöü-äöü"])
-def test_an_unusable_key_is_refused_and_not_shown(key):
+def test_an_invalid_sweep_key_setting_is_refused_without_revealing_it(key):
     with pytest.raises(ScenarioError, match="RINGCAST_SWEEP_KEY") as refusal:
         Settings.from_env({"RINGCAST_SWEEP_KEY": key})
     assert "hunter2" not in str(refusal.value) + str(refusal.value.as_dict())
 
 
 @pytest.mark.parametrize("text", [None, "\n"])
-def test_a_missing_or_empty_key_file_starts_no_open_server(tmp_path, capsys, text):
+def test_the_server_does_not_start_with_a_missing_or_empty_key_file(tmp_path, capsys, text):
     file = tmp_path / "key"
     if text is not None:
         file.write_text(text)

@@ -1,4 +1,4 @@
-"""Which values of an axis a sweep can play, asked over HTTP."""
+"""Tests the HTTP route that says which values of a sweep's axis can be simulated."""
 
 from typing import Any
 
@@ -6,6 +6,7 @@ from tests.backend.support import Serving, scenario
 
 
 def problems(server: Serving, path: str, axes: list[dict[str, Any]], **base: Any) -> list[str | None]:
+    """Ask the server for the problem, or None, with each value of the axis at `path`."""
     document = {"version": 1, "base": scenario(**base), "axes": axes}
     response = server.http.post("/api/sweeps/values", params={"path": path}, json=document)
     assert response.status_code == 200, response.text
@@ -17,7 +18,7 @@ def protocols(*names: str) -> dict[str, Any]:
     return {"path": "protocol", "values": [{"name": name} for name in names]}
 
 
-def test_a_parameter_must_go_together_with_others(server: Serving) -> None:
+def test_a_parameter_value_that_conflicts_with_another_parameter_is_reported(server: Serving) -> None:
     path = "protocol.params.forget_s"
     assert problems(server, path, [{"path": path, "values": [12.5, 25, 50]}]) == [
         "live subscribers would be forgotten between two renewals",
@@ -26,14 +27,14 @@ def test_a_parameter_must_go_together_with_others(server: Serving) -> None:
     ]
 
 
-def test_protocols_must_know_the_events(server: Serving) -> None:
+def test_a_protocol_that_does_not_support_the_scenarios_events_is_reported(server: Serving) -> None:
     asked = protocols("psvr", "token-ring", "flooding")
     assert problems(server, "protocol", [asked]) == [None, "Token ring has no subscribe", None]
     corrupt = {"t": 5, "do": "corrupt", "node": "*", "layer": "ring"}
     assert problems(server, "protocol", [asked], events=[corrupt])[2] is not None
 
 
-def test_networks_must_have_the_nodes_that_events_name(server: Serving) -> None:
+def test_a_network_that_lacks_an_events_node_or_is_too_large_is_reported(server: Serving) -> None:
     networks = {"path": "topology", "values": [{"kind": "line", "n": n} for n in (4, 5, 30_000)]}
     small, same, large = problems(server, "topology", [networks])
     assert small == "unknown node: 4"
@@ -41,7 +42,7 @@ def test_networks_must_have_the_nodes_that_events_name(server: Serving) -> None:
     assert large == "too many nodes"
 
 
-def test_values_must_go_together_with_the_other_axes(server: Serving) -> None:
+def test_an_axis_value_that_conflicts_with_another_axis_is_reported(server: Serving) -> None:
     path = "protocol.params.lease_s"
     lease = {"path": path, "values": [5, 10]}
     assert problems(server, path, [protocols("psvr", "ringps"), lease]) == [None, None]
@@ -51,7 +52,7 @@ def test_values_must_go_together_with_the_other_axes(server: Serving) -> None:
     )
 
 
-def test_a_path_that_is_no_axis_is_refused(server: Serving) -> None:
+def test_asking_for_the_values_of_an_unknown_axis_gives_422(server: Serving) -> None:
     document = {"version": 1, "base": scenario(), "axes": []}
     response = server.http.post("/api/sweeps/values", params={"path": "seed"}, json=document)
     assert response.status_code == 422

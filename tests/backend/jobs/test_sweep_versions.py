@@ -1,4 +1,4 @@
-"""Sweeps of another engine version stay readable, and get no runs of this one."""
+"""Tests that sweeps of another engine version stay readable, and that this version adds no runs to them."""
 
 import csv
 import io
@@ -31,12 +31,13 @@ OLD = "2.0.1 or older"
 
 @pytest.fixture
 def old(tmp_path, monkeypatch):
-    """A sweep that 2.0.1 played, in a server's data folder."""
+    """A sweep that version 2.0.1 simulated, in a server's data folder."""
     monkeypatch.setattr(worker_process, "command_of", lambda master: [sys.executable, str(SCRIPT)])
     return Folder(shutil.copytree(RELEASED, tmp_path / "data/sweeps" / ID))
 
 
 def interrupt(folder):
+    """Make a complete sweep look unfinished, by deleting `_done` and a chunk."""
     (folder.path / "_done").unlink()
     folder.chunk(3).unlink()
 
@@ -46,7 +47,7 @@ def files(folder):
 
 
 def engines(server, id):
-    """The versions that all answers and exports of a sweep name."""
+    """Return the engine versions that the responses and exports of a sweep name."""
 
     def get(part):
         return server.http.get(f"/api/sweeps/{id}{part}")
@@ -63,7 +64,7 @@ def resume(folder):
 
 
 @pytest.mark.slow
-def test_the_same_document_becomes_a_new_sweep_beside_the_old_one(old, tmp_path):
+def test_resubmitting_an_old_engines_sweep_creates_a_new_sweep_and_keeps_the_old_results(old, tmp_path):
     before, document = files(old), old.sweep().plain
     with serving(settings_for(tmp_path)) as server:
         made = server.http.post("/api/sweeps", json=document)
@@ -83,7 +84,7 @@ def test_the_same_document_becomes_a_new_sweep_beside_the_old_one(old, tmp_path)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("state", ["running", "queued", "cancelled"])
-def test_an_upgraded_server_does_not_continue_a_sweep(old, own_server, tmp_path, state):
+def test_an_upgraded_server_does_not_resume_a_sweep_of_the_old_engine(old, own_server, tmp_path, state):
     interrupt(old)
     before, store = files(old), Store(tmp_path / "data")
     Table(store).save(Entry(ID, "tiny", state, 0.0, 0.0, runs=6, points=2, done=4))
@@ -123,7 +124,7 @@ def test_resume_of_a_complete_sweep_names_its_engine(old):
 @pytest.mark.parametrize(("version", "number"), [("2.1.0", 2), ("2.2.0", 3)])
 @pytest.mark.parametrize("is_pre_release", [False, True])
 @pytest.mark.parametrize("with_versions", [True, False])
-def test_an_old_format_is_readable_and_not_continued(
+def test_results_in_an_old_format_can_be_exported_but_not_resumed(
     tmp_path, version, number, is_pre_release, with_versions
 ):
     engine = ENGINE_VERSION if is_pre_release else version
@@ -156,7 +157,7 @@ def test_a_sweep_of_a_pre_release_keeps_its_id(old, tmp_path):
     assert files(early) == before
 
 
-def test_a_folder_without_results_is_taken_over(tmp_path):
+def test_an_old_folder_without_results_gets_the_current_engine_version(tmp_path):
     shutil.copy(RELEASED / "sweep.json", tmp_path)
     Folder(tmp_path).begin()
     assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 4, "engine": ENGINE_VERSION}
@@ -166,7 +167,7 @@ def test_a_folder_without_results_is_taken_over(tmp_path):
     ("text", "says"),
     [(b"", "damaged"), (b"\xff", "damaged"), (b'{"format": 2}', "damaged"), (b'{"format": 5}', "newer")],
 )
-def test_unreadable_versions_are_an_error(old, text, says):
+def test_a_damaged_or_newer_versions_json_is_an_error(old, text, says):
     old.write("versions.json", text)
     with pytest.raises(ScenarioError, match=says):
         old.begin()
@@ -182,12 +183,12 @@ def test_old_rows_open_when_the_default_metrics_have_changed(old, monkeypatch, s
     assert b"".join(results.export_rows(old.path.parent, ID, "csv")).count(b"\n") == 7
 
 
-def test_an_old_summary_counts_unhealed_runs(old):
+def test_an_old_summary_is_served_with_counts_of_unhealed_runs(old):
     psvr, shen = (p["metrics"] for p in json.loads(folders.read_summary(old.path.parent, ID))["points"])
     assert (psvr["stabilised_s.pubsub"]["unhealed"], shen["stabilised_s.ring"]["unhealed"]) == (3, 0)
 
 
-def test_an_old_summary_gets_the_right_worst_runs(tmp_path):
+def test_an_old_summary_is_served_with_corrected_worst_runs(tmp_path):
     folder = Folder(tmp_path / "known")
     write(to_table(known_rows.SWEEP, known_rows.ROWS).drop_columns("engine"), folder.chunk(0))
     folder.write("sweep.json", json.dumps(known_rows.DOCUMENT).encode())

@@ -1,4 +1,4 @@
-"""Sweeps as jobs: queued, run by a process of their own, cancelled, resumed, deleted; that process dies, or the server."""
+"""Tests how the server queues, runs, cancels, resumes and deletes sweeps, also when it or its batch process dies."""
 
 import json
 import os
@@ -28,7 +28,7 @@ Post = Callable[..., dict[str, Any]]
 
 
 def sweep(name: str = "", **changes: Any) -> dict[str, Any]:
-    """Six runs of a few milliseconds: three losses, two seeds."""
+    """Return a sweep document with six runs of a few milliseconds each: three loss rates and two seeds."""
     return {
         "version": 1,
         "name": name,
@@ -42,7 +42,7 @@ def sweep(name: str = "", **changes: Any) -> dict[str, Any]:
 
 @pytest.fixture(autouse=True)
 def scripted(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
-    """The process without Spark in place of the other; call it to change how that begins."""
+    """Replace the batch process by a script without Spark. Call the returned function to give the script arguments."""
 
     def begin(*arguments: str) -> None:
         command = [sys.executable, str(SCRIPT), *arguments]
@@ -63,23 +63,24 @@ def job(server: Serving, id: str) -> dict[str, Any]:
 
 
 def until(server: Serving, id: str, state: str, **more: Any) -> dict[str, Any]:
-    """Its Job once it is in this state."""
+    """Wait until the job has this state and the fields in `more`, and return it."""
     wanted = {"state": state, **more}.items()
     wait_for(lambda: wanted <= job(server, id).items(), f"{id} to be {state}", SLOWLY_S)
     return job(server, id)
 
 
 def go(server: Serving, id: str) -> None:
-    """Let a sweep that waits go on."""
+    """Let a sweep that the scripted batch process is holding back continue."""
     (server.settings.data / "sweeps" / id / "go").touch()
 
 
 def played(server: Serving, id: str) -> list[int]:
-    """The chunks that were played, in that order."""
+    """Return the numbers of the chunks that the scripted batch process has simulated, in that order."""
     return [int(n) for n in (server.settings.data / "sweeps" / id / "played").read_text().split()]
 
 
 def pid(server: Serving) -> int:
+    """Return the process id of the server's batch process."""
     found = server.server.state.jobs.scheduler.worker.pid
     assert found is not None
     return int(found)
@@ -93,7 +94,7 @@ def alive(pid: int) -> bool:
     return True
 
 
-def test_a_sweep_is_queued_run_and_done(own_server: Callable[..., Serving]) -> None:
+def test_a_submitted_sweep_is_queued_and_runs_to_completion(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     first = post(server, "a question")
     assert (first["state"], first["queue_place"], first["runs"], first["points"]) == ("queued", 1, 6, 3)
@@ -108,7 +109,9 @@ def test_a_sweep_is_queued_run_and_done(own_server: Callable[..., Serving]) -> N
 
 
 @pytest.mark.slow
-def test_the_same_document_is_the_same_sweep(own_server: Callable[..., Serving]) -> None:
+def test_submitting_the_same_document_again_returns_the_existing_sweep(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server()
     first = post(server)
     until(server, first["id"], "done")
@@ -124,7 +127,9 @@ def test_the_same_document_is_the_same_sweep(own_server: Callable[..., Serving])
 
 
 @pytest.mark.slow
-def test_an_estimate_warms_the_process_and_ends_when_idle(own_server: Callable[..., Serving]) -> None:
+def test_an_estimate_starts_the_batch_process_which_exits_when_idle(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server(sweeps_idle_s=2.0)
     response = server.http.post("/api/sweeps/estimate", json=sweep("looked at"))
     found = response.json()
@@ -146,7 +151,7 @@ def test_an_estimate_warms_the_process_and_ends_when_idle(own_server: Callable[.
 
 
 @pytest.mark.slow
-def test_a_cancel_keeps_what_is_done_and_a_resume_goes_on_from_there(
+def test_a_cancelled_sweep_keeps_its_finished_runs_and_resumes_after_them(
     own_server: Callable[..., Serving],
 ) -> None:
     server = own_server()
@@ -167,7 +172,9 @@ def test_a_cancel_keeps_what_is_done_and_a_resume_goes_on_from_there(
 
 
 @pytest.mark.slow
-def test_what_somebody_started_others_can_look_at_and_no_more(own_server: Callable[..., Serving]) -> None:
+def test_other_visitors_can_view_a_sweep_but_not_cancel_resume_or_delete_it(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server()
     id = post(server, "wait")["id"]
     assert server.http.get(f"/api/sweeps/{id}").json()["yours"]
@@ -189,7 +196,7 @@ def test_what_somebody_started_others_can_look_at_and_no_more(own_server: Callab
 
 
 @pytest.mark.slow
-def test_the_operator_stops_any_sweep(own_server: Callable[..., Serving]) -> None:
+def test_the_operator_can_cancel_any_sweep(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     id = post(server, "wait")["id"]
     with httpx2.Client(base_url=server.http.base_url, headers=server.as_operator) as operator:
@@ -199,7 +206,7 @@ def test_the_operator_stops_any_sweep(own_server: Callable[..., Serving]) -> Non
         assert operator.get("/api/work").json() == []
 
 
-def test_a_table_of_an_earlier_version_is_taken_over(tmp_path: Path) -> None:
+def test_an_old_sweeps_table_is_migrated_by_adding_the_owner_column(tmp_path: Path) -> None:
     store = Store(tmp_path)
     with store.database() as db:
         db.execute(TABLE.replace(",\n    owner TEXT NOT NULL DEFAULT ''", ""))
@@ -210,7 +217,7 @@ def test_a_table_of_an_earlier_version_is_taken_over(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_process_that_does_not_cancel_is_killed_and_others_go_on(
+def test_a_batch_process_that_ignores_a_cancel_is_killed_and_other_sweeps_continue(
     own_server: Callable[..., Serving],
 ) -> None:
     server = own_server()
@@ -227,7 +234,7 @@ def test_a_process_that_does_not_cancel_is_killed_and_others_go_on(
 
 
 @pytest.mark.slow
-def test_some_sweeps_run_side_by_side_and_the_rest_wait_their_turn(
+def test_sweeps_beyond_the_concurrency_limit_wait_in_the_queue_in_order(
     own_server: Callable[..., Serving],
 ) -> None:
     server = own_server(sweeps_at_once=2)
@@ -245,7 +252,7 @@ def test_some_sweeps_run_side_by_side_and_the_rest_wait_their_turn(
 
 
 @pytest.mark.slow
-def test_a_death_of_the_process_costs_no_finished_run(own_server: Callable[..., Serving]) -> None:
+def test_a_crash_of_the_batch_process_loses_no_finished_run(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     id = post(server, "die-once")["id"]
     assert until(server, id, "done")["done"] == 6
@@ -253,7 +260,7 @@ def test_a_death_of_the_process_costs_no_finished_run(own_server: Callable[..., 
 
 
 @pytest.mark.slow
-def test_a_sweep_that_kills_the_process_fails_in_the_end_and_takes_no_other_along(
+def test_a_sweep_that_keeps_crashing_the_batch_process_fails_but_other_sweeps_finish(
     own_server: Callable[..., Serving],
 ) -> None:
     server = own_server()
@@ -267,7 +274,7 @@ def test_a_sweep_that_kills_the_process_fails_in_the_end_and_takes_no_other_alon
 
 
 @pytest.mark.slow
-def test_trouble_fails_what_waits_with_its_reason(
+def test_queued_sweeps_fail_with_the_reason_if_spark_cannot_start(
     own_server: Callable[..., Serving], scripted: Callable[..., None]
 ) -> None:
     scripted("--trouble", "no Java was found")
@@ -280,7 +287,7 @@ def test_trouble_fails_what_waits_with_its_reason(
 
 
 @pytest.mark.slow
-def test_a_clusters_queue_is_shown_has_no_timeout_and_is_left_after_a_cancel(
+def test_waiting_in_a_clusters_queue_is_shown_never_times_out_and_can_be_cancelled(
     own_server: Callable[..., Serving], scripted: Callable[..., None], tmp_path: Path
 ) -> None:
     scripted("--queue", str(tmp_path / "admitted"))
@@ -301,7 +308,7 @@ def test_a_clusters_queue_is_shown_has_no_timeout_and_is_left_after_a_cancel(
 
 
 @pytest.mark.slow
-def test_a_process_that_cannot_start_is_not_started_for_ever(
+def test_a_sweep_fails_if_the_batch_process_repeatedly_cannot_start(
     own_server: Callable[..., Serving], scripted: Callable[..., None]
 ) -> None:
     scripted("--broken", "No module named nowhere")
@@ -321,7 +328,7 @@ def test_a_sweep_that_fails_says_why_and_can_be_resumed(own_server: Callable[...
 
 
 @pytest.mark.slow
-def test_a_disk_that_fills_up_ends_what_runs_with_words(
+def test_a_nearly_full_disk_fails_running_sweeps_with_an_explanation(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server = own_server()
@@ -341,7 +348,7 @@ def test_a_disk_that_fills_up_ends_what_runs_with_words(
 
 
 @pytest.mark.slow
-def test_a_restart_of_the_server_goes_on_where_it_stopped(tmp_path: Path) -> None:
+def test_a_restarted_server_resumes_its_running_and_queued_sweeps(tmp_path: Path) -> None:
     with serving(settings_for(tmp_path, sweeps_at_once=1)) as server:
         running, waiting = post(server, "wait")["id"], post(server, "second")["id"]
         until(server, running, "running", done=1)
@@ -357,8 +364,8 @@ def test_a_restart_of_the_server_goes_on_where_it_stopped(tmp_path: Path) -> Non
 
 
 @pytest.mark.slow
-def test_a_server_that_is_killed_takes_its_process_along(tmp_path: Path) -> None:
-    """The process has nobody to tell it to stop but the end of its orders."""
+def test_the_batch_process_exits_when_its_server_is_killed(tmp_path: Path) -> None:
+    """Only the end of its standard input tells the batch process to stop."""
     code = f"import backend.jobs.worker_process as w, sys; w.command_of = lambda m: [sys.executable, {str(SCRIPT)!r}]; "
     code += "from backend.cli import main; sys.exit(main(['serve', '--port', '0']))"
     env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data")}
@@ -379,7 +386,7 @@ def test_a_server_that_is_killed_takes_its_process_along(tmp_path: Path) -> None
 
 
 @pytest.mark.slow
-def test_a_lost_database_is_made_again_from_the_folders(tmp_path: Path) -> None:
+def test_a_lost_database_is_rebuilt_from_the_result_folders(tmp_path: Path) -> None:
     with serving(settings_for(tmp_path)) as server:
         done, stopped = post(server)["id"], post(server, "wait")["id"]
         until(server, done, "done")
@@ -396,7 +403,7 @@ def test_a_lost_database_is_made_again_from_the_folders(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_sweep_is_deleted_with_its_results_running_or_not(own_server: Callable[..., Serving]) -> None:
+def test_deleting_a_running_or_finished_sweep_removes_its_results(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     for name, state in (("", "done"), ("wait", "running")):
         id = post(server, name)["id"]
@@ -409,20 +416,22 @@ def test_a_sweep_is_deleted_with_its_results_running_or_not(own_server: Callable
 
 
 def messages(server: Serving, id: str) -> tuple[list[dict[str, Any]], int]:
-    """All that the live socket says, and its close code."""
+    """Return all messages from a sweep's WebSocket, and its close code."""
     received = []
     address = f"ws://127.0.0.1:{server.port}/api/sweeps/{id}/live"
     cookies = "; ".join(f"{name}={value}" for name, value in server.http.cookies.items())
     with connect(address, additional_headers={"Cookie": cookies}) as socket:
         with suppress(ConnectionClosedError):
             for text in socket:
-                received.append(json.loads(text))  # noqa: PERF401 (what came before the end counts)
+                received.append(json.loads(text))  # noqa: PERF401 (keep the messages before an error)
         assert socket.close_code is not None
         return received, socket.close_code
 
 
 @pytest.mark.slow
-def test_the_live_socket_tells_every_change_to_the_end(own_server: Callable[..., Serving]) -> None:
+def test_a_sweeps_websocket_sends_its_progress_and_closes_when_it_ends(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server()
     id = post(server)["id"]
     received, code = messages(server, id)
@@ -435,7 +444,7 @@ def test_the_live_socket_tells_every_change_to_the_end(own_server: Callable[...,
 
 
 @pytest.mark.slow
-def test_the_live_socket_tells_of_a_deletion(own_server: Callable[..., Serving]) -> None:
+def test_a_sweeps_websocket_closes_when_the_sweep_is_deleted(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     id = post(server, "wait")["id"]
     until(server, id, "running")
@@ -450,7 +459,7 @@ def test_the_live_socket_tells_of_a_deletion(own_server: Callable[..., Serving])
 
 
 @pytest.mark.slow
-def test_a_server_may_stop_while_the_process_is_being_started(tmp_path: Path) -> None:
+def test_the_server_shuts_down_cleanly_while_the_batch_process_is_starting(tmp_path: Path) -> None:
     with serving(settings_for(tmp_path)) as server:
         id = post(server)["id"]
         batch = server.server.state.jobs.scheduler.worker
@@ -466,7 +475,9 @@ def test_a_server_may_stop_while_the_process_is_being_started(tmp_path: Path) ->
 
 
 @pytest.mark.slow
-def test_of_two_servers_in_one_folder_one_waits_for_the_other(own_server: Callable[..., Serving]) -> None:
+def test_a_sweep_waits_while_another_server_uses_the_same_data_folder(
+    own_server: Callable[..., Serving],
+) -> None:
     first = own_server()
     until(first, post(first, "wait")["id"], "running")
     second = own_server()

@@ -1,4 +1,4 @@
-"""What a sweep found, over HTTP; what is refused and how; limits; and that the description of all this is true."""
+"""Tests the HTTP API for sweeps: results, errors, limits, estimates, and conformance to the OpenAPI description."""
 
 import csv
 import io
@@ -53,6 +53,7 @@ SWEEP: dict[str, Any] = {
 
 
 def changed(**changes: Any) -> dict[str, Any]:
+    """Return SWEEP with these fields replaced."""
     return {**SWEEP, **changes}
 
 
@@ -69,23 +70,26 @@ def finished(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Serving
 
 
 def get(finished: tuple[Serving, str], what: str, **params: Any) -> Any:
+    """GET a path below the finished sweep's URL, assert the status 200, and return the response."""
     server, id = finished
     response = server.http.get(f"/api/sweeps/{id}{what}", params=params)
     assert response.status_code == 200, response.text
     return response
 
 
-# --- what it found
+# --- results
 
 
-def test_the_summary_is_what_the_model_says(finished: tuple[Serving, str]) -> None:
+def test_the_summary_response_matches_its_schema_and_counts_the_runs(finished: tuple[Serving, str]) -> None:
     summary = get(finished, "/summary").json()
     assert schemas.SweepSummary.model_validate(summary).model_dump() == summary
     assert (summary["runs_done"], summary["runs_failed"]) == (18, 9)
     assert [p["values"]["topology"] for p in summary["points"]] == ["five", "four"] * 3
 
 
-def test_dots_are_all_runs_that_have_the_metric_or_an_even_choice(finished: tuple[Serving, str]) -> None:
+def test_the_dots_route_returns_all_runs_with_a_value_or_a_limited_sample(
+    finished: tuple[Serving, str],
+) -> None:
     dots = get(finished, "/dots", metric="messages").json()
     assert dots["of"] == 18
     assert dots["run"] == [0, 1, 2, 6, 7, 8, 12, 13, 14], "failed runs have no value"
@@ -99,7 +103,7 @@ def test_dots_are_all_runs_that_have_the_metric_or_an_even_choice(finished: tupl
     assert few["value"] == [values[run] for run in few["run"]]
 
 
-def test_an_even_choice_takes_from_all_over_the_grid() -> None:
+def test_sampled_rows_are_spread_evenly_over_a_limited_number_of_chunks() -> None:
     chosen = results._spread_out(dict.fromkeys(range(10_000), 100), 5_000)
     assert sum(map(len, chosen.values())) == 5_000
     numbers = sorted(chosen)
@@ -109,7 +113,9 @@ def test_an_even_choice_takes_from_all_over_the_grid() -> None:
     assert results._spread_out({7: 3, 9: 2}, 100) == {7: {0, 1, 2}, 9: {0, 1}}
 
 
-def test_a_run_has_its_values_and_the_document_that_plays_it_again(finished: tuple[Serving, str]) -> None:
+def test_the_run_route_returns_axis_values_and_a_scenario_that_reproduces_the_run(
+    finished: tuple[Serving, str],
+) -> None:
     server, _ = finished
     run = get(finished, "/runs/7").json()
     assert (run["run"], run["point"], run["seed"]) == (7, 2, 41)
@@ -126,7 +132,7 @@ def test_a_run_has_its_values_and_the_document_that_plays_it_again(finished: tup
     assert (end["verified"], end["digest"]) == (True, run["digest"])
 
 
-def test_a_run_has_a_picture_of_its_network(finished: tuple[Serving, str]) -> None:
+def test_the_network_route_returns_a_runs_links_coordinates_and_tree(finished: tuple[Serving, str]) -> None:
     found = get(finished, "/runs/7/network").json()
     assert schemas.SweepNetwork.model_validate(found).model_dump() == found
     assert (found["facts"]["nodes"], found["facts"]["links"], found["facts"]["diameter"]) == (5, 4, 4)
@@ -138,7 +144,7 @@ def test_a_run_has_a_picture_of_its_network(finished: tuple[Serving, str]) -> No
 
 
 @pytest.mark.slow
-def test_the_pictured_tree_is_the_one_that_the_run_comes_to() -> None:
+def test_the_tree_in_a_network_picture_equals_the_tree_that_the_simulation_builds() -> None:
     document = scenario(topology={"kind": "geometric", "n": 30, "mean_degree": 5}, duration_s=60, seed=3)
     picture = networks.network_of(document).picture
     run = Run(load_scenario(document), trace="none")
@@ -157,7 +163,9 @@ def test_the_pictured_tree_is_the_one_that_the_run_comes_to() -> None:
         ({"radio": {"kind": "unit-disk"}, "protocol": {"name": "psvr", "params": {"root": "1"}}}, [1]),
     ],
 )
-def test_no_tree_is_pictured_that_cannot_be_told_beforehand(changes: dict[str, Any], root: list[int]) -> None:
+def test_a_network_picture_has_no_tree_if_the_tree_cannot_be_predicted(
+    changes: dict[str, Any], root: list[int]
+) -> None:
     found = networks.network_of(scenario(**changes))
     assert found.picture is not None
     assert (found.picture.parent, found.picture.roots, found.depth) == (None, root, None)
@@ -172,18 +180,18 @@ def test_a_tree_on_weak_links_is_pictured_only_without_link_selection(setting, p
     assert networks.network_of(document).picture.parent == parent
 
 
-def test_a_large_network_is_told_in_numbers_only() -> None:
+def test_a_large_network_gets_statistics_but_no_picture() -> None:
     found = networks.network_of(scenario(topology={"kind": "gnp", "n": 1_001, "mean_degree": 12}))
     assert (found.facts.nodes, found.picture) == (1_001, None)
     assert found.facts.diameter > 1
 
 
-def test_a_network_that_does_not_come_about_is_refused() -> None:
+def test_a_random_network_that_cannot_be_made_connected_is_refused() -> None:
     with pytest.raises(ScenarioError, match="connected"):
         networks.network_of(scenario(topology={"kind": "gnp", "n": 50, "mean_degree": 0.5}))
 
 
-def test_a_run_that_failed_says_why(finished: tuple[Serving, str]) -> None:
+def test_failed_runs_are_listed_with_their_errors(finished: tuple[Serving, str]) -> None:
     failed = get(finished, "/failures").json()
     assert [f["run"] for f in failed] == [3, 4, 5, 9, 10, 11, 15, 16, 17]
     assert "events[0].node" in failed[0]["error"]
@@ -210,7 +218,7 @@ def test_exports_hold_every_run(finished: tuple[Serving, str]) -> None:
 
 
 @pytest.mark.slow
-def test_the_notebook_opens_the_export(
+def test_the_notebook_opens_the_parquet_export_of_a_sweep(
     finished: tuple[Serving, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     exported = tmp_path / "losses-rows.parquet"
@@ -229,7 +237,7 @@ def test_the_notebook_opens_the_export(
     assert found["document"] == load_sweep(SWEEP).document(0)
 
 
-def test_the_statistics_of_many_points_come_from_the_table(tmp_path: Path) -> None:
+def test_the_csv_summary_is_read_from_parquet_if_summary_json_is_truncated(tmp_path: Path) -> None:
     folder = Folder(tmp_path / "many")
     folder.claim(load_sweep(SWEEP))
     folder.write("summary.json", b'{"points": [], "truncated": true}')
@@ -255,7 +263,7 @@ def test_the_statistics_of_many_points_come_from_the_table(tmp_path: Path) -> No
     assert (second["p95"], second["mean"]) == ("", "2.0")
 
 
-def test_the_document_comes_back_as_the_same_sweep(finished: tuple[Serving, str]) -> None:
+def test_submitting_a_downloaded_sweep_document_returns_the_same_sweep(finished: tuple[Serving, str]) -> None:
     server, id = finished
     document = get(finished, "/document").json()
     again = server.http.post("/api/sweeps", json=document)
@@ -263,10 +271,10 @@ def test_the_document_comes_back_as_the_same_sweep(finished: tuple[Serving, str]
 
 
 @pytest.mark.slow
-def test_before_any_run_there_is_an_empty_summary_and_no_run(
+def test_a_queued_sweep_has_empty_results_and_counts_towards_the_queue_limit(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(worker_process.WorkerProcess, "start", lambda self: False)  # the process never comes
+    monkeypatch.setattr(worker_process.WorkerProcess, "start", lambda self: False)  # it never starts
     server = own_server(max_sweeps_queued=1)
     id = server.http.post("/api/sweeps", json=SWEEP).json()["id"]
     empty = schemas.SweepSummary(truncated=False).model_dump()
@@ -280,11 +288,11 @@ def test_before_any_run_there_is_an_empty_summary_and_no_run(
     assert (full["path"], full["message"]) == ("queue", "1 sweeps are already waiting")
 
 
-# --- the description
+# --- the OpenAPI description
 
 
 @pytest.mark.slow
-def test_answers_about_sweeps_have_the_fields_the_description_promises(finished: tuple[Serving, str]) -> None:
+def test_sweep_responses_conform_to_the_openapi_description(finished: tuple[Serving, str]) -> None:
     server, id = finished
     spec = server.http.get("/api/openapi.json").json()
     tried = 0
@@ -304,17 +312,19 @@ def test_answers_about_sweeps_have_the_fields_the_description_promises(finished:
     _conforms(costs.json(), schema["schema"], spec, "estimate")
 
 
-def test_the_page_is_there_under_the_address_of_a_sweep(finished: tuple[Serving, str]) -> None:
+def test_the_web_ui_is_served_at_the_url_of_a_sweep(finished: tuple[Serving, str]) -> None:
     server, id = finished
     there = server.http.get("/")
     for path in ("/sweep", f"/sweep/{id}"):
         assert server.http.get(path).text == there.text
 
 
-# --- what is refused
+# --- refused requests
 
 
-def test_unknown_sweeps_and_parts_of_them_are_404(finished: tuple[Serving, str]) -> None:
+def test_unknown_sweeps_and_runs_give_404_and_invalid_parameters_give_422(
+    finished: tuple[Serving, str],
+) -> None:
     server, id = finished
     for path in (
         "",
@@ -341,7 +351,7 @@ def test_unknown_sweeps_and_parts_of_them_are_404(finished: tuple[Serving, str])
     refused(server.http.get("/api/sweeps/%2e%2e"), 404)
 
 
-def test_a_wrong_sweep_is_refused_by_its_place(server: Serving) -> None:
+def test_an_invalid_sweep_is_refused_with_the_path_of_the_invalid_value(server: Serving) -> None:
     wrong = changed(axes=[{"path": "radio.loss", "values": [0.1, 7]}])
     for address in ("/api/sweeps", "/api/sweeps/estimate"):
         assert refused(server.http.post(address, json=wrong), 422)["path"] == "axes[0].values[1]"
@@ -349,7 +359,7 @@ def test_a_wrong_sweep_is_refused_by_its_place(server: Serving) -> None:
 
 
 @pytest.mark.slow
-def test_limits_of_the_server_are_told(own_server: Callable[..., Serving]) -> None:
+def test_a_sweep_beyond_a_server_limit_is_refused_with_that_limit(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_sweep_runs=10)
     problem = refused(server.http.post("/api/sweeps", json=SWEEP), 422)
     assert (problem["value"], problem["allowed"]) == (
@@ -377,7 +387,9 @@ def test_a_server_without_spark_says_how_to_install_it(
 
 
 @pytest.mark.slow
-def test_the_disk_is_looked_at_first(own_server: Callable[..., Serving]) -> None:
+def test_a_sweep_beyond_the_disk_quota_or_the_free_space_is_refused(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server(sweeps_mb=0.01)
     problem = refused(server.http.post("/api/sweeps", json=SWEEP), 503)
     assert problem["path"] == "disk"
@@ -387,7 +399,7 @@ def test_the_disk_is_looked_at_first(own_server: Callable[..., Serving]) -> None
     assert server.http.get("/api/sweeps").json() == []
 
 
-def test_too_many_sweeps_from_one_address(own_server: Callable[..., Serving]) -> None:
+def test_too_many_sweep_requests_from_one_address_give_429(own_server: Callable[..., Serving]) -> None:
     server = own_server(create_rate=0.001, create_burst=1, max_sweeps=0)
     refused(server.http.post("/api/sweeps", json=SWEEP), 503)
     refused(server.http.post("/api/sweeps", json=SWEEP), 429)
@@ -408,10 +420,10 @@ def test_nodes_are_counted_without_building_the_network(topology: dict[str, Any]
     assert node_count(topology) == nodes
 
 
-# --- what it would cost
+# --- estimates
 
 
-def test_an_estimate_follows_from_the_runs_tried() -> None:
+def test_an_estimate_grows_with_the_repetitions_and_warns_of_failed_trial_runs() -> None:
     one, many = (load_sweep(changed(repetitions=n)) for n in (1, 1_000))
     few, lots = (estimate.estimate(sweep, "local[2]", True, 0.3) for sweep in (one, many))
     assert (few.workers, lots.runs) == (2, 6_000)
@@ -422,7 +434,7 @@ def test_an_estimate_follows_from_the_runs_tried() -> None:
     assert any("trial runs failed" in warning for warning in lots.warnings)
 
 
-def test_a_run_too_big_to_be_tried_has_an_estimate_without_a_time(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_estimate_has_no_duration_if_the_trial_runs_time_out(monkeypatch: pytest.MonkeyPatch) -> None:
     import asyncio
     from threading import Event
 
@@ -439,12 +451,14 @@ def test_a_run_too_big_to_be_tried_has_an_estimate_without_a_time(monkeypatch: p
     ("master", "workers"),
     [("local", 1), ("local[3]", 3), ("local[4,2]", 4), ("local[*]", None), ("sc://host", None)],
 )
-def test_how_many_runs_at_a_time(master: str, workers: int | None) -> None:
+def test_the_number_of_parallel_runs_is_derived_from_the_master_url(master: str, workers: int | None) -> None:
     assert estimate.workers_of(master) == (workers or estimate.workers_of(""))
 
 
 @pytest.mark.slow
-def test_a_folder_of_another_sweep_is_not_taken(own_server: Callable[..., Serving], tmp_path: Path) -> None:
+def test_a_sweep_is_refused_if_its_folder_holds_another_sweep(
+    own_server: Callable[..., Serving], tmp_path: Path
+) -> None:
     server = own_server()
     ours, other = load_sweep(SWEEP), load_sweep(changed(repetitions=9))
     from engine.sweeps import sweep_id

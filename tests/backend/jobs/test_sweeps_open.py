@@ -1,4 +1,4 @@
-"""A run of a sweep, opened: played to a moment first, and compared with the digest of its row at the end."""
+"""Tests sessions that open a sweep's run: they fast-forward to a given time, and verify the row's digest at the end."""
 
 from typing import Any
 
@@ -10,14 +10,14 @@ from tests.backend.support import Serving, kind, scenario
 
 
 def row_of(document: dict[str, Any]) -> dict[str, Any]:
-    """What a sweep would write of this document's run."""
+    """Simulate the scenario, and return its results as a sweep would record them."""
     row = play_one(document, {})
     assert row["error"] is None
     return row
 
 
 @pytest.mark.slow
-def test_a_session_plays_to_a_moment_first_and_ends_with_the_digest_of_the_row(server: Serving) -> None:
+def test_a_session_fast_forwards_to_from_s_and_verifies_the_digest_at_the_end(server: Serving) -> None:
     document = scenario(radio={"kind": "ideal", "delay_s": 0.05, "loss": 0.1})
     row = row_of(document)
     session = server.create({"scenario": document, "from_s": 41.5, "digest": row["digest"], "play": False})
@@ -34,21 +34,21 @@ def test_a_session_plays_to_a_moment_first_and_ends_with_the_digest_of_the_row(s
     assert server.http.get(f"/api/sessions/{session['id']}/scenario").json()["radio"]["loss"] == 0.1
 
 
-def test_a_session_that_is_to_go_on_does_so_from_the_moment(server: Serving) -> None:
+def test_an_unpaused_session_continues_at_normal_speed_after_from_s(server: Serving) -> None:
     session = server.create({"scenario": scenario(), "from_s": 30})
     with server.viewer(session) as viewer:
         frame = viewer.until(lambda m: isinstance(m, Frame) and m.t > 30)
         assert frame.t < 60, "played on at the usual speed"
 
 
-def test_another_digest_than_the_promised_one_is_told(server: Serving) -> None:
+def test_a_digest_that_differs_from_the_expected_digest_is_reported(server: Serving) -> None:
     session = server.create({"scenario": scenario(), "from_s": 60, "digest": "0" * 16, "play": False})
     with server.viewer(session) as viewer:
         assert viewer.until(lambda m: kind(m) == "run" and m["verified"] is not None)["verified"] is False
 
 
 @pytest.mark.slow
-def test_a_command_makes_it_another_run_and_undo_the_promised_one_again(server: Serving) -> None:
+def test_a_command_suspends_digest_verification_and_undo_restores_it(server: Serving) -> None:
     row = row_of(scenario())
     session = server.create({"scenario": scenario(), "from_s": 50, "digest": row["digest"], "play": False})
     with server.viewer(session) as viewer:
@@ -73,15 +73,13 @@ def test_a_command_makes_it_another_run_and_undo_the_promised_one_again(server: 
         ({"digest": "x" * 1000}, "digest"),
     ],
 )
-def test_a_moment_that_cannot_be_reached_is_refused(
-    server: Serving, extra: dict[str, Any], path: str
-) -> None:
+def test_an_invalid_from_s_or_digest_is_refused(server: Serving, extra: dict[str, Any], path: str) -> None:
     response = server.http.post("/api/sessions", json={"scenario": scenario(), **extra})
     assert response.status_code == 422
     assert response.json()["error"]["path"] == path
 
 
-def test_a_link_brings_its_own_moment(server: Serving) -> None:
+def test_from_s_is_refused_together_with_a_share_link(server: Serving) -> None:
     response = server.http.post("/api/sessions", json={"link": "s1.x", "from_s": 3})
     assert response.status_code == 422
     assert "no from_s together with a link" in response.json()["error"]["allowed"]
