@@ -37,6 +37,7 @@ def broadcast(session: Session, make_task: Callable[..., Task]) -> Iterator[Call
 
         def make_small_task(*arguments: Any) -> Task:
             def run(batches: Iterator[Any]) -> Iterator[Any]:
+                """Fetch `make_task` on the worker, build the real task with it, and run that task."""
                 assert fetch is not None
                 yield from pickle.loads(fetch())(*arguments)(batches)  # noqa: S301 (from the driver)
 

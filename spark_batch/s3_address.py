@@ -53,6 +53,7 @@ def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:
     """Parse an S3 address. Its options override the environment variables in `env`. Raises: ScenarioError"""
 
     def refused(problem: str, allowed: str) -> ScenarioError:
+        """Return the error for this address, with its secrets removed."""
         return ScenarioError(option, without_secrets(text), allowed, problem)
 
     def variable(*names: str) -> str | None:

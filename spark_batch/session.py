@@ -138,6 +138,7 @@ class Session:
             return self.spark.range(0, count, 1, count).mapInArrow(task, schema).collect()
 
         def rows(index: int) -> list[tuple[Any, ...]]:
+            """Run the task for one index, and return its rows as tuples."""
             import pyarrow as pa
 
             batches = task(iter([pa.record_batch({"id": [index]})]))

@@ -38,7 +38,10 @@ def rows_task(
     plugins = pack(document)
 
     def task(chunks: Sequence[tuple[int, int, int]]) -> Task:
+        """Return the task that simulates these chunks."""
+
         def run(batches: Iterator[Any]) -> Iterator[Any]:
+            """Simulate each chunk whose index is in the batches, and yield its number and its Parquet file."""
             if program is not None:
                 install(program)
             import pyarrow as pa
@@ -70,6 +73,7 @@ def chunk_task(
     runs = {number: end - first for number, first, end in chunks}
 
     def run(batches: Iterator[Any]) -> Iterator[Any]:
+        """Simulate the chunks, write them into the folder, and yield their numbers of runs and failed runs."""
         for batch in play(batches):
             from engine.sweeps import Folder
             from spark_batch.chunks import count_failed
@@ -91,6 +95,7 @@ def warm_up_task(document: str) -> Task:
     plugins = pack(document)
 
     def run(batches: Iterator[Any]) -> Iterator[Any]:
+        """Preload the code on this worker, and pass the batches through."""
         from contextlib import suppress
 
         with suppress(ImportError):
@@ -116,6 +121,7 @@ def call_task(function: str, arguments: tuple[str, ...], program: Program | None
     """
 
     def run(batches: Iterator[Any]) -> Iterator[Any]:
+        """Make each call whose index is in the batches, and yield the indices with the results as JSON."""
         if program is not None:
             install(program)
         import json

@@ -84,6 +84,7 @@ class Worker:
         """Load code in the background, so that the next sweep starts sooner."""
 
         def work() -> None:
+            """Preload code on the workers and, for a given sweep, on the driver too."""
             with suppress(Exception):  # the sweep will report the same error
                 self.session.warm_up(document)
                 if document:  # the driver tries some runs before it plans the chunks
@@ -162,6 +163,7 @@ class _ProgressReporter:
             self._worker.send(**{"is": "progress", "job": self._name, **asdict(self._latest)})
 
     def _work(self) -> None:
+        """Send the latest progress every REPORT_INTERVAL_S until stopped."""
         while not self._stopped.wait(REPORT_INTERVAL_S):
             self._send()
 

@@ -63,6 +63,7 @@ def check_workers(
     errors, ended = list[Exception](), threading.Event()
 
     def work() -> None:
+        """Check all task slots, again if their number has grown meanwhile, and record any error."""
         try:
             checked = 0
             while checked < (slots := session.count_slots() or 1):  # more executors have registered meanwhile
