@@ -1,4 +1,4 @@
-"""The command line: what is printed, where mistakes go, and the exit codes."""
+"""Tests the command line's output, error messages and exit codes."""
 
 import errno
 import io
@@ -29,7 +29,7 @@ Call = Callable[..., tuple[int, str, str]]
 
 @pytest.fixture
 def call(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Call:
-    """Run a command in this process: (exit code, standard output, standard error)."""
+    """Return a function that runs a command in this process, and returns (exit code, standard output, standard error)."""
 
     def run(*argv: str, stdin: bytes = b"") -> tuple[int, str, str]:
         monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(stdin)))
@@ -45,7 +45,7 @@ def call(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) ->
 
 @pytest.fixture
 def document(tmp_path: Path) -> str:
-    """A scenario in a file."""
+    """The path of a small scenario file."""
     path = tmp_path / "scenario.json"
     path.write_text(json.dumps(scenario()))
     return str(path)
@@ -53,7 +53,7 @@ def document(tmp_path: Path) -> str:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("subscriber", "outcome"), [("B", "met"), ("A", "not met")])
-def test_run_gives_a_verdict_on_the_expectation(call, subscriber, outcome):
+def test_run_reports_whether_the_scenarios_expectation_is_met(call, subscriber, outcome):
     document = {
         "version": 1,
         "topology": {"kind": "explicit", "nodes": [{"id": "A"}, {"id": "B"}], "links": [["A", "B"]]},
@@ -85,7 +85,9 @@ def test_run_gives_a_verdict_on_the_expectation(call, subscriber, outcome):
         assert reason in err
 
 
-def test_a_run_on_a_network_needs_no_scenario(call: Call, tmp_path: Path, document: str) -> None:
+def test_run_with_the_topology_option_needs_no_scenario_file(
+    call: Call, tmp_path: Path, document: str
+) -> None:
     motes = tmp_path / "motes.txt"
     motes.write_text("moteid x_location y_location\n" + "".join(f"{k} {4 * k} 0\n" for k in range(6)))
     code, out, err = call("run", "--topology", str(motes), "--until", "45")
@@ -107,7 +109,7 @@ def test_a_run_on_a_network_needs_no_scenario(call: Call, tmp_path: Path, docume
 
 
 def mistake(answer: tuple[int, str, str]) -> str:
-    """The one line of a user's mistake."""
+    """Assert that a command ended with exit code 2 and a one-line error, and return that line."""
     code, out, err = answer
     assert code == 2, err
     assert out == ""
@@ -117,7 +119,7 @@ def mistake(answer: tuple[int, str, str]) -> str:
 
 
 @pytest.mark.parametrize(("column", "radio"), [("pdr", "measured"), ("weight", "ideal")])
-def test_a_run_without_a_scenario_applies_the_ratios_of_a_table(call, tmp_path, column, radio):
+def test_run_without_a_scenario_uses_the_delivery_ratios_of_a_link_table(call, tmp_path, column, radio):
     table = tmp_path / "links.csv"
     table.write_text(f"src,dst,{column}\na,b,0.9\nb,c,0.4\n")
     _, out, _ = call("run", "--topology", str(table), "--until", "1")
@@ -156,7 +158,7 @@ def test_run_reads_standard_input_and_writes_files(call: Call, document: str, tm
     assert not list(tmp_path.glob("*.part"))
 
 
-def test_run_lets_nodes_move_as_in_a_file(call: Call, tmp_path: Path) -> None:
+def test_run_moves_nodes_according_to_a_movement_file(call: Call, tmp_path: Path) -> None:
     walk, document = tmp_path / "x.movements", tmp_path / "scenario.json"
     walk.write_text("0 0 0\n0 10 0 5 10 0 6 90 0\n")
     topology = {"kind": "geometric", "groups": {"a": 1, "b": 1}, "side_m": 5, "range_m": 20}
@@ -173,7 +175,9 @@ def test_run_lets_nodes_move_as_in_a_file(call: Call, tmp_path: Path) -> None:
     assert "x.movements, line 3" in mistake(call("run", str(document), "--mobility", str(walk)))
 
 
-def test_what_is_no_ordinary_file_stays_what_it_is(call: Call, document: str, tmp_path: Path) -> None:
+def test_a_report_is_written_through_a_pipe_or_symlink_without_replacing_it(
+    call: Call, document: str, tmp_path: Path
+) -> None:
     pipe, link, real = tmp_path / "pipe", tmp_path / "link", tmp_path / "real"
     os.mkfifo(pipe)
     reader = os.open(pipe, os.O_RDONLY | os.O_NONBLOCK)
@@ -197,7 +201,7 @@ def test_every_engine_writes_the_same_report(call: Call, document: str) -> None:
     assert len({out for _, out, _ in reports}) == 1
 
 
-def test_compiling_is_told_once(
+def test_run_announces_compilation_once_on_standard_error(
     call: Call, document: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     import engine.compiled.codegen as build
@@ -214,7 +218,7 @@ def test_both_engines_write_the_same_trace(call: Call, document: str, tmp_path: 
     assert (tmp_path / "compiled").read_bytes() == (tmp_path / "interpreted").read_bytes() != b""
 
 
-def test_a_long_run_tells_on_a_terminal_how_far_it_is(
+def test_a_long_run_shows_progress_only_on_a_terminal(
     call: Call, document: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(play, "SILENT_S", 0.0)
@@ -240,7 +244,7 @@ def test_link_and_unlink_are_each_others_inverse(call: Call, document: str) -> N
     assert call("link", document, "--until", "1", "--question", "two\nlines")[0] == 2
 
 
-def test_topology_tells_facts_or_writes_the_network(call: Call, tmp_path: Path) -> None:
+def test_the_topology_command_prints_statistics_or_converts_the_network(call: Call, tmp_path: Path) -> None:
     code, out, err = call("topology", "leipzig")
     assert (code, err) == (0, "")
     assert "nodes       210\n" in out
@@ -256,7 +260,7 @@ def test_topology_tells_facts_or_writes_the_network(call: Call, tmp_path: Path) 
 
 
 @pytest.mark.parametrize("argv", [["mesh-17", "--to", "list"], ["--to", "list"], ["--format", "list"]])
-def test_topology_lists_the_formats(call: Call, argv: list[str]) -> None:
+def test_the_topology_command_lists_the_file_formats(call: Call, argv: list[str]) -> None:
     code, out, _ = call("topology", *argv)
     assert code == 0
     assert call("run", "--format", "list")[1] == out
@@ -264,7 +268,7 @@ def test_topology_lists_the_formats(call: Call, argv: list[str]) -> None:
     assert re.search(r"^cooja-movements +read +Cooja", out, re.MULTILINE)
 
 
-def test_a_conversion_shows_its_notes(call: Call) -> None:
+def test_converting_a_network_reports_what_was_merged_or_left_out(call: Call) -> None:
     code, out, err = call("topology", "-", "--to", "json", "--format", "edgelist", stdin=b"a b\nb a\nb c\n")
     assert (code, len(json.loads(out)["links"])) == (0, 2)
     assert "ringcast: repeated links merged: 1\n" in err
@@ -273,7 +277,7 @@ def test_a_conversion_shows_its_notes(call: Call) -> None:
 
 @pytest.fixture
 def pair(tmp_path: Path) -> str:
-    """A scenario in which a publishes to its neighbour b, at 20 s and at 50 s."""
+    """The path of a scenario in which a publishes to its neighbour b, at 20 s and at 50 s."""
     nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 20, "y": 0}]
     events = [
         {"t": 1, "do": "subscribe", "node": "b", "channel": "c"},
@@ -299,7 +303,7 @@ def pair(tmp_path: Path) -> str:
         ("0 0 0 0\n0 20 0 1 30 20 0 1 40 400 0 1\n", ["--format", "bonnmotion-3d"], "heights"),
     ],
 )
-def test_a_node_leaves_when_its_file_says(
+def test_a_node_moves_out_of_range_as_its_movement_file_specifies(
     call: Call, pair: str, text: str, options: list[str], note: str
 ) -> None:
     code, out, err = call("run", pair, "--mobility", "-", *options, stdin=text.encode())
@@ -310,7 +314,9 @@ def test_a_node_leaves_when_its_file_says(
 
 
 @pytest.mark.slow
-def test_each_file_of_a_run_gets_its_columns(call: Call, pair: str, tmp_path: Path) -> None:
+def test_the_network_file_and_the_movement_file_each_get_their_own_columns_option(
+    call: Call, pair: str, tmp_path: Path
+) -> None:
     (tmp_path / "places.csv").write_text("0,0,a\n25,0,b\n")
     (tmp_path / "walk.csv").write_text("b,25,0,30\nb,400,0,40\n")
     code, out, err = call(
@@ -321,14 +327,14 @@ def test_each_file_of_a_run_gets_its_columns(call: Call, pair: str, tmp_path: Pa
     assert [list(p["delivered"]) for p in json.loads(out)["publications"]] == [["b"], []]
 
 
-def test_protocols_and_schemas(call: Call) -> None:
+def test_the_protocols_and_schema_commands_print_all_protocols_and_json_schemas(call: Call) -> None:
     assert "psvr: " in call("protocols")[1]
     assert [p["name"] for p in json.loads(call("protocols", "--json")[1])] == list(protocols())
     for name in ("scenario", "run-report", "protocols", "sweep"):
         assert json.loads(call("schema", name)[1])["$schema"]
 
 
-def test_version_and_help(call: Call) -> None:
+def test_version_prints_the_program_name_and_help_lists_the_commands(call: Call) -> None:
     assert call("--version")[1].startswith("ringcast ")
     code, out, _ = call("--help")
     assert code == 0
@@ -369,7 +375,9 @@ def test_version_and_help(call: Call) -> None:
         (["serve", "--host", "127.0.0.1", "--class"], "not allowed with"),
     ],
 )
-def test_mistakes_are_told_in_one_line(call: Call, document: str, argv: list[str], words: str) -> None:
+def test_invalid_arguments_give_a_one_line_error(
+    call: Call, document: str, argv: list[str], words: str
+) -> None:
     assert words in mistake(call(*[document if a == "DOC" else a for a in argv]))
 
 
@@ -380,7 +388,7 @@ def test_mistakes_are_told_in_one_line(call: Call, document: str, argv: list[str
         ("203.0.113.7", "socket.socket.bind", OSError(errno.EADDRNOTAVAIL, "")),
     ],
 )
-def test_a_host_that_is_not_this_machine_is_a_mistake(
+def test_serve_refuses_a_host_that_is_not_this_machine(
     call: Call, host: str, step: str, error: OSError, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(step, Mock(side_effect=error))
@@ -398,28 +406,30 @@ def test_a_host_that_is_not_this_machine_is_a_mistake(
         (["bench"], "research"),
     ],
 )
-def test_a_missing_extra_is_named(
+def test_a_command_names_the_optional_dependency_that_it_lacks(
     call: Call, argv: list[str], extra: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(extras.MODULES, extra, "not_installed")
     assert mistake(call(*argv)).endswith(f".whl[{extra}]'\n")
 
 
-def test_bad_documents_are_told_in_one_line(call: Call) -> None:
+def test_an_invalid_scenario_gives_a_one_line_error(call: Call) -> None:
     broken = scenario(events=[{"t": 1, "do": "fail-node", "node": "x\ny"}])
     for command in ("run", "link"):
         for data in (b"{", json.dumps(broken).encode()):
             assert "allowed" in mistake(call(command, "-", stdin=data))
 
 
-def test_a_taken_port(call: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_serve_reports_a_port_that_is_already_in_use(
+    call: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("RINGCAST_DATA", str(tmp_path))
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         assert "this port is taken" in mistake(call("serve", "--port", str(port)))
 
 
-def test_a_data_folder_or_setting_that_cannot_be_used(
+def test_serve_names_an_unusable_data_folder_or_setting_in_its_error(
     call: Call, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "file").write_text("")
@@ -429,7 +439,7 @@ def test_a_data_folder_or_setting_that_cannot_be_used(
     assert "RINGCAST_MAX_NODES" in mistake(call("serve", "--port", "0"))
 
 
-def test_a_mistake_of_ours_is_not_called_the_users(
+def test_an_internal_error_exits_with_code_1(
     call: Call, document: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def broken(self: Any) -> Any:
@@ -442,7 +452,7 @@ def test_a_mistake_of_ours_is_not_called_the_users(
     assert err.startswith("ringcast: ")
 
 
-def test_a_stopped_run_leaves_no_half_file(
+def test_an_interrupted_run_leaves_no_partial_report_file(
     call: Call, document: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def stopped(self: Any) -> Any:
@@ -470,7 +480,7 @@ def test_errors_of_the_engine_are_one_line_even_with_line_breaks_in_them() -> No
     assert "\n" not in str(ScenarioError("a", "x\ny", "b"))
 
 
-def test_run_prints_the_warnings_of_its_report_and_the_encoding(tmp_path, capsys):
+def test_run_prints_the_reports_warnings_and_the_detected_text_encoding(tmp_path, capsys):
     late = {"t": 100, "do": "fail-node", "node": "0"}
     document = {"version": 1, "name": "Köln", "topology": {"kind": "line", "n": 2}, "events": [late]}
     text = json.dumps({**document, "protocol": {"name": "flooding"}, "duration_s": 1}, ensure_ascii=False)
@@ -483,7 +493,7 @@ def test_run_prints_the_warnings_of_its_report_and_the_encoding(tmp_path, capsys
 
 @pytest.mark.slow
 @pytest.mark.parametrize("words", [["--help"], ["--version"], ["no-such-command"]])
-def test_the_list_of_commands_loads_neither_a_command_nor_the_engine(words):
+def test_help_and_version_import_neither_a_command_module_nor_the_engine(words):
     script = "import atexit, sys; atexit.register(lambda: print(*sys.modules)); import backend.cli; backend.cli.main()"
     done = subprocess.run([sys.executable, "-c", script, *words], capture_output=True, text=True, check=False)
     loaded = set(done.stdout.splitlines()[-1].split())
@@ -492,7 +502,7 @@ def test_the_list_of_commands_loads_neither_a_command_nor_the_engine(words):
 
 
 @pytest.mark.slow
-def test_a_plain_run_loads_neither_the_readers_of_tables_nor_the_checker():
+def test_a_plain_run_imports_neither_the_table_readers_nor_the_checker():
     script = "import sys, backend.cli; backend.cli.main(['run', '-']); print(*sys.modules)"
     scenario = {
         "version": 1,
@@ -507,7 +517,7 @@ def test_a_plain_run_loads_neither_the_readers_of_tables_nor_the_checker():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, command in COMMANDS.items() if command.module])
-def test_a_command_has_the_same_help_alone_as_among_all(name, capsys):
+def test_a_commands_help_is_the_same_whether_or_not_the_other_commands_are_loaded(name, capsys):
     for top in (parser([name]), parser()):
         with pytest.raises(SystemExit):
             top.parse_args([name, "--help"])

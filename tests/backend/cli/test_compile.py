@@ -1,4 +1,4 @@
-"""Compiling ahead: the command, and the process that a server starts for it."""
+"""Tests `ringcast compile`, and the background process in which a server runs that command."""
 
 import asyncio
 import os
@@ -14,7 +14,7 @@ from backend.http.precompile import COMMAND, Precompiler
 
 
 @pytest.mark.slow
-def test_what_is_compiled_is_there_afterwards() -> None:
+def test_compiled_protocols_are_cached_for_later_processes() -> None:
     # Not in this process, which may hold code whose folder has left the cache since.
     subprocess.run([*COMMAND, "flooding", "token-ring"], check=True, capture_output=True)
     # Another process finds it.
@@ -22,7 +22,7 @@ def test_what_is_compiled_is_there_afterwards() -> None:
     assert again.stdout == "token-ring: already compiled\nflooding: already compiled\n"
 
 
-def test_a_protocol_that_is_none_is_refused_before_anything_is_compiled(
+def test_an_unknown_protocol_is_refused_before_anything_is_compiled(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     assert main(["compile", "flooding", "nothing"]) == 2
@@ -31,7 +31,7 @@ def test_a_protocol_that_is_none_is_refused_before_anything_is_compiled(
     assert printed.out == ""
 
 
-def test_the_process_ends_with_the_server(tmp_path: Path) -> None:
+def test_the_background_compiler_process_ends_with_the_server(tmp_path: Path) -> None:
     started = tmp_path / "started"
     text = f"import os, time; open({str(started)!r}, 'w').write(str(os.getpid()) + '.'); time.sleep(600)"
 
@@ -50,7 +50,7 @@ def test_the_process_ends_with_the_server(tmp_path: Path) -> None:
         os.kill(pid, 0)
 
 
-def test_a_server_that_ends_at_once_starts_nothing(tmp_path: Path) -> None:
+def test_a_server_that_stops_immediately_starts_no_background_compiler(tmp_path: Path) -> None:
     started = tmp_path / "started"
 
     async def serve() -> None:

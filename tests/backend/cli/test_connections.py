@@ -1,4 +1,4 @@
-"""Connections that send nothing, or are too many, lock nobody out."""
+"""Tests that idle or excessive connections cannot lock other clients out of the server."""
 
 import socket
 from collections.abc import Iterator
@@ -15,12 +15,14 @@ TOO_MANY, FULL = "too many connections from your address", "the server is full"
 
 
 def _connect(server: Serving, data: bytes = b"") -> socket.socket:
+    """Open a raw TCP connection to the server, and send these bytes."""
     raw = socket.create_connection(("127.0.0.1", server.port), 10)
     raw.sendall(data)
     return raw
 
 
 def _is_closed(raw: socket.socket) -> bool:
+    """Wait for the next byte, and return whether the server closed the connection instead."""
     try:
         return raw.recv(1) == b""
     except ConnectionError:
@@ -28,7 +30,7 @@ def _is_closed(raw: socket.socket) -> bool:
 
 
 @pytest.mark.parametrize("beginning", [b"", b"GET /api/health HTTP/1.1\r\nHost: 127.0.0.1\r\nX: "])
-def test_a_request_that_never_ends_is_not_waited_for(
+def test_a_connection_with_an_incomplete_request_is_closed_after_the_timeout(
     server: Serving, monkeypatch: pytest.MonkeyPatch, beginning: bytes
 ) -> None:
     monkeypatch.setattr(PatientProtocol, "header_s", 0.2)
@@ -36,7 +38,7 @@ def test_a_request_that_never_ends_is_not_waited_for(
         assert _is_closed(raw)
 
 
-def test_half_a_second_request_is_not_waited_for_either(
+def test_an_incomplete_second_request_on_a_connection_also_times_out(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(PatientProtocol, "header_s", 0.5)
@@ -48,7 +50,9 @@ def test_half_a_second_request_is_not_waited_for_either(
         assert _is_closed(raw)
 
 
-def test_a_websocket_is_no_request_that_never_ends(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_request_timeout_does_not_close_a_websocket(
+    server: Serving, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(PatientProtocol, "header_s", 0.1)
     session = server.create()
     with server.viewer(session) as viewer:
@@ -58,13 +62,13 @@ def test_a_websocket_is_no_request_that_never_ends(server: Serving, monkeypatch:
 
 @pytest.fixture
 def direct(own_server):
-    """A server for which loopback is a visitor's address."""
+    """A server that trusts no proxy, so that loopback counts as a visitor's address."""
     return own_server(proxies="none")
 
 
 @pytest.fixture
 def crowd(direct: Serving, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[socket.socket]]:
-    """As many connections as one address may have."""
+    """Lower the limit for one IP address to 50 connections, and yield idle connections that reach it."""
     server = direct
     monkeypatch.setattr(PatientProtocol, "spare", 50 - 4 * server.settings.max_viewers)
     with ExitStack() as opened:
@@ -72,7 +76,9 @@ def crowd(direct: Serving, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[soc
         yield [opened.enter_context(closing(_connect(server))) for _ in range(count)]
 
 
-def test_one_address_has_so_many_connections_at_most(direct: Serving, crowd: list[socket.socket]) -> None:
+def test_a_connection_beyond_the_limit_of_its_ip_address_is_closed(
+    direct: Serving, crowd: list[socket.socket]
+) -> None:
     server = direct
     wait_for(lambda: len(server.server.server_state.connections) == 50, "all connections")
     with closing(_connect(server)) as one_more:
@@ -84,7 +90,7 @@ def test_one_address_has_so_many_connections_at_most(direct: Serving, crowd: lis
 
 
 @pytest.mark.slow
-def test_a_full_hall_behind_one_router_watches_four_tracks(own_server, monkeypatch):
+def test_a_full_audience_with_one_ip_address_can_watch_four_tracks(own_server, monkeypatch):
     monkeypatch.setattr(PatientProtocol, "spare", 1)
     server = own_server(max_viewers=3, proxies="none")
     id = server.create(compare=[{"protocol": {"name": name}} for name in ("flooding", "shen", "sb")])["id"]
@@ -101,15 +107,17 @@ def test_a_full_hall_behind_one_router_watches_four_tracks(own_server, monkeypat
 
 
 def _from(address):
+    """Return the header with which a proxy names the client's IP address."""
     return {"X-Forwarded-For": address}
 
 
 def _watch(server, session, address):
+    """Connect a viewer that appears to come from this IP address through a proxy."""
     return server.viewer(session, owner=False, additional_headers=_from(address))
 
 
 def _refusal(server, path, address):
-    """The texts of the messages that a refused socket gets, and its close code and reason."""
+    """Open a WebSocket that will be refused, and return the texts of its messages, and its close code and reason."""
     with Viewer(
         f"ws://127.0.0.1:{server.port}{path}", hello=False, additional_headers=_from(address)
     ) as viewer:
@@ -117,7 +125,7 @@ def _refusal(server, path, address):
         return [message["message"] for message in viewer.messages], viewer.closed
 
 
-def test_without_a_proxy_a_socket_beyond_the_limit_learns_why(own_server, monkeypatch):
+def test_without_a_proxy_a_websocket_beyond_the_limit_is_told_the_reason(own_server, monkeypatch):
     monkeypatch.setattr(PatientProtocol, "spare", 2 - 4 * 400)
     monkeypatch.setattr(limits, "REFUSAL_S", 600.0)
     monkeypatch.setattr(serve, "most_connections", lambda viewers, files: (2, 5))
@@ -127,7 +135,9 @@ def test_without_a_proxy_a_socket_beyond_the_limit_learns_why(own_server, monkey
         assert _refusal(server, session["ws"], "192.0.2.1") == ([TOO_MANY], (1013, TOO_MANY))
 
 
-def test_only_a_few_connections_wait_for_their_refusal(direct, crowd, monkeypatch):
+def test_connections_far_beyond_the_limit_are_closed_without_waiting_for_a_request(
+    direct, crowd, monkeypatch
+):
     monkeypatch.setattr(limits, "REFUSALS", 1)
     monkeypatch.setattr(limits, "REFUSAL_S", 600.0)
     monkeypatch.setattr(PatientProtocol, "header_s", 600.0)
@@ -136,7 +146,9 @@ def test_only_a_few_connections_wait_for_their_refusal(direct, crowd, monkeypatc
         assert _is_closed(one_more)
 
 
-def test_behind_a_proxy_each_visitor_has_a_limit_and_the_operator_has_room(own_server, monkeypatch):
+def test_behind_a_proxy_connection_limits_apply_to_each_visitor_but_not_to_the_operator(
+    own_server, monkeypatch
+):
     monkeypatch.setattr(PatientProtocol, "spare", 2 - 4 * 400)
     monkeypatch.setattr(serve, "most_connections", lambda viewers, files: (2, 5))
     server = own_server()
@@ -156,7 +168,7 @@ def test_behind_a_proxy_each_visitor_has_a_limit_and_the_operator_has_room(own_s
     wait_for(lambda: server.http.get("/api/health", headers=_from("192.0.2.1")).is_success, "a free place")
 
 
-def test_silent_connections_of_a_proxy_give_way(own_server, monkeypatch):
+def test_a_proxys_oldest_idle_connection_is_closed_to_admit_a_new_connection(own_server, monkeypatch):
     monkeypatch.setattr(PatientProtocol, "spare", 3 - 4 * 400)
     monkeypatch.setattr(PatientProtocol, "header_s", 600.0)
     server = own_server()
@@ -167,5 +179,5 @@ def test_silent_connections_of_a_proxy_give_way(own_server, monkeypatch):
 
 
 @pytest.mark.parametrize(("files", "most"), [(65_536, (2_200, 64_936)), (1_024, (576, 768))])
-def test_one_address_never_gets_all_files(files, most):
+def test_one_ip_address_cannot_use_all_file_descriptors(files, most):
     assert limits.most_connections(400, files) == most

@@ -1,6 +1,6 @@
-"""The package as others install it: a wheel, in an environment that has nothing else.
+"""Tests the wheel after installing it into an otherwise empty environment.
 
-tests/long/test_installing.py has pip and its ways, a browser and Spark.
+tests/long/test_installing.py covers the installation methods of pip, a browser and Spark.
 """
 
 import subprocess
@@ -20,22 +20,26 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Environment:
     return environment
 
 
-def test_it_serves_the_page_its_file_and_the_documentation(installed: Environment) -> None:
+def test_the_installed_package_serves_the_web_ui_the_standalone_file_and_the_manual(
+    installed: Environment,
+) -> None:
     installed.check_parts()
 
 
-def test_the_python_example_runs(installed: Environment) -> None:
+def test_the_python_example_runs_with_the_installed_package(installed: Environment) -> None:
     installed.check_example()
 
 
-def test_the_package_is_typed(installed: Environment) -> None:
+def test_the_installed_package_has_a_py_typed_marker(installed: Environment) -> None:
     package = Path(installed.run(installed.python, "-c", "import ringcast; print(ringcast.__file__)")).parent
     assert package.is_relative_to(installed.folder)
     assert (package / "py.typed").is_file()
 
 
 @pytest.mark.parametrize(("command", "extra"), [("sweep", "spark"), ("bench", "research")])
-def test_a_missing_extra_is_named_with_the_command(installed: Environment, command: str, extra: str) -> None:
+def test_an_installed_command_says_how_to_install_its_missing_optional_dependency(
+    installed: Environment, command: str, extra: str
+) -> None:
     done = subprocess.run(
         [installed.ringcast, command],
         cwd=installed.home,
@@ -48,7 +52,7 @@ def test_a_missing_extra_is_named_with_the_command(installed: Environment, comma
     assert f".whl[{extra}]'" in done.stderr
 
 
-def test_it_has_the_forwards_of_earlier_versions(installed: Environment) -> None:
+def test_the_installed_package_supports_the_import_paths_of_earlier_versions(installed: Environment) -> None:
     code = (
         "import engine.batch, engine.world.scenario; from engine.api import Run; print(Run.report.__name__)"
     )

@@ -1,4 +1,4 @@
-"""Every command examines the paths that it will write before it begins the work."""
+"""Tests that every command checks its output paths before it begins the work."""
 
 import argparse
 import json
@@ -20,7 +20,7 @@ from tests.backend.support import scenario
 FILES = ["run --report", "run --trace", "check --report", "testbed --report", "worst --out"]
 FOLDERS = ["check --out", "figure --out", "study --out", "page --out"]
 CLAIMED = ["sweep --out", "cluster --dir", "key file"]
-"""The first thing that these commands do is to write there."""
+"""Outputs that need no check in advance, because writing to them is the first thing that the command does."""
 INPUTS = {
     *("file", "files", "network", "--plugin", "--topology", "--mobility", "--exercise", "--key-file"),
     *(
@@ -39,11 +39,13 @@ ABOUT_A_PATH = re.compile(r"\b(f|files?|dir|directory|folder|path|write|out)\b",
 
 
 def subcommands(top):
+    """Return the parsers of a parser's subcommands by name."""
     (found,) = (action.choices for action in top._actions if isinstance(action, argparse._SubParsersAction))
     return found
 
 
 def path_options(name, command):
+    """Yield ("COMMAND OPTION", "OPTION") for each option whose name or help text suggests that it takes a path."""
     for action in command._actions:
         label = (action.option_strings or [action.dest])[-1]
         takes_text = action.nargs != 0 and action.choices is None and action.type not in (int, float)
@@ -52,7 +54,7 @@ def path_options(name, command):
 
 
 @pytest.mark.slow
-def test_every_option_with_a_path_is_a_known_input_or_an_examined_output(tmp_path, capsys):
+def test_every_path_option_is_a_known_input_or_an_output_that_is_checked_in_advance(tmp_path, capsys):
     commands = subcommands(spark.parser()) | {
         name: command for name, command in subcommands(parser()).items() if command._actions
     }
@@ -81,7 +83,9 @@ def test_every_option_with_a_path_is_a_known_input_or_an_examined_output(tmp_pat
     ],
     ids=lambda value: value[:20],
 )
-def test_a_wrong_path_is_refused_with_the_arguments(option, path, problem, tmp_path, monkeypatch, capsys):
+def test_an_unwritable_output_path_is_refused_while_parsing_arguments(
+    option, path, problem, tmp_path, monkeypatch, capsys
+):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "file").touch()
     with pytest.raises(SystemExit, match="2"):
@@ -91,7 +95,7 @@ def test_a_wrong_path_is_refused_with_the_arguments(option, path, problem, tmp_p
 
 @pytest.mark.slow
 @pytest.mark.parametrize("words", [["sweep", "sweep.json", "--out"], ["cluster", "start", "--dir"]])
-def test_spark_is_not_started_for_a_wrong_folder(words, tmp_path, monkeypatch, capsys):
+def test_spark_is_not_started_if_the_output_folder_is_invalid(words, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("gc.set_threshold", lambda *_: None)
     monkeypatch.setattr("subprocess.Popen", lambda *_, **__: pytest.fail("a process was started"))
@@ -108,7 +112,7 @@ def test_a_folder_without_the_permission_to_write_is_refused(tmp_path, monkeypat
             examine(str(tmp_path / "new"))
 
 
-def test_the_examination_changes_nothing(tmp_path):
+def test_checking_an_output_path_creates_and_changes_no_file(tmp_path):
     (tmp_path / "old").write_text("kept")
     for name in (str(tmp_path / "old"), str(tmp_path / "new"), "-", os.devnull):
         assert output_file(name) == name
@@ -116,25 +120,25 @@ def test_the_examination_changes_nothing(tmp_path):
     assert [(path.name, path.read_text()) for path in tmp_path.iterdir()] == [("old", "kept")]
 
 
-def test_a_figure_is_not_measured_if_one_of_its_files_cannot_be_written(tmp_path):
+def test_a_figure_is_not_computed_if_one_of_its_files_cannot_be_written(tmp_path):
     (tmp_path / "psvr-7.svg").mkdir()
     with pytest.raises(ScenarioError, match="is a directory"):
         make("psvr-7", "quick", tmp_path, lambda share: pytest.fail("the work has begun"))
 
 
-def test_the_trace_does_not_replace_the_report(tmp_path, capsys):
+def test_run_refuses_the_same_file_for_the_trace_and_the_report(tmp_path, capsys):
     assert main(["run", "a.json", "--report", f"{tmp_path}/x", "--trace", f"{tmp_path}/./x"]) == 2
     assert "the report goes to this file already" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("option", ["--report", "--trace"])
 @pytest.mark.parametrize("before", [[], ["--topology"], ["a.json", "--mobility"]])
-def test_a_run_does_not_replace_its_input(before, option, capsys):
+def test_run_refuses_to_overwrite_an_input_file(before, option, capsys):
     assert main(["run", *before, "given.json", option, "./given.json"]) == 2
     assert "would overwrite an input" in capsys.readouterr().err
 
 
-def test_an_empty_name_asks_for_no_trace(tmp_path, capsys):
+def test_run_accepts_an_empty_trace_file_name_as_no_trace(tmp_path, capsys):
     scenario = (
         '{"version": 1, "topology": {"kind": "line", "n": 2}, "protocol": {"name": "psvr"}, "duration_s": 1}'
     )
@@ -144,7 +148,7 @@ def test_an_empty_name_asks_for_no_trace(tmp_path, capsys):
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="there the file has a name until its process ends")
-def test_an_unfinished_file_has_no_name_that_a_killed_command_would_leave(tmp_path):
+def test_an_output_file_appears_in_its_folder_only_when_it_is_complete(tmp_path):
     with open_output(str(tmp_path / "trace")) as out:
         out.write("é\n" * 10_000)
         assert not list(tmp_path.iterdir())

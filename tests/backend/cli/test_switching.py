@@ -1,4 +1,4 @@
-"""The engine auto: its choice before a run, and its change to the compiled engine during a run."""
+"""Tests how the engine `auto` chooses an engine before a run, and switches to the compiled engine during a run."""
 
 import subprocess
 import sys
@@ -30,7 +30,7 @@ SLICES = {"interpreted": 500, "compiled": 500}
 
 @pytest.fixture(autouse=True)
 def new_process(monkeypatch):
-    """The cache holds the code, but this process has not loaded it."""
+    """Imitate a new process: the cache holds the compiled code, but this process has not loaded it."""
     monkeypatch.setattr(engine_choice, "_loaded", set())
     Run(SCENARIO, engine="compiled")
     monkeypatch.setattr(engine_choice, "_loaded", set())
@@ -40,7 +40,7 @@ def new_process(monkeypatch):
 
 @pytest.fixture
 def cache(monkeypatch, tmp_path):
-    """Whether the cache holds the code, and whether it has a note that says so."""
+    """Fake the cache of compiled code: `holds` says whether it has the code, and `note` is the file that records this."""
     state = SimpleNamespace(holds=False, note=tmp_path / "note")
     monkeypatch.setattr(Stack, "cold", property(lambda stack: not state.holds))
     monkeypatch.setattr(Code, "_notes", lambda code: list(tmp_path.glob("note")))
@@ -48,12 +48,16 @@ def cache(monkeypatch, tmp_path):
 
 
 def chosen(events, **options):
+    """Return the engine that `auto` chooses for a run that is expected to have this many events."""
     events_per_s = Run(SCENARIO).events_per_s
     return Run(SCENARIO, engine="auto", planned_s=events / events_per_s, **options).engine
 
 
 def played(monkeypatch, slice_s, wall_s=0.0):
-    """A run in which each slice of the interpreted engine seems to take so long. It has about 20 slices."""
+    """Simulate with a fake clock, assert that the report is unaffected, and return the engine that finished the run.
+
+    The run has about 20 slices. Each interpreted slice appears to take `slice_s` of CPU time and `wall_s` of real time.
+    """
     clock = SimpleNamespace(thread_time=count(0, slice_s).__next__, perf_counter=count(0, wall_s).__next__)
     monkeypatch.setattr(switching, "time", clock)
     shown = []
@@ -67,7 +71,7 @@ def played(monkeypatch, slice_s, wall_s=0.0):
     return run.engine
 
 
-def test_the_nearer_the_code_the_shorter_a_run_that_uses_it():
+def test_auto_uses_compiled_code_for_shorter_runs_once_that_code_is_loaded():
     assert CODE.place() == "cached"
     assert CODE._replace(shares_medium=True, digest="other").place() == "missing"
     assert [chosen(events) for events in (100_000, 300_000, 100_000, 10_000)] == [
@@ -77,7 +81,7 @@ def test_the_nearer_the_code_the_shorter_a_run_that_uses_it():
 
 
 @pytest.mark.parametrize("stale_note", [False, True])
-def test_only_a_long_run_waits_for_the_compiler(cache, stale_note):
+def test_with_an_empty_cache_auto_compiles_only_for_a_long_run(cache, stale_note):
     if stale_note:
         cache.note.touch()
     told = []
@@ -87,18 +91,18 @@ def test_only_a_long_run_waits_for_the_compiler(cache, stale_note):
     assert told == ["PSVR"]
 
 
-def test_a_series_of_runs_counts_as_a_whole(cache):
+def test_auto_compiles_once_several_interpreted_runs_add_up_to_a_long_run(cache):
     assert [chosen(2_000_000) for _ in range(3)] == ["interpreted", "interpreted", "compiled"]
 
 
 @pytest.mark.slow
-def test_the_runs_of_a_batch_share_the_time_to_load():
+def test_auto_interprets_a_single_short_run_but_uses_compiled_code_for_a_batch():
     assert run_batch(DOCUMENT, [{}])["method"] == ["interpreted"]
     assert set(run_batch(DOCUMENT, [{"seed": seed} for seed in range(20)])["method"]) == {"compiled"}
 
 
 @pytest.mark.slow
-def test_the_choice_for_a_cold_cache_does_not_import_numba(monkeypatch, tmp_path):
+def test_choosing_the_engine_with_an_empty_cache_does_not_import_numba(monkeypatch, tmp_path):
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
     script = (
         "import sys; from engine.run.run import Run; from engine.scenario.scenario import load_scenario\n"
@@ -113,7 +117,7 @@ def test_the_choice_for_a_cold_cache_does_not_import_numba(monkeypatch, tmp_path
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("slice_s", "engine"), [(0.01, "interpreted"), (0.2, "compiled")])
-def test_a_run_that_turns_out_long_changes_to_cached_code(monkeypatch, slice_s, engine):
+def test_a_run_that_turns_out_long_switches_to_cached_compiled_code(monkeypatch, slice_s, engine):
     assert played(monkeypatch, slice_s) == engine
 
 
@@ -156,7 +160,7 @@ def test_a_run_goes_on_while_a_second_process_compiles(
 
 
 @pytest.mark.slow
-def test_the_second_process_leaves_the_note_that_the_run_waits_for():
+def test_the_background_compiler_marks_the_code_as_cached():
     CODE.note_missing()
     assert CODE.place() == "missing"
     assert switching._start_compiler(SCENARIO).wait() == 0
