@@ -1,4 +1,4 @@
-"""The runs of ns-3 that ns3.csv records, by case."""
+"""Loads the results of ns-3 that are recorded in ns3.csv."""
 
 import csv
 from collections import defaultdict
@@ -10,6 +10,7 @@ from backend.research.bench.ns3.cases import SEEDS, Case, Outcome
 
 
 def _read():
+    """Return the recorded outcomes of each case, one for each seed."""
     lines = (Path(__file__).parent / "ns3.csv").read_text("utf-8").splitlines()
     found = defaultdict(list)
     for pattern, layout, *texts in csv.reader(lines[3:]):
@@ -23,4 +24,5 @@ RECORDS = _read()
 
 
 def beside_the_records(case, engine):
+    """Simulate a case on this engine, and return its comparison with the recorded runs of ns-3."""
     return Comparison(case, RECORDS[case], [traffic.play(case, seed, engine) for seed in SEEDS])

@@ -1,4 +1,4 @@
-"""The benchmarks: every line is there, and the contenders do the same work."""
+"""Tests that the benchmarks print complete tables, and that the compared programs (contenders) do the same work."""
 
 import re
 import shutil
@@ -32,11 +32,14 @@ PEERS = network(100, 8, 1)
 
 @pytest.fixture(scope="module")
 def measured() -> engine_report.Measured:
+    """The results of a quick run of the engine benchmark."""
     return engine.run(quick=True, on_progress=lambda text: None)
 
 
 @pytest.mark.slow
-def test_every_contender_has_its_line(measured: engine_report.Measured) -> None:
+def test_the_engine_benchmark_has_a_table_row_for_every_compared_program(
+    measured: engine_report.Measured,
+) -> None:
     rows = re.findall(r"^\| 100 +\| (.+?) +\|", engine_report.markdown(measured), re.MULTILINE)
     names = [name for name in engine_report.TITLES if name != "C++" or GPP]
     assert rows == [engine_report.TITLES[name] for name in names]
@@ -48,7 +51,7 @@ def test_every_contender_has_its_line(measured: engine_report.Measured) -> None:
 
 
 @pytest.mark.slow
-def test_every_figure_is_a_measure_of_something(measured: engine_report.Measured) -> None:
+def test_all_results_of_the_engine_benchmark_are_positive(measured: engine_report.Measured) -> None:
     for r in measured.results:
         assert 0 < r.median_rate <= r.rate, r.name
         assert all(events > 0 for events, _ in r.slices), r.name
@@ -58,7 +61,9 @@ def test_every_figure_is_a_measure_of_something(measured: engine_report.Measured
 
 
 @pytest.mark.slow
-def test_the_contenders_do_the_same_work(measured: engine_report.Measured) -> None:
+def test_all_benchmarked_programs_have_matching_event_counts_and_checksums(
+    measured: engine_report.Measured,
+) -> None:
     by_name = {r.name: r for r in measured.results}
     ours = by_name["beacons interpreted"]
     for name in ("simpy lean", "simpy idiomatic"):
@@ -75,13 +80,13 @@ def test_the_contenders_do_the_same_work(measured: engine_report.Measured) -> No
 
 @pytest.mark.slow
 @pytest.mark.skipif(not GPP, reason="there is no g++ here")
-def test_the_cpp_program_plays_the_very_same_events(tmp_path: Path) -> None:
+def test_the_cpp_program_simulates_the_same_events_as_the_interpreted_engine(tmp_path: Path) -> None:
     program = engine.compile_cpp(tmp_path)
     assert program is not None
     ours = make("beacons interpreted", PEERS)
     theirs = Child("C++", PEERS, [str(program)])
     try:
-        for t in (0.3, 1.0, 2.5, 12.0):  # on the way to the tree, not only there
+        for t in (0.3, 1.0, 2.5, 12.0):  # also while the tree is still forming
             theirs.play(t - theirs.t)
             ours.play(t)
             *_, check = theirs.play(0.0)
@@ -90,7 +95,7 @@ def test_the_cpp_program_plays_the_very_same_events(tmp_path: Path) -> None:
         theirs.close()
 
 
-def test_other_work_is_noticed() -> None:
+def test_a_benchmark_fails_if_event_counts_or_checksums_differ() -> None:
     one = Result("a", 100, warm_events=1000, check=7)
     check_same_work([one, Result("b", 100, warm_events=1010, check=7)])
     with pytest.raises(RuntimeError, match="1,011 events"):
@@ -99,13 +104,13 @@ def test_other_work_is_noticed() -> None:
         check_same_work([one, Result("b", 100, warm_events=1000, check=8)])
 
 
-def test_a_contender_that_dies_is_named() -> None:
+def test_the_error_names_a_benchmarked_program_that_exits_early() -> None:
     with pytest.raises(RuntimeError, match=r"the contender C\+\+ ended with code 0"):
         Child("C++", PEERS, ["true"]).play(1.0)
 
 
 @pytest.mark.slow
-def test_without_a_compiler_the_rest_goes_on(
+def test_without_a_cpp_compiler_the_benchmark_still_reports_the_other_programs(
     measured: engine_report.Measured, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     monkeypatch.setattr(shutil, "which", lambda name: None)
@@ -118,7 +123,7 @@ def test_without_a_compiler_the_rest_goes_on(
 
 
 @pytest.mark.slow
-def test_figures_go_between_the_marks_and_the_plot_is_drawn(
+def test_writing_results_replaces_only_the_marked_section_and_draws_a_reproducible_plot(
     measured: engine_report.Measured, tmp_path: Path
 ) -> None:
     (tmp_path / "images").mkdir()
@@ -145,7 +150,9 @@ def test_figures_go_between_the_marks_and_the_plot_is_drawn(
 @pytest.mark.parametrize(
     "argv", [["--help"], ["scale", "--help"], ["engine", "--help"], ["kernels", "--help"]]
 )
-def test_help_tells_of_all(argv: list[str], capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_general_help_lists_the_benchmarks_and_each_benchmark_has_its_own_help(
+    argv: list[str], capsys: pytest.CaptureFixture[str]
+) -> None:
     with pytest.raises(SystemExit) as stop:
         main(argv)
     assert stop.value.code == 0
@@ -167,7 +174,7 @@ def test_help_tells_of_all(argv: list[str], capsys: pytest.CaptureFixture[str]) 
         (["spark", "--runs", "1.5"], "--runs: '1.5'; use a whole number from 1 to"),
     ],
 )
-def test_numbers_that_make_no_sense_are_refused(
+def test_invalid_benchmark_options_are_refused(
     argv: list[str], expected: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     try:
@@ -179,7 +186,9 @@ def test_numbers_that_make_no_sense_are_refused(
 
 
 @pytest.mark.slow
-def test_kernels_beside_networkx(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
+def test_the_kernel_benchmark_beats_networkx_and_writes_its_own_section(
+    capsys: pytest.CaptureFixture[str], tmp_path: Path
+) -> None:
     assert main(["kernels", "--quick", "--write", str(tmp_path)]) == 0
     out = capsys.readouterr().out
     for degree in kernels.DEGREES:
@@ -198,7 +207,7 @@ def test_kernels_beside_networkx(capsys: pytest.CaptureFixture[str], tmp_path: P
     assert (tmp_path / "performance.md").read_text().endswith("\n\nmore\n\n<!-- /measured -->\n")
 
 
-def test_networkx_and_kernel_must_agree() -> None:
+def test_the_kernel_benchmark_fails_if_the_counts_differ_from_networkx() -> None:
     found = {"tree_of_root": 7}
     kernels.check_counts(8, {"tree_of_root": [7, 8], "ringps": [1, 2]}, [found])
     with pytest.raises(RuntimeError, match="degree 8: the kernel counts"):
@@ -206,7 +215,7 @@ def test_networkx_and_kernel_must_agree() -> None:
 
 
 @pytest.mark.slow
-def test_kernels_are_proved_on_as_many_networks_as_asked(
+def test_the_prove_option_compares_kernel_and_engine_on_the_requested_number_of_networks(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(proof, "PLAYED", {"psvr_all_links": proof.PLAYED["psvr_all_links"]})
@@ -216,7 +225,7 @@ def test_kernels_are_proved_on_as_many_networks_as_asked(
 
 
 @pytest.mark.slow
-def test_the_steps_after_every_command_are_measured(
+def test_the_steps_benchmark_reports_a_time_for_each_session_command(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(steps, "PLAY_S", 0.0)
@@ -228,7 +237,7 @@ def test_the_steps_after_every_command_are_measured(
 
 
 @pytest.mark.slow
-def test_the_cost_of_moving_appears_in_the_mobile_column(
+def test_the_mobility_benchmark_reports_static_and_mobile_costs_in_the_right_columns(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """On a fake clock, an event costs 2 µs, or 5 µs while the positions of nodes change."""
@@ -254,7 +263,7 @@ def test_the_cost_of_moving_appears_in_the_mobile_column(
 
 
 @pytest.mark.slow
-def test_moving_is_measured_on_the_compiled_engine_for_every_radio(
+def test_the_mobility_benchmark_has_a_row_for_every_radio_model(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(moving, "PROTOCOLS", {"flooding": {}})
@@ -270,7 +279,7 @@ def test_moving_is_measured_on_the_compiled_engine_for_every_radio(
 
 
 @pytest.mark.slow
-def test_scale_plays_until_the_network_is_legitimate(tmp_path: Path) -> None:
+def test_the_scale_benchmark_simulates_until_the_network_is_legitimate(tmp_path: Path) -> None:
     assert main(["scale", "--nodes", "100", "--write", str(tmp_path)]) == 0
     assert re.search(
         r"^\| 100 +\| 17\.9 +\| 64,916 ", (tmp_path / "performance.md").read_text(), re.MULTILINE
@@ -278,7 +287,7 @@ def test_scale_plays_until_the_network_is_legitimate(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_protocols_are_compared_with_psvr(tmp_path: Path) -> None:
+def test_the_protocols_benchmark_reports_time_per_event_relative_to_psvr(tmp_path: Path) -> None:
     argv = ["protocols", "--nodes", "30", "--protocols", "flooding", "psvr", "--write", str(tmp_path)]
     assert main(argv) == 0
     lines = (tmp_path / "performance.md").read_text().splitlines()

@@ -1,4 +1,4 @@
-"""`ringcast bench growth`."""
+"""Tests `ringcast bench growth`."""
 
 import pytest
 
@@ -6,7 +6,7 @@ from backend.research.bench import main
 
 
 @pytest.mark.slow
-def test_the_table_has_the_growth_of_each_chosen_protocol(tmp_path):
+def test_the_growth_benchmark_shows_ten_times_the_flooding_messages_for_ten_times_the_nodes(tmp_path):
     assert main(["growth", "--nodes", "10", "--protocols", "flooding", "--write", str(tmp_path)]) == 0
     (row,) = [
         line for line in (tmp_path / "performance.md").read_text("utf-8").splitlines() if "flood" in line

@@ -1,4 +1,4 @@
-"""`ringcast bench node`."""
+"""Tests `ringcast bench node`."""
 
 import os
 from contextlib import nullcontext
@@ -11,7 +11,7 @@ from backend.research.bench import main, node
 
 
 def columns(capsys):
-    """The row of a benchmark that sends 500 messages in a burst, and 500 at a steady rate."""
+    """Run the benchmark with 500 messages in a burst and 500 at a steady rate, and return its row by column name."""
     assert main(["node", "--contender", "ringcast", "--burst", "500", "--faults", "1"]) == 0
     head, _, row = (
         [x.strip() for x in line.split("|")[1:-1]] for line in capsys.readouterr().out.splitlines()[:3]
@@ -36,7 +36,7 @@ class LossyLine:
         return next(self.cpu_s)
 
 
-def test_the_lost_messages_of_both_measurements_are_counted(capsys, monkeypatch):
+def test_the_node_benchmark_adds_up_the_losses_in_the_burst_and_at_the_steady_rate(capsys, monkeypatch):
     monkeypatch.setattr(node, "_network", lambda contender, links: nullcontext([LossyLine()] * 5))
     monkeypatch.setattr(node, "_pause", lambda contender: 1.0)
     monkeypatch.setattr(node, "time", SimpleNamespace(sleep=lambda seconds: None))
@@ -44,7 +44,7 @@ def test_the_lost_messages_of_both_measurements_are_counted(capsys, monkeypatch)
 
 
 @pytest.mark.slow
-def test_every_column_is_measured(capsys, monkeypatch):
+def test_the_node_benchmark_measures_every_column_on_real_processes(capsys, monkeypatch):
     """The publisher withholds 5 messages in each measurement. A busy machine may lose more."""
     tell = node.Process.tell
     monkeypatch.setattr(

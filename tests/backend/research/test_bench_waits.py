@@ -1,4 +1,4 @@
-"""`ringcast bench waits`."""
+"""Tests `ringcast bench waits`."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from engine.core.errors import ScenarioError
 
 
 @pytest.mark.slow
-def test_two_versions_take_turns_and_the_table_has_their_ratio(tmp_path, monkeypatch):
+def test_the_waits_benchmark_also_runs_another_version_and_adds_ratio_columns(tmp_path, monkeypatch):
     package = tmp_path / "other" / "backend" / "cli"
     package.mkdir(parents=True)
     (package.parent / "__init__.py").touch()
@@ -24,11 +24,11 @@ def test_two_versions_take_turns_and_the_table_has_their_ratio(tmp_path, monkeyp
     assert len(row.split("|")) == 7
 
 
-def test_a_ratio_is_this_versions_share_of_the_other():
+def test_a_ratio_cell_is_this_versions_time_divided_by_the_other_versions_time():
     assert waits.cells(waits.Took(1.0, 3.0), waits.Took(4.0, 6.0)) == ["1", "3", "0.25", "0.5"]
     assert waits.cells(waits.Took(1.0, None), waits.Took(2.0, None)) == ["1", "", "0.5", ""]
 
 
-def test_a_folder_without_sources_is_refused(tmp_path):
+def test_the_against_option_refuses_a_folder_without_ringcast_sources(tmp_path):
     with pytest.raises(ScenarioError, match="no sources in this folder"):
         main(["waits", "--against", str(tmp_path)])

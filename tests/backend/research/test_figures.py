@@ -1,4 +1,4 @@
-"""Figures of the papers: the three files of the contract, the same bytes again, and verdicts that follow the numbers."""
+"""Tests that the papers' figures are written reproducibly as three files, and that their verdicts follow the results."""
 
 import csv
 import json
@@ -31,7 +31,7 @@ TOO_FEW_NETWORKS = {"psvr-7": 3, "psvr-9": 1, "ringps-flooding": 0}
 
 @pytest.fixture
 def small(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Fewer networks than even a quick figure takes."""
+    """Make the figures use even fewer networks than at the scale `quick`."""
     monkeypatch.setitem(psvr_7.SIZES, "quick", (50,))
     monkeypatch.setitem(psvr_9.NETWORKS, "quick", 40)
     monkeypatch.setitem(ringps_flooding.WORKLOADS, "quick", 8)
@@ -49,7 +49,7 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def made(small: None, shared: Path) -> Callable[[str], Path]:
-    """Where the files of a figure are; it is made by the first that asks."""
+    """Return a function that returns the folder with a figure's files, and makes the figure on first use."""
 
     def make(figure: str) -> Path:
         if not (shared / figure).exists():
@@ -61,7 +61,7 @@ def made(small: None, shared: Path) -> Callable[[str], Path]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("figure", [name for name in FIGURES if not name.startswith(BY_THEMSELVES)])
-def test_a_figure_is_three_files_and_the_same_again(
+def test_a_figure_writes_reproducible_csv_svg_and_verdict_files(
     figure: str, made: Callable[[str], Path], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     first = made(figure)
@@ -90,7 +90,7 @@ def test_a_figure_is_three_files_and_the_same_again(
 
 
 @pytest.mark.slow
-def test_the_numbers_are_those_a_right_implementation_gives(made: Callable[[str], Path]) -> None:
+def test_the_results_of_psvr_figure_7_match_an_independent_model(made: Callable[[str], Path]) -> None:
     with (made("psvr-7") / "psvr-7.csv").open(encoding="utf-8") as file:
         rows = list(csv.DictReader(file))
     assert list(rows[0]) == [
@@ -125,7 +125,7 @@ def test_the_numbers_are_those_a_right_implementation_gives(made: Callable[[str]
 
 
 @pytest.mark.slow
-def test_routes_are_those_a_right_implementation_gives() -> None:
+def test_mean_route_lengths_match_an_independent_model() -> None:
     found = routes.hops_by_degree(16, range(60))
     means = {name: sum(sum(row[name]) / 99 for row in found) / 60 for name in routes.WAYS}
     # an independent model gave 3.6, 3.9 and 4.7
@@ -135,10 +135,11 @@ def test_routes_are_those_a_right_implementation_gives() -> None:
     assert routes.share([1, 2, 3, 4], 2, 3) == 0.5
 
 
-def test_verdicts_follow_the_numbers() -> None:
-    """A study whose tree is as good as PSVR, and whose gain falls with density, is told to differ."""
+def test_the_verdicts_of_psvr_figures_9_and_10_depend_on_the_results() -> None:
+    """With made-up results in which the tree is as good as PSVR, or the gain falls with density, the verdict differs."""
 
     def routed(hops: float) -> list[Cell]:
+        """Return made-up results in which the tree's routes have this many hops, and PSVR's routes have 4."""
         cells = []
         for name in routes.WAYS:
             for degree in psvr_9.DEGREES:
@@ -176,7 +177,7 @@ def test_verdicts_follow_the_numbers() -> None:
         ((-5, -40), (30, 50), "differs"),
     ],
 )
-def test_ringps_must_gain_over_flooding_and_gain_less_with_more_subscribers(weak, strong, word):
+def test_the_ringps_claim_needs_a_gain_over_flooding_that_falls_with_more_subscribers(weak, strong, word):
     cells = []
     for fading_db, gains in ((0.4, weak), (2.0, strong)):
         for subscribers, gain in zip((1, 20), gains, strict=True):
@@ -194,7 +195,7 @@ def test_ringps_must_gain_over_flooding_and_gain_less_with_more_subscribers(weak
         ((9, 12), (1, 1), ["differs", "differs"]),
     ],
 )
-def test_the_verdicts_on_8_percent_and_on_density_follow_the_numbers(percent, slopes, words):
+def test_the_verdicts_on_psvrs_overhead_and_on_network_density_depend_on_the_results(percent, slopes, words):
     """`percent`: the overhead for each kind of shortcuts. `slopes`: its slope for few and many subscribers."""
     cells = []
     for way, (kind, level), s in product(
@@ -208,7 +209,7 @@ def test_the_verdicts_on_8_percent_and_on_density_follow_the_numbers(percent, sl
     assert [eight_percent.verdict, density.verdict] == words
 
 
-def test_a_box_has_the_quantiles_of_its_sample() -> None:
+def test_a_box_plot_result_has_the_quantiles_of_its_sample() -> None:
     assert quantile([3.0, 1.0, 2.0], 0.5) == 2.0
     assert quantile([0.0, 10.0], 0.05) == pytest.approx(0.5)
     assert quantile([7.0], 0.95) == 7.0
@@ -219,7 +220,9 @@ def test_a_box_has_the_quantiles_of_its_sample() -> None:
 
 
 @pytest.mark.slow
-def test_structure_is_counted_by_layer_and_flooding_by_node(made: Callable[[str], Path]) -> None:
+def test_the_ringps_figure_counts_control_messages_by_layer_and_one_flood_message_per_node(
+    made: Callable[[str], Path],
+) -> None:
     with (made("ringps-flooding") / "ringps-flooding.csv").open(encoding="utf-8") as file:
         rows = list(csv.DictReader(file))
     rate = {row["series"]: float(row["mean"]) for row in rows if row["metric"] == "messages_per_second"}
@@ -232,7 +235,7 @@ def test_structure_is_counted_by_layer_and_flooding_by_node(made: Callable[[str]
     assert [float(row["mean"]) for row in rows if row["series"] == "flooding"] == [100, 100]
 
 
-def test_a_cell_is_mean_sd_and_interval() -> None:
+def test_a_result_cell_has_the_mean_standard_deviation_and_confidence_interval() -> None:
     found = cell("x", {"n": 1}, "m", [1.0, 2.0, 3.0, 4.0])
     assert (found.n, found.mean) == (4, 2.5)
     assert found.sd == pytest.approx(1.290994)

@@ -1,4 +1,4 @@
-"""Figures of the Hash and SPINE papers: costs on lattices follow the closed forms, and verdicts the numbers."""
+"""Tests the figures of the Hash and SPINE papers: costs match closed-form formulas, and verdicts follow the results."""
 
 import csv
 import json
@@ -15,7 +15,14 @@ from backend.research.figures.result import Verdict, cell
 from tests.engine.support import long_unless
 
 MESH = [name for name in FIGURES if name.startswith(("hash-", "spine-"))]
-REPEATING = ("hash-4", "hash-5", "hash-6", "spine-11", "spine-13", "spine-15")  # others, along another axis
+REPEATING = (
+    "hash-4",
+    "hash-5",
+    "hash-6",
+    "spine-11",
+    "spine-13",
+    "spine-15",
+)  # these repeat other figures on another axis
 SMALL = {
     "hash-2": Plan((4, 5), 2),
     "hash-5": Plan((4, 5), 2),
@@ -34,23 +41,23 @@ SMALL = {
 
 
 def distance(z: int) -> float:
-    """Between two random zones of a lattice, along both axes together."""
+    """Return the mean Manhattan distance between two random zones of a z × z lattice."""
     return 2 * (z * z - 1) / (3 * z)
 
 
 def arms(z: int, matches: int) -> float:
-    """Links along rows from a column to so many random zones; a link that several share counts once."""
+    """Return the expected links along rows from a column to `matches` random zones. A shared link counts once."""
     return 2 * sum((z - a) * (1 - (1 - a / z**2) ** matches) for a in range(1, z))
 
 
 def span(z: int, zones: int) -> float:
-    """Links of the shortest row or column that contains so many random places."""
+    """Return the expected links in the shortest stretch of a row or column that covers this many random zones."""
     return z - 1 - 2 * sum((k / z) ** zones for k in range(1, z))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("matches", [1, 4])
-def test_costs_on_a_lattice_are_those_of_the_closed_forms(matches: int) -> None:
+def test_message_counts_on_a_lattice_match_the_closed_form_formulas(matches: int) -> None:
     z, subscriptions, publications = 6, 400, 300
     cases = [topics(z, seed, subscriptions, publications, matches=matches) for seed in range(4)]
     found = play_systems({"hash": HASH, "spine": SPINE, "sb": SB}, cases)
@@ -72,7 +79,7 @@ def test_costs_on_a_lattice_are_those_of_the_closed_forms(matches: int) -> None:
 
 
 def expected(z: int, attributes: int = 1, matches: int = 1) -> dict[tuple[str, str], float]:
-    """What 1,000 subscriptions and 1,000 publications cost by the closed forms."""
+    """Return the messages for 1,000 subscriptions and 1,000 publications by (protocol, metric), from the formulas."""
     d, reached = distance(z), arms(z, matches)
     parts = {
         "hash": (d, attributes * d + span(z, matches + 1) + reached),
@@ -87,6 +94,7 @@ def expected(z: int, attributes: int = 1, matches: int = 1) -> dict[tuple[str, s
 
 
 def verdicts(module: str, axis: str, at: dict[int, dict[tuple[str, str], float]]) -> list[Verdict]:
+    """Return a figure's verdicts for made-up results, which `at` gives for each value on the axis."""
     cells = [
         cell(series, {axis: x}, metric, [value, value])
         for x, found in at.items()
@@ -96,7 +104,7 @@ def verdicts(module: str, axis: str, at: dict[int, dict[tuple[str, str], float]]
     return found
 
 
-def test_verdicts_follow_the_closed_forms() -> None:
+def test_the_hash_figures_give_the_expected_verdicts_for_closed_form_results() -> None:
     """The paper's claims about order hold without copies and with few matches; the one about four attributes does not."""
     highest, lowest = verdicts("hash_2", "zones_per_side", {z: expected(z) for z in (10, 20, 60)})
     assert (highest.verdict, lowest.verdict) == ("agrees", "agrees")
@@ -127,13 +135,15 @@ def test_verdicts_follow_the_closed_forms() -> None:
         ((100, 110, 120), ["agrees", "agrees"]),
     ],
 )
-def test_the_cost_of_mobility_may_grow_linearly(of_hash: tuple[int, ...], words: list[str]) -> None:
+def test_the_claim_on_hashs_mobility_cost_accepts_linear_but_not_faster_growth(
+    of_hash: tuple[int, ...], words: list[str]
+) -> None:
     others = {("spine", "messages"): 100, ("spine, no threshold", "messages"): 100}
     at = {x: others | {("hash", "messages"): y} for x, y in zip((0, 10, 20), of_hash, strict=True)}
     assert [verdict.verdict for verdict in verdicts("hash_8", "crossings", at)] == words
 
 
-def test_a_claim_about_a_whole_line_is_judged_at_every_place():
+def test_a_claim_about_a_whole_curve_must_hold_at_every_point():
     def costs(rb):
         names = {"sf": 100, "sf, shortest tree": 100, "spine": 100, "rb": rb}
         return [(name, [x, x]) for name, x in names.items()]
@@ -145,7 +155,7 @@ def test_a_claim_about_a_whole_line_is_judged_at_every_place():
         assert spine_12.compare(Points("x", cells), "Fig. 13", "characters")[1].verdict == word
 
 
-def test_the_claims_on_churn_are_judged_on_the_papers_protocol():
+def test_spines_claims_on_churn_are_judged_on_the_protocol_as_published():
     params = spine_16.document(1.0, 0, spine_16.PAPER)["protocol"]["params"]
     assert (params["zones"], params["takeover"], params["renewal"]) == ("joined", "can", "never")
     for variant, departure in ((spine_16.PAPER, "leave"), (spine_16.CRASHES, "fail-node")):
@@ -158,7 +168,7 @@ def test_the_claims_on_churn_are_judged_on_the_papers_protocol():
 
 
 @pytest.mark.parametrize(("spine", "word"), [(50, "agrees"), (150, "undetermined"), (300, "differs")])
-def test_the_similarity_to_sf_is_undetermined_if_it_depends_on_the_tree(spine, word):
+def test_the_claim_that_spine_costs_as_much_as_sf_is_undetermined_if_sfs_tree_decides_it(spine, word):
     costs = {"sf": 100, "sf, shortest tree": 200, "spine": spine, "rb": 1000}
     cells = [cell(name, {"x": 1}, "underlay", [x, x]) for name, x in costs.items()]
     assert spine_12.compare(Points("x", cells), "Fig. 13", "characters")[0].verdict == word
@@ -169,7 +179,9 @@ def test_the_similarity_to_sf_is_undetermined_if_it_depends_on_the_tree(spine, w
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [long_unless(name not in REPEATING, name) for name in MESH])
-def test_a_figure_is_three_files(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_each_hash_and_spine_figure_writes_csv_svg_and_verdict_files(
+    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     module = import_module(f"backend.research.figures.{FIGURES[name]}")
     monkeypatch.setitem(module.PLANS, "quick", SMALL.get(name, Plan((50, 100), 2, 5)))
     table, picture, told = make(name, "quick", tmp_path)

@@ -1,4 +1,4 @@
-"""Figures and benchmark on a real radio: networks, files that come out the same again, verdicts that follow the numbers."""
+"""Tests the figures and the benchmark that use a lossy radio model: their networks, reproducibility and verdicts."""
 
 import csv
 import json
@@ -30,7 +30,7 @@ SMALL_11 = psvr_11.Plan(2, 900.0, (6, 10), (6, 10), 3200.0, 400.0, 300.0, (0.0,)
 
 @pytest.fixture
 def small(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Less than even a quick figure plays."""
+    """Make the figures simulate even less than at the scale `quick`."""
     monkeypatch.setitem(psvr_8.PLANS, "quick", SMALL_8._replace(sides=(100.0,)))
     monkeypatch.setitem(psvr_11.PLANS, "quick", SMALL_11)
     monkeypatch.setitem(psvr2.PLANS, "quick", SMALL_8)
@@ -45,7 +45,7 @@ def rows(path: Path) -> list[dict[str, str]]:
 @pytest.mark.slow
 @pytest.mark.usefixtures("small")
 @pytest.mark.parametrize("name", ["psvr-8", *(long_unless(False, name) for name in ("psvr-11", "psvr2"))])
-def test_a_figure_comes_out_the_same_again(name: str, tmp_path: Path) -> None:
+def test_a_figure_with_a_lossy_radio_is_reproducible_byte_for_byte(name: str, tmp_path: Path) -> None:
     shares: list[float] = []
     first = make(name, "quick", tmp_path / "a", shares.append)
     again = make(name, "quick", tmp_path / "b")
@@ -86,7 +86,7 @@ def test_a_figure_comes_out_the_same_again(name: str, tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_denser_squares_have_more_neighbours_and_both_protocols_the_same_network() -> None:
+def test_smaller_areas_have_more_links_and_psvr_and_shen_use_the_same_network() -> None:
     base = psvr_8.document(psvr_8.PLANS["full"])
     networks = [
         network_of(varied(base, {"topology.side_m": side, "seed": 1})) for side in (200.0, 140.0, 100.0)
@@ -103,7 +103,7 @@ def test_denser_squares_have_more_neighbours_and_both_protocols_the_same_network
 
 @pytest.mark.slow
 @pytest.mark.parametrize("side", [200.0, 100.0])
-def test_both_radios_have_the_same_density(side):
+def test_both_radio_models_of_psvr_figure_8_give_the_same_mean_degree(side):
     square = varied(psvr_8.document(psvr_8.PLANS["full"]), {"topology.side_m": side})
     simple, standard = (
         sum(psvr_8.mean_degree(network_of(varied(square, radio | {"seed": seed}))) for seed in range(3))
@@ -113,7 +113,7 @@ def test_both_radios_have_the_same_density(side):
 
 
 @pytest.mark.slow
-def test_seeds_are_the_first_whose_nodes_are_connected() -> None:
+def test_a_figure_uses_the_first_seeds_that_give_connected_networks() -> None:
     base = psvr_11.document(10, 700.0)
     any_link, good = (list(connected_networks(base, 3, least)) for least in psvr_11.DRAWS.values())
     networks = [network_of(varied(base, {"seed": seed})) for seed in range(any_link[-1] + 1)]
@@ -123,7 +123,7 @@ def test_seeds_are_the_first_whose_nodes_are_connected() -> None:
 
 
 @pytest.mark.slow
-def test_the_long_run_loses_more_during_episodes_and_recovers() -> None:
+def test_delivery_falls_during_episodes_of_interference_and_recovers_afterwards() -> None:
     plan = SMALL_11
     spells = psvr_11.episodes(plan)
     assert spells
@@ -140,7 +140,7 @@ def test_the_long_run_loses_more_during_episodes_and_recovers() -> None:
 
 
 @pytest.mark.slow
-def test_shares_are_by_publication_and_time() -> None:
+def test_delivery_ratios_are_computed_for_each_publication_in_a_time_window() -> None:
     run = Run(load_scenario(psvr_11.document(5, 900.0, 0.0)), drawn=False)
     run.advance(900.0)
     shares = psvr_11.shares(run.publications, 600.0, 900.0)
@@ -153,18 +153,18 @@ def test_shares_are_by_publication_and_time() -> None:
     ]
 
 
-def test_a_run_that_cannot_be_played_stops_the_figure() -> None:
+def test_a_figure_fails_if_one_of_its_scenarios_is_invalid() -> None:
     with pytest.raises(AssertionError, match=r"topology\.n"):
         delivery_columns(psvr_11.document(5, 700.0), [{"seed": 1, "topology.n": 100_000}])
 
 
 @pytest.mark.slow
-def test_a_run_too_short_to_tell_stops_the_figure() -> None:
+def test_a_figure_fails_if_a_run_is_too_short_to_measure_delivery() -> None:
     with pytest.raises(AssertionError, match="too short"):
         delivery_columns(psvr_11.document(5, 661.0), [{"seed": 1}])
 
 
-def test_small_samples_have_wide_intervals() -> None:
+def test_confidence_intervals_of_small_samples_use_students_t_distribution() -> None:
     found = cell("x", {"n": 1}, "m", [1.0, 2.0, 3.0, 4.0])
     assert found.half == pytest.approx(3.182446 * 1.290994 / 2, rel=1e-6)
     assert cell("x", {}, "m", [1.0, 2.0]).half == pytest.approx(12.706205 * 0.5, rel=1e-6)
@@ -172,7 +172,7 @@ def test_small_samples_have_wide_intervals() -> None:
 
 
 @pytest.mark.parametrize("setting", psvr_8.SETTINGS)
-def test_psvr_and_shen_differ_only_in_their_top_layers(setting: str) -> None:
+def test_the_scenarios_for_psvr_and_shen_differ_only_in_the_top_layer(setting: str) -> None:
     """They also set the link thresholds themselves, so that automatic link selection cannot change a result."""
     base = psvr_8.document(psvr_8.PLANS["full"])
     psvr, shen = (varied(base, changes) for changes in psvr_8.SETTINGS[setting].values())
@@ -184,7 +184,7 @@ def test_psvr_and_shen_differ_only_in_their_top_layers(setting: str) -> None:
 
 
 def words_8(apart: dict[str, float], hops: float = -1.0) -> list[str]:
-    """The verdicts if PSVR delivers so much less than Shen in these settings, and its routes are `hops` longer."""
+    """Return Fig. 8's verdicts if PSVR delivers `apart[setting]` less than Shen, and its routes are `hops` longer."""
     axes = {"side_m": 1.0, "degree": 8.0}
     cells = [cell("network", axes, "tree_depth", [3.0, 3.0])]
     for name, metric in product(psvr_8.SERIES, ("ratio", "hops", "upkeep", "wrong_ring")):
@@ -195,7 +195,7 @@ def words_8(apart: dict[str, float], hops: float = -1.0) -> list[str]:
     return [v.verdict for v in psvr_8_claims.verdicts(cells)][:5]
 
 
-def test_the_verdicts_on_equal_throughput_follow_the_differences() -> None:
+def test_the_verdicts_on_equal_throughput_depend_on_the_gap_between_psvr_and_shen() -> None:
     assert words_8({}) == ["agrees"] * 5
     assert words_8(dict.fromkeys(psvr_8.SETTINGS, 0.06)) == ["differs"] * 5
     assert words_8({}, hops=0.5) == ["agrees"] * 2 + ["differs"] + ["agrees"] * 2
@@ -206,7 +206,7 @@ def test_the_verdicts_on_equal_throughput_follow_the_differences() -> None:
 
 
 def cells_of_psvr2(apart: float, healed_s: float, upkeep: float) -> list[Cell]:
-    """Made-up results in which PSVR 2 delivers so much less than Shen, heals in this time and sends so much."""
+    """Return made-up results in which PSVR 2 delivers `apart` less than Shen, with this healing time and overhead."""
     cells = []
     for suffix in psvr2.RADIOS:
         cells += [cell(f"{x}{suffix}", {"degree": 9.0}, "ratio", [0.9, 0.91]) for x in psvr2.PROTOCOLS]
@@ -225,7 +225,7 @@ def cells_of_psvr2(apart: float, healed_s: float, upkeep: float) -> list[Cell]:
     return cells
 
 
-def test_the_verdicts_on_psvr2_follow_the_numbers() -> None:
+def test_the_verdicts_on_psvr2_agree_for_good_results_and_differ_for_bad_results() -> None:
     good, bad = cells_of_psvr2(0.02, 5.0, 2.4), cells_of_psvr2(0.1, 15.0, 2.9)
     assert [v.verdict for v in psvr2._verdicts(good)] == ["agrees"] * 6
     assert [v.verdict for v in psvr2._verdicts(bad)] == ["differs"] * 6
@@ -234,7 +234,7 @@ def test_the_verdicts_on_psvr2_follow_the_numbers() -> None:
 
 
 def cells_11(small: float, large: float, during: float) -> list[Cell]:
-    """Made-up results for few and many nodes, and what an episode changes."""
+    """Return made-up results for Fig. 11: delivery ratios of 10 and 50 nodes, and their change during interference."""
     cells = []
     for kind in psvr_11.DRAWS:
         for n, mean in ((10, small), (50, large)):
@@ -247,7 +247,7 @@ def cells_11(small: float, large: float, during: float) -> list[Cell]:
     return cells
 
 
-def test_the_verdicts_on_the_testbed_follow_the_numbers() -> None:
+def test_the_verdicts_of_the_testbed_figure_depend_on_the_delivery_ratios() -> None:
     def words(small: float, large: float, during: float) -> list[str]:
         return [v.verdict for v in psvr_11._verdicts(cells_11(small, large, during))]
 
@@ -256,7 +256,7 @@ def test_the_verdicts_on_the_testbed_follow_the_numbers() -> None:
     assert words(0.98, 0.92, 0.0) == ["differs", "agrees", "differs"]
 
 
-def test_the_verdicts_on_the_testbed_are_undetermined_if_the_nodes_or_the_power_decide() -> None:
+def test_testbed_verdicts_are_undetermined_if_they_depend_on_node_choice_or_transmit_power() -> None:
     cells = cells_11(0.88, 0.82, -0.5)
     other_power = [
         replace(c, mean=0.99) if (c.series, c.metric) == ("by power", "ratio") else c for c in cells
@@ -266,14 +266,14 @@ def test_the_verdicts_on_the_testbed_are_undetermined_if_the_nodes_or_the_power_
     assert [v.verdict for v in psvr_11._verdicts(other_nodes)][:2] == ["undetermined"] * 2
 
 
-def test_a_ratio_that_rises_a_little_after_an_episode_has_not_recovered():
+def test_a_small_rise_in_delivery_after_interference_does_not_count_as_recovery():
     cells = [c for c in cells_11(0.88, 0.82, -0.5) if c.metric != "change"]
     for name, x in (("during - before", -0.5), ("after - during", 0.1), ("after - before", -0.4)):
         cells.append(cell(f"episodes, {name}", {}, "change", [x, x]))
     assert psvr_11._verdicts(cells)[-1].verdict == "differs"
 
 
-def test_cells_of_a_small_sample_are_written_with_their_interval(tmp_path: Path) -> None:
+def test_a_figures_csv_file_has_the_confidence_interval_of_a_small_sample(tmp_path: Path) -> None:
     cells = [cell("x", {"n": 1}, "m", [1.0, 2.0])]
     written = FigureResult(cells, [], lambda figure, drawn: None).write(tmp_path, "f")
     (row,) = rows(written[0])
@@ -299,7 +299,9 @@ def test_the_radio_benchmark_has_a_row_for_every_engine_and_power(
 
 
 @pytest.mark.slow
-def test_the_radio_benchmark_notices_other_digests(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_radio_benchmark_fails_if_the_digests_of_the_engines_differ(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     begin = radio.start
     monkeypatch.setattr(radio, "SEED", 1)
 

@@ -1,4 +1,4 @@
-"""Figures of the MFT paper: verdicts follow the numbers, and the numbers those of the sweep that ships."""
+"""Tests the figures of the MFT paper: verdicts follow the results, and the runs are those of the example sweep."""
 
 import csv
 import json
@@ -20,7 +20,7 @@ PUBLICATIONS = 998
 
 
 def as_published(system: str, size: str, speed: float, count: int) -> list[Mapping[str, Any]]:
-    """Runs that end as the authors' did on average. Their counts of messages already include acknowledgements."""
+    """Return `count` result rows with the authors' mean results. Their message counts include acknowledgements."""
     system = "aodv" if system == "aodv" else "mft"
     row = walking_runs.published()[walking_runs.SYSTEMS[system], size, speed]
     received, subscribers = float(row["received_total_mean"]), int(row["n_subs"])
@@ -44,7 +44,7 @@ def as_published(system: str, size: str, speed: float, count: int) -> list[Mappi
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
-def test_the_authors_data_agrees_with_their_paper_but_for_the_lead_over_aodv(
+def test_the_mft_authors_data_supports_all_their_claims_except_the_lead_over_aodv(
     name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(walking_runs, "play", as_published)
@@ -76,7 +76,7 @@ def test_delivery_rates_are_compared_with_the_same_denominator(received, higher,
     assert verdict.cause.endswith("MFT-PubSub has the higher rate at 25 combinations.")
 
 
-def test_a_rate_that_leaves_out_nobody_suggests_no_bigger_lead(monkeypatch):
+def test_the_claim_that_delivery_rates_overstate_mfts_lead_fails_if_all_subscribers_count(monkeypatch):
     def play(*point):
         return [with_ratios({**row, "routed": row["subscribed"]}) for row in as_published(*point)]
 
@@ -84,7 +84,7 @@ def test_a_rate_that_leaves_out_nobody_suggests_no_bigger_lead(monkeypatch):
     assert mft_3.measure("full", lambda share: None).verdicts[-1].verdict == "differs"
 
 
-def test_verdicts_differ_where_the_systems_change_places(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_claims_fail_if_the_results_of_mft_and_aodv_are_swapped(monkeypatch: pytest.MonkeyPatch) -> None:
     def changed(system: str, *point: Any) -> list[Mapping[str, Any]]:
         rows = as_published("aodv" if system == "mft" else "mft", *point)
         return [{**row, "sent_by.brokers": 1.0, "sent_by.clients": 1.0} for row in rows]
@@ -103,7 +103,9 @@ def test_verdicts_differ_where_the_systems_change_places(monkeypatch: pytest.Mon
 @pytest.mark.parametrize(
     ("flat", "word"), [((), "agrees"), ((FITTED,), "undetermined"), (("mft", FITTED), "differs")]
 )
-def test_a_claim_about_speed_is_judged_with_both_settings(figure, flat, word, monkeypatch):
+def test_a_claim_about_node_speed_is_judged_with_the_default_and_the_fitted_settings(
+    figure, flat, word, monkeypatch
+):
     def play(system, size, speed, count):
         return as_published(system, size, 2.0 if system in flat else speed, count)
 
@@ -117,7 +119,7 @@ def test_a_claim_about_speed_is_judged_with_both_settings(figure, flat, word, mo
 @pytest.mark.parametrize(
     ("slow", "word"), [((), "agrees"), ((AGAIN,), "undetermined"), (("mft", AGAIN), "differs")]
 )
-def test_a_lower_delay_in_the_largest_network_alone_is_not_enough(scale, slow, word, monkeypatch):
+def test_the_claim_of_a_lower_delay_must_hold_beyond_the_largest_network(scale, slow, word, monkeypatch):
     def play(system, size, *point):
         rows = as_published(system, size, *point)
         return [{**row, "delay_s": 20.0} for row in rows] if system in slow and size == "C16" else rows
@@ -127,7 +129,7 @@ def test_a_lower_delay_in_the_largest_network_alone_is_not_enough(scale, slow, w
 
 
 @pytest.mark.parametrize(("acks", "per_node"), [(True, 150), (False, 100)])
-def test_each_pub_counts_with_one_acknowledgement_if_the_radio_sends_them(acks, per_node):
+def test_each_pub_message_adds_one_acknowledgement_if_the_radio_sends_acknowledgements(acks, per_node):
     row = {"radio.acks": acks, "messages": 600, "sent_by.mean": 100, "sent.PUB": 300, "sent.REP": 120}
     assert walking_runs.METRICS["messages_with_acks"].measured(row) == per_node
 
@@ -136,7 +138,9 @@ def test_each_pub_counts_with_one_acknowledgement_if_the_radio_sends_them(acks, 
     ("series", "shadowing_db", "changes"),
     [("mft", 4, {}), (FITTED, 0, {"silence_s": 8}), (AGAIN, 4, {"replay": "again"})],
 )
-def test_a_variant_changes_only_its_settings(series, shadowing_db, changes, monkeypatch):
+def test_each_mft_variant_changes_only_its_own_radio_and_protocol_settings(
+    series, shadowing_db, changes, monkeypatch
+):
     def play_runs(base, runs, threads, judged):
         return {"error": [None] * len(runs), "scenario": [load_scenario(varied(base, run)) for run in runs]}
 
@@ -151,7 +155,7 @@ def test_a_variant_changes_only_its_settings(series, shadowing_db, changes, monk
 
 
 @pytest.mark.long
-def test_runs_are_those_of_the_sweep() -> None:
+def test_a_run_of_the_mft_figures_has_the_same_digest_as_in_the_example_sweep() -> None:
     sweep = walking_runs.table()
     assert sweep.runs == 500
     (row,) = walking_runs.play("mft", "C2", 10.0, 1)

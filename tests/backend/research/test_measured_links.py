@@ -1,4 +1,4 @@
-"""The comparison with a K7 trace, on a small trace whose statistics can be counted by hand."""
+"""Tests the comparison with a K7 trace, on a trace that is small enough to work out its statistics directly."""
 
 import pytest
 
@@ -16,6 +16,7 @@ ROUNDS = [
 
 
 def content(rounds=ROUNDS):
+    """Return a K7 trace with these rounds of delivery ratios on channels 11 and 26."""
     lines = ['{"node_count": 4, "channels": [11, 26]}', "datetime,src,dst,channel,mean_rssi,pdr,tx_count"]
     for k, ratios in enumerate(rounds):
         for channel in (11, 26):
@@ -25,14 +26,14 @@ def content(rounds=ROUNDS):
     return Content("\n".join(lines).encode(), "small.k7")
 
 
-def test_the_statistics_of_a_trace():
+def test_the_link_statistics_of_a_small_trace_match_the_expected_values():
     ratios = measured_links.read_trace(content(), 26).ratios
     assert ratios[2].tolist() == [[0, 1, 0.5], [1, 0, 1], [0, 1, 0]]
     expected = [5 / 3, 100 * 4 / 15, 100 * 4 / 9, 100 * 1 / 3, 100 * 2 / 10, 100 * 1 / 7]
     assert list(measured_links.statistics([ratios]).values()) == pytest.approx(expected)
 
 
-def test_a_round_becomes_a_network_with_the_loss_of_each_direction():
+def test_a_measurement_round_becomes_a_network_with_the_loss_of_each_link_direction():
     ratios = measured_links.read_trace(content([ROUNDS[0]] * 3 + [ROUNDS[1]]), 26).ratios
     topology = measured_links.topologies(ratios)[3]
     document = {"version": 1, "topology": topology, "protocol": {"name": "flooding"}, "duration_s": 1}
@@ -43,13 +44,13 @@ def test_a_round_becomes_a_network_with_the_loss_of_each_direction():
 
 
 @pytest.mark.parametrize(("rounds", "channel"), [(ROUNDS[:1], 26), (ROUNDS, 12)])
-def test_a_channel_without_two_rounds_is_refused(rounds, channel):
+def test_a_radio_channel_with_fewer_than_two_measurement_rounds_is_refused(rounds, channel):
     with pytest.raises(ScenarioError, match="too few rounds"):
         measured_links.read_trace(content(rounds), channel)
 
 
 @pytest.mark.slow
-def test_the_table_has_the_trace_and_the_models():
+def test_the_link_table_reports_the_mean_degree_and_signal_spread_of_the_trace():
     table, spread = measured_links.link_table(content())
     cells = [cell.strip() for cell in table.splitlines()[2].split("|")[1:-1]]
     assert cells[:4] == ["neighbours per node", "1.7", "1.7", "1.7–1.7"]

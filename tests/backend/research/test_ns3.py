@@ -1,4 +1,4 @@
-"""The radio IEEE 802.15.4 beside recorded runs of ns-3. tests/long has the large floods, and runs of ns-3 itself."""
+"""Compares the IEEE 802.15.4 radio with recorded runs of ns-3. tests/long has the large floods, and runs ns-3 itself."""
 
 import re
 
@@ -12,7 +12,7 @@ from engine.radios.registry import load_radio
 from tests.backend.research.ns3_records import RECORDS, TOO_LONG, beside_the_records
 
 
-def test_the_benchmark_plays_the_recorded_cases():
+def test_the_benchmark_cases_match_the_cases_recorded_from_ns3():
     assert len(RECORDS) == 36
     assert {*CASES, TOO_LONG} == set(RECORDS)
 
@@ -23,7 +23,7 @@ def test_delivery_and_delay_agree_with_ns3(case):
     assert beside_the_records(case, "interpreted").disagreements() == []
 
 
-def test_what_is_too_long_for_ns3_goes_in_two_fragments():
+def test_a_payload_that_is_too_long_for_ns3_is_delivered_in_two_fragments():
     found = beside_the_records(TOO_LONG, "interpreted")
     assert (found.delivery(found.ns3), found.delivery(found.ringcast)) == (0, 100)
     longest = TOO_LONG._replace(payload_bytes=116)
@@ -31,7 +31,7 @@ def test_what_is_too_long_for_ns3_goes_in_two_fragments():
     assert found.delay_ms(found.ringcast) > found.delay_ms(RECORDS[longest]) + second_fragment_ms
 
 
-def test_the_simple_csma_does_not_agree():
+def test_the_simple_csma_model_disagrees_with_ns3_in_delivery_and_delay():
     case = Case("broadcast", "circle", 11, 5, 40, 5)
     simple = load_radio({"kind": "log-distance", "shadowing_db": 0, "field_bytes": 0, "payload_bytes": 26})
     found = Comparison(case, RECORDS[case], [traffic.play(case, 1, "interpreted", simple)])
@@ -42,7 +42,9 @@ def test_the_simple_csma_does_not_agree():
     ("delivered", "delay_ms", "wrong"),
     [(781, 3.61, 0), (839, 5.49, 0), (779, 4, 1), (841, 4, 1), (800, 3.59, 1), (800, 5.51, 1), (0, 0, 2)],
 )
-def test_agreement_ends_two_points_and_a_tenth_outside_the_seeds(delivered, delay_ms, wrong):
+def test_agreement_with_ns3_tolerates_two_points_of_delivery_and_ten_percent_of_delay(
+    delivered, delay_ms, wrong
+):
     theirs = [Outcome(1000, 800, 800 * 0.004), Outcome(1000, 820, 820 * 0.005)]
     own = [Outcome(1000, delivered, delivered * delay_ms / 1000)]
     assert len(Comparison(CASES[0], theirs, own).disagreements()) == wrong
@@ -60,7 +62,7 @@ def test_agreement_ends_two_points_and_a_tenth_outside_the_seeds(delivered, dela
     ],
     ids=str,
 )
-def test_half_of_the_frames_arrive_at_the_range_of_the_summary(settings):
+def test_half_of_the_frames_arrive_at_the_range_that_the_radios_summary_states(settings):
     radio = load_radio(
         {"kind": "log-distance", "shadowing_db": 0, "field_bytes": 0, "payload_bytes": 26} | settings
     )

@@ -1,4 +1,4 @@
-"""The tables and ratios of docs/psvr2.md are those of the published numbers."""
+"""Tests that the tables and ratios in docs/psvr2.md match the published results in docs/figures."""
 
 import csv
 
@@ -12,6 +12,7 @@ PAGE = " ".join((ROOT / "docs" / "psvr2.md").read_text("utf-8").split())
 
 
 def published(figure, *keys):
+    """Return the rows of a figure's published CSV file, indexed by these columns."""
     with (ROOT / "docs" / "figures" / f"{figure}.csv").open(encoding="utf-8") as file:
         return {tuple(row[key] for key in keys): row for row in csv.DictReader(file)}
 
@@ -21,11 +22,13 @@ TUNING = published("tuning", "series", "seeds", "candidate", "metric")
 
 
 def text(row, decimals, scale=1, interval=True):
+    """Format a row's mean, and optionally its confidence interval, as the manual does."""
     mean, high = (scale * float(row[key]) for key in ("mean", "ci95_high"))
     return f"{mean:.{decimals}f}" + (f" ± {high - mean:.{decimals}f}" if interval else "")
 
 
 def deliveries(title):
+    """Return a protocol's expected cells for delivery ratio, messages and control overhead, on both radios."""
     both = [title, f"{title}, slow fading"]
     return [
         *(text(RESULTS[series, "200", "ratio"], 0, 100) for series in both),
@@ -35,6 +38,7 @@ def deliveries(title):
 
 
 def healing(title):
+    """Return a protocol's expected cells for the healing time after a failure and after corrupted state."""
     corrupted = RESULTS.get((title, "200", "healed_corruption"))
     return [
         *(text(RESULTS[title, side, "healed_failure"], 1) for side in ("200", "140", "100")),
@@ -43,6 +47,7 @@ def healing(title):
 
 
 def tuned(system, label):
+    """Return a tuning candidate's expected cells for healing time, control overhead and delivery ratio."""
     row = {metric: x for (*point, metric), x in TUNING.items() if point == [system, "reported", label]}
     return [
         text(row["healing_s"], 1),
@@ -53,13 +58,13 @@ def tuned(system, label):
 
 
 @pytest.mark.parametrize("title", PROTOCOLS)
-def test_the_results_of_the_two_settings_are_in_rows_of_their_own(title):
+def test_the_manual_has_each_protocols_published_delivery_and_healing_results(title):
     for cells in (deliveries(title), healing(title)):
         assert f"| {' | '.join(cells)} |" in PAGE
 
 
 @pytest.mark.parametrize("title", VARIANTS)
-def test_the_variants_have_rows_for_the_lossy_radio(title):
+def test_the_manual_has_each_variants_published_results_on_the_lossy_radio(title):
     assert f"| {' | '.join(deliveries(title))} |" in PAGE
 
 
@@ -81,12 +86,12 @@ TUNED_ROWS = {
 
 
 @pytest.mark.parametrize("name", TUNED_ROWS)
-def test_the_table_of_tuned_rivals(name):
+def test_the_manuals_table_of_tuned_protocols_matches_the_published_results(name):
     assert f"| {name} | {' | '.join(tuned(*TUNED_ROWS[name]))} |" in PAGE
 
 
 def curve(system, metric):
-    """Pairs of healing time and upkeep."""
+    """Return a protocol's Pareto front as sorted pairs of healing time and the control overhead `metric`."""
     labels = {key[2] for key, row in TUNING.items() if key[0] == system and row["front"] == "1"}
     return sorted(
         tuple(float(TUNING[system, "reported", label, x]["mean"]) for x in ("healing_s", metric))
@@ -95,12 +100,12 @@ def curve(system, metric):
 
 
 def ratios(system, metric):
-    """To PSVR 2's curve at the same healing time, interpolated linearly."""
+    """Format the range of a protocol's overhead relative to PSVR 2's at the same healing time, interpolated linearly."""
     times, upkeep = zip(*curve("psvr2", metric), strict=True)
     found = [y / np.interp(x, times, upkeep) for x, y in curve(system, metric) if times[0] <= x <= times[-1]]
     return f"{min(found):.2f} to {max(found):.2f}"
 
 
 @pytest.mark.parametrize("system", ["shen", "single-tree", "psvr"])
-def test_the_upkeep_for_the_same_healing_time(system):
+def test_the_manuals_overhead_ratios_at_equal_healing_time_match_the_published_results(system):
     assert f"| {ratios(system, 'upkeep')} | {ratios(system, 'upkeep_bytes')} |" in PAGE

@@ -1,4 +1,4 @@
-"""Studies and searches from the command line: few cases, their counts, and that a broken claim is told."""
+"""Tests `ringcast study` and `ringcast worst` on a few cases, including that a false claim is reported."""
 
 import json
 import re
@@ -17,11 +17,14 @@ from engine.networks.topology import load_topology
 
 
 def study(name: str, cases: int, *protocols: str) -> Outcome:
+    """Run a study for one protocol with seed 1 on one thread, and return its outcome."""
     (outcome,) = STUDIES[name](cases, 1, 1, list(protocols), lambda share: None)
     return outcome
 
 
-def test_upkeep_counts_the_bytes_of_lists(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_control_overhead_study_counts_the_bytes_of_lists_in_messages(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(upkeep, "SITUATIONS", {"ring": {"topology": {"kind": "ring", "n": 8}, "events": []}})
     delivered, twice, _, messages, size = map(float, study("upkeep", 1, "flooding").lines[1].split()[1:])
     assert (delivered, twice, messages) == (100, 0, 1)
@@ -30,7 +33,7 @@ def test_upkeep_counts_the_bytes_of_lists(monkeypatch: pytest.MonkeyPatch) -> No
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "psvr2", "token-ring"])
-def test_from_any_state_to_legitimacy(protocol: str) -> None:
+def test_the_convergence_study_finds_that_every_case_becomes_legitimate(protocol: str) -> None:
     outcome = study("convergence", 12, protocol)
     assert outcome.failed == []
     assert outcome.lines[0] == f"{protocol}: 12 cases, none failed"
@@ -49,7 +52,7 @@ def test_legitimate_networks_deliver_exactly_once(protocol: str) -> None:
 
 @pytest.fixture
 def as_printed(monkeypatch: pytest.MonkeyPatch) -> None:
-    """PSVR with the rule that the paper prints, which delivers twice."""
+    """Make PSVR use the rule as printed in the paper, which delivers duplicates."""
     spec = registry.protocol("psvr")
     params = tuple(p._replace(default="as-printed") if p.name == "rule" else p for p in spec.params)
     monkeypatch.setitem(registry.PROTOCOLS, "psvr", replace(spec, params=params))
@@ -57,7 +60,9 @@ def as_printed(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("as_printed")
-def test_a_claim_that_does_not_hold_is_found_out(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_study_of_a_false_claim_exits_with_code_1_and_writes_the_failing_scenarios(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     arguments = ["--cases", "10", "--protocol", "psvr", "--threads", "1", "--out", str(tmp_path)]
     assert main(["study", "exactly-once", *arguments]) == 1
     assert "zero violations" not in capsys.readouterr().out
@@ -66,7 +71,9 @@ def test_a_claim_that_does_not_hold_is_found_out(tmp_path: Path, capsys: pytest.
 
 
 @pytest.mark.slow
-def test_deliveries_after_a_join(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_joining_study_reports_each_network_size_and_finds_no_failure(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr("backend.research.studies.joining.SIZES", (6, 12))
     outcome = study("joining", 4, "psvr")
     assert outcome.failed == []
@@ -81,7 +88,7 @@ def test_random_networks_are_of_every_kind_and_can_be_built() -> None:
     assert all(load_topology(topology).build(1).n == node_count(topology) for topology in drawn)
 
 
-def test_a_distribution_in_words() -> None:
+def test_a_text_histogram_shows_median_percentile_maximum_and_bars() -> None:
     assert histogram([1, 2, 2, 3], "rounds") == [
         "  rounds: median 2, 99th percentile 3, maximum 3",
         "          1      1 ████████████████████",
@@ -104,7 +111,9 @@ def scenario_file(folder: Path) -> Path:
 
 
 @pytest.mark.slow
-def test_worst_writes_a_scenario_that_run_replays(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_worst_command_writes_a_scenario_that_reproduces_its_stabilisation_time(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     found, report = tmp_path / "worst.json", tmp_path / "report.json"
     assert (
         main(["worst", str(scenario_file(tmp_path)), "--tries", "5", "--threads", "1", "--out", str(found)])
@@ -127,7 +136,7 @@ def test_worst_writes_a_scenario_that_run_replays(tmp_path: Path, capsys: pytest
         (["worst", "no-such-file.json"], "no such file"),
     ],
 )
-def test_mistakes_are_told_in_one_line(
+def test_invalid_arguments_of_study_and_worst_give_a_one_line_error(
     arguments: list[str], words: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     try:

@@ -1,4 +1,4 @@
-"""The comparison of all systems: its sweeps, its arithmetic, and what docs/comparison.md says of its numbers."""
+"""Tests the comparison of all protocols: its sweeps, its calculations, and the results that docs/comparison.md quotes."""
 
 import csv
 from itertools import product
@@ -42,12 +42,13 @@ PAGE = " ".join((REPOSITORY / "docs" / "comparison.md").read_text("utf-8").split
 
 
 def mean(system, metric, file=FIRST, variant="default", rate=""):
+    """Return the published mean of a metric. A protocol without tuned parameters has only the default variant."""
     variant = variant if TUNED[system] else "default"
     return float(PUBLISHED[system, file, variant, str(rate), metric]["mean"])
 
 
 @pytest.mark.parametrize("file", SETTINGS)
-def test_the_shipped_sweeps_have_the_tuned_parameters_and_other_seeds(file):
+def test_the_comparison_sweeps_are_up_to_date_and_avoid_the_tuning_seeds(file):
     assert examples.document(file) == system_sweeps.document(file), "python -m backend.research.system_sweeps"
     seeds = {sweep(file).seed(run) for run in range(sweep(file).repetitions)}
     assert len(seeds) >= 30
@@ -56,7 +57,7 @@ def test_the_shipped_sweeps_have_the_tuned_parameters_and_other_seeds(file):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("system", [s for s in SYSTEMS if "tree" in PROTOCOLS[s].overlays] + ["hash", "rb"])
-def test_the_root_that_fails_is_the_one_that_the_system_has(system):
+def test_the_root_failure_sweep_fails_each_protocols_actual_root_or_rendezvous(system):
     document = sweep(ROOT).document(points(ROOT)[Point(ROOT, system, "default")] * sweep(ROOT).repetitions)
     early = {"workload.subscribe_s": 12, "events.0.t": 15}
     run = Run(
@@ -72,7 +73,7 @@ def test_the_root_that_fails_is_the_one_that_the_system_has(system):
     assert [v for v, alive in enumerate(run.simulation.sim.alive) if not alive] == roots
 
 
-def test_the_break_even_is_where_the_totals_meet():
+def test_the_break_even_rate_is_where_a_protocol_sends_as_many_bytes_as_flooding():
     def rows(upkeep_per_s, each):
         return [
             {"bytes_for.upkeep": 10 * u, "end_s": 10, "bytes_for.publications": 2 * b, "publications": 2}
@@ -105,7 +106,7 @@ def test_a_folder_without_all_results_of_the_sweep_is_refused(tmp_path):
         Runs().read(FIRST, folder)
 
 
-def test_the_picture_marks_what_the_profiles_declare():
+def test_the_comparison_plot_marks_the_assumptions_that_protocol_profiles_declare():
     assumed = " ".join(text for name in SYSTEMS for text in PROTOCOLS[name].profile.assumes)
     assert [words for words in systems_plot.GIVEN if words not in assumed] == []
     assert [name for name in SYSTEMS if "ROUTES" in systems_plot.given(name)] == [
@@ -115,7 +116,7 @@ def test_the_picture_marks_what_the_profiles_declare():
 
 
 @pytest.mark.slow
-def test_the_systems_that_lose_nothing_on_a_clients_link_are_marked():
+def test_the_comparison_marks_the_protocols_whose_client_links_are_lossless():
     marked = {(file, system) for file in SETTINGS for system in SYSTEMS if has_access_links(file, system)}
     assert marked == {(LATTICE, "hash"), (LATTICE, "spine"), (LATTICE, "rb")}
     publications = [{"t": 45 + k / 4, "do": "publish", "node": "c0", "channel": "a"} for k in range(20)]
@@ -135,7 +136,7 @@ def test_the_systems_that_lose_nothing_on_a_clients_link_are_marked():
 
 
 @pytest.mark.slow
-def test_a_published_number_is_that_of_the_shipped_sweep():
+def test_the_example_sweep_reproduces_the_published_cost_of_flooding():
     grid = sweep(FIRST)
     first = points(FIRST)[Point(FIRST, "flooding", "default")] * grid.repetitions
     rows = [play_one(grid.base, grid.run(first + k), "interpreted", judged=False) for k in range(30)]
@@ -144,6 +145,7 @@ def test_a_published_number_is_that_of_the_shipped_sweep():
 
 
 def files_of(system):
+    """Return the names of the sweeps that have published results for this protocol."""
     return [file for file in SETTINGS if (system, file, "default", "", "delivered") in PUBLISHED]
 
 
@@ -191,12 +193,12 @@ def files_of(system):
         ("AODV ({:.0f} %)", ("aodv", "delivered", LOSSY)),
     ],
 )
-def test_the_page_quotes_the_published_numbers(words, cell):
+def test_the_manuals_comparison_quotes_the_published_results(words, cell):
     assert words.format(mean(*cell)) in PAGE
 
 
 @pytest.mark.parametrize(("system", "least"), [("flooding", 99.2), ("mft", 99.4)])
-def test_what_a_system_delivers_in_every_setting_without_uniform_loss(system, least):
+def test_flooding_and_mft_deliver_over_99_percent_in_every_setting_without_uniform_loss(system, least):
     cells = product((file for file in files_of(system) if file != LOSSY), ("default", "tuned"))
     assert min(mean(system, "delivered", *cell) for cell in cells) >= least
     assert f"{least} % or more" in PAGE
@@ -208,12 +210,12 @@ def test_mpl_delivers_everything_and_costs_more_than_flooding_at_a_high_rate():
     assert f"it sends {mpl / flooding:.1f} times as many bytes as flooding" in PAGE
 
 
-def test_the_protocols_that_deliver_much_at_uniform_loss():
+def test_only_five_protocols_deliver_over_40_percent_under_uniform_loss():
     found = {system for system in SYSTEMS if mean(system, "delivered", LOSSY) > 40}
     assert found == {"mpl", "psvr2", "mft", "flooding", "aodv"}
 
 
-def test_the_rate_from_which_the_single_tree_sends_less_than_psvr2():
+def test_the_manual_states_the_rate_above_which_the_single_tree_sends_less_than_psvr2():
     extra, saved = (
         mean("single-tree", metric, variant="tuned") - mean("psvr2", metric)
         for metric in ("upkeep", "publication")
@@ -233,21 +235,21 @@ def test_mft_sends_more_than_flooding_on_weak_links():
     assert min(mean("mft", "delivered", WEAK, variant) for variant in ("default", "tuned")) >= 99.4
 
 
-def test_the_two_sweeps_on_weak_links_differ_only_in_the_selection():
+def test_the_two_sweeps_on_weak_links_differ_only_in_link_selection():
     selected, unselected = (examples.document(file) for file in (FILTERED, WEAK))
     assert unselected["base"] == selected["base"] | {"link_selection": "off"}
     assert unselected["axes"] == selected["axes"]
 
 
-def test_kept_deliveries_count_as_failures_only_once():
-    """They are part of `expected` already."""
+def test_deliveries_still_stored_for_later_count_as_failures_only_once():
+    """Deliveries that are stored for later (`kept`) are already part of `expected`."""
     delivered = COLUMNS["delivered"].value
     assert delivered({"delivery_ratio": 0.6, "expected": 10, "kept": 2}) == pytest.approx(60)
     assert delivered({"delivery_ratio": 0.0, "expected": 2, "kept": 2}) == 0
     assert delivered({"delivery_ratio": None, "expected": 0, "kept": 0}) is None
 
 
-def test_runs_at_higher_rates_are_on_the_line_but_those_of_aodv_and_mpl():
+def test_total_bytes_grow_linearly_with_the_publication_rate_except_for_aodv_and_mpl():
     off = set()
     for system, rate in product(SYSTEMS, RATES_PER_S):
         per_s = mean("flooding", "publications_per_s", RATES, rate=rate)

@@ -1,4 +1,4 @@
-"""The tuning: equal candidates, the rule of choice, and results that match the constant and the shipped sweeps."""
+"""Tests the tuning's candidates and selection rule, and that its results match `CHOSEN` and the example sweeps."""
 
 import csv
 import json
@@ -32,14 +32,14 @@ def rows(path: Path) -> list[dict[str, str]]:
 
 
 @pytest.mark.parametrize("system", tuning.SYSTEMS)
-def test_every_system_has_24_different_candidates_or_18_for_a_single_group_of_times(system):
+def test_each_protocol_has_24_distinct_tuning_candidates_or_18_with_one_group_of_timers(system):
     published, *others = tuning.candidates(system).values()
     assert published == {}
     single_group = "all ×1" in tuning.candidates(system)
     assert len({json.dumps(params) for params in others}) == len(others) == (18 if single_group else 24)
 
 
-def test_a_candidate_scales_timeouts_with_their_periods_and_has_the_quiet_tree():
+def test_a_tuning_candidate_scales_timeouts_with_their_periods_and_uses_psvr2s_tree():
     assert tuning.candidates("shen")["below ×2, top ×4"] == {
         "hello_s": 2.0,
         "hello_timeout_s": 6.4,
@@ -51,7 +51,7 @@ def test_a_candidate_scales_timeouts_with_their_periods_and_has_the_quiet_tree()
     assert tuning.candidates("psvr2")["below ×1, top ×1"] == {}, "it is the tree of PSVR 2"
 
 
-def test_the_quickest_candidates_go_as_far_as_a_parameter_allows_and_extend_the_curves():
+def test_the_fastest_tuning_candidates_respect_parameter_minimums_and_have_results():
     assert tuning.params_of("psvr", "below ×1, top ×0.125") == tuning.QUIET_TREE | {
         "lease_s": 1.25,
         "forget_s": 3.125,
@@ -65,13 +65,13 @@ def test_the_quickest_candidates_go_as_far_as_a_parameter_allows_and_extend_the_
         assert {(system, label) for label in tuning.quicker(system)} <= played
 
 
-def test_the_cheapest_candidate_wins_that_heals_and_delivers_as_well():
+def test_tuning_picks_the_cheapest_candidate_that_heals_and_delivers_like_the_defaults():
     assert tuning.choose(SCORES) == "better"
     assert tuning.choose({label: score for label, score in SCORES.items() if label != "better"}) == PUBLISHED
     assert tuning.front(SCORES) == ["quick", "better", "slow"]
 
 
-def test_the_constant_is_the_choice_on_the_published_results():
+def test_the_recorded_tuning_choices_follow_from_the_published_results():
     means = {}
     for row in rows(gen_tuning.RESULTS):
         if row["seeds"] == "tuning":
@@ -85,14 +85,14 @@ def test_the_constant_is_the_choice_on_the_published_results():
     assert not {*tuning.TUNING_SEEDS} & {*tuning.REPORTED_SEEDS}
 
 
-def test_the_routing_tables_are_paid_for_by_every_candidate_and_never_scaled():
+def test_every_tuning_candidate_has_the_same_unscaled_routing_parameters():
     for label in tuning.candidates("hash"):
         params = tuning.params_of("hash", label)
         assert (params["route_metric"], params["route_table_s"]) == ("etx", 15.0)
     assert [system for system in tuning.SYSTEMS if tuning.routing(system)] == ["hash", "spine", "rb"]
 
 
-def test_the_comparison_names_the_systems_whose_choice_is_on_an_edge_of_the_grid():
+def test_only_the_five_known_protocols_are_tuned_to_an_edge_of_the_parameter_grid():
     def having(*factors):
         return {system for system, label in tuning.CHOSEN.items() if {*factors} & {*label.split(", ")}}
 
@@ -101,7 +101,7 @@ def test_the_comparison_names_the_systems_whose_choice_is_on_an_edge_of_the_grid
 
 
 @pytest.mark.slow
-def test_the_shipped_sweeps_are_valid_and_up_to_date():
+def test_the_example_sweeps_for_tuning_are_valid_and_up_to_date():
     for name, document in gen_tuning.documents().items():
         shipped = (gen_tuning.FOLDER / name).read_bytes()
         assert json.loads(shipped) == document, "python -m tools.gen_tuning"
@@ -109,7 +109,7 @@ def test_the_shipped_sweeps_are_valid_and_up_to_date():
 
 
 @pytest.mark.slow
-def test_the_figure_shows_runs_that_do_not_heal(monkeypatch, tmp_path):
+def test_the_tuning_figure_shows_runs_that_do_not_heal(monkeypatch, tmp_path):
     play_one, candidates = figure.play_one, tuning.candidates
     monkeypatch.setattr(
         figure, "play_one", lambda base, parameters, engine: play_one(base, parameters, "interpreted")
@@ -141,6 +141,7 @@ def test_the_figure_shows_runs_that_do_not_heal(monkeypatch, tmp_path):
 
 
 def curve(healing_s, upkeep, upkeep_bytes, healed=100):
+    """Return a made-up tuning curve with a single point."""
     values = {"healing_s": healing_s, "upkeep": upkeep, "upkeep_bytes": upkeep_bytes, "healed": healed}
     point = {metric: cell("", {}, metric, [x, x]) for metric, x in values.items()}
     return Curve(point, point, [point], [point])
@@ -154,12 +155,12 @@ def curve(healing_s, upkeep, upkeep_bytes, healed=100):
         (curve(3, 1, 30, healed=90), curve(5, 1, 30), [True] * 4),
     ],
 )
-def test_a_rival_counts_if_it_is_as_quick_and_cheaper_and_always_heals(shen, single_tree, agree):
+def test_a_protocol_beats_psvr2_only_if_it_always_heals_as_fast_with_less_overhead(shen, single_tree, agree):
     verdicts = figure.verdicts({"psvr2": curve(4, 2, 60), "shen": shen, "single-tree": single_tree})
     assert [v.verdict == "agrees" for v in verdicts] == agree
 
 
-def test_the_narrowed_claim_says_where_it_fails():
+def test_the_claim_limited_to_tree_protocols_names_the_other_protocols_that_beat_psvr2():
     verdicts = figure.verdicts({"psvr2": curve(4, 2, 60), "shen": curve(5, 3, 70), "mft": curve(1, 1, 30)})
     assert [v.verdict for v in verdicts] == ["agrees"] * 4
     assert ["fails for protocols without that tree: MFT-PubSub" in v.why for v in verdicts[2:]] == [

@@ -1,4 +1,4 @@
-"""Verdicts: the outcome over a range of settings, and which verdicts publish their cause."""
+"""Tests how a verdict on a claim combines several settings, and which verdicts publish their cause."""
 
 import json
 
@@ -12,7 +12,7 @@ from backend.research.figures.result import OPEN, FigureResult, Verdict, agreeme
     ("settings", "word"),
     [([True, True], "agrees"), ([False, False], "differs"), ([True, False, True], "undetermined")],
 )
-def test_a_claim_is_undetermined_if_an_open_setting_decides_it(settings, word):
+def test_a_claim_is_undetermined_if_it_holds_for_only_some_settings(settings, word):
     assert agreement_over(iter(settings)) == word
 
 
