@@ -1,6 +1,6 @@
-"""A server shared by the tests that change nothing about it, and one of its own for those that do.
+"""Provides the server fixtures: a shared server with the usual settings, and `own_server` for tests that need others.
 
-Its sessions play in this process, unless the test has the mark `hosts`. The mark of a test wins over that of its module.
+Sessions run in the test's process, unless the mark `hosts` says otherwise. A test's mark overrides that of its module.
 """
 
 from collections.abc import Callable, Iterator
@@ -15,6 +15,7 @@ from tests.backend.support import Serving, serving, settings_for
 
 
 def pytest_generate_tests(metafunc):
+    """Parametrise a test with each session host that its mark `hosts` names: "local", "processes" or both."""
     mark = metafunc.definition.get_closest_marker("hosts")
     if mark is not None and "processes" in metafunc.fixturenames:
         # Where a test runs with both hosts, the run with processes repeats it at a higher cost.
@@ -31,13 +32,13 @@ def processes():
 
 @pytest.fixture(autouse=True)
 def own_data_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The user's own server may be running on the default data folder."""
+    """Use a temporary data folder, because the user's own server may be running on the default folder."""
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "share"))
 
 
 @pytest.fixture(scope="session")
 def shared_server(tmp_path_factory):
-    """The server for a value of `processes`, started when a test first needs it."""
+    """Yield a function that returns the shared server for a value of `processes`, and starts it on first use."""
     with ExitStack() as running:
 
         @cache
@@ -50,7 +51,7 @@ def shared_server(tmp_path_factory):
 
 @pytest.fixture
 def server(shared_server, processes) -> Iterator[Serving]:
-    """A running server with the usual settings. The test's sessions end with it, or they would play on."""
+    """Yield the shared server, and end the test's sessions afterwards so that they do not keep running."""
     here = shared_server(processes)
     yield here
     for id in list(here.sessions.live):
@@ -59,7 +60,7 @@ def server(shared_server, processes) -> Iterator[Serving]:
 
 @pytest.fixture
 def own_server(tmp_path: Path, processes: bool) -> Iterator[Callable[..., Serving]]:
-    """Start a server with changed settings; on the same data folder each time it is called in one test."""
+    """Yield a function that starts a server with changed settings. All servers of one test share a data folder."""
     with ExitStack() as running:
 
         def start(**changes: Any) -> Serving:

@@ -1,4 +1,4 @@
-"""Reads binary state frames as docs/wire.md describes them, written from the document and not from the encoder."""
+"""Decodes binary state frames. It follows docs/wire.md, and was written independently of the encoder."""
 
 import struct
 from dataclasses import dataclass, field
@@ -10,7 +10,7 @@ SIZES = {"d": 8, "f": 4, "I": 4, "i": 4, "B": 1}
 
 @dataclass
 class Frame:
-    """One frame, taken apart."""
+    """A decoded state frame. `positions` are ring positions, and `places` are the nodes' coordinates."""
 
     kind: int
     number: int
@@ -31,12 +31,13 @@ class Frame:
 
 
 class Reader:
-    """Takes arrays from the payload of one section."""
+    """Reads arrays in order from the payload of one section."""
 
     def __init__(self, data: bytes, at: int) -> None:
         self.data, self.at = data, at
 
     def take(self, code: str, count: int) -> list[Any]:
+        """Read `count` values of the `struct` type `code`, and assert that they are aligned."""
         size = SIZES[code]
         assert self.at % size == 0, f"an array of {code} is not aligned"
         values = list(struct.unpack_from(f"<{count}{code}", self.data, self.at))
@@ -45,7 +46,7 @@ class Reader:
 
 
 def decode(data: bytes) -> Frame:
-    """The frame, every rule of the format checked."""
+    """Decode a state frame, asserting that it obeys every rule of the format."""
     magic, version, kind = data[:2], data[2], data[3]
     assert (magic, version) == (b"RC", 1)
     assert kind in (1, 2)
@@ -65,6 +66,7 @@ def decode(data: bytes) -> Frame:
 
 
 def _section(frame: Frame, tag: int, id: int, k: int, read: Reader) -> None:
+    """Read the section with this tag, which has k entries, into the frame."""
     take = read.take
     if tag == 1:
         assert k == frame.n
@@ -114,7 +116,7 @@ class Mirror:
         self.places: list[tuple[float, float]] | None = None
 
     def apply(self, frame: Frame) -> None:
-        """Bring the state up to the frame, which must fit."""
+        """Apply a full frame, or a delta that directly follows the previous frame."""
         if frame.kind == 1:
             assert all(index is None for index, _ in frame.columns.values())
             self.columns = {id: list(values) for id, (_, values) in frame.columns.items()}
@@ -134,11 +136,12 @@ class Mirror:
         self.number, self.t, self.epoch = frame.number, frame.t, frame.epoch
 
     def state(self) -> tuple[Any, ...]:
-        """For comparison."""
+        """Return the node columns, links, ring positions and coordinates, for comparing two mirrors."""
         return self.columns, self.links, self.positions, self.places
 
 
 def _write(target: list[Any], index: list[int] | None, values: list[Any]) -> None:
+    """Write the values to these indices of `target`, or replace all of `target` if `index` is None."""
     if index is None:
         target[:] = values
     else:

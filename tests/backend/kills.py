@@ -1,10 +1,9 @@
-"""Kills parts of a server at random moments, and checks that nothing is lost.
+"""Kills the processes of a server at random moments, and checks that nothing is lost.
 
     python -m tests.backend.kills 50
 
-In turn it kills the server, the processes that play sessions, the batch process, and Java, while somebody gives commands
-and a sweep runs. No confirmed command may be missing from the run's document, and each run of the sweep must be there
-once.
+In turn it kills the server, the session processes, the batch process and Java, while a client gives commands and a sweep
+runs. No confirmed command may be missing from the session's document, and each run of the sweep must appear exactly once.
 """
 
 from __future__ import annotations
@@ -37,7 +36,7 @@ SWEEP: dict[str, Any] = {
 
 
 class Victim:
-    """A server with a run and a sweep."""
+    """The server under test, with the commands that it has confirmed."""
 
     def __init__(self, folder: Path, port: int) -> None:
         changes = {"DATA": str(folder), "CREATE_BURST": "100000"}
@@ -57,14 +56,14 @@ class Victim:
         assert self.process.stdout.readline().startswith("Ringcast is at"), "the server did not start"
 
     def ask(self, path: str) -> dict[str, Any]:
-        """The answer, as soon as the server has one: a session that was killed comes back in a moment."""
+        """Return the JSON response to a GET request, retrying on status 503 while a killed session restarts."""
         while (response := self.http.get(path)).status_code == 503:
             time.sleep(0.2)
         answer: dict[str, Any] = response.raise_for_status().json()
         return answer
 
     def go_on_with(self, sweep: str) -> dict[str, Any]:
-        """The state of the sweep. It gives up after three deaths in a row, and is then resumed, as a user would."""
+        """Return a sweep's state. If it has failed after three kills in a row, resume it first, as a user would."""
         state = self.ask(f"/api/sweeps/{sweep}")
         if state["state"] == "failed":
             assert "died 3 times" in state["reason"], state
@@ -72,12 +71,12 @@ class Victim:
         return state
 
     def start_sweep(self, number: int) -> str:
-        """The id of a sweep that differs from those with other numbers."""
+        """Start a sweep that is different for each `number`, and return its id."""
         response = self.http.post("/api/sweeps", json=SWEEP | {"repetitions": 2_000 + number})
         return str(response.raise_for_status().json()["id"])
 
     def wait_for_runs(self, sweep: str) -> bool:
-        """Wait until the sweep has got further. False: it is done."""
+        """Wait until the sweep has finished more runs and return True, or return False once the sweep is done."""
         before = self.go_on_with(sweep)["done"]
         while (state := self.go_on_with(sweep))["state"] != "done":
             if state["done"] > before:
@@ -86,7 +85,7 @@ class Victim:
         return False
 
     def count_runs(self, sweep: str) -> int:
-        """The runs of a sweep, when it is done. Each must be there once."""
+        """Wait until a sweep is done, assert that each run has exactly one row, and return the number of runs."""
         while self.wait_for_runs(sweep):
             pass
         runs = int(self.go_on_with(sweep)["runs"])
@@ -95,7 +94,7 @@ class Victim:
         return runs
 
     def pids(self, part: str) -> list[int]:
-        """The processes that are this part."""
+        """Return the process ids of one of the server's `PARTS`."""
         if part == "server":
             return [self.process.pid]
         if part == "players":
@@ -107,7 +106,7 @@ class Victim:
         return [java for pid in batch for java in children(pid) if "java" in command_line(java)[:200]]
 
     def kill(self, part: str) -> None:
-        """Kill it as soon as it exists."""
+        """Kill the processes of one of the `PARTS` as soon as they exist. A killed server is started again."""
         end = time.monotonic() + PATIENCE_S
         while not (found := self.pids(part)):
             assert time.monotonic() < end, f"there is no {part}"
@@ -123,7 +122,7 @@ class Victim:
 
 
 def children(pid: int) -> list[int]:
-    """The processes that this one has started."""
+    """Return the ids of a process's children."""
     found: list[int] = []
     for task in Path(f"/proc/{pid}/task").glob("*/children"):
         try:
@@ -134,7 +133,7 @@ def children(pid: int) -> list[int]:
 
 
 def command_line(pid: int) -> str:
-    """How a process was started; empty if it has ended."""
+    """Return a process's command line, or "" if it has ended."""
     try:
         return Path(f"/proc/{pid}/cmdline").read_text().replace("\0", " ")
     except OSError:
@@ -142,7 +141,7 @@ def command_line(pid: int) -> str:
 
 
 def give_commands(victim: Victim, session: dict[str, Any], until: float) -> None:
-    """Publish as quickly as the server confirms it, until then, or until the connection breaks."""
+    """Send publish commands as quickly as the server confirms them until the time `until`, and record each."""
     with Viewer(f"ws://127.0.0.1:{victim.port}{session['ws']}", session["token"]) as viewer:
         viewer.until(lambda m: kind(m) in ("run", "welcome") and m.get("run", m)["replaying"] is None)
         while time.monotonic() < until:
@@ -158,7 +157,7 @@ def say(line: str) -> None:
 
 
 def main(kills: int, port: int = 8799) -> int:
-    """Kill parts so many times."""
+    """Kill a part of the server `kills` times, and assert that no command and no run is lost."""
     r = Random(kills)
     with TemporaryDirectory() as name:
         victim = Victim(Path(name), port)

@@ -1,9 +1,9 @@
-"""Scenario documents that are wrong or heavy in any way, posted to a real server while somebody else watches a run.
+"""Posts invalid and very large scenario documents to a real server, while a bystander watches another session.
 
     python -m tests.backend.mutated_documents 10000
 
-The same number is the same document on every machine. It prints the answers by status, and how long the run of the
-bystander stood still at most. It fails after an error of the server, or when the bystander is dropped.
+A document's number determines its content on every machine. The script prints the number of responses by status, and the
+bystander's longest wait for a state frame. It fails if the server has an error, or the bystander is disconnected.
 """
 
 from __future__ import annotations
@@ -55,11 +55,11 @@ HEAVY: tuple[dict[str, Any], ...] = (
     {"kind": "grid", "rows": 140, "cols": 140},
 )
 ANSWERS = {201, 413, 422, 503}
-"""What the server may say. 503: all places are taken."""
+"""The statuses that the server may return. 503 means that all session slots are taken."""
 
 
 def document(number: int) -> Any:
-    """A document with up to four mutations; every twentieth is heavy."""
+    """Return an example scenario with up to four mutations, seeded by `number`. One in twenty has a very large network."""
     r = Random(number)
     made = deepcopy(examples.scenario(r.choice(examples.ORDER)))
     if r.random() < 0.05:
@@ -71,7 +71,7 @@ def document(number: int) -> Any:
 
 
 def _mutate(value: Any, r: Random) -> Any:
-    """Change one place, however deep."""
+    """Return the JSON value with one random entry, at any depth, replaced, deleted or duplicated."""
     if not isinstance(value, dict | list) or not value or r.random() < 0.1:
         return deepcopy(r.choice(ODD))
     keys: list[Any] = list(value) if isinstance(value, dict) else list(range(len(value)))
@@ -89,7 +89,7 @@ def _mutate(value: Any, r: Random) -> Any:
 
 
 class Bystander(threading.Thread):
-    """Watches a run of its own; `longest_s` is the longest time without a frame."""
+    """A thread that watches an unrelated session. `longest_s` is its longest time without a state frame."""
 
     def __init__(self, viewer: Viewer) -> None:
         super().__init__(daemon=True)
@@ -105,7 +105,7 @@ class Bystander(threading.Thread):
 
 
 def post_all(url: str, count: int, report: Callable[[str], object] = lambda line: None) -> Counter[int]:
-    """Post so many documents; the answers by status. Raises AssertionError for one that the server may not give."""
+    """Post `count` documents, and count the responses by status. Raises AssertionError for a status not in `ANSWERS`."""
     statuses: Counter[int] = Counter()
     with httpx2.Client(base_url=url, timeout=200) as http:
         for number in range(count):
@@ -119,7 +119,7 @@ def post_all(url: str, count: int, report: Callable[[str], object] = lambda line
 
 
 def watch(url: str) -> Bystander:
-    """A bystander with a run that plays."""
+    """Start a running session, and return a bystander that watches it."""
     session = httpx2.post(f"{url}/api/sessions", json={"scenario": scenario()}, timeout=PATIENCE_S).json()
     viewer = Viewer(f"{url.replace('http', 'ws', 1)}{session['ws']}", session["token"])
     viewer.until("welcome")
@@ -134,7 +134,7 @@ def say(line: str) -> None:
 
 
 def main(count: int) -> int:
-    """Post the documents to a server of its own."""
+    """Start a server, post `count` documents to it, and return 1 if it logged a traceback or dropped the bystander."""
     with TemporaryDirectory() as folder:
         changes = {"DATA": folder, "CREATE_RATE": "1000000", "CREATE_BURST": "1000000"}
         env = {**os.environ, **{f"RINGCAST_{name}": value for name, value in changes.items()}}

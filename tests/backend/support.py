@@ -1,4 +1,4 @@
-"""A real server in a thread, and viewers that speak to it as a browser would."""
+"""Runs a real server in a thread, and provides viewers that talk to it as a browser would."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ LINE: dict[str, Any] = {
 
 
 def scenario(**changes: Any) -> dict[str, Any]:
-    """A small scenario with some fields changed."""
+    """Return the small scenario `LINE` with some fields changed."""
     return {**LINE, **changes}
 
 
@@ -48,7 +48,7 @@ class Serving:
 
     @property
     def sessions(self) -> Any:
-        """The host of the server's sessions, to look at."""
+        """The server's session host, for tests to inspect."""
         return self.server.state.session_host
 
     @property
@@ -57,7 +57,7 @@ class Serving:
         return {"Authorization": f"Bearer {self.server.state.operator_key}"}
 
     def create(self, body: dict[str, Any] | None = None, **changes: Any) -> dict[str, Any]:
-        """A new session: {id, token, ws, note}."""
+        """Create a session, by default a paused one of `scenario(**changes)`, and return {id, token, ws, note}."""
         response = self.http.post(
             "/api/sessions", json=body or {"scenario": scenario(**changes), "play": False}
         )
@@ -65,7 +65,7 @@ class Serving:
         return dict(response.json())
 
     def viewer(self, session: dict[str, Any], *, owner: bool = True, **extra: Any) -> Viewer:
-        """A viewer that has been welcomed and got its first frame."""
+        """Connect a viewer to the session, and return it after the welcome message and the first full frame."""
         viewer = Viewer(
             f"ws://127.0.0.1:{self.port}{session['ws']}", session["token"] if owner else None, **extra
         )
@@ -76,7 +76,7 @@ class Serving:
 
 @contextmanager
 def serving(settings: Settings, host: str = "127.0.0.1") -> Iterator[Serving]:
-    """A server on a free port, for the time of a with block. It acts as one at `host`, but listens on loopback."""
+    """Run a server on a free port during a `with` block. It behaves as if it were at `host`, but listens on loopback."""
     sock = listening("127.0.0.1", 0)
     server = make_server(settings, host, sock)
     server.announce = lambda text: None  # type: ignore[method-assign]
@@ -96,12 +96,12 @@ def serving(settings: Settings, host: str = "127.0.0.1") -> Iterator[Serving]:
 
 
 def settings_for(folder: Path, **changes: Any) -> Settings:
-    """Settings with a data folder of their own, quick to give up."""
+    """Return test settings with the data folder inside `folder`, a short idle timeout and a generous rate limit."""
     return Settings(data=folder / "data", **{"pause_s": 5.0, "create_burst": 500, **changes})
 
 
 def wait_for(condition: Callable[[], object], what: str, patience_s: float = PATIENCE_S) -> None:
-    """Until the condition holds; fails after a while."""
+    """Poll until the condition holds, and fail after `patience_s` seconds."""
     end = time.monotonic() + patience_s
     while not condition():
         assert time.monotonic() < end, f"waited in vain for {what}"
@@ -109,7 +109,7 @@ def wait_for(condition: Callable[[], object], what: str, patience_s: float = PAT
 
 
 class Viewer:
-    """One WebSocket connection; `messages` are all that came, in order, frames taken apart and applied to `mirror`."""
+    """A WebSocket client. `messages` lists all that it has received; state frames are decoded and applied to `mirror`."""
 
     def __init__(self, url: str, token: str | None = None, *, hello: bool = True, **extra: Any) -> None:
         self._open = ExitStack()
@@ -127,12 +127,12 @@ class Viewer:
         self.ws.send(json.dumps(message))
 
     def command(self, ref: int, **event: Any) -> dict[str, Any]:
-        """Give a command and wait until it is done."""
+        """Send a command, and return the server's `done` or `error` answer."""
         self.send(type="command", ref=ref, event=event)
         return dict(self.until(lambda m: kind(m) in ("done", "error") and m["ref"] == ref))
 
     def receive(self, timeout: float = PATIENCE_S) -> Any:
-        """The next message; None once the connection is closed."""
+        """Receive and return the next message, or None once the connection is closed."""
         try:
             raw = self.ws.recv(timeout)
         except TimeoutError:
@@ -151,7 +151,7 @@ class Viewer:
         return message
 
     def until(self, wanted: str | Callable[[Any], bool]) -> Any:
-        """The next message that is wanted, by type or by a test; those before it are passed over."""
+        """Return the next message that has the type `wanted` or satisfies that predicate, skipping earlier messages."""
         test = wanted if callable(wanted) else (lambda m: kind(m) == wanted)
         end = time.monotonic() + PATIENCE_S
         while True:
@@ -165,7 +165,7 @@ class Viewer:
             assert self.receive(left) is not None, f"closed: {self.closed}; the latest: {self.messages[-2:]}"
 
     def until_closed(self) -> tuple[dict[str, Any] | None, int]:
-        """What the server said last, and its close code."""
+        """Read until the connection closes, and return the last `bye` message (or None) and the close code."""
         while self.receive() is not None:
             pass
         assert self.closed is not None
@@ -173,7 +173,7 @@ class Viewer:
         return (byes[-1] if byes else None), self.closed[0]
 
     def all(self, wanted: str) -> list[Any]:
-        """Every message of a type so far."""
+        """Return all messages of this type that have been received so far."""
         return [m for m in self.messages if kind(m) == wanted]
 
     def frames(self) -> list[Frame]:
@@ -190,5 +190,5 @@ class Viewer:
 
 
 def kind(message: Any) -> str:
-    """`frame`, or the type of a JSON message."""
+    """Return "frame" for a state frame, or the type of a JSON message."""
     return "frame" if isinstance(message, Frame) else str(message["type"])

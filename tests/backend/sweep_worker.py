@@ -1,11 +1,12 @@
-"""A batch process without Spark, for tests: it speaks the same lines, plays the runs and writes the same files.
+"""Imitates the batch process without Spark: it uses the same line protocol, simulates the runs and writes the same files.
 
     python sweep_worker.py [--trouble TEXT] [--broken TEXT] [--queue FILE]
 
-A word in the name of a sweep tells how it goes: `wait` holds after the first chunk until there is a file `go` in its
-folder, `deaf` does that and takes no cancel, `die` ends the process after the first chunk, `die-once` does that once,
-`full` fails. `--trouble` and `--broken` are processes that cannot start: with a word about it, and without.
-`--queue` waits in a cluster's queue until the file exists.
+A word in a sweep's name selects a behaviour. `wait` pauses after the first chunk until there is a file `go` in the sweep's
+folder, and `deaf` does the same but ignores a cancel. `die` ends the process after the first chunk, `die-once` does that
+only once, and `full` fails as on a full disk.
+`--trouble` and `--broken` imitate a process that cannot start, with and without a `trouble` message to the server.
+`--queue` imitates waiting in a cluster's queue until the file exists.
 """
 
 import json
@@ -36,12 +37,14 @@ talking = threading.Lock()
 
 
 def say(**line: Any) -> None:
+    """Send one JSON line to the server."""
     with talking:
         sys.stdout.write(json.dumps(line) + "\n")
         sys.stdout.flush()
 
 
 def listen() -> None:
+    """Read the server's orders from standard input, handle `cancel`, `warm` and `stop`, and queue the others."""
     for text in sys.stdin:
         order = json.loads(text)
         if order["do"] == "cancel":
@@ -58,6 +61,7 @@ def listen() -> None:
 
 
 def write_chunk(folder: Folder, sweep: Sweep, runs: range) -> list[dict[str, Any]]:
+    """Simulate these runs, write their rows as one Parquet chunk, and return the rows."""
     plan = folder.plan()
     assert plan is not None
     of = Rows(sweep).of
@@ -73,6 +77,7 @@ def write_chunk(folder: Folder, sweep: Sweep, runs: range) -> list[dict[str, Any
 
 
 def spread(rows: list[dict[str, Any]], metric: str) -> dict[str, Any]:
+    """Return the statistics of one metric over these rows, in the form of summary.json."""
     found = sorted((row[metric], row["run"]) for row in rows if row[metric] is not None)
     values = [value for value, _ in found]
     statistics: dict[str, Any] = dict.fromkeys(("mean", "sd", "ci95_low", "ci95_high", "min", "max"))
@@ -86,6 +91,7 @@ def spread(rows: list[dict[str, Any]], metric: str) -> dict[str, Any]:
 
 
 def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
+    """Write summary.json for the rows so far."""
     points = []
     for point in sorted({row["point"] for row in rows}):
         here = [row for row in rows if row["point"] == point]
@@ -97,7 +103,7 @@ def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
 
 
 def may_go_on(job: str, folder: Folder, deaf: bool) -> bool:
-    """Hold here; False once it is to end."""
+    """Wait for the file `go` and return True. Return False if the process stops or, unless `deaf`, the job is cancelled."""
     while not (folder.path / "go").exists():
         if stopping.wait(WAIT_S):
             return False
@@ -107,6 +113,7 @@ def may_go_on(job: str, folder: Folder, deaf: bool) -> bool:
 
 
 def work(job: str, folder: Folder) -> None:
+    """Simulate a sweep's missing chunks and report progress, with the behaviour that its name selects."""
     folder.begin()
     sweep = folder.sweep()
     words = set(sweep.name.split())

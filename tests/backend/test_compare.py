@@ -1,4 +1,4 @@
-"""Runs that are compared: each is always the very run of the session's document with its own protocol or radio."""
+"""Tests that a compared track always equals a plain run of the session's scenario with the track's protocol or radio."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -23,7 +23,7 @@ SLOW = {"radio": {"kind": "ideal", "delay_s": 0.2, "loss": 0.1}}
 
 
 class Two:
-    """The viewers of a session and of a run that is compared with it."""
+    """The viewers of a session's main track (`owner`) and of one compared track (`other`)."""
 
     def __init__(self, server: Serving, session: dict[str, Any], variant: dict[str, Any]) -> None:
         self.server, self.session, self.variant = server, session, variant
@@ -36,7 +36,7 @@ class Two:
         self.other = server.viewer({"ws": f"/ws/{self.id}"}, owner=False)
 
     def check(self) -> dict[str, Any]:
-        """The state of the compared run, once it is where the session's run stands now."""
+        """Wait until the compared track has the main track's time and a plain run's digest, and return its state."""
         here = latest(self.owner)
         document = self.server.http.get(f"/api/sessions/{self.session['id']}/scenario").json()
         run = Run(load_scenario({**document, **self.variant, "compare": []}))
@@ -48,12 +48,13 @@ class Two:
 
 
 def latest(viewer: Viewer) -> dict[str, Any]:
-    """How the run stands, as far as this viewer knows."""
+    """Return the latest state of the run that this viewer has received."""
     return dict([viewer.all("welcome")[0]["run"], *viewer.all("run")][-1])
 
 
 @contextmanager
 def two(server: Serving, variant: dict[str, Any] = FLOODING, **changes: Any) -> Iterator[Two]:
+    """Create a session with one compared track, and yield the viewers of both tracks."""
     made = Two(server, server.create(**changes), variant)
     with made.owner, made.other:
         yield made
@@ -61,7 +62,9 @@ def two(server: Serving, variant: dict[str, Any] = FLOODING, **changes: Any) -> 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("variant", [FLOODING, SLOW])
-def test_it_takes_time_and_commands_from_the_session(server: Serving, variant: dict[str, Any]) -> None:
+def test_a_compared_track_follows_the_clock_and_the_commands_of_its_session(
+    server: Serving, variant: dict[str, Any]
+) -> None:
     with two(server, variant) as runs:
         play_to(runs.owner, 10.0)
         runs.check()
@@ -75,7 +78,7 @@ def test_it_takes_time_and_commands_from_the_session(server: Serving, variant: d
 
 
 @pytest.mark.slow
-def test_it_shows_the_same_moment_of_the_past_and_the_same_branch(server: Serving) -> None:
+def test_a_compared_track_follows_seeking_branching_undo_and_redo(server: Serving) -> None:
     with two(server) as runs:
         play_to(runs.owner, 10.0)
         runs.owner.command(2, do="fail-node", node="2")
@@ -98,7 +101,7 @@ def test_it_shows_the_same_moment_of_the_past_and_the_same_branch(server: Servin
             assert max(b - a for a, b in pairwise(curves)) <= 1.0, "no gap"
 
 
-def test_what_a_protocol_cannot_do_is_said_in_a_note(server: Serving) -> None:
+def test_a_compared_track_notes_an_unsupported_command_and_gets_the_same_fault_storm(server: Serving) -> None:
     with two(server) as runs:
         play_to(runs.owner, 5.0)
         done = runs.owner.command(2, do="corrupt", node="*", layer="ring")
@@ -117,7 +120,7 @@ def test_what_a_protocol_cannot_do_is_said_in_a_note(server: Serving) -> None:
 
 
 @pytest.mark.slow
-def test_a_session_brings_its_compared_runs_back(own_server: Any) -> None:
+def test_a_session_restored_from_disk_has_its_compared_tracks(own_server: Any) -> None:
     server = own_server(park_s=0.2, pause_s=0.1)
     with two(server, SLOW) as runs:
         play_to(runs.owner, 5.0)
@@ -129,7 +132,7 @@ def test_a_session_brings_its_compared_runs_back(own_server: Any) -> None:
         assert again.check()["digest"] == before["digest"]
 
 
-def test_a_shared_link_has_them(server: Serving) -> None:
+def test_a_share_link_includes_the_compared_tracks(server: Serving) -> None:
     with two(server) as runs:
         play_to(runs.owner, 5.0)
         fragment = server.http.get(f"/api/sessions/{runs.session['id']}/link").json()["fragment"]
@@ -139,7 +142,7 @@ def test_a_shared_link_has_them(server: Serving) -> None:
             again.check()
 
 
-def test_requests_and_viewers_reach_it_by_its_id(server: Serving) -> None:
+def test_requests_and_viewers_reach_a_compared_track_by_its_id(server: Serving) -> None:
     with two(server) as runs:
         play_to(runs.owner, 5.0)
         runs.owner.command(2, do="publish", node="0", channel="c")
@@ -157,7 +160,7 @@ def test_requests_and_viewers_reach_it_by_its_id(server: Serving) -> None:
         assert runs.other.until_closed()[1] == 4004
 
 
-def test_a_run_that_cannot_be_played_is_refused_and_changes_nothing(server: Serving) -> None:
+def test_an_invalid_comparison_is_refused_and_keeps_the_existing_tracks(server: Serving) -> None:
     with two(server) as runs:
         for wrong in (
             {"protocol": {"name": "nothing"}},
@@ -174,7 +177,7 @@ def test_a_run_that_cannot_be_played_is_refused_and_changes_nothing(server: Serv
 
 @pytest.mark.slow
 @pytest.mark.hosts("local")  # it looks into the session
-def test_a_long_way_is_played_by_the_compiled_engine(
+def test_a_compared_track_that_is_far_behind_catches_up_on_the_compiled_engine(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     Run(
@@ -199,7 +202,9 @@ def test_a_long_way_is_played_by_the_compiled_engine(
 
 
 @pytest.mark.hosts("local")  # it looks into the session
-def test_a_run_that_cannot_go_on_holds_up_nobody(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failing_compared_track_reports_its_error_and_does_not_block_the_session(
+    server: Serving, monkeypatch: pytest.MonkeyPatch
+) -> None:
     async def refuse(self: Follower, until: float) -> bool:
         raise ScenarioError("workload", 1, "less", "too many commands")
 

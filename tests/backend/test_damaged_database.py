@@ -1,4 +1,4 @@
-"""Whatever can still be read from a damaged database is rescued, and the damaged file is kept."""
+"""Tests that all readable rows of a damaged database are rescued, and that the damaged file is kept."""
 
 import random
 import shutil
@@ -32,6 +32,7 @@ SWEEP = Entry("w", "a sweep", "done", 1.0, 1.0, 4, 2)
 
 
 def fill(store):
+    """Store the sample sessions, sweep and short links, and return the links' fragments by name."""
     for session in SESSIONS:
         store.save(session)
     Table(store).save(SWEEP)
@@ -40,20 +41,21 @@ def fill(store):
 
 @pytest.fixture(scope="module")
 def whole(tmp_path_factory):
-    """The bytes of a database, and its links."""
+    """The bytes of an intact sample database, and its short links."""
     with closing(Store(tmp_path_factory.mktemp("whole"))) as store:
         links = fill(store)
     return store.path.read_bytes(), links
 
 
 def written(folder, data):
+    """Write these bytes as the database file in the folder, and return its path."""
     folder.mkdir(exist_ok=True)
     (folder / "ringcast.sqlite3").write_bytes(data)
     return folder / "ringcast.sqlite3"
 
 
 def read_by_sqlite(path, columns, table):
-    """The keys of the rows whose columns SQLite itself can still read."""
+    """Return the keys of the rows whose columns SQLite itself can still read."""
     keys = set()
     with closing(sqlite3.connect(f"{path.as_uri()}?immutable=1", uri=True)) as db:
         for row in range(1, 10):
@@ -66,7 +68,7 @@ def read_by_sqlite(path, columns, table):
 
 
 def rescued(folder, links):
-    """The sessions and links that a new server has intact, apart from snapshots."""
+    """Open the database, and return the ids of the sessions and links that are intact, ignoring snapshots."""
     with closing(Store(folder)) as store:
         sessions = {s.id for s in SESSIONS if store.load(s.id, False) == replace(s, snapshot=None)}
         return sessions | {name for name, fragment in links.items() if store.open_link(name) == fragment}
@@ -95,7 +97,7 @@ def test_at_least_what_sqlite_reads_is_rescued_whichever_page_is_damaged(tmp_pat
     [(0, bytes(100)), (0, bytes(PAGE)), (16, b"\x01\x03"), (47, b"\x7f"), (100, b"\xff" * 3_996)],
     ids=["header", "first page", "page size", "format number", "schema"],
 )
-def test_nothing_is_lost_with_the_header_or_the_schema(tmp_path, whole, at, garbage):
+def test_a_damaged_header_or_schema_loses_no_session_or_link(tmp_path, whole, at, garbage):
     data, links = whole
     broken = data[:at] + garbage + data[at + len(garbage) :]
     written(tmp_path, broken)
@@ -126,7 +128,7 @@ def test_a_damaged_index_hides_no_session(tmp_path, whole):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [0, 50, PAGE])
-def test_the_rows_in_the_log_of_a_killed_server_are_rescued(tmp_path, size):
+def test_the_rows_in_the_write_ahead_log_of_a_killed_server_are_rescued(tmp_path, size):
     with closing(Store(tmp_path / "live")) as store:
         links = fill(store)
         store.add_command(Progress("s1", 2.0, False), 0, {"t": 2})
@@ -139,7 +141,7 @@ def test_the_rows_in_the_log_of_a_killed_server_are_rescued(tmp_path, size):
 
 
 @pytest.mark.parametrize("page_size", [512, PAGE])
-def test_pages_give_the_rows_that_sqlite_wrote_and_did_not_delete(tmp_path, page_size):
+def test_reading_raw_pages_yields_all_rows_except_deleted_rows(tmp_path, page_size):
     numbers = [0, 1, -1, 200, -(2**20), 2**31, 2**47, -(2**63), 0.1, None]
     rows = [[numbers[k % 10], "é" * k, bytes([k % 256]) * 11 * k] for k in range(600)]
     with closing(sqlite3.connect(tmp_path / "db")) as db, db:
@@ -152,7 +154,7 @@ def test_pages_give_the_rows_that_sqlite_wrote_and_did_not_delete(tmp_path, page
     assert [row for row in readable_rows(tmp_path / "db") if len(row) == 3] == rows[:50] + rows[150:]
 
 
-def test_a_rescue_that_fails_begins_again_and_no_damaged_file_replaces_another(tmp_path, whole, monkeypatch):
+def test_an_interrupted_rescue_is_repeated_and_every_damaged_file_is_kept(tmp_path, whole, monkeypatch):
     data, links = whole
     written(tmp_path, bytes(100) + data[100:])
     monkeypatch.setattr(database.time, "time", lambda: 1e9)
@@ -167,7 +169,7 @@ def test_a_rescue_that_fails_begins_again_and_no_damaged_file_replaces_another(t
 
 
 @pytest.mark.parametrize("part", [b'{"k": 3}', b'{"t":2}'], ids=["extra", "command"])
-def test_a_session_with_a_damaged_part_opens_with_a_note(tmp_path, part):
+def test_a_session_with_damaged_metadata_or_commands_opens_with_a_note(tmp_path, part):
     with closing(Store(tmp_path)) as store:
         store.save(SESSIONS[3])
         store.add_command(Progress("s3", 2.0, False), 0, {"t": 2})

@@ -1,4 +1,4 @@
-"""Each protocol explains itself: its profile, Show me and Break it. The evidence is the report of each run."""
+"""Tests each protocol's profile and its demos *Show me* and *Break it*, using the reports of their runs."""
 
 import re
 from dataclasses import replace
@@ -22,13 +22,14 @@ SOON_S = 7
 
 
 def opened(demo):
+    """Return the demo's run, simulated up to the moment at which the demo opens."""
     run = Run(load_scenario(demo.scenario), trace="none")
     run.advance(demo.from_s)
     return run
 
 
 def publications(demo):
-    """Those after the moment where it opens, when the run has ended."""
+    """Simulate a demo to its end, and return the report's publications after the moment at which it opens."""
     run = opened(demo)
     assert len(run.network.ids) <= 12
     run.advance(demo.scenario["duration_s"])
@@ -36,15 +37,17 @@ def publications(demo):
 
 
 def went_wrong(publication):
+    """Return whether a publication was delivered twice or missed a subscriber."""
     return publication["duplicates"] > 0 or not set(publication["expected"]) <= set(publication["delivered"])
 
 
 def way(publication):
+    """Return a publication's transmissions as text such as "a>b b>*", where * is a broadcast."""
     return " ".join(f"{send['from']}>{send['to'] or '*'}" for send in publication["sends"])
 
 
 @pytest.mark.parametrize("name", BUILT_IN)
-def test_a_protocol_introduces_itself(name):
+def test_every_protocol_has_a_complete_profile_and_both_demos(name):
     spec = BUILT_IN[name]
     described = describe(spec)
     assert len(re.findall(r"\.(?: |$)", described["how"])) == 3
@@ -57,7 +60,7 @@ def test_a_protocol_introduces_itself(name):
 
 
 @pytest.mark.parametrize("name", PUB_SUB)
-def test_show_me_delivers_once_to_every_subscriber(name):
+def test_the_show_me_demo_delivers_once_to_every_subscriber(name):
     demo = demos.of(BUILT_IN[name]).show
     subscribers = {event["node"] for event in demo.scenario["events"] if event["do"] == "subscribe"}
     published = publications(demo)
@@ -80,27 +83,27 @@ def test_show_me_delivers_once_to_every_subscriber(name):
         ("rb", 0, "r2-2>r2-1 r2-1>r1-1 r1-1>r1-0 r1-0>r0-0 r0-0>r1-0"),
     ],
 )
-def test_show_me_takes_the_way_that_its_line_tells(name, number, expected):
+def test_a_publication_in_the_show_me_demo_takes_the_described_route(name, number, expected):
     assert way(publications(demos.of(BUILT_IN[name]).show)[number]).startswith(expected)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["phoenix", "mft"])
-def test_show_me_has_publications_that_wait(name):
+def test_the_show_me_demo_has_publications_for_a_subscriber_that_is_out_of_reach(name):
     published = publications(demos.of(BUILT_IN[name]).show)
     assert sum(p["out_of_reach"] == ["s"] for p in published) >= 3
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PUB_SUB)
-def test_break_it_goes_wrong_soon_after_it_opens(name):
+def test_the_break_it_demo_misses_or_duplicates_a_delivery_soon_after_it_opens(name):
     demo = demos.of(BUILT_IN[name]).break_it
     assert next(filter(went_wrong, publications(demo)))["t"] <= demo.from_s + SOON_S
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "promise"), WEAKNESSES)
-def test_each_weakness_has_a_run_that_goes_wrong(name, promise):
+def test_each_declared_weakness_has_a_demo_with_a_missed_or_duplicate_delivery(name, promise):
     (demo,) = (case.counterexample for case in demos.of(BUILT_IN[name]).promises if case.promise == promise)
     assert any(map(went_wrong, publications(demo)))
     assert BUILT_IN[name].promised.weaknesses[promise] in demo.look_for
@@ -118,7 +121,7 @@ def test_each_fifo_assumption_has_a_run_in_which_a_message_is_overtaken(name):
 
 
 @pytest.mark.slow
-def test_the_token_ring_shows_one_token_and_breaks_into_several():
+def test_the_token_ring_has_one_token_in_show_me_and_briefly_several_in_break_it():
     def tokens(demo):
         run, counts = opened(demo), []
         for second in range(40):
@@ -133,7 +136,7 @@ def test_the_token_ring_shows_one_token_and_breaks_into_several():
 
 
 @pytest.mark.parametrize("profile", [None, BUILT_IN["psvr"].profile], ids=["none", "inherited"])
-def test_a_plugin_without_a_profile_of_its_own_is_among_the_others(profile):
+def test_a_plugin_without_its_own_profile_is_in_the_family_others_and_has_no_demos(profile):
     mine = replace(BUILT_IN["psvr"], name="mine", title="Mine", summary="Mine works.", profile=profile)
     described = describe(mine)
     assert [described[key] for key in ("full_name", "family", "how", "assumes")] == [
@@ -145,7 +148,7 @@ def test_a_plugin_without_a_profile_of_its_own_is_among_the_others(profile):
     assert (demos.of(mine).show, demos.of(mine).break_it) == (None, None)
 
 
-def test_a_profile_is_described_and_leaves_the_hash_alone():
+def test_a_profile_appears_in_the_description_but_does_not_change_the_protocols_hash():
     plain = replace(BUILT_IN["flooding"], name="mine", profile=None)
     mine = replace(plain, profile=Profile("My flood", Family.TREES, "It floods.", ("Nothing.",)))
     assert (describe(mine)["family"], describe(mine)["assumes"]) == ("Trees and flooding", ["Nothing."])
@@ -160,11 +163,11 @@ def test_a_profile_is_described_and_leaves_the_hash_alone():
         ({"how": 3}, "other than text"),
     ],
 )
-def test_a_wrong_profile_is_refused(wrong, message):
+def test_an_invalid_protocol_profile_is_refused(wrong, message):
     with pytest.raises(ProtocolBug, match=message):
         Profile(**wrong)
 
 
-def test_the_server_has_the_demos(server):
+def test_the_api_returns_a_protocols_demos_or_404_for_an_unknown_protocol(server):
     assert server.http.get("/api/protocols/sf/demos").json() == demos.of(BUILT_IN["sf"]).model_dump()
     assert server.http.get("/api/protocols/sff/demos").status_code == 404

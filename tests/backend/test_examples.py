@@ -1,4 +1,4 @@
-"""The examples show what their sentences say."""
+"""Tests that each example scenario shows what its summary says."""
 
 import json
 from copy import deepcopy
@@ -17,7 +17,7 @@ from engine.sweeps import load_sweep
 
 
 def played(name: str, until: float | None = None, protocol: str = "", **params: Any) -> Run:
-    """An example, played to its end or to `until`, with some parameters as given, or with another protocol."""
+    """Simulate an example to its end or to `until`, optionally with other parameters or another protocol."""
     document = deepcopy(examples.scenario(name))
     if protocol:
         document["protocol"] = {"name": protocol, "params": {}}
@@ -28,24 +28,24 @@ def played(name: str, until: float | None = None, protocol: str = "", **params: 
 
 
 def missing(run: Run) -> list[list[str]]:
-    """Per publication: the subscribers that it did not reach."""
+    """Return, for each publication, the subscribers that it did not reach."""
     return [sorted(run.network.ids[v] for v in p.missing()) for p in run.publications]
 
 
 @pytest.mark.parametrize("is_sweep", [False, True])
-def test_every_file_is_listed(is_sweep: bool) -> None:
+def test_every_example_file_is_in_the_list_of_examples(is_sweep: bool) -> None:
     folder = examples.SWEEPS_FOLDER if is_sweep else examples.FOLDER
     listed = [f"{entry.name}.json" for entry in examples.listed() if entry.is_sweep == is_sweep]
     assert sorted(listed) == sorted(path.name for path in folder.glob("*.json"))
 
 
-def test_sessions_begin_before_the_end() -> None:
+def test_every_example_opens_before_the_end_of_its_scenario() -> None:
     for name in examples.ORDER:
         assert 0 <= examples.from_s(name) < examples.scenario(name)["duration_s"]
 
 
 @pytest.mark.slow
-def test_the_printed_rule_reaches_three_subscribers_forty_times() -> None:
+def test_psvrs_rule_as_printed_in_the_paper_delivers_forty_copies_to_three_subscribers() -> None:
     found = played("end-point").publications[1]
     assert (len(found.delivered), len(found.delivered) + found.duplicates) == (3, 40)
     right = played("end-point", rule="corrected").publications[1]
@@ -53,7 +53,7 @@ def test_the_printed_rule_reaches_three_subscribers_forty_times() -> None:
 
 
 @pytest.mark.slow
-def test_with_alg_1_as_printed_publications_end_where_nobody_subscribes() -> None:
+def test_psvrs_algorithm_1_as_printed_in_the_paper_misses_subscribers() -> None:
     run = played("own-channels")
     assert missing(run) == [["a", "b"], ["b"]]
     assert [p.messages for p in run.publications] == [0, 1]
@@ -61,7 +61,9 @@ def test_with_alg_1_as_printed_publications_end_where_nobody_subscribes() -> Non
 
 
 @pytest.mark.parametrize(("update", "heals_s"), [("old-candidates", 59), ("corrected", 47)])
-def test_with_alg_3_as_printed_an_old_candidate_comes_back(update: str, heals_s: int) -> None:
+def test_psvrs_algorithm_3_as_printed_restores_a_stale_table_entry_and_heals_later(
+    update: str, heals_s: int
+) -> None:
     run = played("old-candidate", 51.0, update=update)
     c = run.network.index("c")
     entry = views.inspect(run.simulation, c, "news")["table"]["rows"][1]
@@ -72,7 +74,9 @@ def test_with_alg_3_as_printed_an_old_candidate_comes_back(update: str, heals_s:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "healed_s", "missed"), [("psvr", 45, 31), ("psvr2", 6, 0)])
-def test_the_same_fault_costs_psvr_more_time_and_reports(protocol: str, healed_s: int, missed: int) -> None:
+def test_after_the_same_fault_psvr_heals_later_and_misses_more_deliveries_than_psvr2(
+    protocol: str, healed_s: int, missed: int
+) -> None:
     run = played(f"same-fault-{protocol}")
     assert round(max(since or 0.0 for since in run.since)) == 40 + healed_s
     assert sum(map(len, missing(run))) == missed
@@ -87,7 +91,7 @@ def test_ringps_takes_thirteen_messages_where_psvr_takes_seven() -> None:
     assert played("psvr-fig4").publications[0].messages == 7
 
 
-def test_shen_repairs_what_one_loses_but_not_what_two_lose_at_once() -> None:
+def test_shen_quickly_repairs_one_nodes_lost_state_but_not_that_of_two_nodes_at_once() -> None:
     run = played("shen-loss")
     assert missing(run) == [[], [], ["n5"], []]
     wrong = {t: counts[-1] for t, counts in run.samples}
@@ -95,7 +99,7 @@ def test_shen_repairs_what_one_loses_but_not_what_two_lose_at_once() -> None:
 
 
 @pytest.mark.slow
-def test_a_flood_takes_a_message_from_each_router_and_news_the_reverse_paths() -> None:
+def test_the_flood_example_floods_subscriptions_and_publishes_along_reverse_paths() -> None:
     run = played("flood")
     assert run_report(run)["messages"]["SUB"] == 3 * 64
     assert [(p.messages, len(p.delivered), p.missing()) for p in run.publications] == [
@@ -105,7 +109,7 @@ def test_a_flood_takes_a_message_from_each_router_and_news_the_reverse_paths() -
 
 
 @pytest.mark.slow
-def test_leases_mend_tables_within_ten_seconds() -> None:
+def test_the_leases_example_repairs_its_routing_tables_within_ten_seconds() -> None:
     run = played("leases")
     assert missing(run) == [[], ["r0-4", "r4-0"], []]
     wrong = {t: counts[-1] for t, counts in run.samples}
@@ -141,7 +145,7 @@ def test_spine_publishes_along_a_column_and_back_along_rows() -> None:
 
 
 @pytest.mark.slow
-def test_news_for_a_neighbour_goes_by_way_of_the_rendezvous_until_that_is_the_publisher() -> None:
+def test_the_hash_ring_example_routes_via_the_rendezvous_until_the_publisher_becomes_it() -> None:
     run = played("hash-ring")
     assert [(p.messages, p.missing()) for p in run.publications] == [
         (13, set()),
@@ -157,7 +161,7 @@ def test_news_for_a_neighbour_goes_by_way_of_the_rendezvous_until_that_is_the_pu
 
 
 @pytest.mark.slow
-def test_what_is_published_out_of_reach_waits_and_follows() -> None:
+def test_publications_for_an_unreachable_subscriber_are_stored_and_delivered_later() -> None:
     run = played("out-of-reach", 50.0)
     b2, s = map(run.network.index, ("b2", "s"))
     assert views.node_columns(run.simulation)["kept"][b2] == 7
@@ -168,13 +172,13 @@ def test_what_is_published_out_of_reach_waits_and_follows() -> None:
 
 
 @pytest.mark.slow
-def test_a_passenger_gets_everything_with_phoenix_and_little_with_simple_routing() -> None:
+def test_a_mobile_subscriber_receives_everything_with_phoenix_but_not_with_simple_routing() -> None:
     found = [played("passenger"), played("passenger", protocol="simple-routing", brokers="b*")]
     assert [[len(p.delivered) for p in run.publications] for run in found] == [[2] * 21, [2] * 5 + [1] * 16]
 
 
 @pytest.mark.slow
-def test_psvr_delivers_little_while_nodes_walk_and_all_soon_after_they_stop() -> None:
+def test_psvr_delivers_little_while_nodes_move_and_everything_soon_after_they_stop() -> None:
     run = played("psvr-walk")
 
     def ratio(begin: float, end: float) -> float:
@@ -187,7 +191,7 @@ def test_psvr_delivers_little_while_nodes_walk_and_all_soon_after_they_stop() ->
 
 
 @pytest.mark.slow
-def test_every_protocol_with_publications_plays_the_common_scenario() -> None:
+def test_every_pubsub_protocol_delivers_exactly_once_before_the_comparison_sweeps_fault() -> None:
     sweep = load_sweep(examples.document("protocols"))
     assert {spec.name for spec in sweep.protocols} == {
         name for name, spec in protocols().items() if "publish" in spec.services

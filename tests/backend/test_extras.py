@@ -1,4 +1,4 @@
-"""The advice for a missing extra is a command that pip understands."""
+"""Tests that the advice for a missing optional dependency is a command that pip understands."""
 
 import shlex
 from unittest.mock import Mock
@@ -8,7 +8,7 @@ from packaging.requirements import Requirement
 from backend import extras
 
 
-def test_the_advice_keeps_a_requirements_condition(monkeypatch):
+def test_the_pip_install_advice_keeps_the_environment_marker_of_a_requirement(monkeypatch):
     requires = [
         "numpy>=1.26",
         'pandas<3,>=2.2; python_version < "3.15" and extra == "spark"',

@@ -1,4 +1,4 @@
-"""Every place that deletes or replaces leaves alone what Ringcast has not made."""
+"""Tests that code which deletes or replaces files never touches files that Ringcast did not create."""
 
 import json
 import os
@@ -28,6 +28,7 @@ MINE = '{"mine": true}'
 
 
 def write(path):
+    """Create a file with the content `MINE`, which stands for a user's file, and return its path."""
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(MINE)
     return path
@@ -35,14 +36,14 @@ def write(path):
 
 @pytest.fixture
 def foreign(tmp_path):
-    """Write a user's file. It must be the same at the end of the test."""
+    """Yield a function that creates files of the user, and assert after the test that they are unchanged."""
     files = []
     yield lambda *names: files.extend(write(tmp_path / name) for name in names)
     assert [file.read_text() for file in files] == [MINE] * len(files)
 
 
 @pytest.mark.slow
-def test_the_cache(tmp_path, foreign, monkeypatch):
+def test_pruning_the_cache_of_compiled_code_keeps_the_users_files(tmp_path, foreign, monkeypatch):
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
     foreign(*(f"{k:016x}/thesis.tex" for k in range(45)), "cluster/cluster.json", "a file")
     first = cache.folder([], "first")
@@ -54,13 +55,13 @@ def test_the_cache(tmp_path, foreign, monkeypatch):
     assert (first.exists(), copy.exists()) == (False, True)
 
 
-def test_the_script_for_java(tmp_path, foreign, monkeypatch):
+def test_writing_the_java_wrapper_script_keeps_the_users_files(tmp_path, foreign, monkeypatch):
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
     foreign("java/bin/java")
     assert "/another/java" in (java._wrap(tmp_path / "another/java") / "bin/java").read_text()
 
 
-def test_prepared_runs(tmp_path, foreign):
+def test_evicting_and_clearing_prepared_runs_keeps_the_users_files(tmp_path, foreign):
     foreign("notes.txt", "slides/one.pdf", "shared-with-class.run")
     prepared = Prepared(tmp_path, 3_000)
     for key in "abcdefgh":
@@ -70,7 +71,7 @@ def test_prepared_runs(tmp_path, foreign):
     assert len(os.listdir(tmp_path)) == 3
 
 
-def test_the_sweeps_of_a_server(tmp_path, foreign):
+def test_deleting_a_servers_sweeps_keeps_the_users_folders(tmp_path, foreign):
     deleted, interrupted, other = (digit * 16 for digit in "abc")
     foreign(".gone-fishing/photo.jpg", f"{other}/notes.txt")
     for id in (deleted, interrupted):
@@ -92,7 +93,7 @@ def test_the_sweeps_of_a_server(tmp_path, foreign):
         "rows/chunk=000000/part.parquet",
     ],
 )
-def test_a_folder_with_the_users_sweep_document(tmp_path, foreign, name):
+def test_a_sweep_refuses_an_output_folder_where_it_would_overwrite_the_users_files(tmp_path, foreign, name):
     """As in `ringcast sweep sweep.json --out .`"""
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
     foreign(name)
@@ -101,20 +102,22 @@ def test_a_folder_with_the_users_sweep_document(tmp_path, foreign, name):
 
 
 @pytest.mark.parametrize("action", [Cluster.stop, lambda cluster: cluster.start(1)])
-def test_a_cluster(tmp_path, foreign, action):
+def test_starting_or_stopping_a_cluster_refuses_a_state_file_that_ringcast_did_not_write(
+    tmp_path, foreign, action
+):
     foreign("cluster.json")
     with pytest.raises(ScenarioError, match="not the state of a Ringcast cluster"):
         action(Cluster(tmp_path))
 
 
-def test_an_output_file(tmp_path, foreign):
+def test_writing_an_output_file_keeps_a_users_file_with_the_suffix_part(tmp_path, foreign):
     foreign("report.json.part")
     with open_output(str(tmp_path / "report.json")) as file:
         file.write("{}")
     assert sorted(os.listdir(tmp_path)) == ["report.json", "report.json.part"]
 
 
-def test_a_certificate(tmp_path):
+def test_a_new_certificate_keeps_the_users_pem_file_under_another_name(tmp_path):
     file = write(tmp_path / "https.pem")
     for host in ("localhost", "127.0.0.1"):
         certificate.ensure(file, [host])
@@ -122,7 +125,7 @@ def test_a_certificate(tmp_path):
 
 
 @pytest.mark.parametrize("rest", ["My text.\n", "My text.\n<!-- measured: b -->\n2\n<!-- /measured -->\n"])
-def test_a_table_without_its_end_mark(tmp_path, rest):
+def test_updating_a_benchmark_table_without_an_end_marker_keeps_the_following_text(tmp_path, rest):
     file = tmp_path / "performance.md"
     file.write_text(f"<!-- measured: a -->\n{rest}")
     replace_section(file, "a", "1")
@@ -130,7 +133,7 @@ def test_a_table_without_its_end_mark(tmp_path, rest):
 
 
 @pytest.mark.parametrize("name", ["index.html", "docs/index.html", "python/LICENSES.txt"])
-def test_a_page_is_not_published_over_another_site(tmp_path, foreign, page, name):
+def test_publishing_the_web_ui_refuses_to_overwrite_another_site(tmp_path, foreign, page, name):
     foreign(f"out/{name}", "site/index.html")
     with pytest.raises(ScenarioError, match="would overwrite"):
         static_page.publish(page, tmp_path / "out", site=tmp_path / "site")
@@ -138,7 +141,7 @@ def test_a_page_is_not_published_over_another_site(tmp_path, foreign, page, name
 
 
 @pytest.mark.parametrize("marked", [True, False])
-def test_a_page_is_published_over_itself(tmp_path, foreign, page, marked):
+def test_publishing_the_web_ui_again_replaces_only_its_own_files(tmp_path, foreign, page, marked):
     foreign("out/CNAME", "out/docs/mine.html", "site/index.html")
     out = tmp_path / "out"
     static_page.publish(page, out, site=tmp_path / "site")
@@ -148,7 +151,7 @@ def test_a_page_is_published_over_itself(tmp_path, foreign, page, marked):
     assert "new.example" in (out / "index.html").read_text()
 
 
-def test_a_virtual_environment(tmp_path, monkeypatch):
+def test_the_installer_keeps_a_users_venv_but_clears_its_own_unfinished_venv(tmp_path, monkeypatch):
     monkeypatch.setattr(install, "VENV", tmp_path / ".venv")
     for name in ("the user's", "half installed"):
         write(install.VENV / name)
@@ -156,7 +159,7 @@ def test_a_virtual_environment(tmp_path, monkeypatch):
     assert sorted(path.name for path in tmp_path.glob("*/*")) == ["begun.stamp", "the user's"]
 
 
-def test_wheels(tmp_path, foreign, monkeypatch):
+def test_building_the_wheel_deletes_only_older_ringcast_wheels(tmp_path, foreign, monkeypatch):
     foreign("numpy-2.whl")
     write(tmp_path / "ringcast-1.whl")
     for name in ("ROOT", "CACHE", "OUT"):

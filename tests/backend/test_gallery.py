@@ -1,4 +1,4 @@
-"""The cards of Learn, and their pictures."""
+"""Tests the cards of the view *Learn*, and their thumbnails."""
 
 import json
 from pathlib import Path
@@ -14,10 +14,11 @@ from tools import gen_thumbnails
 
 
 def lines(ends: list[int], names: str) -> set[str]:
+    """Return a flat list of line ends as a set of sorted name pairs, such as {"ab", "bc"}."""
     return {"".join(sorted(names[v] + names[w])) for v, w in zip(ends[::2], ends[1::2], strict=True)}
 
 
-def test_the_stored_pictures_are_current() -> None:
+def test_the_stored_thumbnails_are_up_to_date() -> None:
     stored = {
         key: entry["fingerprint"] for key, entry in json.loads(gallery.STORED.read_text("utf-8")).items()
     }
@@ -38,6 +39,7 @@ def test_every_built_in_card_has_a_picture_without_a_simulation(monkeypatch: pyt
 
 
 def drawn(key: str) -> Thumbnail:
+    """Draw a thumbnail, assert that it equals the stored thumbnail, and return it."""
     picture = gen_thumbnails.sources()[key].draw(key)
     assert picture.model_dump() == json.loads(gallery.STORED.read_text("utf-8"))[key]["picture"]
     return picture
@@ -61,6 +63,7 @@ def test_the_pictures_of_psvr_agree_with_fig_5_of_its_paper() -> None:
 
 
 def own_picture(folder: Path, scenario: dict[str, object]) -> Thumbnail | None:
+    """Write a lesson with this scenario into the folder, and return the thumbnail on its card."""
     text = f"# Mine\n\nMy lesson.\n\n```json\n{json.dumps(scenario)}\n```\n\n## Look\n\nThere it is.\n"
     (folder / "mine.md").write_text(text, "utf-8")
     card = gallery.cards(folder).lessons[-1]
@@ -69,7 +72,7 @@ def own_picture(folder: Path, scenario: dict[str, object]) -> Thumbnail | None:
 
 
 @pytest.mark.slow
-def test_a_lecturers_lesson_shows_its_network_and_subscribers(tmp_path: Path) -> None:
+def test_the_thumbnail_of_a_custom_lesson_shows_its_network_and_subscribers(tmp_path: Path) -> None:
     picture = own_picture(tmp_path, {"example": "psvr-fig5"})
     assert picture is not None
     assert sorted(picture.symbols) == ["forwards"] * 4 + ["subscriber"] * 2

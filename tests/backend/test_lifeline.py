@@ -1,4 +1,4 @@
-"""A process that runs a user's code ends with its parent, even inside a call that never returns."""
+"""Tests that a process that runs a user's code ends with its parent, even inside a call that never returns."""
 
 import os
 import signal
@@ -60,7 +60,7 @@ def has_ended(process):
 
 @contextmanager
 def stuck(folder, *words):
-    """A command whose descendant has reached the endless call, and its descendants."""
+    """Start a Python command, wait until a descendant hangs in stuck.py, and yield the process and its descendants."""
     (folder / "stuck.py").write_text(STUCK)
     with subprocess.Popen([sys.executable, *words], cwd=folder, env=ENV, stdout=subprocess.DEVNULL) as parent:
         family = []
@@ -77,7 +77,7 @@ def stuck(folder, *words):
 
 
 @pytest.mark.parametrize("name", ["SIGTERM", "SIGHUP", "SIGKILL"])
-def test_an_answer_ends_with_the_command_that_grades_it(tmp_path, name):
+def test_a_hanging_plugin_process_ends_when_the_check_command_is_killed(tmp_path, name):
     with stuck(tmp_path, *CHECK) as (parent, family):
         if signal.getsignal(getattr(signal, name)) is signal.SIG_IGN:
             pytest.skip("the tests run under nohup")
@@ -86,7 +86,7 @@ def test_an_answer_ends_with_the_command_that_grades_it(tmp_path, name):
     assert sorted(path.name for path in tmp_path.iterdir()) == ["stuck", "stuck.py"]
 
 
-def test_an_answer_ends_after_its_timeout_without_the_help_of_the_command(tmp_path):
+def test_a_hanging_plugin_process_ends_itself_after_its_timeout(tmp_path):
     (tmp_path / "stuck.py").write_text(STUCK)
     words = [sys.executable, "-c", WITHOUT_HELP]
     done = subprocess.run(words, cwd=tmp_path, env=ENV, capture_output=True, timeout=300, check=False)
@@ -94,7 +94,7 @@ def test_an_answer_ends_after_its_timeout_without_the_help_of_the_command(tmp_pa
 
 
 @pytest.mark.parametrize("program", [WORKER, SESSION], ids=["worker of a check", "session"])
-def test_other_processes_end_with_their_parent(tmp_path, program):
+def test_hanging_check_workers_and_session_processes_end_with_their_parent(tmp_path, program):
     (tmp_path / "parent.py").write_text(program)
     with stuck(tmp_path, "parent.py") as (parent, family):
         parent.kill()

@@ -1,4 +1,4 @@
-"""What names a file or folder to write takes a path or file://, and refuses any address that it cannot serve."""
+"""Tests that output files and folders can be given as paths or file:// URLs, and that unsupported URLs are refused."""
 
 import sys
 from pathlib import Path
@@ -30,7 +30,7 @@ COMMANDS = [
 
 
 @pytest.mark.parametrize("given", REFUSED)
-def test_an_address_is_not_taken_for_a_path(given):
+def test_a_remote_or_malformed_url_is_refused_as_a_local_folder(given):
     with pytest.raises(ScenarioError, match="allowed: a path on this machine"):
         Folder(given)
 
@@ -38,16 +38,16 @@ def test_an_address_is_not_taken_for_a_path(given):
 @pytest.mark.parametrize(
     "name", ["results", "-", "run-12:30/x", "/a/s3://b", "./s3:/b", "out[1]", "a%20b", "s3"]
 )
-def test_a_path_stays_as_it_is(name):
+def test_an_ordinary_output_path_is_accepted_unchanged(name):
     assert local_name(name, "out") == name
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no colon in names")
-def test_a_folder_that_is_named_like_a_scheme_is_reached_through_a_dot():
+def test_a_folder_named_like_a_url_scheme_is_accepted_with_a_leading_dot_slash():
     assert Folder(local_path("./s3:/b", "out")).path == Path.cwd() / "s3:" / "b"
 
 
-def test_a_file_address_is_its_path(tmp_path):
+def test_a_file_url_is_converted_to_its_path(tmp_path):
     path = tmp_path / "a b%é"
     address = path.as_uri()
     for given in (address, *(address.replace("file://", s) for s in ("file:", "FILE://localhost"))):
@@ -64,7 +64,7 @@ def test_a_drive_letter_is_a_path_only_on_windows(given, name, monkeypatch):
 
 
 @pytest.mark.parametrize("command", COMMANDS, ids=" ".join)
-def test_commands_refuse_an_address_before_they_work(command, capsys):
+def test_commands_refuse_a_remote_url_as_output_while_parsing_arguments(command, capsys):
     with pytest.raises(SystemExit, match="2"):
         parser().parse_args([*command, "s3://key:hidden@bucket/x"])
     said = (
@@ -73,7 +73,7 @@ def test_commands_refuse_an_address_before_they_work(command, capsys):
     assert said in capsys.readouterr().err
 
 
-def test_benchmarks_refuse_an_address(capsys):
+def test_benchmarks_refuse_a_remote_url_as_output_folder(capsys):
     writing = [part for part in bench.PARTS if "--write" in bench.parser(part).format_usage()]
     assert len(writing) >= 8
     for part in writing:
@@ -82,13 +82,13 @@ def test_benchmarks_refuse_an_address(capsys):
         assert "--write: this URL cannot be used" in capsys.readouterr().err
 
 
-def test_the_data_folder_is_local(tmp_path):
+def test_the_data_folder_may_be_a_file_url_but_not_a_remote_url(tmp_path):
     assert Settings.from_env({"RINGCAST_DATA": tmp_path.as_uri()}).data == tmp_path
     with pytest.raises(ScenarioError, match="RINGCAST_DATA: this URL cannot be used"):
         Settings.from_env({"RINGCAST_DATA": "s3://bucket/data"})
 
 
-def test_the_cache_of_compiled_code_refuses_an_address(monkeypatch, tmp_path):
+def test_the_cache_of_compiled_code_refuses_a_remote_url(monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("RINGCAST_CACHE", "s3://b/x")
     with pytest.raises(ScenarioError, match="RINGCAST_CACHE"):

@@ -1,4 +1,4 @@
-"""What differs on macOS and Windows, as far as Linux can show it. tests/long/test_windows.py has Windows' own Python."""
+"""Tests macOS and Windows behaviour by imitating them on Linux. tests/long/test_windows.py uses Windows' own Python."""
 
 import json
 import os
@@ -16,11 +16,12 @@ WITHOUT = "import sys; sys.modules.update(dict.fromkeys({names!r}))\n"
 
 
 def python(code, env=None):
+    """Run code in a new Python process, and return its exit code and its combined output."""
     done = subprocess.run([sys.executable, "-c", code], env=env, capture_output=True, text=True, check=False)
     return done.returncode, done.stdout + done.stderr
 
 
-def test_the_imitation_of_macos_takes_linux_away(tmp_path):
+def test_the_imitation_of_macos_hides_linux_only_functions_and_files(tmp_path):
     code = (
         "import os, backend.memory as ours\n"
         "print(hasattr(os, 'sched_getaffinity'), eval('__import__(\"sys\").platform', vars(ours)))\n"
@@ -32,7 +33,7 @@ def test_the_imitation_of_macos_takes_linux_away(tmp_path):
 
 
 @pytest.mark.slow
-def test_macos_has_its_own_data_folder_unless_there_is_that_of_an_earlier_version(tmp_path):
+def test_macos_uses_its_native_data_folder_unless_an_xdg_folder_exists_or_is_set(tmp_path):
     code = "from backend.settings import default_data; print(default_data(), end='')"
     env = served.like_macos(tmp_path)
     assert python(code, env) == (0, f"{tmp_path}/Library/Application Support/ringcast")
@@ -41,7 +42,7 @@ def test_macos_has_its_own_data_folder_unless_there_is_that_of_an_earlier_versio
     assert python(code, env | {"XDG_DATA_HOME": "/somewhere"}) == (0, "/somewhere/ringcast")
 
 
-def test_macos_gets_as_many_files_as_it_allows(tmp_path):
+def test_the_limit_on_open_files_is_raised_as_far_as_macos_allows(tmp_path):
     code = (
         "import resource; from backend.open_files import allow_many_files\n"
         "print(allow_many_files(), resource.getrlimit(resource.RLIMIT_NOFILE)[0])"
@@ -51,7 +52,7 @@ def test_macos_gets_as_many_files_as_it_allows(tmp_path):
 
 
 @pytest.mark.long
-def test_run_check_and_the_benchmarks_measures_work_on_macos(tmp_path):
+def test_run_check_and_memory_measurement_work_on_macos(tmp_path):
     env, file = served.like_macos(tmp_path), tmp_path / "line.json"
     file.write_text(json.dumps(scenario()))
     here, there = (json.loads(served.run("run", file, env=each))["digest"] for each in (None, env))
@@ -64,7 +65,7 @@ def test_run_check_and_the_benchmarks_measures_work_on_macos(tmp_path):
 
 
 @pytest.mark.long
-def test_sessions_play_on_macos_and_one_that_grows_is_ended(tmp_path):
+def test_on_macos_only_the_session_that_exceeds_its_memory_limit_is_ended(tmp_path):
     env = served.like_macos(tmp_path) | {"RINGCAST_SESSION_MB": "200"}
     with served.visiting(served.start("serve", "--port", "0", env=env)) as http:
         bystander = served.create(http)
@@ -73,7 +74,7 @@ def test_sessions_play_on_macos_and_one_that_grows_is_ended(tmp_path):
     assert (tmp_path / "Library/Application Support/ringcast/ringcast.sqlite3").exists()
 
 
-def test_on_windows_the_sweep_button_says_what_spark_needs(own_server, monkeypatch):
+def test_on_windows_the_server_refuses_sweeps_and_explains_that_spark_needs_wsl(own_server, monkeypatch):
     monkeypatch.setattr(platforms, "sys", type("Windows", (), {"platform": "win32"}))
     server = own_server()
     estimate = server.http.post("/api/sweeps/estimate", json=served.SWEEP).json()
@@ -97,7 +98,7 @@ def test_only_https_needs_cryptography():
 
 
 @pytest.mark.slow
-def test_the_page_without_a_server_needs_no_package_for_other_systems(tmp_path):
+def test_the_standalone_html_files_server_needs_no_platform_specific_package(tmp_path):
     code = WITHOUT.format(names=["psutil", "filelock", "platformdirs", "fcntl", "resource"]) + (
         "import pathlib; from backend.http import in_page; from backend.settings import Settings\n"
         f"in_page.FOLDER = pathlib.Path({str(tmp_path)!r})\n"
@@ -106,7 +107,7 @@ def test_the_page_without_a_server_needs_no_package_for_other_systems(tmp_path):
     assert python(code) == (0, "")
 
 
-def test_a_scenario_as_notepad_writes_it(tmp_path, capsys):
+def test_run_reads_a_scenario_with_a_byte_order_mark_and_crlf_line_endings(tmp_path, capsys):
     file = tmp_path / "line.json"
     file.write_text(json.dumps(scenario(name="δ"), ensure_ascii=False, indent=1), "utf-8-sig", newline="\r\n")
     assert main(["run", str(file)]) == 0

@@ -1,4 +1,4 @@
-"""The server assumes nothing about a protocol that it does not declare."""
+"""Tests that the server assumes nothing about a protocol beyond what the protocol declares."""
 
 from itertools import pairwise
 
@@ -11,7 +11,7 @@ from tests.backend.support import Serving, kind, scenario
 from tests.minimal import MINIMAL
 
 
-def test_a_protocol_with_one_layer_and_no_judge_is_played(
+def test_a_session_runs_a_protocol_with_one_layer_and_no_judge(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(registry.PROTOCOLS, "minimal", MINIMAL)
@@ -41,7 +41,7 @@ def test_a_protocol_with_one_layer_and_no_judge_is_played(
     assert Report.model_validate(report).legitimacy == {}
 
 
-def test_the_token_is_in_the_frames_without_being_asked_for(server: Serving) -> None:
+def test_state_frames_include_the_token_rings_token_messages_by_default(server: Serving) -> None:
     session = server.create(protocol={"name": "token-ring"}, events=[])
     with server.viewer(session) as viewer:
         welcome = viewer.all("welcome")[0]
@@ -58,7 +58,7 @@ def test_the_token_is_in_the_frames_without_being_asked_for(server: Serving) -> 
         assert all(a[1] == b[0] for a, b in pairwise(hops))
 
 
-def test_a_document_with_foreign_events_is_refused(server: Serving) -> None:
+def test_a_scenario_with_events_that_its_protocol_does_not_support_is_refused(server: Serving) -> None:
     body = {"scenario": scenario(protocol={"name": "token-ring"})}  # subscribes
     response = server.http.post("/api/sessions", json=body)
     assert response.status_code == 422

@@ -1,4 +1,4 @@
-"""`run.show()` in a process of its own, with a protocol that only that process has."""
+"""Tests `run.show()` in a separate process, with a protocol that only that process has registered."""
 
 import json
 import os
@@ -40,6 +40,7 @@ print(opened == [page.url])
 
 @contextmanager
 def started(code, tmp_path):
+    """Run `PROGRAM` and then `code` in a new Python process, and yield that process."""
     with subprocess.Popen(
         [sys.executable, "-W", "error", "-c", PROGRAM + code],
         cwd=Path(__file__).parents[2],
@@ -56,7 +57,7 @@ def started(code, tmp_path):
 
 
 @pytest.mark.slow
-def test_the_page_replays_a_registered_protocol_and_leaves_nothing_behind(tmp_path):
+def test_show_in_a_notebook_replays_a_registered_protocol_and_leaves_no_files(tmp_path):
     with started(AS_NOTEBOOK, tmp_path) as process:
         url, again, html, digest, opened = json.loads(process.stdout.readline())
         address, _, fragment = url.partition("#")
@@ -77,7 +78,7 @@ def test_the_page_replays_a_registered_protocol_and_leaves_nothing_behind(tmp_pa
 
 
 @pytest.mark.slow
-def test_a_script_opens_the_browser_and_waits_for_ctrl_c(tmp_path):
+def test_show_in_a_script_opens_the_browser_and_waits_for_ctrl_c(tmp_path):
     with started(AS_SCRIPT, tmp_path) as process:
         url = process.stderr.readline().split()[-1]
         assert httpx2.get(url.partition("#")[0] + "api/protocols", trust_env=False).status_code == 200

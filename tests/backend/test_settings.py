@@ -1,4 +1,4 @@
-"""Settings come from the environment and are checked."""
+"""Tests that the server's settings are read from the environment and validated."""
 
 import re
 from pathlib import Path
@@ -24,7 +24,7 @@ def test_every_setting_can_be_given_in_the_environment() -> None:
     assert settings.allowed_hosts == {"a.example", "b"}
 
 
-def test_variables_of_others_are_left_alone() -> None:
+def test_unrelated_environment_variables_are_ignored() -> None:
     assert Settings.from_env({"RINGCAST_NODE": "/usr/bin/node", "MAX_NODES": "1"}).max_nodes == 20_000
 
 
@@ -32,21 +32,23 @@ def test_variables_of_others_are_left_alone() -> None:
     ("name", "value"),
     [("MAX_NODES", "many"), ("MAX_NODES", "0"), ("PAUSE_S", "-1"), ("MAX_BODY", "1e400"), ("STEP_S", "nan")],
 )
-def test_a_wrong_setting_is_named(name: str, value: str) -> None:
+def test_the_error_for_an_invalid_setting_names_its_environment_variable(name: str, value: str) -> None:
     with pytest.raises(ScenarioError) as caught:
         Settings.from_env({PREFIX + name: value})
     assert caught.value.path == PREFIX + name
     assert Settings.model_fields[name.lower()].description in caught.value.allowed  # type: ignore[operator]
 
 
-def test_data_lives_in_the_users_data_folder(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_default_data_folder_follows_xdg_data_home_if_that_is_absolute(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setenv("XDG_DATA_HOME", "/somewhere")
     assert default_data() == Path("/somewhere/ringcast")
     monkeypatch.setenv("XDG_DATA_HOME", "relative")
     assert default_data() == Path.home() / ".local" / "share" / "ringcast"
 
 
-def test_the_document_lists_every_setting_with_its_default() -> None:
+def test_the_manual_lists_every_setting_with_its_default() -> None:
     doc = (ROOT / "docs" / "api.md").read_text("utf-8")
     for name, field in Settings.model_fields.items():
         row = next(

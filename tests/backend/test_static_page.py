@@ -1,4 +1,4 @@
-"""The page without a server: from one file to a folder, and what a server offers of it."""
+"""Tests how the standalone HTML file becomes a folder for a static host, and how a server offers both."""
 
 import base64
 import gzip
@@ -20,6 +20,7 @@ from tests.backend.support import Serving, scenario
 
 
 def embedded(content: bytes) -> str:
+    """Return the content as a base64 `data:` URL."""
     return f"data:application/gzip;base64,{base64.b64encode(content).decode()}"
 
 
@@ -37,6 +38,7 @@ CONTENT = {
 
 @pytest.fixture
 def page(tmp_path: Path) -> Path:
+    """The path of a minimal standalone HTML file whose JSON document is `CONTENT`."""
     file = tmp_path / "ringcast.html"
     document = json.dumps(CONTENT, separators=(",", ":"))
     file.write_text(
@@ -46,13 +48,16 @@ def page(tmp_path: Path) -> Path:
 
 
 def document(page: str) -> dict[str, Any]:
+    """Return the JSON document that is embedded in this HTML."""
     found = DOCUMENT.search(page)
     assert found is not None
     content: dict[str, Any] = json.loads(found[0])
     return content
 
 
-def test_a_folder_has_the_parts_as_files(page: Path, tmp_path: Path) -> None:
+def test_the_folder_for_a_static_host_has_the_embedded_assets_as_separate_files(
+    page: Path, tmp_path: Path
+) -> None:
     out = tmp_path / "site"
     publish(page, out, "https://mesh.example/</script>")
     made = (out / "index.html").read_text()
@@ -70,7 +75,7 @@ def test_a_folder_has_the_parts_as_files(page: Path, tmp_path: Path) -> None:
     assert document((out / "ringcast.html").read_text()) == CONTENT | {"address": content["address"]}
 
 
-def test_the_command_writes_it_or_says_what_is_missing(
+def test_the_page_command_writes_the_folder_or_says_how_to_build_the_web_ui(
     page: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv("RINGCAST_PAGE_FILE", str(page))
@@ -81,7 +86,9 @@ def test_the_command_writes_it_or_says_what_is_missing(
     assert "make page" in capsys.readouterr().err
 
 
-def test_a_server_offers_the_file_with_a_run_in_it(own_server: Callable[..., Serving], page: Path) -> None:
+def test_a_server_offers_the_standalone_html_file_with_an_embedded_run(
+    own_server: Callable[..., Serving], page: Path
+) -> None:
     server = own_server(page_file=page)
     assert server.http.get("/api/health").json()["page_file"] is True
     plain = server.http.get("/ringcast.html")
@@ -96,7 +103,7 @@ def test_a_server_offers_the_file_with_a_run_in_it(own_server: Callable[..., Ser
 
 
 @pytest.mark.slow
-def test_a_server_also_serves_it_for_runs_in_the_visitors_browser(
+def test_a_server_serves_the_web_ui_that_simulates_in_the_visitors_browser(
     own_server: Callable[..., Serving], page: Path
 ) -> None:
     server = own_server(page_file=page)
@@ -122,7 +129,7 @@ def docs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 @pytest.mark.parametrize(
     ("address", "in_file"), [("", ""), ("https://mesh.example/a", "https://mesh.example/a/docs/index.html")]
 )
-def test_a_folder_has_the_documentation(
+def test_the_folder_for_a_static_host_includes_the_documentation(
     page: Path, docs: Path, tmp_path: Path, address: str, in_file: str
 ) -> None:
     out = tmp_path / "site"
@@ -131,7 +138,7 @@ def test_a_folder_has_the_documentation(
     assert document((out / "ringcast.html").read_text())["docs"] == in_file
 
 
-def test_a_server_has_the_documentation_if_it_is_built(server: Serving, page: Path, docs: Path) -> None:
+def test_a_server_serves_the_documentation_if_it_is_built(server: Serving, page: Path, docs: Path) -> None:
     assert server.http.get("/api/health").json()["docs"] is True
     index = server.http.get("/docs", follow_redirects=True)
     assert index.text == (docs / "index.html").read_text()
@@ -142,7 +149,7 @@ def test_a_server_has_the_documentation_if_it_is_built(server: Serving, page: Pa
     assert "make docs" in server.http.get("/docs/").text
 
 
-def test_prepared_examples_survive_in_a_file(tmp_path: Path) -> None:
+def test_a_prepared_example_loads_from_a_file_without_being_simulated_again(tmp_path: Path) -> None:
     made, read = Prepared(tmp_path / "made", 0), Prepared(tmp_path / "read", 0)
     run, curves = made.example("ours", 5.0, lambda: Run(load_scenario(scenario()), trace="none"))
     made.save(tmp_path / "prepared.bin")
@@ -151,7 +158,7 @@ def test_prepared_examples_survive_in_a_file(tmp_path: Path) -> None:
     assert (again.digest, again.now, same_curves) == (run.digest, 5.0, curves)
 
 
-def test_an_earlier_version_stays_as_it_was(
+def test_publishing_a_new_version_of_the_web_ui_keeps_the_files_of_an_earlier_version(
     own_server: Callable[..., Serving], page: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old = tmp_path / "old.html"
@@ -167,7 +174,9 @@ def test_an_earlier_version_stays_as_it_was(
     assert pinned.headers["content-security-policy"] != latest.headers["content-security-policy"]
 
 
-def test_only_an_embedded_page_may_stand_in_a_frame(own_server: Callable[..., Serving], page: Path) -> None:
+def test_the_web_ui_may_be_shown_in_an_iframe_only_in_embed_mode(
+    own_server: Callable[..., Serving], page: Path
+) -> None:
     http = own_server(page_file=page).http
     for path, allowed in {
         "/?embed=": True,

@@ -1,4 +1,4 @@
-"""The database: sessions and links, kept for as long as promised, and broken files survived."""
+"""Tests that the database keeps sessions and short links for their retention period, and survives damaged files."""
 
 import sqlite3
 from pathlib import Path
@@ -11,6 +11,7 @@ from engine.core.errors import ScenarioError
 
 
 def parked(id: str = "s", **changes: object) -> Parked:
+    """Return a sample stored session with some fields changed."""
     made = Parked(
         id,
         "token",
@@ -26,7 +27,7 @@ def parked(id: str = "s", **changes: object) -> Parked:
     return made
 
 
-def test_a_session_comes_back_as_it_was(tmp_path: Path) -> None:
+def test_a_saved_session_loads_unchanged_after_the_database_is_reopened(tmp_path: Path) -> None:
     store = Store(tmp_path)
     store.save(parked())
     store.close()
@@ -39,7 +40,7 @@ def test_a_session_comes_back_as_it_was(tmp_path: Path) -> None:
     again.close()
 
 
-def test_what_a_killed_server_did_is_there(tmp_path: Path) -> None:
+def test_commands_and_progress_survive_a_server_that_is_killed(tmp_path: Path) -> None:
     store = Store(tmp_path)
     store.save(parked(scenario={"events": [{"t": 1}]}), Progress("s", 12.5, True))
     store.add_command(Progress("s", 13.25, True), 1, {"t": 13.25})
@@ -55,7 +56,9 @@ def test_what_a_killed_server_did_is_there(tmp_path: Path) -> None:
         each.close()
 
 
-def test_a_broken_file_is_moved_aside(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+def test_a_file_that_is_not_a_database_is_renamed_and_replaced(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
     path = tmp_path / "ringcast.sqlite3"
     path.write_bytes(b"this is no database" * 1_000)
     store = Store(tmp_path)
@@ -105,13 +108,13 @@ def test_a_database_of_a_newer_version_is_left_alone(tmp_path: Path) -> None:
     assert path.read_bytes()[:100] == before[:100]
 
 
-def test_a_folder_that_cannot_be_used_is_the_users_mistake(tmp_path: Path) -> None:
+def test_an_unusable_data_folder_raises_an_error_that_names_the_setting(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     with pytest.raises(ScenarioError, match="RINGCAST_DATA"):
         Store(tmp_path / "file" / "below")
 
 
-def test_links_are_named_by_their_content_and_kept_while_they_are_used(tmp_path: Path) -> None:
+def test_short_links_are_named_by_their_content_and_kept_while_they_are_used(tmp_path: Path) -> None:
     now = 1_000_000.0
     store = Store(tmp_path, clock=lambda: now)
     first, second = store.keep_link("s1.abc", 12), store.keep_link("s1.def", 12)
@@ -130,7 +133,7 @@ def test_links_are_named_by_their_content_and_kept_while_they_are_used(tmp_path:
     store.close()
 
 
-def test_old_sessions_and_too_many_are_pruned(tmp_path: Path) -> None:
+def test_pruning_deletes_expired_sessions_and_the_oldest_beyond_the_limit(tmp_path: Path) -> None:
     now = 0.0
     store = Store(tmp_path, clock=lambda: now)
     for k in range(6):

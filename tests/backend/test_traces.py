@@ -1,4 +1,4 @@
-"""A trace from a file gives the same run on the command line, in Python and in a sweep, with the same warnings."""
+"""Tests that a link trace gives the same run and warnings on the command line, in Python and in a sweep."""
 
 import gzip
 import json
@@ -36,7 +36,9 @@ def trace(tmp_path):
     return path
 
 
-def test_the_command_line_and_python_replay_the_same_part_and_tell_the_selection(trace, tmp_path, capsys):
+def test_the_cli_and_python_replay_a_link_trace_identically_and_report_link_selection(
+    trace, tmp_path, capsys
+):
     (scenario := tmp_path / "scenario.json").write_text(json.dumps(SCENARIO))
     options = ["--channel", "11", "--start", "900", "--speed", "100"]
     assert main(["run", str(scenario), "--topology", str(trace), *options]) == 0
@@ -51,7 +53,7 @@ def test_the_command_line_and_python_replay_the_same_part_and_tell_the_selection
 
 
 @pytest.mark.slow
-def test_a_sweep_varies_the_start_in_a_trace(trace):
+def test_a_sweep_can_vary_the_start_time_within_a_link_trace(trace):
     topology = networks.read(trace.read_bytes(), trace.name, 10, 10_000).topology
     axes = [{"path": "topology.trace.start_s", "values": [0, 500, 990, 1500]}]
     sweep = load_sweep(
@@ -62,13 +64,13 @@ def test_a_sweep_varies_the_start_in_a_trace(trace):
     assert len(set(digests)) == 3
 
 
-def test_only_a_trace_has_a_speed(tmp_path):
+def test_a_replay_speed_is_refused_for_a_network_whose_links_never_change(tmp_path):
     (path := tmp_path / "links.csv").write_text("source,target\na,b\n")
     with pytest.raises(ScenarioError, match="never change"):
         ringcast.run(SCENARIO, topology=path, speed=2)
 
 
-def test_an_upload_lists_the_channels_and_reads_the_chosen_channel(trace):
+def test_an_uploaded_k7_trace_lists_its_radio_channels_and_reads_the_chosen_channel(trace):
     first, second = (networks.read(trace.read_bytes(), trace.name, 10, 10_000, channel=c) for c in (None, 11))
     assert first.preview.channels == second.preview.channels == [11, 26]
     assert first.topology["trace"] != second.topology["trace"]
@@ -83,7 +85,7 @@ def test_viewers_see_losses_only_on_links_that_the_map_shows():
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::UserWarning")
-def test_a_k7_trace_that_went_through_pandas_is_the_same_trace(trace, tmp_path):
+def test_a_k7_trace_loaded_or_saved_by_pandas_gives_the_same_scenario(trace, tmp_path):
     frame = pd.read_csv(trace, skiprows=1, parse_dates=["datetime"])
     frame.to_csv(saved := tmp_path / "saved.csv")
     given = (trace, frame, frame.set_index("datetime"), saved)
