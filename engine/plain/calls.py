@@ -7,7 +7,10 @@ from engine.plain.protocol import Protocol, Recipients, Timer
 
 
 def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> Call:
-    """The call of this timer. `arguments_of_message`: the names of the arguments, by the name of a message's method."""
+    """Return the function and the named arguments that a timer is going to call, for display.
+
+    `arguments_of_message` maps the name of each `@message` method to the names of its arguments.
+    """
     function, node = timer._function, timer._node
     name, owner = getattr(function, "__name__", type(function).__name__), getattr(function, "__self__", None)
     code = getattr(function, "__code__", None)

@@ -1,4 +1,4 @@
-"""Writes the arguments of a message as whole numbers, and reads them again, as their annotations say.
+"""Encodes the arguments of a message as whole numbers, and decodes them again, according to their type annotations.
 
 The engine's messages consist of whole numbers, which it can hash, save and send to a real node. Each value is written as a
 tag, which chooses among the types that its annotation allows, and then its content. Reading therefore never creates a type
@@ -41,15 +41,15 @@ _COLLECTIONS: dict[Any, tuple[tuple[type, ...], Callable[..., Any]]] = {
 """By annotation: the types that may be sent, and the type that arrives."""
 _DICTIONARIES = (dict, defaultdict, OrderedDict, Counter)
 _FACTORIES = (None, int, float, bool, str, list, tuple, dict, SortedSet, Counter, deque)
-"""Of a `defaultdict`. Like the `maxlen` of a deque, the factory belongs to the type, and costs nothing on the air."""
+"""The factories that a sent `defaultdict` may have. Like a deque's `maxlen`, they cost nothing on the air."""
 
 
 class CannotSend(Exception):
-    """An annotation names a type that no message can carry."""
+    """Raised if an annotation names a type that no message can carry."""
 
 
 class Unfit(Exception):
-    """A value does not fit the annotation `declared`."""
+    """Raised if a value does not match the annotation `declared`."""
 
     def __init__(self, value: object, declared: str) -> None:
         super().__init__()
@@ -57,9 +57,9 @@ class Unfit(Exception):
 
 
 class Writer:
-    """What has been written: `words`, their size on the air in `fields`, and the `publications` as they will arrive.
+    """Collects encoded values: the integers `words`, their size on the air in `fields`, and the receiver's `publications`.
 
-    `has_containers`: whether a receiver needs its own copy of the values.
+    `has_containers` says whether each receiver needs its own copy of the values.
     """
 
     __slots__ = ("fields", "has_containers", "publications", "words")
@@ -71,7 +71,7 @@ class Writer:
 
 
 class Reader:
-    """Gives word after word, the hops of each publication, and the names of nodes."""
+    """The input for decoding: iterators over a message's words and its publications' hop counts, and the nodes' names."""
 
     __slots__ = ("hops", "name_of", "words")
 
@@ -80,7 +80,7 @@ class Reader:
 
 
 class Form(NamedTuple):
-    """How values of these exact types are written and read."""
+    """The encoder `write` and the decoder `read` for values of exactly these types."""
 
     types: tuple[type, ...]
     write: Callable[[Any, Writer], None]
@@ -88,7 +88,7 @@ class Form(NamedTuple):
 
 
 class Declared:
-    """The values that an annotation allows."""
+    """The codec for one annotation. It has a tag and a `Form` for each type that the annotation allows."""
 
     def __init__(self, hint: Any) -> None:
         self.text = _as_written(hint)
@@ -96,7 +96,7 @@ class Declared:
         self.readers: dict[int, Callable[[Reader], Any]] = {}
 
     def allow(self, form: Form) -> None:
-        """Add a form. Raises CannotSend if a value could have two forms."""
+        """Add a form under a new tag. Raises CannotSend if another form already encodes the same type."""
         tag, write = self.writers.get(form.types[0], (len(self.readers), form.write))
         if write is not form.write:
             raise CannotSend(f"{self.text}, which has two kinds of {form.types[0].__name__}")
@@ -104,23 +104,23 @@ class Declared:
         self.readers[tag] = form.read
 
     def small_tags(self) -> dict[type, int]:
-        """The tags of the types whose values below `SMALL` are written as that one word, in one field. None is 0."""
+        """Return the tags of the types whose values below `SMALL` take one word and one field. None is written as 0."""
         return {kind: self.writers[kind][0] for kind in (NoneType, bool, int, NodeId) if kind in self.writers}
 
     def write(self, value: Any, out: Writer) -> None:
-        """Raises Unfit."""
+        """Encode a value as its tag and its content. Raises Unfit if the annotation does not allow its type."""
         if (found := self.writers.get(type(value))) is None:
             raise Unfit(value, self.text)
         out.words.append(found[0])
         found[1](value, out)
 
     def read(self, source: Reader) -> Any:
-        """Words that `write` did not give may raise any Exception."""
+        """Decode the next value. Words that do not come from `write` may raise any Exception."""
         return self.readers[next(source.words)](source)
 
 
 class Types:
-    """The annotations of one message. `records`: its dataclasses, named tuples and enumerations."""
+    """Builds the codecs for the annotations of one message. `records` lists its dataclasses, named tuples and enums."""
 
     def __init__(self) -> None:
         self.has_publications = False
@@ -128,7 +128,7 @@ class Types:
         self._known: dict[Any, Declared] = {}
 
     def declared(self, hint: Any) -> Declared:
-        """The values that this annotation allows. Raises CannotSend."""
+        """Return the codec for an annotation. Raises CannotSend."""
         if hint not in self._known:
             found = self._known[hint] = Declared(hint)  # first, because a type may contain itself
             for form in self._forms(hint):
@@ -136,6 +136,7 @@ class Types:
         return self._known[hint]
 
     def _forms(self, hint: Any) -> Iterator[Form]:
+        """Yield a form for each type that the annotation allows."""
         origin, given = get_origin(hint) or hint, get_args(hint)
         self.has_publications |= hint is Publication
         if hint in (Any, object) or origin in (Union, UnionType, Literal):
@@ -159,6 +160,7 @@ class Types:
             yield self._own_form(hint)
 
     def _own_form(self, kind: Any) -> Form:
+        """Return the form for a named tuple, dataclass or enumeration. Raises CannotSend for any other type."""
         is_tuple = isinstance(kind, type) and issubclass(kind, tuple) and hasattr(kind, "_fields")
         if not (isinstance(kind, type) and (is_tuple or is_dataclass(kind) or issubclass(kind, Enum))):
             raise CannotSend(_as_written(kind))
@@ -171,12 +173,14 @@ class Types:
         parts = [self.declared(hints.get(name, Any)) for name in names]
 
         def build(values: Sequence[Any]) -> Any:
+            """Create an object of the dataclass from the values of its fields."""
             made = object.__new__(kind)  # a copy does not run __post_init__ again
             for name, value in zip(names, values, strict=True):
                 object.__setattr__(made, name, value)
             return made
 
         def split(record: Any) -> list[Any]:
+            """Return the values of a record's fields. Raises ProtocolBug if it has an attribute that is not a field."""
             for name in getattr(record, "__dict__", ()):
                 if name not in names and not hasattr(kind, name):  # the class has a cached property
                     remedy = f"Declare {name} as a field of {kind.__name__}"
@@ -189,6 +193,7 @@ class Types:
 
 
 def _as_written(hint: Any) -> str:
+    """Format an annotation as its author would write it, without the names of modules."""
     text = formatannotation(hint)
     for kind in _classes_in(hint):
         text = text.replace(f"{kind.__module__}.{kind.__qualname__}", kind.__name__)
@@ -196,6 +201,7 @@ def _as_written(hint: Any) -> str:
 
 
 def _classes_in(hint: Any) -> list[type]:
+    """Return all classes that an annotation mentions."""
     return (
         [hint] if isinstance(hint, type) else [kind for part in get_args(hint) for kind in _classes_in(part)]
     )
@@ -205,6 +211,7 @@ def _classes_in(hint: Any) -> list[type]:
 
 
 def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Declared) -> Form:
+    """Return the form for lists, tuples, deques or sets of `item`. Values of `types` are decoded as `arrives`."""
     def write(values: Any, out: Writer) -> None:
         out.has_containers = True
         if arrives is deque:
@@ -221,6 +228,7 @@ def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Decl
 
 
 def _dictionary(kind: type, keys: Declared, values: Declared) -> Form:
+    """Return the form for dictionaries of the class `kind` with these codecs for keys and values."""
     def write(entries: Any, out: Writer) -> None:
         out.has_containers = True
         if kind is defaultdict:
@@ -246,6 +254,7 @@ def _dictionary(kind: type, keys: Declared, values: Declared) -> Form:
 def _record(
     kind: type, parts: list[Declared], split: Callable[[Any], Iterable[Any]], build: Callable[..., Any]
 ) -> Form:
+    """Return the form for a value with fixed fields. `split` gives its fields' values, and `build` is the reverse."""
     def write(record: Any, out: Writer) -> None:
         out.has_containers = True
         if kind is tuple and len(record) != len(parts):
@@ -260,6 +269,7 @@ def _record(
 
 
 def _enumeration(kind: type[Enum]) -> Form:
+    """Return the form for an enumeration, whose members are encoded by their index, or for a `Flag` by their value."""
     if issubclass(kind, Flag):  # its members can be combined
         return Form((kind,), lambda x, out: _write_int(x.value, out), lambda source: kind(_read_int(source)))
     members = list(kind)
@@ -272,11 +282,13 @@ def _enumeration(kind: type[Enum]) -> Form:
 
 
 def _write_word(value: int, out: Writer) -> None:
+    """Encode a small integer as one word, which counts as one field on the air."""
     out.words.append(int(value))
     out.fields += 1
 
 
 def _write_int(value: int, out: Writer) -> None:
+    """Encode an integer of any size. It counts as one field for every 16 bits."""
     bits = value.bit_length()
     out.fields += (bits + FIELD_BITS - 1) // FIELD_BITS or 1
     if bits < 62:

@@ -1,8 +1,8 @@
-"""The size of a node's object in entries, for an exercise that limits memory.
+"""Measures the memory of a node's object in entries, for exercises that limit memory.
 
-An entry is what a declared table holds in one place: a number of up to 64 bits. Whatever can hold more is counted by its
-parts, so a growing history cannot hide in a long integer, a string, a closure or a timer. A variable that the code names
-and that holds a single value is free, as it is in the declared style.
+An entry is one cell of a declared table: a number of up to 64 bits. A value that can hold more is counted by its contents,
+so a growing history cannot hide in a long integer, a string, a closure or a timer. A variable that the code names and that
+holds a single value is free, as it is in the declared style.
 """
 
 import gc
@@ -25,7 +25,7 @@ _COLLECTIONS: tuple[Any, ...] = (list, tuple, set, frozenset, deque)
 
 
 def entries_of(node: Protocol, named: Set[str], most: int) -> dict[str, int]:
-    """The entries of each attribute, and of the timers. Counting stops above `most`.
+    """Return the number of entries in each attribute of a node, and in its timers. Counting stops above `most`.
 
     named: the names that are written in the protocol's code.
     """
@@ -41,7 +41,11 @@ def entries_of(node: Protocol, named: Set[str], most: int) -> dict[str, int]:
 
 
 def _count(roots: Iterable[Any], entered: dict[int, object], most: int) -> int:
-    """An empty container and a further reference to an object count as one entry each."""
+    """Count the entries in `roots` and all that they contain, stopping above `most`.
+
+    `entered` has the objects that were already counted. An empty container and a further reference to an object count as
+    one entry each.
+    """
     ahead, count = list(roots), 0
     while ahead and count <= most:
         value = ahead.pop()
@@ -63,6 +67,7 @@ def _count(roots: Iterable[Any], entered: dict[int, object], most: int) -> int:
 
 
 def _parts(value: Any) -> list[Any]:
+    """Return the values that a container, object, function or timer directly refers to."""
     if isinstance(value, Timer):
         return [value._function, *value._arguments]
     if isinstance(value, MethodType | BuiltinMethodType):
@@ -80,7 +85,7 @@ def _parts(value: Any) -> list[Any]:
 
 
 def _attributes(value: Any) -> dict[str, Any]:
-    """Those in its dictionary and in its slots, except the slots that Ringcast uses in a node."""
+    """Return an object's attributes from `__dict__` and `__slots__`, except the slots that Ringcast uses in a node."""
     bases = (base for base in type(value).__mro__ if "__slots__" in vars(base) and base is not Protocol)
     slots = [x.__name__ for base in bases for x in vars(base).values() if isinstance(x, MemberDescriptorType)]
     return {**getattr(value, "__dict__", {}), **{x: getattr(value, x) for x in slots if hasattr(value, x)}}

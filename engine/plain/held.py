@@ -1,4 +1,4 @@
-"""What a node's object or a message holds, found by following containers and attributes."""
+"""Finds the values that a node's object or a message holds, by following containers and attributes."""
 
 from collections import deque
 from collections.abc import Iterable, Iterator
@@ -16,7 +16,7 @@ _NO_DATA = (Protocol, Recipients, ModuleType, type)
 
 
 def values_in(roots: Iterable[Any]) -> Iterator[tuple[Any, int]]:
-    """The roots and all values within them, each with its depth. An object that can change is entered only once."""
+    """Yield the roots and all values nested in them, each with its depth. A mutable object is expanded only once."""
     ahead = deque((root, 0) for root in roots)
     entered: dict[int, object] = {}
     while ahead:
@@ -29,6 +29,7 @@ def values_in(roots: Iterable[Any]) -> Iterator[tuple[Any, int]]:
 
 
 def _parts(value: Any) -> Iterable[Any]:
+    """Return the values that a container, object or closure directly refers to."""
     if isinstance(value, dict):
         return (*value, *value.values())
     for kind in _COLLECTIONS:
@@ -50,7 +51,7 @@ def _parts(value: Any) -> Iterable[Any]:
 
 
 def count_values(roots: Iterable[Any]) -> int:
-    """How many single values there are. A publication has three numbers, and a container costs nothing by itself."""
+    """Count the scalar values in the roots. A publication counts as three, and a container itself counts as nothing."""
     return sum(3 if isinstance(x, Publication) else isinstance(x, _SINGLE) for x, _ in values_in(roots))
 
 

@@ -40,7 +40,7 @@ class Corrupt(NamedTuple):
 
 
 class Objects:
-    """The nodes of a protocol's class; see `engine.core.contents.NodeObjects`."""
+    """Creates, inspects and saves the node objects of a protocol's class. It implements `contents.NodeObjects`."""
 
     def __init__(
         self, cls: type[Protocol], signatures: Sequence[Signature], own: OwnCode, parameters: Parameters
@@ -163,7 +163,7 @@ _LOCAL = {Start: "start", Fire: "timer", Corrupt: "corrupt"}
 
 
 def _node(st: Any, net: Any, v: int) -> Any:
-    """The object of node v. The checker and the debugger pass their own `st` and `net`."""
+    """Return the object of node v, connected to this `st` and `net`, which the checker and the debugger may replace."""
     node = st.own.node[v]
     node._ringcast_st, node._ringcast_net = st, net
     return node
@@ -173,7 +173,7 @@ def _node(st: Any, net: Any, v: int) -> Any:
 
 
 def _sender(signature: Signature) -> Callable[..., None]:
-    """The method of `self.all` and `self.to(node)` that sends this message."""
+    """Build the method of `self.all` and `self.to(node)` that sends this message."""
     pack, count = signature.pack, len(signature.names)
 
     def send(self: Recipients, /, *values: Any, **named: Any) -> None:
@@ -188,7 +188,7 @@ def _sender(signature: Signature) -> Callable[..., None]:
 
 
 def _receiver(signature: Signature) -> Handler:
-    """The rule for this message."""
+    """Build the rule that decodes this message and calls its `@message` method."""
     method, unpack = signature.method, signature.unpack
 
     def receive(st: Any, net: Any, v: int, j: int, m: Any) -> None:
@@ -196,7 +196,7 @@ def _receiver(signature: Signature) -> Handler:
         method(_node(st, net, v), node_id(w, net.node_name(w)), *values)
 
     def receive_all(st: Any, net: Any, receivers: list[tuple[int, int]], m: Any) -> None:
-        """The same for all receivers of a broadcast in the simulator. Python calls much faster without a *."""
+        """Call the method at all receivers of a broadcast. One or two arguments are spelt out, as `*` is slow."""
         if not receivers:
             return
         nodes, values = st.own.node, m.shared_values
@@ -221,11 +221,13 @@ def _receiver(signature: Signature) -> Handler:
 
 
 def on_publish(st: Any, net: Any, v: int, j: int, m: Publish) -> None:
+    """Call the node's `publish` hook with a new publication."""
     node = _node(st, net, v)
     type(node).publish(node, copy_after(0, m.publication, m.channel, node.id))
 
 
 def on_subscribe(st: Any, net: Any, v: int, j: int, m: Subscribe) -> None:
+    """Add the channel to the node's subscriptions, and call its `subscribe` hook unless it was already subscribed."""
     if not st.own.wants[v] >> m.channel & 1:
         st.own.wants[v] |= 1 << m.channel
         node = _node(st, net, v)
@@ -233,6 +235,7 @@ def on_subscribe(st: Any, net: Any, v: int, j: int, m: Subscribe) -> None:
 
 
 def on_unsubscribe(st: Any, net: Any, v: int, j: int, m: Unsubscribe) -> None:
+    """Remove the channel from the node's subscriptions, and call its `unsubscribe` hook if it was subscribed."""
     if st.own.wants[v] >> m.channel & 1:
         st.own.wants[v] &= ~(1 << m.channel)
         node = _node(st, net, v)
@@ -240,6 +243,7 @@ def on_unsubscribe(st: Any, net: Any, v: int, j: int, m: Unsubscribe) -> None:
 
 
 def on_timer(st: Any, net: Any, v: int, j: int, m: Fire) -> None:
+    """Call the function of an expired timer unless it was cancelled, and schedule a periodic timer again."""
     node = st.own.node[v]
     if (timer := node._ringcast_timers.get(m[0])) is not None:
         node._ringcast_st, node._ringcast_net = st, net
@@ -259,11 +263,13 @@ def on_corrupt(st: Any, net: Any, v: int, j: int, m: Corrupt) -> None:
 
 
 def hello(st: Any, net: Any, v: int) -> None:
+    """Run the neighbourhood layer's hello timer, and call the node's hooks if its neighbours have changed."""
     neighbourhood.hello(st, net, v)
     _tell_of_neighbours(st, net, v)
 
 
 def on_hello(st: Any, net: Any, v: int, j: int, m: Hello) -> None:
+    """Let the neighbourhood layer handle a HELLO, and call the node's hooks if its neighbours have changed."""
     before = st.hood.up[v][j]
     neighbourhood.on_hello(st, net, v, j, m)
     if st.hood.up[v][j] != before:
@@ -271,6 +277,7 @@ def on_hello(st: Any, net: Any, v: int, j: int, m: Hello) -> None:
 
 
 def _tell_of_neighbours(st: Any, net: Any, v: int) -> None:
+    """Call `neighbour_down` and `neighbour_up` for each change in `self.neighbours` since the previous call."""
     node = _node(st, net, v)
     before, now = node._ringcast_known, tuple(node.neighbours)
     if now != before:

@@ -1,4 +1,4 @@
-"""The engine's message type for a method with `@message`."""
+"""Builds the engine's message type for a method with `@message`, and packs and unpacks its arguments."""
 
 import inspect
 import reprlib
@@ -21,12 +21,15 @@ SENDABLE = (
     "numbers, strings, nodes, publications, dataclasses, and lists, tuples, sets and dictionaries of these"
 )
 DEEPEST = 16
-"""Containers within each other, in a message from a real network."""
+"""The deepest nesting of containers that is accepted in a message from a real network."""
 _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
 
 
 class Signature:
-    """The arguments of a message method after `self` and `sender`. Raises CannotSend."""
+    """The message type and the codecs for the arguments of a `@message` method after `self` and `sender`.
+
+    Raises CannotSend if an annotation names a type that no message can carry.
+    """
 
     def __init__(self, method: FunctionType) -> None:
         self.method, self.types = method, Types()
@@ -48,6 +51,7 @@ class Signature:
         self.message = Message(self.type, method.__name__.upper(), shape, summary)
 
     def _message_type(self) -> type:
+        """Create the named tuple class that the engine uses for this message (see `Packed`)."""
         numbers = ["publication"] * self.carries + ["payloads", "fields", "size"]
         hints = {**dict.fromkeys(numbers, int), "words": Ints}
         name, make = self.method.__name__, namedtuple
@@ -55,7 +59,7 @@ class Signature:
         return type(name, (_Arguments, make("Words", list(hints))), body)
 
     def bound(self, values: Sequence[Any], named: Mapping[str, Any]) -> Sequence[Any]:
-        """All arguments in order, with their defaults. Raises ProtocolBug."""
+        """Return the arguments of a call in positional order, with defaults filled in. Raises ProtocolBug."""
         try:
             found = self._signature.bind(*values, **named)
         except TypeError as error:
@@ -66,9 +70,9 @@ class Signature:
         return found.args
 
     def pack(self, values: Sequence[Any]) -> Any:
-        """The message with all these arguments. Raises ProtocolBug.
+        """Encode all arguments as a message. Raises ProtocolBug if a value does not match its annotation.
 
-        Its attribute `shared_values` has the arguments if nobody can change them, which saves reading the words again.
+        If all arguments are immutable, the message's `shared_values` has them, so receivers need not decode the words.
         """
         words: tuple[int, ...] = ()
         for k, value in enumerate(values):  # most control messages have only small numbers and nodes
@@ -81,6 +85,7 @@ class Signature:
         return m
 
     def _pack_any(self, values: Sequence[Any]) -> Any:
+        """Encode arguments of any type. This is the general, slower path of `pack`."""
         out = Writer()
         for k, value in enumerate(values):
             try:
@@ -98,12 +103,13 @@ class Signature:
         return m
 
     def unpack(self, m: Any, name_of: Callable[[int], str]) -> list[Any]:
-        """New copies of the arguments."""
+        """Decode a message into new copies of its arguments."""
         end = len(m.words) - m.payloads
         source = Reader(m.words[m.payloads : end], m.words[end:], name_of)
         return [declared.read(source) for declared in self.declared]
 
     def _wrong_argument(self, k: int, error: Unfit) -> ProtocolBug:
+        """Return the error, with a remedy, for a value of argument k that cannot be sent."""
         name, value, kind = self.names[k], error.value, type(error.value).__name__
         found = f"{reprlib.repr(value)} ({kind})" if value is not None else "None"
         problem = f"the argument {name} of {self.method.__name__} has the value {found}"
@@ -130,7 +136,7 @@ def _hints(method: FunctionType, names: Sequence[str]) -> dict[str, Any]:
 
 
 class _Arguments(Packed):
-    """The methods of every such message type."""
+    """Implements the methods of `Packed` for all message types that `Signature` creates."""
 
     __slots__ = ()
 
@@ -170,7 +176,7 @@ class _Arguments(Packed):
 
 
 def _scrambled(value: Any, stream: Stream, env: Env) -> Any:
-    """A value of the same shape with random numbers and nodes. A publication becomes a forgery that nobody published."""
+    """Return a value of the same shape with random numbers and nodes. A publication becomes one that was never made."""
     kind = type(value)
     if kind is NodeId:
         return node_id(stream.below(env.n), "")

@@ -1,4 +1,4 @@
-"""`self.random`: the methods of `random.Random` on the node's seeded stream, so it has no state of its own."""
+"""Provides `self.random`: the methods of `random.Random` on the node's seeded stream, without any state of their own."""
 
 from collections.abc import Iterable
 from random import Random
@@ -28,25 +28,25 @@ class NodeRandom(Random):
         return bits >> -k % _BITS
 
     def choice(self, seq: Any) -> Any:
-        """One of the items."""
+        """Return a random item."""
         return super().choice(_indexable(seq))
 
     def choices(self, population: Any, *arguments: Any, **named: Any) -> list[Any]:
-        """Some of the items, with replacement."""
+        """Return random items, drawn with replacement."""
         return super().choices(_indexable(population), *arguments, **named)
 
     def sample(self, population: Any, *arguments: Any, **named: Any) -> list[Any]:
-        """Some of the items, without replacement."""
+        """Return random items, drawn without replacement."""
         return super().sample(_indexable(population), *arguments, **named)
 
     def seed(self, *arguments: Any, **named: Any) -> NoReturn:
-        """Raises ProtocolBug."""
+        """Raise ProtocolBug, because the scenario's seed determines all random numbers."""
         raise ProtocolBug(
             "self.random cannot be seeded", remedy="Remove this line, and set the scenario's `seed`"
         )
 
     def gauss(self, mu: float = 0.0, sigma: float = 1.0) -> float:
-        """The same as `normalvariate`, which keeps no second number for the next call."""
+        """Draw from a normal distribution. Unlike `Random.gauss`, this keeps no second number for the next call."""
         return self.normalvariate(mu, sigma)
 
     def __reduce__(self) -> tuple[Any, ...]:

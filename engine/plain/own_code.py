@@ -1,4 +1,4 @@
-"""Finds the functions and classes that belong to a protocol's class: those of its modules that it can reach."""
+"""Finds the author's functions and classes that a protocol's class can reach within its own modules."""
 
 import builtins
 import dis
@@ -15,9 +15,10 @@ from engine.plain.protocol import Protocol
 
 
 class OwnCode:
-    """The order of all lists is the same in every process. `more`: further classes.
+    """The author's `functions` and `classes` that are reachable from a protocol's class, or from the classes in `more`.
 
-    `markers` are constants that equal only themselves, such as `NOBODY = object()`.
+    `markers` are sentinel constants that equal only themselves, such as `NOBODY = object()`. The order of all three lists
+    is the same in every process.
     """
 
     def __init__(self, cls: type[Protocol], more: Iterable[type] = ()) -> None:
@@ -36,7 +37,7 @@ class OwnCode:
                 ahead += self._enter(thing)
 
     def _enter(self, thing: Any) -> list[Any]:
-        """Note a function or class of the protocol. Returns what can be reached from it."""
+        """Record the value if it is a function, class or marker of the author, and return the values that it refers to."""
         if isinstance(thing, type):
             if thing.__module__ not in self._modules or getattr(builtins, thing.__name__, None) is thing:
                 return []
@@ -96,7 +97,7 @@ class OwnCode:
         return is_read and not is_taken
 
     def counted_names(self) -> list[str]:
-        """The strings that are written in calls of `self.count` or `node.count`. This needs no source."""
+        """Return the counter names: the string literals in calls of `self.count` or `node.count`, found in bytecode."""
         found = set()
         for code in self.codes:
             steps = list(dis.get_instructions(code))
@@ -119,6 +120,7 @@ def nested_codes(code: CodeType) -> Iterator[CodeType]:
 
 
 def _held_by(function: FunctionType) -> Iterator[Any]:
+    """Yield a function's default arguments and the values in its closure."""
     yield from function.__defaults__ or ()
     for cell in function.__closure__ or ():
         with suppress(ValueError):  # the variable has no value yet
@@ -126,11 +128,12 @@ def _held_by(function: FunctionType) -> Iterator[Any]:
 
 
 def _method_of(thing: Any) -> list[Any]:
+    """Return a list with the function inside a class method or static method; an empty list for anything else."""
     return [thing.__func__] if isinstance(thing, classmethod | staticmethod) else []
 
 
 def _loaded_name(load: dis.Instruction) -> object:
-    """Later versions of Python load two variables with one instruction."""
+    """Return the variable that an instruction loads. Newer Pythons may load two at once; then return the last."""
     return load.argval[-1] if isinstance(load.argval, tuple) and load.argval else load.argval
 
 
@@ -138,6 +141,7 @@ def _strings_of_call(following: list[dis.Instruction], method: dis.Instruction) 
     """The string constants between the parentheses after a method's name, except operands and formatted strings."""
 
     def span(step: dis.Instruction) -> tuple[tuple[int, int], tuple[int, int]]:
+        """Return the (line, column) at which an instruction's source begins, and at which it ends."""
         at = step.positions or dis.Positions()
         return (at.lineno or 0, at.col_offset or 0), (at.end_lineno or 0, at.end_col_offset or 0)
 

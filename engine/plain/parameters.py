@@ -1,4 +1,4 @@
-"""The parameters of a protocol's class: its annotated attributes that have a default."""
+"""Finds the parameters of a protocol's class, which are its annotated class attributes with a default."""
 
 from inspect import get_annotations
 from typing import Annotated, Any, ClassVar, Final, Literal, get_args, get_origin
@@ -15,7 +15,10 @@ _KINDS = 'Use int, float, bool or Literal["a", "b"]. Create the state of a node 
 
 
 class Parameters:
-    """Raises ProtocolBug, whose second argument is the name of the attribute."""
+    """The parameters of a protocol's class. `declared` has a `Param` for each.
+
+    Raises ProtocolBug for an invalid parameter, with the name of the attribute as the second argument.
+    """
 
     def __init__(self, cls: type[Protocol]) -> None:
         hints = {
@@ -27,7 +30,7 @@ class Parameters:
         self.declared = tuple(_param(name, hint, getattr(cls, name)) for name, hint in self._hints.items())
 
     def values(self, par: Any) -> dict[str, Any]:
-        """The attributes of a node, given the engine's `st.par`, which holds only numbers."""
+        """Return each parameter's value as a node sees it, converted from the numbers in the engine's `st.par`."""
         found = {}
         for p in self.declared:
             value, hint = getattr(par, p.name), _without_notes(self._hints[p.name])[0]
@@ -36,6 +39,7 @@ class Parameters:
 
 
 def _own_hints(cls: type, base: type) -> list[tuple[str, Any]]:
+    """Return (name, annotation) for the public attributes that `base` annotates and that have a default in `cls`."""
     hints = {} if base is Protocol else get_annotations(base)
     return [
         (name, x)
@@ -45,7 +49,7 @@ def _own_hints(cls: type, base: type) -> list[tuple[str, Any]]:
 
 
 def _evaluated(base: type, name: str, hint: Any) -> Any:
-    """An annotation in quotes, as `from __future__ import annotations` makes them, is evaluated in its module."""
+    """Return an annotation, evaluated in its module if it is a string, as with `from __future__ import annotations`."""
     if not isinstance(hint, str):
         return hint
     namespaces = (x.__globals__ for x in vars(base).values() if hasattr(x, "__globals__"))
@@ -56,11 +60,12 @@ def _evaluated(base: type, name: str, hint: Any) -> Any:
 
 
 def _without_notes(hint: Any) -> tuple[Any, ...]:
+    """Split `Annotated[T, …]` into T followed by its metadata. Any other annotation gives a tuple of only itself."""
     return get_args(hint) if get_origin(hint) is Annotated else (hint,)
 
 
 def _param(name: str, annotation: Any, default: Any) -> Param:
-    """`Annotated[float, "help", (lowest, highest)]` gives a description and a range."""
+    """Return the `Param` for a class attribute. `Annotated[float, "help", (lowest, highest)]` adds help and a range."""
     hint, *notes = _without_notes(annotation)
     words = " ".join(note for note in notes if isinstance(note, str))
     if get_origin(hint) is Literal and all(isinstance(choice, str) for choice in get_args(hint)):

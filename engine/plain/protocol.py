@@ -1,4 +1,4 @@
-"""What the author of a protocol uses. The guide is docs/your-own-protocol.md."""
+"""Defines `Protocol`, `@message` and `Timer`, with which authors write protocols. See docs/your-own-protocol.md."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tupl
 
 
 def message(method: Method) -> Method:
-    """Make a method a message. Its arguments are `self`, the `sender`, and what the sender passes."""
+    """Declare a method as the handler of a message. Its arguments are `self`, the `sender`, and the values sent."""
     if not callable(method):
         raise ProtocolBug("@message takes no arguments", remedy="Write @message on the line above the method")
     vars(method)["is_message"] = True
@@ -39,7 +39,7 @@ class Fire(NamedTuple):
 
 @dataclass(eq=False, slots=True)
 class Timer:
-    """A call that waits for its time."""
+    """A scheduled call, as returned by `self.after` and `self.every`."""
 
     _fire: Fire
     _node: Protocol = field(compare=False)  # a set sorts timers by their numbers alone
@@ -63,7 +63,7 @@ class Timer:
 
 
 class Recipients:
-    """Whom a message is for: a neighbour, or None for all. Each protocol has a subclass with a method for each message."""
+    """The value of `self.all` or `self.to(node)`. Each protocol gets a subclass with a sending method for each message."""
 
     __slots__ = ("_node", "_to")
 
@@ -71,6 +71,7 @@ class Recipients:
         self._node, self._to = node, to
 
     def __getattr__(self, name: str) -> Any:
+        """Raise ProtocolBug for an attempt to send something that is not a message."""
         if name.startswith("_"):
             raise AttributeError(name)
         if any(hasattr(vars(base).get(name), "is_message") for base in type(self._node).__mro__):
@@ -87,7 +88,7 @@ class Recipients:
 
 
 class _Given:
-    """An attribute that Ringcast provides, and that a protocol cannot assign."""
+    """A property setter that raises ProtocolBug, for attributes that Ringcast provides and a protocol cannot assign."""
 
     def __init__(self, name: str) -> None:
         self._name = name
@@ -111,7 +112,7 @@ class Protocol:
     )  # fmt: skip
     _ringcast_all: Recipients
     _ringcast_id: int
-    _ringcast_known: tuple[int, ...]  # the neighbours of which the hooks have told
+    _ringcast_known: tuple[int, ...]  # the neighbours that have been reported to the hooks
     _ringcast_last_timer: int
     _ringcast_net: Any
     _ringcast_node: NodeId
@@ -226,6 +227,7 @@ for _name in GIVEN:
 
 
 def _check_timer(name: str, seconds: object, least_s: float, function: object) -> None:
+    """Raise ProtocolBug unless the timer method `name` got a finite time of at least `least_s`, and a callable."""
     if not (isinstance(seconds, int | float) and least_s <= seconds < inf):
         remedy = f"Give a number of seconds from {least_s:g} on, as in self.{name}(1.0, self.tick)"
         raise ProtocolBug(f"self.{name}() got {reprlib.repr(seconds)} as its time", remedy=remedy)
@@ -245,6 +247,7 @@ def _start_timer(
     arguments: tuple[Any, ...],
     period_s: float | None,
 ) -> Timer:
+    """Create a timer of the node, and schedule its first call `first_s` seconds from now."""
     node._ringcast_last_timer = number = node._ringcast_last_timer + 1
     held = next((x.id for x in arguments if type(x) is Publication), NONE) if period_s is None else NONE
     timer = Timer(_new_tuple(Fire, (number, held)), node, function, arguments, period_s)

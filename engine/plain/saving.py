@@ -1,7 +1,7 @@
 """Saves a node's object, for snapshots and for the checker. What is saved here never crosses a network.
 
 Pickle stores classes and functions by their names, which fails for a lambda in a timer, and for a class that a notebook has
-defined again. So the protocol's own classes, functions, code and markers are stored by their place in a list.
+defined again. So the protocol's own classes, functions, code and markers are stored by their index in a list.
 """
 
 import io
@@ -28,7 +28,7 @@ _SAVED_SLOTS = (
 
 
 class Saver:
-    """For the nodes of one protocol. `more`: classes that Ringcast has made for it."""
+    """Pickles and restores the nodes of one protocol. `more` lists the classes that Ringcast has generated for it."""
 
     def __init__(self, own: OwnCode, more: Sequence[type]) -> None:
         self._things: list[Any] = [*more, *own.classes, *own.functions, *own.markers]
@@ -36,7 +36,7 @@ class Saver:
         self._places = {id(x[0] if isinstance(x, tuple) else x): k for k, x in enumerate(self._things)}
 
     def saved(self, node: Protocol) -> str:
-        """The node as text. Raises ProtocolBug, whose second argument is the name of the attribute or empty."""
+        """Serialise a node as text. Raises ProtocolBug, whose second argument names the offending attribute or is ""."""
         try:
             return self._pickled(node)
         except (pickle.PicklingError, TypeError, AttributeError, RecursionError) as error:
@@ -53,11 +53,13 @@ class Saver:
         return node
 
     def _pickled(self, value: object, without: object = None) -> str:
+        """Pickle a value as text. References to the node `without` are replaced by an empty tuple."""
         data = io.BytesIO()
         _Pickler(data, self._places, without).dump(value)
         return data.getvalue().decode("latin-1")
 
     def _can_save(self, value: object, node: Protocol) -> bool:
+        """Whether this attribute of the node can be pickled, apart from its references to the node itself."""
         try:
             self._pickled(value, without=node)
         except (pickle.PicklingError, TypeError, AttributeError, RecursionError):
@@ -66,6 +68,7 @@ class Saver:
 
 
 class _Pickler(pickle.Pickler):
+    """A pickler that stores the author's code by its index in `places`, and supports closures and lambdas."""
     def __init__(self, file: io.BytesIO, places: dict[int, int], without: object) -> None:
         super().__init__(file, pickle.HIGHEST_PROTOCOL)
         self._places, self._without = places, without
@@ -94,6 +97,7 @@ class _Pickler(pickle.Pickler):
 
 
 class _Unpickler(pickle.Unpickler):
+    """An unpickler that looks up the author's code by its index in `things`."""
     def __init__(self, data: bytes, things: list[Any]) -> None:
         super().__init__(io.BytesIO(data))
         self._things = things
@@ -105,20 +109,23 @@ class _Unpickler(pickle.Unpickler):
 
 
 class _Place(int):
-    """Stands for the code of a function and its globals."""
+    """The index that stands for a function's code and globals in a pickle."""
 
 
 def _own(place: int, things: Sequence[Any]) -> Any:
+    """Return the author's class, function, code or marker with this index, while unpickling."""
     return things[place]
 
 
 def _new(cls: type[Protocol]) -> Protocol:
+    """Create a node's object without calling `__init__`, while unpickling."""
     return object.__new__(cls)
 
 
 def _function(
     code_and_globals: tuple[Any, dict[str, Any]], closure: tuple[CellType, ...] | None
 ) -> FunctionType:
+    """Rebuild a lambda or nested function, while unpickling."""
     return FunctionType(*code_and_globals, closure=closure)
 
 
@@ -135,4 +142,5 @@ def _cell() -> CellType:
 
 
 def _fill(cell: CellType, contents: tuple[Any]) -> None:
+    """Restore the value of a closure cell, while unpickling."""
     (cell.cell_contents,) = contents

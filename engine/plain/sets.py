@@ -1,4 +1,4 @@
-"""Sets that iterate in sorted order.
+"""Provides sets that iterate in sorted order, so that runs are reproducible.
 
 Python's own order depends on PYTHONHASHSEED, on the size of a machine word, and on what the set has held earlier. The last
 point affects even sets of numbers: a set that is restored from a snapshot may iterate in another order than its original.
@@ -32,6 +32,7 @@ def in_order(items: Iterable[Any]) -> list[Any]:
 
 
 def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
+    """Return a sort key that orders values of any types: first by the kind of value, and then by content."""
     if value is None or isinstance(value, int | float):
         return ("",) if value is None else ("a number", value)
     if isinstance(value, str | bytes):
@@ -55,7 +56,7 @@ def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
 
 
 class SortedSet(set[Any]):
-    """Takes the place of `set` in a protocol's code."""
+    """A set that iterates in sorted order. It replaces `set` in a protocol's code."""
 
     __slots__ = ()
 
@@ -73,7 +74,7 @@ class SortedSet(set[Any]):
 
 
 class SortedFrozenSet(frozenset[Any]):
-    """Takes the place of `frozenset`."""
+    """A frozen set that iterates in sorted order. It replaces `frozenset` in a protocol's code."""
 
     __slots__ = ()
 
@@ -85,17 +86,18 @@ class SortedFrozenSet(frozenset[Any]):
 
 
 class GivenSet(SortedSet):
-    """A set that Ringcast keeps, such as `self.neighbours`. Its operators return sets that can be changed."""
+    """A read-only set that Ringcast provides, such as `self.neighbours`. Its operators return mutable sets."""
 
     __slots__ = ()
 
 
 def sorted_kind(meaning: Any) -> Any:
-    """The class that takes the place of `set` or `frozenset`. Anything else stays as it is."""
+    """Return the sorted replacement if the value is the class `set` or `frozenset`, and otherwise the value itself."""
     return SortedSet if meaning is set else SortedFrozenSet if meaning is frozenset else meaning
 
 
 def _returning(result: type, operation: Callable[..., Any]) -> Callable[..., Any]:
+    """Wrap a set operation so that its result has the class `result`."""
     def apply(*sets: Any) -> Any:
         found = operation(*sets)
         return found if found is NotImplemented else result(found)

@@ -1,4 +1,4 @@
-"""The values that Ringcast gives to a protocol: nodes and publications."""
+"""Defines `NodeId` and `Publication`, the values that Ringcast passes to a protocol in ordinary Python."""
 
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
@@ -16,7 +16,7 @@ class NodeId(int):
 
     @cached_property
     def name(self) -> str:
-        """`node_id` sets the name. A node that the protocol makes itself, as in NodeId(0), shows its number."""
+        """The node's name, as set by `node_id`. A node that the protocol creates, as in NodeId(0), has its number."""
         return str(int(self))
 
     def __bool__(self) -> bool:
@@ -65,7 +65,7 @@ class Publication:
 
 
 def copy_after(hops: int, number: int, channel: int, publisher: NodeId) -> Publication:
-    """A copy of a publication that has crossed so many links."""
+    """Return a copy of a publication with the hop count `hops`."""
     p = Publication(number, channel, publisher)
     vars(p)["_hops"] = hops
     return p
