@@ -1,1 +1,1 @@
-"""Protocols from outside the package."""
+"""Loads and checks plug-ins, which add a user's own protocols to Ringcast, and explains their errors."""

@@ -68,7 +68,7 @@ LIMITS = (
 
 
 def completed(spec: ProtocolSpec) -> ProtocolSpec:
-    """The protocol with the declarations that its imported functions need."""
+    """Return the protocol with the missing fields and parameters that its imported built-in functions need."""
     spec, used = _with_variables(spec), _functions(spec.rules)
     read = {name for f in used if is_built_in(f) for name in names(f.__code__)}
     layers, declared = [], {p.name for p in spec.all_params()}
@@ -96,7 +96,7 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
 
 
 def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
-    """The protocol with the declarations of version 2.2.0. A DeprecationWarning names them."""
+    """Add the missing fields and parameters that version 2.2.0 introduced, and name them in a DeprecationWarning."""
     used, timed = _functions(spec.rules), _functions(timer for x in spec.layers for timer in x.every)
     own_names = {name for f in used if not is_built_in(f) for name in names(f.__code__)}
     for module, (model, added) in ADDED.items():
@@ -127,14 +127,14 @@ def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
 
 
 def _home(layer: Layer, used: set[FunctionType]) -> str:
-    """The module for an extended state. Only the classes of the plug-in's own modules are sent to workers."""
+    """Return the module for an extended state class. Only classes in the plug-in's own modules are sent to workers."""
     own = sorted({thing.__module__ for thing in used if not is_built_in(thing)})
     home = layer.state.__module__
     return own[0] if own and home.startswith("engine.") else home
 
 
 def _functions(rules: Iterable[Any]) -> set[FunctionType]:
-    """The rules and all that they call. The interpreted engine also allows calls through a module or a closure."""
+    """Return the rules and all functions that they call, also through a module attribute or a closure."""
     found: set[FunctionType] = set()
     ahead = list(rules)
     while ahead:
@@ -145,6 +145,7 @@ def _functions(rules: Iterable[Any]) -> set[FunctionType]:
 
 
 def _held_by(f: FunctionType) -> Iterator[object]:
+    """Yield the values that a function may use: its globals, defaults, closure, and attributes of modules among these."""
     read = names(f.__code__)
     held = [*(f.__globals__.get(name) for name in read), *(f.__defaults__ or ())]
     for cell in f.__closure__ or ():
@@ -160,7 +161,7 @@ def _hints(state: type) -> dict[str, Any]:
 
 @cache
 def _extended(state: type, module: str, fields: tuple[tuple[str, Any], ...]) -> type:
-    """A state with further fields. They come last, so that a corruption draws the same values for the other fields."""
+    """Return the state class with further fields. They come last, so corruption draws the same values for the others."""
     name = "_".join([state.__name__, *(field + "_unlimited" * (hint is UNLIMITED) for field, hint in fields)])
     make: Any = NamedTuple
     extended: type = make(name, list((_hints(state) | dict(fields)).items()))

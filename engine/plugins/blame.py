@@ -1,4 +1,4 @@
-"""Turn an exception in a plug-in into a sentence with its file, its line and a remedy."""
+"""Turns an exception in a plug-in into a PluginError that names the file, the source line and a remedy."""
 
 import re
 import traceback
@@ -39,11 +39,11 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (BaseException, "Rules must not raise, whatever the state and the message: test for this case first"),
 )
 LISTENERS: list[Callable[[PluginError], None]] = []
-"""Each is told of every mistake in a run, whoever plays it."""
+"""Callbacks that receive every plug-in error of a run, whichever code simulates it."""
 
 
 def while_loading(error: BaseException, path: str, text: str = "") -> PluginError:
-    """For an exception from running the file `path`, which has this text."""
+    """Return the PluginError for an exception that was raised while loading the file `path`, which has this text."""
     at = _innermost(error, {path})
     line = error.lineno if isinstance(error, SyntaxError) and error.filename == path else at and at.tb_lineno
     is_declared = re.search(r"ProtocolSpec|psvr_with|Layer\(", text) or not re.search(r"\bself\b", text)
@@ -51,7 +51,10 @@ def while_loading(error: BaseException, path: str, text: str = "") -> PluginErro
 
 
 def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
-    """For an exception from a run of a plug-in. Compiled code has no traceback, but its errors name the rule."""
+    """Return the PluginError for an exception that was raised while simulating a plug-in's protocol.
+
+    Compiled code has no traceback, but its error messages name the rule.
+    """
     assert spec.origin is not None
     if mistake := in_any(error, [spec]):
         return mistake
@@ -65,7 +68,7 @@ def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
 
 
 def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError | None:
-    """For an exception that has passed through the code or a timer of one of these plug-ins; else None."""
+    """Return the PluginError for an exception from the code or a timer of one of these plug-ins, or else None."""
     plugins = [spec for spec in specs if spec.origin]
     paths = {f.__code__.co_filename: spec for spec in plugins for f in own_functions(spec)}
     if (at := _innermost(error, paths)) is None:
@@ -77,7 +80,10 @@ def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError |
 
 
 def _in_timer(error: BaseException, specs: list[ProtocolSpec]) -> PluginError | None:
-    """The engine calls a timer's function itself, so a wrong call has no frame of the author."""
+    """Return the PluginError for an exception in the call of a timer, pointing at the line that set it; else None.
+
+    The engine calls a timer's function itself, so a call with wrong arguments has no frame in the author's code.
+    """
     if (timer := class_words.timer_in(error)) is None:
         return None
     for spec in specs:
@@ -88,24 +94,29 @@ def _in_timer(error: BaseException, specs: list[ProtocolSpec]) -> PluginError | 
 
 
 def told(mistake: PluginError) -> PluginError:
-    """The same mistake, after all `LISTENERS` have got it."""
+    """Pass the error to all `LISTENERS`, and return it."""
     for listener in LISTENERS:
         listener(mistake)
     return mistake
 
 
 def _innermost(error: BaseException, paths: Collection[str]) -> TracebackType | None:
+    """Return the innermost traceback entry in one of these files, or None."""
     return next(reversed(_calls(error, paths)), None)
 
 
 def _most_repeated(error: BaseException, path: str) -> TracebackType:
-    """The call that recurs. The stack may have overflowed in any other line."""
+    """Return the recursive call of a RecursionError: the line of this file that occurs most often in the traceback.
+
+    The stack may have overflowed in any other line.
+    """
     calls = _calls(error, {path})
     repeats = Counter(call.tb_lineno for call in calls)
     return max(reversed(calls), key=lambda call: repeats[call.tb_lineno])
 
 
 def _calls(error: BaseException, paths: Collection[str]) -> list[TracebackType]:
+    """Return the traceback entries in these files, from the outermost to the innermost."""
     found, call = [], error.__traceback__
     while call is not None:
         if call.tb_frame.f_code.co_filename in paths:
@@ -123,6 +134,10 @@ def _explained(
     *,
     is_class: bool = False,
 ) -> PluginError:
+    """Build the PluginError for an exception at `place`, a file and line, with a plain explanation and a remedy.
+
+    `at` is the innermost traceback entry in the plug-in. `is_class` means a protocol in ordinary Python.
+    """
     if isinstance(error, ProtocolBug):
         problem = str(error)
     else:

@@ -1,4 +1,4 @@
-"""Describes a protocol's class for its hash, where no file stands for it, as in a notebook.
+"""Describes a protocol's class as text from which its hash is computed, if it has no source file, as in a notebook.
 
 The description follows all that the class can reach: methods, constants, helper functions and other classes. It has no
 addresses, paths or names of modules, so it is the same in every process.
@@ -25,11 +25,13 @@ _WRAPPED = ("__wrapped__", "__func__", "fget", "fset", "func", "args", "keywords
 
 
 def describe_classes(objects: NodeObjects, is_foreign: Callable[[Any], bool]) -> list[str]:
-    """Lines that change whenever the behaviour of the protocol's classes can change."""
+    """Return lines of text that change whenever the behaviour of the protocol's classes can change."""
     return list(_Description(objects, is_foreign).of(objects.classes))
 
 
 class _Description:
+    """Walks through a protocol's classes and all that they refer to, and describes each value as lines of text."""
+
     def __init__(self, objects: NodeObjects, is_foreign: Callable[[Any], bool]) -> None:
         self._modules, self._is_foreign = {cls.__module__ for cls in objects.classes}, is_foreign
         self._globals = {f.__globals__.get("__name__", "builtins"): f.__globals__ for f in objects.functions}
@@ -37,13 +39,14 @@ class _Description:
         self._seen: dict[int, tuple[int, Any]] = {}  # it keeps the values alive, so their ids stay unique
 
     def _is_own(self, thing: Any) -> bool:
-        """Whether the author wrote it. An installed library counts only with the names that are used."""
+        """Whether the author wrote this class, function or module. Installed libraries are described by name only."""
         module = thing.__name__ if isinstance(thing, ModuleType) else getattr(thing, "__module__", None)
         file = getattr(sys.modules.get(str(module)), "__file__", None) or ""
         named = type("Named", (), {"__module__": module})
         return module in self._modules or (self._is_foreign(named) and "-packages" not in file)
 
     def of(self, value: Any) -> Iterator[str]:
+        """Yield the lines that describe any value. An object that was already described is referred to by its number."""
         if value is None or isinstance(value, int | float | str | bytes):
             yield repr(value)
             yield from self.of(type(value)) if self._is_own(type(value)) else ()
@@ -62,6 +65,7 @@ class _Description:
             yield from self._object(value)
 
     def _object(self, value: Any) -> Iterator[str]:
+        """Describe a class, module, function or other object that is neither a scalar nor a container."""
         if isinstance(value, type | ModuleType):
             yield value.__name__
             yield from self._class(value) if isinstance(value, type) and self._is_own(value) else ()
@@ -78,6 +82,7 @@ class _Description:
             yield re.sub(r" at 0x\w+", "", repr(shown))
 
     def _class(self, cls: type) -> Iterator[str]:
+        """Describe one of the author's classes: its bases, fields, annotations and members."""
         yield from self.of(cls.__bases__)
         if issubclass(cls, Enum):
             yield from self.of({name: member.value for name, member in cls.__members__.items()})
@@ -97,7 +102,7 @@ class _Description:
                 yield from self.of((name, member))
 
     def _hints(self, cls: type) -> dict[str, Any]:
-        """Annotations in quotes are evaluated, as they are when the class is sent to another process."""
+        """Return a class's annotations. Strings are evaluated, as they are when the class is sent to another process."""
         namespace = self._globals.get(cls.__module__) or getattr(
             sys.modules.get(cls.__module__), "__dict__", {}
         )
@@ -108,6 +113,7 @@ class _Description:
             return {}
 
     def _function(self, f: FunctionType) -> Iterator[str]:
+        """Describe one of the author's functions: its source, defaults, closure and the globals that it reads."""
         codes = list(nested_codes(f.__code__))
         try:
             yield inspect.getsource(f.__code__)

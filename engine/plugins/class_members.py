@@ -1,4 +1,4 @@
-"""Finds the mistakes among the methods and attributes of a protocol's class."""
+"""Finds errors in the methods and attributes of a protocol's class."""
 
 import ast
 import dis
@@ -46,7 +46,7 @@ def is_message(member: object) -> bool:
 
 
 def mistakes_in(cls: type, own: dict[str, Any]) -> Iterator[Mistake]:
-    """`own`: the members that the class does not inherit from `Protocol`."""
+    """Yield (attribute, problem, remedy) for each error in `own`, the members that are not inherited from `Protocol`."""
     for name, member in own.items():
         if name in GIVEN or (name in HOOKS and is_message(member)):
             yield name, f"Ringcast already uses the name {name}", f"Choose another name, such as my_{name}"
@@ -72,6 +72,7 @@ def mistakes_in(cls: type, own: dict[str, Any]) -> Iterator[Mistake]:
 
 
 def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mistake]:
+    """Yield the errors in one method, such as wrong arguments, `yield` or `await`, or the misspelt name of a hook."""
     parameters = list(inspect.signature(method).parameters.values())
     waits = inspect.isgeneratorfunction(method) or inspect.iscoroutinefunction(method)
     if waits and (name in HOOKS or is_message(method) or inspect.iscoroutinefunction(method)):
@@ -116,6 +117,7 @@ def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mist
 
 
 def _fits(method: FunctionType, hook: str) -> bool:
+    """Whether the method accepts the arguments with which this hook is called."""
     try:
         inspect.signature(method).bind(*_ARGUMENTS[hook].split(", "))
     except TypeError:

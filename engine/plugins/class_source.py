@@ -1,4 +1,4 @@
-"""Reads the source of a protocol's class: finds mistakes that Python accepts, and lines that a traceback lacks."""
+"""Reads the source of a protocol's class to find errors that Python accepts, and source lines that a traceback lacks."""
 
 import ast
 import inspect
@@ -17,7 +17,7 @@ _LAZY = ("keys", "values", "items", "map", "filter", "zip", "iter", "enumerate",
 
 
 def statements_of(function: FunctionType) -> ast.Module:
-    """The source of a function, with the line numbers of its file. It is empty if the source is not available."""
+    """Parse a function's source, with the line numbers of its file. The tree is empty if the source is not available."""
     if (
         function.__code__.co_name == "__annotate__"
     ):  # Python 3.14 makes such a function of a class's annotations
@@ -32,6 +32,7 @@ def statements_of(function: FunctionType) -> ast.Module:
 
 
 def _nodes(functions: Iterable[FunctionType]) -> Iterator[tuple[Place, Any]]:
+    """Yield ((file name, line), node) for each syntax node of these functions."""
     for function in functions:
         file = PurePath(function.__code__.co_filename).name
         located: list[Any] = [x for x in ast.walk(statements_of(function)) if hasattr(x, "lineno")]
@@ -39,7 +40,7 @@ def _nodes(functions: Iterable[FunctionType]) -> Iterator[tuple[Place, Any]]:
 
 
 def check_statements(cls: type) -> None:
-    """Raises PluginError for the first line in a method that does not do what its author must have meant."""
+    """Raise PluginError for the first line in a method that cannot be meant as written, such as a call without `()`."""
     methods = [x for base in cls.__mro__ if base not in Protocol.__mro__ for x in vars(base).values()]
     nodes = _nodes(x for x in methods if isinstance(x, FunctionType))
     found = ((*place, *mistake) for place, x in nodes if (mistake := _mistake(x, cls)))
@@ -48,6 +49,7 @@ def check_statements(cls: type) -> None:
 
 
 def _mistake(x: ast.AST, cls: type) -> tuple[str, str] | None:
+    """Return (problem, remedy) if this syntax node has no effect or compares `self.id` with a string; else None."""
     match x:
         case ast.Expr(ast.Attribute(owner, name) as named) if (
             _is_recipients(owner)
@@ -78,7 +80,7 @@ def assigned_attributes(functions: Iterable[FunctionType]) -> set[str]:
 
 
 def place_of_timer(objects: NodeObjects, function: Any, arguments: int) -> Place | None:
-    """The line that has most likely set a timer for this function with so many arguments."""
+    """Return the file and source line that most likely set a timer for this function with this many arguments."""
     name, code = getattr(function, "__name__", ""), getattr(function, "__code__", None)
     fitting = [
         (len(x.args) - 2 != arguments, place)
@@ -93,7 +95,10 @@ def place_of_timer(objects: NodeObjects, function: Any, arguments: int) -> Place
 
 
 def place_of_unsaved(objects: NodeObjects, attribute: str) -> Place | None:
-    """The line that has most likely put a value that cannot be saved into this attribute, or else into a timer."""
+    """Return the file and source line that most likely stored a value that cannot be saved in this attribute.
+
+    If `attribute` is empty, look for a line that passes such a value to a timer.
+    """
     ranked = []
     for place, x in _nodes(objects.functions):
         match x:
@@ -113,6 +118,7 @@ def place_of_unsaved(objects: NodeObjects, attribute: str) -> Place | None:
 
 
 def _is_lazy(x: ast.expr) -> bool:
+    """Whether the expression seems to give a generator, iterator, dictionary view or file, which cannot be saved."""
     if isinstance(x, ast.Tuple | ast.List):
         return any(map(_is_lazy, x.elts))
     called = getattr(x, "func", None)
@@ -120,6 +126,7 @@ def _is_lazy(x: ast.expr) -> bool:
 
 
 def _mentions(x: ast.expr, attribute: str) -> bool:
+    """Whether the expression uses an attribute with this name."""
     return any(isinstance(part, ast.Attribute) and part.attr == attribute for part in ast.walk(x))
 
 
@@ -132,6 +139,7 @@ def _is_self(x: ast.expr) -> bool:
 
 
 def _is_recipients(x: ast.expr) -> bool:
+    """Whether the expression is `self.all` or `self.to(…)`."""
     match x:
         case ast.Attribute(owner, "all") | ast.Call(ast.Attribute(owner, "to")):
             return _is_self(owner)

@@ -1,4 +1,4 @@
-"""Python's commonest errors in a student's words, for a protocol in ordinary Python."""
+"""Explains Python's commonest errors in a student's words, for protocols in ordinary Python."""
 
 import ast
 import builtins
@@ -85,13 +85,17 @@ def timer_in(error: BaseException) -> Timer | None:
 
 
 def _variables(error: BaseException) -> Iterator[Any]:
+    """Yield the local variables of the traceback's frames that belong to `engine.plain`."""
     for frame, _ in walk_tb(error.__traceback__):
         if str(frame.f_globals.get("__name__")).startswith("engine.plain."):
             yield from frame.f_locals.values()
 
 
 def in_class_words(error: BaseException, at: TracebackType | None, objects: NodeObjects | None) -> Words:
-    """`at`: the innermost call in the author's code. `objects` is None while the file loads."""
+    """Return a plain explanation and a remedy for an error in a protocol's class; both are empty if none is known.
+
+    `at` is the innermost call in the author's code. `objects` is None while the file loads.
+    """
     try:
         if isinstance(error, SyntaxError | ImportError | ZeroDivisionError):
             return in_plain_words(error, at)
@@ -103,7 +107,7 @@ def in_class_words(error: BaseException, at: TracebackType | None, objects: Node
 
 
 def _without_sender(error: ProtocolBug, objects: NodeObjects | None) -> Words:
-    """In `def flood(self, p)`, the argument p takes the place of the sender."""
+    """Explain a send with too many arguments if the method seems to lack `sender`, as in `def flood(self, p)`."""
     if objects is not None and (found := re.match(r"the message (\w+) cannot be sent: too many", str(error))):
         _, *names = inspect.signature(getattr(objects.cls, found[1])).parameters
         if not re.search("send|^_|^src|^source|^from|^peer|^neighbo", names[0]):
@@ -115,6 +119,7 @@ def _without_sender(error: ProtocolBug, objects: NodeObjects | None) -> Words:
 
 
 def _of_timer(error: BaseException) -> Words:
+    """Explain the TypeError of a timer whose arguments do not fit its function."""
     timer = timer_in(error)
     if (
         timer is None
@@ -135,6 +140,7 @@ def _of_timer(error: BaseException) -> Words:
 
 
 def _lacks_self(function: Any) -> Words | None:
+    """Return the explanation for a method of the protocol whose first argument is not `self`; else None."""
     if isinstance(function, MethodType) and isinstance(function.__self__, Protocol):
         name, names = function.__name__, list(inspect.signature(function.__func__).parameters)
         if names[:1] != ["self"]:
@@ -145,6 +151,7 @@ def _lacks_self(function: Any) -> Words | None:
 
 
 def _at_run_time(error: BaseException, at: TracebackType, objects: NodeObjects | None) -> Words:
+    """Explain an exception that a method has raised, according to its type."""
     text, failed = str(error), failed_expression(at)
     changed = at.tb_next and at.tb_next.tb_frame.f_code.co_name == "__setattr__" and at.tb_next.tb_frame
     if changed and isinstance(changed.f_locals.get("self"), Publication):
@@ -175,12 +182,14 @@ def _at_run_time(error: BaseException, at: TracebackType, objects: NodeObjects |
 
 
 def _type(text: str) -> Words:
+    """Explain a TypeError with this message."""
     if text.startswith("message() missing"):
         return Words("@message takes no parentheses", "Write @message on the line above the method")
     return words_for(_TYPES, text) or Words()
 
 
 def _name(error: NameError, at: TracebackType, objects: NodeObjects | None) -> Words:
+    """Explain a NameError, and suggest the import, the `self.` or the spelling that was probably meant."""
     name, frame = re.findall(r"'(\w+)'", str(error))[0], at.tb_frame
     known = [*frame.f_code.co_varnames, *frame.f_globals, *vars(builtins)]
     if isinstance(error, UnboundLocalError):
@@ -202,6 +211,7 @@ def _name(error: NameError, at: TracebackType, objects: NodeObjects | None) -> W
 
 
 def _attribute(owner: str, value: Any, name: str, objects: NodeObjects | None) -> Words:
+    """Explain that `value`, which the source calls `owner`, has no attribute `name`."""
     problem, known = f"{owner} has no {name}", public(dir(value))
     guess = nearest(name, known, cutoff=0.75)
     match value:
@@ -241,6 +251,7 @@ def _attribute(owner: str, value: Any, name: str, objects: NodeObjects | None) -
 
 
 def _call(text: str, call: ast.Call, at: TracebackType) -> Words | None:
+    """Explain a TypeError from calling a non-function, or a method with wrong arguments; None for other errors."""
     written, called = ast.unparse(call.func), value_again(call.func, at.tb_frame)
     if text.endswith("is not callable") and called is not None and not isinstance(called, Recipients):
         name = written.removeprefix("self.")

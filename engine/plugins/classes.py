@@ -1,4 +1,4 @@
-"""Checks a protocol's class, and makes its declaration."""
+"""Checks a protocol's class, and builds its `ProtocolSpec`."""
 
 import ast
 import inspect
@@ -107,7 +107,7 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
 
 
 class _Objects(Objects):
-    """Nodes are saved outside any rule, so an error has no line of the author in its traceback."""
+    """Adds a source line to errors in saving a node. Saving happens outside any rule, so the traceback has none."""
 
     def saved(self, node: Any) -> str:
         try:
@@ -126,6 +126,7 @@ class _Warnings(list[str]):
 
 
 def _promises(cls: type, stabilises: bool) -> Any:
+    """Return the class's declared or default promises. Without a method `corrupt`, corruption is not promised."""
     promises = getattr(cls, "promises", None) or undeclared(stabilises)
     if hasattr(cls, "corrupt") or not isinstance(promises, Promises):
         return promises
@@ -133,6 +134,7 @@ def _promises(cls: type, stabilises: bool) -> Any:
 
 
 def _signature(cls: type, name: str, method: FunctionType) -> Signature:
+    """Return the `Signature` of a `@message` method. Raises PluginError for an unusable annotation."""
     try:
         return Signature(method)
     except CannotSend as error:
@@ -146,7 +148,10 @@ def _signature(cls: type, name: str, method: FunctionType) -> Signature:
 
 
 def place_of(cls: type, attribute: str = "") -> tuple[str, int]:
-    """The file and the line of a class attribute, or of the first assignment to `self.attribute`; else of the class."""
+    """Return the file name and source line of a class attribute, or of the first assignment to `self.attribute`.
+
+    If there is neither, return those of the class.
+    """
     holder = next((base for base in cls.__mro__ if attribute in vars(base)), cls)
     if isinstance(member := vars(holder).get(attribute), FunctionType):
         member = inspect.unwrap(member)
@@ -156,7 +161,7 @@ def place_of(cls: type, attribute: str = "") -> tuple[str, int]:
 
 
 def source_place(cls: type, attribute: str = "") -> tuple[str, int]:
-    """The same with the whole path, for anything but a method."""
+    """Return the full path and source line of the first assignment to `attribute` in a class, or else of the class."""
     codes = [x.__code__ for x in vars(cls).values() if isinstance(x, FunctionType)]
     module = inspect.getmodule(cls)
     path = codes[0].co_filename if codes else getattr(module, "__file__", None)

@@ -1,4 +1,4 @@
-"""What to write in place of a set, a dictionary or a list, none of which can be a node's state."""
+"""Suggests what to declare instead of a set, a dictionary or a list, which a declared protocol cannot have as state."""
 
 import re
 
@@ -17,7 +17,7 @@ EXAMPLES = {
         "Append x with `{row}[{count} % 256] = x; {count} += 1`, and test for it with `x in {row}`",
     ),
 }
-"""The declaration, and its use."""
+"""For each container: the declaration that replaces it, and how to use that."""
 _METHODS = {
     "set": ("add", "discard"),
     "dict": ("get", "items", "keys", "values", "setdefault", "update"),
@@ -37,7 +37,7 @@ def container_with(method: str) -> str:
 
 
 def instead_of(container: str, key: str, name: str, *, has_state: bool) -> str:
-    """A remedy with an example for the field `name` of the layer with this key."""
+    """Return a remedy that shows how to replace a container by a table `name` in the layer with this key."""
     name = name.lower().strip("_")
     name = name if name.isidentifier() and name not in ("count", "index") else "seen"
     declaration, use = EXAMPLES[container]

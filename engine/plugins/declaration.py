@@ -1,4 +1,4 @@
-"""Find the mistakes in a plug-in's declaration before it runs. Each has a place and a remedy."""
+"""Finds errors in a plug-in's declaration before it runs, and gives each a source line and a remedy."""
 
 import inspect
 import re
@@ -25,7 +25,7 @@ CONTAINERS = ("Column[int]", 'Annotated[Table[int], "slot"]', 'Annotated[Cube[in
 
 
 class Mistake(NamedTuple):
-    """`at` and `field` say where: see `places.of`."""
+    """An error in a declaration. `places.of` finds its source line from `at` and `field`."""
 
     problem: str
     remedy: str
@@ -34,7 +34,7 @@ class Mistake(NamedTuple):
 
 
 def check_declaration(spec: ProtocolSpec, origin: Origin) -> None:
-    """Raises PluginError for the first mistake. Each group of checks relies on those before it."""
+    """Raise PluginError for the first error in the declaration. Each group of checks relies on the groups before it."""
     checks = (_structure, _promises, _names, _parameters, _types, _rules)
     try:
         mistake = next((found for check in checks for found in check(spec)), None)
@@ -50,6 +50,7 @@ def check_declaration(spec: ProtocolSpec, origin: Origin) -> None:
 
 
 def _structure(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the protocol's name, and arguments of the protocol or its layers that have the wrong type."""
     if not (type(spec.name) is str and NAME.fullmatch(spec.name)):
         yield Mistake(f"{spec.name!r} cannot be the name of a protocol", f"Use {NAME_RULE}", spec.name)
     if not spec.layers:
@@ -80,6 +81,8 @@ def _structure(spec: ProtocolSpec) -> Iterator[Mistake]:
 
 
 def _promises(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the fields of the protocol's `Promises`."""
+
     def mistake(field: str, expected: str, remedy: str) -> Mistake:
         return Mistake(f"`{field}` of the promises is not {expected}", remedy, field=field)
 
@@ -113,10 +116,12 @@ def _promises(spec: ProtocolSpec) -> Iterator[Mistake]:
 
 
 def _is_amount(value: Any, kind: type) -> bool:
+    """Whether the value is a finite, non-negative number of the type `kind`, and not a bool."""
     return isinstance(value, kind) and not isinstance(value, bool) and 0 <= float(value) < inf  # type: ignore[arg-type]
 
 
 def _names(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors for invalid or duplicate names of layers, layer keys and parameters."""
     keys, params = [layer.key for layer in spec.layers], [p.name for p in spec.all_params()]
     for name in (*keys, *params):
         if not name.isidentifier() or iskeyword(name) or name.startswith("_"):
@@ -133,6 +138,7 @@ def _names(spec: ProtocolSpec) -> Iterator[Mistake]:
 
 
 def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the defaults, choices and ranges of parameters."""
     for p in spec.all_params():
         if p.kind not in ("choice", "node", "int", "float"):
             remedy = 'Use a number, 0 or 1 for a switch, or choices=(("value", "its meaning"), …)'
@@ -155,6 +161,7 @@ def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
 
 
 def _types(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the state and message classes: their fields, axes, gates and shapes."""
     sizes = [p.name for p in (*spec.all_params(), *LIMITS) if p.kind == "int"]
     for layer in spec.layers:
         for declared in (layer.state, *layer.on, *layer.back, *(m.type for m in layer.messages)):
@@ -182,6 +189,7 @@ def _types(spec: ProtocolSpec) -> Iterator[Mistake]:
 
 
 def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
+    """Yield errors if a state or message class is not a NamedTuple, or if its fields have invalid declarations."""
     if not (isinstance(declared, type) and hasattr(declared, "_fields")):
         name = getattr(declared, "__name__", repr(declared))
         remedy = "Declare state and messages as `class Name(NamedTuple)`, and write on={MessageClass: rule}"
@@ -215,6 +223,7 @@ def _instead_of_field(layer: Layer, field: str) -> str:
 
 
 def _entry_type(declared: type, field: str) -> Any:
+    """Return the innermost element type of a field that is declared as nested lists."""
     hint = get_type_hints(declared)[field]
     while get_origin(hint) is list and get_args(hint):
         hint = get_args(hint)[0]
@@ -222,10 +231,12 @@ def _entry_type(declared: type, field: str) -> Any:
 
 
 def _depth(hint: Any) -> int:
+    """Return how many levels of lists an annotation has."""
     return 1 + _depth(get_args(hint)[0]) if get_origin(hint) is list else 0
 
 
 def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the rules: wrong arguments, invalid periods, and messages without exactly one handler."""
     periods = [p.name for p in spec.all_params() if p.kind in ("int", "float") and p.lo > 0]
     handled = Counter(m for layer in spec.layers for m in layer.on)
     for layer in spec.layers:
@@ -260,6 +271,7 @@ def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:
 
 
 def _takes(rule: Any, arguments: str, layer: Layer) -> Iterator[Mistake]:
+    """Yield an error if the rule cannot be called with these comma-separated arguments."""
     try:
         inspect.signature(rule).bind(*arguments.split(", "))
     except (TypeError, ValueError):

@@ -1,4 +1,4 @@
-"""Find what would make two runs of a plug-in differ: other random numbers, a real clock, or state outside the nodes."""
+"""Finds code that would make two runs of a plug-in differ: unseeded random numbers, real clocks, or shared state."""
 
 import ast
 from collections import deque
@@ -33,7 +33,7 @@ IN_PLACE = {"heapify", "heappop", "heappush", "heappushpop", "heapreplace", "ins
 
 
 class _Style(NamedTuple):
-    """The remedies for a style of protocol. `modules` must not be used in it."""
+    """The remedies for one style of protocol: for each forbidden module in `modules`, and for shared `state`."""
 
     modules: Mapping[str, str]
     state: str
@@ -55,7 +55,10 @@ _SEEDED = ("Random", "RandomState", "default_rng")
 
 
 def check_determinism(spec: ProtocolSpec) -> None:
-    """Raises PluginError for the first such line in a rule. It reads the source, and so finds only the plain ways."""
+    """Raise PluginError for the first line in a rule that uses unseeded randomness, a real clock or shared state.
+
+    The check reads the source, so it finds only direct uses.
+    """
     objects = spec.objects
     rules: list[Any] = [*spec.rules, *(objects.functions[::-1] if objects else ())]
     owners = _owners(objects.classes if objects else ())
@@ -76,7 +79,7 @@ def check_determinism(spec: ProtocolSpec) -> None:
 
 
 def _owners(classes: Sequence[type]) -> dict[FunctionType, type]:
-    """For each method, the first of the classes that has or inherits it."""
+    """Map each method to the first of these classes that defines or inherits it."""
     members = ((x, cls) for cls in classes[::-1] for base in cls.__mro__ for x in vars(base).values())
     functions = ((getattr(x, "__func__", getattr(x, "fget", x)), cls) for x, cls in members)
     return {f: cls for f, cls in functions if isinstance(f, FunctionType)}
@@ -85,7 +88,10 @@ def _owners(classes: Sequence[type]) -> dict[FunctionType, type]:
 def _faults(
     tree: ast.AST, f: FunctionType, scope: Scope, layer: Layer | None
 ) -> Iterator[tuple[int, str, str]]:
-    """`layer` is None for a protocol's class."""
+    """Yield (line, problem, remedy) for each source of non-determinism in function f, whose syntax tree is `tree`.
+
+    `layer` is the layer that uses f, or None for a protocol in ordinary Python.
+    """
     style, harmless = (_IN_CLASS, _harmless(tree)) if layer is None else (_DECLARED, set())
     for node in ast.walk(tree):
         if node in harmless:
@@ -119,7 +125,7 @@ def _faults(
 
 
 def _harmless(tree: ast.AST) -> set[ast.AST]:
-    """The annotations, and the names of random generators that are given a seed."""
+    """Return the syntax nodes that the check skips: annotations, and random generators that are given a seed."""
     parts: list[Any] = []
     for x in ast.walk(tree):
         parts += [getattr(x, "annotation", None), getattr(x, "returns", None)]
@@ -129,7 +135,7 @@ def _harmless(tree: ast.AST) -> set[ast.AST]:
 
 
 def _remedy(value: Any, style: _Style) -> str:
-    """For one of the style's modules, or something out of such a module; else empty."""
+    """Return the remedy if the value is a forbidden module or comes from such a module, and otherwise ""."""
     if isinstance(value, ModuleType):
         return style.modules.get(value.__name__, "")
     homes = (getattr(value, "__module__", None), type(getattr(value, "__self__", None)).__module__)
@@ -140,7 +146,7 @@ def _remedy(value: Any, style: _Style) -> str:
 
 
 def _changed(node: ast.AST, scope: Scope, *, in_class: bool) -> ast.expr | None:
-    """The shared thing that this changes, by an assignment or by a call."""
+    """Return the expression for the shared object that this syntax node modifies by assignment or call; else None."""
     target: ast.expr
     match node:
         case ast.Attribute(value=owner, ctx=ast.Store() | ast.Del()):

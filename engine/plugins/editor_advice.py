@@ -1,4 +1,4 @@
-"""Remedies for the editor in the web UI, whose user has buttons instead of commands, files and packages."""
+"""Rewords remedies for the editor in the web UI, whose user has buttons instead of commands, files and packages."""
 
 IN_EDITOR = {
     "`ringcast check` shows": "Press Check to see",
@@ -12,7 +12,7 @@ IN_EDITOR = {
 
 
 def for_editor(remedy: str) -> str:
-    """The remedy as the editor gives it."""
+    """Return the remedy, with advice on commands and files replaced by advice that fits the editor."""
     for general, own in IN_EDITOR.items():
         remedy = remedy.replace(general, own)
     return remedy

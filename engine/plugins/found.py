@@ -1,4 +1,4 @@
-"""The plug-ins that a process gets without asking: those of installed packages, and those of the server that started it."""
+"""Finds the plug-ins that a process loads automatically: from installed packages, and from its parent process."""
 
 import atexit
 import json
@@ -18,7 +18,7 @@ VARIABLE = "RINGCAST_PLUGINS"
 
 
 def installed(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
-    """The protocols of the entry points. Each names a protocol or a module. A broken one gives only a warning."""
+    """Yield the protocols of installed entry points, which name a protocol or a module. A broken one only warns."""
     from importlib.metadata import entry_points  # takes a while
 
     for entry in entry_points(group=GROUP):
@@ -38,7 +38,7 @@ def installed(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
 
 
 def hand_down(specs: Iterable[ProtocolSpec]) -> None:
-    """Let the children of this process load these plug-in files as they were loaded here, also after an edit."""
+    """Pass the sources of these plug-ins to child processes in a temporary file, so later edits do not affect them."""
     sources = {spec.origin.path: spec.origin.text for spec in specs if spec.origin and spec.origin.text}
     if sources:
         handle, name = tempfile.mkstemp(prefix="ringcast-plugins-", suffix=".json.z")
@@ -49,7 +49,7 @@ def hand_down(specs: Iterable[ProtocolSpec]) -> None:
 
 
 def inherited(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
-    """The protocols that the parent of this process has handed down."""
+    """Yield the protocols that the parent process has passed on with `hand_down`."""
     if name := os.environ.get(VARIABLE):
         try:
             sources = json.loads(zlib.decompress(Path(name).read_bytes()))

@@ -1,4 +1,7 @@
-"""Run a plug-in's source, and find the protocols that it defines. Only whoever starts the program calls this."""
+"""Runs a plug-in's source, and finds the protocols that it defines.
+
+This executes arbitrary code, so it is only for sources from the person who starts the program.
+"""
 
 import ast
 import linecache
@@ -30,7 +33,7 @@ REPLACEABLE = frozenset({"mpl"})
 
 
 def read(path: Path) -> str:
-    """The source in a file, with line ends as on Linux. Raises ScenarioError."""
+    """Read a plug-in's source from a file, with line endings as on Linux. Raises ScenarioError."""
     try:
         return decoded(path.read_bytes(), path.name)
     except OSError as error:
@@ -76,7 +79,7 @@ def from_source(
     stop_loops: bool = False,
     given: Mapping[str, object] | None = None,
 ) -> list[ProtocolSpec]:
-    """The protocols that a source defines, checked. The file need not exist here. Raises PluginError.
+    """Run a plug-in's source, and return its checked protocols. The file `path` need not exist. Raises PluginError.
 
     imported: protocols that the source may have imported.
     stop_loops: an endless loop raises an error. Such a protocol is for the interpreted engine only.
@@ -119,6 +122,7 @@ def from_source(
 
 
 def _line_of(spec: ProtocolSpec, text: str, variable: str) -> int:
+    """Return the source line that defines a protocol: its class, or the assignment to `variable`."""
     return (
         places.of_protocol(text, variable)
         if spec.objects is None
@@ -127,7 +131,7 @@ def _line_of(spec: ProtocolSpec, text: str, variable: str) -> int:
 
 
 def remember_source(path: str, text: str) -> None:
-    """Make `inspect` find this source, whatever becomes of the file. Both engines read the source of rules."""
+    """Cache the source so that `inspect` finds it even if the file changes. Both engines read the source of rules."""
     linecache.cache[path] = (len(text), None, [line + "\n" for line in text.split("\n")], path)
 
 
@@ -151,7 +155,7 @@ def protocols_in(module: ModuleType, imported: Collection[ProtocolSpec]) -> dict
 
 
 def from_object(spec: ProtocolSpec | type[Protocol]) -> ProtocolSpec:
-    """A protocol that Python code has made, checked. Raises PluginError."""
+    """Check a `ProtocolSpec` or class that Python code registers, and return it with its origin. Raises PluginError."""
     if not isinstance(spec, ProtocolSpec):
         spec = classes.spec_of(spec)
     if spec.objects is not None:
@@ -166,7 +170,7 @@ def from_object(spec: ProtocolSpec | type[Protocol]) -> ProtocolSpec:
 
 
 def with_origin(spec: ProtocolSpec, origin: Origin) -> ProtocolSpec:
-    """The protocol with this origin and its hash. Raises PluginError for a mistake that shows without a run."""
+    """Check and complete a plug-in's declaration, and return it with this origin and its hash. Raises PluginError."""
     spec = sharing_requests(spec)
     check_declaration(spec, origin)
     check_determinism(spec)

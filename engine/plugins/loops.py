@@ -1,18 +1,19 @@
-"""Stop a plug-in's endless loop at its line, by counting iterations. No clock is read, so a slow machine stops nothing.
+"""Stops a plug-in's endless loop at its line by counting iterations. No clock is read, so a slow machine stops nothing.
 
 Theory of operation. `counted` puts a call of the counter at the top of each loop, comprehension and function that calls
 itself. The call has the line of the loop, and a name that no source can have. Nothing else changes.
 
-Every `STRIDE` rounds the counter looks at the stack. While the outermost call with a loop is the same, the rounds add up.
-Past the limit, the loop that runs is often an inner one that would end. So the counter watches `STRIDE` more rounds, and
-then raises in the outermost loop that went round meanwhile. It raises in every round from then on, so `try` does not help.
+Every `STRIDE` iterations the counter inspects the stack. While the outermost call with a loop is the same, the iterations
+add up. Past the limit, the running loop is often an inner loop that would end. So the counter watches `STRIDE` more
+iterations, and then raises in the outermost loop that iterated meanwhile. It raises in every iteration from then on, so
+`try` does not help.
 
 The methods of a protocol's class count as rules. Their limit also grows with the containers in the node's attributes.
 
 The limit grows with the network. Functions that are copied unchanged from a built-in protocol have no limit of their own
 for their `for` loops, which end: these loops call the counter by another name, and count only towards a caller's limit.
 
-A long call of a built-in function, such as `sum(range(10**12))`, has no rounds to count.
+A long call of a built-in function, such as `sum(range(10**12))`, has no iterations to count.
 """
 
 import ast
@@ -34,7 +35,7 @@ FOR_CALLER = "count a round for the caller"
 STRIDE = 1_000
 MOST_IN_RULE = 200_000
 MOST_ELSEWHERE = 2_000_000
-"""Iterations in one call on a small network; see `limit`."""
+"""The most iterations that one call may take on a small network; see `limit`."""
 _COMPREHENSIONS = ("<genexpr>", "<listcomp>", "<setcomp>", "<dictcomp>")
 REMEDY = (
     "Change a variable of the loop's condition in each iteration. To wait, end the rule and "
@@ -47,12 +48,12 @@ REMEDY_IN_CLASS = (
 
 
 def limit(n: int, *, is_rule: bool) -> int:
-    """Iterations in one call with n nodes. A rule may look at all pairs of nodes, and a judge at all triples."""
+    """Return the most iterations allowed in one call with n nodes. A rule may visit all pairs, a judge all triples."""
     return max(MOST_IN_RULE, 20 * n**2) if is_rule else max(MOST_ELSEWHERE, 20 * n**3)
 
 
 def counted(tree: ast.Module, text: str = "") -> ast.Module:
-    """The same tree, with calls of the globals `COUNTER` and `FOR_CALLER`. `text` is its source."""
+    """Insert calls of `COUNTER` or `FOR_CALLER` into the tree's loops and recursions. `text` is the tree's source."""
     lines = text.split("\n")
     for statement in tree.body:
         source = "\n".join(["", *lines[statement.lineno - 1 : statement.end_lineno], ""])
@@ -75,7 +76,10 @@ def counted(tree: ast.Module, text: str = "") -> ast.Module:
 
 
 def _is_over_a_dictionary(node: ast.AST) -> bool:
-    """Such a loop ends, because a dictionary cannot grow meanwhile. Counting it would cost as much as a short body."""
+    """Whether this loop iterates over `items()`, `keys()` or `values()`, and therefore is not counted.
+
+    Such a loop ends, because a dictionary cannot grow meanwhile. Counting it would cost as much as a short body.
+    """
     match node:
         case (
             ast.For(iter=ast.Call(ast.Attribute(attr=view), []))
@@ -95,6 +99,7 @@ def _call(name: str) -> ast.Call:
 
 
 def _placed(new: Any, at: ast.stmt | ast.expr) -> Any:
+    """Give the syntax tree `new` the line number of `at`, and return it."""
     for node in ast.walk(new):
         node.__dict__.update(lineno=at.lineno, end_lineno=at.lineno, col_offset=0, end_col_offset=0)
     return new
@@ -106,7 +111,7 @@ def _calls_itself(function: ast.FunctionDef) -> bool:
 
 
 def counter() -> Callable[[], bool]:
-    """The value of `COUNTER` and `FOR_CALLER` for one module. It returns True, or raises ProtocolBug."""
+    """Create one module's iteration counter for `COUNTER` and `FOR_CALLER`. It returns True, or raises ProtocolBug."""
     left, watch = STRIDE, _Watch()
 
     def count() -> bool:
@@ -120,7 +125,7 @@ def counter() -> Callable[[], bool]:
 
 
 class _Watch:
-    """The outermost call with a loop, and the iterations that it has taken."""
+    """Tracks the outermost call that contains a loop, and how many iterations it has taken."""
 
     def __init__(self) -> None:
         self._call: FrameType | None = None
@@ -129,7 +134,7 @@ class _Watch:
         self._outermost = (sys.maxsize, 0)  # depth and line
 
     def look(self, frame: FrameType) -> int:
-        """Returns the iterations until the next look. Raises ProtocolBug."""
+        """Check the running loop against its limit, and return the iterations until the next check. Raises ProtocolBug."""
         stack = (above for above, _ in walk_stack(frame))
         in_event = takewhile(lambda above: above.f_globals.get("__name__") != "engine.core.simulator", stack)
         looping = [above for above in in_event if COUNTER in above.f_code.co_names]
@@ -165,6 +170,7 @@ class _Watch:
 
 
 def _entries(call: FrameType) -> int | None:
+    """Count the items in the containers of the node that this call runs for; None if the protocol is not a class."""
     node = node_in(walk_stack(call))
     if node is None:
         return None

@@ -1,7 +1,7 @@
-"""Find beginners' mistakes that Python itself accepts: a growing row, a node used as a slot, and a forgotten `[v]`.
+"""Finds beginners' errors that Python itself accepts: a growing row, a node used as a slot, and a forgotten `[v]`.
 
 They can go unnoticed in a run, so they are found in the source. The editor and the checker refuse them, and
-other runs warn of them.
+other runs warn of them. The *meaning* of an expression is what it stands for: NODE, SLOT, NUMBER, or "" if unknown.
 """
 
 import ast
@@ -35,7 +35,7 @@ Mistake = tuple[int, str, str]
 
 
 def check_use(spec: ProtocolSpec) -> None:
-    """Raises PluginError for the first such line in the file of a plug-in."""
+    """Raise PluginError for the first line in a declared plug-in that misuses a row, a node or a slot."""
     assert spec.origin is not None
     if spec.objects is not None:  # a class has neither rows nor slots
         return
@@ -48,7 +48,7 @@ def check_use(spec: ProtocolSpec) -> None:
 
 
 def with_warning(spec: ProtocolSpec) -> ProtocolSpec:
-    """The protocol, whose runs warn of the line that `check_use` refuses. They go on, as in earlier releases."""
+    """Return the protocol with a warning for the line that `check_use` refuses. It still runs, as in older releases."""
     try:
         check_use(spec)
     except PluginError as error:
@@ -58,12 +58,12 @@ def with_warning(spec: ProtocolSpec) -> ProtocolSpec:
 
 
 def _functions(nodes: list[ast.AST], declared: dict[tuple[str, str], Field]) -> list["_Function"]:
-    """The functions of a file. A parameter of a helper function has the meaning on which all calls agree."""
+    """Analyse the functions of a file. A helper function's parameter has the meaning on which all its calls agree."""
     defined = [x for x in nodes if isinstance(x, ast.FunctionDef)]
     uses = Counter(x.id for x in nodes if isinstance(x, ast.Name))
     uses.update(x.name for x in defined)
     passed: dict[str, dict[str, str]] = {}
-    while True:  # each round reaches the helpers one call further from the rules
+    while True:  # each iteration reaches the helpers one call further from the rules
         functions = [_Function(x, declared, passed.get(x.name)) for x in defined]
         calls: defaultdict[str, list[tuple[_Function, ast.Call]]] = defaultdict(list)
         for caller in functions:
@@ -79,18 +79,20 @@ def _functions(nodes: list[ast.AST], declared: dict[tuple[str, str], Field]) -> 
 
 
 def _agreed(calls: list[dict[str, str]]) -> dict[str, str]:
+    """Return each parameter's meaning if it is the same in all calls. Calls that pass NONE do not count."""
     kinds = {name: {call.get(name, "") for call in calls} - {"NONE"} for name in calls[0]}
     return {name: found.pop() for name, found in kinds.items() if len(found) == 1}
 
 
 def _may_shorten(x: ast.AST) -> bool:
+    """Whether this syntax node may remove entries from a list: a partial slice, `del`, `pop`, `remove` or `clear`."""
     if isinstance(x, ast.Slice):
         return x.lower is not None or x.upper is not None
     return isinstance(x, ast.Delete) or getattr(x, "attr", "") in SHRINKS
 
 
 class _Function:
-    """`passed`: the meanings of its parameters, if only rules and their helpers call it."""
+    """Finds misuses in one function. `passed` has its parameters' meanings, if only rules and their helpers call it."""
 
     def __init__(
         self, function: ast.FunctionDef, declared: dict[tuple[str, str], Field], passed: dict[str, str] | None
@@ -120,13 +122,13 @@ class _Function:
                         self._counters.add(name)
 
     def calls(self) -> Iterator[tuple[str, ast.Call]]:
-        """Its calls of functions by their names."""
+        """Yield (name, call) for each call that this function makes of a plain name."""
         return (
             (x.func.id, x) for x in self._nodes if isinstance(x, ast.Call) and isinstance(x.func, ast.Name)
         )
 
     def arguments(self, call: ast.Call, called: ast.FunctionDef) -> dict[str, str]:
-        """The meanings of the arguments of one of its calls, by parameter."""
+        """Return the meaning of each argument in this function's `call` of the function `called`, by parameter name."""
         if any(isinstance(x, ast.Starred) for x in call.args):
             return {}
         given = dict(zip((x.arg for x in called.args.args), call.args, strict=False))
@@ -134,12 +136,16 @@ class _Function:
         return {name: self._as_argument(x) for name, x in given.items()}
 
     def _as_argument(self, x: ast.expr) -> str:
+        """Return the meaning that an argument passes to a parameter, or "NONE" for the constant NONE."""
         if getattr(x, "id", "") == "NONE":
             return "NONE"
         return self._meaning(x) or (NUMBER if self._is_no_node(x) else "")
 
     def mistakes(self, *, shrinks: bool) -> Iterator[Mistake]:
-        """`shrinks`: the file may drop an entry of a row for each new entry, so that the row keeps its size."""
+        """Yield (line, problem, remedy) for each misuse in the function.
+
+        `shrinks` means that the file may drop an entry of a row for each new entry, so that the row keeps its size.
+        """
         for x in self._nodes:
             match x:
                 case ast.Call(ast.Attribute(_, "unicast"), [_, to, _]) if self._is_node(to):
@@ -166,6 +172,7 @@ class _Function:
                     yield from self._without_node(field, index)
 
     def _without_node(self, field: ast.expr, index: ast.expr) -> Iterator[Mistake]:
+        """Yield an error if `field` is a state field, whose first index must be the node, and `index` is not a node."""
         if (part := self._part(field)) and part[1] == 0:
             name, first = ast.unparse(field), ast.unparse(index)
             own = f"{name}[v][{first}]" if self._declared[part[0]].axes else f"{name}[v]"
@@ -173,6 +180,7 @@ class _Function:
             yield field.lineno, problem, f"Each node has its own part of the state. Write {own}"
 
     def _whole_row(self, row: ast.expr) -> Iterator[Mistake]:
+        """Yield an error if `row`, to which a number is assigned, is a whole row of the state."""
         part = self._part(row) if isinstance(row, ast.Subscript) else None
         if part and part[1] <= len(self._declared[part[0]].axes) and self._begins_with_node(row):
             name = ast.unparse(row)
@@ -180,11 +188,13 @@ class _Function:
             yield row.lineno, f"{name} is a whole row, but is given a number", remedy
 
     def _begins_with_node(self, x: ast.expr) -> bool:
+        """Whether the first index of an expression such as `table[v][k]` is a node."""
         while isinstance(x, ast.Subscript) and isinstance(x.value, ast.Subscript):
             x = x.value
         return isinstance(x, ast.Subscript) and self._meaning(x.slice) == NODE
 
     def _is_number(self, x: ast.expr) -> bool:
+        """Whether the expression is certainly a single number."""
         match self._value(x):
             case ast.Constant(int() | float()) | ast.UnaryOp(ast.USub()) | ast.BinOp(_, ast.Mod()):
                 return True
@@ -207,6 +217,7 @@ class _Function:
         return self._meaning(x) in (SLOT, NUMBER) or getattr(x, "id", "") in self._counters
 
     def _unlike(self, left: ast.expr, right: ast.expr) -> Iterator[Mistake]:
+        """Yield an error if a comparison of `left` and `right` compares a node with a slot or with a string."""
         for pair in product([left], getattr(right, "elts", [right])):
             sides = {self._meaning(x): ast.unparse(x) for x in pair}
             if sides.keys() == {SLOT, NODE}:
@@ -223,6 +234,7 @@ class _Function:
                 )
 
     def _meaning(self, x: ast.expr) -> str:
+        """Return what an expression stands for: NODE, SLOT, NUMBER, or "" if that is unknown."""
         if self._is_node(x):
             return NODE
         if part := self._part(x):
@@ -230,15 +242,17 @@ class _Function:
         return self._meanings.get(x.id, "") if isinstance(x, ast.Name) else ""
 
     def _growing(self, row: ast.expr) -> Iterator[Mistake]:
+        """Yield an error if `row`, which the code appends to, is a row of the state and so has a fixed size."""
         if (part := self._part(row)) and 0 < part[1] <= len(self._declared[part[0]].axes):
             problem = f"{ast.unparse(row)} has a fixed number of entries, and cannot grow"
             yield row.lineno, problem, instead_of("list", *part[0], has_state=True)
 
     def _value(self, x: ast.expr) -> ast.expr:
+        """Resolve a local variable that is assigned only once to its value. Return any other expression unchanged."""
         return self._values.get(x.id, x) if isinstance(x, ast.Name) else x
 
     def _part(self, x: ast.expr) -> tuple[tuple[str, str], int] | None:
-        """The key and the field of `st.KEY.FIELD[…]…`, and the number of indices."""
+        """Return ((KEY, FIELD), number of indices) for an expression `st.KEY.FIELD[…]…`; None for anything else."""
         for indices in range(4):
             match self._value(x):
                 case ast.Subscript(outer, index) if not isinstance(index, ast.Slice):
@@ -262,6 +276,7 @@ class _Function:
         return part[0] == ("hood", "peer") or self._declared[part[0]].kind.name == "node"
 
     def _container(self, x: ast.expr) -> str:
+        """Return "set" or "dict" if the expression builds such a container, and otherwise ""."""
         match self._value(x):
             case ast.Set() | ast.SetComp() | ast.Call(ast.Name("set" | "frozenset")):
                 return "set"

@@ -1,4 +1,4 @@
-"""Show nodes by their names in a plug-in's `print` output and in its errors.
+"""Shows nodes by their names in a plug-in's `print` output and in its errors.
 
 Rules always get plain integers, so indices, messages, snapshots and digests are not affected. Instead, `naming` rewrites
 the arguments of each call of `print`. An expression that stands for a node or a slot is passed through the global `NAMED`,
@@ -25,7 +25,7 @@ _FORMATTING = ("str", "repr", "format")
 
 
 def naming(tree: ast.Module) -> ast.Module:
-    """The same tree, with calls of the global `NAMED` in the arguments of `print`."""
+    """Wrap the arguments of `print` that may be nodes or slots in calls of the global `NAMED`. Return the same tree."""
     for function in [x for x in ast.walk(tree) if isinstance(x, ast.FunctionDef)]:
         calls = [x for x in ast.walk(function) if isinstance(x, ast.Call) and _called(x) == "print"]
         arguments = _Arguments(meanings(function) if calls else {})
@@ -35,11 +35,12 @@ def naming(tree: ast.Module) -> ast.Module:
 
 
 def _called(call: ast.Call) -> str:
+    """Return the name of the function or method that is called."""
     return str(getattr(call.func, "id", getattr(call.func, "attr", "")))
 
 
 def meanings(function: ast.FunctionDef, known: dict[str, str] | None = None) -> dict[str, str]:
-    """What the local variables stand for. A variable that is given values of several kinds is left out.
+    """Return what each local variable stands for, such as NODE or SLOT. Variables with mixed meanings are left out.
 
     known: what the parameters stand for. By default, their names tell.
     """
@@ -64,6 +65,7 @@ def meanings(function: ast.FunctionDef, known: dict[str, str] | None = None) -> 
 
 
 def _meaning_of_items(items: ast.expr) -> str:
+    """Return NODE or SLOT if a loop over this expression gives nodes or slots, and otherwise ""."""
     match items:
         case ast.Call(ast.Name("range"), [count]):
             return SLOT if _meaning(count, {}) == "hood.degree" else ""
@@ -73,7 +75,7 @@ def _meaning_of_items(items: ast.expr) -> str:
 
 
 def _meaning(x: ast.expr, variables: dict[str, str]) -> str:
-    """NODE, SLOT, or `KEY.FIELD` for an entry of the state. Empty if the source does not tell."""
+    """Return what an expression stands for: NODE, SLOT, `KEY.FIELD` for an entry of the state, or "" if unknown."""
     match x:
         case ast.Name(name):
             return variables.get(name, "")
@@ -87,7 +89,7 @@ def _meaning(x: ast.expr, variables: dict[str, str]) -> str:
 
 
 class _Arguments(ast.NodeTransformer):
-    """Names only the values that are formatted, so no other code gets hold of a named integer."""
+    """Wraps an argument of `print` in `NAMED`. It wraps only formatted values, so no other code gets a named integer."""
 
     def __init__(self, variables: dict[str, str]) -> None:
         self._variables = variables
@@ -124,13 +126,17 @@ class _Named(int):
 
 
 def _named(value: Any, meaning: str, message: Any = None) -> Any:
-    """With a `message`, `meaning` is the name of the field that has this value."""
+    """Return the value with its nodes and slots replaced by integers that print as names.
+
+    `meaning` is what the value stands for. With a `message`, it is the name of the message's field that has this value.
+    """
     acting = next(_rules(walk_stack(sys._getframe(1))), None)
     if acting is None or acting[0].spec.objects is not None:  # its nodes print their names themselves
         return value
     sim, v = acting
 
     def shown(value: Any, meaning: str) -> Any:
+        """Replace the nodes and slots in a number, a list or a message by named integers."""
         if type(value) in sim.kinds:
             return value._make(shown(getattr(value, f.name), _of_field(f)) for f in fields(value.__class__))
         if meaning and type(value) in (list, tuple):
@@ -173,6 +179,7 @@ def node_in(frames: Iterable[tuple[FrameType, int]]) -> Protocol | None:
 
 
 def _of_field(f: Field) -> str:
+    """Return NODE or SLOT if the field holds nodes or slots, and otherwise ""."""
     return NODE if f.kind.hi == NODE else SLOT if f.kind.name == SLOT else ""
 
 
@@ -181,7 +188,7 @@ def _name(sim: SimulatorState, v: int) -> str:
 
 
 def _rules(frames: Iterator[tuple[FrameType, int]]) -> Iterator[tuple[SimulatorState, int]]:
-    """The simulator and the node of each call with the arguments (st, net, v, …)."""
+    """Yield the simulator and the acting node for each stack frame of a call with the arguments (st, net, v, …)."""
     for frame, _ in frames:
         if frame.f_code.co_argcount >= 3:
             _, net, node = frame.f_code.co_varnames[:3]

@@ -1,4 +1,4 @@
-"""The flag `--plugin`, the same on every command."""
+"""Defines the command-line option `--plugin`, which is the same for every command."""
 
 from argparse import ArgumentParser
 from pathlib import Path

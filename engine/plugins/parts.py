@@ -1,4 +1,4 @@
-"""The code that belongs to a plug-in, and its hash."""
+"""Finds the functions and classes that belong to a plug-in, and computes its hash."""
 
 import inspect
 import sys
@@ -56,9 +56,9 @@ def own_classes(spec: ProtocolSpec) -> list[type]:
 
 
 def digest_of(spec: ProtocolSpec, text: str) -> str:
-    """A hash of all that decides how the plug-in plays: 16 hexadecimal digits.
+    """Return a hash, of 16 hexadecimal digits, of everything that determines the plug-in's behaviour in a run.
 
-    text: its file. Without one, as in a notebook, the declaration takes its place.
+    text: the source of its file. Without a file, as in a notebook, the declaration is hashed instead.
     """
     parts = [text or _declaration(spec)]
     if spec.objects is not None and not text:
@@ -69,6 +69,7 @@ def digest_of(spec: ProtocolSpec, text: str) -> str:
 
 
 def _function(f: FunctionType) -> Iterator[str]:
+    """Yield the texts that stand for a function in the hash: its source, defaults, closure and global constants."""
     try:
         yield inspect.getsource(f)
     except OSError:  # typed at a prompt that keeps no source
@@ -84,13 +85,14 @@ def _function(f: FunctionType) -> Iterator[str]:
 
 
 def _plain(value: object) -> str:
-    """Numbers and text, also in tuples and lists. Other objects have no stable description."""
+    """Format numbers and strings, also within tuples and lists. Other objects have no stable text, and give ""."""
     if isinstance(value, tuple | list):
         return f"({', '.join(map(_plain, value))})"
     return repr(value) if isinstance(value, int | float | str) else ""
 
 
 def _declaration(spec: ProtocolSpec) -> str:
+    """Describe the protocol's parameters, messages and layers as text for the hash."""
     parts: list[Any] = [p._replace(size=None) for p in spec.all_params()]
     parts += [(m.name, m.shape, fields(m.type)) for m in spec.messages]
     for layer in spec.layers:

@@ -1,4 +1,4 @@
-"""Where in a plug-in something stands: a file and a line."""
+"""Finds the file and source line of a plug-in's definitions, for error messages."""
 
 import ast
 import traceback
@@ -11,7 +11,7 @@ PACKAGES = [Path(__file__).parents[2] / name for name in ("engine", "ringcast", 
 
 
 def of_protocol(text: str, variable: str) -> int:
-    """The last line that assigns to this variable."""
+    """Return the number of the last source line that assigns to this variable."""
     lines = (
         node.lineno
         for node in ast.walk(ast.parse(text))
@@ -21,7 +21,7 @@ def of_protocol(text: str, variable: str) -> int:
 
 
 def of_caller() -> tuple[str, int]:
-    """The innermost call from outside Ringcast."""
+    """Return the file and source line of the innermost call from outside Ringcast."""
     outside = [
         frame
         for frame in traceback.extract_stack()
@@ -31,9 +31,9 @@ def of_caller() -> tuple[str, int]:
 
 
 def of(origin: Origin, thing: Any = None, field: str = "") -> tuple[str, int]:
-    """The place of a function, of a class or one of its fields, or of a word in quotes. Else that of the protocol.
+    """Return the file name and source line of `thing`: a function, a class or its `field`, or a string literal.
 
-    Without a `thing`, `field` is the keyword of an argument.
+    Without a `thing`, `field` is the keyword of an argument. If nothing is found, return the line of the protocol.
     """
     if code := getattr(thing, "__code__", None):
         return PurePath(code.co_filename).name, code.co_firstlineno

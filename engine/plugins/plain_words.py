@@ -1,4 +1,4 @@
-"""Python's commonest errors in a student's words, with a remedy that fits the case."""
+"""Explains Python's commonest errors in a student's words, with a remedy that fits the case."""
 
 import ast
 import builtins
@@ -20,7 +20,7 @@ from engine.plugins.parts import is_built_in, layer_of
 
 
 class Words(NamedTuple):
-    """Where one is empty, there is nothing better than the usual text."""
+    """A plain explanation of an error, and its remedy. If either is empty, the caller uses its default text."""
 
     problem: str = ""
     remedy: str = ""
@@ -54,7 +54,7 @@ TYPES = (
     (r"object is not subscriptable", "this has an index where none belongs",
      "Only a list or a row takes an index. In the state, the index follows a field: st.KEY.FIELD[v]"),
 )  # fmt: skip
-"""Words of a TypeError, the problem and the remedy."""
+"""Each row has a pattern for the message of a TypeError, the problem and the remedy."""
 SYNTAX = (
     (r"expected ':'", "a colon is missing", "End the line of an if, else, for, while, def or class with a colon"),
     (r"Maybe you meant '=='", "this assigns where Python expects a value", "Compare with ==; a single = assigns"),
@@ -88,7 +88,7 @@ READS_ONLY = (ast.Name, ast.Attribute, ast.Subscript, ast.Constant, ast.BinOp, a
 
 
 def in_plain_words(error: BaseException, at: TracebackType | None, spec: ProtocolSpec | None = None) -> Words:
-    """`at`: the innermost call in the plug-in."""
+    """Return a plain explanation and a remedy for an error in a plug-in. `at` is the innermost call in the plug-in."""
     if isinstance(error, SyntaxError):
         return _syntax(error)
     if at is None:
@@ -101,6 +101,7 @@ def in_plain_words(error: BaseException, at: TracebackType | None, spec: Protoco
 
 
 def _syntax(error: SyntaxError) -> Words:
+    """Explain a SyntaxError, including the use of another language's operators such as `&&`."""
     words = words_for(SYNTAX, error.msg) or Words(f"Python cannot read this line: {error.msg}")
     code = (error.text or "").partition("#")[0].replace("!=", "")
     if error.msg.startswith(("invalid syntax", "expected ':'")):
@@ -116,6 +117,7 @@ def words_for(table: tuple[tuple[str, str, str], ...], text: str) -> Words | Non
 
 
 def _at_run_time(error: BaseException, at: TracebackType) -> Words:
+    """Explain an exception that running code has raised, according to its type."""
     frame, text = at.tb_frame, str(error)
     quoted = next(iter(re.findall(r"'([\w.]+)'", text)), "")
     match error:
@@ -164,7 +166,7 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:
 
 
 def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, words: Words) -> Words | None:
-    """For a rule that uses the state as a set, a dictionary or a list."""
+    """Explain an error from using the state as a set, dictionary or list, or from declaring it wrongly; else None."""
     line = linecache.getline(at.tb_frame.f_code.co_filename, at.tb_lineno)
     layers, text = {layer.key: layer for layer in spec.layers}, str(error)
     missing = re.findall(r"has no attribute '(\w+)'", text) if isinstance(error, AttributeError) else []
@@ -202,12 +204,12 @@ def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, word
 
 
 def public(names: list[str]) -> list[str]:
-    """The names that an author may use."""
+    """Return the names that are identifiers without a leading underscore."""
     return [name for name in names if name.isidentifier() and not name.startswith("_")]
 
 
 def failed_expression(at: TracebackType) -> ast.expr | None:
-    """The expression that has raised, if it stands on one line."""
+    """Return the expression that raised the exception, or None if it spans several lines or cannot be parsed."""
     code = at.tb_frame.f_code
     first, last, begin, end = next(islice(code.co_positions(), at.tb_lasti // 2, None))
     if first is None or first != last:
@@ -219,7 +221,7 @@ def failed_expression(at: TracebackType) -> ast.expr | None:
 
 
 def _wrong_argument(error: Exception, at: TracebackType) -> Words | None:
-    """For an error inside a function of ringcast.declare that the plug-in has called."""
+    """Explain an error inside a function of ringcast.declare that the plug-in has called; None for other errors."""
     if at.tb_next is None:
         return None
     code = at.tb_next.tb_frame.f_code
@@ -235,6 +237,7 @@ def _wrong_argument(error: Exception, at: TracebackType) -> Words | None:
 
 
 def _attribute(error: AttributeError, at: TracebackType) -> Words:
+    """Explain an AttributeError, and suggest the names that the object has."""
     failed = failed_expression(at)
     while isinstance(failed, ast.Attribute) and error.name not in (None, failed.attr):
         failed = failed.value  # a fused rule reads st.KEY.FIELD in one step
@@ -263,6 +266,7 @@ def _attribute(error: AttributeError, at: TracebackType) -> Words:
 
 
 def _index(failed: ast.expr | None, at: TracebackType) -> Words:
+    """Explain an IndexError in the expression `failed`, with the index and the valid range if they are known."""
     if at.tb_next is not None:
         called = ast.unparse(failed.func) if isinstance(failed, ast.Call) else "this call"
         return Words(f"{called} is given a node or an index that does not exist")
@@ -275,7 +279,7 @@ def _index(failed: ast.expr | None, at: TracebackType) -> Words:
 
 
 def value_again(expression: ast.expr, frame: FrameType) -> Any:
-    """Its value once more; None if that would call something, or fails."""
+    """Evaluate an expression again in its stack frame. Return None if that would call something, or if it fails."""
     if not all(isinstance(x, READS_ONLY) for x in ast.walk(expression) if isinstance(x, ast.expr)):
         return None
     try:
@@ -291,6 +295,7 @@ def _is_for_another_node(at: TracebackType) -> bool:
 
 
 def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
+    """Explain a call of the function `qualified` with wrong arguments. `how` is Python's word, such as "missing"."""
     owner, _, name = qualified.rpartition(".")
     is_net = bool(owner) and hasattr(Port, name)
     parameters = inspect.signature(getattr(Port, name) if is_net else frame.f_globals[name]).parameters
@@ -309,7 +314,7 @@ def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
 
 
 def about_net(problem: str) -> str:
-    """Python's text of an error, without the class of `net` and without `self` in the count of arguments."""
+    """Rewrite Python's error message so that it says `net` instead of `Port`, and does not count `self`."""
     problem, found = re.subn(rf"\b{NET_CLASS}\.(?=\w+\(\) )", "net.", problem)
     if found:
         return re.sub(r"(?<=takes )\d+|\d+(?= were given)", lambda count: str(int(count[0]) - 1), problem)

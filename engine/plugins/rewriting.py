@@ -24,7 +24,7 @@ _REWRITTEN = "rewritten by Ringcast"  # a constant of the new code
 
 
 def rewrite(own: OwnCode) -> bool:
-    """Rewrite all functions. Returns False if the source of a function is not available."""
+    """Give the author's functions sorted sets and counted loops. Return False if a function's source is unavailable."""
     by_file: defaultdict[str, list[FunctionType]] = defaultdict(list)
     for function in own.functions:
         if _REWRITTEN not in function.__code__.co_consts:
@@ -35,7 +35,7 @@ def rewrite(own: OwnCode) -> bool:
 
 
 def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType]:
-    """Returns the functions whose source the file does not have, for example because it was edited."""
+    """Rewrite these functions of one file. Return the functions that its source lacks, for example after an edit."""
     text = "".join(linecache.getlines(path, functions[0].__globals__))
     try:
         written = _codes(ast.parse(text, path), path)
@@ -65,6 +65,7 @@ def _rewrite_file(path: str, functions: list[FunctionType]) -> list[FunctionType
 
 
 def _codes(tree: ast.Module, path: str) -> defaultdict[tuple[Any, ...], list[CodeType]]:
+    """Compile a file's syntax tree, and return all its code objects, grouped by `_key`."""
     found: defaultdict[tuple[Any, ...], list[CodeType]] = defaultdict(list)
     for code in nested_codes(compile(tree, path, "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT, dont_inherit=True)):
         found[_key(code)].append(code)
@@ -72,11 +73,12 @@ def _codes(tree: ast.Module, path: str) -> defaultdict[tuple[Any, ...], list[Cod
 
 
 def _key(code: CodeType) -> tuple[Any, ...]:
+    """Return what identifies a function's code across compilations: its name, first line and free variables."""
     return code.co_qualname, code.co_firstlineno, code.co_freevars
 
 
 def _same(a: CodeType, b: CodeType) -> bool:
-    """Whether two pieces of code have the same names, constants and operators. A notebook's may differ otherwise."""
+    """Whether two code objects have the same names, constants and operators. In a notebook, other details may differ."""
 
     def content(code: CodeType) -> list[Any]:
         constants = [x for x in code.co_consts if not isinstance(x, CodeType)]
@@ -87,11 +89,12 @@ def _same(a: CodeType, b: CodeType) -> bool:
 
 
 def _columns(code: CodeType) -> set[Any]:
+    """Return the column ranges of a code object's instructions, which tell lambdas in the same line apart."""
     return {(begin, end) for _, _, begin, end in code.co_positions() if end}
 
 
 def _sort_constants(own: OwnCode) -> None:
-    """Sets that exist before a run: constants, default values, and `field(default_factory=set)` of a dataclass."""
+    """Replace the sets that exist before a run by sorted sets: constants, defaults and `field(default_factory=set)`."""
     for function in own.functions:
         namespace = function.__globals__
         namespace |= {
@@ -132,7 +135,7 @@ def _call(name: str, argument: Any) -> ast.expr:
 
 
 class _SortedSets(ast.NodeTransformer):
-    """Replaces each way to make a set. A test for the type stays as it is, so it also accepts the sets of a library."""
+    """Makes each expression that creates a set create a sorted set. Type tests stay, so they accept a library's sets."""
 
     def visit_Name(self, node: ast.Name) -> ast.expr:
         is_kind = node.id in ("set", "frozenset") and isinstance(node.ctx, ast.Load)
@@ -153,7 +156,7 @@ class _SortedSets(ast.NodeTransformer):
     visit_SetComp = visit_Set  # noqa: N815
 
     def visit_BinOp(self, node: ast.BinOp) -> Any:
-        """`a.keys() - b` is a set too."""
+        """Treat an operation on a dictionary view, such as `a.keys() - b`, as the creation of a set."""
         calls = [
             side.func for side in (node.left, node.right) if isinstance(side, ast.Call) and not side.args
         ]

@@ -1,4 +1,4 @@
-"""What the names in a function stand for, where that outlives a call: globals, closures and default arguments."""
+"""Resolves the names in a function to the values that outlive a call: globals, closures and default arguments."""
 
 import ast
 import inspect
@@ -15,14 +15,15 @@ Shared: TypeAlias = dict[str, Any]
 
 
 def is_container(value: Any) -> bool:
-    """Whether its entries can be changed."""
+    """Whether the value is a mutable container."""
     return isinstance(value, MutableSet) or hasattr(type(value), "__setitem__")
 
 
 class Scope:
-    """The shared values in the source `tree` of a function. `given`: those that its caller passes.
+    """Resolves the expressions in `tree`, the source of function f, to values that all nodes share.
 
-    `owner`: the class, if the function is a method. `assigned`: the attributes that an object may have for itself.
+    `given` has the shared values that the caller passes. `owner` is the class if f is a method. `assigned` names the
+    attributes that an object may have for itself.
     """
 
     def __init__(
@@ -56,7 +57,7 @@ class Scope:
                     self._values[name] = self.value_of(value)
 
     def value_of(self, node: ast.AST) -> Any:
-        """The shared value of an expression; None: it has none, or the source does not tell."""
+        """Return the shared value that an expression refers to, or None if there is none or the source does not tell."""
         match node:
             case ast.Name(id=name):
                 return self._values.get(name)
@@ -81,7 +82,7 @@ class Scope:
         return None
 
     def calls(self) -> Iterator[tuple[FunctionType, Shared]]:
-        """The functions and methods that it calls, each with the shared values that it passes."""
+        """Yield each function or method that this function calls, with the shared values that the call passes."""
         for node in self._nodes:
             if isinstance(node, ast.Call):
                 called, values = self.value_of(node.func), list(map(self.value_of, node.args))
@@ -96,12 +97,13 @@ class Scope:
 
 
 def _can_change(value: Any) -> bool:
+    """Whether the value is a mutable container, or an object, class or function of the plug-in."""
     kind = value if isinstance(value, type | FunctionType) else type(value)
     return is_container(value) or is_foreign(kind)
 
 
 def _entry_of(table: Any) -> Any:
-    """An entry that can change, which stands for all entries; None: there is none."""
+    """Return the first mutable entry of a container, which represents all its entries; None if there is none."""
     entries = (
         table.values() if isinstance(table, Mapping) else table if isinstance(table, list | tuple) else ()
     )

@@ -1,4 +1,4 @@
-"""The text of a plug-in to start from: a template in either style, or a copy of a protocol under a name of its own."""
+"""Provides the source from which a user starts a new plug-in: a template in either style, or a copy of a protocol."""
 
 import ast
 import json
@@ -22,12 +22,12 @@ class StartingPoint(NamedTuple):
 
 
 def template(name: str = "my-flood") -> StartingPoint:
-    """Flooding in a few lines, as the protocol `name`."""
+    """Return the template of a declared protocol, which floods, under the name `name`."""
     return StartingPoint(f"{name}.py", TEMPLATE.read_text("utf-8").replace('"my-flood"', f'"{name}"'))
 
 
 def plain_template(name: str = "my-flood") -> StartingPoint:
-    """The same as a class in ordinary Python. It states its name if that does not follow from the name of the class."""
+    """Return the template of a protocol in ordinary Python. It sets `name` if the class name does not imply it."""
     words = "".join(word[:1].upper() + word[1:] for word in re.split("[-_]", name))
     own = f"My{words}" if words in ("Protocol", "Publication", "None", "True", "False") else words
     text = PLAIN_TEMPLATE.read_text("utf-8").replace("MyFlood", own)
@@ -37,11 +37,11 @@ def plain_template(name: str = "my-flood") -> StartingPoint:
 
 
 TEMPLATES = {"template": template, "template:plain": plain_template}
-"""By the name under which the editor asks for them, and links refer to them."""
+"""The templates, by the name that the editor and share links use for them."""
 
 
 def copy_of(spec: ProtocolSpec) -> StartingPoint:
-    """The protocol's file, line for line, as the protocol "my-NAME". Raises ScenarioError if it has no such file."""
+    """Return a copy of the protocol's file, renamed to "my-NAME". Raises ScenarioError if it cannot be copied."""
     if spec.origin is None:
         text = (PROTOCOLS / f"{spec.name.replace('-', '_')}.py").read_text("utf-8")
     else:
@@ -58,6 +58,8 @@ def copy_of(spec: ProtocolSpec) -> StartingPoint:
 
 
 class _Change(NamedTuple):
+    """An edit that replaces the bytes from `begin` to `end` of a source line by `code`."""
+
     line: int
     begin: int
     end: int
@@ -65,12 +67,14 @@ class _Change(NamedTuple):
 
 
 def _quoted(node: ast.expr, value: str) -> _Change:
+    """Return the edit that replaces a syntax node by the string literal `value`."""
     return _Change(
         node.lineno, node.col_offset, node.end_col_offset or 0, json.dumps(value, ensure_ascii=False)
     )
 
 
 def _in_declaration(text: str, spec: ProtocolSpec, own_name: str) -> list[_Change]:
+    """Return the edits that rename a declared protocol and its title; empty if its name is not a string literal."""
     calls = [node for node in ast.walk(ast.parse(text)) if isinstance(node, ast.Call)]
     calls.sort(key=lambda call: call.lineno, reverse=True)  # a protocol is declared after its layers
     name, title = _argument(calls, 0, "name", spec.name), _argument(calls, 1, "title", spec.title)
@@ -80,7 +84,7 @@ def _in_declaration(text: str, spec: ProtocolSpec, own_name: str) -> list[_Chang
 
 
 def _in_class(text: str, spec: ProtocolSpec, own_name: str) -> list[_Change]:
-    """A class that states its name gets another name in quotes. Any other class is renamed wherever it is used."""
+    """Return the edits that rename a protocol's class: its `name` if it sets one, or else each use of the class name."""
     assert spec.objects is not None
     tree, cls = ast.parse(text), spec.objects.cls
     definition = next(
@@ -109,7 +113,7 @@ def _in_class(text: str, spec: ProtocolSpec, own_name: str) -> list[_Change]:
 
 
 def _argument(calls: list[ast.Call], place: int, keyword: str, value: str) -> ast.Constant | None:
-    """The first argument at this place or with this keyword that is `value`, in quotes on one line."""
+    """Return the first one-line string literal `value` that a call passes at the index `place` or as `keyword`."""
     for call in calls:
         for node in (*call.args[place : place + 1], *(k.value for k in call.keywords if k.arg == keyword)):
             if isinstance(node, ast.Constant) and node.value == value and node.lineno == node.end_lineno:
