@@ -212,6 +212,7 @@ def _classes_in(hint: Any) -> list[type]:
 
 def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Declared) -> Form:
     """Return the form for lists, tuples, deques or sets of `item`. Values of `types` are decoded as `arrives`."""
+
     def write(values: Any, out: Writer) -> None:
         out.has_containers = True
         if arrives is deque:
@@ -229,6 +230,7 @@ def _collection(types: tuple[type, ...], arrives: Callable[..., Any], item: Decl
 
 def _dictionary(kind: type, keys: Declared, values: Declared) -> Form:
     """Return the form for dictionaries of the class `kind` with these codecs for keys and values."""
+
     def write(entries: Any, out: Writer) -> None:
         out.has_containers = True
         if kind is defaultdict:
@@ -255,6 +257,7 @@ def _record(
     kind: type, parts: list[Declared], split: Callable[[Any], Iterable[Any]], build: Callable[..., Any]
 ) -> Form:
     """Return the form for a value with fixed fields. `split` gives its fields' values, and `build` is the reverse."""
+
     def write(record: Any, out: Writer) -> None:
         out.has_containers = True
         if kind is tuple and len(record) != len(parts):

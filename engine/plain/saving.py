@@ -69,6 +69,7 @@ class Saver:
 
 class _Pickler(pickle.Pickler):
     """A pickler that stores the author's code by its index in `places`, and supports closures and lambdas."""
+
     def __init__(self, file: io.BytesIO, places: dict[int, int], without: object) -> None:
         super().__init__(file, pickle.HIGHEST_PROTOCOL)
         self._places, self._without = places, without
@@ -98,6 +99,7 @@ class _Pickler(pickle.Pickler):
 
 class _Unpickler(pickle.Unpickler):
     """An unpickler that looks up the author's code by its index in `things`."""
+
     def __init__(self, data: bytes, things: list[Any]) -> None:
         super().__init__(io.BytesIO(data))
         self._things = things

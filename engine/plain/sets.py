@@ -98,6 +98,7 @@ def sorted_kind(meaning: Any) -> Any:
 
 def _returning(result: type, operation: Callable[..., Any]) -> Callable[..., Any]:
     """Wrap a set operation so that its result has the class `result`."""
+
     def apply(*sets: Any) -> Any:
         found = operation(*sets)
         return found if found is NotImplemented else result(found)
