@@ -156,6 +156,7 @@ class Simulator(SimulatorState):
     # --- running
 
     def run(self, until: float, budget: int | None = None) -> bool:
+        """Simulate all events up to and including time `until`. Return False if it stopped after `budget` events."""
         until = float(until)  # the digest treats times and numbers differently
         if self.pending_receivers is not None:
             self._finish_frame()
@@ -382,6 +383,7 @@ class Simulator(SimulatorState):
         return self.digest.hex()
 
     def inject(self, v: int, m: Any, slot: int = LOCAL) -> None:
+        """Give node v a message now: from its application, or as if received at a slot."""
         self.event_queue.push((self.now, self.seq, v, slot, self.kinds[type(m)], m))
         self.seq += 1
 
@@ -398,6 +400,7 @@ class Simulator(SimulatorState):
         self.update_receivers_around(v)
 
     def set_links(self, works: Mapping[tuple[int, int], bool]) -> None:
+        """Set whether each directed link (sender, receiver) works."""
         for (v, w), is_open in works.items():
             self.works[v][bisect_left(self.peers[v], w)] = is_open
         for v in {v for v, _ in works}:
@@ -507,6 +510,7 @@ class Simulator(SimulatorState):
             self.underlay.ratios_changed()
 
     def set_reach(self, reach: Reach) -> None:
+        """Update links and signal powers after nodes have moved."""
         end = 0
         for v, peers in enumerate(self.peers):
             begin, end = end, end + len(peers)
@@ -517,6 +521,7 @@ class Simulator(SimulatorState):
             self.radio.set_powers(reach.mean_mw.tolist(), reach.signal_mw.tolist())
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
+        """Assign slots to new neighbours, and redirect the frames for the old neighbours to the last slot."""
         left = set()
         for v, j, w, back in changes:
             if self.peers[v][j] != v:
@@ -549,6 +554,7 @@ class Simulator(SimulatorState):
         storage.reset_node(self.spec, self.st, v, self.peers)
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
+        """Corrupt the memory of these nodes, and call the method `corrupt` of a protocol's class if it has one."""
         storage.corrupt(self.spec, self.st, stream, nodes, self.peers, now=self.now, **which)
         objects, top = self.spec.objects, self.spec.layers[-1].name
         if objects is not None and objects.at_corruption is not None and which.get("layer") in (None, top):

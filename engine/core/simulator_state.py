@@ -104,6 +104,7 @@ class SimulatorState:
             self.update_receivers(w)
 
     def meter(self) -> Meter:
+        """Settle the bytes that each node has heard, and return a copy of the radio counters."""
         for v, receivers in enumerate(self.receiver_nodes):
             settle(self.traffic, v, receivers)
         return Meter([row[:] for row in self.traffic], [row[:] for row in self.radio_s])
@@ -147,6 +148,7 @@ class SimulatorState:
         return LOSS
 
     def record(self, entry: Record) -> None:
+        """Add a record to the trace and the digest."""
         if self.on_record is not None:
             self.on_record(entry)
         self.trace.append(entry)
