@@ -1,4 +1,4 @@
-"""The event_queue gives events in the order of one heap, wherever it keeps them."""
+"""Tests that the event queue returns events in the same order as a single heap."""
 
 from heapq import heappop, heappush
 from typing import Any
@@ -21,7 +21,7 @@ def event(t: float, seq: int) -> Event:
     st.sampled_from([0.0, 1.0, 1e3, 1e7]),
     st.lists(times | st.none()),
 )
-def test_it_gives_events_in_the_order_of_a_heap(rate: float, steps: list[Any]) -> None:
+def test_the_event_queue_pops_events_in_the_same_order_as_a_heap(rate: float, steps: list[Any]) -> None:
     event_queue, heap = EventQueue(rate), list[Event]()
     for seq, t in enumerate(steps):
         if t is not None:
@@ -37,7 +37,7 @@ def test_it_gives_events_in_the_order_of_a_heap(rate: float, steps: list[Any]) -
 
 @pytest.mark.slow
 @given(st.lists(times, max_size=20), st.lists(times, max_size=20))
-def test_what_replaces_events_is_all_there_is(before: list[float], after: list[float]) -> None:
+def test_replace_leaves_only_the_new_events_in_the_queue(before: list[float], after: list[float]) -> None:
     event_queue = EventQueue(10.0)
     for events in (before, after):
         event_queue.replace(event(t, seq) for seq, t in enumerate(events))
@@ -45,7 +45,7 @@ def test_what_replaces_events_is_all_there_is(before: list[float], after: list[f
     assert not event_queue
 
 
-def test_a_large_network_has_a_small_heap() -> None:
+def test_the_heap_of_near_events_stays_small_with_many_pending_events() -> None:
     event_queue = EventQueue(10_000.0)
     for k in range(10_000):
         event_queue.push(event(k / 10_000, k))

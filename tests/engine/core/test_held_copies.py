@@ -1,4 +1,4 @@
-"""Held messages: the indices agree with a search of all copies, and no work grows with the number of copies."""
+"""Tests that the indexes of delayed messages agree with a linear search, and that the work per message stays constant."""
 
 from random import Random
 
@@ -14,7 +14,7 @@ from tests.engine.layers.test_growth import lines_run
 from tests.engine.support import document_of, play, publish, subscribe
 
 
-def test_the_indices_agree_with_a_plain_list():
+def test_the_indexes_of_delayed_messages_agree_with_a_plain_list():
     draw, held, model, marks = Random(1), HeldCopies(FLOODING), [], set()
     kinds = [k for k, m in enumerate(FLOODING.messages) if m.shape != "local"]
     for seq in draw.sample(range(600), 600):
@@ -39,11 +39,12 @@ def test_the_indices_agree_with_a_plain_list():
 
 
 def delay(t, nth):
+    """Return a command that delays the nth PUB from node 0 to node 1 by 1,000 s."""
     return {"t": t, "do": "delay-message", "from": "0", "to": "1", "message": "PUB", "nth": nth, "by_s": 1000}
 
 
 @pytest.mark.slow
-def test_nth_finds_each_copy_whichever_copies_are_held():
+def test_nth_in_flight_finds_each_message_whichever_messages_are_delayed():
     for chosen in range(16):
         events = [*[publish("0", 5)] * 4, *(delay(5, k + 1) for k in range(4) if chosen >> k & 1)]
         run = play(document_of("flooding", {"kind": "line", "n": 2}, events, 6), 5)
@@ -54,8 +55,9 @@ def test_nth_finds_each_copy_whichever_copies_are_held():
 
 
 @pytest.mark.slow
-def test_ten_times_the_held_messages_take_at_most_ten_times_the_work():
+def test_the_work_grows_only_linearly_with_the_number_of_delayed_messages():
     def lines(count):
+        """Return how many lines of Python it takes to simulate `count` delayed publications."""
         events = [subscribe("3")]
         for k in range(count):
             events += [publish("0", 5 + k * 0.05), delay(5 + k * 0.05, k + 1)]

@@ -1,4 +1,4 @@
-"""Fused handlers do what the handlers do, and what cannot be fused is not."""
+"""Tests that loop fusion preserves the behaviour of handlers, and that unsuitable handlers are not fused."""
 
 import linecache
 from collections.abc import Callable
@@ -53,6 +53,7 @@ OFFER = Offer(3, 4, (5, 3, 9, 3))
 
 
 def fresh() -> State:
+    """Return a new state for three nodes with two slots each."""
     return State(Layer([4, 2, 9], [[0, 7], [3, 1], [8, 2]], [0, 0, 0]))
 
 
@@ -104,7 +105,7 @@ def sees_those_before(st: State, net: Clock, v: int, j: int, m: Offer) -> None:
     [returns_early, asks_a_helper, names_things_otherwise, renames_a_constant, sees_those_before],
     ids=lambda h: h.__name__,
 )
-def test_fused_leaves_the_same_state(handler: Handler) -> None:
+def test_a_fused_handler_leaves_the_same_state_as_one_call_per_receiver(handler: Handler) -> None:
     one_by_one, at_once = fresh(), fresh()
     for v, j in RECEIVERS:
         handler(one_by_one, Clock(), v, j, OFFER)
@@ -114,7 +115,7 @@ def test_fused_leaves_the_same_state(handler: Handler) -> None:
     assert at_once == one_by_one != fresh()
 
 
-def test_helpers_are_those_of_the_module(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_fused_handler_looks_up_helper_functions_in_its_module(monkeypatch: pytest.MonkeyPatch) -> None:
     fused = fuse(asks_a_helper)
     assert fused is not None
     monkeypatch.setitem(globals(), "better", lambda st, v, x: True)
@@ -123,7 +124,7 @@ def test_helpers_are_those_of_the_module(monkeypatch: pytest.MonkeyPatch) -> Non
     assert st.low.heard[1][0] == 4 + 4
 
 
-def test_constants_are_looked_up_once_a_frame() -> None:
+def test_a_fused_handler_reads_the_clock_once_per_frame() -> None:
     asked = []
 
     class Asked(Clock):
@@ -137,7 +138,7 @@ def test_constants_are_looked_up_once_a_frame() -> None:
     assert len(asked) == 1
 
 
-def test_a_traceback_shows_the_line_of_the_handler() -> None:
+def test_the_traceback_of_a_fused_handler_shows_the_original_line() -> None:
     fused = fuse(returns_early)
     assert fused is not None
     with pytest.raises(IndexError) as caught:
@@ -161,7 +162,7 @@ UNFIT = {
 
 
 def written(rule: str, shown: str = "") -> Handler:
-    """The handler of a source; `shown`: what the file says now that it was edited."""
+    """Compile a handler from the source `rule`. `shown` is the text that `inspect` finds, as after an edit."""
     name, made = f"<{rule}{shown}>", dict[str, Any]()
     exec(compile(rule, name, "exec"), made)
     lines = (shown or rule).splitlines(keepends=True)
@@ -172,12 +173,12 @@ def written(rule: str, shown: str = "") -> Handler:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("body", UNFIT.values(), ids=UNFIT.keys())
-def test_what_is_not_plainly_the_same_is_not_fused(body: str) -> None:
+def test_a_handler_whose_behaviour_could_change_is_not_fused(body: str) -> None:
     assert fuse(written(f"def rule(st, net, v, j, m):\n    {STORES}\n"))
     assert not fuse(written(f"def rule(st, net, v, j, m):\n    {body}\n"))
 
 
-def test_the_source_must_be_that_of_a_plain_function() -> None:
+def test_only_plain_functions_with_unchanged_source_are_fused() -> None:
     rule = f"def rule(st, net, v, j, m): {STORES}\n"
     assert fuse(written(rule))
     assert not fuse(written(f"def same(f): return f\n@same\n{rule}"))
@@ -197,12 +198,12 @@ def test_the_source_must_be_that_of_a_plain_function() -> None:
 # --- in the simulator
 
 
-def test_all_of_psvr_is_fused() -> None:
+def test_every_handler_of_psvr_can_be_fused() -> None:
     assert all(fuse(handler) is not None for layer in PSVR.layers for handler in layer.on.values())
 
 
 def psvr(peers: list[list[int]], seed: int, loss: float, **more: Any) -> Simulator:
-    """PSVR on a network, with two subscribers and the digest on."""
+    """Return a simulator of PSVR on this network, in which the first and the last node subscribe."""
     par = as_tuple(PSVR, {**parameters(PSVR, {"lease_s": 2.0, "forget_s": 5.0}, []), "max_depth": len(peers)})
     sim = Simulator(PSVR, peers, par, root=0, channels=2, seed=seed, loss=loss, **more)
     for v, row in enumerate(sim.peers):
@@ -213,7 +214,7 @@ def psvr(peers: list[list[int]], seed: int, loss: float, **more: Any) -> Simulat
     return sim
 
 
-def test_single_steps_are_not_fused() -> None:
+def test_single_stepping_does_not_use_fused_handlers() -> None:
     sim = psvr([[1, 2], [0, 2], [0, 1]], 1, 0.0)
 
     def never(st: Any, net: Any, receivers: Any, m: Any) -> None:
@@ -227,7 +228,7 @@ def test_single_steps_are_not_fused() -> None:
         sim.run(7.0)
 
 
-def test_a_replaced_handler_is_the_one_that_runs() -> None:
+def test_a_replaced_handler_runs_instead_of_the_fused_original() -> None:
     sim = psvr([[1, 2], [0, 2], [0, 1]], 1, 0.0)
     heard = []
     sim.handlers[sim.kinds[Beacon]] = lambda st, net, v, j, m: heard.append(v)
@@ -236,10 +237,11 @@ def test_a_replaced_handler_is_the_one_that_runs() -> None:
 
 
 def reads_its_neighbour(st: Any, net: Any, v: int, j: int, m: Any) -> None:
+    """Handle a beacon by reading another node's state, which the guard must reject."""
     st.tree.heard[v][j] = st.tree.dist[st.hood.peer[v][j]]
 
 
-def test_a_guard_sees_each_acting_node(monkeypatch) -> None:
+def test_the_state_guard_disables_fusion_and_detects_reads_of_other_nodes(monkeypatch) -> None:
     assert fuse(reads_its_neighbour) is not None  # but for the guard it would be
     on = {**SPANNING_TREE.on, Beacon: reads_its_neighbour}
     layers = tuple(replace(layer, on=on) if layer is SPANNING_TREE else layer for layer in PSVR.layers)

@@ -1,4 +1,4 @@
-"""Logarithm and exponential by basic operations: within one ulp of the C library's, and the same compiled."""
+"""Tests that the portable log and exp are within one ulp of the C library's, and give the same bits when compiled."""
 
 import math
 from collections.abc import Callable
@@ -21,6 +21,7 @@ def spread(count: int) -> list[float]:
 
 
 def ulps(found: float, right: float) -> float:
+    """Return the error of `found` in units in the last place of `right`."""
     return abs(found - right) / math.ulp(right)
 
 
@@ -56,11 +57,13 @@ def test_exp_is_within_one_ulp() -> None:
         (exp, -math.inf, 0.0),
     ],
 )
-def test_ends_and_exact_values(function: Callable[[float], float], x: float, expected: float) -> None:
+def test_log_and_exp_are_exact_at_special_values_and_range_limits(
+    function: Callable[[float], float], x: float, expected: float
+) -> None:
     assert function(x) == expected
 
 
-def test_values_are_fixed_for_all_time() -> None:
+def test_log_and_exp_keep_their_pinned_bit_patterns() -> None:
     # Runs depend on these bits: a change here changes digests.
     assert [log(x).hex() for x in (0.1, 0.7, 3.0)] == [
         "-0x1.26bb1bbb55515p+1",
@@ -75,7 +78,7 @@ def test_values_are_fixed_for_all_time() -> None:
 
 
 @pytest.mark.slow
-def test_compiled_they_are_the_same() -> None:
+def test_compiled_log_and_exp_equal_the_interpreted_versions() -> None:
     numba = pytest.importorskip("numba")
     fast_log, fast_exp = numba.njit(log), numba.njit(exp)
     points = spread(500)

@@ -1,4 +1,4 @@
-"""A node starts with the defaults of its fields, and restarts with these defaults and without its timers."""
+"""Tests that a node starts with the defaults of its fields, and restarts with these defaults and without its timers."""
 
 from math import inf, nan
 from typing import Annotated, NamedTuple
@@ -65,6 +65,7 @@ def on_publish(st, net, v, j, m):
 
 
 def on_later(st, net, v, j, m):
+    """Append the publication's number as a digit to `fired`, which thus shows which timers have fired."""
     st.kept.fired[v] = 10 * st.kept.fired[v] + m.publication
 
 
@@ -78,15 +79,17 @@ def registered(monkeypatch):
     monkeypatch.setitem(PROTOCOLS, WAITING.name, WAITING)
     monkeypatch.setattr(
         "engine.run.setup.LARGE_NODES", 0
-    )  # a compiled run then stays compiled when it is kept
+    )  # a compiled run then stays compiled when it is saved
 
 
 def run_of(events, engine, until=None):
+    """Simulate the protocol WAITING on a line of three nodes with these events."""
     document = document_of("waiting", {"kind": "line", "n": 3}, [subscribe("2"), *events], 12)
     return play(document, until, engine=engine)
 
 
 def outage(node, down_s, up_s):
+    """Return the commands that fail a node at `down_s` and restore it at `up_s`."""
     return [{"t": down_s, "do": "fail-node", "node": node}, {"t": up_s, "do": "restore-node", "node": node}]
 
 
@@ -95,6 +98,7 @@ def state(run):
 
 
 def entries(part):
+    """Return the set of all values in a nested list."""
     return {x for row in part for x in entries(row)} if isinstance(part, list) else {part}
 
 
@@ -133,7 +137,7 @@ def test_a_crash_in_a_fault_storm_discards_timers(engine):
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("t", [1.5, 2.5, 3.5])
-def test_timers_stay_discarded_in_a_snapshot(engine, t):
+def test_timers_discarded_by_a_crash_stay_discarded_after_resuming_a_snapshot(engine, t):
     run = run_of([publish("0", 1), *outage("0", 2, 3), publish("0", 3)], engine, t)
     for resumed in (Run.resume(run.snapshot()), Run(run.scenario, saved=run.kept())):
         resumed.advance(12)
@@ -142,7 +146,7 @@ def test_timers_stay_discarded_in_a_snapshot(engine, t):
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("do", ["fail-node", "remove-node"])
-def test_a_publication_in_a_discarded_timer_is_not_on_its_way(engine, do):
+def test_a_publication_in_a_discarded_timer_does_not_count_as_in_transit(engine, do):
     run = run_of([publish("0", 1), publish("1", 1), {"t": 2, "do": do, "node": "0"}], engine, 1.5)
     assert run.copies.keys() == {1, 2}
     run.advance(2.5)
@@ -151,13 +155,15 @@ def test_a_publication_in_a_discarded_timer_is_not_on_its_way(engine, do):
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("events", [[], [publish("0", 1), *outage("0", 2, 3)], [NEW_LINK, NEW_NODE]])
-def test_every_entry_has_its_default_at_power_on_after_a_restart_and_when_it_is_new(engine, events):
+def test_state_has_its_defaults_at_power_on_after_a_restart_and_for_new_nodes_and_links(engine, events):
     kept = state(run_of(events, engine))
     found = {name: entries(getattr(kept, name)) for name in Kept._fields}
     assert found == {"fired": {0}} | {name: {value} for name, value in Kept._field_defaults.items()}
 
 
 def start_of(hint, default):
+    """Return the value at power-on of a field with this annotation and default."""
+
     class State(NamedTuple):
         x: hint = default
 
@@ -189,7 +195,7 @@ def column(kind):
         (column(Int("x", 0, 9, start=3)), 3, 3),
     ],
 )
-def test_the_default_is_the_start_of_the_kind(hint, default, start):
+def test_the_default_of_a_field_becomes_its_value_at_power_on(hint, default, start):
     assert repr(start_of(hint, default)) == repr(start)
 
 
@@ -213,13 +219,13 @@ def test_the_default_is_the_start_of_the_kind(hint, default, start):
         (Annotated[Column[float], Stopwatch()], 1.0, "valid start"),
     ],
 )
-def test_a_default_that_cannot_be_used_is_refused(hint, default, problem):
+def test_an_invalid_default_of_a_state_field_is_refused_with_a_remedy(hint, default, problem):
     with pytest.raises(ProtocolBug, match=f"State.x has the default .*{problem}") as refusal:
         start_of(hint, default)
     assert refusal.value.remedy
 
 
-def test_a_message_may_have_any_default():
+def test_the_default_of_a_message_field_is_not_checked_against_its_domain():
     assert start_of(Annotated[int, Flag()], 7) == 0
 
 

@@ -1,4 +1,4 @@
-"""Unicast messages that nobody acknowledged come back to their sender, over any radio and in both engines."""
+"""Tests that unacknowledged unicast messages are returned to their sender, on every radio and in both engines."""
 
 import json
 from typing import Annotated, Any, NamedTuple
@@ -44,6 +44,7 @@ class Letter(NamedTuple):
 
 
 def write(st: Any, net: Net, v: int) -> None:
+    """Send a letter to each neighbour."""
     for j in range(len(st.post.peer[v])):
         st.post.sent[v][j] += 1
         net.unicast(v, j, Letter(st.post.peer[v][j], j + 1, st.post.sent[v]))
@@ -54,6 +55,7 @@ def on_letter(st: Any, net: Net, v: int, j: int, m: Letter) -> None:
 
 
 def letter_back(st: Any, net: Net, v: int, j: int, m: Letter) -> None:
+    """Count a returned letter, and count it as wrong if it differs from what was sent to this slot."""
     st.post.returned[v][j] += 1
     st.post.latest[v] = net.now()
     if m.goal != st.post.peer[v][j] or m.size != j + 1 or m.counts[j] > st.post.sent[v][j]:
@@ -90,7 +92,7 @@ RADIOS: list[dict[str, Any]] = [
 
 
 def document(radio: dict[str, Any]) -> dict[str, Any]:
-    """Five nodes in a row, of which one fails, and one loses a link."""
+    """Return a scenario with five nodes in a line, in which one node and one link fail."""
     return {
         "version": 1,
         "topology": {"kind": "explicit", "nodes": NODES, "range_m": 30},
@@ -110,7 +112,7 @@ def _post(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("radio", RADIOS, ids=lambda radio: radio.get("order", radio["kind"]))
-def test_what_is_not_received_comes_back_as_it_was(radio: dict[str, Any]) -> None:
+def test_an_unacknowledged_unicast_is_returned_to_its_sender_unchanged(radio: dict[str, Any]) -> None:
     run = play(document(radio), 20.5)
     post = run.simulation.sim.st.post
     sent, returned = (sum(map(sum, column)) for column in (post.sent, post.returned))
@@ -122,7 +124,7 @@ def test_what_is_not_received_comes_back_as_it_was(radio: dict[str, Any]) -> Non
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS, ids=lambda radio: radio.get("order", radio["kind"]))
-def test_both_engines_and_snapshots_agree(radio: dict[str, Any]) -> None:
+def test_returned_messages_are_the_same_in_both_engines_and_after_a_snapshot(radio: dict[str, Any]) -> None:
     straight, fast = play(document(radio)), play(document(radio), engine="compiled")
     assert not differences(seen(straight), seen(fast))
     resumed = Run.resume(json.loads(json.dumps(play(document(radio), 10.003).snapshot())))

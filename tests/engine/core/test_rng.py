@@ -1,4 +1,4 @@
-"""Streams of all nodes together: the numbers of each node's own stream, however many are worked out ahead."""
+"""Tests that batched random streams give each node the same numbers as a separate stream."""
 
 import pytest
 
@@ -14,7 +14,7 @@ from engine.core.rng import (
 )
 
 
-def test_every_node_gets_the_numbers_of_its_own_stream() -> None:
+def test_batched_streams_give_each_node_the_numbers_of_its_own_random_stream() -> None:
     streams = Streams(7, PURPOSES[P_TIMER], 2)
     streams.grow()
     own = [Stream(7, PURPOSES[P_TIMER], v) for v in range(3)]
@@ -26,7 +26,7 @@ def test_every_node_gets_the_numbers_of_its_own_stream() -> None:
     )
 
 
-def test_who_draws_much_takes_nothing_from_those_around_it() -> None:
+def test_a_node_that_draws_many_random_numbers_does_not_affect_other_nodes() -> None:
     n = 2 * NODES_PER_BATCH + 3
     streams, order = Streams(2, "timer", n), Stream(9, "order")
     own = [Stream(2, "timer", v) for v in range(n)]
@@ -48,7 +48,7 @@ def test_who_draws_much_takes_nothing_from_those_around_it() -> None:
         2 * LARGEST_BATCH + 3,
     ],
 )
-def test_they_go_on_from_wherever_a_run_was_kept(drawn: int) -> None:
+def test_restored_random_streams_continue_at_the_saved_count(drawn: int) -> None:
     streams = Streams(1, "loss", 1)
     for _ in range(FIRST_BATCH + 9):  # of another block than the one that is restored
         streams.next(0)
@@ -59,7 +59,7 @@ def test_they_go_on_from_wherever_a_run_was_kept(drawn: int) -> None:
     ]
 
 
-def test_a_number_is_the_top_of_a_word() -> None:
+def test_a_uniform_number_is_made_from_the_top_53_bits_of_a_random_word() -> None:
     one, other = Stream(3, "protocol", 5), Stream(3, "protocol", 5)
     assert one.uniform() == (other.word() >> 11) / 2**53
     assert mix(0) == 0

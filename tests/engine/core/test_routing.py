@@ -1,4 +1,4 @@
-"""Routes by link quality (ETX), and the routing tables that routers broadcast."""
+"""Tests routing by link quality (ETX), and the routing tables that routers broadcast."""
 
 from dataclasses import replace
 from fractions import Fraction
@@ -33,11 +33,13 @@ def simulator(graph: Any, params: dict[str, Any], **more: Any) -> Simulator:
 
 
 def started(topology: dict[str, Any], params: dict[str, Any], protocol: str = "hash", **more: Any) -> Run:
+    """Return a new run of this topology and these parameters, at time 0."""
     document = {"version": 1, "topology": topology, "protocol": {"name": protocol, "params": params}}
     return Run(load_scenario(document | {"duration_s": 100} | more))
 
 
 def route(sim: Simulator, v: int, goal: int) -> list[int]:
+    """Return the nodes on the route from v to `goal`, including both."""
     found = [v]
     while found[-1] != goal and len(found) <= sim.n:
         found.append(sim.peers[found[-1]][sim.underlay.next_slot(found[-1], goal)])
@@ -46,7 +48,7 @@ def route(sim: Simulator, v: int, goal: int) -> list[int]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
-def test_routes_are_the_first_of_the_cheapest_that_networkx_finds(seed: int) -> None:
+def test_etx_routes_equal_the_cheapest_paths_of_networkx_with_ties_in_node_order(seed: int) -> None:
     """These ratios give exact costs, and many ties."""
     r, graph = Random(seed), nx.gnp_random_graph(16, 0.2, seed)
     sim = simulator(graph, ETX)
@@ -66,7 +68,7 @@ def test_routes_are_the_first_of_the_cheapest_that_networkx_finds(seed: int) -> 
 
 
 @pytest.mark.parametrize("loss", [0.0, 0.3, 1.0])
-def test_links_of_equal_quality_give_the_routes_of_the_default(loss: float) -> None:
+def test_etx_routes_equal_hop_count_routes_if_all_links_have_equal_quality(loss: float) -> None:
     graph = nx.gnp_random_graph(25, 0.12, 1)
     by_hops, by_etx = (simulator(graph, params, loss=loss).underlay for params in ({}, ETX))
     for v in graph:
@@ -76,7 +78,7 @@ def test_links_of_equal_quality_give_the_routes_of_the_default(loss: float) -> N
 
 
 @pytest.mark.parametrize(("metric", "share", "margin"), [("hops", 1 - 0.8**4, 0.05), ("etx", 1.0, 0.0)])
-def test_four_tries_over_a_link_of_20_percent_deliver_59_percent_and_the_detour_all(
+def test_etx_avoids_a_weak_link_on_which_hop_count_routing_loses_messages(
     metric: str, share: float, margin: float
 ) -> None:
     sim = simulator(nx.complete_graph(3), {"route_metric": metric}, tries=4)
@@ -123,7 +125,7 @@ WEAK_FOR_A_WHILE["mobility"] = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("cause", WEAK_FOR_A_WHILE)
-def test_routes_follow_the_quality_of_a_link_that_keeps_working(cause: str) -> None:
+def test_etx_routes_adapt_when_a_link_weakens_and_recovers(cause: str) -> None:
     for params, detour in (({}, [0, 2]), (ETX, [0, 1, 2])):
         run, found = started(params=params, **WEAK_FOR_A_WHILE[cause]), []
         for t in (0.5, 1.55, 2.6):
@@ -134,7 +136,9 @@ def test_routes_follow_the_quality_of_a_link_that_keeps_working(cause: str) -> N
 
 
 @pytest.mark.parametrize(("back", "expected"), [(0.8, [0, 2]), (0.6, [0, 1, 2])])
-def test_a_measured_link_is_avoided_when_it_costs_more_than_two(back: float, expected: list[int]) -> None:
+def test_a_measured_link_is_avoided_if_its_etx_exceeds_that_of_a_two_hop_detour(
+    back: float, expected: list[int]
+) -> None:
     topology = TRIANGLE | {"quality": [[1, 1], [1, 1], [0.7, back]]}
     assert route(started(topology, ETX, radio={"kind": "measured"}).simulation.sim, 0, 2) == expected
 
@@ -151,7 +155,7 @@ def test_a_measured_link_is_avoided_when_it_costs_more_than_two(back: float, exp
         ({"kind": "log-distance", "mac": "ieee802.15.4"}, 216 + 2 * (17 + 5)),
     ],
 )
-def test_the_table_of_36_routers_counts_as_control_overhead(radio: dict[str, Any], size: int) -> None:
+def test_the_bytes_of_a_routing_table_count_as_control_overhead(radio: dict[str, Any], size: int) -> None:
     quiet = {"route_table_s": 1.0, "hello_s": 60, "hello_timeout_s": 300}
     topology = {"kind": "geometric", "n": 36, "side_m": 400, "range_m": 150}
     sim = started(topology, quiet, radio=radio, clients={"count": 3}).simulation.sim
@@ -182,25 +186,25 @@ def test_each_working_router_sends_one_table_per_period_also_after_a_restart() -
     assert sim.sizes[[m.name for m in HASH.messages].index("ROUTES")][1] == 17 + 4 * 6
 
 
-def test_tables_do_not_change_the_length_of_a_round() -> None:
+def test_the_period_of_routing_tables_does_not_change_the_length_of_a_round() -> None:
     assert started(TRIANGLE, {"route_table_s": 15.0}).round_s == pytest.approx(1.1)
 
 
-def test_a_period_that_would_flood_the_network_is_refused() -> None:
+def test_a_too_short_period_for_routing_tables_is_refused() -> None:
     with pytest.raises(ScenarioError, match="0 for no tables, or at least"):
         started(TRIANGLE, {"route_table_s": 0.001})
 
 
-# --- who has them
+# --- which protocols have the routing parameters
 
 
-def test_exactly_the_protocols_with_far_messages_have_the_parameters() -> None:
+def test_exactly_the_protocols_with_routed_messages_have_the_routing_parameters() -> None:
     for spec in BUILT_IN.values():
         names = {p.name for p in spec.all_params()}
         assert (names >= {"route_metric", "route_table_s"}) == spec.has_far_messages == spec.has_routing
 
 
-def test_a_plugin_gets_them_once_and_keeps_the_numbers_of_its_messages() -> None:
+def test_a_plugin_gets_the_routing_parameters_once_and_keeps_its_message_numbers() -> None:
     own = replace(HASH, name="mine", layers=(NEIGHBOURHOOD, BROKER))
     for spec in (load.from_object(own), load.from_object(replace(HASH, name="mine"))):
         assert spec.has_routing
@@ -208,7 +212,7 @@ def test_a_plugin_gets_them_once_and_keeps_the_numbers_of_its_messages() -> None
         assert spec.messages[:-2] == own.messages
 
 
-def test_a_plugin_keeps_its_own_parameter_of_the_same_name() -> None:
+def test_a_plugin_keeps_its_own_parameter_named_route_metric() -> None:
     mine = Param("route_metric", 1, lo=0, hi=3)
     spec = load.from_object(replace(HASH, name="mine", layers=(NEIGHBOURHOOD, BROKER), params=(mine,)))
     sim = Simulator(spec, [[1], [0]], as_tuple(spec, parameters(spec, {"records": 4}, [])))

@@ -1,4 +1,4 @@
-"""The kernel: one order of events, however a run is cut into pieces."""
+"""Tests that the simulator processes events in the same order, however a run is paused, stepped or resumed."""
 
 import json
 import subprocess
@@ -30,11 +30,11 @@ DOCUMENT = scenario({"kind": "gnp", "n": 12, "mean_degree": 4}, EVENTS, 18.0)
 
 @pytest.fixture(scope="module")
 def whole() -> Run:
-    """The run in one go."""
+    """The reference run, simulated without interruption."""
     return play(DOCUMENT)
 
 
-def test_slices_change_nothing(whole: Run) -> None:
+def test_advancing_in_small_event_budgets_gives_the_same_run(whole: Run) -> None:
     run = Run(load_scenario(DOCUMENT))
     while not run.advance(18.0, budget=13):
         pass
@@ -43,8 +43,8 @@ def test_slices_change_nothing(whole: Run) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_a_run_stops_only_between_moments(engine: str) -> None:
-    """Share links and undo know where a run was by its time alone."""
+def test_an_event_budget_never_pauses_a_run_between_simultaneous_events(engine: str) -> None:
+    """Share links and undo identify a point in a run by its time alone."""
     live = Run(load_scenario(DOCUMENT))
     live.advance(18.0, budget=700)
     live.command({"do": "fail-node", "node": "5"})  # at the very time of an event
@@ -54,7 +54,7 @@ def test_a_run_stops_only_between_moments(engine: str) -> None:
         assert (run.digest, run.applied, run.samples) == (straight.digest, straight.applied, straight.samples)
 
 
-def test_a_whole_number_of_seconds_is_a_time_like_any_other() -> None:
+def test_integer_and_float_end_times_give_the_same_digest() -> None:
     """The last command falls on the end, where the time is what `advance` was given."""
     digests = []
     for end in (2, 2.0):
@@ -64,7 +64,7 @@ def test_a_whole_number_of_seconds_is_a_time_like_any_other() -> None:
     assert digests[0] == digests[1]
 
 
-def test_single_steps_change_nothing(whole: Run) -> None:
+def test_single_stepping_gives_the_same_digest_as_running(whole: Run) -> None:
     run = Run(load_scenario(DOCUMENT))
     while run.now < 6:
         assert run.step_event()
@@ -72,7 +72,7 @@ def test_single_steps_change_nothing(whole: Run) -> None:
     assert (run.digest, run.events) == (whole.digest, whole.events)
 
 
-def test_a_step_is_one_event() -> None:
+def test_each_step_processes_exactly_one_event() -> None:
     run = play({**DOCUMENT, "events": []}, 8.0)  # by now nothing is filtered: every receiver is an event
     before = run.events
     for done in range(1, 400):
@@ -82,7 +82,7 @@ def test_a_step_is_one_event() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("at", [0.0, 8.01, 11.3, 15.5])
-def test_a_snapshot_goes_on_exactly(whole: Run, at: float) -> None:
+def test_a_run_resumed_from_a_snapshot_equals_the_uninterrupted_run(whole: Run, at: float) -> None:
     run = Run(load_scenario(DOCUMENT))
     run.advance(at)
     again = Run.resume(json.loads(json.dumps(run.snapshot())))
@@ -92,7 +92,7 @@ def test_a_snapshot_goes_on_exactly(whole: Run, at: float) -> None:
 
 
 @pytest.mark.slow
-def test_a_resumed_run_shows_the_wrong_nodes_of_the_latest_sample() -> None:
+def test_a_resumed_run_marks_the_same_nodes_as_incorrect_as_the_original() -> None:
     run, seen = Run(load_scenario(DOCUMENT)), set()
     for tick in range(10, 30):
         run.advance((tick + 0.99) * run.sample_s)
@@ -105,7 +105,7 @@ def test_a_resumed_run_shows_the_wrong_nodes_of_the_latest_sample() -> None:
     assert len(seen) > 3
 
 
-def test_a_snapshot_amid_a_broadcast_goes_on_exactly(whole: Run) -> None:
+def test_a_snapshot_in_the_middle_of_a_broadcast_resumes_to_the_same_digest(whole: Run) -> None:
     run = Run(load_scenario(DOCUMENT))
     while run.simulation.sim.pending_receivers is None:
         run.step_event()
@@ -129,7 +129,7 @@ def test_another_seed_gives_another_digest(whole: Run) -> None:
     assert play({**DOCUMENT, "seed": 2}).digest != whole.digest
 
 
-def test_watching_more_changes_nothing(whole: Run) -> None:
+def test_tracing_all_messages_does_not_change_the_digest(whole: Run) -> None:
     run = Run(load_scenario(DOCUMENT), trace="all")
     run.advance(18.0)
     assert run.digest == whole.digest
@@ -153,7 +153,7 @@ def test_live_commands_replay_exactly() -> None:
 
 
 @pytest.mark.slow
-def test_loss_takes_its_share() -> None:
+def test_the_share_of_lost_frames_matches_the_configured_loss() -> None:
     radio = {"kind": "ideal", "loss": 0.3}
     run = play(scenario({"kind": "gnp", "n": 30, "mean_degree": 6}, [], 20.0, radio=radio), trace="all")
     codes = [(r[0], r[-1]) for r in run.drain() if r[0] in (1, 2)]
@@ -162,7 +162,7 @@ def test_loss_takes_its_share() -> None:
     assert 0.27 < lost / len(codes) < 0.33
 
 
-def test_order_of_equal_times_is_the_order_of_the_document() -> None:
+def test_simultaneous_commands_run_in_the_order_of_the_scenario() -> None:
     events = [publish("0", 10), subscribe("4", t=10)]
     topology = {"kind": "line", "n": 5}
     assert play(scenario(topology, events, 11)).publications[0].expected == set()

@@ -1,4 +1,4 @@
-"""Messages to far nodes: routes over the routers, clients, and what is counted. Played with Hash, which uses all of it."""
+"""Tests routes to distant nodes, clients of routers, and the counts of hops. The protocol Hash uses all of these."""
 
 from typing import Any
 
@@ -22,13 +22,13 @@ def simulator(peers: list[list[int]], home: list[int], **more: Any) -> Simulator
     return Simulator(HASH, peers, as_tuple(HASH, values), home=home, **more)
 
 
-def test_an_access_slot_is_its_own_inverse_and_none_stays_none() -> None:
+def test_access_slot_is_its_own_inverse_and_maps_none_to_none() -> None:
     assert [access_slot(access_slot(w)) for w in (0, 7)] == [0, 7]
     assert access_slot(NONE) == NONE
     assert all(access_slot(w) < NONE for w in range(3))
 
 
-def test_routes_are_shortest_and_take_the_first_neighbour() -> None:
+def test_routes_are_shortest_paths_and_ties_go_to_the_first_neighbour() -> None:
     """A square 0-1-3-2-0 with a client at each of two opposite corners."""
     sim = simulator([[1, 2], [0, 3], [0, 3], [1, 2], [], []], [0, 1, 2, 3, 0, 3])
     route = sim.underlay
@@ -45,7 +45,7 @@ def test_routes_are_shortest_and_take_the_first_neighbour() -> None:
 
 
 @pytest.mark.parametrize("to", [NONE, 6, 1 << 30])
-def test_nobody_is_no_goal(to: int) -> None:
+def test_a_message_to_a_nonexistent_node_has_no_route_and_is_dropped(to: int) -> None:
     sim = simulator([[1], [0]], [0, 1])
     assert (sim.underlay.next_slot(0, to), sim.underlay.distance(0, to)) == (NONE, NONE)
     sim.net.send(0, Event(to, 0, 0))
@@ -53,7 +53,7 @@ def test_nobody_is_no_goal(to: int) -> None:
     assert sum(sim.dropped) == 1
 
 
-def test_one_message_of_the_overlay_is_several_of_the_underlay() -> None:
+def test_a_routed_message_counts_once_and_its_hops_are_counted_separately() -> None:
     """From client 3 at router 0 to client 4 at router 2."""
     sim = simulator([[1], [0, 2], [1], [], []], [0, 1, 2, 0, 2], delay_s=0.1)
     for v in range(5):
@@ -95,7 +95,7 @@ def test_a_client_is_reached_at_its_new_router(protocol: str) -> None:
     assert again.network.home == run.network.home
 
 
-def test_a_run_is_saved_while_clients_and_any_router_exchange_messages() -> None:
+def test_a_snapshot_preserves_messages_in_flight_between_a_client_and_its_router() -> None:
     for router in ("r0-0", "r1-0", "r2-0"):
         attach = {"t": 8, "do": "attach", "node": "c0", "to": router}
         run = Run(
@@ -109,14 +109,14 @@ def test_a_run_is_saved_while_clients_and_any_router_exchange_messages() -> None
         assert again.digest == run.digest
 
 
-def test_a_router_cannot_be_attached_nor_a_client_be_a_router() -> None:
+def test_attach_refuses_a_router_as_its_node_and_a_client_as_its_target() -> None:
     for node, to, path in (("r0-0", "r1-1", "events[0].node"), ("c0", "c1", "events[0].to")):
         with pytest.raises(ScenarioError) as refused:
             Run(load_scenario(document([{"t": 1, "do": "attach", "node": node, "to": to}])))
         assert refused.value.path == path
 
 
-def test_clients_of_one_router_are_in_its_part() -> None:
+def test_a_client_is_in_the_partition_of_its_router_until_the_router_fails() -> None:
     run = Run(load_scenario(document([])))
     run.advance(5)
     assert set(run.simulation.part()) == {0}

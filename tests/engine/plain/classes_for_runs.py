@@ -1,4 +1,4 @@
-"""Small protocols in ordinary Python whose messages and bytes can be counted by hand."""
+"""Defines small protocols in ordinary Python whose messages and bytes are easy to count."""
 
 from __future__ import annotations
 
@@ -117,7 +117,7 @@ class Handover(Protocol):
 
 
 def on_a_line(n=3, publications=3, at_s=1.0, **fields):
-    """The first node publishes at once, and the last node subscribes."""
+    """Return a scenario on a line of n nodes, in which the last subscribes and the first publishes a burst at `at_s`."""
     events = [{"t": 0, "do": "subscribe", "node": str(n - 1), "channel": "a"}]
     events += [{"t": at_s, "do": "publish", "node": "0", "channel": "a"}] * publications
     return {"version": 1, "topology": {"kind": "line", "n": n}, "events": events, "duration_s": 5} | fields

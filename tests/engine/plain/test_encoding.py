@@ -1,4 +1,4 @@
-"""The arguments of a message arrive as equal copies, have the documented size, and obey their annotations."""
+"""Tests that the arguments of a message arrive as equal copies, have the documented size, and obey their annotations."""
 
 from collections import Counter, defaultdict, deque
 from collections.abc import Mapping, Sequence
@@ -44,6 +44,8 @@ def with_attribute(record, **attributes):
 
 
 def signature(hint):
+    """Return the `Signature` of a message whose only argument `x` has this annotation."""
+
     def method(self, sender, x): ...
 
     method.__annotations__["x"] = hint
@@ -84,7 +86,7 @@ SIZES = [  # annotation, value, fields on the air, publications
 
 
 @pytest.mark.parametrize(("hint", "value", "fields", "publications"), SIZES)
-def test_a_value_arrives_unchanged_with_its_size(hint, value, fields, publications):
+def test_a_message_argument_arrives_unchanged_and_has_the_documented_size(hint, value, fields, publications):
     m = signature(hint).pack((value,))
     arrived = arguments_of(m)["x"]
     assert (repr(arrived), type(arrived)) == (repr(value), type(value))
@@ -128,7 +130,7 @@ def test_an_argument_without_annotation_carries_any_plain_value(value):
         (Tree, with_attribute(Tree(P, []), ttl=4), "Declare ttl as a field of Tree"),
     ],
 )
-def test_a_value_that_does_not_fit_is_refused(hint, value, words):
+def test_sending_a_value_that_does_not_match_its_annotation_is_refused(hint, value, words):
     with pytest.raises(ProtocolBug) as caught:
         signature(hint).pack((value,))
     assert words in f"{caught.value} {caught.value.remedy}"

@@ -1,4 +1,4 @@
-"""The entries of a node's object. The expected counts follow from the rules in docs/write-a-lesson.md."""
+"""Tests how a node's memory is counted in entries. The expected counts follow from the rules in docs/write-a-lesson.md."""
 
 from array import array
 from collections import OrderedDict, deque
@@ -46,6 +46,7 @@ class Callable:
 
 
 def count(node, most=10**6):
+    """Return the total number of entries in a node."""
     return sum(entries_of(node, {"x", "in_slot"}, most).values())
 
 
@@ -71,7 +72,7 @@ def count(node, most=10**6):
     ],
     ids=lambda x: type(x).__name__,
 )
-def test_an_attribute_counts_like_a_declared_table(value, entries):
+def test_an_attribute_counts_as_many_memory_entries_as_an_equal_declared_table(value, entries):
     assert count(Node(x=value)) == count(Node(in_slot=value)) == entries
 
 
@@ -87,17 +88,17 @@ HIDING_PLACES = [
 
 
 @pytest.mark.parametrize("hide", HIDING_PLACES)
-def test_no_object_hides_its_contents(hide):
+def test_data_inside_closures_iterators_and_other_objects_counts_as_memory(hide):
     assert count(Node(x=hide(IDS))) >= len(IDS)
 
 
-def test_timers_and_made_up_names_count():
+def test_timer_arguments_and_generated_attribute_names_count_as_memory():
     node = Node(**{f"s{k:03}": True for k in IDS})
     node._ringcast_timers[1] = Timer(Fire(1, 0), node, node.start, (IDS, 7), None)
     assert entries_of(node, set(), 10**6) == {"the pending timers": 502, "the attributes": 500 * 5}
 
 
-def test_counting_ends_for_a_cycle_and_for_a_huge_tree():
+def test_counting_memory_terminates_for_a_cyclic_list_and_for_a_huge_tree():
     cycle, tree = [1, 2], (0,)
     cycle.append(cycle)
     for _ in range(100):

@@ -1,4 +1,4 @@
-"""The protocols in `examples/`, against counts from graph theory and against MPL in the declared style."""
+"""Tests the protocols in `examples/` against counts from graph theory, and against MPL in the declared style."""
 
 import ast
 from pathlib import Path
@@ -25,6 +25,7 @@ def simulate(file, graph, events, duration, **more):
 
 
 def arrivals(run):
+    """Return for each publication the arrival time and hop count at each subscriber."""
     return [{v: (round(t, 9), hops) for v, (t, hops) in p.delivered.items()} for p in run.publications]
 
 
@@ -71,6 +72,7 @@ def test_dvmrp_prunes_its_reverse_path_tree_and_grafts_it_again():
     first = max(parent, key=distance.get)
 
     def senders(*subscribers):
+        """Return the ancestors of these subscribers in the tree, which must forward a publication."""
         found, ahead = set(), set(subscribers)
         while ahead := {parent[v] for v in ahead if v != 0}:
             found |= ahead
@@ -94,7 +96,7 @@ def test_dvmrp_prunes_its_reverse_path_tree_and_grafts_it_again():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("loss", "buffer"), [(0.0, 32), (0.3, 32), (0.0, 2)])
-def test_mpl_sends_and_delivers_what_its_declared_version_does(loss, buffer):
+def test_the_mpl_example_sends_and_delivers_the_same_as_mpl_in_the_declared_style(loss, buffer):
     events = [*(subscribe(str(v)) for v in (3, 7, 11)), *(publish(str(k % 3), 1 + 4 * k) for k in range(6))]
     plain, declared = (
         simulate(file, GRAPH, events, 60, radio={"kind": "ideal", "loss": loss}, params={"buffer": buffer})

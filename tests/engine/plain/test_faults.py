@@ -1,4 +1,4 @@
-"""A class can be corrupted only through its method `corrupt`. Other faults of memory are refused with the reason."""
+"""Tests that a protocol's class is corrupted only through its method `corrupt`, and that other faults are refused."""
 
 import pytest
 
@@ -25,6 +25,7 @@ def document(source, *events):
 
 
 def finished(source, *events):
+    """Simulate the protocol with this source on two nodes, with these commands, and return the finished run."""
     run = Run(load_scenario(document(source, *events)))
     run.advance(15)
     return run
@@ -48,22 +49,24 @@ def corrupt(layer, **more):
     ],
     ids=range(7),
 )
-def test_a_fault_that_cannot_work_is_refused_with_the_reason(source, event, field, reason):
+def test_a_fault_that_a_protocol_class_cannot_support_is_refused_with_the_reason(
+    source, event, field, reason
+):
     with pytest.raises(ScenarioError, match=reason) as refusal:
         finished(source, event)
     assert refusal.value.path == f"events[0].{field}"
 
 
 @pytest.mark.parametrize(("layer", "hits"), [("*", 2), ("my-flood", 2), ("neighbourhood", 0)])
-def test_corruption_calls_the_method_once_at_each_node(layer, hits):
+def test_the_corrupt_command_calls_the_corrupt_method_once_at_each_node(layer, hits):
     assert finished(WITH, corrupt(layer)).simulation.sim.own_counters == {"hits": hits}
 
 
-def test_a_storm_calls_the_method():
+def test_a_fault_storm_calls_the_corrupt_method():
     assert finished(WITH, STORM).simulation.sim.own_counters["hits"] > 0
 
 
-def test_the_neighbourhood_and_messages_can_be_hit_without_the_method():
+def test_the_neighbourhood_layer_and_messages_can_be_corrupted_without_a_corrupt_method():
     run = finished(
         WITHOUT,
         {"do": "subscribe", "node": "b", "channel": "x"},
@@ -78,13 +81,13 @@ def test_the_neighbourhood_and_messages_can_be_hit_without_the_method():
 
 
 @pytest.mark.parametrize(("source", "reason"), [(WITHOUT, NO_METHOD), (WITH, "no judge tells")], ids=range(2))
-def test_the_search_of_a_worst_start_does_not_take_the_neighbourhood_for_the_protocol(source, reason):
+def test_the_worst_start_search_refuses_a_class_unless_limited_to_the_neighbourhood(source, reason):
     with pytest.raises(ScenarioError, match=reason):
         worst(document(source), tries=1)
     assert worst(document(source), tries=1, layer="neighbourhood").tries == 1
 
 
-def test_a_correct_neighbourhood_does_not_count_as_the_healing_of_a_corrupted_class():
+def test_a_corrupted_class_is_not_reported_as_healed_when_only_its_neighbourhood_is():
     assert Results(finished(WITH, {"do": "subscribe", "node": "b", "channel": "x"})).healed_s is not None
     run = finished(WITH, corrupt("*"))
     assert Results(run).healed_s is None

@@ -1,4 +1,4 @@
-"""The protocols in docs/your-own-protocol.md run as the guide says."""
+"""Tests that the protocols in docs/your-own-protocol.md run as the guide says."""
 
 import ast
 import re
@@ -16,21 +16,21 @@ FIRST, SECOND = re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL)
 pytestmark = pytest.mark.usefixtures("own_registry")
 
 
-def test_the_first_protocol_is_the_template_without_its_comments(tmp_path, monkeypatch):
+def test_the_first_protocol_of_the_guide_equals_the_template_without_its_comments(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     main(["new", "my-flood", "--plain"])
     written = re.sub(r'""".*"""', "", (tmp_path / "my-flood.py").read_text("utf-8"))
     assert ast.dump(ast.parse(written)) == ast.dump(ast.parse(FIRST))
 
 
-def test_the_second_protocol_prints_what_the_guide_shows(tmp_path, capsys):
+def test_the_second_protocol_of_the_guide_prints_the_documented_output(tmp_path, capsys):
     (tmp_path / "repairing.py").write_text(SECOND, "utf-8")
     runpy.run_path(str(tmp_path / "repairing.py"))
     assert f"```text\n{capsys.readouterr().out}```" in GUIDE
 
 
 @pytest.mark.slow
-def test_the_second_protocol_runs_on_the_radio_that_the_guide_shows(tmp_path):
+def test_the_second_protocol_of_the_guide_delivers_all_on_the_documented_radio(tmp_path):
     _, with_faults = re.findall(r"```py\n(.*?)```", GUIDE, re.DOTALL)
     program = SECOND + with_faults.replace("ringcast.run", "run = ringcast.run")
     (tmp_path / "repairing.py").write_text(program, "utf-8")
@@ -38,7 +38,7 @@ def test_the_second_protocol_runs_on_the_radio_that_the_guide_shows(tmp_path):
     assert delivery["delivered"] == delivery["expected"] > 0
 
 
-def test_a_class_without_source_keeps_its_counters_and_warns_of_its_sets():
+def test_a_class_without_source_code_gives_a_warning_and_keeps_its_counters():
     source = SECOND.replace("self.known = {}", "self.known = {}; 'a'.count('b')")
     with pytest.warns(UserWarning, match="has not kept the source"):
         exec(source, {})

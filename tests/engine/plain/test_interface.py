@@ -1,4 +1,4 @@
-"""What the guide promises about hooks, messages, timers, sets and rewinding."""
+"""Tests the hooks, messages, timers, sets and snapshots of protocols in ordinary Python, as the guide describes them."""
 
 import json
 import os
@@ -27,15 +27,18 @@ class Logging(Protocol):
         pass
 
     def note(self, *what):
+        """Append the current time and these values to the node's log."""
         self.log.append((round(self.now, 6), *what))
 
 
 def simulate(cls, events=(), duration=10, n=3, until=None, **more):
+    """Register a protocol's class, simulate it on a line of n nodes, and return the run."""
     (spec,) = ringcast.register(cls)
     return play(document_of(spec.name, {"kind": "line", "n": n}, list(events), duration, **more), until)
 
 
 def nodes(run):
+    """Return the object of each node in a run."""
     return run.simulation.sim.st.own.node
 
 
@@ -111,7 +114,7 @@ def test_timers_can_be_cancelled_and_repeat_with_their_exact_period():
     assert len({node.log[0] for node in found}) == 3
 
 
-def test_the_hooks_follow_the_neighbours():
+def test_neighbour_up_and_down_are_called_when_a_neighbour_appears_and_fails():
     class Watching(Logging):
         def neighbour_up(self, node):
             self.note("up", node, node in self.neighbours)
@@ -168,7 +171,7 @@ class WithBoth(WithField):
     ("cls", "has_hellos"),
     [(WithField, False), (WithAttribute, False), (ThroughHelper, True), (WithBoth, True)],
 )
-def test_only_a_node_s_own_neighbours_start_the_hellos(cls, has_hellos):
+def test_hellos_are_sent_only_if_the_class_reads_the_neighbours_of_a_node(cls, has_hellos):
     assert ("HELLO" in simulate(cls, [publish("0", 1)], 2).counts) == has_hellos
 
 
@@ -182,7 +185,7 @@ def test_a_class_that_sends_no_publication_has_empty_counters_and_no_warning():
     assert (report["counters"], report["warnings"], report["delivery"]["missed"]) == ({}, [], 1)
 
 
-def test_an_object_in_place_of_its_class_is_refused():
+def test_passing_a_protocol_instance_instead_of_its_class_is_refused():
     with pytest.raises(ringcast.ScenarioError, match="MyFlood, without parentheses"):
         ringcast.run(protocol=MyFlood(), topology={"kind": "line", "n": 2}, duration_s=1)
 
@@ -226,7 +229,7 @@ class Batches(Protocol):
 
 
 @pytest.mark.parametrize("pause_s", [2.005, 3.015, 9])
-def test_each_publication_of_a_batch_has_its_payload_and_its_hops(pause_s):
+def test_each_publication_in_a_batch_has_its_own_payload_bytes_and_hop_count(pause_s):
     events = [subscribe("3"), publish("0", 1), publish("0", 1.5), publish("1", 2.5)]
     run = Run.resume(simulate(Batches, events, n=4, until=pause_s).snapshot())
     run.advance(10)
@@ -250,13 +253,13 @@ class Walk(Protocol):
 
 
 @pytest.mark.parametrize("pause_s", [2.015, 2.3, 9])
-def test_a_copy_that_waits_keeps_the_hops_of_its_own_route(pause_s):
+def test_a_publication_that_waits_in_a_timer_keeps_its_hop_count(pause_s):
     run = Run.resume(simulate(Walk, [subscribe("2"), publish("0", 1)], until=pause_s).snapshot())
     run.advance(10)
     assert run.publications[0].delivered == {2: (pytest.approx(1 + 5 * 0.5 + 4 * 0.01), 4)}
 
 
-def test_a_method_that_replaces_a_message_must_be_a_message():
+def test_overriding_a_message_method_without_the_decorator_is_refused():
     class Quiet(MyFlood):
         def flood(self, sender, p):
             super().flood(sender, p)

@@ -1,4 +1,4 @@
-"""The metrics of protocols in ordinary Python. By default a frame has 17 bytes, a field 2 and a payload 20."""
+"""Tests the metrics of protocols in ordinary Python. By default a frame has 17 bytes, a field 2 and a payload 20."""
 
 import json
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ from tests.engine.plain.classes_for_runs import Batcher, MyFlood, on_a_line
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 BATCH_BYTES = 17 + 2 * (1 + 3 * 3) + 3 * 20
-"""With a length, and three publications of three fields."""
+"""The size of a frame with a length field and three publications of three fields each."""
 
 
 def document(cls, params=None, **fields):
@@ -31,18 +31,20 @@ def document(cls, params=None, **fields):
 
 
 def row_of(cls, params=None, **fields):
+    """Simulate a protocol's class on a line, and return the row of metrics that a sweep would record."""
     row = play_one(document(cls, params, **fields), {}, metrics=["memory"])
     assert row["error"] is None
     return row
 
 
 def finished(given):
+    """Simulate a scenario to its end, and return the run."""
     run = Run(load_scenario(given), trace="none")
     run.advance(given["duration_s"])
     return run
 
 
-def test_counters_are_in_the_report_and_the_comparison_only_of_protocols_that_count():
+def test_reports_and_comparisons_list_counters_only_for_protocols_that_have_them():
     run = finished(document(MyFlood))
     report = run_report(run)
     # On a line of three, each of three publications is received four times, and is new twice.
@@ -53,7 +55,7 @@ def test_counters_are_in_the_report_and_the_comparison_only_of_protocols_that_co
 
 
 @pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "unit-disk"}], ids=str)
-def test_a_batch_is_one_frame_with_a_payload_and_a_hop_for_each_publication(radio):
+def test_a_batch_counts_as_one_frame_with_a_payload_and_a_hop_per_publication(radio):
     row = row_of(Batcher, radio=radio)
     assert (row["messages"], row["count.batches"], row["transmissions"]) == (3, 3, 9)
     assert (row["delivered"], row["hops"], row["most_hops"]) == (3, 6, 2)
@@ -76,7 +78,7 @@ class Direct(Protocol):
         pass
 
 
-def test_each_try_of_a_unicast_costs_its_bytes():
+def test_each_retry_of_a_unicast_adds_to_the_bytes_sent():
     given = document(Direct, n=2, publications=1, radio={"kind": "measured", "retries": 3})
     given["events"] = [{"t": 0.5, "do": "set-loss", "loss": 1}, *given["events"]]
     row = play_one(given, {})
@@ -86,7 +88,7 @@ def test_each_try_of_a_unicast_costs_its_bytes():
     assert (row["transmissions"], row["missed"]) == (1, 1)
 
 
-def test_control_messages_of_a_class_have_no_known_purpose():
+def test_subscription_overhead_is_unknown_for_a_class_that_sends_control_messages():
     row = row_of(Direct, n=2, publications=1)
     assert (row["upkeep.subscriptions"], row["upkeep.structure"]) == (None, 1 / (2 * 5))
     shown = figures(finished(document(Direct, n=2, publications=1)))
@@ -94,13 +96,13 @@ def test_control_messages_of_a_class_have_no_known_purpose():
     assert shown["messages_per_subscription"] is None
 
 
-def test_the_memory_is_the_number_of_values_in_attributes():
+def test_the_memory_metric_is_the_number_of_values_in_the_attributes_of_nodes():
     assert row_of(MyFlood)["memory.subscriptions"] == 3
     # Only node 0 has the three numbers, and the three publications with three numbers each.
     assert row_of(Batcher, {"wait_s": 10})["memory.subscriptions"] == (3 + 9) / 3
 
 
-def test_values_count_through_records_and_cycles():
+def test_count_values_descends_into_dataclasses_and_handles_cycles():
     @dataclass(slots=True)
     class Entry:
         cost: float
@@ -112,19 +114,19 @@ def test_values_count_through_records_and_cycles():
 
 
 @pytest.mark.parametrize("wait_s", [10, 70])
-def test_a_publication_that_waits_in_an_attribute_is_followed_to_its_delivery(wait_s):
+def test_a_run_is_extended_until_a_buffered_publication_is_delivered(wait_s):
     row = row_of(Batcher, {"wait_s": wait_s})
     assert (row["delivered"], row["missed"], row["unfinished"], row["warnings"]) == (3, 0, 3, None)
     assert row["delay_s"] == pytest.approx(2 * wait_s, abs=0.1)
 
 
-def test_a_publication_that_waits_beyond_the_continuation_gives_a_warning():
+def test_a_publication_still_buffered_after_the_extended_run_gives_a_warning():
     row = row_of(Batcher, {"wait_s": 1000})
     assert row["missed"] == 3
     assert row["warnings"].startswith("Nodes still held 3 undelivered publications and had pending timers")
 
 
-def test_a_publication_that_is_held_for_ever_is_missed():
+def test_a_publication_that_is_never_sent_counts_as_missed_without_a_warning():
     class Hoarder(Protocol):
         def start(self):
             self.kept = []
@@ -139,6 +141,7 @@ def test_a_publication_that_is_held_for_ever_is_missed():
 
 
 def sweep_of(*classes, **fields):
+    """Return a sweep that compares these protocol classes with flooding."""
     names = [register(cls)[0].name for cls in classes]
     axes = [{"path": "protocol.name", "values": [*names, "flooding"]}]
     base = on_a_line(protocol={"name": "flooding"})
@@ -158,7 +161,7 @@ def test_a_sweep_records_the_counters_of_each_protocol():
 
 
 @pytest.mark.parametrize("names", [("a`b",), ("Lost", "lost"), ("x" * 100,), tuple(map(str, range(100)))])
-def test_counters_that_cannot_be_columns_are_refused(names):
+def test_a_sweep_refuses_counter_names_that_cannot_be_column_names(names):
     class Counting(MyFlood):
         counters = names
 
@@ -167,13 +170,13 @@ def test_counters_that_cannot_be_columns_are_refused(names):
     assert sweep_of(Counting, metrics=["messages"]).metrics == ("messages",)
 
 
-def test_a_sweep_on_the_compiled_engine_is_refused():
+def test_a_sweep_of_a_protocol_class_on_the_compiled_engine_is_refused():
     with pytest.raises(ScenarioError, match="MyFlood is written in ordinary Python"):
         sweep_of(MyFlood, method="compiled")
 
 
 @pytest.mark.parametrize(("cancels", "travelling"), [(False, [1]), (True, [])])
-def test_a_cancelled_timer_is_no_copy_on_its_way(cancels, travelling):
+def test_a_publication_in_a_cancelled_timer_does_not_count_as_in_transit(cancels, travelling):
     class Hesitant(Protocol):
         cancels: bool = False
 

@@ -1,4 +1,7 @@
-"""What the debugger, the inspector, the trace and Why? show of a class. The expected values are worked out by hand."""
+"""Tests what the debugger, the inspector, the trace and Why? show of a protocol in ordinary Python.
+
+The expected values are worked out from the scenario, independently of the code.
+"""
 
 import json
 from collections import deque
@@ -80,23 +83,27 @@ LINE = {
 
 
 def loaded(text=BATCHER):
+    """Load and register a plug-in with this source, and return its protocol."""
     return add(load.from_source("mine.py", text, BUILT_IN.values()))[-1]
 
 
 def line_of(words):
+    """Return the number of the only line of BATCHER that contains these words."""
     (number,) = (k for k, line in enumerate(BATCHER.split("\n"), 1) if words in line)
     return number
 
 
 def changes(call):
+    """Return the old and the new value of each variable that a traced call has changed."""
     return {change["name"]: (change["old"], change["new"]) for change in call["changes"]}
 
 
 def from_start(run):
+    """Return a function that restarts this run from time 0, as the debugger's searches need."""
     return lambda _: Run(run.scenario, judged=False)
 
 
-def test_only_the_file_of_the_author_and_the_layers_are_shown():
+def test_the_code_view_shows_only_the_plug_in_file_and_the_built_in_layers():
     spec = loaded()
     first, *others = Files(spec).texts
     assert (first, [file for file in others if not file.startswith("engine/layers/")]) == ("mine.py", [])
@@ -109,7 +116,7 @@ def test_only_the_file_of_the_author_and_the_layers_are_shown():
     ]
 
 
-def test_the_rule_of_a_start_and_of_a_hook_is_the_method():
+def test_the_debugger_shows_start_and_subscribe_as_calls_of_their_methods():
     loaded()
     call = next_call(Run(played(LINE, 0).scenario, judged=False))
     assert (call["cause"], call["rule"]["function"]) == ("start", "start")
@@ -120,7 +127,7 @@ def test_the_rule_of_a_start_and_of_a_hook_is_the_method():
     assert changes(call) == {"self.channel": ("not set", "0"), "self.subscriptions": ("set()", "{0}")}
 
 
-def test_a_timer_shows_its_call_and_what_it_sends_and_cancels():
+def test_the_debugger_shows_the_call_of_a_timer_and_what_it_sends_and_cancels():
     loaded()
     call = next_call(played(LINE, 2.9))
     assert (call["cause"], *values(call["message"])) == ("timer", "self.flush", "reason='due'")
@@ -136,7 +143,7 @@ def test_a_timer_shows_its_call_and_what_it_sends_and_cancels():
     )
 
 
-def test_a_message_shows_each_change_even_in_a_value_that_is_cut_off():
+def test_the_debugger_shows_each_change_by_a_message_even_in_a_truncated_value():
     loaded()
     call = next_call(played(LINE, 3.4))
     assert (call["node"], call["sender"], call["rule"]["function"], call["neighbours"]) == (
@@ -201,7 +208,7 @@ def test_the_inspector_lists_attributes_and_timers_and_a_crash_ends_the_timers()
     assert [label for label in failed if "Timer" in label] == []
 
 
-def test_the_trace_has_the_arguments_by_name():
+def test_the_trace_lists_the_arguments_of_a_message_by_name():
     loaded()
     run = Run(played(LINE, 0).scenario, trace="all")
     run.advance(3.1)
@@ -212,7 +219,7 @@ def test_the_trace_has_the_arguments_by_name():
 
 
 @pytest.mark.parametrize("number", [1, 2])
-def test_why_follows_each_publication_of_a_batch(number):
+def test_the_why_view_explains_the_route_of_each_publication_in_a_batch(number):
     def answer(document):
         run = played(document, 99)
         return as_plain(why(from_start(run), run.publications[number - 1], run.now))
@@ -230,7 +237,7 @@ def test_why_follows_each_publication_of_a_batch(number):
     assert (row["kind"], row["text"]) == ("lost", "A sent it to B. The link had failed.")
 
 
-def test_the_origin_of_an_attribute_that_a_hook_of_the_neighbourhood_has_set():
+def test_the_why_view_finds_when_a_neighbour_hook_set_an_attribute():
     hooks = "    def neighbour_down(self, node):\n        self.gone = node\n        self.count('gone')\n"
     spec = loaded(BATCHER + hooks)
     run = played(LINE | {"events": [{"t": 10, "do": "fail-node", "node": "a"}]}, 0)
@@ -282,11 +289,11 @@ class Broken:
     ],
     ids=["record", "dictionary", "numbers", "empty deque", "long"],
 )
-def test_values_as_text_and_as_json(value, text, plain):
+def test_values_are_formatted_as_short_text_and_as_json(value, text, plain):
     assert (text_of(value), json_of(value)) == (text, plain)
 
 
-def test_any_attribute_has_a_short_text():
+def test_cyclic_huge_and_unprintable_values_are_formatted_as_short_text():
     cycle = []
     cycle.append(cycle)
     assert [text_of(x) for x in (cycle, Broken(), object(), 10**5000, loaded)] == [
@@ -301,7 +308,7 @@ def test_any_attribute_has_a_short_text():
 @pytest.mark.parametrize(
     "name", ["my-flood", "gossip", "MPL", "a-b", "my_flood", "v2-x9", "protocol", "none", "a-"]
 )
-def test_the_template_has_the_name_that_was_asked_for(name):
+def test_the_class_template_defines_a_protocol_with_the_requested_name(name):
     file, text = plain_template(name)
     assert (file, loaded(text).name) == (f"{name}.py", name)
     assert ("name =" in text) is (name not in ("my-flood", "gossip", "v2-x9"))
@@ -315,7 +322,7 @@ def test_the_template_has_the_name_that_was_asked_for(name):
         ("    def start(", "    name: str = 'b'; title = 'Bä'\n    def start(", "my-b", "My Bä"),
     ],
 )
-def test_a_copy_has_a_name_of_its_own_and_the_same_digest(old, new, name, title):
+def test_a_copy_of_a_protocol_class_has_a_new_name_and_gives_the_same_digest(old, new, name, title):
     original = loaded(BATCHER.replace(old, new))
     copy = loaded(copy_of(original).text)
     assert (copy.name, copy.title) == (name, title)

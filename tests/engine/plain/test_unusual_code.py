@@ -1,4 +1,4 @@
-"""Less common Python in a protocol's class keeps its meaning when the class is compiled again, saved and sent."""
+"""Tests that less common Python in a protocol's class keeps its meaning when the class is recompiled, saved and sent."""
 
 import importlib.util
 from enum import Flag
@@ -19,12 +19,13 @@ pytestmark = pytest.mark.usefixtures("own_registry")
 
 
 def resumed(run, until):
+    """Resume a run from its snapshot, and simulate it until this time."""
     run = Run.resume(run.snapshot())
     run.advance(until)
     return run
 
 
-def test_a_saved_timer_calls_the_same_method_whatever_its_name():
+def test_a_restored_timer_calls_the_same_inherited_private_or_decorated_method():
     def unnamed(method):
         return lambda self: method(self) or None
 
@@ -59,7 +60,7 @@ class Phase:
 NOBODY, IDLE = object(), Phase()
 
 
-def test_a_snapshot_keeps_the_identity_of_constants_and_continues_a_count():
+def test_a_snapshot_preserves_sentinel_objects_and_the_state_of_itertools_count():
     class Constants(Logging):
         def start(self):
             super().start()
@@ -73,7 +74,7 @@ def test_a_snapshot_keeps_the_identity_of_constants_and_continues_a_count():
     assert nodes(resumed(simulate(Constants, until=1), 5))[0].log == [(2, True, True, "0", 7)]
 
 
-def test_a_corrupted_message_names_its_nodes_as_it_does_after_a_snapshot():
+def test_a_node_id_in_a_corrupted_message_has_the_name_of_that_node():
     class Naming(Logging):
         def publish(self, p):
             self.all.about(self.id)
@@ -98,7 +99,7 @@ class Slotted:
         self.number = number
 
 
-def test_sets_are_sorted_wherever_the_class_has_them_from():
+def test_sets_from_closures_defaults_and_constants_iterate_in_sorted_order():
     enclosed = set(NUMBERS)
 
     class Sources(Logging):
@@ -122,7 +123,7 @@ def test_sets_are_sorted_wherever_the_class_has_them_from():
     assert (node.orders, node.hidden, node.is_set) == ([NUMBERS] * 6, 7, [True] * 3)
 
 
-def test_a_set_of_timers_is_sorted_without_looking_at_the_node():
+def test_a_set_of_timers_iterates_in_order_of_creation_whatever_the_node_holds():
     class Many(Logging):
         def start(self):
             super().start()
@@ -163,7 +164,7 @@ def test_a_message_carries_combined_flags():
     assert nodes(simulate(Flags, [publish("0", 1)]))[1].log == [(1.01, Option(3), Option(0))]
 
 
-def test_a_key_within_the_amount_is_not_a_counter_and_own_parameters_come_first():
+def test_counter_names_exclude_dictionary_keys_and_class_parameters_are_listed_first():
     class Counting(Logging):
         limit: int = 3
 
@@ -175,7 +176,7 @@ def test_a_key_within_the_amount_is_not_a_counter_and_own_parameters_come_first(
 
 
 @pytest.mark.slow
-def test_a_class_without_hellos_does_not_keep_all_words_of_the_digest():
+def test_the_digest_buffer_stays_bounded_for_a_class_without_hellos():
     class Chatty(Logging):
         def start(self):
             self.every(0.01, self.all.text, "x" * (CHUNK // 2))
@@ -187,7 +188,7 @@ def test_a_class_without_hellos_does_not_keep_all_words_of_the_digest():
     assert len(simulate(Chatty, n=2, until=0.5).simulation.sim.digest.words) < 18 * CHUNK
 
 
-def test_a_mistake_in_an_annotation_has_its_line_if_python_evaluates_it_late():
+def test_an_error_in_a_lazily_evaluated_annotation_names_its_source_line():
     """The descriptor stands for the deferred annotations of Python 3.14."""
     source = """from ringcast import Protocol
 def __annotate__(cls):

@@ -1,4 +1,4 @@
-"""The protocol that `ringcast new` writes, with changes, and a scenario for it."""
+"""Provides the protocol that `ringcast new` writes, a scenario for it, and helpers to change and run it."""
 
 import subprocess
 import sys
@@ -21,7 +21,7 @@ DELIVER = "net.deliver(v, m.channel, m.publication)"
 
 
 def written(folder, right="", wrong="", name="mine.py"):
-    """The file, with one change."""
+    """Write the template into `folder` with the text `right` replaced by `wrong`, and return the file's path."""
     assert not right or SOURCE.count(right) == 1
     file = folder / name
     file.write_text(SOURCE.replace(right, wrong) if right else SOURCE, "utf-8")
@@ -29,5 +29,6 @@ def written(folder, right="", wrong="", name="mine.py"):
 
 
 def ringcast(folder, *words, **options):
+    """Run the `ringcast` command with these arguments in `folder`, and return the completed process."""
     command = [sys.executable, "-m", "backend.cli", *map(str, words)]
     return subprocess.run(command, cwd=folder, capture_output=True, encoding="utf-8", check=False, **options)

@@ -1,4 +1,4 @@
-"""Ordinary Python in a protocol's class is accepted, survives a snapshot, and counts in the protocol's hash."""
+"""Tests that ordinary Python idioms in a protocol's class are accepted, survive a snapshot, and affect the class's hash."""
 
 import json
 import os
@@ -148,13 +148,14 @@ IDIOMS = {
 
 
 def class_in(file):
+    """Run a file as if it were a notebook cell, and return the protocol's class that it defines."""
     found = runpy.run_path(str(file), run_name="cell")
     return found.get("Last", found["MyFlood"])
 
 
 @pytest.mark.parametrize("as_file", [True, False], ids=["file", "class"])
 @pytest.mark.parametrize("idiom", IDIOMS)
-def test_an_idiom_runs_and_resumes(tmp_path, idiom, as_file):
+def test_a_class_with_a_common_python_idiom_runs_and_resumes_from_a_snapshot(tmp_path, idiom, as_file):
     file = written(tmp_path, IDIOMS[idiom])
     name = register(file if as_file else class_in(file))[-1].name
     run = Run(load_scenario({**GRID, "protocol": {"name": name}}), drawn=False)
@@ -182,7 +183,7 @@ CHANGES = [
 
 
 @pytest.mark.parametrize("has_source", [True, False])
-def test_the_hash_of_a_class_follows_all_that_it_uses(tmp_path, has_source):
+def test_the_hash_of_a_class_changes_with_any_code_or_constant_that_it_uses(tmp_path, has_source):
     def digest(text, name):
         (tmp_path / name).mkdir()
         file, namespace = written(tmp_path / name, text), {"__name__": "cell"}
@@ -196,7 +197,7 @@ def test_the_hash_of_a_class_follows_all_that_it_uses(tmp_path, has_source):
     assert digest(RICH, "copy") == digest(RICH.replace("seen = 70", "seen = 71"), "unused variable")
 
 
-def test_every_idiom_has_the_same_hash_in_a_worker(tmp_path):
+def test_classes_with_any_python_idiom_keep_their_hash_when_sent_to_a_worker(tmp_path):
     sent = []
     for k, text in enumerate([RICH, *IDIOMS.values()]):
         (tmp_path / str(k)).mkdir()

@@ -1,4 +1,4 @@
-"""A mistake in a protocol's class names its file, its line and a remedy in the words of that style."""
+"""Tests that an error in a protocol's class is reported with its file, its line and a remedy that fits a class."""
 
 import re
 import runpy
@@ -39,12 +39,14 @@ DECLARED_WORDS = r"\bst\b|\bnet\b|\bv\b|\bslots?\b|\blayer|\brules?\b|declared-|
 
 
 def source(flood="", *, top="", start="", members=""):
+    """Return the source of a flooding class, with extra code in `flood`, at the top, in `start` and among its members."""
     return TEMPLATE.format(
         top=top, start=indent(start, " " * 8), flood=indent(flood, " " * 12), members=indent(members, " " * 4)
     )
 
 
 def changed(right, wrong):
+    """Return the source of the flooding class with the text `right` replaced by `wrong`."""
     assert source().count(right) == 1
     return source().replace(right, wrong)
 
@@ -259,6 +261,7 @@ def written(folder, text):
 
 
 def assert_explained(error, text, words):
+    """Assert that the error names the line marked `# here`, contains `words`, and has no terms of the declared style."""
     assert error.file == "mine.py", error
     assert text.splitlines()[error.line - 1].endswith("# here"), error
     assert words in f"{error} {error.plain}. {error.allowed}"
@@ -266,6 +269,7 @@ def assert_explained(error, text, words):
 
 
 def cases(rows):
+    """Return a mark that parametrises a test with these rows of (source, expected words)."""
     return pytest.mark.parametrize(
         ("text", "words"), rows, ids=[f"{k} {row[1]}" for k, row in enumerate(rows)]
     )
@@ -278,7 +282,7 @@ def low_limits(monkeypatch):
 
 @pytest.mark.slow
 @cases(WHILE_LOADING)
-def test_a_file_that_cannot_run_is_explained(tmp_path, text, words):
+def test_an_error_while_loading_a_class_names_its_line_and_a_remedy(tmp_path, text, words):
     with pytest.raises(PluginError) as caught:
         register(written(tmp_path, text))
     assert_explained(caught.value, text, words)
@@ -287,7 +291,9 @@ def test_a_file_that_cannot_run_is_explained(tmp_path, text, words):
 @pytest.mark.slow
 @pytest.mark.parametrize("as_file", [True, False], ids=["file", "class"])
 @cases(BEFORE_THE_RUN)
-def test_a_mistake_in_the_source_is_refused(tmp_path, text, words, as_file):
+def test_an_error_visible_in_the_source_of_a_class_is_reported_at_registration(
+    tmp_path, text, words, as_file
+):
     file = written(tmp_path, text)
     plugin = file if as_file else runpy.run_path(str(file), run_name="cell")["MyFlood"]
     with pytest.raises(PluginError) as caught:
@@ -299,7 +305,7 @@ def test_a_mistake_in_the_source_is_refused(tmp_path, text, words, as_file):
 @pytest.mark.usefixtures("low_limits")
 @pytest.mark.parametrize("as_file", [True, False], ids=["file", "class"])
 @cases(IN_THE_RUN)
-def test_a_mistake_in_a_run_names_the_node(tmp_path, text, words, as_file):
+def test_a_run_time_error_in_a_class_names_the_node_the_line_and_a_remedy(tmp_path, text, words, as_file):
     file = written(tmp_path, text)
     plugin = file if as_file else runpy.run_path(str(file), run_name="cell")["MyFlood"]
     with pytest.raises(PluginError, match=r"\(at node \d\)") as caught:
@@ -314,7 +320,7 @@ RADIOS = [{"kind": "ideal"}, {"kind": "ideal", "order": "random"}, {"kind": "uni
 @pytest.mark.usefixtures("low_limits")
 @pytest.mark.parametrize("in_editor", [True, False])
 @pytest.mark.parametrize("radio", RADIOS, ids=str)
-def test_a_flood_without_end_is_stopped_on_every_radio(radio, in_editor):
+def test_an_endless_flood_is_stopped_on_every_radio(radio, in_editor):
     (spec,) = load_answer("mine.py", NO_STOP, BUILT_IN.values())
     add([replace(spec, origin=replace(spec.origin, in_editor=in_editor))])
     run = Run(load_scenario({**GRID, "radio": radio, "duration_s": 30}), drawn=False)
@@ -324,13 +330,13 @@ def test_a_flood_without_end_is_stopped_on_every_radio(radio, in_editor):
 
 
 @pytest.mark.slow
-def test_retransmissions_on_a_shared_medium_are_no_storm(tmp_path):
+def test_periodic_retransmissions_on_a_shared_medium_are_not_a_message_storm(tmp_path):
     text = source("if sender is None:\n    self.every(0.02, self.all.flood, p)")
     simulate(written(tmp_path, text), radio={"kind": "unit-disk"}, duration_s=9)
 
 
 @pytest.mark.slow
-def test_the_limit_of_a_loop_grows_with_the_network_and_with_the_state(tmp_path):
+def test_the_iteration_limit_of_a_loop_grows_with_the_network_and_the_node_state(tmp_path):
     long = "if sender is None:\n    for _ in range(300_000):\n        pass"
     with pytest.raises(PluginError, match="exceeded 200,000 iterations"):
         simulate(written(tmp_path, source(long)))
@@ -338,7 +344,7 @@ def test_the_limit_of_a_loop_grows_with_the_network_and_with_the_state(tmp_path)
     simulate(written(tmp_path, source(long, start="self.table = [0] * 20_000")))
 
 
-def test_only_a_subclass_can_be_registered():
+def test_registering_the_protocol_base_class_or_an_instance_is_refused():
     class Mine(Protocol):
         pass
 

@@ -1,4 +1,4 @@
-"""`ringcast new`, `--plugin` and entry points, in processes of their own."""
+"""Tests `ringcast new`, the option `--plugin` and entry points, by running the command in separate processes."""
 
 import json
 import os
@@ -14,16 +14,17 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture
 def folder(tmp_path):
+    """A temporary folder that contains the scenario grid.json."""
     (tmp_path / "grid.json").write_text(json.dumps(GRID))
     return tmp_path
 
 
-def test_new_writes_a_class_on_request(folder):
+def test_ringcast_new_with_plain_writes_a_protocol_class(folder):
     assert ringcast(folder, "new", "--plain", "my-gossip").returncode == 0
     assert "class MyGossip(Protocol):" in (folder / "my-gossip.py").read_text()
 
 
-def test_new_writes_a_protocol_that_passes_and_replaces_nothing(folder):
+def test_ringcast_new_writes_a_protocol_that_passes_the_check_and_overwrites_no_file(folder):
     assert ringcast(folder, "new", "gossip").returncode == 0
     assert (
         "gossip passes 3 of 3"
@@ -43,7 +44,7 @@ def test_new_writes_a_protocol_that_passes_and_replaces_nothing(folder):
     assert (folder / "gossip.py").read_text() == "mine"
 
 
-def test_only_the_flag_loads_a_file(folder):
+def test_a_plug_in_file_is_loaded_only_with_the_plugin_option(folder):
     written(folder, name="my-flood.py")
     report = json.loads(ringcast(folder, "run", "grid.json", "--plugin", "my-flood.py").stdout)
     link = ringcast(folder, "link", "grid.json", "--plugin", "my-flood.py").stdout
@@ -52,7 +53,7 @@ def test_only_the_flag_loads_a_file(folder):
     assert "needs the plug-in my-flood.py" in ringcast(folder, "unlink", link).stderr
 
 
-def test_what_a_plug_in_prints_stays_out_of_the_report_and_the_link(folder):
+def test_the_print_output_of_a_plug_in_goes_to_stderr_and_not_into_the_report_or_link(folder):
     source = SOURCE.replace(DELIVER, f'{DELIVER}; print("arrived")') + 'print("loaded")\n'
     (folder / "mine.py").write_text(source)
     run, link = (ringcast(folder, name, "grid.json", "--plugin", "mine.py") for name in ("run", "link"))
@@ -60,7 +61,7 @@ def test_what_a_plug_in_prints_stays_out_of_the_report_and_the_link(folder):
     assert run.stderr.split() == link.stderr.split() == ["loaded", "arrived"]
 
 
-def test_a_mistake_is_one_line_and_not_ours(folder):
+def test_an_error_in_a_plug_in_prints_one_line_and_exits_with_status_2(folder):
     done = ringcast(folder, "run", "grid.json", "--plugin", written(folder, DELIVER, "print(hops)"))
     expected = (
         "mine.py:30: NameError: name 'hops' is not defined (at node 8). "
@@ -69,14 +70,14 @@ def test_a_mistake_is_one_line_and_not_ours(folder):
     assert (done.returncode, done.stderr) == (2, f"ringcast: {expected}\n")
 
 
-def test_the_guide_of_an_earlier_version_is_checked_by_its_stabilises(folder):
+def test_a_plug_in_of_version_2_0_1_that_declares_stabilises_is_checked_for_corruption(folder):
     source = (Path(__file__).parents[2] / "released/2.0.1/guide_protocol.py.txt").read_text("utf-8")
     (folder / "mine.py").write_text(source.replace('"token-ring"', '"my-token"'), "utf-8")
     done = ringcast(folder, "check", "my-token", "--plugin", "mine.py", "--cases", 10)
     assert (done.returncode, "corruption    ok" in done.stdout) == (0, True), done.stderr
 
 
-def test_an_installed_package_offers_its_protocols_and_a_broken_one_hinders_nothing(folder):
+def test_entry_points_add_protocols_and_a_broken_entry_point_only_warns(folder):
     site = folder / "site"
     (site / "floods-1.dist-info").mkdir(parents=True)
     (site / "floods-1.dist-info/METADATA").write_text("Name: floods\nVersion: 1\n")
@@ -92,7 +93,7 @@ def test_an_installed_package_offers_its_protocols_and_a_broken_one_hinders_noth
     assert list(report["publications"][0]["delivered"]) == ["8"]
 
 
-def test_the_check_stops_an_endless_loop_at_its_line(folder):
+def test_ringcast_check_stops_an_endless_loop_and_names_its_line(folder):
     done = ringcast(folder, "check", "--plugin", written(folder, DELIVER, "while v >= 0: pass"))
     assert (done.returncode, "mine.py:30: this loop exceeded 200,000 iterations" in done.stdout) == (
         1,

@@ -1,4 +1,4 @@
-"""A declared layer reacts to subscriptions, and smaller mistakes in declarations get their line and a remedy."""
+"""Tests that a declared layer can react to subscriptions, and that errors in declarations get a line and a remedy."""
 
 import pytest
 
@@ -55,7 +55,7 @@ PAIR = {
 
 
 @pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.long)])
-def test_a_higher_layer_gets_the_subscriptions_also_after_a_restart(tmp_path, engine):
+def test_a_higher_layer_receives_subscribe_requests_also_after_a_restart(tmp_path, engine):
     (tmp_path / "members.py").write_text(MEMBERS)
     (spec,) = register(tmp_path / "members.py")
     run, joins = Run(load_scenario(PAIR), engine=engine), []
@@ -67,7 +67,7 @@ def test_a_higher_layer_gets_the_subscriptions_also_after_a_restart(tmp_path, en
     assert register(spec)[0].message_types == spec.message_types
 
 
-def test_a_parameter_without_a_range_is_found_at_its_declaration(tmp_path):
+def test_a_parameter_without_a_range_is_reported_at_the_line_that_declares_it(tmp_path):
     text = SOURCE.replace("import (NONE,", "import (Param, NONE,").replace(
         "state=Flood", 'state=Flood, params=(Param("buffer", 16),)'
     )
@@ -81,7 +81,7 @@ def test_a_parameter_without_a_range_is_found_at_its_declaration(tmp_path):
 @pytest.mark.parametrize(
     ("value", "problem"), [("{1}", "is given a set"), ("net.after(v, 9.0, m)", "net.after returns nothing")]
 )
-def test_a_run_warns_of_a_value_that_the_checker_refuses(tmp_path, value, problem):
+def test_storing_a_non_number_in_the_state_fails_the_check_but_only_warns_in_a_run(tmp_path, value, problem):
     file = written(tmp_path, DELIVER, f"st.flood.seen[v][0] = {value}")
     with pytest.raises(PluginError, match=rf"mine\.py:30: .*{problem}"):
         load_answer(str(file), file.read_text(), BUILT_IN.values())
@@ -100,5 +100,5 @@ def test_a_run_warns_of_a_value_that_the_checker_refuses(tmp_path, value, proble
         ),
     ],
 )
-def test_the_compiler_s_commonest_errors_have_a_remedy(problem, advice):
+def test_the_commonest_numba_errors_are_explained_with_a_remedy(problem, advice):
     assert advice in _explain(f'Failed in nopython mode\n{problem}\nFile "mine.py", line 7:')

@@ -1,4 +1,4 @@
-"""The limit on iterations stops endless loops, and leaves long but finite loops alone."""
+"""Tests that the iteration limit stops endless loops in plug-ins, and allows long but finite loops."""
 
 import pytest
 
@@ -18,12 +18,13 @@ FAKE = "class FakeNet:\n    def unicast(*arguments): pass\n"
 
 
 def simulate(text, **changes):
+    """Load a plug-in's source with the iteration limit, and simulate it on the grid with these changes to the scenario."""
     (spec,) = add(load_answer("mine.py", text, BUILT_IN.values()))
     document = {**GRID, **changes, "protocol": {**changes.get("protocol", {}), "name": spec.name}}
     Run(load_scenario(document), drawn=False).advance(document["duration_s"])
 
 
-def test_the_limit_of_a_rule_grows_with_the_network():
+def test_the_iteration_limit_of_a_rule_grows_with_the_network():
     large = {"kind": "grid", "rows": 12, "cols": 12}
     text = SOURCE.replace(DELIVER, "for _ in range(300_000): pass")
     with pytest.raises(PluginError, match=r"mine\.py:30: this loop exceeded 200,000 iterations"):
@@ -33,7 +34,7 @@ def test_the_limit_of_a_rule_grows_with_the_network():
         simulate(SOURCE.replace(DELIVER, "while True: pass"), topology=large)
 
 
-def test_an_unchanged_function_is_not_blamed_whatever_the_limit(monkeypatch):
+def test_a_function_copied_unchanged_from_a_built_in_protocol_has_no_iteration_limit(monkeypatch):
     monkeypatch.setattr(loops, "limit", lambda n, is_rule: 1)
     monkeypatch.setattr(loops, "STRIDE", 1)
     text, advertised = copy_of(BUILT_IN["brokers"]).text, {"params": {"advertisements": 1}}
@@ -44,7 +45,7 @@ def test_an_unchanged_function_is_not_blamed_whatever_the_limit(monkeypatch):
         )
 
 
-def test_an_endless_loop_around_an_unchanged_function_is_blamed():
+def test_an_endless_loop_that_calls_a_copied_built_in_function_is_reported_at_its_line():
     text = copy_of(BUILT_IN["brokers"]).text
     head = "def renew(st: FiltersState, net: Net, v: int) -> None:\n"
     line = text[: text.index(head)].count("\n") + 2
@@ -55,7 +56,7 @@ def test_an_endless_loop_around_an_unchanged_function_is_blamed():
         )
 
 
-def test_the_limit_of_a_judge_grows_with_the_network():
+def test_the_iteration_limit_of_a_judge_grows_with_the_network():
     judge = "from ringcast.declare import Judge\ndef judge(st, truth, wrong):\n    for _ in range(2_100_000): pass\n"
     text = SOURCE.replace("FLOOD = ", f"{judge}FLOOD = ").replace(
         "state=", "judge=Judge(everywhere=judge), state="
@@ -74,7 +75,7 @@ def test_the_limit_of_a_judge_grows_with_the_network():
         lambda file: ringcast.register(file)[0].name,
     ],
 )
-def test_the_python_function_stops_an_endless_loop(tmp_path, given):
+def test_the_check_function_of_the_python_api_stops_an_endless_loop(tmp_path, given):
     result = ringcast.check(given(written(tmp_path, DELIVER, "while v >= 0: pass")), cases=1)
     assert "mine.py:30: this loop exceeded 200,000 iterations" in result.summary
     assert all(loops.COUNTER not in rule.__globals__ for rule in protocol("my-flood").rules)

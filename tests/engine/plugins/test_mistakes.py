@@ -1,4 +1,4 @@
-"""A mistake in a plug-in names its file, its line and a remedy."""
+"""Tests that an error in a declared plug-in is reported with its file, its line and a remedy."""
 
 import pickle
 
@@ -72,6 +72,8 @@ MISTAKES = [
 
 
 def failure(file, engine="interpreted"):
+    """Register and simulate a plug-in file, and return the PluginError that this must raise."""
+
     def play():
         register(file)
         run = Run(load_scenario(GRID), engine=engine)
@@ -85,7 +87,9 @@ def failure(file, engine="interpreted"):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("right", "wrong", "line", "words"), MISTAKES, ids=[m[1] or m[0] for m in MISTAKES])
-def test_it_names_file_line_and_remedy(tmp_path, right, wrong, line, words):
+def test_an_error_in_a_declared_plug_in_names_the_file_the_line_and_a_remedy(
+    tmp_path, right, wrong, line, words
+):
     file = written(tmp_path, right, wrong)
     error = failure(file)
     name, number = error.path.split(":")
@@ -121,7 +125,9 @@ def test_it_names_file_line_and_remedy(tmp_path, right, wrong, line, words):
         ("from itertools import count; COUNT = count()", "next(COUNT)", "layer's state"),
     ],
 )
-def test_a_rule_that_would_differ_from_run_to_run_is_refused(tmp_path, first, statement, remedy):
+def test_a_rule_with_unseeded_randomness_a_real_clock_or_shared_state_is_refused(
+    tmp_path, first, statement, remedy
+):
     file = written(tmp_path, DELIVER, statement)
     file.write_text(f"{file.read_text()}{first}\n")
     error = failure(file)
@@ -139,7 +145,7 @@ def test_a_rule_that_would_differ_from_run_to_run_is_refused(tmp_path, first, st
         "SEEN = []\ndef put(row, k):\n    row.append(k)  # here\ndef note(k):\n    put(SEEN, k)",
     ],
 )
-def test_shared_state_in_a_helper_is_refused(tmp_path, helper):
+def test_a_helper_function_that_changes_state_shared_by_all_nodes_is_refused(tmp_path, helper):
     file = written(tmp_path, DELIVER, "note(k)")
     file.write_text(f"{file.read_text()}{helper}\n")
     error = failure(file)
@@ -155,19 +161,19 @@ def test_shared_state_in_a_helper_is_refused(tmp_path, helper):
         "def note(k):\n    n, seen = 0, []\n    def add():\n        nonlocal n\n        seen.append(n)\n    add()",
     ],
 )
-def test_constants_and_what_lasts_one_call_are_no_mistake(tmp_path, helper):
+def test_constants_and_local_variables_are_not_reported_as_shared_state(tmp_path, helper):
     file = written(tmp_path, DELIVER, "note(k)")
     file.write_text(f"{file.read_text()}{helper}\n")
     assert [spec.name for spec in register(file)] == ["my-flood"]
 
 
-def test_a_table_that_rules_only_read_is_no_mistake(tmp_path):
+def test_a_global_list_that_rules_only_read_is_accepted(tmp_path):
     file = written(tmp_path, "% 256", "% SIZES[0]")
     file.write_text(f"{file.read_text()}import random\nSIZES = [256]\n")
     assert [spec.name for spec in register(file)] == ["my-flood"]
 
 
-def test_an_error_comes_back_from_another_process(tmp_path):
+def test_plug_in_and_scenario_errors_survive_pickling(tmp_path):
     for error in (failure(written(tmp_path, DELIVER, "1 // 0")), ScenarioError("loss", 1.5, "0 to 1")):
         copy = pickle.loads(pickle.dumps(error))  # noqa: S301
         assert (type(copy), str(copy), copy.as_dict()) == (type(error), str(error), error.as_dict())
@@ -179,7 +185,7 @@ def test_compiled_code_checks_indices_and_names_the_rule(tmp_path):
     assert (error.path, "index out of range, in `on_pub` of node 1" in error.problem) == ("mine.py:25", True)
 
 
-def test_the_checker_shrinks_a_rule_that_raises(tmp_path):
+def test_the_checker_shrinks_the_counterexample_for_a_rule_that_raises(tmp_path):
     register(written(tmp_path, DELIVER, "1 // 0"))
     checker = Checker("my-flood")
     found = checker.shrink(checker.search(range(5)))
@@ -187,7 +193,7 @@ def test_the_checker_shrinks_a_rule_that_raises(tmp_path):
     assert "mine.py:30: ZeroDivisionError" in found.sentence()
 
 
-def test_the_checker_tells_a_rule_that_reads_another_node_from_one_that_raises(tmp_path):
+def test_the_checker_reports_a_rule_that_reads_the_state_of_another_node_as_not_local(tmp_path):
     register(written(tmp_path, "if st.flood.seen[v]", "if st.flood.seen[0]"))
     assert Checker("my-flood").search(range(5)).failure.kind is Kind.NOT_LOCAL
 
@@ -195,7 +201,7 @@ def test_the_checker_tells_a_rule_that_reads_another_node_from_one_that_raises(t
 @pytest.mark.parametrize(
     ("data", "words"), [(None, "no such file"), (b"x = '\xe9'\n", "UTF-8"), (b"x = 1\0", "null bytes")]
 )
-def test_a_file_that_is_no_source_is_refused(tmp_path, data, words):
+def test_a_missing_binary_or_non_utf8_plug_in_file_is_refused(tmp_path, data, words):
     if data:
         (tmp_path / "mine.py").write_bytes(data)
     with pytest.raises(ScenarioError, match=words):
@@ -203,7 +209,7 @@ def test_a_file_that_is_no_source_is_refused(tmp_path, data, words):
 
 
 def with_promises(tmp_path, arguments):
-    """The template with these arguments of `Promises` in line 37."""
+    """Write the template with these arguments of `Promises` in line 37, and return the file's path."""
     promises = f"promises=Promises(\n    {{Promise.BURST: 'No.'}},\n    {arguments})"
     file = written(tmp_path, "stabilises=True", promises)
     file.write_text(file.read_text().replace("import (NONE,", "import (Assumption, Promise, Promises, NONE,"))
@@ -227,14 +233,16 @@ def with_promises(tmp_path, arguments):
         ("reconstructed=(Promise.CHURN,)", "'churn', which is not one of the weaknesses", "first argument"),
     ],
 )  # fmt: skip
-def test_a_wrong_value_in_the_promises_is_explained(tmp_path, arguments, problem, remedy):
+def test_an_invalid_argument_of_promises_is_reported_with_its_line_and_a_remedy(
+    tmp_path, arguments, problem, remedy
+):
     error = failure(with_promises(tmp_path, arguments))
     assert (error.path, problem in error.problem, remedy in error.allowed) == ("mine.py:37", True, True), (
         error
     )
 
 
-def test_assumptions_and_deadlines_can_be_declared(tmp_path):
+def test_a_plug_in_can_declare_assumptions_and_deadlines_in_its_promises(tmp_path):
     arguments = (
         "assumptions={Assumption.FIFO: 'Why.'}, subscribe_s=0, stores=4, reconstructed=(Promise.BURST,)"
     )

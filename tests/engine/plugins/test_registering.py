@@ -1,4 +1,4 @@
-"""Plug-ins from files and from Python: they play in both engines, and their source is part of what they give."""
+"""Tests that plug-ins from files and from Python run in both engines, and that stored results record their hash."""
 
 import runpy
 from dataclasses import replace
@@ -23,18 +23,19 @@ SWEEP = {"version": 1, "base": GRID, "repetitions": 2}
 
 
 def played(document=GRID, engine="interpreted"):
+    """Simulate a scenario to its end, and return the run."""
     run = Run(load_scenario(document), engine=engine)
     run.advance(document["duration_s"])
     return run
 
 
-def test_a_first_protocol_has_35_lines_and_one_import():
+def test_the_plug_in_template_has_at_most_35_lines_and_one_import():
     assert len(SOURCE.splitlines()) <= 35
     assert SOURCE.count("import ") == 1
 
 
 @pytest.mark.slow
-def test_it_floods_alike_in_both_engines_although_its_file_is_gone(tmp_path):
+def test_the_template_floods_alike_in_both_engines_after_its_file_is_deleted(tmp_path):
     file = written(tmp_path)
     register(file)
     file.unlink()
@@ -48,7 +49,7 @@ def test_it_floods_alike_in_both_engines_although_its_file_is_gone(tmp_path):
 
 
 @pytest.mark.slow
-def test_it_keeps_the_promises_that_follow_from_stabilises(tmp_path):
+def test_the_template_keeps_the_promises_that_its_stabilises_flag_implies(tmp_path):
     register(written(tmp_path))
     checker = Checker("my-flood")
     assert checker.search(range(30)) is None
@@ -57,7 +58,7 @@ def test_it_keeps_the_promises_that_follow_from_stabilises(tmp_path):
     assert Checker("my-flood").promises == (Promise.QUIET,)
 
 
-def test_a_file_gives_each_protocol_that_it_defines_and_none_that_it_imports(tmp_path):
+def test_a_plug_in_file_registers_the_protocols_it_defines_but_not_those_it_imports(tmp_path):
     file = written(tmp_path)
     more = 'from engine.protocols.psvr import PSVR\nSAME = PROTOCOL\nTWO = ProtocolSpec("two", layers=PROTOCOL.layers)\n'
     file.write_text(SOURCE + more)
@@ -66,7 +67,7 @@ def test_a_file_gives_each_protocol_that_it_defines_and_none_that_it_imports(tmp
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", BUILT_IN)
-def test_a_built_in_protocol_plays_alike_as_a_plug_in(name):
+def test_a_built_in_protocol_gives_the_same_digest_when_registered_as_a_plug_in(name):
     register(replace(BUILT_IN[name], name="copy"))
     events = GRID["events"] if BUILT_IN[name].services else []
     own, copy = (played({**GRID, "events": events, "protocol": {"name": x}}) for x in (name, "copy"))
@@ -74,7 +75,7 @@ def test_a_built_in_protocol_plays_alike_as_a_plug_in(name):
 
 
 @pytest.mark.parametrize("data", [SOURCE.replace("\n", "\r\n").encode(), b"\xef\xbb\xbf" + SOURCE.encode()])
-def test_line_ends_and_a_byte_order_mark_do_not_change_the_hash(tmp_path, data):
+def test_line_endings_and_a_byte_order_mark_do_not_change_the_hash_of_a_plug_in(tmp_path, data):
     (plain,) = register(written(tmp_path))
     (tmp_path / "windows.py").write_bytes(data)
     assert register(tmp_path / "windows.py")[0].origin.digest == plain.origin.digest
@@ -83,8 +84,9 @@ def test_line_ends_and_a_byte_order_mark_do_not_change_the_hash(tmp_path, data):
 @pytest.mark.slow
 @pytest.mark.parametrize("as_file", [True, False])
 @pytest.mark.parametrize("change", [("% 256", "% 128"), ('[int], "256"', '[int], "512"')])
-def test_another_source_is_another_sweep_and_other_compiled_code(tmp_path, as_file, change):
+def test_editing_a_plug_in_changes_its_hash_the_sweep_id_and_the_compile_cache_key(tmp_path, as_file, change):
     def identity(file):
+        """Register the plug-in, and return its hash, the sweep's id and the cache folder of its compiled code."""
         register(file if as_file else runpy.run_path(str(file), run_name="cell")["PROTOCOL"])
         return digest_of("my-flood"), sweep_id(load_sweep(SWEEP)), stack_of(protocol("my-flood"), ()).place
 
@@ -93,7 +95,7 @@ def test_another_source_is_another_sweep_and_other_compiled_code(tmp_path, as_fi
     assert set(identity(written(tmp_path, *change, name="changed.py"))).isdisjoint(first)
 
 
-def test_a_sweep_is_never_continued_with_another_source_but_stays_readable(tmp_path):
+def test_a_sweep_is_not_resumed_after_its_plug_in_changes_but_stays_readable(tmp_path):
     register(written(tmp_path))
     sweep, folder = load_sweep(SWEEP), Folder(tmp_path / "out")
     folder.claim(sweep)
@@ -104,7 +106,7 @@ def test_a_sweep_is_never_continued_with_another_source_but_stays_readable(tmp_p
     assert (folder.sweep_id(), folder.sweep().metrics) == (sweep_id(sweep), sweep.metrics)
 
 
-def test_a_snapshot_of_another_source_is_not_resumed(tmp_path):
+def test_a_snapshot_is_not_resumed_after_its_plug_in_changes(tmp_path):
     register(written(tmp_path))
     saved = played().snapshot()
     assert Run.can_resume(saved)
@@ -112,7 +114,7 @@ def test_a_snapshot_of_another_source_is_not_resumed(tmp_path):
     assert not Run.can_resume(saved)
 
 
-def test_a_link_names_the_plug_ins_of_compared_runs_too(tmp_path):
+def test_a_share_link_names_the_plug_ins_of_compared_runs_too(tmp_path):
     (spec,) = register(written(tmp_path))
     document = {**GRID, "protocol": {"name": "psvr"}, "compare": [{"protocol": GRID["protocol"]}]}
     link = decode(encode(sharing.shared(load_scenario(document))))
@@ -131,7 +133,7 @@ def test_the_inspector_shows_a_table_that_the_layer_declares(tmp_path):
     ]
 
 
-def test_a_run_does_not_go_on_after_a_rule_has_raised(tmp_path):
+def test_a_run_cannot_continue_after_a_rule_has_raised_an_exception(tmp_path):
     register(written(tmp_path, DELIVER, "1 // 0"))
     run = Run(load_scenario(GRID))
     for _ in range(2):
@@ -140,7 +142,7 @@ def test_a_run_does_not_go_on_after_a_rule_has_raised(tmp_path):
 
 
 @pytest.mark.slow
-def test_timers_parameters_and_layers_without_state_need_few_words(tmp_path):
+def test_a_minimal_plug_in_with_a_timer_and_a_stateless_layer_runs_in_both_engines(tmp_path):
     (tmp_path / "ping.py").write_text(
         """from ringcast.declare import *
 class Count(NamedTuple):

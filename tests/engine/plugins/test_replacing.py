@@ -1,4 +1,4 @@
-"""A plug-in named `mpl` replaces the built-in protocol, and nothing stored confuses the two."""
+"""Tests that a plug-in named `mpl` replaces the built-in protocol, and that stored data never confuses the two."""
 
 import pytest
 
@@ -19,11 +19,12 @@ SWEEP = {"version": 1, "base": DOCUMENT, "axes": [], "repetitions": 1}
 
 
 def loaded(start=template, name="mpl"):
+    """Load a template under this protocol name, and return its protocols without registering them."""
     return load.from_source(*start(name), registry.BUILT_IN.values())
 
 
 @pytest.mark.parametrize("start", [template, plain_template])
-def test_it_replaces_the_built_in_protocol_with_a_note(start):
+def test_a_plug_in_named_mpl_replaces_the_built_in_protocol_with_a_warning(start):
     assert play(DOCUMENT).warnings() == []
     (spec,) = registry.add(loaded(start))
     run = play(DOCUMENT)
@@ -39,21 +40,21 @@ def test_it_replaces_the_built_in_protocol_with_a_note(start):
 
 
 @pytest.mark.slow
-def test_other_built_in_names_stay_taken():
+def test_a_plug_in_cannot_take_the_name_of_a_built_in_protocol_other_than_mpl():
     for name in registry.BUILT_IN.keys() - {"mpl"}:
         with pytest.raises(PluginError, match="is taken"):
             registry.add(loaded(name=name))
 
 
 @pytest.mark.parametrize("source", ["installed", "inherited"])
-def test_a_plug_in_that_is_found_at_the_first_use_replaces_it(source, monkeypatch):
+def test_an_installed_or_inherited_plug_in_named_mpl_replaces_the_built_in_protocol(source, monkeypatch):
     (spec,) = loaded()
     monkeypatch.setattr(found, source, lambda built_in: [spec])
     registry._find_plugins.cache_clear()
     assert registry.protocol("mpl") is spec
 
 
-def test_what_was_stored_with_the_plug_in_is_refused_without_it():
+def test_snapshots_links_and_sweeps_made_with_an_mpl_plug_in_are_refused_without_it():
     registry.add(loaded())
     run, sweep = play(DOCUMENT), load_sweep(SWEEP)
     link, saved, hashes = sharing.shared(run.scenario), run.snapshot(), changed_program.plugin_hashes(run)
@@ -71,7 +72,7 @@ def test_what_was_stored_with_the_plug_in_is_refused_without_it():
         assert "now shows the built-in" in changed_program.note(start, engine, compared, replayed=True)
 
 
-def test_what_was_stored_with_the_built_in_protocol_does_not_go_on_with_the_plug_in():
+def test_snapshots_and_sweeps_of_the_built_in_mpl_do_not_resume_with_an_mpl_plug_in():
     run, sweep = play(DOCUMENT), load_sweep(SWEEP)
     assert changed_program.note(Start(), ENGINE_VERSION, run, replayed=True) is None
     sweep.check_plugins()

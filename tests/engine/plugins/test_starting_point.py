@@ -1,4 +1,4 @@
-"""Unchanged, the copy of a protocol is that protocol under another name."""
+"""Tests that an unedited copy of a protocol behaves like the original under another name."""
 
 import importlib
 import inspect
@@ -22,20 +22,21 @@ pytestmark = pytest.mark.usefixtures("own_registry")
 
 
 def played(document, name):
+    """Simulate a scenario with the protocol `name` and a full trace, and return the run."""
     run = Run(load_scenario({**document, "protocol": {"name": name}}), trace="all")
     run.advance(document["duration_s"])
     return run
 
 
 def explained(run):
-    """Why? for the last publication, without the folder and the prefix of the protocol's file."""
+    """Return the answer of Why? for the last publication, without the folder and the prefix of the protocol's file."""
     answer = as_plain(why(lambda t: Run(run.scenario), run.publications[-1], run.now))
     return re.sub(r"engine/protocols/|my-", "", str(answer)).replace("-", "_")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", BUILT_IN)
-def test_it_has_the_lines_of_the_original_and_plays_alike(name):
+def test_a_copy_of_a_built_in_protocol_differs_only_in_name_and_gives_the_same_run(name):
     original = BUILT_IN[name]
     file, text = copy_of(original)
     source = inspect.getsource(importlib.import_module(f"engine.protocols.{name.replace('-', '_')}"))
@@ -56,7 +57,7 @@ def test_it_has_the_lines_of_the_original_and_plays_alike(name):
         assert explained(ours) == explained(theirs)
 
 
-def test_a_plug_in_is_copied_too_if_it_has_a_file(tmp_path):
+def test_a_plug_in_can_be_copied_only_if_it_was_loaded_from_a_file(tmp_path):
     (spec,) = register(written(tmp_path))
     assert '"my-my-flood"' in copy_of(spec).text
     with pytest.raises(ScenarioError, match="cannot be copied"):
