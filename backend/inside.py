@@ -169,6 +169,7 @@ class MessageServer:
 
 
 def _scope(kind: str) -> dict[str, Any]:
+    """Return the fields that every ASGI scope of this type has."""
     return {"type": kind, "asgi": {"version": "3.0", "spec_version": "2.4"}}
 
 

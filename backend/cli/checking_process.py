@@ -51,6 +51,7 @@ def check_apart(
         text = load.read(plugins[-1]) if plugins else ""
 
     def without_result(outcome: Outcome, sentence: str) -> CheckReport:
+        """Return the report of a check that ended without a verdict, with `sentence` as the reason."""
         return unchecked(task, outcome, sentence, text)
 
     context = multiprocessing.get_context("spawn")

@@ -52,6 +52,7 @@ class PatientProtocol(H11Protocol):
         return type(cls.__name__, (cls,), own)
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
+        """Enforce the connection limit of the client's address, and start the timeout for its request."""
         super().connection_made(transport)
         address, most = _address(self), self.sockets + self.spare
         if self.is_proxy(address):
@@ -68,6 +69,7 @@ class PatientProtocol(H11Protocol):
         self._wait_for_request()
 
     def data_received(self, data: bytes) -> None:
+        """Cancel the request timeout once a request is complete, or start it when a further request begins."""
         super().data_received(data)
         is_websocket = self not in self.connections  # this request has upgraded the connection
         answering = not getattr(self.cycle, "response_complete", True)  # at first there is no cycle

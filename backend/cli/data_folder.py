@@ -34,6 +34,7 @@ def claimed(folder: Path) -> Iterator[Callable[[str, str], None]]:
             raise _taken(folder, noted(folder)[0])
 
         def note(address: str, key: str) -> None:
+            """Write the server's URL and operator key into the lock file."""
             with contextlib.suppress(OSError):  # a full disk
                 file.seek(NOTE_AT)
                 file.truncate()

@@ -152,5 +152,6 @@ def _start_compiler(scenario: Scenario) -> subprocess.Popen[bytes]:
 
 
 def _end(process: subprocess.Popen[bytes]) -> None:
+    """Kill a background compiler process, and wait for it."""
     process.kill()
     process.wait()

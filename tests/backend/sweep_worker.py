@@ -151,6 +151,7 @@ def work(job: str, folder: Folder) -> None:
 
 
 def main() -> int:
+    """Imitate the start-up that the flags select, and then run each ordered sweep in its own thread."""
     if "--broken" in sys.argv:
         sys.stderr.write(sys.argv[-1] + "\n")
         return 1

@@ -187,6 +187,7 @@ def test_a_compared_track_that_is_far_behind_catches_up_on_the_compiled_engine(
     engines, compiled = [], Snapshots.compiled
 
     def watched(self: Snapshots, document: Scenario, since: float, t: float) -> Run | None:
+        """Call the real `Snapshots.compiled`, and record which engine its run uses."""
         run = compiled(self, document, since, t)
         engines.append(None if run is None else run.engine)
         return run

@@ -182,6 +182,7 @@ def test_psvr_delivers_little_while_nodes_move_and_everything_soon_after_they_st
     run = played("psvr-walk")
 
     def ratio(begin: float, end: float) -> float:
+        """Return the delivery ratio of the publications in this time window."""
         found = [p for p in run.publications if begin <= p.t < end]
         return sum(len(p.expected & p.delivered.keys()) for p in found) / sum(len(p.expected) for p in found)
 

@@ -119,6 +119,7 @@ def test_a_server_serves_the_web_ui_that_simulates_in_the_visitors_browser(
 
 @pytest.fixture
 def docs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """A folder with minimal built documentation, which replaces the real documentation."""
     folder = tmp_path / "docs"
     folder.mkdir()
     (folder / "index.html").write_text("<script>start()</script>")

@@ -31,6 +31,7 @@ SCENARIO = {
 
 @pytest.fixture
 def trace(tmp_path):
+    """The path of a small compressed K7 trace."""
     path = tmp_path / "attic.k7.gz"
     path.write_bytes(gzip.compress(measured_testbed(1)[0].encode()))
     return path

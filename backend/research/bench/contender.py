@@ -68,6 +68,7 @@ class Stack(Engine):
         self.publish, self.published = spec.services["publish"], 0
 
     def play(self, until: float) -> None:
+        """Simulate until this virtual time, and inject the publications that are due before it."""
         while (self.published + 1) * PUBLICATION_INTERVAL_S <= until:
             self.published += 1
             self.sim.run(self.published * PUBLICATION_INTERVAL_S)
@@ -84,6 +85,7 @@ class Plain(Engine):
         self.sim.observing = False
 
     def check(self) -> int:
+        """Return a checksum of the state: the sum of all distances in the tree."""
         return sum(node.distance for node in self.sim.st.own.node)
 
 

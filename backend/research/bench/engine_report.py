@@ -141,6 +141,7 @@ def _common_columns(r: Result) -> tuple[str, ...]:
 
 
 def _ratio(a: float, b: float | None) -> str:
+    """Format a / b, or return "" if b was not measured."""
     return "" if b is None else three_digits(a / b)
 
 

@@ -160,10 +160,12 @@ def _auto_cases() -> Iterator[Case]:
 
 
 def _compile_case(name: str) -> Case:
+    """Return the case that times the compilation of this protocol with an empty cache."""
     return f"compiling {name}", lambda version: version.command("compile", name, cold=True)
 
 
 def _sweep_cases() -> Iterator[Case]:
+    """Yield the cases that time a sweep on the command line and on a server."""
     yield "sweep of 100 runs", Version.sweep
     yield "from the click to the first dots", Version.first_dots
 

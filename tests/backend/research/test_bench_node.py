@@ -26,6 +26,7 @@ class LossyLine:
         self.popen, self.cpu_s, self.waiting = SimpleNamespace(pid=os.getpid()), count(), 0
 
     def ask(self, line):
+        """Answer a command as a node's process would, with made-up arrivals and CPU times."""
         match line.split():
             case ["publish", messages, rate]:
                 self.waiting += int(messages) - {"0": 7, "1000": 30}.get(rate, 0)

@@ -64,6 +64,7 @@ def test_message_counts_on_a_lattice_match_the_closed_form_formulas(matches: int
     assert set(found["spine", "subscribing"]) == {subscriptions * (z - 1)}
 
     def each(name: str, metric: str, count: int) -> float:
+        """Return a protocol's mean of a metric for each of `count` subscriptions or publications."""
         return fmean(found[name, metric]) / count
 
     assert each("hash", "subscribing", subscriptions) == pytest.approx(distance(z), rel=0.04)

@@ -249,6 +249,7 @@ def cells_11(small: float, large: float, during: float) -> list[Cell]:
 
 def test_the_verdicts_of_the_testbed_figure_depend_on_the_delivery_ratios() -> None:
     def words(small: float, large: float, during: float) -> list[str]:
+        """Return the verdicts for the made-up results of `cells_11`."""
         return [v.verdict for v in psvr_11._verdicts(cells_11(small, large, during))]
 
     assert words(0.88, 0.82, -0.5) == ["agrees"] * 3
@@ -306,6 +307,7 @@ def test_the_radio_benchmark_fails_if_the_digests_of_the_engines_differ(
     monkeypatch.setattr(radio, "SEED", 1)
 
     def other(power: float, engine: str) -> Run:
+        """Set up a run, but with a different seed for the interpreted engine."""
         if engine == "interpreted":
             monkeypatch.setattr(radio, "SEED", 2)
         return begin(power, engine)

@@ -66,6 +66,7 @@ def test_delivery_rates_are_compared_with_the_same_denominator(received, higher,
     """MFT-PubSub delivers all that its brokers routed, AODV half of everything."""
 
     def play(system, *point):
+        """Return made-up result rows instead of simulating."""
         counts = {"received": received, "routed": received} if system != "aodv" else {"received": 500}
         return [with_ratios({"publications": 500, "subscribed": 1000, "sent.FILTERS": 20, **counts})] * 2
 
@@ -78,6 +79,7 @@ def test_delivery_rates_are_compared_with_the_same_denominator(received, higher,
 
 def test_the_claim_that_delivery_rates_overstate_mfts_lead_fails_if_all_subscribers_count(monkeypatch):
     def play(*point):
+        """Return the authors' results, but as if publications had been routed to all subscribers."""
         return [with_ratios({**row, "routed": row["subscribed"]}) for row in as_published(*point)]
 
     monkeypatch.setattr(walking_runs, "play", play)
@@ -86,6 +88,7 @@ def test_the_claim_that_delivery_rates_overstate_mfts_lead_fails_if_all_subscrib
 
 def test_claims_fail_if_the_results_of_mft_and_aodv_are_swapped(monkeypatch: pytest.MonkeyPatch) -> None:
     def changed(system: str, *point: Any) -> list[Mapping[str, Any]]:
+        """Return the authors' results for the other protocol."""
         rows = as_published("aodv" if system == "mft" else "mft", *point)
         return [{**row, "sent_by.brokers": 1.0, "sent_by.clients": 1.0} for row in rows]
 
@@ -107,6 +110,7 @@ def test_a_claim_about_node_speed_is_judged_with_the_default_and_the_fitted_sett
     figure, flat, word, monkeypatch
 ):
     def play(system, size, speed, count):
+        """Return the authors' results, which for the series in `flat` are those of 2 m/s at every speed."""
         return as_published(system, size, 2.0 if system in flat else speed, count)
 
     monkeypatch.setattr(walking_runs, "play", play)
@@ -121,6 +125,7 @@ def test_a_claim_about_node_speed_is_judged_with_the_default_and_the_fitted_sett
 )
 def test_the_claim_of_a_lower_delay_must_hold_beyond_the_largest_network(scale, slow, word, monkeypatch):
     def play(system, size, *point):
+        """Return the authors' results, with a delay of 20 s in the network C16 for the series in `slow`."""
         rows = as_published(system, size, *point)
         return [{**row, "delay_s": 20.0} for row in rows] if system in slow and size == "C16" else rows
 
@@ -142,6 +147,7 @@ def test_each_mft_variant_changes_only_its_own_radio_and_protocol_settings(
     series, shadowing_db, changes, monkeypatch
 ):
     def play_runs(base, runs, threads, judged):
+        """Return the scenario of each run instead of simulating it."""
         return {"error": [None] * len(runs), "scenario": [load_scenario(varied(base, run)) for run in runs]}
 
     monkeypatch.setattr(walking_runs, "play_runs", play_runs)

@@ -94,6 +94,7 @@ def test_every_tuning_candidate_has_the_same_unscaled_routing_parameters():
 
 def test_only_the_five_known_protocols_are_tuned_to_an_edge_of_the_parameter_grid():
     def having(*factors):
+        """Return the protocols whose chosen candidate has one of these factors."""
         return {system for system, label in tuning.CHOSEN.items() if {*factors} & {*label.split(", ")}}
 
     assert having("below ×2", "all ×2") == {"psvr", "spine", "phoenix", "simple-routing", "aodv"}

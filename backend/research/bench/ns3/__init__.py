@@ -118,6 +118,7 @@ def _print_tables(args: argparse.Namespace, folder: Path) -> bool:
     """Measure and print the requested tables, and return whether all cases agree."""
 
     def show(part: str, text: str, beside: str = "") -> None:
+        """Print one table, and write it into performance.md if --write was given."""
         clear_progress()
         mark = f"ringcast bench ns3 --only {part} --write docs"
         publish(f"Machine: {machine()}.{beside}\n\n{text}", mark, args.write)
