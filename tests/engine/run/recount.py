@@ -27,6 +27,8 @@ LONGEST_FRAME = 6 + 127  # bytes under IEEE 802.15.4, with the preamble
 
 @dataclass
 class Publication:
+    """The recounted subscribers, deliveries and transmissions of one publication."""
+
     t: float
     node: str
     expected: set[str]
@@ -59,12 +61,14 @@ class Recount:
         )  # by node and publication: (time, target, possible hops) of each copy
 
     def read(self, lines):
+        """Count these JSON trace lines, each with the method that its field `do` names, and return self."""
         for line in lines:
             if line["do"] not in ("route", "reschedule"):
                 getattr(self, "_" + line["do"].replace("-", "_"))(line)
         return self
 
     def _command(self, line):
+        """Apply a command line of the trace to the model's subscribers, failed nodes and failed links."""
         event = line.get("event") or self._events[line["index"]]
         do, node, link = event["do"], event.get("node"), tuple(event.get("link") or ())
         directions = {link} if event.get("oneway") else {link, link[::-1]}
@@ -88,6 +92,7 @@ class Recount:
             assert do in ("set-loss", "corrupt", "storm", "delay-message"), f"unknown command: {do}"
 
     def _publish(self, t, node, channel):
+        """Add a publication, and split its subscribers into those in the publisher's partition and the others."""
         working = nx.restricted_view(self._graph, self._failed, self._cut)  # a link must work both ways
         component = nx.node_connected_component(working, node)
         subscribers = self._subscribers[channel] - {node}
@@ -110,6 +115,7 @@ class Recount:
         return set().union(*(fresh or [hops for _, hops in copies]))
 
     def _send(self, line):
+        """Count a sent message with its bytes, and work out its possible hops if it carries a publication."""
         fields, ends, radio = line["fields"], {line["from"], line["to"]}, self._radio
         numbers = sum(len(value) if isinstance(value, list) else 1 for value in fields.values())
         payload = radio["payload_bytes"] if "publication" in fields else 0
@@ -129,10 +135,12 @@ class Recount:
             frame["hops"] = {h + transmitted for h in self._hops_to(line["from"], frame["number"], line)}
 
     def _charge(self, node, frame, least, most):
+        """Add to the lower and the upper bound of the bytes that a node has sent for this frame's purpose."""
         self.least_bytes[node, frame["part"]] += least
         self.most_bytes[node, frame["part"]] += most
 
     def _on_air(self, line):
+        """Count the bytes of one transmission attempt on a shared medium, and of a possible ACK."""
         if not self._shared:  # an unfair scheduler announces a delay
             return
         frame, size = self._frames[line["seq"]], self._frames[line["seq"]]["size"]
@@ -156,6 +164,7 @@ class Recount:
             self._charge(frame["from"], frame, 0 if arrived else retries, retries)
 
     def _receive(self, line):
+        """Record that a node received a frame, and remember the copy if the frame carries a publication."""
         frame, node = self._frames[line["seq"]], line["node"]
         self._end_of_hop(frame, line["t"], arrived=True)
         if frame["fields"].get("to", -1) not in (-1, self._ids.index(node)):
@@ -166,6 +175,7 @@ class Recount:
             )
 
     def _drop(self, line):
+        """Count a dropped message by its reason, and charge its retries or its ACK."""
         self.dropped[line["reason"]] += 1
         if line["seq"] in self._frames:
             self._end_of_hop(self._frames[line["seq"]], line["t"], arrived=line["reason"] == "filtered")
@@ -173,6 +183,7 @@ class Recount:
             self.messages[line["message"]] += 1
 
     def _deliver(self, line):
+        """Record a first delivery with its possible hops, or count a duplicate."""
         if not self._published(line["publication"]):
             return
         publication, node = self.publications[line["publication"] - 1], line["node"]

@@ -1,4 +1,4 @@
-"""A protocol that assumes FIFO links promises nothing where messages overtake each other, and the run says so."""
+"""Tests that a protocol that assumes FIFO links promises nothing if messages are reordered, and that the run warns."""
 
 import json
 
@@ -44,7 +44,7 @@ REORDERED = [
     ],
     ids=str,
 )
-def test_a_radio_declares_whether_its_trace_has_reordered_messages(radio):
+def test_a_radio_declares_reordering_exactly_if_its_trace_has_reordered_messages(radio):
     nodes = [{"id": str(k), "x": 10 * k, "y": 0} for k in range(4)]
     events = [
         subscribe("3"),
@@ -64,7 +64,7 @@ def test_a_radio_declares_whether_its_trace_has_reordered_messages(radio):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("document", REORDERED, ids=lambda document: document["protocol"]["name"])
-def test_nothing_is_promised_on_a_radio_that_reorders(document):
+def test_a_fifo_protocol_promises_nothing_on_a_radio_that_reorders_messages(document):
     run = play(document, 0)
     for t in (1, 45, document["duration_s"]):
         run.advance(t)
@@ -79,13 +79,13 @@ def test_nothing_is_promised_on_a_radio_that_reorders(document):
 @pytest.mark.slow
 @pytest.mark.parametrize("order", ["fifo", "slow-links"])
 @pytest.mark.parametrize("document", REORDERED, ids=lambda document: document["protocol"]["name"])
-def test_the_promises_hold_on_a_radio_that_keeps_the_order(document, order):
+def test_a_fifo_protocol_keeps_its_promises_on_a_radio_that_keeps_the_message_order(document, order):
     run = play(document | {"radio": {"order": order}})
     assert (outlook(run).state, run.warnings()) == ("promised", [])
     assert not any(p.missing() for p in run.publications)
 
 
-def test_python_and_the_command_line_warn(tmp_path, capsys):
+def test_the_python_api_and_the_command_line_warn_of_reordered_messages(tmp_path, capsys):
     with pytest.warns(UserWarning, match=NEEDS_ORDER):
         ringcast.run(REORDERED[0], engine="interpreted")
     (path := tmp_path / "reordered.json").write_text(json.dumps(REORDERED[0]))
@@ -94,6 +94,7 @@ def test_python_and_the_command_line_warn(tmp_path, capsys):
 
 
 def to_a(do, message, t=40, **more):
+    """Return the command that delivers, delays or drops a message from node B to node A."""
     return {"t": t, "do": f"{do}-message", "from": "B", "to": "A", "message": message, **more}
 
 
@@ -114,7 +115,7 @@ def to_a(do, message, t=40, **more):
         ([to_a("delay", "UNSUB", by_s=9), to_a("delay", "SUB", by_s=9)], False),
     ],
 )
-def test_a_command_voids_the_promises_only_if_it_reorders(commands, reorders):
+def test_a_scheduling_command_voids_the_promises_only_if_it_reorders_messages(commands, reorders):
     run = play(document_of("sf", PAIR, [*RESUBSCRIBE, *commands], 155), 41)
     for t in (41, 155):
         run.advance(t)
@@ -125,7 +126,7 @@ def test_a_command_voids_the_promises_only_if_it_reorders(commands, reorders):
     assert bool(run.publications[0].missing()) == reorders
 
 
-def test_a_dropped_message_is_a_lost_message():
+def test_the_outlook_treats_a_drop_message_command_as_message_loss():
     run = play(document_of("sf", PAIR, [*RESUBSCRIBE, to_a("drop", "SUB")], 155))
     assert (outlook(run), damage(run)) == (("unpromised", LOST), ["messages"])
 
@@ -138,7 +139,7 @@ def test_a_dropped_message_is_a_lost_message():
         {"t": 40, "do": "set-timer", "node": "A", "timer": "hello", "in_s": 500},
     ],
 )
-def test_healing_is_not_overdue_while_a_command_holds_something_back(command):
+def test_recovery_is_not_overdue_while_a_command_delays_a_message_or_timer(command):
     run = play(document_of("shen", PAIR, [subscribe("B", "x", 40), command], 400))
     assert outlook(run).state == "promised"
 

@@ -1,4 +1,4 @@
-"""Batches: the same rows on either engine and with any number of threads, and bad runs as rows."""
+"""Tests that batches give the same rows on either engine and with any number of threads, and report errors in rows."""
 
 from threading import Event
 from typing import Any
@@ -43,7 +43,7 @@ def test_both_engines_give_the_same_rows() -> None:
 
 
 @pytest.mark.slow
-def test_threads_change_nothing_but_the_time() -> None:
+def test_a_batch_gives_the_same_results_with_two_threads_as_with_one() -> None:
     progress: list[int] = []
     assert run_batch(BASE, RUNS, threads=2, engine="compiled", on_progress=progress.append) == run_batch(
         BASE, RUNS, engine="compiled"
@@ -53,7 +53,7 @@ def test_threads_change_nothing_but_the_time() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["compiled", "interpreted"])
-def test_a_run_that_is_not_judged_is_the_same_without_what_is_about_layers(engine: str) -> None:
+def test_disabling_the_judges_changes_only_the_legitimacy_columns(engine: str) -> None:
     judged = play_one(BASE, RUNS[0], engine)
     unjudged = play_one(BASE, RUNS[0], engine, judged=False)
     left_out = {name.split(".")[0] for name in judged.keys() - unjudged.keys()}
@@ -63,7 +63,7 @@ def test_a_run_that_is_not_judged_is_the_same_without_what_is_about_layers(engin
 
 
 @pytest.mark.slow
-def test_any_row_can_be_played_again() -> None:
+def test_a_compiled_batch_row_is_reproduced_by_an_interpreted_run() -> None:
     columns = run_batch(BASE, RUNS[3:4], engine="compiled")
     run = Run(load_scenario(varied(BASE, RUNS[3])))
     run.advance(run.scenario.duration_s)
@@ -72,7 +72,7 @@ def test_any_row_can_be_played_again() -> None:
     assert [run.since[2]] == columns["legitimate_s.ring"]
 
 
-def test_a_run_that_cannot_be_played_is_a_row_with_its_error() -> None:
+def test_an_invalid_run_becomes_a_row_with_its_error_message() -> None:
     columns = run_batch(BASE, [{"seed": 1}, {"topology.n": 0}, {"events.99.node": "x"}])
     assert columns["error"][0] is None
     assert "topology.n" in columns["error"][1]
@@ -80,7 +80,7 @@ def test_a_run_that_cannot_be_played_is_a_row_with_its_error() -> None:
     assert "no such field" in columns["error"][2]
 
 
-def test_varied_leaves_the_base_alone() -> None:
+def test_varied_does_not_modify_the_base_document() -> None:
     assert varied(BASE, {"radio.loss": 0.5})["radio"] == {"loss": 0.5}
     assert "radio" not in BASE
     with pytest.raises(ScenarioError, match="no such field"):
@@ -88,7 +88,7 @@ def test_varied_leaves_the_base_alone() -> None:
 
 
 @pytest.mark.slow
-def test_the_worst_moment_is_a_missed_publication_or_the_longest_repair() -> None:
+def test_the_worst_moment_is_the_first_missed_delivery_or_else_the_longest_recovery() -> None:
     lossy = play_one(BASE, {"radio.loss": 0.6, "seed": 3})
     run = Run(load_scenario(varied(BASE, {"radio.loss": 0.6, "seed": 3})))
     run.advance(run.scenario.duration_s)
@@ -104,7 +104,9 @@ def test_the_worst_moment_is_a_missed_publication_or_the_longest_repair() -> Non
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["compiled", "interpreted"])
-def test_a_run_that_pauses_comes_to_the_same(engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_pause_callback_does_not_change_the_results_of_a_run(
+    engine: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     usual = play_one(BASE, RUNS[1], engine)
     monkeypatch.setattr("engine.run.batch.SLICE", 1_000)
     times: list[float] = []
@@ -113,7 +115,7 @@ def test_a_run_that_pauses_comes_to_the_same(engine: str, monkeypatch: pytest.Mo
     assert times == sorted(times)
 
 
-def test_a_path_may_lead_into_a_list() -> None:
+def test_a_varied_field_path_may_contain_a_list_index() -> None:
     document = varied(BASE, {"events.1.node": "7", "events.0": {"t": 2.0}})
     assert document["events"][1] == {"t": 1.0, "do": "subscribe", "node": "7", "channel": "news"}
     assert document["events"][0] == {"t": 2.0}
@@ -123,7 +125,7 @@ def test_a_path_may_lead_into_a_list() -> None:
 
 
 @pytest.mark.slow
-def test_nodes_that_know_their_places_have_them_in_runs_that_nobody_looks_at() -> None:
+def test_a_position_based_protocol_has_the_same_digest_with_and_without_drawing() -> None:
     document = BASE | {"protocol": {"name": "spine"}, "duration_s": 5.0}
     digests = []
     for drawn in (False, True):

@@ -1,4 +1,4 @@
-"""Judging only the changed filters gives the results of judging everything, with work in proportion to the changes."""
+"""Tests that judging only the changed filters gives the same results as judging everything, and scales linearly."""
 
 from random import Random
 
@@ -21,12 +21,12 @@ OPTIONS = [
 ]
 
 
-def test_the_protocols_with_tables_of_records_are_judged_by_filter():
+def test_all_protocols_with_subscription_records_are_judged_incrementally():
     assert set(BY_FILTER) == {"brokers", "hash", "rb", "sb", "sf", "spine"}
 
 
 def churn(protocol, params, seed):
-    """Subscriptions that begin and end, some with wildcards, while messages get lost and nodes are corrupted or fail."""
+    """Return a scenario in which subscriptions, some with wildcards, begin and end during loss, corruption and a crash."""
     r, events, active = Random(seed), [], set()
     channels = [f"{a}/{b}" for a in "abcdefgh" for b in "1234+"]
     for k in range(160):
@@ -50,7 +50,7 @@ def churn(protocol, params, seed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "params"), [*((name, {}) for name in BY_FILTER), *OPTIONS], ids=str)
-def test_every_sample_is_that_of_the_whole_judge(protocol, params, monkeypatch):
+def test_incremental_judging_gives_the_same_samples_as_judging_all_filters(protocol, params, monkeypatch):
     def results():
         run = Run(churn(protocol, params, 1))
         run.advance(13)
@@ -70,6 +70,7 @@ def test_every_sample_is_that_of_the_whole_judge(protocol, params, monkeypatch):
 @pytest.mark.parametrize("protocol", BY_FILTER)
 def test_four_times_the_topics_take_at_most_five_times_the_work(protocol):
     def lines(count):
+        """Count the Python lines that are executed while nodes subscribe to `count` channels."""
         events = [
             {"t": 10 + k / 100, "do": "subscribe", "node": str(k % 6), "channel": f"c{k}"}
             for k in range(count)

@@ -1,4 +1,4 @@
-"""What the rules did in a step: cases worked out by hand, and every protocol against its own state and trace."""
+"""Tests the Code view's trace of one step, against precomputed cases and against each protocol's state and trace."""
 
 import json
 import re
@@ -46,18 +46,21 @@ SQUARE = {
 
 
 def played(document, t):
+    """Simulate the scenario document until time t without judges, and return the run."""
     run = Run(load_scenario(document), judged=False)
     run.advance(t)
     return run
 
 
 def traced(run, saved=None):
+    """Return the Code view's trace of the run's latest step, replayed from the snapshot `saved` or from the start."""
     return trace_step(
         lambda _: Run(run.scenario, judged=False, saved=saved), Step.latest(run), Files(run.protocol)
     )
 
 
 def next_call(run):
+    """Simulate one event, and return the trace of the single rule call that it causes."""
     assert run.step_event()
     (call,) = traced(run)["calls"]
     return call
@@ -68,15 +71,18 @@ def line_at(file, number):
 
 
 def texts(call, file):
+    """Return the source text of the lines of `file` that a rule call executed."""
     (lines,) = (found["lines"] for found in call["lines"] if found["file"] == file)
     return [line_at(file, number) for number in lines]
 
 
 def values(message):
+    """Return a traced message as its name, followed by `field=value` for each field."""
     return message["name"], *(f"{field['name']}={field['value']}" for field in message["fields"])
 
 
 def changes(call):
+    """Return (variable, old value, new value) for each change that a rule call made."""
     return [(change["name"], change["old"], change["new"]) for change in call["changes"]]
 
 
@@ -96,7 +102,7 @@ REMEMBER = [
 REMEMBERED = [("st.flood.seen[v][0]", "-1", "1"), ("st.flood.next[v]", "0", "1")]
 
 
-def test_flooding_on_a_line():
+def test_step_traces_of_flooding_list_the_executed_lines_changes_and_messages():
     run = played(LINE, 9.9999)
     publish, relay, echo, subscriber = (next_call(run) for _ in range(4))
 
@@ -135,7 +141,7 @@ def test_flooding_on_a_line():
     assert [output["how"] for output in subscriber["outputs"]] == ["deliver", "broadcast"]
 
 
-def test_psvr_on_the_figure_of_the_paper():
+def test_the_step_trace_of_psvr_shows_the_routing_of_figure_5_in_the_paper():
     run = played(examples.scenario("psvr-fig5"), 23.9999)
     publish = next_call(run)
     assert (publish["node"], publish["changes"]) == ("d", [])
@@ -159,7 +165,7 @@ def test_psvr_on_the_figure_of_the_paper():
         assert line_at(PSVR, place["line"]).startswith("net.unicast(v, j, Pub(p, goal, new_ep")
 
 
-def test_a_hop_names_its_line_also_where_the_handler_is_fused():
+def test_a_hop_names_the_source_line_that_sent_it_even_with_fused_handlers():
     run = played(LINE, 11.0)
     hops = as_plain(why(lambda _: Run(run.scenario), run.publications[0], run.now))["hops"]
     assert [(hop["rule"]["function"], line_at(FLOODING, hop["rule"]["line"])) for hop in hops] == [
@@ -180,7 +186,7 @@ def test_a_live_command_is_a_step_of_its_own():
     assert (traced(run)["commands"], traced(run)["calls"]) == (["fail-link"], [])
 
 
-def test_without_a_step_it_is_the_whole_moment():
+def test_after_advancing_by_time_the_trace_covers_all_calls_of_the_current_instant():
     run = played(LINE, 10 + 0.001 + 0.001)
     assert [(call["node"], call["sender"]) for call in traced(run)["calls"]] == [("0", "1"), ("2", "1")]
     run.advance(run.now + 0.0001)
@@ -189,7 +195,7 @@ def test_without_a_step_it_is_the_whole_moment():
     assert [call["node"] for call in traced(start)["calls"]] == ["2"]
 
 
-def test_a_hidden_fault_is_not_given_away():
+def test_step_traces_do_not_reveal_a_hidden_fault():
     plant = {"t": 9, "do": "plant", "fault": "silent-node", "where": ["2"]}
     run = played({**LINE, "events": [*LINE["events"], plant]}, 9.0)
     answers = [traced(run)]
@@ -203,7 +209,7 @@ def test_a_hidden_fault_is_not_given_away():
     assert '"2"' not in re.sub('"(value|label)": "2"', "", json.dumps(answers))  # numbers, and no ids
 
 
-def test_answers_and_replays_are_bounded(monkeypatch):
+def test_a_step_trace_limits_its_calls_its_changes_and_the_length_of_its_replay(monkeypatch):
     everybody = [{"t": 1, "do": "subscribe", "node": str(v), "channel": "c"} for v in range(70)]
     run = played({**LINE, "topology": {"kind": "line", "n": 70}, "events": everybody}, 1.0)
     answer = traced(run)
@@ -218,7 +224,7 @@ def test_answers_and_replays_are_bounded(monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_plug_in_is_traced_in_the_text_that_was_loaded(own_registry, tmp_path):
+def test_a_plug_in_is_traced_with_its_loaded_source_even_if_the_file_changes(own_registry, tmp_path):
     file = written(tmp_path)
     (spec,) = register(file)
     text = file.read_text("utf-8")
@@ -249,7 +255,7 @@ def test_a_statement_is_marked_with_all_its_lines():
     assert whole_statements(text, [5, 8]) == [5, 6, 7, 8]
 
 
-def test_changes_in_the_rows_of_a_dense_network():
+def test_changes_are_detected_in_the_long_table_rows_of_a_dense_network():
     sim = played(examples.scenario("psvr-fig5"), 0.0).simulation.sim
     key, field = next((key, f) for key, f in storage.columns(sim.spec) if f.axes == ("slot", "near"))
     rows = getattr(getattr(sim.st, key), field.name)[0] = LongRows([70, 70], 0)
@@ -267,6 +273,7 @@ def entries(run):
     """The whole state by (name, node, further indices), from a snapshot's columns."""
 
     def flat(value, path):
+        """Yield (path of indices, value) for each number in a nested list."""
         if isinstance(value, list):
             for k, x in enumerate(value):
                 yield from flat(x, (*path, k))
@@ -282,7 +289,7 @@ def entries(run):
 
 
 def step_with_its_lines(run):
-    """The lines of protocols and layers that the run itself executes in its next step."""
+    """Simulate one step under `sys.settrace`, and return the (file, line) pairs that ran in protocols and layers."""
     ran = set()
 
     def note(frame, event, arg):
@@ -316,7 +323,7 @@ RADIOS = [*((name, {"kind": "ideal"}) for name in BUILT_IN), ("psvr", {"kind": "
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "radio"), RADIOS, ids=lambda x: x if isinstance(x, str) else x["kind"])
-def test_steps_agree_with_the_run_itself(name, radio):
+def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, radio):
     spec = BUILT_IN[name]
     document = {**LINE, "topology": SQUARE, "protocol": {"name": name}}
     document |= {"radio": radio, "link_selection": "off", "events": [], "duration_s": 60}
@@ -378,11 +385,12 @@ def test_steps_agree_with_the_run_itself(name, radio):
 
 
 def indices(variable):
+    """Return the numeric indices in a variable name such as `st.flood.seen[v][0]`."""
     return map(int, re.findall(r"\[(\d+)\]", variable))
 
 
 @pytest.mark.slow
-def test_a_name_that_equals_the_number_is_not_repeated():
+def test_a_node_field_omits_the_node_name_if_it_equals_the_index():
     run = played({**LINE, "protocol": {"name": "single-tree"}}, 5.0)
     fields = [f for _ in range(30) for out in next_call(run)["outputs"] for f in out["message"]["fields"]]
     roots = {f["value"] for f in fields if f["name"] == "root"}

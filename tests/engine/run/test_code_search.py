@@ -1,4 +1,4 @@
-"""The search for breakpoints, compared with a trace of every single step."""
+"""Tests the search for breakpoints against a trace of every single step."""
 
 import pytest
 
@@ -20,6 +20,7 @@ HOOD = "engine/layers/neighbourhood.py"
 
 
 def line_of(words):
+    """Return the number of the first line in flooding.py that contains this text."""
     return next(
         k for k, line in enumerate((ROOT / FLOODING).read_text("utf-8").split("\n"), 1) if words in line
     )
@@ -27,6 +28,7 @@ def line_of(words):
 
 @pytest.fixture(scope="module")
 def steps():
+    """The position and the traced rule calls of every step of the scenario SHORT."""
     run, found = Run(played(SHORT, 0).scenario, judged=False), []
     while run.step_event() and run.now <= END_S:
         found.append((Position(run.now, run.events), traced(run)["calls"]))
@@ -34,11 +36,13 @@ def steps():
 
 
 def search(target, is_over=lambda: False):
+    """Return a breakpoint search for `target` in the scenario SHORT."""
     run = played(SHORT, 0)
     return Search(lambda _: Run(run.scenario, judged=False), Files(run.protocol), target, is_over)
 
 
 def matches(call, target):
+    """Return whether a traced rule call hits the breakpoint `target`."""
     ran = {(one["file"], line) for one in call["lines"] for line in one["lines"]}
     return target.node in (None, call["node"]) and (
         any(file in target.lines and line in (target.lines[file] or [line]) for file, line in ran)
@@ -57,7 +61,7 @@ def matches(call, target):
         Target({}, sends="PUB", node="1"),
     ],
 )
-def test_both_directions_visit_exactly_the_steps_that_match(steps, target):
+def test_forward_and_backward_search_stop_at_exactly_the_steps_with_the_breakpoint(steps, target):
     expected = [at for at, calls in steps if any(matches(call, target) for call in calls)]
     assert 0 < len(expected) < len(steps)
     forward, here = [], Position(0.0, 0)
@@ -81,7 +85,7 @@ def test_a_search_without_a_hit_says_how_far_it_looked():
     assert 0 < reached < 9
 
 
-def test_a_call_names_its_slot_and_marks_its_changes_in_the_tables():
+def test_a_traced_call_names_the_senders_slot_and_marks_its_changes_in_the_tables():
     run = played(LINE, 9.9999)
     next_call(run)
     call = next_call(run)
@@ -114,8 +118,9 @@ def test_tables_list_only_the_ring_positions_that_a_node_has():
     assert (sorted(own), known, routes) == (["0", "1", "2", "3"], 8, 4)
 
 
-def test_a_store_lists_only_the_rows_that_were_written():
+def test_the_state_table_of_a_buffer_lists_only_the_rows_that_were_written():
     def stores(t):
+        """Return (listed rows, has more) for each of node 1's tables with unused rows, at time t."""
         run = played(LINE, t)
         found = tables(run.simulation, 1, [], Files(run.protocol))
         return [(len(x["rows"]), x["has_more"]) for x in found if x["has_unused"]]

@@ -1,4 +1,4 @@
-"""At any moment, the figures of two protocols agree with the reports of the runs that are played to their ends."""
+"""Tests that the comparison metrics of two runs agree, at any time, with the reports of the completed runs."""
 
 from statistics import fmean
 
@@ -14,18 +14,19 @@ from tests.engine.deliveries_under_faults import PUBLISHING, document, moments
 
 
 def pairs():
-    """Each protocol with the next one that takes the same documents."""
+    """Yield each protocol paired with the next protocol that accepts the same scenarios."""
     for far in (False, True):
         names = [name for name in PUBLISHING if BUILT_IN[name].has_far_messages == far]
         yield from zip(names, [*names[1:], names[0]], strict=True)
 
 
 def last_news(entry):
-    """When the report has the last send or first delivery of a publication."""
+    """Return the time of the latest transmission or first delivery in a publication's report entry."""
     return max(x["t"] for x in (entry, *entry["sends"], *entry["delivered"].values()))
 
 
 def figures_of(entries):
+    """Compute the expected comparison metrics from these publications' report entries."""
     arrivals = [
         (e["t"], [x["t"] for v, x in e["delivered"].items() if v in e["expected"] + e["out_of_reach"]])
         for e in entries
@@ -44,7 +45,7 @@ def subsets(items):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("seed", "pair"), list(enumerate(pairs())), ids=str)
-def test_figures_are_the_final_ones_of_the_same_publications(seed, pair):
+def test_compared_runs_report_final_metrics_over_the_same_set_of_publications(seed, pair):
     made = document(pair[0], seed)
     runs = [Run(load_scenario({**made, "protocol": {"name": name}}), judged=False) for name in pair]
     said, so_far = [], {}
@@ -57,6 +58,7 @@ def test_figures_are_the_final_ones_of_the_same_publications(seed, pair):
     reports = [run_report(run)["publications"] for run in runs]
 
     def agree(found, chosen, known):
+        """Return whether the metrics `found` equal those of the publications `chosen` in the reports `known`."""
         expected = (figures_of([report[k] for k in chosen]) for report in known)
         return all(
             {name: own[name] for name in want} == pytest.approx(want, abs=1e-6)

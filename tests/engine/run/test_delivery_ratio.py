@@ -1,4 +1,4 @@
-"""The delivery ratio covers every expected pair of a publication and a subscriber, whatever its outcome and its age."""
+"""Tests that the delivery ratio covers every expected publication-subscriber pair, whatever its outcome and its age."""
 
 from math import sqrt
 
@@ -29,6 +29,7 @@ NO_PAIRS = {"pairs": 0, "delivered": 0, "kept": 0, "on_its_way": 0, "missed": 0}
 
 
 def line(protocol, subscribers, events, duration_s, delay_s=0.2):
+    """Return a scenario on a line of 12 nodes, in which `subscribers` subscribe to channel x at 10 s."""
     subscribe = [{"t": 10, "do": "subscribe", "node": str(v), "channel": "x"} for v in subscribers]
     return {
         "version": 1,
@@ -41,10 +42,12 @@ def line(protocol, subscribers, events, duration_s, delay_s=0.2):
 
 
 def publish(*times):
+    """Return events in which node 0 publishes on channel x at these times."""
     return [{"t": t, "do": "publish", "node": "0", "channel": "x"} for t in times]
 
 
 def row_of(document, engine="interpreted"):
+    """Simulate the scenario as a sweep with one run, and return its result row."""
     metrics = ["delivery_ratio", "delivery_of_published", "hops_per_delivery", "transmissions_per_delivery"]
     metrics += ["publications", "expected", "delivered", "delay_s"]
     sweep = load_sweep({"version": 1, "base": document, "repetitions": 1, "metrics": metrics})
@@ -61,10 +64,12 @@ class Pub(NamedTuple):
 
 
 def on_publish(st, net, v, j, m):
+    """Start the test protocol's flood at the publisher."""
     on_pub(st, net, v, NONE, Pub(m.channel, m.publication))
 
 
 def on_pub(st, net, v, j, m):
+    """Deliver and rebroadcast a publication that is newer than all that the node has seen."""
     if m.publication > st.flood.newest[v]:
         st.flood.newest[v] = m.publication
         if j != NONE and is_subscribed(st, v, m.channel):
@@ -108,7 +113,7 @@ def test_independent_loss_on_a_line_gives_the_known_ratio_for_every_deadline(dur
 
 
 @pytest.mark.slow
-def test_aodv_is_credited_with_exactly_the_publications_that_ever_arrive():
+def test_the_deliveries_of_aodv_equal_those_of_a_much_longer_run():
     """AODV needs many seconds to give up on a publication, and a fraction of a second to deliver it."""
     unfinished = 0
     for seed in range(6):
@@ -142,19 +147,19 @@ def test_lossless_flooding_delivers_everything_however_slow_the_links_are(delay_
     assert row["delay_s"] == pytest.approx((1 + 11) / 2 * delay_s)
 
 
-def test_a_loss_just_before_the_end_is_still_a_loss():
+def test_a_publication_lost_just_before_the_end_lowers_the_delivery_ratio():
     cut = {"t": 20.1, "do": "fail-link", "link": ["2", "3"]}
     row = row_of(line("flooding", (1, 11), [*publish(20), cut], 21))
     assert (row["delivery_ratio"], row["unfinished"], row["worst_why"]) == (0.5, 0, "missed delivery")
 
 
-def test_a_loss_just_after_the_end_is_a_loss_too():
+def test_a_publication_lost_just_after_the_end_lowers_the_delivery_ratio():
     cut = {"t": 20.1, "do": "fail-link", "link": ["9", "10"]}
     row = row_of(line("flooding", (1, 11), [*publish(20), cut], 21))
     assert (row["delivery_ratio"], row["delay_s"], row["unfinished"]) == (0.5, pytest.approx(0.2), 1)
 
 
-def test_a_kept_delivery_is_expected_but_not_delivered():
+def test_a_stored_publication_counts_as_expected_but_not_delivered():
     cut = {"t": 40.001, "do": "fail-link", "link": ["10", "11"]}
     document = line("mft", (1, 11), [*publish(40), cut], 50, delay_s=0.01)
     row = row_of(document)
@@ -173,7 +178,7 @@ def test_the_counts_after_a_fault_include_unfinished_publications():
     assert [last[name] for name in ("publications", "unfinished", "expected", "delivered")] == [1, 1, 2, 2]
 
 
-def test_the_report_and_python_count_like_a_sweep():
+def test_the_report_and_the_python_api_count_deliveries_after_the_end_of_the_run():
     run = ringcast.run(line("flooding", (1, 11), publish(20, 29), 30))
     states = {"delivered": 4, "kept": 0, "on_its_way": 0, "missed": 0}
     counts = {"publications": 2, "unfinished": 1, "expected": 4, **states, "after_end": 1}
@@ -183,7 +188,7 @@ def test_the_report_and_python_count_like_a_sweep():
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_a_report_does_not_change_its_run(engine):
+def test_building_a_report_does_not_change_the_run(engine):
     scenario = load_scenario(line("flooding", (1, 11), publish(20, 22), 30))
     reported, untouched = Run(scenario, engine=engine), Run(scenario, engine=engine)
     reported.advance(21)
@@ -195,7 +200,7 @@ def test_a_report_does_not_change_its_run(engine):
     assert run_report(reported) == run_report(untouched)
 
 
-def test_the_run_warns_if_the_continuation_reaches_its_limit(monkeypatch):
+def test_a_run_warns_if_simulating_beyond_its_end_reaches_the_event_limit(monkeypatch):
     monkeypatch.setattr(_books, "MOST_EVENTS", 1)
     monkeypatch.setattr(_books, "MOST_EVENTS_PER_NODE", 0)
     with pytest.warns(UserWarning, match="reached the limit after .* up to that point.* on their way: 1"):
@@ -203,7 +208,7 @@ def test_the_run_warns_if_the_continuation_reaches_its_limit(monkeypatch):
     assert "Deliveries: 1 of 2 (1 still on the way)." in repr(run)
 
 
-def test_a_high_ratio_does_not_hide_the_subscribers_out_of_reach():
+def test_a_run_warns_if_most_subscribers_were_unreachable():
     cut = {"t": 19, "do": "fail-link", "link": ["2", "3"]}
     document = line("flooding", (1, 10, 11), [cut, *publish(20)], 30)
     with pytest.warns(UserWarning, match="covers only 1 of 3 pairs"):
@@ -213,7 +218,7 @@ def test_a_high_ratio_does_not_hide_the_subscribers_out_of_reach():
     assert "covers only 1 of 3 pairs" in play_one(document, {})["warnings"]
 
 
-def test_hops_and_transmissions_per_delivery_cover_the_subscribers_that_were_out_of_reach():
+def test_per_delivery_metrics_include_subscribers_that_were_unreachable_at_first():
     """The link returns before the flood gets there."""
     link = [{"t": t, "do": do, "link": ["9", "10"]} for t, do in ((19, "fail-link"), (20.1, "restore-link"))]
     document = line("flooding", (1, 11), [*link, *publish(20)], 30)
@@ -236,7 +241,7 @@ def test_a_run_warns_if_its_publisher_was_down_for_most_publications():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("duration_s", [36, 37.3, 39])
-def test_a_store_that_is_being_emptied_is_followed_to_its_end(duration_s):
+def test_stored_publications_that_are_being_resent_at_the_end_all_count_as_delivered(duration_s):
     """A link loses everything for six seconds, and MFT-PubSub delivers all stored events afterwards."""
     burst = {"t": 29, "do": "loss-burst", "loss": 1, "duration_s": 6, "link": ["2", "3"]}
     document = line("mft", (3,), [burst, *publish(*(30 + k / 50 for k in range(200)))], duration_s, 0.01)
@@ -244,7 +249,7 @@ def test_a_store_that_is_being_emptied_is_followed_to_its_end(duration_s):
     assert (row["delivered"], row["expected"], row["warnings"]) == (200, 200, None)
 
 
-def test_a_report_can_limit_how_far_it_looks_ahead():
+def test_most_events_limits_how_far_a_report_simulates_beyond_the_current_time():
     run = Run(load_scenario(line("flooding", (11,), publish(20), 30, delay_s=2)))
     run.advance(21)
     limited, full = run_report(run, most_events=100), run_report(run)
@@ -262,7 +267,7 @@ def test_a_row_warns_of_events_that_are_stored_for_a_subscriber_out_of_reach():
 
 
 @pytest.mark.parametrize(("end_s", "warns"), [(None, True), (9, False)])
-def test_a_row_warns_if_many_deliveries_profit_from_the_end_of_the_load(end_s, warns):
+def test_a_row_warns_if_many_deliveries_on_a_shared_medium_follow_the_workloads_end(end_s, warns):
     workload = {"publishers": ["0"], "subscribers": ["2"], "rate_per_s": 40, "subscribe_s": 0, "start_s": 5}
     document = line("flooding", (), [], 6) | {
         "topology": {"kind": "line", "n": 3},
@@ -274,7 +279,7 @@ def test_a_row_warns_if_many_deliveries_profit_from_the_end_of_the_load(end_s, w
 
 
 @pytest.mark.slow
-def test_both_engines_continue_a_mobile_run_alike():
+def test_both_engines_give_the_same_row_for_a_mobile_run_with_unfinished_deliveries():
     document = line("flooding", (1, 5, 11), publish(20, 20.4), 20.5) | {
         "topology": {"kind": "geometric", "n": 12, "mean_degree": 5},
         "mobility": {"kind": "waypoint", "speed_m_per_s": 5, "width_m": 100, "height_m": 100},

@@ -1,4 +1,4 @@
-"""What is said of a delivery at any moment agrees with the report of the run that is played to its end."""
+"""Tests that the state of a delivery at any time agrees with the report of the completed run."""
 
 import os
 from collections import Counter
@@ -20,14 +20,17 @@ SEEDS = range(int(os.environ.get("DELIVERY_SEEDS", "4")))
 
 
 def five_seconds(run, p):
-    """The rule that must not come back."""
+    """Return deliberately wrong delivery states, which count a delivery as missed after five seconds."""
     late = DeliveryState.MISSED if run.now - p.t >= 5 else DeliveryState.ON_ITS_WAY
     return {v: DeliveryState.ARRIVED if v in p.delivered else late for v in p.expected | p.out_of_reach}
 
 
 @cache
 def played(protocol, seed):
-    """What was said of each publication at each moment, and the report's entry for it."""
+    """Simulate a random scenario, and return a tuple for each publication at each sampled time.
+
+    A tuple has the final report entry, the time, the delivery states by rule, and the counts if the publication was final.
+    """
     made = document(protocol, seed)
     run, said = Run(load_scenario(made), judged=False), []
     ids = run.network.ids
@@ -41,6 +44,7 @@ def played(protocol, seed):
 
 
 def contradictions(protocol, seed, rule):
+    """Yield a message for each delivery state from `rule` that the final report contradicts."""
     for end, t, by_rule, _ in played(protocol, seed):
         for node, state in by_rule[rule].items():
             got = end["delivered"].get(node)
@@ -51,7 +55,7 @@ def contradictions(protocol, seed, rule):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", PUBLISHING)
-def test_no_state_contradicts_the_report(protocol):
+def test_no_intermediate_delivery_state_contradicts_the_final_report(protocol):
     for seed in SEEDS:
         assert list(contradictions(protocol, seed, states)) == []
         for end, t, _, final in played(protocol, seed):
@@ -60,8 +64,8 @@ def test_no_state_contradicts_the_report(protocol):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", PUBLISHING)
-def test_states_become_final(protocol):
-    """After a minute, only what a broker keeps is open."""
+def test_delivery_states_become_final_by_the_end_of_the_run(protocol):
+    """After a minute, only the deliveries that a broker stores are not final."""
     for seed in SEEDS:
         for end, t, by_rule, final in played(protocol, seed):
             if t == END_S and not final and end["sends"] and end["sends"][-1]["t"] > END_S - 15:
@@ -73,26 +77,27 @@ def test_states_become_final(protocol):
 
 
 def is_final_after_slow_search(protocol, seed, entry):
-    """On slow links, a search of AODV takes a multiple of its usual 22 s."""
+    """Return whether the publication is final after AODV's route search, which on slow links takes a multiple of 22 s."""
     run = Run(load_scenario(document(protocol, seed)), judged=False)
     run.advance(END_S + 22 * (run.params.get("timeout_factor", 1) - 1))
     return is_final(run, next(p for p in run.publications if p.id == entry["id"]))
 
 
 @pytest.mark.slow
-def test_the_sample_has_every_state():
+def test_the_random_scenarios_cover_every_delivery_state():
     said = (entry[2][states] for name in PUBLISHING for seed in SEEDS for entry in played(name, seed))
     seen = Counter(state for found in said for state in found.values())
     assert all(seen[state] >= 20 for state in DeliveryState), seen
 
 
 @pytest.mark.slow
-def test_a_rule_of_five_seconds_is_caught():
+def test_the_random_scenarios_expose_a_wrong_rule_that_times_deliveries_out():
     caught = {name for name in PUBLISHING for seed in SEEDS if any(contradictions(name, seed, five_seconds))}
     assert {"aodv", "mft"} < caught
 
 
 def line(protocol, nodes, *events):
+    """Return a run on a line in which the last node subscribes at 10 s, and the first node publishes at 30 s."""
     ids = [f"n{k}" for k in range(nodes)]
     links = list(map(list, pairwise(ids)))
     topology = {"kind": "explicit", "nodes": [{"id": v} for v in ids], "links": links}
@@ -114,7 +119,7 @@ def states_until(run, end):
     return found
 
 
-def test_what_waits_for_a_route_is_on_its_way_until_the_search_ends():
+def test_a_publication_waiting_for_a_route_is_in_transit_until_the_search_ends():
     run = line("aodv", 3, {"t": 30, "do": "fail-node", "node": "n1"})
     assert states_until(run, 36) == ["on-its-way"]
     run.advance(70)
@@ -122,7 +127,7 @@ def test_what_waits_for_a_route_is_on_its_way_until_the_search_ends():
 
 
 @pytest.mark.parametrize(("fault", "then"), [("restore-link", "arrived"), ("fail-node", "missed")])
-def test_a_broker_keeps_it_until_the_link_is_back_or_it_fails(fault, then):
+def test_a_delivery_stays_stored_until_the_link_returns_or_the_broker_fails(fault, then):
     where = {"link": ["n1", "n2"]} if fault == "restore-link" else {"node": "n1"}
     run = line("mft", 3, {"t": 30, "do": "fail-link", "link": ["n1", "n2"]}, {"t": 40, "do": fault, **where})
     found = states_until(run, 70)
@@ -130,7 +135,7 @@ def test_a_broker_keeps_it_until_the_link_is_back_or_it_fails(fault, then):
     assert "missed" not in found[:-1]
 
 
-def test_a_plug_in_that_holds_publications_without_saying_so_is_waited_for(monkeypatch):
+def test_a_publication_in_a_plug_ins_undeclared_store_is_not_reported_as_missed(monkeypatch):
     monkeypatch.setitem(PROTOCOLS, STORE_AND_FORWARD.name, STORE_AND_FORWARD)
     run = line(STORE_AND_FORWARD.name, 20)
     assert states_until(run, 60) == ["on-its-way", "arrived"]

@@ -1,4 +1,4 @@
-"""Bytes, air time and energy: values worked out by hand, and a count of their own over the trace."""
+"""Tests bytes, air time and energy against precomputed values, and against an independent count from the trace."""
 
 from collections import Counter
 
@@ -20,12 +20,16 @@ GRID = {"kind": "grid", "rows": 3, "cols": 3}
 
 
 def size(run, kind, m):
+    """Return the expected bytes of a message: headers, two for each number, and the payload of a publication."""
     numbers = sum(len(x) if isinstance(x, tuple) else 1 for x in m)
     return 17 + 2 * numbers + 20 * (run.protocol.messages[kind].shape == "publication")
 
 
 def burst(events=(), sender="0", **more):
-    """What flooding on a line of three uses for one publication: (run, change of each column). No hello is due then."""
+    """Flood one publication on a line of three, and return the change in each column of `radio_use`.
+
+    No hello is due then.
+    """
     document = document_of("flooding", LINE, [*events, publish(sender, 10)], 10.1, **more)
     run = play(document, 9.999)
     before, hellos = radio_use(run.simulation), run.counts["HELLO"]
@@ -35,7 +39,7 @@ def burst(events=(), sender="0", **more):
     return {name: [y - x for x, y in zip(a, b, strict=True)] for name, a, b in pairs}
 
 
-def test_a_flood_on_a_line_of_three():
+def test_a_flood_on_three_nodes_has_the_precomputed_bytes_air_time_and_energy():
     used, frame_s = burst(), PUB * BYTE_S
     assert used["bytes"] == used["publication_bytes"] == [43, 43, 43]
     assert used["air_time_s"] == pytest.approx([0.001376] * 3)
@@ -54,11 +58,11 @@ def test_under_an_unfair_scheduler_a_broadcast_is_one_frame():
 @pytest.mark.parametrize(
     ("dbm", "ma"), [(0, 17.4), (-25, 8.5), (-10, 11.2), (-24, 8.64), (-2, 15.85), (-40, 8.5), (10, 17.4)]
 )
-def test_the_current_follows_the_power(dbm, ma):
+def test_the_transmit_current_is_interpolated_from_the_transmit_power(dbm, ma):
     assert send_ma(dbm) == pytest.approx(ma)
 
 
-def test_a_node_uses_nothing_while_it_is_off():
+def test_a_node_uses_no_radio_time_or_energy_while_it_is_off():
     events = [
         {"t": 2, "do": "fail-node", "node": "0"},
         {"t": 5, "do": "restore-node", "node": "0"},
@@ -85,7 +89,7 @@ def test_a_node_never_receives_longer_than_it_is_on():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "shen", "hash", "aodv", "sb"])
-def test_the_counters_are_those_of_the_trace(protocol):
+def test_byte_counters_and_receiving_times_match_a_recount_from_the_trace(protocol):
     events = [
         *(subscribe(v, t=8) for v in "26"),
         *(publish("8", t) for t in (12, 18, 24)),
@@ -121,7 +125,7 @@ def covered_s(spans):
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "flooding", "aodv"])
 @pytest.mark.parametrize("radio", [{"kind": "unit-disk"}, STANDARD], ids=["simple", "standard"])
-def test_on_a_shared_medium_the_times_are_those_of_the_trace(protocol, radio):
+def test_sending_and_receiving_times_on_a_shared_medium_match_the_trace(protocol, radio):
     """Without ACKs, which the trace leaves out."""
     events = [subscribe("2", t=1), *(publish(str(v), 6) for v in range(9))]
     topology = {"kind": "geometric", "n": 12, "side_m": 150, "range_m": 70}
@@ -176,7 +180,7 @@ def test_a_node_out_of_reach_receives_nothing():
     assert 0 < before.receiving_s[s] == away.receiving_s[s] < radio_use(run.simulation).receiving_s[s]
 
 
-def test_reading_and_resuming_change_nothing():
+def test_reading_the_counters_or_resuming_a_snapshot_does_not_change_the_radio_use():
     events = [publish("0", 3), {"t": 4, "do": "fail-node", "node": "4"}, publish("0", 6)]
     document = document_of("flooding", GRID, events, 8)
     run = play(document, 5)
@@ -187,7 +191,7 @@ def test_reading_and_resuming_change_nothing():
         assert radio_use(each.simulation) == radio_use(play(document).simulation)
 
 
-def test_a_snapshot_without_counters_is_replayed_or_counts_from_its_moment():
+def test_a_snapshot_without_radio_counters_fails_can_resume_and_counts_from_zero():
     document = document_of("flooding", LINE, [], 8)
     saved = play(document, 5).snapshot()
     assert Run.can_resume(saved)

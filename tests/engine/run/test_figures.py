@@ -1,4 +1,4 @@
-"""The figures that compare runs, against the trace of every message."""
+"""Tests the metrics for side-by-side comparison against the trace of every message."""
 
 from typing import Any
 
@@ -33,6 +33,7 @@ def document(protocol: str) -> dict[str, Any]:
 
 
 def played(protocol: str, trace: str = "all") -> Run:
+    """Simulate the test scenario with this protocol to its end, and return the run."""
     run = Run(load_scenario(document(protocol)), trace=trace)
     run.advance(END_S)
     return run
@@ -40,7 +41,7 @@ def played(protocol: str, trace: str = "all") -> Run:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "flooding"])
-def test_the_figures_are_those_of_the_trace(protocol: str) -> None:
+def test_the_comparison_metrics_match_a_recount_from_the_trace(protocol: str) -> None:
     run = played(protocol)
     records = run.drain()
     found = figures(run)
@@ -68,7 +69,7 @@ def test_the_figures_are_those_of_the_trace(protocol: str) -> None:
 
 
 @pytest.mark.slow
-def test_healing_lasts_until_all_layers_are_correct() -> None:
+def test_a_recovery_lasts_until_all_layers_are_legitimate() -> None:
     run = played("psvr")
     start, fault = figures(run)["healings"]
     assert (start["t"], start["cause"], start["expected"]) == (0, None, 0)
@@ -84,7 +85,7 @@ def test_healing_lasts_until_all_layers_are_correct() -> None:
     assert fault["delivered"] == sum(len(p.delivered) for p in meanwhile)
 
 
-def test_a_fault_that_comes_too_soon_ends_the_healing() -> None:
+def test_a_second_fault_ends_the_unfinished_recovery_from_the_first() -> None:
     asked = document("psvr")
     asked["events"].append({"t": 61, "do": "fail-link", "link": ["0", "1"]})
     run = Run(load_scenario(asked), trace="none")
@@ -94,7 +95,7 @@ def test_a_fault_that_comes_too_soon_ends_the_healing() -> None:
 
 
 @pytest.mark.slow
-def test_a_healing_is_final_after_a_round_of_correct_layers() -> None:
+def test_a_recovery_is_final_after_the_layers_stay_legitimate_for_a_round() -> None:
     fault = figures(played("psvr"))["healings"][1]
     run, found = Run(load_scenario(document("psvr")), trace="none"), []
     for t in (60.5, 60 + fault["seconds"] + run.round_s / 2, END_S):
@@ -113,11 +114,11 @@ def test_simple_routing_does_not_promise_to_heal() -> None:
 
 
 @pytest.mark.slow
-def test_a_live_run_has_the_same_figures() -> None:
+def test_the_comparison_metrics_are_the_same_with_and_without_tracing() -> None:
     assert figures(played("psvr", trace="none")) == figures(played("psvr"))
 
 
-def test_what_is_on_its_way_is_not_yet_missing() -> None:
+def test_deliveries_in_transit_are_counted_as_awaited() -> None:
     run = Run(load_scenario(document("psvr")), trace="none")
     run.advance(PUBLISHED[0])
     found = figures(run)
@@ -125,7 +126,7 @@ def test_what_is_on_its_way_is_not_yet_missing() -> None:
     assert found["last_delivery_s"] is None
 
 
-def test_before_anything_happened_there_are_no_figures() -> None:
+def test_rates_and_averages_are_none_before_the_run_starts() -> None:
     found = figures(Run(load_scenario(document("psvr"))))
     assert found["upkeep_per_s"] is found["messages_per_publication"] is None
     assert found["messages_per_subscription"] is None

@@ -1,4 +1,4 @@
-"""A table that is too small stops a run at the same point, however the run is played."""
+"""Tests that a table that is too small stops a run at the same point, however the run is advanced."""
 
 import json
 from pathlib import Path
@@ -14,11 +14,13 @@ CORRUPT = {"do": "corrupt", "node": "*", "layer": "*"}
 
 
 def start(case, changes=None, **options):
+    """Create a run of the stored scenario `case`, with these top-level fields replaced."""
     document = json.loads((Path(__file__).parents[1] / "scenarios" / f"{case}.json").read_text("utf-8"))
     return Run(load_scenario(document | (changes or {})), **{"judged": False, **options})
 
 
 def at_once(run):
+    """Advance the run to its end in a single call."""
     run.advance(run.scenario.duration_s)
 
 
@@ -32,7 +34,7 @@ WAYS = (
 
 
 def stop(run, way):
-    """Where and why a run stops."""
+    """Call `way` on the run until it raises ScenarioError, and return the time, events, digest and error message."""
     try:
         while run.now < run.scenario.duration_s:
             way(run)
@@ -44,14 +46,14 @@ def stop(run, way):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
-def test_slices_and_judges_do_not_matter(case):
+def test_a_full_table_stops_the_run_at_the_same_event_for_any_step_size_or_judging(case):
     expected = stop(start(case, judged=True), at_once)
     assert "too small" in expected[-1]
     assert {stop(start(case), way) for way in WAYS} == {expected}
 
 
 @pytest.mark.slow
-def test_the_engine_does_not_matter():
+def test_a_full_table_stops_the_run_at_the_same_event_on_both_engines():
     ideal = {"radio": {"kind": "ideal"}}  # their own radio needs another compilation: see tests/long
     for case in CASES:
         found = {stop(start(case, ideal, engine="compiled", judged=True), way) for way in WAYS}
@@ -63,7 +65,7 @@ def test_the_engine_does_not_matter():
     ("changes", "stop_s"),
     [({}, 1.0), ({"events": [], "duration_s": 0.95}, 0.95), ({"events": [{"t": 0.9, **CORRUPT}]}, 0.9)],
 )
-def test_a_run_stays_at_the_next_second_end_or_command(changes, stop_s):
+def test_a_full_table_stops_the_run_at_the_next_second_command_or_scenario_end(changes, stop_s):
     for way in WAYS:
         run = start("full-table-gnp", changes)
         found = stop(run, way)

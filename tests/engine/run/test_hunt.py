@@ -1,4 +1,4 @@
-"""Hidden faults act as open ones, and the map shows them only when they are found."""
+"""Tests that a hidden fault has the same effect as a visible fault, and that the map shows it only once it is found."""
 
 from typing import Any
 
@@ -19,17 +19,19 @@ FAULTS = [
 
 
 def after(command: dict[str, Any]) -> Run:
+    """Return a run on a ring right after this command, which is given at 30 s."""
     return play(scenario(RING, [subscribe("4"), {"t": 30, **command}]), 30.0)
 
 
 def hunt(run: Run) -> Hunt:
+    """Return the run's hunt for a hidden fault, which must exist."""
     found = hunt_of(run)
     assert found is not None
     return found
 
 
 def picture(run: Run) -> tuple[list[int], list[int]]:
-    """Flags of the nodes, and which ways the links work."""
+    """Return what the map shows: the flags of the nodes, and in which directions each link works."""
     flags, links = views.node_columns(run.simulation)["flags"], run.simulation.link_bytes()
     if (found := hunt_of(run)) is not None:
         flags, links = found.hide(run, flags, links)
@@ -52,7 +54,7 @@ def test_a_fault_is_hidden_until_it_is_found(fault: str, where: list[str], comma
     assert hidden.counts == shown.counts
 
 
-def test_who_has_given_up_cannot_find_it() -> None:
+def test_a_correct_guess_after_giving_up_is_ignored() -> None:
     run = after({"do": "plant", "fault": "silent-node", "where": ["2"]})
     assert hunt_of(Run(run.scenario)) is None, "not before its time"
     for where in ([], ["2"]):
@@ -69,6 +71,8 @@ def test_who_has_given_up_cannot_find_it() -> None:
         ("wrong-table", ["x"], "unknown node"),
     ],
 )
-def test_a_fault_needs_a_place(fault: str, where: list[str], problem: str) -> None:
+def test_a_hidden_fault_at_an_invalid_node_or_link_is_rejected(
+    fault: str, where: list[str], problem: str
+) -> None:
     with pytest.raises(ScenarioError, match=problem):
         after({"do": "plant", "fault": fault, "where": where})

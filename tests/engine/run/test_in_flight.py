@@ -1,4 +1,4 @@
-"""Each listed copy is the copy that its command affects. The trace of the engine says which copy that was."""
+"""Tests that a scheduling command affects exactly the listed message in flight, as the engine's trace confirms."""
 
 import pytest
 
@@ -15,12 +15,14 @@ GRID = {"kind": "grid", "rows": 2, "cols": 2}
 
 
 def paused(document, t, **options):
+    """Simulate the scenario until time t with a full trace, and return the run."""
     run = Run(load_scenario(document), trace="all", **options)
     run.advance(t)
     return run
 
 
 def event_for(run, flight, **more):
+    """Return a `drop-message` command for the hop and message name of this flight."""
     sender, receiver = (run.network.ids[v] for v in (flight.copy.sender, flight.copy.receiver))
     return {"do": "drop-message", "from": sender, "to": receiver, "message": flight.name, **more}
 
@@ -34,6 +36,7 @@ def dropped_by(run, give):
 
 
 def assert_exact(run):
+    """Assert that each selectable flight is dropped by its `nth` and by its sequence number; return these flights."""
     selectable = [flight for flight in flights(run) if flight.nth is not None]
     for flight in selectable:
         copy, event = flight.copy, event_for(run, flight)
@@ -45,7 +48,7 @@ def assert_exact(run):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("order", ORDERS)
-def test_every_copy_of_several_broadcasts_is_selected_by_its_row(order):
+def test_each_listed_copy_of_several_broadcasts_can_be_dropped_individually(order):
     radio = {"delay_s": 0.25, "order": order, "worst_delay_s": 2}
     events = act("delay", 10.05, by_s=5), act("drop", 10.05, to="D", nth=2)
     run = paused(flood(*events, publications=3, radio=radio), 10.125)
@@ -55,14 +58,14 @@ def test_every_copy_of_several_broadcasts_is_selected_by_its_row(order):
     assert selectable[-1].is_held
 
 
-def test_messages_of_clients_and_of_several_layers_are_selected_by_their_rows():
+def test_listed_messages_of_clients_and_of_several_layers_can_be_dropped_individually():
     events = [subscribe("c0"), publish("c1", 20), publish("c1", 20)]
     document = document_of("hash", GRID, events, 30, clients={"count": 2}, radio={"delay_s": 0.4})
     selectable = assert_exact(paused(document, 20.1))
     assert any(one.copy.is_access and one.nth == 2 for one in selectable)
 
 
-def test_within_an_instant_only_later_messages_can_be_selected():
+def test_messages_due_at_the_current_instant_cannot_be_selected_by_a_command():
     run = paused(flood(publish("B", 10.125)), 10.2)
     run.step_event()  # C gets the first publication, and forwards it
     names, copies = run.network.ids, [one for one in flights(run) if one.name == "PUB"]
@@ -85,7 +88,7 @@ def test_a_message_of_a_removed_node_cannot_be_selected():
     ]
 
 
-def test_a_shared_medium_lists_nothing_and_refuses_the_command():
+def test_a_shared_medium_lists_no_messages_in_flight_and_rejects_drop_message():
     run = paused(document_of("flooding", GRID, [], 5, radio={"kind": "unit-disk"}), 1)
     a, b = run.network.ids[:2]
     assert flights(run) == []
@@ -93,14 +96,14 @@ def test_a_shared_medium_lists_nothing_and_refuses_the_command():
         aimed(run, {"do": "drop-message", "from": a, "to": b, "message": "PUB"}, 0)
 
 
-def test_other_commands_take_no_sequence_number():
+def test_only_scheduling_commands_accept_a_sequence_number():
     with pytest.raises(ScenarioError, match="only these commands"):
         aimed(paused(flood(), 10.125), {"do": "fail-node", "node": "B"}, 0)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("order", ["fifo", "random"])
-def test_the_compiled_engine_lists_the_same_and_is_not_changed_by_it(order):
+def test_both_engines_list_the_same_messages_in_flight_and_keep_equal_digests(order):
     document = flood(
         act("delay", 10.05, by_s=5),
         publications=3,

@@ -1,4 +1,4 @@
-"""Judges are called only after a change, and count the same as if they were called every time."""
+"""Tests that the judges, which run only after a change, count the same as if they ran every time."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from tests.engine.support import play, subscribe
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.judged])
-def test_no_count_is_ever_outdated(name: str) -> None:
+def test_cached_counts_of_wrong_variables_always_equal_a_fresh_count(name: str) -> None:
     spec = PROTOCOLS[name]
     requests = [subscribe("1"), {**subscribe("5"), "t": 8, "channel": "late"}] if spec.services else []
     faults = [

@@ -1,4 +1,4 @@
-"""The values at the ends of lines. All expected values are worked out by hand."""
+"""Tests the variable values that the Code view shows at the ends of source lines, against precomputed values."""
 
 from collections import defaultdict
 from pathlib import Path
@@ -19,6 +19,7 @@ CASES = Path(__file__).with_name("line_value_cases.txt").read_text("utf-8")
 
 
 def by_line(call, file):
+    """Return the values that a rule call shows for `file`, as one text for each line number."""
     found = defaultdict(list)
     for x in RuleCall.model_validate(call).values:
         texts = [one.value + f" ×{one.times}" * (one.times > 1) for one in x.values]
@@ -29,10 +30,11 @@ def by_line(call, file):
 
 
 def by_text(call, file):
+    """Return the result of `by_line`, keyed by the source text of each line instead of its number."""
     return {line_at(file, line).partition("  #")[0]: text for line, text in by_line(call, file).items()}
 
 
-def test_each_kind_of_statement(own_registry, capsys):
+def test_each_kind_of_python_statement_shows_its_expected_values(own_registry, capsys):
     loaded(CASES)
     (call,) = traced(played(LINE | {"protocol": {"name": "cases"}}, 2))["calls"]
     lines = enumerate(CASES.split("\n"), 1)
@@ -40,7 +42,7 @@ def test_each_kind_of_statement(own_registry, capsys):
     assert capsys.readouterr().out == "", "no method of Nosy is called"
 
 
-def test_route_on_the_figure_of_the_paper():
+def test_psvr_route_shows_the_values_of_figure_5_in_the_paper():
     """The ring is r e c a c e d b d e. The publisher d has the positions 6 and 8, and a (3) and b (7) subscribe."""
     run = played(examples.scenario("psvr-fig5"), 23.9999)
     call = next_call(run)
@@ -68,7 +70,7 @@ def test_a_declared_rule_shows_the_state_that_it_writes():
     assert found["if st.flood.wants[v] >> m.channel & 1:"] == "False"
 
 
-def test_a_method_shows_nodes_and_changed_containers(own_registry):
+def test_line_values_of_a_python_method_show_node_names_and_changed_containers(own_registry):
     loaded()
     call = next_call(played(LINE, 3.4))
     found = {BATCHER.split("\n")[k - 1].strip(): text for k, text in by_line(call, "mine.py").items()}
@@ -78,7 +80,7 @@ def test_a_method_shows_nodes_and_changed_containers(own_registry):
     assert [table["files"] for table in call["tables"]] == [["mine.py"]] * 2
 
 
-def test_lines_after_the_limit_are_counted(monkeypatch):
+def test_lines_beyond_the_statement_limit_get_no_values_but_are_counted(monkeypatch):
     monkeypatch.setattr(values, "MOST_STATEMENTS", 2)
     call = next_call(
         played(FLOODED_LINE, 10.0015)
@@ -87,7 +89,7 @@ def test_lines_after_the_limit_are_counted(monkeypatch):
     assert "for k in range(st.par.memory):" not in by_text(call, FLOODING)
 
 
-def test_numpy_values_and_large_containers():
+def test_describe_formats_numpy_values_and_abbreviates_large_containers():
     table = np.arange(6).reshape(2, 3)
     shown = [describe(x) for x in (table[1, 2], np.float32(0.5), table[:, 1], table, set(range(5000)))]
     assert shown == ["5", "0.5", "[1, 4]", "[[0, 1, 2], [3, 4, 5]]", "a set of 5,000 items"]
@@ -95,7 +97,7 @@ def test_numpy_values_and_large_containers():
 
 
 @pytest.mark.parametrize("base", [list, dict, set, tuple, int, float, str, object, Exception])
-def test_no_method_of_a_subclass_is_called(base):
+def test_describe_calls_no_method_of_a_user_defined_subclass(base):
     called = []
     names = ("__repr__", "__str__", "__iter__", "__len__", "__getitem__", "__getattribute__", "items")
     value = type("Own", (base,), {name: lambda *_, name=name: called.append(name) for name in names})()
@@ -103,7 +105,7 @@ def test_no_method_of_a_subclass_is_called(base):
     assert called == []
 
 
-def test_a_class_that_reads_its_neighbours_lists_them(own_registry):
+def test_the_attribute_table_lists_the_neighbours_if_the_protocol_class_reads_them(own_registry):
     loaded(BATCHER.replace("self.channel = channel", "self.channel = self.neighbours"))
     events = [{"t": 20, "do": "subscribe", "node": "b", "channel": "news"}]
     call = traced(played(LINE | {"events": events}, 20))["calls"][-1]

@@ -1,4 +1,4 @@
-"""Automatic link selection, and the warnings about links that are too weak for a protocol's thresholds."""
+"""Tests automatic link selection, and the warnings about links that are too weak for a protocol's thresholds."""
 
 import json
 from argparse import Namespace
@@ -31,6 +31,7 @@ WEAK_NETWORK = {
 
 
 def run_on(ratios, name="psvr", params=None, radio="measured", *, traced=False, links=LINKS, **more):
+    """Return a new run on `links` with these delivery ratios, given as link qualities or, if `traced`, as a trace."""
     given = {"trace": {"ratios": [[[0, *pair]] for pair in ratios]}} if traced else {"quality": ratios}
     nodes = [{"id": node} for node in sorted({node for link in links for node in link})]
     topology = {"kind": "explicit", "nodes": nodes, "links": links, **given}
@@ -39,6 +40,7 @@ def run_on(ratios, name="psvr", params=None, radio="measured", *, traced=False, 
 
 
 def generated(radio, name="shen", **more):
+    """Return a new run on a random geometric network of 12 nodes with this radio."""
     topology = {"kind": "geometric", "n": 12, "side_m": 70, "range_m": 40}
     document = {"version": 1, "topology": topology, "radio": radio, "protocol": {"name": name}}
     return Run(load_scenario({**document, "duration_s": 9, **more}))
@@ -54,7 +56,7 @@ def test_psvr_delivers_everything_on_selected_links(setting, delivered):
 
 
 @pytest.mark.parametrize(("radio", "traced"), [("measured", False), ("measured", True), ("ideal", True)])
-def test_the_report_names_the_selected_values_and_the_way_to_turn_them_off(radio, traced):
+def test_the_report_names_the_selected_parameters_and_how_to_disable_link_selection(radio, traced):
     run = run_on(ONE_WEAK, radio=radio, traced=traced)
     report = run_report(run)
     assert report["link_selection"]["params"] == SELECTED
@@ -77,21 +79,21 @@ def test_the_report_names_the_selected_values_and_the_way_to_turn_them_off(radio
         *((0.3, {"name": name}) for name in ("flooding", "aodv", "mft", "hash")),
     ],
 )
-def test_nothing_is_selected_where_it_is_not_wanted_or_would_not_help(ratio, options):
+def test_link_selection_sets_nothing_if_it_is_disabled_or_would_not_help(ratio, options):
     report = run_report(run_on([[1, 1], [1, 1], [1, 0.9], [1, ratio]], **options))
     assert "link_selection" not in report
     assert report["warnings"] == []
 
 
 @pytest.mark.parametrize("given", [{"quality_out": 0}, {"hello_timeout_s": 3.2}, {"parent": "first"}])
-def test_an_explicit_default_wins_also_in_a_link(given):
+def test_an_explicit_default_value_overrides_link_selection_even_in_a_share_link(given):
     link = share_link.encode(share_link.Shared(run_on(ONE_WEAK, params=given).scenario, "2.3.0"))
     run = Run(share_link.decode(link).scenario)
     assert run.params.items() >= (SELECTED | given).items()
     assert run.selected.keys() == SELECTED.keys() - given.keys()
 
 
-def test_the_timeout_follows_the_hello_period():
+def test_the_selected_hello_timeout_scales_with_the_hello_period():
     assert run_on(ONE_WEAK, params={"hello_s": 2}).selected["hello_timeout_s"] == 12.8
 
 
@@ -113,7 +115,7 @@ def test_a_uniform_loss_gets_only_a_longer_timeout():
     assert generated({"loss": 0.01}).selected == generated({"kind": "unit-disk"}).selected == {}
 
 
-def test_a_radio_with_signal_strength_has_its_own_values_unless_many_nodes_move():
+def test_the_log_distance_radio_gets_its_own_thresholds_unless_many_nodes_move():
     radio, values = {"kind": "log-distance"}, {"quality_in": 0.95, "quality_out": 0.2}
     assert generated(radio).selected.items() >= values.items()
     assert generated(radio, mobility=WALK | {"nodes": 3}).selected.items() >= values.items()
@@ -121,7 +123,7 @@ def test_a_radio_with_signal_strength_has_its_own_values_unless_many_nodes_move(
 
 
 @pytest.mark.parametrize(("bridge", "thresholds"), [(0.55, (0.6, 0.15)), (0.3, (0.35, 0.05))])
-def test_a_weak_bridge_is_used(bridge, thresholds):
+def test_thresholds_are_lowered_to_admit_a_weak_link_that_connects_the_network(bridge, thresholds):
     run = run_on([[1, 1], [1, 1], [bridge, bridge], [0.1, 0.1]])
     assert (run.params["quality_in"], run.params["quality_out"]) == thresholds
     assert run.warnings() == []
@@ -130,7 +132,7 @@ def test_a_weak_bridge_is_used(bridge, thresholds):
 
 
 @pytest.mark.parametrize(("ratio", "threshold", "warnings"), [(0.5, 0.55, 0), (0.3, 0.9, 1)])
-def test_only_a_few_nodes_behind_a_poor_link_are_left_out_and_named(ratio, threshold, warnings):
+def test_link_selection_excludes_a_node_only_behind_a_poor_link_and_warns_of_it(ratio, threshold, warnings):
     links = [list(link) for link in ("ab", "bc", "cd", "de", "ef", "fg", "gh", "ac")]
     run = run_on([*[[1, 1]] * 6, [ratio, ratio], [0.1, 0.1]], links=links)
     assert run.params["quality_in"] == threshold
@@ -140,12 +142,12 @@ def test_only_a_few_nodes_behind_a_poor_link_are_left_out_and_named(ratio, thres
 
 
 @pytest.mark.parametrize("name", ["flooding", "psvr"])
-def test_a_node_behind_a_hopeless_link_is_named(name):
+def test_a_warning_names_a_node_that_only_an_unusable_link_connects(name):
     (warning,) = run_on([[1, 1], [1, 1], [0.49, 0.04], [1, 1]], name, traced=True).warnings()
     assert warning.startswith("1 of 4 nodes is practically unreachable (d)")
 
 
-def test_a_threshold_that_cuts_the_network_brings_a_warning_whose_values_connect_it():
+def test_a_threshold_that_partitions_the_network_gets_a_warning_with_better_values():
     ratios = [[1, 1], [1, 1], [0.9, 0.42], [0.1, 0.1]]
     (warning,) = run_on(ratios, params={"quality_in": 0.9, "quality_out": 0.8}).warnings()
     assert "about 2 partitions; the largest has 3 of 4 nodes" in warning
@@ -156,7 +158,7 @@ def test_a_threshold_that_cuts_the_network_brings_a_warning_whose_values_connect
 @pytest.mark.parametrize(
     ("engine", "selected"), [("2.0.1 or older", {}), ("2.2.0", {}), ("2.3.0", SELECTED), ("2.10.0", SELECTED)]
 )
-def test_links_and_rows_of_earlier_versions_run_without_selection(engine, selected):
+def test_share_links_and_sweep_rows_of_earlier_versions_run_without_link_selection(engine, selected):
     scenario = run_on(ONE_WEAK).scenario
     linked = share_link.decode(share_link.encode(share_link.Shared(scenario, engine.split()[0]))).scenario
     assert Run(linked).selected == selected
@@ -164,13 +166,13 @@ def test_links_and_rows_of_earlier_versions_run_without_selection(engine, select
     assert Run(load_scenario(document_of_row(engine, as_document(scenario)))).selected == selected
 
 
-def test_an_earlier_link_with_perfect_links_stays_as_it_is():
+def test_an_old_share_link_of_a_lossless_network_gets_no_link_selection_field():
     scenario = generated({}).scenario
     linked = share_link.decode(share_link.encode(share_link.Shared(scenario, "2.2.0"))).scenario
     assert "link_selection" not in as_document(linked)
 
 
-def test_a_sweep_tells_the_selection_before_it_starts(tmp_path, capsys):
+def test_a_sweep_prints_the_link_selection_note_before_it_starts(tmp_path, capsys):
     base = as_document(run_on(ONE_WEAK, traced=True, duration_s=1).scenario)
     axes = [{"path": "protocol.name", "values": ["flooding", "psvr"]}]
     sweep = {"version": 1, "base": base, "axes": axes, "repetitions": 1, "method": "interpreted"}
@@ -185,12 +187,12 @@ def test_a_sweep_tells_the_selection_before_it_starts(tmp_path, capsys):
 @pytest.mark.parametrize(
     ("bridge", "is_slow"), [(1, False), (0.95, False), (0.9, True), (0.85, True), (0.4, True)]
 )
-def test_the_note_says_that_a_needed_weak_link_takes_longer(bridge, is_slow):
+def test_the_selection_note_warns_of_a_slow_start_if_a_weak_link_is_needed(bridge, is_slow):
     note = run_on([[1, 1], [1, 1], [bridge, bridge], [0.1, 0.1]]).selection_note
     assert ("a minute or more" in note) == is_slow
 
 
-def test_no_lower_threshold_is_advised_for_a_hopeless_link():
+def test_the_warning_about_an_unusable_link_does_not_suggest_a_lower_threshold():
     (warning,) = run_on([[1, 1], [1, 1], [0.1, 0.1], [1, 1]]).warnings()
     assert "less than 20 %" in warning
     assert "quality_in" not in warning
@@ -208,7 +210,10 @@ def test_a_lone_quality_out_is_checked_against_the_selected_threshold():
 
 
 def with_bridge(rows, duration_s=300, other=0.3):
-    """A triangle in which one link has the ratio `other`, and a bridge with these rows of a time and a ratio."""
+    """Return a new run on a triangle with one link of the ratio `other`, plus a bridge with the trace `rows`.
+
+    Each row is a time and a delivery ratio.
+    """
     ratios = [[], [], [[t, ratio, ratio] for t, ratio in rows], [[0, other, other]]]
     nodes = [{"id": node} for node in "abcd"]
     topology = {"kind": "explicit", "nodes": nodes, "links": LINKS, "trace": {"ratios": ratios}}
@@ -228,7 +233,7 @@ def with_bridge(rows, duration_s=300, other=0.3):
         ([(0, 0.1), (1, 1)], 0.9, False),
     ],
 )
-def test_a_trace_is_averaged_over_time_whatever_its_rows_and_the_duration(rows, quality_in, is_slow):
+def test_link_selection_averages_a_trace_over_time_and_ignores_the_run_duration(rows, quality_in, is_slow):
     run = with_bridge(rows)
     assert run.params["quality_in"] == quality_in
     assert ("a minute or more" in run.selection_note) == is_slow

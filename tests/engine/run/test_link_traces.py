@@ -1,4 +1,4 @@
-"""Runs on links that change over time. The model reads the lists of the document, and knows nothing of the engine."""
+"""Tests runs on link traces against an independent model, which reads only the traces in the scenario document."""
 
 import random
 from collections import Counter
@@ -21,7 +21,7 @@ AWAY = 16
 
 
 def scenario(ratios, protocol="flooding", trace=None, **more):
-    """`ratios`: the changes of each link, which is written as two letters."""
+    """Return a scenario with a link trace. `ratios` maps each link, written as two letters, to its changes."""
     nodes = [{"id": node} for node in sorted({node for link in ratios for node in link})]
     trace = {"ratios": list(ratios.values()), **(trace or {})}
     topology = {"kind": "explicit", "nodes": nodes, "links": list(map(list, ratios)), "trace": trace}
@@ -30,6 +30,7 @@ def scenario(ratios, protocol="flooding", trace=None, **more):
 
 
 def random_ratios(seed, choices=(0, 0, 0.3, 0.8, 1, 1)):
+    """Return a random trace with four changes for each link of a complete graph on the nodes a to e."""
     draw = random.Random(seed)
     return {
         "".join(draw.sample(pair, 2)): [
@@ -40,12 +41,14 @@ def random_ratios(seed, choices=(0, 0, 0.3, 0.8, 1, 1)):
 
 
 def ratio(ratios, sender, receiver, t):
+    """Look up the delivery ratio from sender to receiver at time t in the trace `ratios`."""
     is_back = sender + receiver not in ratios
     rows = [row for row in ratios[receiver + sender if is_back else sender + receiver] if row[0] <= t]
     return rows[-1][1 + is_back] if rows else 1
 
 
 def traffic(**more):
+    """Return scenario fields with a small workload, plus the given fields."""
     return {"workload": {"subscribers": 3, "publishers": 2, "rate_per_s": 1, "start_s": 5}, **more}
 
 
@@ -53,7 +56,7 @@ def traffic(**more):
 @pytest.mark.parametrize(
     ("radio", "start_s", "speed"), [("ideal", 0, 1), ("measured", 12, 0.5), ("ideal", 22, 0)]
 )
-def test_each_direction_delivers_what_the_trace_says_at_that_time(radio, start_s, speed):
+def test_each_link_direction_delivers_the_share_of_frames_that_its_trace_specifies(radio, start_s, speed):
     ratios = random_ratios(1)
     workload = {"subscribers": 5, "publishers": 5, "rate_per_s": 2, "start_s": 0}
     trace = {"start_s": start_s, "speed": speed}
@@ -77,7 +80,7 @@ def test_each_direction_delivers_what_the_trace_says_at_that_time(radio, start_s
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
-def test_a_flood_reaches_and_is_expected_at_the_nodes_that_contacts_connect(seed):
+def test_a_flood_is_expected_at_and_reaches_exactly_the_nodes_that_the_trace_connects(seed):
     ratios = {
         link: [[t, r, r] for t, r, _ in rows] for link, rows in random_ratios(seed, (0, 0, 0, 1)).items()
     }
@@ -128,7 +131,7 @@ def test_both_engines_have_the_same_digest_and_show_the_same_links(protocol, rad
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", ["measured", "unit-disk"])
-def test_snapshots_share_links_and_batches_continue_the_same_run(radio):
+def test_snapshots_share_links_and_batches_reproduce_a_run_with_a_link_trace(radio):
     run = Run(scenario(random_ratios(3), "psvr2", **traffic(radio={"kind": radio})))
     saved = []
     for t in (0, 10, 22.5, 35):
@@ -201,7 +204,7 @@ def test_the_layers_recover_from_a_change_and_only_lossy_traces_void_the_promise
         ([], {"mobility": {"kind": "trace", "paths": {"a": [[0, 0, 0]]}}}, "mobility.kind"),
     ],
 )
-def test_a_trace_that_cannot_be_simulated_is_refused(ratios, more, path):
+def test_an_invalid_or_incompatible_link_trace_is_rejected_with_its_path(ratios, more, path):
     with pytest.raises(ScenarioError) as refusal:
         Run(scenario({"ab": ratios}, **more))
     assert refusal.value.path == path
@@ -212,7 +215,7 @@ def test_static_kernels_refuse_a_trace():
         check_routes(scenario({"ab": [[5, 0, 0]]}, "psvr"))
 
 
-def test_a_run_that_ends_before_the_first_change_has_a_warning():
+def test_a_run_that_ends_before_the_first_change_of_its_trace_has_a_warning():
     late = {"ab": [[0, 0, 0], [9_000, 1, 1]]}
     (warning,) = Run(scenario(late)).warnings()
     assert "first change at 9,000 s" in warning
@@ -220,7 +223,7 @@ def test_a_run_that_ends_before_the_first_change_has_a_warning():
         assert Run(scenario(late, trace=trace)).warnings() == []
 
 
-def test_a_live_command_cannot_restore_what_only_the_trace_keeps_down():
+def test_restore_link_is_rejected_for_a_link_that_only_the_trace_keeps_down():
     run = Run(scenario({"ab": [[0, 1, 0]]}))
     with pytest.raises(ScenarioError, match="keeps this link down"):
         run.command({"do": "restore-link", "link": ["a", "b"]})
@@ -229,6 +232,6 @@ def test_a_live_command_cannot_restore_what_only_the_trace_keeps_down():
     assert [run.simulation.receivers(v) for v in (0, 1)] == [[1], []]
 
 
-def test_a_run_that_starts_after_the_last_change_has_a_warning():
+def test_a_run_that_starts_after_the_last_change_of_its_trace_has_a_warning():
     (warning,) = Run(scenario({"ab": [[0, 1, 1], [100, 0, 0]]}, trace={"start_s": 5_000})).warnings()
     assert "start_s = 5,000 s is after the last change, at 100 s" in warning

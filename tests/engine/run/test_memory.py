@@ -1,4 +1,4 @@
-"""Networks whose state needs too much memory are refused before any of it is allocated."""
+"""Tests that a network whose state needs too much memory is rejected before any of it is allocated."""
 
 from typing import Any
 
@@ -17,6 +17,7 @@ from engine.scenario.scenario import load_scenario
 
 
 def document(protocol: str, n: int, kind: str = "star") -> dict[str, Any]:
+    """Return a one-second scenario without events on a network of n nodes."""
     return {
         "version": 1,
         "topology": {"kind": kind, "n": n},
@@ -27,13 +28,14 @@ def document(protocol: str, n: int, kind: str = "star") -> dict[str, Any]:
 
 
 def held(rows: Any) -> int:
+    """Count the values in a nested list."""
     return sum(map(held, rows)) if isinstance(rows, list) else 1
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", protocols())
 @pytest.mark.parametrize("kind", ["star", "ring"])
-def test_the_estimate_is_what_the_state_holds(protocol: str, kind: str) -> None:
+def test_the_estimated_number_of_state_entries_equals_the_allocated_number(protocol: str, kind: str) -> None:
     run = Run(load_scenario(document(protocol, 7, kind)))
     sim = run.simulation.sim
     estimate = storage.entries(run.protocol, list(map(len, sim.peers)), sim.st.env, run.simulation.par)
@@ -57,7 +59,9 @@ def test_a_star_of_20000_nodes_is_refused_before_anything_is_allocated(
     assert "the limit is 1 GB" in row["error"]
 
 
-def test_what_is_said_to_fit_does_and_one_more_node_does_not(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_node_count_suggested_by_the_memory_error_fits_and_one_more_does_not(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(limits, "MAX_STATE", 20_000)
     with pytest.raises(ScenarioError) as refused:
         Run(load_scenario(document("source-trees", 100)))
@@ -76,7 +80,7 @@ def test_what_is_said_to_fit_does_and_one_more_node_does_not(monkeypatch: pytest
 # --- limited by memory
 
 
-def test_memory_replaces_the_constants_only_within_its_block() -> None:
+def test_by_memory_lifts_the_fixed_node_limit_only_inside_its_with_block() -> None:
     with limits.by_memory(10**10):
         assert load_scenario(document("psvr", 20_001, "line")).network().n == 20_001
         with pytest.raises(ScenarioError, match="with 10 GB of memory"):
@@ -95,7 +99,7 @@ def test_memory_replaces_the_constants_only_within_its_block() -> None:
         ("compiled", {"protocol": {"name": "source-trees"}}),
     ],
 )
-def test_all_that_takes_memory_counts_before_a_run_begins(
+def test_the_memory_estimate_includes_the_engine_commands_workload_and_protocol(
     monkeypatch: pytest.MonkeyPatch, engine: str, changes: dict[str, Any]
 ) -> None:
     def allocate(*args: Any, **given: Any) -> None:
@@ -110,14 +114,16 @@ def test_all_that_takes_memory_counts_before_a_run_begins(
             Run(load_scenario(plain | changes), engine=engine)
 
 
-def test_too_many_signals_are_refused() -> None:
+def test_a_network_whose_pairwise_signal_strengths_exceed_the_memory_is_rejected() -> None:
     topology = {"kind": "geometric", "n": 100, "side_m": 10, "range_m": 10}
     scenario = load_scenario(document("psvr", 1) | {"topology": topology, "radio": {"kind": "log-distance"}})
     with limits.by_memory(1_000_000), pytest.raises(ScenarioError, match="all pairs of nodes"):
         scenario.network()
 
 
-def test_nodes_join_a_network_beyond_the_constant(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_storm_joins_stop_at_the_node_limit_unless_the_network_started_above_it(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(storm, "MAX_NODES", 6)
     events = [{"t": 0, "do": "storm", "duration_s": 1, "joins_per_s": 10}]
     within, beyond = (Run(load_scenario(document("flooding", n) | {"events": events})) for n in (5, 7))
@@ -128,7 +134,7 @@ def test_nodes_join_a_network_beyond_the_constant(monkeypatch: pytest.MonkeyPatc
 
 
 @pytest.mark.slow
-def test_sparse_tables_count_in_full_only_where_a_fault_may_fill_them(
+def test_sparse_tables_are_estimated_at_full_size_if_interpreted_or_corrupted(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     def allocate(*args: Any, **given: Any) -> None:

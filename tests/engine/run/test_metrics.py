@@ -1,4 +1,4 @@
-"""Metrics that compare protocols: what a node sends and keeps besides publications, and how long healing takes."""
+"""Tests the metrics that compare protocols: control overhead, memory, delay and recovery time."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ N, END_S = 8, 20.0
 
 
 def document(protocol: str, subscribers: tuple[int, ...], **params: Any) -> dict[str, Any]:
-    """Nodes in a row, of which some subscribe once the protocol is ready."""
+    """Return a scenario on a line of nodes, in which `subscribers` subscribe after the start-up."""
     return {
         "version": 1,
         "topology": {"kind": "line", "n": N},
@@ -23,7 +23,7 @@ def document(protocol: str, subscribers: tuple[int, ...], **params: Any) -> dict
     }
 
 
-def test_a_message_to_a_far_node_is_a_transmission_at_every_hop() -> None:
+def test_control_overhead_counts_a_multi_hop_message_at_every_hop() -> None:
     asked = document("hash", (0,), copies=0, renewal="never")
     run = Run(load_scenario(asked))
     run.advance(END_S)
@@ -35,13 +35,13 @@ def test_a_message_to_a_far_node_is_a_transmission_at_every_hop() -> None:
 
 
 @pytest.mark.parametrize("subscribers", [(), (1,), (1, 4, 7)])
-def test_memory_is_that_of_the_rows_in_use(subscribers: tuple[int, ...]) -> None:
+def test_the_memory_metric_counts_only_the_table_rows_in_use(subscribers: tuple[int, ...]) -> None:
     row = play_one(document("sb", subscribers), {}, metrics=["memory"])
     records = len(subscribers) * (N - 1)  # nobody keeps a record of itself
     assert row["memory.subscriptions"] * N == N + 5 * records
 
 
-def test_healing_ends_with_the_last_layer() -> None:
+def test_healed_s_is_the_stabilisation_time_of_the_slowest_layer() -> None:
     asked = document("psvr", (0, 3))
     asked["events"].append({"t": 40, "do": "corrupt", "node": "*", "layer": "tree"})
     row = play_one(asked | {"duration_s": 100}, {})
@@ -57,7 +57,7 @@ def test_messages_count_for_the_node_that_sent_them() -> None:
     assert row["sent_by.most"] > row["sent_by.brokers"] > 10 * row["sent_by.clients"]
 
 
-def test_the_time_until_delivery_is_that_of_all_hops() -> None:
+def test_delivery_delays_add_up_the_delays_of_all_hops() -> None:
     asked = document("flooding", (1, 5))
     asked["radio"] = {"kind": "ideal", "delay_s": 0.25}
     asked["events"].append({"t": 12, "do": "publish", "node": "0", "channel": "news"})

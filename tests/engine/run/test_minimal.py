@@ -1,4 +1,4 @@
-"""A protocol with one layer, no judge, no root, no ring and no publish/subscribe plays like any other."""
+"""Tests that a protocol with one layer and no judge, root, ring or publish/subscribe can be simulated like any other."""
 
 import json
 from typing import Any
@@ -30,7 +30,7 @@ def run(monkeypatch: pytest.MonkeyPatch) -> Run:
     return made
 
 
-def test_it_plays_and_nothing_is_judged(run: Run) -> None:
+def test_a_minimal_protocol_runs_without_judged_layers(run: Run) -> None:
     assert not run.layers
     assert not run.since
     assert {wrong for _, wrong in run.samples} == {()}
@@ -39,7 +39,7 @@ def test_it_plays_and_nothing_is_judged(run: Run) -> None:
     assert run.root == -1
 
 
-def test_readers_see_what_there_is(run: Run) -> None:
+def test_views_and_the_report_work_for_a_minimal_protocol(run: Run) -> None:
     assert list(views.node_columns(run.simulation)) == ["flags", "part"]
     assert views.positions(run.simulation) == [[]] * 4
     assert list(run.simulation.link_bytes()) == [0b1111] * 3
@@ -54,12 +54,12 @@ def test_readers_see_what_there_is(run: Run) -> None:
     assert report["parts"] == [{"nodes": 4, "root": "0", "wrong_nodes": {}}]
 
 
-def test_a_round_is_its_slowest_timer(run: Run) -> None:
+def test_a_round_lasts_as_long_as_the_slowest_timer_with_jitter(run: Run) -> None:
     run.advance(run.now + run.round_s)
     assert run.now == pytest.approx(5.0 + 1.1)
 
 
-def test_commands_and_keeping_work(run: Run) -> None:
+def test_commands_and_snapshots_work_for_a_minimal_protocol(run: Run) -> None:
     commands: list[dict[str, Any]] = [
         {"do": "corrupt", "node": "*", "layer": "*"},
         {"do": "corrupt-messages", "share": 1.0},
@@ -77,6 +77,6 @@ def test_commands_and_keeping_work(run: Run) -> None:
     assert run.simulation.sim.st.heard.pings[4] > 0
 
 
-def test_it_refuses_what_it_cannot_do(run: Run) -> None:
+def test_publish_is_rejected_for_a_protocol_without_that_service(run: Run) -> None:
     with pytest.raises(ScenarioError, match="Minimal has no publish"):
         run.command({"do": "publish", "node": "0", "channel": "c"})

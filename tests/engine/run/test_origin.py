@@ -1,4 +1,4 @@
-"""Who set what a node shows: every answer is compared with a replay of the run, event by event."""
+"""Tests the explanation of which event set a node's value, against an event-by-event replay of the run."""
 
 from collections import Counter
 from math import nextafter
@@ -29,7 +29,7 @@ def document(protocol: str) -> dict[str, Any]:
 
 
 def replays(document: dict[str, Any], until: float) -> tuple[Run, Start]:
-    """A run at this time, and replays of it from snapshots."""
+    """Simulate until `until`, and return the run and a function that resumes it from a snapshot at or before a time."""
     run, kept = Run(load_scenario(document), trace="none", judged=False), []
     while run.now < until:
         kept.append((run.now, run.kept()))
@@ -43,7 +43,7 @@ def replays(document: dict[str, Any], until: float) -> tuple[Run, Start]:
 
 
 def without(start: Start, found: Origin) -> Run:
-    """Another replay to this time, in which the node ignores the latest of these messages."""
+    """Replay the run until the change `found`, with the node ignoring the latest message that supposedly caused it."""
     run, latest = start(found.messages[0].received - 0.1), found.messages[0]
     sim = run.simulation.sim
     (kind,) = (k for k, m in enumerate(run.protocol.messages) if m.name == latest.name)
@@ -59,7 +59,7 @@ def without(start: Start, found: Origin) -> Run:
 
 
 def check(start: Start, found: Origin, read: Read, key: Any, shown: Any) -> None:
-    """The event changed the value to what is shown, and each message was sent because of the one before."""
+    """Assert that the event `found` set the value to `shown`, and that its messages form a chain of causes."""
     run = start(nextafter(found.t, 0.0))
     run.advance(nextafter(found.t, 0.0))
     assert read(run.simulation, found.node).get(key) != shown
@@ -88,7 +88,7 @@ def check(start: Start, found: Origin, read: Read, key: Any, shown: Any) -> None
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_every_fact_and_entry_has_its_origin(protocol: str) -> None:
+def test_a_replay_confirms_the_reported_origin_of_every_value_in_the_inspector(protocol: str) -> None:
     run, start = replays(document(protocol), END_S)
     kinds: Counter[str] = Counter()
     for layer in run.protocol.layers:
@@ -104,7 +104,7 @@ def test_every_fact_and_entry_has_its_origin(protocol: str) -> None:
     assert kinds["message"] >= 1
 
 
-def test_a_fault_is_named() -> None:
+def test_the_origin_of_a_corrupted_value_names_the_corrupt_command() -> None:
     fault = {"t": 20, "do": "corrupt", "node": "1", "layer": "tree", "field": "dist", "value": 3}
     run, start = replays(scenario({"kind": "line", "n": 4}, [fault], params={"root": "0"}), 20.1)
     read = facts(run.protocol.layer("tree"))
@@ -113,7 +113,7 @@ def test_a_fault_is_named() -> None:
     assert in_words(found, run.network.names) == "the command “Corrupt” set this."
 
 
-def test_a_request_is_named() -> None:
+def test_the_origin_of_a_table_entry_names_the_subscribe_request() -> None:
     subscribe = {"t": 20, "do": "subscribe", "node": "3", "channel": "w"}
     flooded = {**scenario({"kind": "line", "n": 4}, [subscribe]), "protocol": {"name": "sb"}}
     run, start = replays(flooded, 20.3)

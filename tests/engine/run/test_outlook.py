@@ -1,4 +1,4 @@
-"""Settings under which a protocol that stabilises does not heal."""
+"""Tests the outlook under settings with which a self-stabilising protocol does not recover."""
 
 from dataclasses import replace
 
@@ -19,7 +19,7 @@ LATE = {"kind": "ideal", "delay_s": 0.1, "order": "stale", "worst_delay_s": 5}
     ("depth", "radio", "heals"),
     [(3, {"kind": "ideal"}, False), (4, {"kind": "ideal"}, True), (0, LATE, False)],
 )
-def test_healing_is_promised_only_where_it_comes(depth, radio, heals):
+def test_the_outlook_promises_recovery_only_with_settings_under_which_it_happens(depth, radio, heals):
     document = {
         "version": 1,
         "topology": {"kind": "grid", "rows": 2, "cols": 3},

@@ -1,4 +1,4 @@
-"""Every table and rate limit counts what it loses and names its parameter, and its automatic size is large enough."""
+"""Tests that every table and rate limit counts its overflows, names its parameter, and gets a sufficient default size."""
 
 from itertools import permutations
 from types import SimpleNamespace
@@ -21,6 +21,7 @@ def line(n):
 
 
 def outage(begin, end, link=("1", "2")):
+    """Return events that fail a link at `begin` and restore it at `end`."""
     return [
         {"t": begin, "do": "fail-link", "link": list(link)},
         {"t": end, "do": "restore-link", "link": list(link)},
@@ -28,15 +29,17 @@ def outage(begin, end, link=("1", "2")):
 
 
 def totals(run):
-    """Deliveries and duplicates."""
+    """Return the numbers of deliveries and of duplicates in a run."""
     return sum(len(p.delivered) for p in run.publications), sum(p.duplicates for p in run.publications)
 
 
 def burst(t, count, node="0"):
+    """Return `count` publications by one node at time t."""
     return [publish(node, t)] * count
 
 
 def churn(t, count, node="0"):
+    """Return `count` pairs of a subscribe and an unsubscribe event by one node at time t."""
     return [
         {"t": t, "do": do, "node": node, "channel": "busy"} for do in ("subscribe", "unsubscribe")
     ] * count
@@ -101,21 +104,23 @@ def with_params(document, **params):
 
 
 def too_small(name, parameter):
+    """Return the scenario from TOO_SMALL for this protocol and parameter, with the too small value set."""
     value, document = TOO_SMALL[name, parameter]
     return with_params(document, **{parameter: value})
 
 
 def counts_of(spec):
+    """Return the overflow counters that a protocol declares."""
     return [f.kind for _, f in columns(spec) if isinstance(f.kind, Overflows)]
 
 
-def test_every_table_whose_size_is_a_parameter_has_a_count():
+def test_every_table_whose_size_is_a_parameter_has_an_overflow_counter():
     for spec in BUILT_IN.values():
         sizes = {axis for _, f in columns(spec) for axis in f.axes} & {p.name for p in spec.all_params()}
         assert sizes <= {kind.parameter for kind in counts_of(spec)}, spec.name
 
 
-def test_every_count_is_tested():
+def test_every_declared_overflow_counter_has_a_test_scenario():
     declared = {
         (name, kind.parameter)
         for name, x in BUILT_IN.items()
@@ -139,7 +144,7 @@ def test_a_table_warns_if_it_is_too_small_and_not_with_its_automatic_size(name, 
     assert (run.overflows(), run.warnings()) == ({}, [])
 
 
-def test_own_subscriptions_without_room_end_the_run():
+def test_a_run_fails_if_a_nodes_own_subscriptions_exceed_its_records_table():
     events = [subscribe("0", "a"), subscribe("0", "b")]
     with pytest.raises(ScenarioError, match="records"):
         play(document_of("sb", line(2), events, 2, params={"records": 1}))
@@ -149,12 +154,12 @@ def test_own_subscriptions_without_room_end_the_run():
 
 
 @pytest.mark.parametrize("name", ["aodv", "phoenix"])
-def test_the_count_of_a_store_is_the_number_of_lost_events(name):
+def test_the_overflow_count_of_a_store_equals_the_number_of_lost_publications(name):
     run = play(too_small(name, "store"), judged=False)
     assert run.overflows() == {"store": len(run.publications) - totals(run)[0]}
 
 
-def test_a_memory_never_takes_a_copy_for_new_without_a_count():
+def test_a_duplicate_filter_counts_an_overflow_whenever_it_lets_a_duplicate_through():
     for arrivals in set(permutations([1, 1, 2, 3, 4])):
         table, memory, news = SimpleNamespace(memory_overflows=[0], memory_horizon=[0]), [NONE, NONE], 0
         for number in arrivals:
@@ -165,12 +170,12 @@ def test_a_memory_never_takes_a_copy_for_new_without_a_count():
         assert news == 4 or table.memory_overflows[0] > 0, arrivals
 
 
-def test_entries_that_are_replaced_after_their_last_copy_do_not_count():
+def test_replacing_an_entry_after_its_last_copy_has_arrived_is_no_overflow():
     events = [subscribe("2"), *(publish("0", 5 + k / 10) for k in range(20))]
     assert play(document_of("flooding", line(3), events, 8, params={"memory": 1})).overflows() == {}
 
 
-def test_an_expired_entry_does_not_count():
+def test_replacing_an_expired_entry_is_no_overflow():
     delay = {"t": 5, "do": "delay-message", "from": "0", "to": "1", "message": "PUB", "by_s": 10}
     events = [subscribe("1"), publish("0", 5), delay, publish("0", 9)]
     for remember_s, expected in ((30.0, {"memory": 2}), (2.0, {})):
@@ -180,13 +185,13 @@ def test_an_expired_entry_does_not_count():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, spec in BUILT_IN.items() if counts_of(spec)])
-def test_entries_that_a_memory_fault_wrote_do_not_count(name):
+def test_entries_written_by_a_memory_fault_cause_no_overflow(name):
     fault = {"t": 15, "do": "corrupt", "node": "*", "layer": "*"}
     events = [subscribe("3", t=10), fault, *(publish("0", 15 + k / 2) for k in range(20))]
     assert play(document_of(name, SQUARE, events, 26), judged=False).overflows() == {}
 
 
-def test_a_count_survives_crashes_corruption_and_snapshots():
+def test_overflow_counts_survive_crashes_corruption_and_snapshots():
     run = play(too_small("flooding", "memory"))
     before = run.overflows()
     for do in ("fail-node", "restore-node"):
@@ -202,7 +207,7 @@ def test_a_count_survives_crashes_corruption_and_snapshots():
         *(pytest.param(*x, marks=pytest.mark.slow) for x in (("flooding", "memory"), ("mft", "store"))),
     ],
 )
-def test_both_engines_count_the_same(name, parameter):
+def test_both_engines_count_the_same_overflows(name, parameter):
     interpreted, compiled = (play(too_small(name, parameter), engine=x) for x in ("interpreted", "compiled"))
     assert compiled.digest == interpreted.digest
     assert (
@@ -226,13 +231,14 @@ def test_a_plug_in_counts_its_own_overflows():
 
 
 def periodic(publishers, subscribers, rate_per_s, start_s, end_s):
+    """Return a workload with periodic publications."""
     choice = {"publishers": publishers, "subscribers": subscribers, "publications": "periodic"}
     return choice | {"rate_per_s": rate_per_s, "subscribe_s": 5, "start_s": start_s, "end_s": end_s}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["mft", "phoenix"])
-def test_a_store_holds_all_events_of_an_outage(name):
+def test_an_automatically_sized_store_holds_all_publications_of_an_outage(name):
     workload = periodic(["0"], ["2"], 50, 10, 50)
     run = play(
         document_of(name, line(3), outage(12, 48), 130, params=BROKERS, workload=workload), judged=False
@@ -248,7 +254,7 @@ def test_a_store_holds_all_events_of_an_outage(name):
         ({"kind": "unit-disk", "payload_bytes": 1000}, 15),
     ],
 )
-def test_flooding_remembers_what_waits_in_queues(radio, rate_per_s):
+def test_flooding_delivers_no_duplicates_when_copies_wait_in_radio_queues(radio, rate_per_s):
     topology = {"kind": "geometric", "n": 5, "side_m": 30, "range_m": 40}
     workload = {"publishers": 2, "subscribers": 3, "rate_per_s": rate_per_s, "start_s": 20, "end_s": 23}
     run = play(document_of("flooding", topology, [], 40, radio=radio, workload=workload), judged=False)
@@ -265,7 +271,7 @@ def test_brokers_remember_an_event_until_its_stored_copy_arrives():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["shen", "single-tree", "sf", "brokers"])
-def test_a_tree_without_its_root_delivers_no_copies(name):
+def test_tree_protocols_deliver_no_duplicates_after_the_root_fails(name):
     subscribers = [str(v) for v in range(1, 20, 3)]
     workload = periodic(["2", "3", "5"], subscribers, 50, 33, 36) | {"subscribe_s": 12}
     events = [{"t": 30, "do": "fail-node", "nodes": {"role": "centre"}}]
@@ -292,7 +298,7 @@ def test_a_burst_of_subscriptions_does_not_suppress_another_subscription():
 
 
 @pytest.mark.slow
-def test_live_subscriptions_beyond_the_limit_replay_exactly():
+def test_live_subscriptions_that_exceed_the_rate_limit_replay_exactly():
     run = play(document_of("psvr", line(3), [], 21), 20)
     for k, event in enumerate(churn(20, 80)):
         assert k > 10 or run.scenario.protocol.params == {}

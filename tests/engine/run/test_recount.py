@@ -1,4 +1,4 @@
-"""The run report and the row of a sweep agree with an independent recount from the scenario and the trace."""
+"""Tests that the run report and a sweep's row agree with an independent recount from the scenario and the trace."""
 
 import random
 from collections import Counter
@@ -59,7 +59,10 @@ SAMPLE = [
 
 
 def scenario_of(name, radio, load, faults, seed=1):
-    """Publications on two channels, while subscribers change. A heavy load has bursts, the last at the very end."""
+    """Return a scenario with publications on two channels and changing subscribers.
+
+    A heavy load has bursts of publications, the last at the very end.
+    """
     draw, users, clients = random.Random(seed), [*"abcdefg", "c0", "c1"], {"at": ["a", "d"]}
     if name == "spine":  # it serves only clients
         users, clients = [f"c{k}" for k in range(9)], {"at": "*", "count": 9}
@@ -88,7 +91,7 @@ def links_of(network):
 
 
 def trace_until(run, t):
-    """The next lines that `ringcast run --trace` would write."""
+    """Advance the run to time t, and yield the new trace lines as `ringcast run --trace` would write them."""
     run.advance(t)
     names = [message.name for message in run.protocol.messages]
     for record in run.drain():
@@ -99,6 +102,7 @@ def trace_until(run, t):
 
 
 def check_publications(report, counted):
+    """Assert that each publication in the report has the recounted subscribers, deliveries and transmissions."""
     for found, p in zip(report["publications"], counted.publications, strict=True):
         assert (found["t"], found["node"]) == (pytest.approx(p.t), p.node)
         assert (set(found["expected"]), set(found["out_of_reach"])) == (p.expected, p.out_of_reach)
@@ -109,6 +113,7 @@ def check_publications(report, counted):
 
 
 def check_traffic(report, row, counted):
+    """Assert that the messages, drops and bytes in the report and the row agree with the recount."""
     assert Counter(report["messages"]) == counted.messages
     assert Counter(report["dropped"]) == counted.dropped
     assert row["messages"] == counted.messages.total()
@@ -141,10 +146,13 @@ def sums(publications, end_s, pick):
 
 
 def check_sums(delivery, row, at_end, later, *, has_stored):
-    """`at_end` and `later` are the publications of the run, at its end and when nothing is on its way any more."""
+    """Assert that the totals and ratios in the report's `delivery` and in the row agree with the recount.
+
+    `at_end` and `later` are the recounted publications at the end of the run, and when nothing is in transit any more.
+    """
     away, end_s = delivery["out_of_reach"], row["end_s"]
     last = sums(later, end_s, max)
-    # The books do not wait for a store that delivers nothing, so stored copies may be sent after the books are closed.
+    # The delivery accounting does not wait for a store that delivers nothing, so stored copies may be sent after it ends.
     least = sums(at_end if has_stored or delivery["kept"] or away["kept"] else later, end_s, min)
     found = row | {"after_end": delivery["after_end"], "total_delay_s": row["delay_s"] * row["received"]}
     for name in least:
@@ -191,10 +199,12 @@ def compare(document, engine="interpreted"):
 
 @cache
 def compare_case(case):
+    """Run `compare` on the scenario for a (protocol, radio, load, faults) case, and cache the result."""
     return compare(scenario_of(*case))
 
 
 def explicit(links):
+    """Return an explicit topology with these links, each given as a pair of node ids."""
     return {
         "kind": "explicit",
         "nodes": [{"id": node} for node in sorted({node for link in links for node in link})],
@@ -202,7 +212,7 @@ def explicit(links):
     }
 
 
-def test_the_recount_gives_the_numbers_of_a_flood_on_a_line():
+def test_the_recount_itself_gives_the_known_counts_for_a_flood_on_a_line():
     events = [subscribe("c"), subscribe("d"), {"t": 4, "do": "fail-node", "node": "d"}, publish("a", 5)]
     document = document_of("flooding", explicit(["ab", "bc", "cd"]), events, 6)
     run = Run(load_scenario(document), trace="all")
@@ -229,13 +239,13 @@ def test_a_light_load_with_faults_agrees_with_the_recount(case):
     ],
     ids=lambda case: "-".join((*case[:3], "faults" if case[3] else "intact")),
 )
-def test_a_run_agrees_with_the_recount(case):
+def test_report_and_sweep_row_agree_with_an_independent_recount_of_the_trace(case):
     *_, faults = case
     assert (compare_case(case)["out_of_reach"] > 0) == faults
 
 
 @pytest.mark.slow
-def test_the_sample_has_every_radio_and_condition_and_every_kind_of_outcome():
+def test_the_recounted_cases_cover_every_radio_load_and_delivery_outcome():
     assert {case[1] for case in SAMPLE} == set(RADIOS)
     assert {case[2:] for case in SAMPLE} == set(CONDITIONS)
     found = sum((compare_case(case) for case in SAMPLE), Counter())
@@ -254,7 +264,7 @@ def test_duplicates_agree_with_the_recount():
 
 
 @pytest.mark.slow
-def test_fragments_agree_with_the_recount():
+def test_the_bytes_of_fragmented_frames_agree_with_the_recount():
     document = scenario_of("single-tree", "ieee802.15.4", "light", True)
     compare(document | {"radio": document["radio"] | {"payload_bytes": 200}})
 
@@ -271,7 +281,7 @@ ENGINES = [slow_unless(engine == "interpreted", engine) for engine in ("interpre
 
 
 def detour():
-    """The copy for e passes a after two hops. The copy for a loses its link, and arrives over u and v."""
+    """Return an AODV scenario in which the copy for e passes a after two hops, and the copy for a detours over u and v."""
     held = {"t": 3.005, "do": "delay-message", "from": "p", "to": "m", "message": "DATA", "by_s": 0.1}
     failed = {"t": 3.05, "do": "fail-link", "link": ["p", "m"]}
     events = [subscribe("a"), subscribe("e"), publish("p", 1), publish("p", 3), held, failed]
@@ -279,7 +289,7 @@ def detour():
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_a_copy_for_another_subscriber_does_not_change_the_hops(engine):
+def test_the_hop_count_of_a_delivery_ignores_copies_for_other_subscribers(engine):
     compare(detour(), engine)
 
 
@@ -313,6 +323,6 @@ def test_both_engines_count_the_same_hops_for_copies_that_are_corrupted_in_fligh
     assert len(compiled["copy_hops"]) > 100
 
 
-def test_a_flood_counts_in_full_although_its_subscriber_is_reached_early():
+def test_all_transmissions_of_a_flood_count_even_after_its_subscriber_is_reached():
     line = explicit(list(pairwise(ascii_lowercase)))
     compare(document_of("flooding", line, [subscribe("b"), publish("a", 3)], 3.005))

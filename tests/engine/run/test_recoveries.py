@@ -1,4 +1,4 @@
-"""Stabilisation measured: seconds, rounds, messages and deliveries from each fault to legitimacy."""
+"""Tests the measurement of recoveries: the seconds, rounds, messages and deliveries from each fault to legitimacy."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ from tests.engine.support import play, publish, scenario, subscribe
 LINE = {"kind": "line", "n": 8}
 
 
-def test_a_layer_is_stable_since_the_last_time_it_became_right() -> None:
+def test_a_layers_recovery_time_ends_when_it_last_became_legitimate() -> None:
     recoveries = Recoveries(2, 1)
     recoveries.fault(10.0, "corrupt", [5])
     for t, wrong, sent in ((10.0, (0, 3), 5), (11.0, (2, 0), 9), (12.0, (0, 0), 14), (13.0, (0, 0), 20)):
@@ -20,7 +20,7 @@ def test_a_layer_is_stable_since_the_last_time_it_became_right() -> None:
     assert (recoveries.last.end, recoveries.last.before, recoveries.last.after) == (12.0, [5], [14])
 
 
-def test_one_that_becomes_wrong_again_is_not_stable() -> None:
+def test_a_layer_that_becomes_wrong_again_has_no_recovery_time() -> None:
     recoveries = Recoveries(1, 1)
     recoveries.fault(1.0, "fail-link", [0])
     recoveries.note(2.0, (0,), [1])
@@ -28,7 +28,7 @@ def test_one_that_becomes_wrong_again_is_not_stable() -> None:
     assert (recoveries.last.seconds(), recoveries.last.end, recoveries.last.after) == ([None], None, None)
 
 
-def test_faults_of_one_moment_are_one_and_the_first_is_power_on() -> None:
+def test_simultaneous_faults_share_one_recovery_and_start_up_has_its_own() -> None:
     recoveries = Recoveries(1, 1)
     recoveries.fault(0.0, "subscribe", [0])
     recoveries.fault(0.0, "subscribe", [0])
@@ -38,7 +38,7 @@ def test_faults_of_one_moment_are_one_and_the_first_is_power_on() -> None:
     assert found == [(0.0, {}), (0.0, {"subscribe": 2}), (4.0, {"fail-node": 1, "corrupt": 1})]
 
 
-def test_only_the_latest_are_remembered() -> None:
+def test_only_the_latest_recoveries_are_remembered() -> None:
     recoveries = Recoveries(1, 1)
     for t in range(KEPT + 5):
         recoveries.fault(float(t + 1), "corrupt", [0])
@@ -46,7 +46,7 @@ def test_only_the_latest_are_remembered() -> None:
     assert recoveries.last.t == KEPT + 5
 
 
-def test_a_round_that_has_begun_counts() -> None:
+def test_seconds_are_rounded_up_to_whole_rounds() -> None:
     assert [rounds(s, 1.1) for s in (None, 0.0, 0.5, 1.1, 2.2, 3.3000000000000003, 3.4)] == [
         None,
         0,
@@ -59,11 +59,12 @@ def test_a_round_that_has_begun_counts() -> None:
 
 
 def faults(document: dict[str, Any]) -> list[dict[str, Any]]:
+    """Simulate the scenario, and return the report's entry for each fault."""
     found: list[dict[str, Any]] = run_report(play(document))["stabilisation"]["faults"]
     return found
 
 
-def test_the_report_tells_what_followed_each_fault() -> None:
+def test_the_report_lists_recovery_time_messages_and_deliveries_for_each_fault() -> None:
     events = [
         subscribe("7"),
         {"t": 20.0, "do": "fail-link", "link": ["3", "4"]},
@@ -84,7 +85,7 @@ def test_the_report_tells_what_followed_each_fault() -> None:
     assert 8 * (took - 1) / 1.1 <= mended["messages"]["HELLO"] <= 8 * (took + 1) / 0.9
 
 
-def test_what_is_not_repaired_before_the_next_fault_has_no_time() -> None:
+def test_a_layer_that_has_not_recovered_before_the_next_fault_has_no_recovery_time() -> None:
     events = [{"t": 20.0 + k, "do": "corrupt", "node": "*", "layer": "*"} for k in range(2)]
     _, first, last = faults(scenario(LINE, events))
     assert first["layers"]["ring"] == {"seconds": None, "rounds": None}
@@ -93,7 +94,7 @@ def test_what_is_not_repaired_before_the_next_fault_has_no_time() -> None:
 
 
 @pytest.mark.slow
-def test_a_live_command_and_its_replay_are_measured_alike() -> None:
+def test_live_faults_and_their_replay_have_the_same_recovery_measurements() -> None:
     run = play(scenario(LINE, [subscribe("5")]), 10.0)
     run.command({"do": "fail-node", "node": "3"})
     run.command({"do": "corrupt", "node": "*", "layer": "tree"})

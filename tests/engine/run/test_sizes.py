@@ -1,4 +1,4 @@
-"""Tables that are sized from the scenario."""
+"""Tests the table sizes that Ringcast chooses automatically from the scenario."""
 
 import pytest
 
@@ -24,10 +24,11 @@ def document(protocol, topology, events, duration_s=12, params=None, **more):
 
 
 def is_exact(run):
+    """Return whether every publication had subscribers, and reached each of them exactly once."""
     return all(p.expected and not p.missing() and not p.duplicates for p in run.publications)
 
 
-def test_seventeen_floods_at_once_take_one_broadcast_a_node_each():
+def test_each_node_broadcasts_each_of_17_simultaneous_floods_only_once():
     run = play(document("flooding", GRID, BURST))
     assert run.counts["PUB"] == 17 * 16
     assert is_exact(run)
@@ -36,19 +37,19 @@ def test_seventeen_floods_at_once_take_one_broadcast_a_node_each():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", [{"delay_s": 0.12}, {"order": "slow-links", "worst_delay_s": 0.3}])
-def test_the_memory_holds_a_workload_on_a_slow_radio(radio):
+def test_the_automatic_flood_memory_prevents_rebroadcasts_on_a_slow_radio(radio):
     workload = {"publishers": 16, "subscribers": 3, "rate_per_s": 8, "start_s": 8, "end_s": 9}
     run = play(document("flooding", GRID, [], workload=workload, radio={"kind": "ideal", **radio}))
     assert run.counts["PUB"] == 16 * len(run.publications) > 1000
 
 
-def test_a_memory_that_is_set_stays_and_gets_a_warning():
+def test_an_explicit_table_size_is_kept_and_warned_about_if_it_is_too_small():
     run = play(document("flooding", GRID, BURST, params={"memory": 16}))
     assert run.counts["PUB"] > 17 * 16
     assert [text[:25] for text in run.warnings()] == ["memory = 16 was too small"]
 
 
-def test_a_size_lies_between_the_default_and_the_limit():
+def test_an_automatic_table_size_lies_between_the_default_and_the_maximum():
     apart = play(document("flooding", GRID, [publish("0", t) for t in range(40)]), 0)
     assert apart.params["memory"] == 16
     at_once = play(document("flooding", GRID, [publish("0", 5)] * 1100), 0)
@@ -56,7 +57,7 @@ def test_a_size_lies_between_the_default_and_the_limit():
     assert at_once.sizes.overflow_warning(FORGOTTEN, 1).endswith("so reduce the load")
 
 
-def test_live_publications_get_a_warning_and_replay_exactly():
+def test_live_publications_that_overflow_a_table_get_a_warning_and_replay_exactly():
     run = play(document("flooding", GRID, []), 10)
     for _ in range(17):
         assert run.warnings() == []
@@ -68,14 +69,14 @@ def test_live_publications_get_a_warning_and_replay_exactly():
         assert each.warnings()[0].startswith("memory = 16 ")
 
 
-def test_a_live_command_gets_the_warning_of_its_replay():
+def test_a_live_command_causes_the_same_size_warning_as_its_replay():
     run = play(document("flooding", GRID, [publish("0", 5)]), 5)
     run.command({"do": "delay-message", "from": "0", "to": "1", "message": "PUB", "by_s": 100})
     assert run.warnings() == Run(run.scenario).warnings()
     assert run.warnings()[0].startswith("remember_s = 6.0 is less than the 101 ")
 
 
-def test_the_fallback_floods_a_whole_burst():
+def test_the_automatic_memory_lets_the_flooding_fallback_of_psvr2_deliver_a_burst():
     events = [subscribe("3"), {"t": 20, "do": "fail-node", "node": "1"}, *[publish("0", 20.001)] * 40]
     square = {
         "kind": "explicit",
@@ -96,13 +97,13 @@ def test_a_burst_that_two_filters_match_is_delivered_once():
 
 
 @pytest.mark.slow
-def test_sixty_clients_at_four_routers_have_room_for_their_contacts():
+def test_the_automatic_contact_table_of_spine_suffices_for_60_clients_at_4_routers():
     crowd = {"kind": "zones", "Z": 2, "clients": 60}
     run = play(document("spine", crowd, [subscribe("c1", t=6), publish("c0", 13)], 14, seed=4), judged=False)
     assert is_exact(run)
 
 
-def test_room_for_peers_that_join_later_changes_no_message():
+def test_enlarging_the_contact_table_for_later_joins_does_not_change_the_digest():
     joins = [{"t": 10, "do": "add-node", "id": f"n{k}", "x": 0, "y": 0, "links": ["0"]} for k in range(60)]
     grown, plain = (play(document("spine", GRID, events), 5) for events in (joins, []))
     assert grown.params["contacts"] >= 60
@@ -110,6 +111,6 @@ def test_room_for_peers_that_join_later_changes_no_message():
     assert grown.digest == plain.digest
 
 
-def test_contacts_on_a_lattice_are_the_mates_and_the_peers_of_four_zones():
+def test_most_contacts_on_a_lattice_counts_the_own_zone_and_four_adjacent_zones():
     places = [(x << 18, y << 18) for x in range(4) for y in range(4)]
     assert most_contacts(places * 3) == 2 + 4 * 3

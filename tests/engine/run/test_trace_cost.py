@@ -1,4 +1,4 @@
-"""When the judges sample a trace of links, and that a change costs the same in any network and at any time."""
+"""Tests when the judges sample a run with a link trace, and that a link change has a constant cost."""
 
 import pytest
 
@@ -14,16 +14,18 @@ TIMES = [1.01, 1.02, 1.03, 1.05, 1.06, 1.25, 1.5, 1.51]
 
 
 def flapping(times):
+    """Return trace rows that switch a link off and on alternately at these times."""
     return [[t, k % 2, k % 2] for k, t in enumerate(times)]
 
 
 def dense_run(engine="interpreted"):
+    """Return a new run whose link a-b changes at TIMES, several times between two regular samples."""
     events = [{"t": 1.04, "do": "fail-node", "node": "c"}]
     return Run(scenario({"ab": flapping(TIMES), "bc": []}, "psvr", events=events), engine=engine)
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-def test_only_the_first_of_several_changes_in_an_interval_is_sampled(engine):
+def test_only_the_first_link_change_between_two_regular_samples_is_sampled(engine):
     run = dense_run(engine)
     run.advance(2)
     regular = [k / 10 for k in range(1, 21)]
@@ -41,14 +43,16 @@ def test_a_snapshot_between_two_changes_leads_to_the_same_samples():
 
 
 def ring_with_changes(n, ratios, protocol="flooding"):
+    """Return a new run on a ring of n nodes, in which one link follows the trace rows `ratios`."""
     ids = [chr(0x4E00 + v) for v in range(n)]  # `scenario` takes one letter for each node
     links = {ids[v - 1] + ids[v]: [] for v in range(n)}
     return Run(scenario(links | {ids[0] + ids[1]: ratios}, protocol))
 
 
 @pytest.mark.slow
-def test_further_changes_cost_the_same_in_a_large_network():
+def test_the_cost_of_additional_link_changes_does_not_grow_with_the_network():
     def lines(n, count):
+        """Count the Python lines that are executed for `count` link changes on a ring of n nodes."""
         run = ring_with_changes(n, flapping([0.11 + k * 1e-7 for k in range(count)]))
         run.advance(0.105)
         return lines_run(lambda: run.advance(0.115))
@@ -61,6 +65,7 @@ def test_further_changes_cost_the_same_in_a_large_network():
 @pytest.mark.slow
 def test_the_outlook_does_not_read_all_earlier_changes_again():
     def lines(count):
+        """Count the Python lines that a repeated outlook executes after `count` link changes."""
         run = ring_with_changes(4, flapping([0.11 + k * 1e-6 for k in range(count)]), "mft")
         run.advance(0.2)
         assert (outlook(run).state, damage(run)) == ("promised", ["links"])

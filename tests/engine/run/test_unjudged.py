@@ -1,4 +1,4 @@
-"""A run without judges has a report, and no time of stabilisation."""
+"""Tests that a run without judges has a report, but no stabilisation times."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from tests.engine.support import play, publish, subscribe
 
 
 @pytest.mark.parametrize(("protocol", "judged"), [("aodv", True), ("aodv", False), ("psvr", False)])
-def test_nothing_stabilises_where_nobody_judges(protocol, judged):
+def test_a_run_without_judges_reports_no_stabilisation_times(protocol, judged):
     document = {
         "version": 1,
         "topology": {"kind": "line", "n": 3},

@@ -1,4 +1,4 @@
-"""Where Ringcast cannot follow a publication, it reports no hops and no transmissions, and says why."""
+"""Tests that Ringcast reports no hops and transmissions, and says why, if it cannot trace a protocol's publications."""
 
 from dataclasses import replace
 
@@ -43,6 +43,7 @@ class Batch(NamedTuple):
 
 
 def is_new(st, net, v, j, number):
+    """Return whether node v sees this publication for the first time; if so, remember it and deliver it."""
     if number <= st.spread.newest[v]:
         return False
     st.spread.newest[v] = number
@@ -52,6 +53,7 @@ def is_new(st, net, v, j, number):
 
 
 def announce(st, net, v, j, m):
+    """Broadcast an IHave for a publication that is new to node v."""
     if is_new(st, net, v, j, m.publication):
         net.broadcast(v, IHave(m.publication))
 
@@ -66,6 +68,7 @@ def on_iwant(st, net, v, j, m):
 
 
 def send_batch(st, net, v, j, m):
+    """Broadcast a new publication in a Batch message, which Ringcast cannot trace."""
     is_new(st, net, v, j, m.publication)
     net.broadcast(v, Batch(m.publication))
 
@@ -76,6 +79,7 @@ def on_batch(st, net, v, j, m):
 
 
 def unpack_batch(st, net, v, j, m):
+    """Forward the new publication in a Batch as an ordinary Data message."""
     if is_new(st, net, v, j, m.first):
         net.broadcast(v, Data(m.first))
 
@@ -91,6 +95,7 @@ MIXED = Layer("spread", state=Newest, on={Publish: send_batch, Batch: unpack_bat
 
 
 def described(layer, **shapes):
+    """Return the layer with a description of each named message type, which gives it this shape."""
     kinds = {kind.__name__: kind for kind in layer.on}
     return replace(
         layer, messages=tuple(Message(kinds[x], x.upper(), shapes[x], "A message.") for x in shapes)
@@ -98,6 +103,7 @@ def described(layer, **shapes):
 
 
 def simulate(layer, engine="interpreted", **fields):
+    """Simulate one publication from node 0 to node 2 on a line, with a protocol made from this layer."""
     events = [{"t": 0, "do": "subscribe", "node": "2", "channel": "a"}]
     events += [{"t": 1, "do": "publish", "node": "0", "channel": "a"}]
     protocol = ProtocolSpec("spread", layers=(SUBSCRIPTIONS, layer))
@@ -121,7 +127,7 @@ def simulate(layer, engine="interpreted", **fields):
         pytest.param(MIXED, "such as in batches", "compiled", marks=pytest.mark.slow),
     ],
 )
-def test_an_unknown_route_has_no_numbers(layer, reason, engine):
+def test_hops_and_transmissions_are_none_if_publications_cannot_be_traced(layer, reason, engine):
     with pytest.warns(UserWarning, match=reason):
         run = simulate(layer, engine)
     report = Report.model_validate(run.report)
@@ -145,17 +151,18 @@ def test_an_unknown_route_has_no_numbers(layer, reason, engine):
 
 @pytest.mark.filterwarnings("ignore:Hops")
 @pytest.mark.parametrize("duration_s", [1.5, 5, 9])
-def test_a_batch_that_is_slower_than_its_deadline_is_not_missed(duration_s):
+def test_a_slow_untraceable_publication_that_arrives_after_the_end_is_delivered(duration_s):
     run = simulate(BATCHES, radio={"kind": "ideal", "delay_s": 5}, duration_s=duration_s)
     assert (run.report["delivery"]["delivered"], run.report["delivery"]["after_end"]) == (1, 1)
 
 
 def repeat_later(st, net, v, j, m):
+    """Broadcast a publication, and set a timer that repeats it after 10 s."""
     net.broadcast(v, Data(m.publication))
     net.after(v, 10.0, Batch(m.publication))
 
 
-def test_a_repetition_behind_a_timer_counts_in_a_short_run():
+def test_a_retransmission_by_a_timer_after_the_end_of_the_run_is_counted():
     def repeat(st, net, v, j, m):
         net.broadcast(v, Data(m.first))
 
@@ -163,14 +170,14 @@ def test_a_repetition_behind_a_timer_counts_in_a_short_run():
     assert results(simulate(layer, duration_s=2)._played.run)["transmissions"] == 2
 
 
-def test_lost_batches_do_not_cost_nothing():
+def test_a_lost_untraceable_publication_has_an_unknown_instead_of_a_zero_cost():
     with pytest.warns(UserWarning, match="such as in batches"):
         run = simulate(BATCHES, radio={"kind": "ideal", "loss": 1})
     assert run.report["publications"][0]["messages"] is None
 
 
 @pytest.mark.parametrize("more", [{}, {"Data": "publication"}])
-def test_described_announcements_are_not_copies(more):
+def test_messages_described_as_structure_do_not_count_as_publication_hops(more):
     """The payload crosses two links in two frames."""
     run = simulate(described(PULL, IHave="structure", IWant="structure", **more))
     assert (run.deliveries["hops"].tolist(), run.report["publications"][0]["messages"]) == ([2], 2)

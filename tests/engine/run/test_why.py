@@ -1,4 +1,4 @@
-"""Why somebody missed a publication: each sentence is compared with another replay of the run."""
+"""Tests the Why? explanations of missed deliveries, and checks each sentence against another replay of the run."""
 
 from collections import Counter
 from typing import Any
@@ -22,12 +22,12 @@ KINDS = {"lost", "apart", "unknown", "not-passed-on", "not-sent", "passed-throug
 
 
 def answers(run: Run, most: int = 3) -> list[Answer]:
-    """Those for its first publications that somebody should get."""
+    """Return the Why? answers for the run's first `most` publications that have expected subscribers."""
     return [why(again(run), p, run.now) for p in [p for p in run.publications if p.expected][:most]]
 
 
 def again(run: Run, *kept: tuple[float, bytes]) -> Start:
-    """Plays the run again from the latest of these snapshots, or from the start."""
+    """Return a function that restarts the run from the latest snapshot in `kept` up to a time, or from the beginning."""
 
     def start(t: float) -> Run:
         before = [data for when, data in kept if when <= t]
@@ -37,7 +37,7 @@ def again(run: Run, *kept: tuple[float, bytes]) -> Start:
 
 
 def played(number: int) -> Run | None:
-    """The run of a random scenario; None if one of its commands cannot take effect."""
+    """Simulate random scenario `number`, and return its run, or None if one of its commands cannot take effect."""
     try:
         run = Run(load_scenario(case(number)[0]))
         run.advance(run.scenario.duration_s)
@@ -47,7 +47,7 @@ def played(number: int) -> Run | None:
 
 
 @pytest.mark.slow
-def test_every_sentence_is_true() -> None:
+def test_a_replay_confirms_every_explanation_of_a_miss_in_random_scenarios() -> None:
     kinds: Counter[str] = Counter()
     for run in filter(None, map(played, (PASSED_THROUGH, *CASES))):
         for answer in answers(run):
@@ -62,7 +62,7 @@ def test_every_sentence_is_true() -> None:
     assert kinds.keys() >= KINDS
 
 
-def test_a_flood_is_not_explained_by_tables() -> None:
+def test_a_miss_of_a_flooded_publication_is_blamed_on_the_flood_and_not_on_tables() -> None:
     events = [subscribe("4"), publish("0", 10.0), {"t": 10.005, "do": "fail-node", "node": "2"}]
     run = play(scenario({"kind": "line", "n": 5}, events, 11.0) | {"protocol": {"name": "psvr2"}})
     (answer,) = answers(run)
@@ -72,7 +72,10 @@ def test_a_flood_is_not_explained_by_tables() -> None:
 
 
 def on_grid(protocol: str, events: list[dict[str, Any]], until: float, **more: Any) -> dict[str, str]:
-    """The checked reasons for the last publication on a grid of two rows, 0 to 3 and 4 to 7. A hop takes 0.1 s."""
+    """Simulate the events on a grid, and return the verified reason for each miss of the last publication.
+
+    The grid has the rows 0 to 3 and 4 to 7, and a hop takes 0.1 s.
+    """
     document = {
         "version": 1,
         "seed": 10,
@@ -92,6 +95,7 @@ def on_grid(protocol: str, events: list[dict[str, Any]], until: float, **more: A
 
 
 def at(t: float, do: str, *nodes: str) -> list[dict[str, Any]]:
+    """Return the command `do` at time t for each of these nodes."""
     channel = {} if do.endswith("-node") else {"channel": "a"}
     return [{"t": t, "do": do, "node": node, **channel} for node in nodes]
 
@@ -105,7 +109,9 @@ CLIENTS = {"clients": {"at": ["0", "3", "5", "7"]}}
     ("do", "did"),
     [("unsubscribe", "unsubscribed"), ("fail-node", "was switched off"), ("remove-node", "was removed")],
 )
-def test_a_subscriber_leaves_while_the_message_travels(protocol: str, do: str, did: str) -> None:
+def test_why_explains_that_the_subscriber_left_while_the_message_was_in_transit(
+    protocol: str, do: str, did: str
+) -> None:
     publisher, v, more = ("c0", "c2", CLIENTS) if protocol == "mft" else ("0", "5", {})
     events = at(15, "subscribe", v) + at(47, "publish", publisher) + at(47.1, do, v)
     right = f"{v if protocol == 'mft' else f'Node {v}'} {did}. That was 0.1 s after the publication."
@@ -114,7 +120,7 @@ def test_a_subscriber_leaves_while_the_message_travels(protocol: str, do: str, d
     assert on_grid(protocol, events, 80, **more) == {v: right}
 
 
-def test_a_message_to_a_broker_dies_at_a_failed_node() -> None:
+def test_why_names_the_failed_node_that_lost_a_message_to_the_broker() -> None:
     events = at(1, "subscribe", "3", "5") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
     assert on_grid("hash", events, 55) == {
         v: f"The message for node {v} was lost on its way. Node 0 sent it to node 1. Node 1 was off."
@@ -136,14 +142,16 @@ def test_a_message_to_a_broker_dies_at_a_failed_node() -> None:
         ([{"t": 50.15, "do": "remove-link", "link": ["0", "1"]}], "The link had been removed."),
     ],
 )
-def test_what_was_removed_is_not_said_to_have_failed(faults: list[dict[str, Any]], how: str) -> None:
+def test_why_distinguishes_removed_nodes_and_links_from_failed_ones(
+    faults: list[dict[str, Any]], how: str
+) -> None:
     found = on_grid("hash", at(1, "subscribe", "3") + at(50.1, "publish", "0") + faults, 55)
     assert found["3"].endswith(f"ode 0 sent it to node 1. {how}")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("later", [[], at(40.7, "unsubscribe", "c2")])
-def test_a_message_from_a_broker_dies_at_a_failed_node(later: list[dict[str, Any]]) -> None:
+def test_why_names_the_failed_node_that_lost_a_message_from_the_broker(later: list[dict[str, Any]]) -> None:
     events = at(15, "subscribe", "c1", "c2", "c3") + at(40, "publish", "c0") + at(40.2, "fail-node", "1")
     found = on_grid("hash", events + later, 45, **CLIENTS)
     assert list(found) == ["c2"]
@@ -155,7 +163,9 @@ def test_a_message_from_a_broker_dies_at_a_failed_node(later: list[dict[str, Any
     ("until", "do", "did"),
     [*((t, "fail-node", "switched off") for t in (47.15, 47.3, 60)), (60, "remove-node", "removed")],
 )
-def test_a_node_fails_while_a_copy_waits_for_a_route(until: float, do: str, did: str) -> None:
+def test_why_explains_that_a_node_failed_while_its_copy_waited_for_a_route(
+    until: float, do: str, did: str
+) -> None:
     """The copies for 3 and 7 pass through 5."""
     events = at(15, "subscribe", "3", "5", "7") + at(40, "publish", "0") + at(40.2, "fail-node", "1")
     events += at(42, "publish", "0") + at(47, "publish", "0") + at(47.15, do, "0")
@@ -165,7 +175,7 @@ def test_a_node_fails_while_a_copy_waits_for_a_route(until: float, do: str, did:
     )
 
 
-def test_a_node_takes_a_new_publication_for_one_that_it_has_seen() -> None:
+def test_why_explains_that_a_corrupted_node_received_but_did_not_deliver_a_message() -> None:
     seen = {"t": 19, "do": "corrupt", "node": "1", "layer": "flooding", "field": "seen", "value": 1}
     events = [
         *at(15, "subscribe", "1"),
@@ -179,7 +189,7 @@ def test_a_node_takes_a_new_publication_for_one_that_it_has_seen() -> None:
     }
 
 
-def test_a_lost_message_is_named_but_not_blamed_if_it_would_not_have_helped() -> None:
+def test_why_mentions_but_does_not_blame_a_lost_message_that_would_not_have_helped() -> None:
     """The broker, 2, fails as well."""
     events = at(1, "subscribe", "3") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
     assert on_grid("hash", events + at(50.25, "fail-node", "2"), 55) == {
@@ -188,8 +198,8 @@ def test_a_lost_message_is_named_but_not_blamed_if_it_would_not_have_helped() ->
     }
 
 
-def test_a_relay_finds_no_route() -> None:
-    """When the message comes to 1, that has just restarted, and its only way on is gone."""
+def test_why_names_the_relay_that_found_no_route() -> None:
+    """When the message reaches node 1, that node has just restarted, and its only next hop has failed."""
     events = at(15, "subscribe", "3") + at(40, "publish", "0") + at(42, "publish", "0")
     events += at(42.02, "fail-node", "1", "2") + at(42.04, "restore-node", "1")
     assert on_grid("aodv", events, 100, topology={"kind": "line", "n": 4}) == {
@@ -198,7 +208,7 @@ def test_a_relay_finds_no_route() -> None:
 
 
 @pytest.mark.slow
-def test_a_hop_names_the_entry_that_decided_it_and_who_had_told_it() -> None:
+def test_each_hop_names_its_routing_entry_and_the_messages_that_set_that_entry() -> None:
     line = {"kind": "line", "n": 4}
     run = play(scenario(line, [subscribe("3"), publish("0", 30.0)], 31.0, params={"root": "0"}))
     (answer,) = answers(run)
@@ -222,7 +232,7 @@ def test_a_hop_names_the_entry_that_decided_it_and_who_had_told_it() -> None:
 
 
 @pytest.mark.slow
-def test_old_numbers_and_a_tree_in_a_circle() -> None:
+def test_why_explains_misses_from_an_outdated_ring_position_and_a_parent_cycle() -> None:
     """Freifunk's mesh in Leipzig, 8 s after a router with many others behind it has failed. No message is lost."""
     psvr = {"name": "psvr", "params": {"number_s": 0.5, "lease_s": 3, "forget_s": 8}}
     document = {**examples.scenario("first-visit"), "protocol": psvr}

@@ -1,4 +1,4 @@
-"""After the failure of any one node, Why? finds a cause for each missed delivery, and another replay confirms it."""
+"""Tests that after any single node failure, Why? finds a cause for each missed delivery, which a replay confirms."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -17,7 +17,10 @@ FAILS_AT_S, DELAYS_S = 30, (0.5, 3.5, 5, 8)
 
 
 def after_each_failure(network: str, protocol: str) -> Iterator[tuple[Run, Start]]:
-    """Every second node subscribes. One node fails, and then four other nodes publish in turn."""
+    """Yield, for each node, a run in which that node fails, and a function that replays the run.
+
+    Every second node subscribes, and after the failure four other nodes publish in turn.
+    """
     document = {
         "version": 1,
         "topology": {"kind": "builtin", "name": network},
@@ -53,7 +56,9 @@ def after_each_failure(network: str, protocol: str) -> Iterator[tuple[Run, Start
         ("rb", {"no-record", "unroutable"}),
     ],
 )
-def test_every_miss_has_a_true_cause(protocol: str, expected: set[str]) -> None:
+def test_every_missed_delivery_after_a_node_failure_gets_a_verified_cause(
+    protocol: str, expected: set[str]
+) -> None:
     kinds: Counter[str] = Counter()
     for network in ("psvr-fig5", "mesh-17"):
         for run, start in after_each_failure(network, protocol):

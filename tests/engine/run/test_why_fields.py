@@ -1,4 +1,4 @@
-"""Why? explains the publications of a plug-in, whichever of the ring's field names they have."""
+"""Tests that Why? explains a plug-in's publications, whichever of the ring's field names its messages have."""
 
 from itertools import combinations
 
@@ -42,7 +42,9 @@ PROTOCOL = ProtocolSpec("once", layers=({below}SUBSCRIPTIONS, LAYER))
 @pytest.mark.slow
 @pytest.mark.parametrize("has_ring", [False, True])
 @pytest.mark.parametrize("names", SUBSETS, ids="+".join)
-def test_any_subset_of_the_names(names, has_ring, tmp_path, own_registry):
+def test_why_handles_plug_in_messages_with_any_subset_of_the_ring_field_names(
+    names, has_ring, tmp_path, own_registry
+):
     source = PLUGIN.format(
         fields="".join(f"    {name}: int\n" for name in names),
         values=", 1" * len(names),

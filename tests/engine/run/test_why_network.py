@@ -1,4 +1,4 @@
-"""The map beside an answer has the positions and links of the publication's moment."""
+"""Tests that the map beside a Why? answer has the positions and links from the time of the publication."""
 
 import pytest
 
@@ -19,16 +19,18 @@ def answers(document, *events):
 
 
 def links(answer):
+    """Return the links on an answer's map as text, such as "ab bc"."""
     ids, ends = answer["network"]["ids"], answer["network"]["links"]
     return " ".join(ids[v] + ids[w] for v, w in zip(ends[::2], ends[1::2], strict=True))
 
 
 def static():
+    """Return a flooding scenario on three static nodes in a line."""
     return walkers(PLACES, {}) | {"mobility": {"kind": "static"}, "protocol": {"name": "flooding"}}
 
 
 @pytest.mark.slow
-def test_mobile_nodes_are_where_they_were():
+def test_the_why_map_shows_mobile_nodes_at_their_positions_at_publication_time():
     path = [[10, 20, 0], [20, -10, 0], [30, -10, 0], [40, 90, 0]]
     found = answers(static() | {"mobility": {"kind": "trace", "paths": {"c": path}}})
     assert [answer["network"]["x"] for answer in found] == [[0, 10, 20], [0, 10, -10], [0, 10, 90]]
@@ -68,7 +70,7 @@ def test_commands_change_the_map_of_later_publications_only(events, x, expected)
     assert found[-1]["network"]["absent"] == ([1] if events[1]["do"] == "remove-node" else [])
 
 
-def test_links_follow_their_trace():
+def test_the_why_map_shows_the_links_that_the_trace_had_at_publication_time():
     trace = {"ratios": [[[15, 0, 0], [35, 1, 0]], [[0, 0, 0], [15, 1, 1]]]}
     nodes = [{"id": node} for node in PLACES]
     topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"], ["b", "c"]], "trace": trace}

@@ -1,4 +1,4 @@
-"""Where numpy is missing, or takes long to load as in a browser, numbers are computed one by one: the same ones."""
+"""Tests that a run gives the same results without numpy, which may be missing or, in a browser, slow to load."""
 
 import subprocess
 import sys
@@ -30,7 +30,7 @@ print(play())
 
 
 def play() -> str:
-    """The digest of a run with random links, jitter and corrupted variables."""
+    """Simulate a run with random links, jitter and corrupted variables, and return its digest."""
     run = Run(load_scenario(SCENARIO), trace="none")
     run.advance(12.0)
     return run.digest

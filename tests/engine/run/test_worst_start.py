@@ -1,4 +1,4 @@
-"""Worse starts: found again, replayed to the same figure, no better than what chance finds, and asked for sensibly."""
+"""Tests the search for the worst initial state: its quality, its determinism, its replay and its input checks."""
 
 from typing import Any
 
@@ -15,6 +15,7 @@ BASE: dict[str, Any] = scenario({"kind": "line", "n": 7}, [subscribe("2"), subsc
 
 
 def rounds_of(document: dict[str, Any], layer: str = "all") -> int | None:
+    """Simulate the scenario, and return the rounds that this layer needed to recover from the last fault."""
     run = Run(load_scenario(document), trace="none")
     run.advance(document["duration_s"])
     found: int | None = run_report(run)["stabilisation"]["faults"][-1]["layers"][layer]["rounds"]
@@ -22,7 +23,7 @@ def rounds_of(document: dict[str, Any], layer: str = "all") -> int | None:
 
 
 @pytest.mark.slow
-def test_it_finds_a_start_at_least_as_bad_as_chance_does_and_worse_than_power_on() -> None:
+def test_the_search_finds_an_initial_state_at_least_as_bad_as_random_sampling_does() -> None:
     found = worst(BASE, tries=36, layer="ring")
     assert found.tries == 36
     assert found.rounds is not None
@@ -36,21 +37,21 @@ def test_it_finds_a_start_at_least_as_bad_as_chance_does_and_worse_than_power_on
 
 
 @pytest.mark.slow
-def test_the_scenario_found_replays_to_the_same_figure_interpreted() -> None:
+def test_the_worst_scenario_needs_the_reported_rounds_on_the_interpreted_engine() -> None:
     found = worst(BASE, tries=6, seed=3)
     assert rounds_of(found.document) == found.rounds
     assert load_scenario(found.document).events[0] == load_scenario(BASE).events[0]
 
 
 @pytest.mark.slow
-def test_equal_searches_find_equal_starts_whatever_the_threads() -> None:
+def test_the_search_result_depends_on_the_seed_but_not_on_the_number_of_threads() -> None:
     one, two = worst(BASE, tries=20, seed=5), worst(BASE, tries=20, seed=5, threads=2)
     assert one == two
     assert worst(BASE, tries=20, seed=6).document != one.document
 
 
 @pytest.mark.slow
-def test_it_stops_at_a_start_that_does_not_end_in_time() -> None:
+def test_the_search_stops_at_an_initial_state_that_does_not_stabilise_in_time() -> None:
     progress: list[tuple[int, int | None]] = []
     found = worst(
         {**BASE, "duration_s": 2.0},
@@ -62,7 +63,7 @@ def test_it_stops_at_a_start_that_does_not_end_in_time() -> None:
     assert progress[-1] == (found.tries, None)
 
 
-def test_the_start_comes_after_the_last_fault_of_the_document() -> None:
+def test_the_search_corrupts_the_working_nodes_at_the_time_of_the_last_fault() -> None:
     events = [
         *BASE["events"],
         {"t": 9.0, "do": "fail-node", "node": "3"},
@@ -82,7 +83,9 @@ def test_the_start_comes_after_the_last_fault_of_the_document() -> None:
         ({"topology": {"kind": "line", "n": 0}}, {}, "topology.n"),
     ],
 )
-def test_what_cannot_be_searched_is_refused(change: dict[str, Any], asked: dict[str, Any], path: str) -> None:
+def test_the_search_rejects_an_invalid_scenario_or_layer_with_its_path(
+    change: dict[str, Any], asked: dict[str, Any], path: str
+) -> None:
     with pytest.raises(ScenarioError) as caught:
         worst(BASE | change, tries=1, **asked)
     assert caught.value.path == path

@@ -1,4 +1,4 @@
-"""Reads the sentences about missed publications, and checks each by another replay, event by event."""
+"""Parses the Why? sentences about missed deliveries, and verifies each against an event-by-event replay of the run."""
 
 import re
 from collections.abc import Callable
@@ -66,7 +66,10 @@ SENTENCES = {
 
 
 class Facts:
-    """One publication of a run, replayed with all records. `start`: a run to be played on from a time at most this."""
+    """Verifies a Why? answer against a replay of its publication with a full trace.
+
+    `start` returns a new run at or before a given time.
+    """
 
     def __init__(self, answer: Answer, start: Start) -> None:
         self.start, self.answer, self.p = start, answer, answer.publication
@@ -87,7 +90,7 @@ class Facts:
         }
 
     def check_hops(self) -> None:
-        """The story has every message of the trace, each with its cause."""
+        """Assert that the answer lists every message of the publication in the trace, each with its cause."""
         hops = self.answer.story.hops
         told = {(hop.seq, hop.to): hop for hop in hops if hop.end is not None}
         assert told.keys() == self.ended.keys()
@@ -111,7 +114,7 @@ class Facts:
         }
 
     def check(self, v: int, reason: Reason) -> None:
-        """Every number and name in the sentence is right."""
+        """Assert that every number and name in the reason for subscriber v's miss is right."""
         sentence = f"{reason.title} {reason.text}"
         bare = re.search(
             r"(?<![Nn]ode )(?<!position )(?<!number, )(?<![\w.-])\d++(?![\w-]|[.\d]* s\b)", sentence
@@ -128,9 +131,10 @@ class Facts:
         check: Callable[..., bool] = getattr(self, "is_" + reason.kind.replace("-", "_"))
         assert check(v, reason, **{k: x for k, x in given.items() if k != "v"}), sentence
 
-    # --- one for each kind of sentence
+    # --- One check for each kind in SENTENCES. v is the subscriber, and the text arguments are the pattern's groups.
 
     def is_off(self, v: int, _: Reason, did: str, s: str) -> bool:
+        """Return whether subscriber v was switched off or removed `s` seconds after the publication."""
         run = self.start(nextafter(self.p.t, 0.0))
         run.advance(self.p.t + float(s) + 0.051)
         if did == "removed" and v not in run.network.removed_nodes:
@@ -138,6 +142,7 @@ class Facts:
         return not run.simulation.sim.alive[v] or run.now > self.answer.until
 
     def is_unsubscribed(self, v: int, _: Reason, s: str) -> bool:
+        """Return whether v unsubscribed `s` seconds after the publication."""
         times = [c.t - self.p.t for c in self.commands if c.do == "unsubscribe"]
         return any(
             f"{t:.1f}" == s
@@ -146,6 +151,7 @@ class Facts:
         )
 
     def is_holder_off(self, v: int, _: Reason, a: str, did: str, s: str) -> bool:
+        """Return whether node `a` was switched off or removed after `s` seconds, while a copy for v existed."""
         w = self.names.index(a)
         for t in {c.t for c in self.commands if f"{c.t - self.p.t:.1f}" == s}:
             before = self.after(nextafter(t, 0.0), None)
@@ -158,11 +164,13 @@ class Facts:
         return False
 
     def is_stuck(self, v: int, _: Reason, a: str) -> bool:
+        """Return whether node `a` received the last message for v, and did not forward it."""
         seq, w = [key for key in self.ended if self.named(key[0]) == v][-1]
         later = [r for r in self.sent.values() if r[2] > seq and r[4] == w and self.named(r[2]) == v]
         return self.names[w] == a and self.ended[seq, w][0] == RECV and not later
 
     def is_forgotten(self, v: int, _: Reason, a: str) -> bool:
+        """Return whether v received the publication from `a` while its state lacked its own subscription."""
         seq = next(seq for seq in self.came(v) if self.named(seq) in (v, NONE))
         if v not in self.after(self.ended[seq, v][1], seq).simulation.topics.matching(self.p.channel):
             return False
@@ -170,10 +178,12 @@ class Facts:
         return wants is not None and not wants[v] >> self.p.channel & 1 and self.names[self.sent[seq][4]] == a
 
     def is_not_delivered(self, v: int, _: Reason, a: str) -> bool:
+        """Return whether v received the publication from `a`, but never delivered it."""
         got = [self.names[self.sent[seq][4]] for seq in self.came(v) if self.named(seq) in (v, NONE)]
         return a in got and v not in self.run.simulation.deliveries.all[self.p.number - 1].delivered
 
     def is_lost(self, v: int, reason: Reason, a: str, b: str, how: str) -> bool:
+        """Return whether the blamed hop went from `a` to `b`, and was dropped for the reason `how`."""
         hop = self.answer.story.hops[reason.hop]
         record = self.ended[hop.seq, hop.to]
         return (
@@ -183,18 +193,22 @@ class Facts:
         )
 
     def is_on_its_way(self, v: int, _: Reason, held: str = "") -> bool:
+        """Return whether messages are still in flight exactly if the sentence does not say that a node holds it."""
         return bool(self.sent.keys() - {seq for seq, _ in self.ended}) != bool(held)
 
     def is_kept(self, v: int, _: Reason) -> bool:
+        """Return whether some node stores the publication for v."""
         routes = self.run.simulation.state().routes
         stores = zip(routes.owed, routes.kept, strict=True)
         return any((v, self.p.number) in zip(*store, strict=True) for store in stores)
 
     def is_flooded(self, v: int, reason: Reason, a: str) -> bool:
+        """Return whether node `a` broadcast the publication, and no message was sent to v."""
         senders = [self.names[r[4]] for r in self.sent.values() if r[5] == NONE]
         return a in senders and self.is_not_sent(v, reason)
 
     def is_circle(self, v: int, _: Reason, a: str = "", b: str = "", around: str = "") -> bool:
+        """Return whether the named nodes formed a cycle of parents, to which v's parents led."""
         names = around.split(", ") if around else [a, b]
         ring = [self.names.index(name) for name in names]
         return all(self.parents[w] == x for w, x in zip(ring, ring[1:] + ring[:1], strict=True)) and ring[
@@ -202,21 +216,26 @@ class Facts:
         ] in self.up(v)
 
     def is_publisher_circle(self, v: int, reason: Reason, p: str, **loop: str) -> bool:
+        """Return whether the parents of the publisher `p` led into the named cycle, apart from v's tree."""
         is_apart = set(self.up(v)).isdisjoint(self.up(self.p.node))
         return p == self.names[self.p.node] and is_apart and self.is_circle(self.p.node, reason, **loop)
 
     def is_publisher_off_ring(self, v: int, _: Reason, p: str) -> bool:
+        """Return whether the publisher `p` had no ring position, and sent nothing."""
         positions = self.positions(self.after(self.p.t, None), self.p.node)
         return p == self.names[self.p.node] and not positions and not self.sent
 
     def is_off_ring(self, v: int, _: Reason, p: str) -> bool:
+        """Return whether v had no ring position when `p` published."""
         return p == self.names[self.p.node] and not self.positions(self.after(self.p.t, None), v)
 
     def is_other_ring(self, v: int, _: Reason, a: str, p: str, b: str) -> bool:
+        """Return whether v had the root `a`, and the publisher `p` had the different root `b`."""
         root = self.after(self.p.t, None).simulation.sim.st.tree.root
         return a != b and [a, p, b] == [self.names[w] for w in (root[v], self.p.node, root[self.p.node])]
 
     def is_unroutable(self, v: int, _: Reason, a: str, b: str, how: str) -> bool:
+        """Return whether node `a` could not send the publication to `b`, and `how` describes b's state then."""
         node, to = self.names.index(a), self.names.index(b)
         times = {r[1] for r in self.unsent if (r[4], r[3]) == (node, to)} & self.had_it_at(node).keys()
         if how == "had been removed":
@@ -224,6 +243,7 @@ class Facts:
         return any(self.after(t, None).simulation.sim.alive[to] != (how == "was off") for t in times)
 
     def is_no_record(self, v: int, _: Reason, a: str) -> bool:
+        """Return whether the search for subscribers ended at node `a`, which had no subscription record of v."""
         node = self.names.index(a)
         for t, seq in self.had_it_at(node).items():
             state = self.after(t, seq).simulation.sim.st
@@ -235,6 +255,7 @@ class Facts:
         return False
 
     def is_apart(self, v: int, _: Reason, a: str, p: str, b: str) -> bool:
+        """Return whether v and the publisher were in different trees, with the roots `a` and `b`."""
         tops = [self.up(w)[-1] for w in (v, self.p.node)]
         return (
             [self.names[w] for w in tops] == [a, b]
@@ -243,7 +264,7 @@ class Facts:
         )
 
     def is_old_number(self, v: int, reason: Reason, x: str, b: str = "") -> bool:
-        """v had this position some seconds before and has it no more, but the sender's table still had it."""
+        """Return whether v had recently lost ring position `x`, which the sender's table still had."""
         hop, number = self.answer.story.hops[reason.hop], int(x)
         run = self.after(hop.sent, hop.cause)
         before = (self.p.t - 0.5 * k for k in range(int(2 * LOOK_BACK_S)))
@@ -256,9 +277,11 @@ class Facts:
         )
 
     def is_between(self, v: int, _: Reason, q: str) -> bool:
+        """Return whether v had ring position `q` in one of the table lookups that the answer recorded."""
         return any(int(q) in look.others.get(v, []) for look in self.answer.case.looks.values())
 
     def is_ended(self, v: int, reason: Reason, a: str, b: str, x: str = "", q: str = "") -> bool:
+        """Return whether the blamed hop went from `a` to `b`, and `b` no longer had any named goal position `x`."""
         hop = self.answer.story.hops[reason.hop]
         run = self.after(hop.end or 0.0, hop.seq)
         if [self.names[hop.node], self.names[hop.to]] != [a, b]:
@@ -266,6 +289,7 @@ class Facts:
         return hop.message.goal == int(x) and int(x) not in self.positions(run, hop.to) if x else bool(q)
 
     def is_not_sent_on(self, v: int, reason: Reason, a: str, x: str, p: str) -> bool:
+        """Return whether node `a` had `x` as the next subscriber after position `p`, but sent nothing from `p`."""
         node, cause, run = self.at_entry(reason)
         sent = [r for r in self.sent.values() if r[4] == node and r[3] == cause]
         return (
@@ -275,6 +299,7 @@ class Facts:
         )
 
     def is_unknown(self, v: int, reason: Reason, a: str, p: str, q: str, x: str = "-1") -> bool:
+        """Return whether node `a` had `x` as the next subscriber after position `p`, while v was at position `q`."""
         node, _, run = self.at_entry(reason)
         return (
             self.names[node] == a
@@ -283,46 +308,55 @@ class Facts:
         )
 
     def is_not_passed_on(self, v: int, _: Reason, a: str, b: str) -> bool:
+        """Return whether node `a` had the publication, and did not send it to its tree neighbour `b`."""
         node, to = self.names.index(a), self.names.index(b)
         had = node == self.p.node or any(w == node and r[0] == RECV for (_, w), r in self.ended.items())
         linked = to == self.parents[node] or node == self.parents[to]
         return had and linked and not any((r[4], w) == (node, to) for (_, w), r in self.ended.items())
 
     def is_no_route(self, v: int, _: Reason) -> bool:
+        """Return whether no node reported a route to v for this publication."""
         return v not in self.run.simulation.deliveries.all[self.p.number - 1].routed
 
     def is_not_sent(self, v: int, _: Reason) -> bool:
+        """Return whether no message of the publication arrived at v or was dropped on its hop to v."""
         return not any(w == v for _, w in self.ended)
 
     def is_passed_through(self, v: int, _: Reason) -> bool:
+        """Return whether v received messages of the publication, but all were addressed to other nodes."""
         return bool(self.came(v)) and all(self.named(seq) not in (v, NONE) for seq in self.came(v))
 
     def is_relayed(self, v: int, _: Reason) -> bool:
+        """Return whether v both received and sent the publication."""
         return bool(self.came(v)) and any(r[4] == v for r in self.sent.values())
 
     def is_not_reached(self, v: int, _: Reason) -> bool:
+        """Return whether v received no message of the publication."""
         return not self.came(v)
 
     # --- the messages
 
     def came(self, v: int) -> list[int]:
+        """Return the sequence numbers of the publication's messages that v received."""
         return [seq for (seq, w), r in self.ended.items() if w == v and r[0] == RECV]
 
     def had_it_at(self, v: int) -> dict[float, int | None]:
-        """The times at which v got the publication, each with the message; None: it published."""
+        """Map each time at which v got the publication to the message's sequence number, or to None if v published it."""
         times: dict[float, int | None] = {self.p.t: None} if v == self.p.node else {}
         return times | {self.ended[seq, v][1]: seq for seq in self.came(v)}
 
     def named(self, seq: int) -> Any:
-        """Whom a message is for, by the fields of the built-in protocols."""
+        """Return the node that message `seq` is addressed to, by the fields of the built-in protocols, or NONE."""
         m = self.sent[seq][7]
         return next((getattr(m, name) for name in ("target", "s", "to") if hasattr(m, name)), NONE)
 
     def was_dropped(self, a: str, b: str, how: str) -> bool:
+        """Return whether a message of the publication from `a` to `b` was dropped for the reason `how`."""
         drops = [r for r in self.ended.values() if r[0] == DROP]
         return (a, b, how) in {(self.names[r[4]], self.names[r[3]], self.how_dropped(r)) for r in drops}
 
     def how_dropped(self, drop: Record) -> str:
+        """Return the sentence that Why? should give as the reason for this DROP record."""
         v, w, reason = drop[4], drop[3], REASONS[drop[6]]
         if reason == "dead-link":
             then = self.after(self.p.t, None).simulation
@@ -341,7 +375,7 @@ class Facts:
     # --- the run at a moment
 
     def after(self, t: float, event: int | None) -> Run:
-        """Another replay, right after this event; None: at the end of the moment."""
+        """Replay the run until right after `event` at time t, or to the end of that instant if `event` is None."""
         run = self.start(nextafter(t, 0.0))
         if event is None:
             run.advance(t)
@@ -353,13 +387,14 @@ class Facts:
         return run
 
     def at_entry(self, reason: Reason) -> tuple[int, int, Run]:
-        """The node whose table decided, in which event, and the run after that."""
+        """Return the node whose table entry the reason blames, the event that read it, and a replay up to that event."""
         assert reason.entry is not None
         look = reason.entry[0]
-        published = look.t == self.p.t  # a command and what it starts are played at once
+        published = look.t == self.p.t  # a command and what it starts are simulated at once
         return look.node, look.event, self.after(look.t, None if published else look.event)
 
     def up(self, v: int) -> list[int]:
+        """Return v and its ancestors at the time of the publication, up to the root or once around a cycle."""
         way: list[int] = []
         while v != NONE and v not in way:
             way.append(v)
@@ -367,11 +402,15 @@ class Facts:
         return way
 
     def positions(self, run: Run, v: int) -> list[int]:
+        """Return node v's ring positions in this run."""
         ring = run.simulation.sim.st.ring
         return list(ring.pos[v][: ring.size[v]])
 
     def next(self, run: Run, v: int, p: int, reason: Reason) -> Any:
-        """The next subscriber after this position of v, in the reason's row: a broken ring repeats positions."""
+        """Return the next subscriber after position p in v's table.
+
+        The row comes from the reason, because a broken ring can repeat positions.
+        """
         assert reason.entry is not None
         row = reason.entry[1]
         assert self.positions(run, v)[row] == p

@@ -1,4 +1,4 @@
-"""A run warns of a publication that misses a subscription only because of case or spaces."""
+"""Tests that a run warns of a publication that misses a subscription only because of case or spaces."""
 
 import pytest
 
@@ -8,10 +8,12 @@ LINE = {"kind": "line", "n": 2}
 
 
 def run_of(events, protocol="flooding", **more):
+    """Return a run with these events on two nodes, at time 0."""
     return play(document_of(protocol, LINE, events, 40, **more), until=0)
 
 
 def warned(run):
+    """Return the first sentence of each of the run's warnings about mistyped channels."""
     return [warning.partition(". The names")[0] for warning in run.warnings() if "case or spaces" in warning]
 
 
@@ -32,7 +34,7 @@ def warned(run):
         ("hash", "Home/#", "garden/door", False),
     ],
 )
-def test_events(protocol, wanted, name, warns):
+def test_channel_names_that_differ_only_in_case_or_spaces_cause_a_warning(protocol, wanted, name, warns):
     expected = f'events[1] publishes on "{name}", but events[0] subscribes to "{wanted}"'
     assert warned(run_of([subscribe("0", wanted), publish("1", 1, name)], protocol)) == [expected] * warns
 
@@ -43,7 +45,7 @@ def test_publications_alone_and_subscriptions_alone_cause_no_warning():
     )
 
 
-def test_a_workload_is_compared_with_events():
+def test_the_channels_of_a_workload_are_checked_against_those_of_events():
     assert not warned(run_of([subscribe("0", "c1")], workload={}))
     assert warned(run_of([subscribe("0", "C1")], workload={})) == [
         'the workload publishes on "c1", but events[0] subscribes to "C1"'
@@ -54,7 +56,7 @@ def test_a_workload_is_compared_with_events():
     assert warned(run_of([publish("0", 1, "Rain")], "hash", workload={"content": {"channel": ["rain"]}}))
 
 
-def test_live_commands_count_and_each_channel_counts_once():
+def test_live_commands_also_cause_the_warning_and_each_channel_counts_once():
     run = run_of([subscribe("0", "news")])
     assert not warned(run)
     for name in ("News", "News", "NEWS"):

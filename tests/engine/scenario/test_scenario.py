@@ -1,4 +1,4 @@
-"""Scenario documents: the contract's example, every way to get one wrong, canonical bytes."""
+"""Tests scenario documents: loading, the error for each kind of invalid input, canonical JSON and the schemas."""
 
 import copy
 import json
@@ -63,28 +63,28 @@ EVERY_EVENT: list[dict[str, Any]] = [
 
 
 def changed(change: Callable[[dict[str, Any]], object]) -> dict[str, Any]:
-    """The example with one change."""
+    """Return a copy of EXAMPLE that the function `change` has modified."""
     document = copy.deepcopy(EXAMPLE)
     change(document)
     return document
 
 
 def checked(document: Any) -> Scenario:
-    """The scenario of a document, its events checked against its network."""
+    """Load a scenario document, check its events against its network, and return the scenario."""
     scenario = load_scenario(document)
     check_events(scenario, scenario.topology.build(scenario.seed))
     return scenario
 
 
 def told(error: ScenarioError) -> None:
-    """A refusal names the place and the remedy, in text that can be sent."""
+    """Assert that an error has a path and a remedy, and that its text can be encoded as UTF-8."""
     assert error.path
     assert error.allowed
     assert str(error).encode()
 
 
 def refusal(document: Any) -> ScenarioError:
-    """The error for a document, network checks included."""
+    """Assert that loading and checking the document fails with a short one-line error, and return the error."""
     with pytest.raises(ScenarioError) as caught:
         checked(document)
     text = str(caught.value)
@@ -93,7 +93,7 @@ def refusal(document: Any) -> ScenarioError:
     return caught.value
 
 
-def test_the_contract_example_is_read_in_all_three_forms() -> None:
+def test_a_scenario_loads_equally_from_a_dict_a_string_and_bytes() -> None:
     scenario = load_scenario(EXAMPLE)
     text = json.dumps(EXAMPLE)
     assert scenario == load_scenario(text) == load_scenario(text.encode()) == load_scenario("\ufeff" + text)
@@ -110,7 +110,7 @@ def test_every_kind_of_event_is_read_and_written_back() -> None:
     assert {e["do"] for e in EVERY_EVENT} == {e.do for e in scenario.events}
 
 
-def test_only_what_cannot_be_guessed_is_required() -> None:
+def test_only_version_topology_protocol_and_duration_are_required() -> None:
     least = {
         "version": 1,
         "topology": {"kind": "line", "n": 2},
@@ -180,9 +180,11 @@ def test_only_what_cannot_be_guessed_is_required() -> None:
         (lambda d: d["events"][2].update(oneway=1), "events[2].oneway", "true or false"),
     ],
 )
-def test_a_mistake_is_named_by_place_and_remedy(change: Any, path: str, says: str) -> None:
+def test_an_invalid_field_is_rejected_with_its_path_and_the_allowed_values(
+    change: Any, path: str, says: str
+) -> None:
     error = refusal(changed(change))
-    if says != "nesting":  # the place of a cycle is as deep as it was followed
+    if says != "nesting":  # the path of a cycle is as deep as it was followed
         assert error.path == path
     assert says in f"{error.problem} {error.allowed}"
 
@@ -222,7 +224,9 @@ def test_a_mistake_is_named_by_place_and_remedy(change: Any, path: str, says: st
         ({"do": "add-node", "id": "n", "x": 0, "y": 0, "links": ["a", "a"]}, "events[0].links", "once"),
     ],
 )
-def test_an_event_that_cannot_happen_is_named(event: dict[str, Any], path: str, says: str) -> None:
+def test_an_impossible_event_is_rejected_with_its_path_and_the_allowed_values(
+    event: dict[str, Any], path: str, says: str
+) -> None:
     error = refusal(changed(lambda d: d.update(events=[{"t": 1, **event}])))
     assert error.path == path
     assert says in error.allowed
@@ -252,7 +256,7 @@ def test_an_event_that_cannot_happen_is_named(event: dict[str, Any], path: str, 
         (b" " * (MAX_DOCUMENT + 1), "scenario", "5,000,000"),
     ],
 )
-def test_broken_bytes_are_refused_with_their_place(raw: bytes, path: str, says: str) -> None:
+def test_malformed_json_is_rejected_with_the_location_of_the_error(raw: bytes, path: str, says: str) -> None:
     error = refusal(raw)
     assert path in ("", error.path)
     assert says in error.allowed
@@ -262,7 +266,7 @@ def test_fifty_megabytes_are_refused_before_they_are_read() -> None:
     assert "50,000,000" in str(refusal(b"{" * 50_000_000))
 
 
-def test_what_is_not_json_data_is_refused() -> None:
+def test_python_values_that_are_not_json_data_are_rejected() -> None:
     for strange in ({1, 2}, b"x", object(), complex(1, 2)):
         assert "JSON" in refusal(changed(lambda d, s=strange: d["protocol"]["params"].update(a=s))).problem  # type: ignore[misc]
     assert "field name" in refusal({1: 2}).problem
@@ -277,7 +281,7 @@ def test_too_many_events_are_refused() -> None:
     assert (error.path, error.value) == ("events", "100,001 entries")
 
 
-def test_events_play_in_order_of_time_and_of_writing() -> None:
+def test_events_are_ordered_by_time_and_then_by_document_order() -> None:
     times = [5, 0, 5, 3]
     events = [{"t": t, "do": "publish", "node": "a", "channel": f"c{k}"} for k, t in enumerate(times)]
     scenario = load_scenario(changed(lambda d: d.update(events=events)))
@@ -285,7 +289,7 @@ def test_events_play_in_order_of_time_and_of_writing() -> None:
     assert [event.t for event in scenario.events] == times
 
 
-def test_a_node_exists_from_its_add_node_on() -> None:
+def test_events_may_refer_to_an_added_node_only_after_its_add_node_event() -> None:
     join = {"t": 5, "do": "add-node", "id": "n", "x": 1, "y": 1, "links": ["r"]}
     late = {"t": 5, "do": "fail-link", "link": ["n", "r"]}
     scenario = load_scenario(changed(lambda d: d.update(events=[join, late])))
@@ -297,12 +301,12 @@ def test_a_node_exists_from_its_add_node_on() -> None:
         True,
         True,
     )
-    # Written before it at the same time means played before it.
+    # Written before it at the same time means executed before it.
     assert refusal(changed(lambda d: d.update(events=[late, join]))).path == "events[0].link"
     assert refusal(changed(lambda d: d.update(events=[join, join]))).path == "events[1].id"
 
 
-def test_where_links_follow_from_a_range_events_follow_the_moves() -> None:
+def test_link_events_in_a_range_based_network_are_checked_after_earlier_moves() -> None:
     nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 3, "y": 0}, {"id": "c", "x": 50, "y": 0}]
     base = changed(lambda d: d.update(topology={"kind": "explicit", "nodes": nodes, "range_m": 5}))
     cut = {"t": 2, "do": "fail-link", "link": ["a", "c"]}
@@ -314,13 +318,13 @@ def test_where_links_follow_from_a_range_events_follow_the_moves() -> None:
     assert "follow from the range" in refusal({**base, "events": [joined]}).allowed
 
 
-def test_a_display_name_is_recognised() -> None:
+def test_the_error_for_a_display_name_used_as_a_node_id_suggests_the_id() -> None:
     document = changed(lambda d: d["topology"]["nodes"][3].update(name="71-52"))
     document["events"] = [{"t": 0, "do": "fail-node", "node": "71-52"}]
     assert "has the id 'a'" in refusal(document).allowed
 
 
-def test_one_event_or_topology_alone_is_checked_the_same_way() -> None:
+def test_a_single_event_or_topology_can_be_validated_without_a_scenario() -> None:
     assert load_event({"t": 1, "do": "restore-all"}).do == "restore-all"
     with pytest.raises(ScenarioError, match=r"event\.node: missing"):
         load_event({"t": 1, "do": "subscribe", "channel": "c"})
@@ -328,7 +332,7 @@ def test_one_event_or_topology_alone_is_checked_the_same_way() -> None:
         load_topology({"kind": "line", "n": 0})
 
 
-def test_canonical_bytes_leave_defaults_out_and_write_whole_numbers_whole() -> None:
+def test_canonical_json_omits_defaults_and_writes_whole_numbers_without_a_fraction() -> None:
     scenario = load_scenario(EXAMPLE)
     full = as_document(scenario)
     assert full["radio"] == {
@@ -357,7 +361,7 @@ def test_canonical_bytes_leave_defaults_out_and_write_whole_numbers_whole() -> N
         st.none() | st.booleans() | st.integers() | st.text(max_size=9),
     ),
 )
-def test_equal_scenarios_have_equal_bytes_in_any_spelling(
+def test_equal_scenarios_have_equal_canonical_json_in_any_key_order_or_layout(
     top: dict[str, Any], events: list[dict[str, Any]], params: dict[str, Any]
 ) -> None:
     document = {**EXAMPLE, **top, "events": events, "protocol": {"name": "p", "params": params}}
@@ -371,7 +375,7 @@ def test_equal_scenarios_have_equal_bytes_in_any_spelling(
 @pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(st.data())
-def test_whatever_replaces_a_value_the_answer_is_a_scenario_or_a_refusal(data: st.DataObject) -> None:
+def test_a_document_with_a_random_value_either_loads_or_raises_scenario_error(data: st.DataObject) -> None:
     document: Any = {**copy.deepcopy(EXAMPLE), "events": copy.deepcopy(EVERY_EVENT)}
     spot = document
     while True:

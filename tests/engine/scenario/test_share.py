@@ -1,4 +1,4 @@
-"""Share links: the same scenario comes out, and nothing else ever does."""
+"""Tests that a share link decodes to the scenario that was encoded, and that a damaged link is rejected."""
 
 import base64
 import json
@@ -20,7 +20,7 @@ DIGEST = "9f2c51d08e7ab346"
 
 
 def scenario(**changes: Any) -> Scenario:
-    """A scenario as a lecture has it."""
+    """Return a small example scenario with these top-level fields replaced."""
     events = [
         {"t": 0, "do": "subscribe", "node": "a", "channel": "weather"},
         {"t": 60.25, "do": "publish", "node": "d", "channel": "weather"},
@@ -38,7 +38,7 @@ def scenario(**changes: Any) -> Scenario:
 
 
 def packed(text: bytes) -> str:
-    """A fragment with a right checksum around any text."""
+    """Return a link fragment with a valid checksum that holds arbitrary bytes."""
     squeeze = zlib.compressobj(9, zlib.DEFLATED, -15, 9, zlib.Z_DEFAULT_STRATEGY, share_link._DICTIONARY)
     body = squeeze.compress(text) + squeeze.flush()
     return "s1." + base64.urlsafe_b64encode(body + zlib.crc32(body).to_bytes(4, "big")).rstrip(b"=").decode()
@@ -47,7 +47,7 @@ def packed(text: bytes) -> str:
 FRAGMENT = share_link.encode(share_link.Shared(scenario(), engine="1.0.0", digest=DIGEST, end_s=84.5))
 
 
-def test_what_goes_in_comes_out() -> None:
+def test_decoding_a_share_link_returns_all_encoded_fields() -> None:
     shared = share_link.decode(FRAGMENT)
     assert shared == share_link.Shared(scenario(), "1.0.0", DIGEST, 84.5)
     about = share_link.Shared(scenario(), "1.0.0", DIGEST, 84.5, 3.0, "Why was 71-52 so late?")
@@ -56,13 +56,13 @@ def test_what_goes_in_comes_out() -> None:
     assert (plain.digest, plain.end_s) == (None, None)
 
 
-def test_a_hash_sign_an_address_and_blanks_around_do_not_matter() -> None:
+def test_decoding_ignores_a_leading_hash_sign_or_url_and_surrounding_whitespace() -> None:
     for text in (f"#{FRAGMENT}", f"https://example.org/play?x=1#{FRAGMENT}", f"  {FRAGMENT}\n"):
         assert share_link.decode(text) == share_link.decode(FRAGMENT)
         assert share_link.content_id(text) == share_link.content_id(FRAGMENT)
 
 
-def test_links_are_short_and_fit_for_an_address() -> None:
+def test_share_links_are_short_and_url_safe() -> None:
     assert len(FRAGMENT) < 220
     assert set(FRAGMENT) <= set(string.ascii_letters + string.digits + "-_.")
     many = [{"t": k * 1.5, "do": "fail-node", "node": str(k)} for k in range(100)]
@@ -70,7 +70,7 @@ def test_links_are_short_and_fit_for_an_address() -> None:
     assert len(share_link.encode(share_link.Shared(long, engine="1.0.0", digest=DIGEST, end_s=99.0))) < 1_500
 
 
-def test_equal_scenarios_make_equal_links_and_short_names_differ() -> None:
+def test_equal_scenarios_give_equal_links_and_different_links_get_different_ids() -> None:
     assert (
         share_link.encode(share_link.Shared(scenario(seed=1), engine="1.0.0", digest=DIGEST, end_s=84.5))
         == FRAGMENT
@@ -81,14 +81,14 @@ def test_equal_scenarios_make_equal_links_and_short_names_differ() -> None:
     assert set(share_link.content_id(FRAGMENT)) <= set(string.ascii_letters + string.digits + "-_")
 
 
-def test_a_link_made_long_ago_still_opens() -> None:
+def test_a_stored_share_link_of_format_1_still_decodes() -> None:
     # Written when format 1 was fixed; if this fails, every shared link is broken.
     old = (Path(__file__).parents[2] / "world/link.s1").read_text("utf-8").strip()
     assert share_link.decode(old) == share_link.Shared(scenario(), "1.0.0", DIGEST, 84.5)
 
 
 @pytest.mark.slow
-def test_every_altered_character_is_noticed() -> None:
+def test_a_share_link_with_any_altered_character_is_rejected() -> None:
     for at, right in enumerate(FRAGMENT):
         for wrong in string.ascii_letters + string.digits + "-_.#= é":
             if wrong != right:
@@ -96,7 +96,7 @@ def test_every_altered_character_is_noticed() -> None:
                     share_link.decode(FRAGMENT[:at] + wrong + FRAGMENT[at + 1 :])
 
 
-def test_every_cut_and_every_addition_is_noticed() -> None:
+def test_a_truncated_or_extended_share_link_is_rejected() -> None:
     for at in range(len(FRAGMENT)):
         with pytest.raises(ScenarioError) as caught:
             share_link.decode(FRAGMENT[:at])
@@ -131,7 +131,7 @@ def test_every_cut_and_every_addition_is_noticed() -> None:
         (packed(b""), "link", "empty"),
     ],
 )
-def test_what_is_no_link_of_ours_is_refused_in_words(fragment: str, path: str, says: str) -> None:
+def test_an_invalid_share_link_is_rejected_with_an_explanation(fragment: str, path: str, says: str) -> None:
     with pytest.raises(ScenarioError) as caught:
         share_link.decode(fragment)
     assert caught.value.path.startswith(path)
@@ -140,7 +140,7 @@ def test_what_is_no_link_of_ours_is_refused_in_words(fragment: str, path: str, s
 
 
 @pytest.mark.slow
-def test_a_bomb_is_not_unpacked() -> None:
+def test_a_decompression_bomb_in_a_share_link_is_rejected() -> None:
     bomb = packed(b'{"s":"' + b" " * 60_000_000 + b'"}')
     assert len(bomb) < 100_000
     with pytest.raises(ScenarioError, match=f"at most {MAX_DOCUMENT:,} bytes"):
@@ -157,7 +157,7 @@ def test_a_bomb_is_not_unpacked() -> None:
     ),
     st.none() | st.floats(0, 1e6),
 )
-def test_any_scenario_comes_back_equal(
+def test_random_scenarios_survive_a_round_trip_through_a_share_link(
     name: str, seed: int, subscriptions: list[tuple[float, str]], end: float | None
 ) -> None:
     events = [{"t": t, "do": "subscribe", "node": node, "channel": "c"} for t, node in subscriptions]
@@ -169,7 +169,7 @@ def test_any_scenario_comes_back_equal(
     ) == share_link.Shared(made, "9.9", None, end)
 
 
-def test_the_view_after_a_link_is_skipped() -> None:
+def test_view_parameters_after_a_share_link_are_ignored() -> None:
     link = share_link.encode(share_link.Shared(scenario(), "2.3.0", DIGEST, 90.0))
     address = f"http://host/#{link}&view=ring&node=a%23b&then=pause"
     assert share_link.decode(address) == share_link.decode(link)

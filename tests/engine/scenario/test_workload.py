@@ -1,4 +1,4 @@
-"""Workloads written out: who, on which channel, when; and documents that ask for what is not there."""
+"""Tests the expansion of workloads into commands (nodes, channels and times), and the rejection of invalid workloads."""
 
 import itertools
 from collections import Counter
@@ -15,11 +15,13 @@ from tests.engine.support import document_of
 
 
 def document(workload: dict[str, Any], **more: Any) -> dict[str, Any]:
+    """Return a scenario document with this workload on a grid of 50 nodes."""
     grid = {"kind": "grid", "rows": 5, "cols": 10}
     return document_of("psvr", grid, [], 100.0, seed=7, workload=workload) | more
 
 
 def written(workload: dict[str, Any], **more: Any) -> list[Any]:
+    """Return the commands that this workload expands to."""
     scenario = load_scenario(document(workload, **more))
     assert scenario.workload is not None
     return expand(scenario.workload, network(scenario), scenario.seed, scenario.duration_s)
@@ -30,10 +32,11 @@ def network(scenario: Scenario) -> Network:
 
 
 def nodes(events: list[Any], do: str) -> list[str]:
+    """Return the distinct nodes of the events of the kind `do`, in order of appearance."""
     return list(dict.fromkeys(str(event.node) for event in events if event.do == do))
 
 
-def test_publishers_and_subscribers_by_count_share_list_and_beginning() -> None:
+def test_publishers_and_subscribers_can_be_chosen_by_count_share_list_or_id_prefix() -> None:
     events = written({"publishers": 4, "subscribers": {"share": 0.25}, "rate_per_s": 1.0})
     assert (len(nodes(events, "publish")), len(nodes(events, "subscribe"))) == (4, 13)
     events = written({"publishers": ["3", "9"], "subscribers": ["9"], "rate_per_s": 1.0})
@@ -43,7 +46,7 @@ def test_publishers_and_subscribers_by_count_share_list_and_beginning() -> None:
     assert len(nodes(events, "subscribe")) == 50
 
 
-def test_more_publishers_leave_the_others_as_they_were() -> None:
+def test_adding_publishers_does_not_change_the_events_of_the_existing_publishers() -> None:
     few = written({"publishers": 3, "rate_per_s": 0.5})
     many = written({"publishers": 8, "rate_per_s": 0.5})
     assert all(event in many for event in few)
@@ -76,7 +79,7 @@ def test_zipf_makes_the_first_channels_popular() -> None:
         assert drawn[f"c{k + 1}"] / total == pytest.approx(weight / sum(weights), abs=0.02)
 
 
-def test_a_subscriber_takes_different_channels() -> None:
+def test_the_subscriptions_of_one_subscriber_have_distinct_channels() -> None:
     events = written({"subscribers": 20, "channels": 3, "subscriptions": 2, "zipf": 2.0})
     taken = Counter((event.node, event.channel) for event in events if event.do == "subscribe")
     assert len(taken) == 40
@@ -110,7 +113,7 @@ def test_where_there_are_clients_only_they_subscribe_and_publish() -> None:
         written({"publishers": 7}, topology=zones)
 
 
-def test_content_gives_events_all_attributes_and_filters_some() -> None:
+def test_a_content_workload_has_all_attributes_in_events_and_a_subset_in_filters() -> None:
     content = {"room": 12, "kind": ["fire", "smoke"], "temp": [-5, 40]}
     asked = {"content": content, "attributes": 2, "subscriptions": 3, "subscribers": 20, "publishers": 20}
     events = written({**asked, "rate_per_s": 0.5, "churn_per_s": 0.2, "zipf": 1.0}, protocol={"name": "sf"})
@@ -127,7 +130,7 @@ def test_content_gives_events_all_attributes_and_filters_some() -> None:
 
 
 @pytest.mark.slow
-def test_protocols_by_content_deliver_such_a_workload() -> None:
+def test_a_content_workload_is_delivered_by_sf_and_rejected_by_channel_based_psvr() -> None:
     asked = {"content": {"room": 3, "temp": [0, 9]}, "subscribers": 8, "subscribe_s": 15, "rate_per_s": 0.2}
     scenario = load_scenario(document(asked, protocol={"name": "sf", "params": {"covering": 1}}))
     run = Run(scenario)
@@ -141,7 +144,7 @@ def test_protocols_by_content_deliver_such_a_workload() -> None:
         Run(load_scenario(document(asked)))
 
 
-def test_it_is_a_function_of_the_document() -> None:
+def test_a_workload_expands_to_sorted_commands_that_depend_only_on_document_and_seed() -> None:
     asked = {"publishers": 3, "subscribers": 5, "channels": 2, "churn_per_s": 0.1}
     assert written(asked) == written(asked)
     assert written(asked) != written(asked, seed=8)
@@ -185,6 +188,6 @@ def test_impossible_workloads_are_refused(asked: dict[str, Any], path: str, word
 
 
 @pytest.mark.parametrize("share", [0, 1.5, "half"])
-def test_a_share_is_above_0_and_at_most_1(share: object) -> None:
+def test_a_share_of_publishers_must_be_above_0_and_at_most_1(share: object) -> None:
     with pytest.raises(ScenarioError, match="share"):
         written({"publishers": {"share": share}})

@@ -1,4 +1,4 @@
-"""The one confidence interval, against printed tables and the density of Student's t."""
+"""Tests the confidence interval against printed tables and the density of Student's t distribution."""
 
 import math
 
@@ -10,7 +10,7 @@ from engine.sweeps.student_t import half_width, t95
 @pytest.mark.parametrize(
     ("n", "t"), [(2, 12.706), (4, 3.182), (20, 2.093), (34, 2.035), (61, 2.0), (121, 1.98)]
 )
-def test_the_interval_is_that_of_the_tables(n: int, t: float) -> None:
+def test_the_confidence_interval_matches_printed_t_tables(n: int, t: float) -> None:
     assert half_width(n, sd=3.0) * math.sqrt(n) / 3.0 == pytest.approx(t, abs=5e-4)
 
 
@@ -22,5 +22,5 @@ def test_the_density_within_the_quantiles_adds_up_to_95_percent() -> None:
         assert 2 * step * math.fsum(density) == pytest.approx(0.95, abs=5e-7), df
 
 
-def test_one_value_has_no_interval() -> None:
+def test_a_single_value_has_no_confidence_interval() -> None:
     assert math.isnan(half_width(1, 0.0))

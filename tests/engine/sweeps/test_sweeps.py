@@ -1,4 +1,4 @@
-"""Sweep documents: the arithmetic of the grid, what is refused and where, chunks, and the result folder."""
+"""Tests sweep documents: the numbering of runs, the validation errors, the chunks and the result folder."""
 
 import json
 from pathlib import Path
@@ -28,10 +28,11 @@ BASE: dict[str, Any] = {
 
 
 def sweep(*axes: dict[str, Any], **more: Any) -> Sweep:
+    """Load a sweep of the scenario BASE with these axes and further fields."""
     return load_sweep({"version": 1, "base": BASE, "axes": list(axes), **more})
 
 
-def test_a_run_is_a_point_and_a_seed_and_the_last_axis_is_the_fastest() -> None:
+def test_run_numbers_enumerate_seeds_first_and_then_points_with_the_last_axis_fastest() -> None:
     found = sweep(
         {"path": "radio.loss", "values": [0.0, 0.5]},
         {"path": "topology.n", "values": [12, 20, 30]},
@@ -50,7 +51,7 @@ def test_a_run_is_a_point_and_a_seed_and_the_last_axis_is_the_fastest() -> None:
     assert "radio" not in found.base
 
 
-def test_zipped_fields_go_in_step() -> None:
+def test_zipped_fields_change_their_values_together() -> None:
     found = sweep(
         {
             "zip": [
@@ -83,12 +84,12 @@ def test_only_the_first_zipped_field_needs_different_values() -> None:
         ({"from": 0.1, "to": 0.9, "step": 2, "scale": "log"}, [0.1, 0.2, 0.4, 0.8]),
     ],
 )
-def test_ranges_are_what_a_person_would_write(steps: dict[str, Any], values: list[float]) -> None:
+def test_range_values_have_no_floating_point_noise(steps: dict[str, Any], values: list[float]) -> None:
     found = sweep({"path": "radio.loss", **steps})
     assert [found.point(k)["radio.loss"] for k in range(found.points)] == values
 
 
-def test_a_field_of_whole_numbers_gets_whole_numbers() -> None:
+def test_a_range_over_an_integer_field_is_rounded_to_integers() -> None:
     found = sweep({"path": "topology.n", "from": 10, "to": 1000, "count": 5, "scale": "log"})
     values = [found.point(k)["topology.n"] for k in range(found.points)]
     assert values == [10, 32, 100, 316, 1000]
@@ -96,7 +97,7 @@ def test_a_field_of_whole_numbers_gets_whole_numbers() -> None:
     assert found.types == {"topology.n": "int64"}
 
 
-def test_objects_are_shown_by_their_labels() -> None:
+def test_object_values_on_an_axis_appear_in_rows_by_their_labels() -> None:
     found = sweep(
         {"path": "protocol", "values": [{"name": "psvr"}, {"name": "shen"}], "labels": ["PSVR", "Shen"]}
     )
@@ -107,7 +108,7 @@ def test_objects_are_shown_by_their_labels() -> None:
     assert unnamed.labels == {"protocol": ("psvr", "shen")}
 
 
-def test_an_axis_of_millions_costs_nothing() -> None:
+def test_an_axis_with_ten_million_values_can_be_loaded_and_indexed() -> None:
     found = sweep({"path": "radio.loss", "from": 0.0, "to": 1.0, "count": 10_000_000}, repetitions=100)
     assert found.runs == 1_000_000_000
     assert found.run(999_999_999) == {"radio.loss": 1.0, "seed": 100}
@@ -174,14 +175,16 @@ def test_an_axis_of_millions_costs_nothing() -> None:
         ),
     ],
 )
-def test_what_is_wrong_is_named_with_its_place(change: dict[str, Any], where: str, says: str) -> None:
+def test_an_invalid_sweep_is_rejected_with_the_path_and_an_explanation(
+    change: dict[str, Any], where: str, says: str
+) -> None:
     with pytest.raises(ScenarioError) as refused:
         load_sweep({"version": 1, "base": BASE, **change})
     assert refused.value.path == where
     assert says in str(refused.value)
 
 
-def test_a_value_that_fits_only_some_others_is_a_matter_of_its_runs() -> None:
+def test_an_invalid_combination_of_axis_values_fails_only_its_own_runs() -> None:
     found = sweep(
         {"path": "topology.n", "values": [10, 40]}, {"path": "topology.mean_degree", "values": [4, 20]}
     )
@@ -190,7 +193,7 @@ def test_a_value_that_fits_only_some_others_is_a_matter_of_its_runs() -> None:
     assert row["digest"] is None
 
 
-def test_equal_sweeps_have_one_name() -> None:
+def test_equal_sweeps_have_the_same_id_however_they_are_written() -> None:
     a = sweep({"path": "radio.loss", "values": [0.5, 1.0]}, timeout_s=60)
     b = load_sweep(
         json.dumps({"axes": [{"values": [0.5, 1], "path": "radio.loss"}], "base": BASE, "version": 1})
@@ -200,7 +203,7 @@ def test_equal_sweeps_have_one_name() -> None:
     assert load_sweep(a.plain) == a
 
 
-def test_the_schema_knows_every_field_of_the_example() -> None:
+def test_the_sweep_schema_lists_the_fields_of_the_document_and_of_an_axis() -> None:
     found = schema()
     assert set(found["properties"]) >= {
         "version",
@@ -222,7 +225,7 @@ def test_the_schema_knows_every_field_of_the_example() -> None:
     }
 
 
-def test_a_row_has_every_column_and_replays() -> None:
+def test_a_result_row_has_every_column_and_its_run_can_be_reproduced() -> None:
     found = sweep({"path": "radio.loss", "values": [0.0, 0.1]}, repetitions=2)
     row = Rows(found).of(3, play_one(found.base, found.run(3)))
     assert list(row) == list(row_columns(found))
@@ -248,7 +251,7 @@ def test_chunks_hold_every_run_once(runs: int, size: int, small: int, regions: i
     assert first <= any_run % runs < behind
 
 
-def test_a_folder_belongs_to_one_sweep(tmp_path: Path) -> None:
+def test_a_result_folder_rejects_another_sweep_and_foreign_files(tmp_path: Path) -> None:
     one, other = sweep(), sweep(repetitions=2)
     folder = Folder(tmp_path / "out")
     folder.claim(one)
@@ -263,7 +266,7 @@ def test_a_folder_belongs_to_one_sweep(tmp_path: Path) -> None:
         Folder(tmp_path / "notes.txt").claim(one)
 
 
-def test_only_whole_chunks_count(tmp_path: Path) -> None:
+def test_the_list_of_finished_chunks_ignores_temporary_files(tmp_path: Path) -> None:
     folder = Folder(tmp_path)
     assert list(folder.chunks()) == []
     for number, name in ((0, "part.parquet"), (1, ".part.parquet.77"), (1_234_567, "part.parquet")):
