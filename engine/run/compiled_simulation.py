@@ -65,21 +65,26 @@ class CompiledSimulation(Simulation):
     # --- simulating
 
     def run(self, until: float, budget: int | None = None) -> bool:
+        """Simulate until time `until`, sampling in the compiled loop if possible. Return False if the budget ran out."""
         self._overlays.clear()
         self.sim.net.never_right[:] = 1
         return self.sim.run(until, budget, sample_until=until if self._samples_in_run else -inf)
 
     def step(self) -> None:
+        """Simulate the next event, and discard the cached overlays."""
         self._overlays.clear()
         super().step()
 
     def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
+        """Choose the message kinds and the nodes that the engine traces."""
         self.sim.watch(kinds, nodes)
 
     def next_sample(self, due: float) -> float:
+        """Return when simulating must pause for the judges: at `due`, or never if the compiled loop takes the samples."""
         return inf if self._samples_in_run else due
 
     def taken(self) -> list[tuple[float, tuple[int, ...], list[int]]]:
+        """Return the samples that the compiled loop has taken since the last call."""
         if not self._samples_in_run:
             return []
         found = self.sim.take_samples()
@@ -90,6 +95,7 @@ class CompiledSimulation(Simulation):
         return found
 
     def judged(self) -> tuple[int, ...]:
+        """Count the wrong variables of each layer now, with compiled judges if possible and in Python otherwise."""
         self.changes += self.sim.follows_nodes  # the links in use may have changed
         if self._counts_compiled:
             wrong = self.sim.count_wrong()
@@ -109,6 +115,7 @@ class CompiledSimulation(Simulation):
     # --- commands
 
     def part(self) -> list[int]:
+        """Return each node's partition number, cached until the network changes."""
         if self._part_of != (self.changes, self.network.epoch):
             self._part, self._part_of = (
                 self.with_clients(self.sim.parts()),
@@ -121,16 +128,19 @@ class CompiledSimulation(Simulation):
         self.sim.structure_valid = False
 
     def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
+        """Register a new publication in the engine's arrays and in the delivery log."""
         self.sim.add_publication(number, v)
         super().expect(v, channel, data, number)
 
     def reshape(self, change: Callable[[Simulator], object]) -> None:
+        """Apply `change` to an interpreted copy of the engine, and convert the result back."""
         self._overlays.clear()
         convert.reshape(self.sim, change)
 
     # --- reading the state
 
     def overlay(self, name: str, part: str) -> list[Any] | None:
+        """Return the state field for this part of an overlay as cached Python lists, or None if there is none."""
         if (name, part) not in self._overlays:
             column: Any = super().overlay(name, part)
             self._overlays[name, part] = None if column is None else column.lists()
@@ -145,6 +155,7 @@ class CompiledSimulation(Simulation):
         return [link[kernel.L_NODE] for link in links if link[kernel.L_WORKS] == kernel.WORKS]
 
     def wrong_at(self, v: int) -> dict[str, int]:
+        """Count node v's wrong variables in each judged layer."""
         if not self._counts_compiled:
             return super().wrong_at(v)
         self.sim.count_wrong()
@@ -158,10 +169,12 @@ class CompiledSimulation(Simulation):
         return [layer.judge.entry(state, truth, v, c, i) for i in entries]
 
     def trees(self) -> Trees:
+        """Return each node's partition, root and depth according to the ground truth."""
         found = self.sim.legitimate_structure()
         return Trees(*(np.asarray(column).tolist() for column in (found.part, found.root, found.dist)))
 
     def link_states(self) -> bytes:
+        """Return a status byte for each link; see `Simulation.link_bytes`."""
         if self.nodes_meet:
             return self.interpreted().link_states()
         sim, links = self.sim, self.sim.links
@@ -192,6 +205,7 @@ class CompiledSimulation(Simulation):
         return self.deliveries
 
     def list_sends(self, publications: Sequence[Publication]) -> None:
+        """Update the `sends` of these publications from the engine's log."""
         behind = {p.number: p for p in publications if len(p.sends) < min(p.messages, kernel.KEPT_SENDS)}
         for p in behind.values():
             p.sends = []
@@ -217,6 +231,7 @@ class CompiledSimulation(Simulation):
         return found + [copy.message for copy in sim.delayed if copy.kind in kinds]
 
     def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
+        """Return the (value, key) pairs of two parallel fields at working nodes, unless the key is NONE."""
         keys, values = (next(c for c in self.sim.columns if c.path == path) for path in (key, value))
         alive = np.flatnonzero(self.sim.net.alive)
         if keys.field.is_sparse == values.field.is_sparse and keys.field.kind.start == NONE:
@@ -235,6 +250,7 @@ class CompiledSimulation(Simulation):
     # --- snapshots
 
     def interpreted(self) -> InterpretedSimulation:
+        """Convert this simulation, with its delivery log, to the interpreted engine."""
         other = InterpretedSimulation(self._model._replace(par=self.par), convert.to_interpreted(self.sim))
         other.losses, other.cut, other.corrupted = self.losses, self.cut, self.corrupted
         other.changes, other.interventions = self.changes, self.interventions
@@ -253,6 +269,7 @@ class CompiledSimulation(Simulation):
         return other
 
     def readable(self) -> Simulator:
+        """Return an interpreted engine with the same pending events, only for reading them."""
         return convert.to_interpreted(self.sim, {c.path: LazyRows(c.table()) for c in self.sim.columns})
 
     def checkpoint(self) -> dict[str, Any]:

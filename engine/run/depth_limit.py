@@ -62,6 +62,7 @@ def next_limit(simulation: Simulation, limit: int) -> int:
 
 
 def _limit_for(depth: int) -> int:
+    """Return the depth limit for a tree of this depth."""
     return 2 * depth + 8
 
 

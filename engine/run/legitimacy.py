@@ -185,7 +185,7 @@ class _Rows:
         return range(st.env.n) if everything else found
 
     def changed_only(self, names: set[tuple[str, str]]) -> bool:
-        """Whether the last call of `changed` found no other change than in these fields, given as (layer's key, name)."""
+        """Return whether the last call of `changed` found changes only in these fields, given as (layer key, name)."""
         return self._changed_fields is not None and self._changed_fields <= names
 
 

@@ -38,6 +38,7 @@ class Results:
 
     @cached_property
     def _books(self) -> Books:
+        """The run's final delivery accounting."""
         return books_of(self.run)
 
     @cached_property

@@ -174,6 +174,7 @@ def _needed(run: RunState, commands: list[Command], *, by_parts: bool) -> Iterat
 
 
 def _changes_links(command: Command) -> bool:
+    """Return whether a command can change the nodes or links between routers, judging by the promises it needs."""
     return not {Promise.QUIET, Promise.CLIENT_MOVES, Promise.CORRUPTION}.issuperset(command.promises)
 
 

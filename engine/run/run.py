@@ -364,6 +364,7 @@ class Run(DeprecatedMembers):
         return self._written(self.simulation if self.is_large else self.simulation.interpreted())
 
     def _copy(self) -> Run:
+        """Return an independent run in the same state, without trace and judges."""
         # The compiled engine has no checkpoints of mobile networks.
         simulation = self.simulation if self.simulation.movement is None else self.simulation.interpreted()
         return Run(self.scenario, trace="none", drawn=False, judged=False, saved=self._written(simulation))

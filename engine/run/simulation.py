@@ -310,9 +310,11 @@ class InterpretedSimulation(Simulation):
             self._power_on()
 
     def reshape(self, change: Callable[[Simulator], object]) -> None:
+        """Apply `change` directly to the engine."""
         change(self.sim)
 
     def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
+        """Trace all messages if any `nodes` are watched, and otherwise the given `kinds` or only publications."""
         publications = [m.shape == "publication" for m in self.spec.messages]
         self.sim.traced = [True] * len(publications) if nodes else kinds or publications
 
@@ -332,6 +334,8 @@ class InterpretedSimulation(Simulation):
         return found
 
     def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
+        """Return the (value, key) pairs of two parallel fields at working nodes, unless the key is NONE."""
+
         def in_use(keys: Any, values: Any) -> Iterator[tuple[int, int]]:
             """Yield (value, key) from two parallel nested lists, for each key that is not NONE."""
             if not isinstance(keys, list):
@@ -345,6 +349,7 @@ class InterpretedSimulation(Simulation):
         return [entry for alive, keys, values in rows if alive for entry in in_use(keys, values)]
 
     def link_states(self) -> bytes:
+        """Return a status byte for each link; see `Simulation.link_bytes`."""
         sim, network = self.sim, self.network
         if self._slots_epoch != network.epoch:
             peers = sim.peers
@@ -375,6 +380,7 @@ class InterpretedSimulation(Simulation):
         return self
 
     def readable(self) -> Simulator:
+        """Return the engine itself, whose pending events can be read directly."""
         return self.sim
 
     def checkpoint(self) -> dict[str, Any]:
@@ -392,6 +398,7 @@ class InterpretedSimulation(Simulation):
         self.sim.delivered_hops.clear()
 
     def _links_in_use(self) -> list[list[int]]:
+        """Return for each node and slot whether the ground truth includes that link, cached while nothing changes."""
         sim, up = self.sim, self.overlay("neighbourhood", "up") or []
         if up == self._up and sim.works == self._works and sim.alive == self._alive:
             return self._used

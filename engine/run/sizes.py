@@ -221,6 +221,7 @@ class Sizes:
 
     @property
     def _values(self) -> dict[str, Any]:
+        """All parameter values, including the automatic sizes."""
         return self.demand.params | self.automatic
 
     def is_due_to_fault(self, kind: Overflows) -> bool:

@@ -115,6 +115,7 @@ class Contents(Channels):
         return self._tables
 
     def filter(self, content: Mapping[str, Any]) -> int:
+        """Return the number of this filter. A new filter is indexed, and matched against the known events and filters."""
         number, is_new = self._number("filter", content, len(self._filters))
         if is_new:
             self._filters.append(content)
@@ -130,6 +131,7 @@ class Contents(Channels):
         return number
 
     def event(self, content: Mapping[str, Any]) -> int:
+        """Return the number of this event. A new event is indexed, and matched against the known filters."""
         number, is_new = self._number("event", content, len(self._events))
         if is_new:
             self._events.append(content)
@@ -194,6 +196,7 @@ class Contents(Channels):
             self._add_wildcard_keys(f)
 
     def matching(self, event: int) -> set[int]:
+        """Return the nodes that subscribe to a filter that matches this event."""
         return set().union(*(self.subscribers.get(f, ()) for f in self._matched_by[event]))
 
     def filter_name(self, number: int) -> str:
@@ -207,16 +210,19 @@ class ChannelsAndContents(Contents):
     """
 
     def filter(self, content: Mapping[str, Any]) -> int:
+        """Return the number of this filter, and also number a plain channel as an event."""
         if is_channel(content):
             super().event(content)
         return super().filter(content)
 
     def event(self, content: Mapping[str, Any]) -> int:
+        """Return the number of this event, and also number a plain channel as a filter."""
         if is_channel(content):
             super().filter(content)
         return super().event(content)
 
     def channel_bits(self, n: int) -> list[int]:
+        """Return for each of n nodes a bit mask of its subscribed channels among the first 32 topics."""
         bits = [0] * n
         for c, content in enumerate(self._events[:32]):
             for v in self.subscribers.get(self._filters.index(content), ()) if is_channel(content) else ():

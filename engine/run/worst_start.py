@@ -55,8 +55,9 @@ def worst(
     threads: int = 1,
     on_progress: Callable[[int, int | None], None] | None = None,
 ) -> WorstStart:
-    """Searches for the state that takes `base` the most rounds, starting after the last fault of its document.
+    """Search for the initial state from which the scenario `base` needs the most rounds to become legitimate.
 
+    The state is set at the time of the scenario's last fault.
     layer: count only this layer's rounds (None: until all layers are legitimate).
     on_progress: called with the number of tries done and the most rounds so far (None: one did not end in time).
     Raises: ScenarioError
@@ -168,6 +169,7 @@ class _SearchSpace:
         return [self._value(stream, node, kind) for _, _, kind in self.kinds]
 
     def _value(self, stream: Stream, node: str, kind: Kind) -> float:
+        """Draw a random value for one of a node's variables."""
         return kind.draw(stream, self.env, self.degree[node])
 
     def _events(self, start: Start) -> Iterator[dict[str, Any]]:
