@@ -1,1 +1,1 @@
-"""HTTP: the application, its routes, guards and errors."""
+"""Implements the HTTP server: the ASGI application, its routes, its request guards and its error responses."""

@@ -1,10 +1,10 @@
-"""The addresses of this machine: where the server listens, and where others on the network reach it."""
+"""Finds this machine's addresses and names: where the server listens, and where other machines can reach it."""
 
 import ipaddress
 import socket
 
 ALL_ADDRESSES = {"0.0.0.0": [socket.AF_INET], "::": [socket.AF_INET, socket.AF_INET6]}
-"""What `--host` says for every address of the machine, with the families that can connect then."""
+"""The values of `--host` that mean all addresses of the machine, with the address families that can then connect."""
 
 LOOPBACK = frozenset({"localhost", "127.0.0.1", "::1"})
 
@@ -13,13 +13,13 @@ DOCUMENTATION = {socket.AF_INET: "192.0.2.1", socket.AF_INET6: "2001:db8::1"}
 
 
 def http_url(host: str, port: int, https: bool) -> str:
-    """The address of a page, without a path."""
+    """Return the base URL of a server, without a path."""
     scheme = "https" if https else "http"
     return f"{scheme}://[{host}]:{port}" if ":" in host else f"{scheme}://{host}:{port}"
 
 
 def is_loopback(host: str) -> bool:
-    """Whether only this machine can reach a server that listens there."""
+    """Whether the host is a loopback address or `localhost`, so that only this machine can reach it."""
     try:
         return ipaddress.ip_address(host).is_loopback
     except ValueError:
@@ -27,7 +27,7 @@ def is_loopback(host: str) -> bool:
 
 
 def is_address(host: str) -> bool:
-    """Whether it is an address and no name."""
+    """Whether the host is an IP address rather than a name."""
     try:
         ipaddress.ip_address(host)
     except ValueError:
@@ -36,7 +36,7 @@ def is_address(host: str) -> bool:
 
 
 def own_names(host: str) -> frozenset[str]:
-    """The names of a server that listens at `host`, in lower case."""
+    """Return the host names, in lower case, under which a server that listens at `host` may be addressed."""
     if is_loopback(host):
         return LOOPBACK
     machine = socket.gethostname().casefold()
@@ -44,14 +44,14 @@ def own_names(host: str) -> frozenset[str]:
 
 
 def lan_host(host: str) -> str | None:
-    """Where other machines reach a server that listens at `host`; None: nowhere, or no network is up."""
+    """Return the address at which other machines reach a server that listens at `host`, or None if they cannot."""
     if host in ALL_ADDRESSES:
         return next((found for family in ALL_ADDRESSES[host] if (found := _route_source(family))), None)
     return None if is_loopback(host) else host
 
 
 def _route_source(family: socket.AddressFamily) -> str | None:
-    """The address that this machine sends from. Connecting a UDP socket looks up the route and sends nothing."""
+    """Return this machine's outgoing address, or None. Connecting a UDP socket finds the route and sends nothing."""
     try:
         with socket.socket(family, socket.SOCK_DGRAM) as probe:
             probe.connect((DOCUMENTATION[family], 9))

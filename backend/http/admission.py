@@ -1,4 +1,4 @@
-"""How many requests and WebSockets may be open: for one visitor's address, also behind a proxy, and for all together."""
+"""Limits the number of open requests and WebSockets, for each client address (also behind a proxy) and in total."""
 
 import re
 import secrets
@@ -20,7 +20,7 @@ SESSION_SOCKET = re.compile(r"/ws/[^/]+$")
 
 
 class Admission:
-    """Refuses what is too many. A request with the operator's key always gets in."""
+    """ASGI middleware that refuses connections beyond the limits. A request with the operator's key always gets in."""
 
     def __init__(self, app: ASGIApp, operator_key: str, per_address: int, in_all: int) -> None:
         self.app, self.per_address, self.in_all = app, per_address, in_all
@@ -51,6 +51,7 @@ class Admission:
         return secrets.compare_digest(Headers(scope=scope).get("authorization", "").encode(), self._operator)
 
     async def _refuse(self, of_address: bool, scope: Scope, receive: Receive, send: Send) -> None:
+        """Refuse a connection, with 429 if its address has too many (`of_address`), and otherwise with 503."""
         status, most = (429, self.per_address) if of_address else (503, self.in_all)
         message = "too many connections from your address" if of_address else "the server is full"
         if scope["type"] == "websocket":
@@ -63,7 +64,10 @@ class Admission:
 
 
 async def _close_socket(socket: WebSocket, reason: str) -> None:
-    """Accept the socket first: browsers hide the status of a failed handshake, but every client can read a close frame."""
+    """Refuse a WebSocket with a close frame that gives the reason.
+
+    The socket is accepted first: browsers hide the status of a failed handshake, but every client can read a close frame.
+    """
     with suppress(WebSocketDisconnect, OSError):
         await socket.accept()
         if SESSION_SOCKET.search(socket.scope["path"]):  # the socket of a sweep carries only jobs

@@ -1,4 +1,4 @@
-"""The application: routes, errors, guards, and the sessions' life from start to stop."""
+"""Assembles the ASGI application from its routes, error handlers and middleware, and starts and stops its services."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
@@ -32,7 +32,7 @@ ROUTERS = [
 
 
 def state_of(app: ASGIApp) -> State:
-    """The state of an application that `create_app` made."""
+    """Return the state of an application that `create_app` made."""
     assert isinstance(app, Guard)
     return app.state
 
@@ -44,9 +44,9 @@ def create_app(
     plays_for: str | None = None,
     more_routes: Callable[[State], Router] | None = None,
 ) -> ASGIApp:
-    """The server as an ASGI application. `host`: where it listens.
+    """Create the server as an ASGI application. `host` is the address at which it listens.
 
-    `plays_for`: the id of a server in another process, which counts requests and does all but playing sessions.
+    `plays_for`: in a session process, the id of the main server, which counts requests and does all but host sessions.
     `more_routes`: makes routes that only this application has.
     Raises: ScenarioError when the data folder cannot be used.
     """
@@ -61,6 +61,7 @@ def create_app(
 
     @asynccontextmanager
     async def life(app: FastAPI) -> AsyncIterator[None]:
+        """Start the session host, the sweeps and the precompiler with the application, and stop them at shutdown."""
         state.session_host.start(prune=plays_for is None)
         precompiler = Precompiler()
         if plays_for is None:
@@ -88,7 +89,7 @@ def create_app(
         app.router.routes.extend(router.api.routes)
     forward = None
     if settings.processes:
-        from backend.http.players.division import Players  # a page cannot import what starts processes
+        from backend.http.players.division import Players  # not importable in a browser
 
         state.session_host = players = Players(settings, store, app, host)
         forward = players.forward

@@ -1,4 +1,4 @@
-"""Bodies of the HTTP API: what is asked and what is answered."""
+"""Defines the request and response bodies of the HTTP API."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Document = Annotated[
 
 
 class Asked(BaseModel):
-    """A body sent to the server."""
+    """The base of request bodies, which refuse unknown fields."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -57,6 +57,7 @@ class NewSession(Asked):
 
     @model_validator(mode="after")
     def _one_of(self) -> NewSession:
+        """Check that exactly one source is given, and that a link comes without `from_s` and `digest`."""
         given = [name for name in ("scenario", "link", "example") if getattr(self, name) is not None]
         if len(given) != 1:
             raise ValueError("exactly one of scenario, link and example is needed")
@@ -202,6 +203,7 @@ class MovementFile(Asked):
 
     @model_validator(mode="after")
     def _one_of(self) -> MovementFile:
+        """Check that exactly one of `base64` and `text` is given."""
         if (self.text is None) == (self.base64 is None):
             raise ValueError("exactly one of base64 and text is needed")
         return self

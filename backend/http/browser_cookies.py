@@ -1,7 +1,7 @@
-"""The cookie by which rate limits tell browsers apart: an id that the server has signed.
+"""Issues and verifies the signed id cookie by which rate limits tell browsers apart.
 
-It comes with the page. An address is given only so many, so dropping or inventing cookies gains little. It is not the
-cookie that owns sweeps (`browser_id.py`), which a client may choose itself.
+The cookie is set when a browser loads an HTML page. An address gets a limited number of ids, so dropping or inventing
+cookies gains little. It is not the cookie that owns sweeps (`browser_id.py`), which a client may choose itself.
 """
 
 import hmac
@@ -30,7 +30,7 @@ REFILL_S = 3_600.0
 
 
 class BrowserCookies:
-    """Puts the id of a request's browser into its scope, and gives one to a browser that loads a page without it."""
+    """ASGI middleware that puts the browser's id into the scope, and gives an id to a browser that has none."""
 
     def __init__(self, app: ASGIApp, settings: Settings) -> None:
         self.app, self.settings = app, settings
@@ -39,7 +39,7 @@ class BrowserCookies:
 
     @cached_property
     def _secret(self) -> bytes:
-        """Kept in the data folder, so that the pages of a class keep their ids when the server restarts."""
+        """The signing key. It is kept in the data folder, so that browsers keep their ids when the server restarts."""
         file, secret = self.settings.data / SECRET_FILE, secrets.token_bytes(SECRET_BYTES)
         try:
             if file.is_file() and len(kept := file.read_bytes()) == SECRET_BYTES:
@@ -51,14 +51,17 @@ class BrowserCookies:
         return secret
 
     def _signed(self, id: str) -> str:
+        """Return the cookie value for an id: the id, a dot, and its HMAC."""
         return f"{id}.{hmac.new(self._secret, id.encode(), 'sha256').hexdigest()[:32]}"
 
     def _id_of(self, scope: Scope) -> str | None:
+        """Return the browser id from the request's cookie, or None if the cookie is missing or its signature is wrong."""
         cookie = HTTPConnection(scope).cookies.get(self.name, "")
         id = cookie.partition(".")[0]
         return id if id and hmac.compare_digest(cookie.encode(), self._signed(id).encode()) else None
 
     def _new_cookie(self, scope: Scope) -> str:
+        """Return a Set-Cookie value with a new signed id."""
         id = f"{time.time_ns():016x}{secrets.token_hex(4)}"  # ids sort by age
         # Lax, or a link on another site would come without it and use up an id each time.
         cookie = f"{self.name}={self._signed(id)}; Max-Age={MAX_AGE_S}; HttpOnly; SameSite=Lax"
@@ -78,6 +81,6 @@ class BrowserCookies:
         if scope["type"] in ("http", "websocket"):
             scope[BROWSER] = self._id_of(scope)
         if scope["type"] == "http":
-            # A frame in another site could not keep it.
+            # A page that is embedded in another site could not keep the cookie.
             needs_id = scope[BROWSER] is None and scope["method"] == "GET" and not is_embedded(scope)
         await self.app(scope, receive, send_with_cookie if needs_id else send)

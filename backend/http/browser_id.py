@@ -1,4 +1,4 @@
-"""The id of a browser: a random cookie, set when the first sweep is started from it.
+"""Identifies the browser that owns a sweep, by a random cookie that is set when it starts its first sweep.
 
 Other browsers may look at a sweep, but only the one that started it may cancel or delete it. A page whose cookies
 are denied sends an id of its own in a header, which lasts until the page is closed.
@@ -22,6 +22,7 @@ async def _visitor(
         Header(alias=COOKIE, pattern=r"^[0-9a-f]{32}$", description="a random id, used without the cookie"),
     ] = None,
 ) -> str | None:
+    """Return the browser's id from the cookie or else the header, or None if it has neither."""
     return cookie or header
 
 
@@ -29,7 +30,7 @@ Visitor = Annotated[str | None, Depends(_visitor)]
 
 
 def ensure_id(visitor: str | None, request: Request, response: Response) -> str:
-    """The browser's id; the response sets the cookie if there is none."""
+    """Return the browser's id, creating one if necessary. If the request has no id cookie, set it on the response."""
     id = visitor or secrets.token_urlsafe(24)
     if not request.cookies.get(COOKIE):
         secure = request.url.scheme == "https"

@@ -1,4 +1,4 @@
-"""Bodies of the routes that check edited code."""
+"""Defines the request and response bodies of the routes that check edited code."""
 
 from typing import Any
 
@@ -26,7 +26,7 @@ class CheckAsked(Asked):
     nodes: int | None = Field(None, description="the largest networks of the exhaustive search")
 
     def task(self) -> Task:
-        """Raises ScenarioError for an unknown promise, and for `nodes` without `exhaustive`."""
+        """Return the checker's task. Raises ScenarioError for an unknown promise, or `nodes` without `exhaustive`."""
         if self.exercise is not None:
             return self.exercise.task().with_options(exhaustive=self.exhaustive, nodes=self.nodes)
         if unknown := [name for name in self.promises if name not in list(Promise)]:

@@ -1,4 +1,4 @@
-"""The source of a protocol, what its rules did in a step, and the messages in flight."""
+"""Defines the response bodies for a protocol's source, the trace of a step, the messages in flight and verdicts."""
 
 from typing import Literal
 

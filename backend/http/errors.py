@@ -1,4 +1,4 @@
-"""Error responses, all in one form: `{"error": {path, value, allowed, message}}`."""
+"""Turns every error into a response of the same form: `{"error": {path, value, allowed, message}}`."""
 
 import logging
 import secrets
@@ -20,7 +20,7 @@ log = logging.getLogger("ringcast")
 
 
 def answer(status: int, error: Problem, retry_s: int | None = None) -> JSONResponse:
-    """An error as an HTTP response."""
+    """Return the JSON response for an error, with a Retry-After header if `retry_s` is given."""
     headers = {"Cache-Control": "no-store"}
     if retry_s is not None:
         headers["Retry-After"] = str(retry_s)
@@ -40,12 +40,15 @@ REASONS = {
 
 
 def refusals(*codes: int) -> dict[int | str, dict[str, Any]]:
-    """For a route's description: the errors it may answer with."""
+    """Return the OpenAPI `responses` entries for these error status codes, for use in a route's declaration."""
     return {code: {"model": ErrorBody, "description": REASONS[code]} for code in codes}
 
 
 def first_problem(problems: list[Any], whole: str = "body") -> Problem:
-    """The first of pydantic's errors; where several alternatives were tried, the deepest."""
+    """Convert pydantic's validation errors into one Problem: the first error, or the deepest among alternatives.
+
+    `whole` is the path to report if the error concerns the whole input.
+    """
     for problem in problems:
         if problem["type"] == "extra_forbidden" and code.holds_code(problem["loc"], problem["input"]):
             path, value = str(problem["loc"][-1]), shown(problem["input"])
@@ -79,7 +82,7 @@ MESSAGES = {
 
 
 def install(app: FastAPI) -> None:
-    """Give every error the same form, and keep tracebacks in the log."""
+    """Register the exception handlers that give every error the same form, and keep tracebacks in the log."""
 
     @app.exception_handler(ScenarioError)
     async def _scenario(request: Request, error: ScenarioError) -> JSONResponse:

@@ -1,4 +1,4 @@
-"""What a trusted proxy says about a request: who sent it, with which scheme, and to which host and port.
+"""Applies a trusted proxy's headers to a request: the client's address, the scheme, and the public host and port.
 
 uvicorn reads X-Forwarded-For and X-Forwarded-Proto. This module adds the host and the port, which the Origin check
 needs, and the standard header Forwarded (RFC 7239).
@@ -25,7 +25,7 @@ class Forwarded:
         self._uvicorn: Any = ProxyHeadersMiddleware(untyped, [str(net) for net in settings.proxy_networks])
 
     def is_proxy(self, address: str | None) -> bool:
-        """Whether connections from this address carry the requests of others."""
+        """Whether this address belongs to a trusted proxy."""
         return address is not None and _plain(address) in self._uvicorn.trusted_hosts
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -43,12 +43,12 @@ class Forwarded:
 
 
 def _plain(address: str) -> str:
-    """An IPv4 address without the prefix that a socket for both families gives it."""
+    """Return the address without the prefix `::ffff:`, which a dual-stack socket adds to IPv4 addresses."""
     return address.removeprefix("::ffff:")
 
 
 def _first(headers: Headers, name: str) -> str:
-    """What the proxy nearest to the browser has said."""
+    """Return the first entry of a comma-separated header, which the proxy nearest to the browser has set."""
     return headers.get(name, "").partition(",")[0].strip()
 
 
@@ -69,7 +69,7 @@ def _translate_forwarded(headers: MutableHeaders) -> None:
 
 
 def _public_host(headers: Headers, scheme: str) -> str:
-    """The host and port in the browser's address bar. `scheme` is empty if the proxy does not state it."""
+    """Return the host and port in the browser's address bar. `scheme` is empty if the proxy does not state it."""
     name, port = split_host(_first(headers, "x-forwarded-host") or headers.get("host", ""))
     page = parse_origin(headers.get("origin", ""))
     # 80 is also the port of a proxy behind a load balancer that terminates TLS.

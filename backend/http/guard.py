@@ -1,4 +1,4 @@
-"""Who may talk to the server, and how much: Host and Origin checks, body size, security headers.
+"""Guards the server: checks the Host and Origin headers, limits the size of bodies, and sets security headers.
 
 Without these, any page in the same browser could use a server on this machine: by a name that points to 127.0.0.1 (DNS
 rebinding), by posting forms, or by opening a WebSocket, which browsers allow across origins.
@@ -23,21 +23,24 @@ from engine.core.errors import shown
 
 SAFE = frozenset({"GET", "HEAD", "OPTIONS"})
 SENT_HOST = "ringcast.sent_host"
-"""In the scope: the Host as it came, before a forwarded one replaced it. A page on loopback can forge the latter."""
+"""The scope key for the original Host header, before a forwarded host replaced it. A local page can forge the latter."""
 WASM = " 'wasm-unsafe-eval'"
-"""Lets a page run Python. The sandbox needs it too, since its frame inherits the page's policy."""
+"""Lets the web UI run Python as WebAssembly. The sandbox needs it too, since its frame inherits the web UI's policy."""
 DISCARD_S = 2.0
 """How long the rest of a body that is too big is read and ignored, so that its sender can read the answer."""
 
 
 def own_address(scope: Scope) -> str:
-    """The address of this server that a connection was made to; no other site can point it elsewhere."""
+    """Return the server's IP address that this connection was made to. No other site can point it elsewhere."""
     address, _ = scope["server"]
     return str(address).removeprefix("::ffff:")  # IPv4 on a socket for both
 
 
 def is_embedded(scope: Scope) -> bool:
-    """Whether other sites may show this in a frame: an embedded page has no sweeps, and no run of the visitor's own."""
+    """Whether the request is for the web UI with `?embed`, which other sites may show in a frame.
+
+    That is safe because the embedded web UI has no sweeps, and no run of the visitor's own.
+    """
     path = scope["path"]
     return (path in ("/", "/index.html") or path.startswith("/page/")) and "embed" in QueryParams(
         scope["query_string"]
@@ -45,7 +48,7 @@ def is_embedded(scope: Scope) -> bool:
 
 
 class Guard:
-    """Refuses requests that are not meant for this server, and sets the security headers of every answer."""
+    """ASGI middleware that refuses requests not meant for this server, and sets the security headers of responses."""
 
     def __init__(self, app: ASGIApp, state: State, policy: str) -> None:
         self.app, self.state, self.policy = app, state, policy
@@ -83,6 +86,7 @@ class Guard:
         started = False
 
         async def unless_too_big(message: Message) -> None:
+            """Send the application's response, unless the request's body has exceeded the limit."""
             nonlocal started
             if not body.too_big:
                 started = True
@@ -97,12 +101,13 @@ class Guard:
             await self._too_big(scope, send_with_headers, receive, body.size)
 
     def _is_ours(self, host: str, scope: Scope) -> bool:
-        """Whether no other site can have sent the browser here. Only names can be pointed elsewhere, not addresses."""
+        """Whether this server may answer for the host. DNS rebinding needs a name, so IP addresses are safe."""
         if host in self.hosts or host == own_address(scope):
             return True
         return not is_loopback(self.state.host) and is_address(host)
 
     def _problem(self, scope: Scope, headers: Headers) -> Problem | None:
+        """Return the reason to refuse the request's Host or Origin, or None if both are acceptable."""
         host = headers.get("host", "")
         for name in (scope.get(SENT_HOST, host), host):
             if not self._is_ours(host_name(name), scope):
@@ -127,6 +132,7 @@ class Guard:
         return None
 
     async def _too_big(self, scope: Scope, send: Send, receive: Receive, size: int) -> None:
+        """Answer 413, then discard the rest of the body for up to DISCARD_S so that the client can read the answer."""
         most = self.settings.max_body
         problem = Problem(
             path="body", value=f"{size:,} bytes", allowed=f"at most {most:,} bytes", message="too big"
@@ -173,9 +179,9 @@ class Body:
 
 
 def policy(index: Path, more: str = "") -> str:
-    """The content security policy: this server only, and the inline scripts of its own page by their hashes.
+    """Return the content security policy, which allows only this server and the inline scripts of the HTML file `index`.
 
-    `more`: what else its scripts may do.
+    `more`: further sources to append to `script-src`.
     """
     hashes = ""
     if index.is_file():

@@ -1,4 +1,4 @@
-"""The server that a page brings along: see frontend/src/pageServer."""
+"""Creates the server that runs inside the browser, for the standalone HTML file. See frontend/src/pageServer."""
 
 from pathlib import Path
 
@@ -9,16 +9,16 @@ from backend.inside import MessageServer, Reply
 from backend.settings import Settings
 
 FOLDER = Path("/data")
-"""In the memory of the page: what is saved there ends with it."""
+"""The data folder. It is in the browser's memory, so its contents are lost when the tab is closed."""
 
 PREPARED = Path(__file__).parent / "prepared.bin"
 """The first example at the moment where it begins; made by tools/pack_page.py."""
 
 
 def server(reply: Reply, workbench: bool = False) -> MessageServer:
-    """A server for one visitor, without sweeps, for which a browser has no Spark.
+    """Return a server for one visitor. It has no sweeps, because a browser has no Spark.
 
-    workbench: it runs code that it is sent. Only for the sandbox, which has neither the page's origin nor a network.
+    `workbench`: it runs code that it is sent. Only for the sandbox, which has neither the web UI's origin nor a network.
     """
     settings = Settings.from_env(
         {},
@@ -27,7 +27,7 @@ def server(reply: Reply, workbench: bool = False) -> MessageServer:
         max_nodes=5_000,
         max_sessions=8,
         snapshots_mb=16.0,
-        prepared_mb=0.0,  # nobody else opens a link here, and the page asks for one every few seconds
+        prepared_mb=0.0,  # nobody else opens a link here, and the web UI asks for one every few seconds
         create_rate=1000.0,
         show_plugins=True,  # they are the visitor's own
     )
@@ -38,6 +38,7 @@ def server(reply: Reply, workbench: bool = False) -> MessageServer:
 
 
 def _workbench(state: State) -> Router:
+    """Return the routes that load and check edited code."""
     from backend.http.routes.workbench import router_for  # other pages start sooner without it
 
     return router_for(state.sessions)

@@ -1,4 +1,4 @@
-"""JSON schemas of the documents that leave or enter the product."""
+"""Provides the JSON schemas of the documents that Ringcast reads and writes."""
 
 from collections.abc import Callable
 from functools import cache, partial
@@ -25,7 +25,7 @@ SCHEMAS: dict[str, Callable[[], dict[str, Any]]] = {
 
 @cache
 def schema(name: str) -> dict[str, Any]:
-    """The schema called `name`. Raises Refusal."""
+    """Return the JSON schema called `name`. Raises Refusal if there is none."""
     if name not in SCHEMAS:
         raise Refusal(404, "schema", name, one_of(name, list(SCHEMAS)), "there is no such schema")
     return {"$schema": DIALECT, **SCHEMAS[name]()}

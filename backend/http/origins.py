@@ -26,7 +26,7 @@ class Origin(NamedTuple):
 
 
 def split_host(host: str) -> tuple[str, int | None]:
-    """The name in its canonical spelling, and the port if there is one: `[0::1]:8000` gives `::1` and 8000."""
+    """Split a host into its canonical name and its port, if any: `[0::1]:8000` gives `::1` and 8000."""
     found = HOST_AND_PORT.fullmatch(host)
     name, port = found.groups() if found else (host, "")
     name = name.lower()
@@ -41,7 +41,7 @@ def host_name(host: str) -> str:
 
 
 def parse_origin(text: str) -> Origin:
-    """Text that is not a URL, such as `null`, gives an origin that equals no web address."""
+    """Parse an Origin header. Text that is not a URL, such as `null`, gives an origin that equals no web address."""
     scheme, _, host = text.lower().partition("://")
     name, port = split_host(host)
     return Origin(scheme, name, DEFAULT_PORTS.get(scheme) if port is None else port)

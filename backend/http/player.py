@@ -1,7 +1,7 @@
-"""A process that plays a session: the application, asked by messages.
+"""Implements the session process, which runs the application for one session and gets its requests over a pipe.
 
-It stops by itself when the server has gone. What it has not saved by then is lost, as when it is killed: a new server
-may be playing the session by now.
+The process stops by itself when the server has gone. What it has not saved by then is lost, as when it is killed: a new
+server may be hosting the session by now.
 """
 
 import asyncio
@@ -25,15 +25,15 @@ if sys.platform == "linux":
     import resource
 
 RESERVE = 16_000_000
-"""Bytes below the limit of memory at which the process ends itself."""
+"""The process ends itself when fewer than this many bytes are left below its memory limit."""
 BUSY_S, IDLE_S = 0.01, 0.2
-"""Time between two checks of that reserve."""
+"""The time between two checks of that reserve, while the process is busy and while it is idle."""
 ON_THE_WAY = 8
-"""Messages of one connection that the server has not passed on yet; then the sender waits, as on a network."""
+"""The most messages of one WebSocket that the server may have yet to forward. Then the sender waits, as on a network."""
 
 
 def main(sock: socket.socket, settings: Settings, host: str, server: str) -> None:
-    """What the process does, from its start to its end. `server`: the id of the one that it plays for."""
+    """Set the memory limit and run the session process until it ends. `server` is the id of the main server."""
     logging.basicConfig(format="%(levelname)s: %(message)s", level=logging.WARNING)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)  # the fork server ignores it
     if sys.platform == "linux":  # elsewhere the server measures: see `PlayerProcess._watch`
@@ -45,12 +45,12 @@ def main(sock: socket.socket, settings: Settings, host: str, server: str) -> Non
 
 
 def _on_lost_thread(report: object) -> NoReturn:
-    """End the process. A worker thread dies only without memory, and its request would get no answer."""
+    """End the process. A worker thread dies only if memory has run out, and its request would get no answer."""
     os._exit(EXIT_NO_MEMORY)
 
 
 def _check_reserve(cpu_before: float = 0.0, waited_s: float = 0.0) -> None:
-    """End shortly before the limit of memory, and check again soon. At the limit itself Python may abort."""
+    """End the process if it is near its memory limit, at which Python may abort. Otherwise schedule the next check."""
     try:
         mmap.mmap(-1, RESERVE, access=mmap.ACCESS_COPY).close()
     except OSError:
@@ -61,14 +61,14 @@ def _check_reserve(cpu_before: float = 0.0, waited_s: float = 0.0) -> None:
 
 
 def _on_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
-    """End at once without memory: everything else would fail, too."""
+    """Handle an uncaught error in the event loop. A MemoryError ends the process, as everything else would fail too."""
     if isinstance(context.get("exception"), MemoryError):
         os._exit(EXIT_NO_MEMORY)
     loop.default_exception_handler(context)
 
 
 class Player:
-    """Passes messages between the pipe and the application."""
+    """The main object of a session process. It passes messages between the pipe and the application."""
 
     def __init__(self, settings: Settings, host: str, server: str) -> None:
         app = create_app(settings, host=host, plays_for=server)
@@ -79,7 +79,7 @@ class Player:
         self._stopping: asyncio.Future[None] | None = None
 
     async def work(self, sock: socket.socket) -> None:
-        """Until the server asks to stop."""
+        """Handle the server's messages until the pipe closes, and then exit the process."""
         asyncio.get_running_loop().set_exception_handler(_on_error)
         try:
             self._pipe = await Pipe.on(sock)
@@ -98,12 +98,13 @@ class Player:
         self._stopping = self._stopping or asyncio.ensure_future(self._stop())
 
     async def _stop(self) -> None:
-        """Put the session on disk, tell its viewers, and end."""
+        """Save the session to disk, tell its viewers, and exit the process."""
         await self._sessions.close()
         await self._pipe.close()
-        os._exit(0)  # a thread may be building something for long that nobody waits for
+        os._exit(0)  # do not wait for worker threads, whose long jobs nobody needs now
 
     def _handle(self, name: str, arguments: list[Any]) -> None:
+        """Carry out one message from the server, given its name and arguments."""
         match name:
             case "request":
                 self._server.request(*arguments)
@@ -124,12 +125,13 @@ class Player:
                 self._report()
 
     async def _park(self, id: int) -> None:
-        """Put the session on disk. The answer is 503 if the disk refuses."""
+        """Save the session to disk and unload it. Answer the request `id` with 200, or with 503 if the write failed."""
         for session in list(self._sessions.live):
             await self._sessions.park(session)
         self._reply(id, "response", b"", 503 if self._sessions.live else 200, {})
 
     def _report(self) -> None:
+        """Tell the server whether this process has no session, its number of viewers, and whether memory ran out."""
         viewers = self._sessions.viewers_by_session()
         self._pipe.send("state", not viewers, sum(viewers.values()), self._sessions.out_of_memory)
 
@@ -138,6 +140,7 @@ class Player:
     def _reply(
         self, id: int, kind: str, data: str | bytes, status: int, headers: dict[str, str]
     ) -> asyncio.Future[None] | None:
+        """Send a response or WebSocket event to the server. Return a future to wait for if too many are in transit."""
         if kind == "message" and id not in self._on_the_way:  # a welcome
             self._report()
         self._pipe.send("reply", id, kind, data, int(status), headers)
@@ -151,12 +154,14 @@ class Player:
         return self._waiting.setdefault(id, asyncio.get_running_loop().create_future())
 
     def _sent(self, id: int) -> None:
+        """Note that the server has forwarded a message of this WebSocket, and let a waiting sender continue."""
         if id in self._on_the_way:
             self._on_the_way[id] -= 1
             if (waiting := self._waiting.pop(id, None)) is not None:
                 waiting.set_result(None)
 
     def _forget(self, id: int) -> None:
+        """Drop the flow control of a closed WebSocket, and release a waiting sender."""
         del self._on_the_way[id]
         if (waiting := self._waiting.pop(id, None)) is not None:
             waiting.set_result(None)

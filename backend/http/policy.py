@@ -1,4 +1,4 @@
-"""Each route declares where it runs and what it costs. `Dispatcher` applies both, whoever hosts the sessions."""
+"""Lets each route declare which process handles it and what it costs in rate limits, and enforces both."""
 
 from collections import deque
 from collections.abc import Awaitable, Callable, Sequence
@@ -19,7 +19,7 @@ from backend.live.places import VISITOR, Visitor
 
 
 class Where(Enum):
-    """The process that answers, if sessions have their own."""
+    """The process that handles a route, if sessions run in session processes."""
 
     SERVER = "the server's own"
     SHARED = "one that all requests with a heavy document share"
@@ -41,11 +41,11 @@ METHOD_REFUSALS = {"POST": (400, 403, 413), "DELETE": (403,)}
 
 F = TypeVar("F", bound=Callable[..., Any])
 Forward: TypeAlias = Callable[[Where, str, Scope, Receive, Send], Awaitable[None]]
-"""Has another process answer. The string is the `{id}` of the path, or empty."""
+"""Forwards a request to another process. The string is the `{id}` of the path, or empty."""
 
 
 class Router:
-    """An `APIRouter` that takes no route without a declaration."""
+    """A wrapper around `APIRouter` that requires every route to declare its `Where` and its `Cost`."""
 
     def __init__(self, **options: Any) -> None:
         invalid = {"model": ErrorBody, "description": "The request contains an invalid value."}
@@ -58,7 +58,7 @@ class Router:
     def route(
         self, methods: list[str] | None, path: str, where: Where, cost: Cost, **options: Any
     ) -> Callable[[F], F]:
-        """Add a route; without `methods`, a WebSocket. `options` are FastAPI's."""
+        """Return a decorator that adds a route, or a WebSocket route if `methods` is None. `options` are FastAPI's."""
         if methods is not None:
             implied = [code for method in methods for code in METHOD_REFUSALS.get(method, ())]
             implied += [] if cost is Cost.FREE else [429]
@@ -76,7 +76,7 @@ class Router:
 
 
 class Dispatcher:
-    """Counts a request, and passes it to `app` or, if there are other processes, to `forward`."""
+    """ASGI middleware that applies a route's rate limit, and calls `app`, or `forward` for another process."""
 
     def __init__(
         self, app: ASGIApp, routers: Sequence[Router], rates: Rates, forward: Forward | None
@@ -86,6 +86,7 @@ class Dispatcher:
         self.declared = [declared for router in routers for declared in router.declared]
 
     def _find(self, scope: Scope) -> tuple[Where, Cost, str]:
+        """Return the `Where` and `Cost` of the route that matches the request, and the `{id}` in its path."""
         for route, where, cost in self.declared:
             match, found = route.matches(scope)
             if match is Match.FULL:
@@ -111,12 +112,13 @@ class Dispatcher:
 
 
 async def _read_ahead(receive: Receive) -> Receive:
-    """Wait for the whole body of a request, and return a `receive` that has it again."""
+    """Read the whole body of a request, and return a `receive` function that delivers the body again."""
     messages = deque([await receive()])
     while messages[-1].get("more_body"):
         messages.append(await receive())
 
     async def again() -> Message:
+        """Return the next buffered message, or wait for a new message when the buffer is empty."""
         return messages.popleft() if messages else await receive()
 
     return again

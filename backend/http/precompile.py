@@ -14,22 +14,23 @@ from contextlib import suppress
 log = logging.getLogger("ringcast")
 
 WAIT_S = 5.0
-"""After the start of the server, so that the first page need not wait."""
+"""The delay after the start of the server, so that compiling does not slow down the first visit."""
 COMMAND = (sys.executable, "-P", "-m", "backend.cli", "compile", "--idle")
 
 
 class Precompiler:
-    """The process that compiles."""
+    """Runs the background process that compiles the protocols."""
 
     def __init__(self, command: Sequence[str] = COMMAND, wait_s: float = WAIT_S) -> None:
         self._command, self._wait_s = command, wait_s
         self._task: asyncio.Task[None] | None = None
 
     def start(self) -> None:
-        """Begin after `wait_s` seconds."""
+        """Schedule the compiler process to start after `wait_s` seconds."""
         self._task = asyncio.create_task(self._work(), name="precompile")
 
     async def _work(self) -> None:
+        """Wait, then run the compiler process to its end. Kill the process if this task is cancelled."""
         await asyncio.sleep(self._wait_s)
         try:
             process = await asyncio.create_subprocess_exec(
@@ -46,7 +47,7 @@ class Precompiler:
                 await process.wait()
 
     async def close(self) -> None:
-        """End the process. Whoever needs a protocol that it did not finish compiles it again."""
+        """End the compiler process. A protocol that it did not finish is compiled when it is first needed."""
         if self._task is not None:
             self._task.cancel()
             with suppress(asyncio.CancelledError):

@@ -1,4 +1,4 @@
-"""What the processes of sessions share: the program, loaded once. The server itself does not import this."""
+"""Loads the program once in the fork server, so that all session processes share it. The server does not import this."""
 
 import gc
 import os

@@ -1,6 +1,6 @@
-"""What chats show for a short link: its question or name, a sentence, and a picture of the network.
+"""Builds the preview that chat programs show for a short link: a title, a sentence, and a picture of the network.
 
-The picture is drawn when somebody asks for it, from the document alone. Few are kept, so that it costs the server little.
+The picture is drawn on request, from the scenario alone. Only a few previews are cached, so they cost the server little.
 """
 
 from __future__ import annotations
@@ -20,26 +20,26 @@ from engine.scenario.share_link import Shared
 T = TypeVar("T")
 
 WIDTH, HEIGHT, MARGIN = 1_200, 630, 70
-"""The size that chats ask for, px."""
+"""The picture size that chat programs ask for, and its margin, in pixels."""
 SHARPER = 2
-"""Drawn so many times as large and scaled down, which smooths the lines."""
+"""The picture is drawn this many times as large and scaled down, which smooths the lines."""
 COLOURS = 32
-"""With their shades. Some chats ignore large files."""
+"""The size of the palette, including shades. It is small because some chat programs ignore large files."""
 MOST_KEPT = 50
 
 PAPER, LINK, TREE, INK, WRONG = "#faf9f6", "#cfcdc6", "#2a2d34", "#15171c", "#efa300"
-"""The page's colours in the light theme."""
+"""The web UI's colours in the light theme."""
 
 
 class Card(NamedTuple):
-    """What a chat shows in words."""
+    """The title and description in a link's preview."""
 
     title: str
     about: str
 
 
 def card_of(shared: Shared) -> Card:
-    """The words for what a link holds."""
+    """Return the title and description for the preview of a shared run."""
     scenario = shared.scenario
     leads_to = "the same run" if shared.lead_s is None else "the very moment"
     about = f"{protocol(scenario.protocol.name).title} on a network that you can break. The link opens {leads_to}."
@@ -47,7 +47,7 @@ def card_of(shared: Shared) -> Card:
 
 
 def remember(latest: dict[str, T], name: str, value: T) -> T:
-    """Keep this one, and forget the oldest ones."""
+    """Store the value in the cache `latest`, evict the oldest entries beyond MOST_KEPT, and return the value."""
     latest[name] = value
     while len(latest) > MOST_KEPT:
         del latest[next(iter(latest))]
@@ -72,11 +72,11 @@ def head(card: Card, url: str) -> str:
 
 
 def picture(shared: Shared) -> bytes | None:
-    """A PNG of the network; None if it is too large to be drawn small. For worker threads."""
+    """Return a PNG of the network, or None if the network is invalid or too large to draw. For worker threads."""
     document = as_document(shared.scenario)
     try:
         found = network_of(document).picture
-    except ScenarioError:  # the page will say why
+    except ScenarioError:  # the web UI will show the error
         return None
     if found is None:
         return None
@@ -101,6 +101,7 @@ def _colours(events: Sequence[dict[str, Any]], t: float) -> dict[str, str]:
 
 
 def _draw(network: SweepPicture, colours: dict[int, str]) -> bytes:
+    """Draw the network's links, tree and nodes as a PNG. `colours` has the fill colours by node index."""
     from PIL import Image, ImageDraw  # takes a while, and few visitors need it
 
     image = Image.new("RGB", (SHARPER * WIDTH, SHARPER * HEIGHT), PAPER)
@@ -124,7 +125,7 @@ def _draw(network: SweepPicture, colours: dict[int, str]) -> bytes:
 
 
 def _fitted(network: SweepPicture) -> list[tuple[float, float]]:
-    """Where the nodes stand in the picture."""
+    """Return the nodes' pixel coordinates, scaled and centred to fit the picture."""
     left, top = min(network.x), min(network.y)
     width, height = max(network.x) - left, max(network.y) - top
     scale = min((WIDTH - 2 * MARGIN) / (width or 1), (HEIGHT - 2 * MARGIN) / (height or 1))

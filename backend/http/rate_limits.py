@@ -1,8 +1,8 @@
-"""How often a browser, and an address, may ask for expensive things.
+"""Limits how often a browser, and an address, may make expensive requests.
 
-A browser with an id (`browser_cookies.py`) has a limit of its own. What passes that limit counts against the ceiling of
-its address. When the ceiling is reached, each browser still has a small reserve, so a few who ask for much cannot lock
-out the others. The reserves of an address have a limit too, which holds those of all the ids that it is given at once.
+A browser with an id (`browser_cookies.py`) has a limit of its own. Requests within that limit count against the ceiling of
+its address. When the ceiling is reached, each browser still has a small reserve, so a few heavy users cannot lock out the
+others. The reserves of an address have a joint limit too, which covers all the ids that the address is given at once.
 
 Clients without an id share one browser's limit for each address. A refused request takes nothing from any limit.
 """
@@ -17,9 +17,9 @@ from starlette.types import Scope
 from backend.errors import Refusal
 
 MAX_BUCKETS = 10_000
-"""Of one limit."""
+"""The most token buckets that one `Limit` keeps."""
 SITE_NETWORKS = 4
-"""An IPv6 site (/48) may ask for as much as so many of its networks (/64)."""
+"""An IPv6 site (/48) may make as many requests as this number of its networks (/64)."""
 RESERVE_BURST = 3
 BROWSER = "ringcast.browser"
 """The key of a request's scope that holds the id of its browser, if it has a valid one."""
@@ -28,7 +28,7 @@ Clock = Callable[[], float]
 
 
 class Bucket:
-    """A rate limit: `burst` at once, refilled at `rate` a second."""
+    """A token bucket that holds up to `burst` tokens, and gains `rate` tokens a second."""
 
     def __init__(self, rate: float, burst: int, clock: Clock = time.monotonic) -> None:
         self.rate, self.burst, self.clock = rate, burst, clock
@@ -36,14 +36,14 @@ class Bucket:
         self.at = clock()
 
     def wait_s(self) -> float:
-        """Seconds until one more is allowed."""
+        """Refill the bucket, and return the number of seconds until it has a token."""
         now = self.clock()
         self.left = min(float(self.burst), self.left + (now - self.at) * self.rate)
         self.at = now
         return max(0.0, (1.0 - self.left) / self.rate)
 
     def take(self) -> bool:
-        """Whether one more is allowed now."""
+        """Take a token and return True, or return False if the bucket is empty."""
         if self.wait_s():
             return False
         self.left -= 1.0
@@ -51,7 +51,7 @@ class Bucket:
 
 
 def networks_of(scope: Scope) -> list[str]:
-    """What counts as the client's address: an IPv4 address, or an IPv6 network and then its site."""
+    """Return the rate limit keys of the client's address: its IPv4 address, or its IPv6 /64 and /48 networks."""
     host: str = client[0] if (client := scope.get("client")) else ""
     try:
         address = IPv6Address(host)
@@ -63,14 +63,14 @@ def networks_of(scope: Scope) -> list[str]:
 
 
 class Limit:
-    """A bucket for each browser or address, the least recently used forgotten first."""
+    """Keeps a token bucket for each browser or address, and evicts the least recently used bucket first."""
 
     def __init__(self, rate: float, burst: int, clock: Clock = time.monotonic) -> None:
         self.rate, self.burst, self.clock = rate, burst, clock
         self.buckets: dict[str, Bucket] = {}
 
     def of(self, key: str, times: int = 1) -> Bucket:
-        """The bucket of a key; a new one is so many times the usual size."""
+        """Return the bucket of a key. A new bucket gets `times` the usual rate and burst."""
         bucket = self.buckets.pop(key, None) or Bucket(times * self.rate, times * self.burst, self.clock)
         self.buckets[key] = bucket
         if len(self.buckets) > MAX_BUCKETS:
@@ -78,24 +78,24 @@ class Limit:
         return bucket
 
     def of_address(self, scope: Scope) -> list[Bucket]:
-        """The buckets of the client's address."""
+        """Return the buckets of the client's address: one for IPv4, and two for an IPv6 network and its site."""
         return [self.of(key, SITE_NETWORKS**level) for level, key in enumerate(networks_of(scope))]
 
 
 def wait_s(buckets: list[Bucket]) -> float:
-    """Seconds until all of them allow one more."""
+    """Return the number of seconds until each of the buckets has a token."""
     return max(bucket.wait_s() for bucket in buckets)
 
 
 def take_all(buckets: list[Bucket]) -> bool:
-    """Take one from each, or nothing if one of them is empty."""
+    """Take a token from each bucket and return True, or take nothing and return False if any bucket is empty."""
     return not wait_s(buckets) and all(bucket.take() for bucket in buckets)
 
 
 class Rates:
-    """The limits for one kind of request.
+    """The rate limits for one kind of request.
 
-    `rate`, `burst`: of one browser. `browsers`: how many an address may have. `what`: the requests, in an error.
+    `rate` and `burst` apply to one browser. `browsers` is how many an address may have. `what` names the kind in errors.
     """
 
     def __init__(
@@ -109,7 +109,7 @@ class Rates:
         self.reserves = Limit(browsers * rate / 40, browsers * RESERVE_BURST, clock)
 
     def check(self, scope: Scope) -> list[Bucket]:
-        """The buckets that one more would be taken from. Raises Refusal (429) when it is too many."""
+        """Return the buckets that this request would use, without taking tokens. Raises Refusal (429) over the limit."""
         browser = scope.get(BROWSER)
         if browser is None:
             choices = [self.without_id.of_address(scope)]
@@ -129,5 +129,5 @@ class Rates:
         raise Refusal(429, "requests", self.burst, allowed, message, math.ceil(seconds))
 
     def take(self, scope: Scope) -> None:
-        """Count one more. Raises Refusal (429) when it is too many."""
+        """Count this request against its rate limits. Raises Refusal (429) if it exceeds them."""
         take_all(self.check(scope))

@@ -10,7 +10,7 @@ from starlette.types import Scope
 
 
 def without_root_path(scope: Scope, root_path: str) -> Scope:
-    """The request as a proxy would send it that removes the root path."""
+    """Return the scope with the root path removed from the start of its path, if the path has that prefix."""
     if not root_path or not scope["path"].startswith(f"{root_path}/"):
         return scope
     path, raw = scope["path"].removeprefix(root_path), scope.get("raw_path") or b""
@@ -19,7 +19,7 @@ def without_root_path(scope: Scope, root_path: str) -> Scope:
 
 
 def with_root_path(page: str, root_path: str) -> str:
-    """The page with the root path, where frontend/src/util/rootPath.ts reads it."""
+    """Return the HTML with the root path in a meta tag, which frontend/src/util/rootPath.ts reads."""
     if not root_path:
         return page
     return page.replace("<title>", f'<meta name="ringcast-root-path" content="{root_path}" />\n<title>', 1)

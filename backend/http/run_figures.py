@@ -1,4 +1,4 @@
-"""What a run costs and achieves so far: the answers of GET /api/sessions/{id}/figures and …/comparison."""
+"""Defines the metrics of a run so far, as GET /api/sessions/{id}/figures and …/comparison return them."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""The run report as a schema: what `ringcast run` writes and GET /api/sessions/{id}/report answers."""
+"""Defines the schema of the run report, which `ringcast run` writes and GET /api/sessions/{id}/report returns."""
 
 from typing import Any
 

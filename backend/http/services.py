@@ -1,4 +1,4 @@
-"""What the routes share: settings, store, sessions, rates, sweeps."""
+"""Holds the state that all routes share: the settings, the store, the sessions, the rate limits and the sweeps."""
 
 import asyncio
 import secrets
@@ -27,23 +27,23 @@ class State:
     settings: Settings
     store: Store
     sessions: Sessions
-    """Those of this process."""
+    """The sessions that run in this process."""
     session_host: SessionHost[Any]
-    """Those of the server: `sessions`, or the processes that play them."""
+    """The host of all the server's sessions: either `sessions`, or the manager of the session processes."""
     rates: Rates
     guesses: Rates
-    """Of the key for sweeps."""
+    """The rate limits for wrong guesses of the sweep key."""
     jobs: Jobs
     host: str
     """Where the server listens."""
     started: float = field(default_factory=time.monotonic)
     operator_key: str = field(default_factory=secrets.token_urlsafe)
-    """Whoever has it may end any session or sweep. `ringcast serve` writes it into the data folder."""
+    """A request with this key may end any session or sweep. `ringcast serve` writes it into the data folder."""
     cards: dict[str, Card] = field(default_factory=dict)
     previews: dict[str, bytes] = field(default_factory=dict)
-    """What chats have shown for short links lately: words and pictures."""
+    """The cached previews of short links: `cards` has their text, and `previews` their pictures."""
     page_policies: dict[str, str] = field(default_factory=dict)
-    """The content security policy of each page that plays its runs itself, by file, once their folder is written."""
+    """The content security policy of each HTML file under /page/, by name. It is empty until that folder is written."""
     writes_page: asyncio.Lock = field(default_factory=asyncio.Lock)
     files: StaticFiles = field(default_factory=StaticFiles)
     networks: dict[str, BuiltinNetwork] = field(default_factory=dict)
@@ -55,7 +55,7 @@ class State:
 
 
 async def _state(connection: HTTPConnection) -> State:
-    """Async, since FastAPI runs other functions in threads, which a browser does not have."""
+    """Return the server's state. This is async because FastAPI runs other functions in threads, which a browser lacks."""
     state: State = connection.app.state.ringcast
     return state
 

@@ -1,4 +1,4 @@
-"""Share links, between the engine's fragments and the server's documents."""
+"""Converts between share link fragments and the server's runs, sessions and response bodies."""
 
 import asyncio
 from dataclasses import replace
@@ -16,16 +16,16 @@ from engine.scenario.share_link import Shared
 LONG = 2_000
 """Characters above which some chats and mailers cut a link."""
 LEAD_S = 3.0
-"""A shared moment is played from so many seconds before it."""
+"""A link to a moment starts its run this many seconds before that moment."""
 
 
 def make_link(run: Run, first_command: int | None = None, present_s: float = 0.0) -> SharedLink:
-    """The run so far as a share link. The events from `first_command` on were given during the run."""
+    """Return the run so far as a share link. The events from `first_command` on were given during the run."""
     return _as_link(shared_run(run, first_command, present_s), run.digest, run.now)
 
 
 def moment_link(text: str, question: str) -> SharedLink:
-    """A link to the end of another link, played from shortly before it, with a question. Raises ScenarioError."""
+    """Return a link that starts shortly before the end of the link `text`, with a question. Raises ScenarioError."""
     shared = share_link.decode(text)
     digest, end_s = shared.digest, shared.end_s
     if digest is None or end_s is None:
@@ -34,7 +34,7 @@ def moment_link(text: str, question: str) -> SharedLink:
 
 
 def _as_link(shared: Shared, digest: str, end_s: float) -> SharedLink:
-    """A link, complete with where it leads to."""
+    """Encode a shared run with its end time and digest, and return it as a response body."""
     fragment = share_link.encode(replace(shared, digest=digest, end_s=end_s))
     return SharedLink(
         fragment=fragment,
@@ -48,7 +48,7 @@ def _as_link(shared: Shared, digest: str, end_s: float) -> SharedLink:
 
 
 def unlink(text: str) -> Unlinked:
-    """What a link holds; the complete address works, too. Raises ScenarioError."""
+    """Decode a link's fragment, or its complete URL, into a response body. Raises ScenarioError."""
     shared = share_link.decode(text)
     return Unlinked(
         scenario=as_document(shared.scenario),
@@ -61,7 +61,10 @@ def unlink(text: str) -> Unlinked:
 
 
 async def open_link(text: str, most_s: float) -> tuple[Scenario, Start]:
-    """The scenario of a link, and how its session begins: at the link's end, paused, or playing from before it."""
+    """Decode a link into its scenario and the start of its session: paused at the link's end, or running shortly before it.
+
+    Raises ScenarioError if the link is invalid, needs a missing plug-in, or ends after `most_s` virtual seconds.
+    """
     shared = await asyncio.to_thread(share_link.decode, text)
     sharing.require_plugins(shared)
     if shared.end_s is not None and shared.end_s > most_s:

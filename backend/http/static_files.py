@@ -42,12 +42,12 @@ def accepts_gzip(request: Request) -> bool:
 
 
 def compress(content: bytes) -> bytes:
-    """The same content always gives the same bytes, as a strong ETag requires."""
+    """Compress with gzip so that the same content always gives the same bytes, as a strong ETag requires."""
     return gzip.compress(content, compresslevel=6, mtime=0)
 
 
 def in_chunks(request: Request, content: bytes, headers: Mapping[str, str]) -> Response:
-    """A response for large content. A single write would copy all of it into the buffer of each slow connection."""
+    """Return a response that streams the content. One write would copy it all into each slow connection's buffer."""
 
     async def chunks() -> AsyncIterator[bytes]:
         for start in range(0, 0 if request.method == "HEAD" else len(content), CHUNK_BYTES):
@@ -57,7 +57,7 @@ def in_chunks(request: Request, content: bytes, headers: Mapping[str, str]) -> R
 
 
 class StaticFiles:
-    """The responses for files, and the cache of their compressed contents."""
+    """Builds the responses for static files, and caches their compressed contents."""
 
     def __init__(self) -> None:
         self._cache: dict[Hashable, bytes] = {}
@@ -66,7 +66,10 @@ class StaticFiles:
     async def response(
         self, request: Request, path: Path, headers: Mapping[str, str], root_path: str = ""
     ) -> Response:
-        """The file at `path`. A `root_path` is written into it, so the file must then be an HTML page."""
+        """Return the response for the file at `path`, compressed if possible, or 304 if the client's copy is current.
+
+        A `root_path` is written into the file, which must then be an HTML page.
+        """
         stat = path.stat()
         file = FileResponse(path, headers=headers, media_type=MEDIA_TYPES.get(path.suffix), stat_result=stat)
         compressed = False
@@ -93,6 +96,7 @@ class StaticFiles:
         )
 
     async def _cached(self, key: Hashable, make: Callable[[], bytes]) -> bytes:
+        """Return the cached content for the key, made once in a thread if it is missing. Evict the oldest entries."""
         if key not in self._cache:
             async with self._filling:  # a class requests the same file at the same moment
                 if key not in self._cache:
@@ -106,6 +110,7 @@ class StaticFiles:
 
 
 def _content(path: Path, root_path: str, compressed: bool) -> bytes:
+    """Read a file, write the root path into it if one is given, and compress it if `compressed` is set."""
     content = path.read_bytes()
     if root_path:
         content = with_root_path(content.decode(), root_path).encode()

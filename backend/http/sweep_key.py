@@ -1,4 +1,4 @@
-"""The key for sweeps: if the operator has set one, only requests with it put work on the cluster."""
+"""Checks the sweep key: if the operator has set a key, only requests with that key may start work on the cluster."""
 
 import secrets
 from hashlib import sha256
@@ -20,10 +20,11 @@ REFUSED: dict[int | str, dict[str, Any]] = {
         "many wrong keys the answer is 429.",
     }
 }
-"""For the description of a route that reads the key."""
+"""The OpenAPI `responses` entry for a route that reads the key."""
 
 
 def _refusal(message: str) -> Refusal:
+    """Return the 403 error for a missing or wrong sweep key."""
     allowed = f"the key from the operator of this server, in the header {HEADER}"
     return Refusal(403, HEADER, "", allowed, message)
 
@@ -48,6 +49,7 @@ MaySweep = Annotated[bool, Depends(_may_sweep)]
 
 
 async def _require(may_sweep: MaySweep) -> None:
+    """Raise Refusal (403) unless the request may use the cluster."""
     if not may_sweep:
         raise _refusal("this server requires a key to run sweeps")
 

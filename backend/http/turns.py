@@ -1,4 +1,4 @@
-"""Queues expensive requests. A class behind one address delays other addresses no more than one script does."""
+"""Queues expensive requests, so that many browsers behind one address delay others no more than one script does."""
 
 import asyncio
 import heapq
@@ -21,7 +21,7 @@ class PrioritySemaphore:
 
     @asynccontextmanager
     async def place(self, rank: str) -> AsyncIterator[None]:
-        """Hold a place for the time of a with block."""
+        """Wait for a free slot of the semaphore, and hold it during the `async with` block."""
         admitted: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         heapq.heappush(self._waiting, (rank, next(self._arrivals), admitted))
         self._admit()
@@ -34,6 +34,7 @@ class PrioritySemaphore:
                 self._admit()
 
     def _admit(self) -> None:
+        """Give the free slots to the waiters with the lowest ranks, skipping cancelled waiters."""
         while self._free and self._waiting:
             if not (admitted := heapq.heappop(self._waiting)[2]).cancelled():
                 self._free -= 1
@@ -41,7 +42,10 @@ class PrioritySemaphore:
 
 
 class Turns:
-    """Limits the requests in progress. The oldest id goes first, so taking new ids delays nobody who has one."""
+    """Limits the concurrent requests of each browser and each address.
+
+    The browser with the oldest id goes first, so a client that takes new ids delays nobody who already has an id.
+    """
 
     def __init__(self, per_address: int) -> None:
         self.per_address, self.per_browser = per_address, max(1, per_address // 5)

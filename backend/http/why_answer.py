@@ -1,4 +1,4 @@
-"""Why a publication reached some subscribers late and others not at all, and who set what a node shows."""
+"""Defines the response bodies that explain a publication's deliveries, and the origin of a value at a node."""
 
 from typing import Literal
 

@@ -1,9 +1,10 @@
-"""Processes that play sessions.
+"""Runs each session in an operating-system process of its own, the session process.
 
-Theory of operation. The server has one process for the page, the catalogue and the sweeps, and one for each session.
-Each of these runs the whole application and is asked by messages (`backend.inside`). `division` passes a request to the
-process that its route declares. `process` starts one, talks to it over a `pipe`, and ends it if it hangs.
-`backend.http.player` runs there, with a limit of memory. All use one database: what a process lacks in memory is there.
+Theory of operation. The server has one process for the web UI, the catalogue and the sweeps, and one for each session.
+Each of these runs the whole application and gets requests as messages (`backend.inside`). `division` passes a request to
+the process that its route declares. `process` starts a session process, talks to it over a `pipe`, and ends it if it hangs.
+`backend.http.player` runs in that process, with a memory limit. All processes share one database, which has the sessions
+that are not in memory.
 
-Where processes cannot be started, as in a page, the same application plays the sessions itself.
+Where processes cannot be started, as in a browser, the same application hosts the sessions itself.
 """

@@ -1,4 +1,4 @@
-"""The host whose sessions each play in a process of their own, and that passes requests on to them."""
+"""Hosts each session in its own session process, and forwards requests to those processes."""
 
 import asyncio
 import json
@@ -20,13 +20,16 @@ from backend.settings import Settings
 from backend.store import Store
 
 MOST_FAULTS = 2
-"""After so many faults, a session is not tried again for `FORGIVE_S`."""
+"""After its process has failed this often, a session is not loaded again for `FORGIVE_S`."""
 FORGIVE_S = 600.0
 RETRY_S = 5
 
 
 class Players(SessionHost[PlayerProcess]):
-    """`app` answers for sessions that no process has. `host`: where the server listens."""
+    """The session host that manages session processes.
+
+    `app` answers for the sessions that no process has. `host` is the address at which the server listens.
+    """
 
     def __init__(
         self,
@@ -59,6 +62,7 @@ class Players(SessionHost[PlayerProcess]):
             return self._admit(id, await self._take_process())
 
     def _admit(self, id: str, process: PlayerProcess) -> PlayerProcess:
+        """Register the process as the host of this session, and restart its idle timer."""
         self._hold(id, process)
         process.left_at = self.clock()
         return process
@@ -72,7 +76,10 @@ class Players(SessionHost[PlayerProcess]):
         await asyncio.wait([live.task])
 
     async def _save(self, now: float) -> None:
-        """The processes write their sessions, once the database knows their server."""
+        """Register this server in the database if that is still pending, and forget old failures of session processes.
+
+        The processes write their sessions themselves, once the database knows their server.
+        """
         if not self.store.in_charge:
             await asyncio.to_thread(self.store.take_over)
         self._faults = {id: faults for id, faults in self._faults.items() if now - faults[-1][0] <= FORGIVE_S}
@@ -88,7 +95,7 @@ class Players(SessionHost[PlayerProcess]):
         self._next = asyncio.create_task(self._start())  # always one more, started before it is needed
 
     async def _start(self) -> PlayerProcess:
-        """A new process. The first one prepares the first example, and none parks its session by itself."""
+        """Start a session process. The first process prepares the first example; none parks its session by itself."""
         prepares = self.settings.compile_ahead and not self._all
         changes = {"processes": False, "compile_ahead": prepares, "park_s": float("inf")}
         process = PlayerProcess(self.settings.model_copy(update=changes), self.clock)
@@ -98,7 +105,7 @@ class Players(SessionHost[PlayerProcess]):
         return process
 
     async def _take_process(self) -> PlayerProcess:
-        """A process without a session."""
+        """Return a process without a session: a free process, or else the spare process, which is then replaced."""
         while self._free:
             if (process := self._free.pop()) in self._all:
                 return process
@@ -107,7 +114,7 @@ class Players(SessionHost[PlayerProcess]):
         return process if process in self._all else await self._start()
 
     def _forget(self, process: PlayerProcess) -> None:
-        """A process has ended."""
+        """Remove a process that has ended from the tables, and count its failure, if any, against its session."""
         self._all.discard(process)
         for id in [id for id, player in self.live.items() if player is process]:
             del self.live[id]
@@ -117,7 +124,7 @@ class Players(SessionHost[PlayerProcess]):
     # --- requests
 
     async def forward(self, where: Where, id: str, scope: Scope, receive: Receive, send: Send) -> None:
-        """Have the process answer that the route declares. Raises Refusal."""
+        """Forward a request or WebSocket to the process that its route declares. Raises Refusal."""
         if scope["type"] == "websocket":
             await self._socket(id, scope, receive, send)
             return
@@ -138,8 +145,11 @@ class Players(SessionHost[PlayerProcess]):
         await response(scope, receive, send)
 
     async def _process_for(self, where: Where, id: str) -> PlayerProcess | None:
-        """None if the session stays on disk, or is unknown: its route may find another mistake first."""
-        if where is Where.SESSION_OR_DISK and "." not in id:  # of `ID.1` nothing is on disk
+        """Return the process of a session, waking the session if the route requires that.
+
+        Return None if the session stays on disk or is unknown. The route then runs here, and reports any error.
+        """
+        if where is Where.SESSION_OR_DISK and "." not in id:  # compared runs are not stored on disk
             return self.live.get(id)
         try:
             process = await self.visit(id)
@@ -151,7 +161,7 @@ class Players(SessionHost[PlayerProcess]):
         return process
 
     async def _ask_shared(self, request: Request) -> Response:
-        """The answer of the process that all visitors share. Raises Ended if this request is at fault, or Refusal.
+        """Return the response of the process that all visitors share. Raises Refusal, or Ended if this request ended it.
 
         If that process runs out of memory or dies, any of its requests may be the cause. These requests change nothing,
         so each is repeated alone.
@@ -170,7 +180,7 @@ class Players(SessionHost[PlayerProcess]):
         return await self._ask_alone(request)
 
     async def _ask_alone(self, request: Request) -> Response:
-        """The answer of a process that has no other request. One such process exists at a time."""
+        """Return the response of a process that handles only this request. One such request runs at a time."""
         turn = self._lock("alone")
         try:
             async with asyncio.timeout(self.settings.answer_s):
@@ -188,7 +198,8 @@ class Players(SessionHost[PlayerProcess]):
             turn.release()
 
     async def _create(self, request: Request) -> Response:
-        await request.body()  # a slow sender must not hold a place
+        """Reserve a session slot and forward a request for a new session to a free process, which then hosts it."""
+        await request.body()  # a slow sender must not hold a session slot
         async with self._place():
             process = await self._take_process()
             made = await process.request(request)
@@ -199,8 +210,8 @@ class Players(SessionHost[PlayerProcess]):
         return made
 
     async def _socket(self, id: str, scope: Scope, receive: Receive, send: Send) -> None:
-        """Accept a viewer at once: its session may take a while to come back from disk."""
-        await receive()  # that it wants to connect
+        """Connect a WebSocket to its session's process. Accept it first, as loading the session may take a while."""
+        await receive()  # the `websocket.connect` event
         await send({"type": "websocket.accept"})
         try:
             process = await self.visit(id)

@@ -1,7 +1,6 @@
-"""The process that has the program loaded, and makes the processes of sessions as copies of itself.
+"""Starts session processes, on Linux by forking a fork server that has the program loaded already.
 
-Only Linux has it. Windows cannot copy a process, and the system libraries of macOS may crash in a copy. There each process
-loads the program.
+Windows cannot fork, and the system libraries of macOS may crash in a forked process. There each process loads the program.
 """
 
 import multiprocessing
@@ -19,7 +18,7 @@ COMMAND = "backend.cli"
 
 
 def start() -> None:
-    """Begin to load the program there, while this process loads its own."""
+    """Start the fork server on Linux, so that it loads the program while this process is still starting."""
     if sys.platform == "linux":
         from multiprocessing import forkserver
 
@@ -28,7 +27,7 @@ def start() -> None:
 
 
 def start_player(*arguments: Any, lifeline: Any = None) -> BaseProcess:
-    """Start a process that calls `player.main` with these arguments. `lifeline`: see `backend.lifeline`."""
+    """Start a session process that calls `player.main` with these arguments. For `lifeline`, see `backend.lifeline`."""
     start()
     if sys.platform == "linux":
         context = multiprocessing.get_context("forkserver")
@@ -40,6 +39,7 @@ def start_player(*arguments: Any, lifeline: Any = None) -> BaseProcess:
 
 
 def _play(lifeline: Any, *arguments: Any) -> None:
+    """Run in the new session process: tie its life to the server's, ignore Ctrl-C, and call `player.main`."""
     if lifeline is not None:
         end_with_parent(lifeline)
     # Ctrl-C is for the server, which then stops this process. It may come while the program loads.

@@ -1,4 +1,4 @@
-"""Messages between two processes: tuples of plain data, sent in batches."""
+"""Sends messages, which are tuples of plain data, between two processes in batches."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from contextlib import suppress
 from typing import Any
 
 SIZE = 4
-"""Bytes before each batch that say how long it is."""
+"""The number of bytes in the length prefix of each batch."""
 MAX_BATCH = 200
-"""Messages in a batch. The other process begins with the first viewers of a frame while this process serves the rest."""
+"""The most messages in a batch. The server can forward a frame to its first viewers while this process queues the rest."""
 EXIT_NO_MEMORY = 77
 """Exit code of a process that needed more memory than it may have."""
 
@@ -26,11 +26,11 @@ class Pipe:
 
     @classmethod
     async def on(cls, sock: socket.socket) -> Pipe:
-        """The end that this socket is."""
+        """Return a pipe end that uses this connected socket."""
         return cls(*await asyncio.open_connection(sock=sock))
 
     def send(self, *message: Any) -> None:
-        """Send a message with others of this turn of the event loop. A batch has shared data only once."""
+        """Add a message to the batch of this event loop iteration. An object that messages share is sent only once."""
         if not self._batch:
             asyncio.get_running_loop().call_soon(self._flush)
         self._batch.append(message)
@@ -44,7 +44,7 @@ class Pipe:
             self._writer.write(len(data).to_bytes(SIZE, "big") + data)
 
     async def messages(self) -> AsyncIterator[tuple[Any, ...]]:
-        """All that come, until the other end is closed or its process has died."""
+        """Yield the incoming messages, until the other end is closed or its process has died."""
         try:
             while True:
                 size = int.from_bytes(await self._reader.readexactly(SIZE), "big")

@@ -1,4 +1,4 @@
-"""A player process as the server sees it: starts it, passes requests and connections to it, and ends it if it hangs."""
+"""Controls a session process from the server: starts it, forwards requests and WebSockets, and ends it if it hangs."""
 
 import asyncio
 import logging
@@ -26,14 +26,14 @@ log = logging.getLogger("ringcast")
 
 PING_S = 1.0
 PATIENCE_S = 2.0
-"""Beyond `Settings.stop_s`, for a process that puts its session on disk."""
+"""The time beyond `Settings.stop_s` that a stopping process gets to save its session."""
 ON_DISK = "the session has just been saved to disk"
 TOO_LARGE = "this run needs more than {:,g} MB of memory, so the server has ended it"
 NO_MEMORY = 507
-"""The status of an answer that needed too much."""
+"""The HTTP status with which a process reports that a request ran out of memory."""
 
 Messages: TypeAlias = "asyncio.Queue[tuple[str, str | bytes, int]]"
-"""What is to be done for a connection: `open`, `message` or `close` it, or it has `ended` or is `gone`."""
+"""A WebSocket's events: `open`, `message` or `close` from the process, `ended` for its exit, `gone` for a disconnect."""
 
 
 class Ended(Exception):
@@ -45,7 +45,7 @@ class TookTooLong(Ended):
 
 
 class PlayerProcess:
-    """One process. Its `task` is done when it has ended."""
+    """The server's handle on one session process. Its `task` is done when the process has ended."""
 
     def __init__(self, settings: Settings, clock: Callable[[], float] = time.monotonic) -> None:
         self.settings, self.clock = settings, clock
@@ -60,7 +60,7 @@ class PlayerProcess:
         self._stopping = self._started = False
 
     async def start(self, host: str, server: str) -> None:
-        """Start it for the server of this address and id. Raises OSError."""
+        """Start the process for the server with the address `host` and the id `server`. Raises OSError."""
         here, there = socket.socketpair()
         watched, self._lifeline = multiprocessing.Pipe(duplex=False)
         with there, watched:
@@ -74,12 +74,12 @@ class PlayerProcess:
 
     @property
     def viewers(self) -> int:
-        return min(self._viewers, len(self.sockets))  # it reports late that one has gone
+        return min(self._viewers, len(self.sockets))  # the process reports departures late
 
-    # --- its life
+    # --- the life cycle of the process
 
     async def _follow(self) -> None:
-        """Handle its messages until it ends."""
+        """Handle the process's messages until it exits. Then fail its open requests, and close its WebSockets."""
         async for name, *arguments in self._pipe.messages():
             self._heard_at, self._started = self.clock(), True
             if name == "reply":
@@ -104,7 +104,7 @@ class PlayerProcess:
             queue.put_nowait(("ended", self.fault or ON_DISK, self._close_code))
 
     def _note_state(self, empty: bool, viewers: int, out_of_memory: bool) -> None:
-        """It has answered. `empty`: it has no session in memory."""
+        """Record a status report of the process, and end it if memory ran out. `empty`: it has no session in memory."""
         if out_of_memory:
             self.end(self._too_large)
         self._viewers = viewers
@@ -112,7 +112,7 @@ class PlayerProcess:
             self.left_at = float("-inf")  # its session has failed, so the janitor may end it at once
 
     async def _watch(self) -> None:
-        """End it when one step of its session takes too long, or it has too much memory and the system allows that."""
+        """Ping the process, and kill it if it stops answering or, except on Linux, exceeds its memory limit."""
         most_bytes = self.settings.session_mb * 1e6
         while True:
             self._pipe.send("ping")
@@ -127,14 +127,14 @@ class PlayerProcess:
                 self._pipe.abort()  # the other end stays open in the server until the process has fetched it
 
     def end(self, fault: str, close_code: int = Close.GOING_AWAY) -> None:
-        """Kill it. Its viewers are told why."""
+        """Kill the process. Its viewers get `fault` as the reason, with this close code."""
         if not (self.fault or self.task.done()):
             self.fault, self._close_code = fault, close_code
             log.error("session process %s was killed: %s", self.pid, fault)
             self._process.kill()
 
     async def park(self) -> bool:
-        """Have it put its session on disk and end. False: the disk refuses, and it goes on."""
+        """Have the process save its session and exit. Return False, and let it continue, if the write fails."""
         with suppress(Ended):
             if (await self._ask("park")).status_code != 200:
                 return False
@@ -142,7 +142,7 @@ class PlayerProcess:
         return True
 
     async def stop(self) -> None:
-        """Have it put its sessions on disk and end, or kill it after a while."""
+        """Have the process save its sessions and exit, and kill it if that takes too long."""
         self._stopping = True
         self._pipe.send("stop")
         _, late = await asyncio.wait([self.task], timeout=self.settings.stop_s + PATIENCE_S)
@@ -153,13 +153,14 @@ class PlayerProcess:
     # --- requests
 
     async def request(self, request: Request) -> Response:
-        """Pass a request on; who may ask was checked before. Raises Ended, also if the answer takes too long."""
+        """Forward a request that passed the guards, and return the response. Raises Ended, also after a timeout."""
         headers = [("content-type", kind) for kind in request.headers.getlist("content-type")]
         return await self._ask(
             "request", request.method, _address(request.scope), await request.body(), headers
         )
 
     async def _ask(self, name: str, *arguments: Any) -> Response:
+        """Send a message and return its response. Kill the process and raise Ended if it times out or lacks memory."""
         if self.task.done():
             raise Ended(self.fault or ON_DISK)
         id = next(self._ids)
@@ -180,7 +181,7 @@ class PlayerProcess:
         raise Ended(self.fault)
 
     async def connect(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Pass a WebSocket on that was accepted, until one side closes it."""
+        """Relay an accepted WebSocket to and from the process, until either side closes it."""
         id = next(self._ids)
         queue: Messages = asyncio.Queue()
         self.sockets[id] = queue
@@ -209,12 +210,14 @@ class PlayerProcess:
                 await listener
 
     async def _listen(self, id: int, receive: Receive, queue: Messages) -> None:
+        """Forward the viewer's WebSocket messages to the process, and queue `gone` when the viewer disconnects."""
         while (message := await receive())["type"] == "websocket.receive":
             text = message.get("text")
             self._pipe.send("receive", id, message["bytes"] if text is None else text)
         queue.put_nowait(("gone", "", 0))
 
     def _take(self, id: int, kind: str, data: Any, status: int, headers: dict[str, str]) -> None:
+        """Pass a reply of the process to the request that waits for it, or to the queue of its WebSocket."""
         if kind == "response":
             answer = self._requests.get(id)
             if answer is not None and not answer.done():
@@ -230,6 +233,7 @@ async def say_bye(send: Send, message: str, code: int) -> None:
 
 
 def _address(scope: Scope) -> str:
+    """Return the request's raw path, with its query string if it has one."""
     query = scope["query_string"].decode("latin-1")
     path = scope["raw_path"].decode("latin-1")
     return f"{path}?{query}" if query else path

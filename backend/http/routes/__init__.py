@@ -1,1 +1,1 @@
-"""The HTTP and WebSocket routes, a file for each noun."""
+"""Contains the HTTP and WebSocket routes, with one module for each kind of resource."""

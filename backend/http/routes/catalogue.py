@@ -1,4 +1,4 @@
-"""What there is to choose from: networks, protocols, examples, schemas; and checks of what a user brings along."""
+"""Serves the catalogue of networks, protocols, examples and schemas, and validates users' files and scenarios."""
 
 import asyncio
 import re
@@ -194,7 +194,7 @@ async def original(
 
 
 def known_protocol(name: str) -> ProtocolSpec:
-    """The protocol of a path. Raises Refusal."""
+    """Return the protocol with this name. Raises Refusal (404) if there is none."""
     if name not in protocols():
         known = list(protocols())
         raise Refusal(404, "protocol", name, one_of(name, known), "there is no such protocol")
@@ -244,7 +244,7 @@ async def schema(name: Name) -> dict[str, Any]:
 
 
 def named(text: str, names: list[str]) -> list[str]:
-    """Those of the names that the text has, in its order."""
+    """Return the names that occur as words in the text, in their order of appearance."""
     return [word for word in dict.fromkeys(re.findall(r"\w+", text)) if word in names]
 
 

@@ -1,4 +1,4 @@
-"""Lessons: what there is to learn, a lesson played by the engine, and how a run does in its challenge."""
+"""Serves the lessons and exercises, and judges whether a run has solved a lesson's challenge."""
 
 import asyncio
 from typing import Annotated

@@ -1,4 +1,4 @@
-"""Share links: take one apart, keep a long one under a short name."""
+"""Serves the routes that decode share links, make links to a moment, and store long links under short names."""
 
 import asyncio
 from datetime import UTC, datetime
@@ -20,7 +20,7 @@ router = Router(prefix="/api", tags=["links"])
 
 @router.post("/unlink", Where.SHARED, Cost.FREE, responses=refusals(413))
 async def unlink(body: FragmentBody) -> Unlinked:
-    """What a share link's fragment holds."""
+    """Decode a share link's fragment into its scenario and its end time."""
     return await asyncio.to_thread(share_links.unlink, body.fragment)
 
 
@@ -50,6 +50,7 @@ async def expand(server: Server, hash: Annotated[str, Path(max_length=100)]) -> 
 
 
 def _until(settings: Settings) -> str:
+    """Return the date, in ISO format, on which a short link that is opened today expires."""
     return (
         datetime.fromtimestamp(datetime.now(UTC).timestamp() + settings.keep_links_days * DAY, UTC)
         .date()

@@ -1,4 +1,4 @@
-"""For whoever runs the server: see what keeps it busy, and end any of it. `ringcast list` and `ringcast end` ask here."""
+"""Lets the server's operator list and end sessions and sweeps. `ringcast list` and `ringcast end` use these routes."""
 
 import asyncio
 import secrets
@@ -23,6 +23,7 @@ class Work(BaseModel):
 
 
 async def _check_key(server: Server, authorization: Annotated[str, Header()] = "") -> None:
+    """Raise Refusal (403) unless the request has the operator's key."""
     if not secrets.compare_digest(authorization.encode(), f"Bearer {server.operator_key}".encode()):
         allowed = "`ringcast list` and `ringcast end`, by the user who started the server"
         raise Refusal(403, "Authorization", "", allowed, "only the operator can do that")

@@ -1,4 +1,4 @@
-"""The page itself: files of the built front end, with what browsers may keep and for how long."""
+"""Serves the web UI, the standalone HTML file and the documentation as static files with cache headers."""
 
 import asyncio
 import time
@@ -59,12 +59,12 @@ DOCS_MISSING = NOTICE.format(
 @router.route(READ, "/sweep", Where.SERVER, Cost.FREE)
 @router.route(READ, "/sweep/{id}", Where.SERVER, Cost.FREE)
 async def index(server: Server, request: Request) -> Response:
-    """The page; it reads the names of sweeps itself."""
+    """Serve the web UI's index page. The web UI reads a sweep's id from the URL itself."""
     return _index(request, server.settings)
 
 
 def _index(request: Request, settings: Settings, tags: str = "") -> Response:
-    """The page, with these tags in its head."""
+    """Return the web UI's index page with these tags in its head, or a 503 notice if it has not been built."""
     page = settings.dist / "index.html"
     if not page.is_file():
         return HTMLResponse(_linked(MISSING, settings), 503, {"Cache-Control": "no-store"})
@@ -78,7 +78,7 @@ def _index(request: Request, settings: Settings, tags: str = "") -> Response:
 
 
 def _linked(page: str, settings: Settings) -> str:
-    """The page with its links to `./` as paths from the host's root, since it is served at several depths."""
+    """Return the HTML with its `./` links as absolute paths, because it is served at several depths."""
     return page.replace('="./', f'="{settings.public_path("/")}')
 
 
@@ -86,7 +86,7 @@ def _linked(page: str, settings: Settings) -> str:
 async def short_link(
     server: Server, request: Request, hash: Annotated[str, Path(max_length=100)]
 ) -> Response:
-    """The page, with what chats show for this link. The page opens the link itself."""
+    """Serve the web UI with the preview tags for this short link. The web UI opens the link itself."""
     card = server.cards.get(hash) or await _card(server, request, hash)
     if card is None:
         return _index(request, server.settings)
@@ -95,7 +95,7 @@ async def short_link(
 
 
 async def _card(server: Server, request: Request, hash: str) -> preview.Card | None:
-    """What chats show for this link; None if it cannot be read, or somebody opens too many."""
+    """Build and cache the preview text of a short link. Return None if it is unreadable, or over the rate limit."""
     try:
         server.rates.take(request.scope)
     except Refusal:
@@ -108,7 +108,7 @@ async def _card(server: Server, request: Request, hash: str) -> preview.Card | N
 async def preview_picture(
     server: Server, request: Request, hash: Annotated[str, Path(max_length=100)]
 ) -> Response:
-    """The network of a short link, small."""
+    """Serve the preview picture of a short link's network."""
     png = server.previews.get(hash)
     if png is None:
         server.rates.take(request.scope)
@@ -124,7 +124,7 @@ async def preview_picture(
 
 
 def _shared(store: Store, hash: str) -> Shared | None:
-    """What a short link holds; None if it is not known here, or not readable any more."""
+    """Return the decoded contents of a short link, or None if the link is unknown or cannot be decoded."""
     fragment = store.open_link(hash)
     try:
         return None if fragment is None else share_link.decode(fragment)
@@ -136,7 +136,7 @@ def _shared(store: Store, hash: str) -> Shared | None:
 async def page_file(
     server: Server, request: Request, run: Annotated[str, Query(max_length=MAX_RUN)] = ""
 ) -> Response:
-    """The page as a file that needs no server. `run`: a share link's fragment, which it opens."""
+    """Serve the standalone HTML file as a download. `run` is a share link's fragment for the file to open."""
     if not run:
         return await server.files.response(request, _page_file(server), ATTACHMENT)
     server.rates.take(request.scope)
@@ -146,17 +146,21 @@ async def page_file(
 
 @router.post("/ringcast.html", Where.SERVER, Cost.COUNTED)
 async def page_file_with_long_run(server: Server, body: FragmentBody) -> Response:
-    """The same for a fragment that is too long for an address."""
+    """Serve the standalone HTML file with a share link's fragment that is too long for a URL."""
     content = await asyncio.to_thread(_with_run, _page_file(server), body.fragment)
     return HTMLResponse(content, headers=ATTACHMENT)
 
 
 def _with_run(path: FilePath, run: str) -> bytes:
-    """Each result is different, so it is sent uncompressed: compressing it would take most of a second."""
+    """Return the standalone HTML file with a share link's fragment written into it.
+
+    Each result is different, so it is sent uncompressed: compressing it would take most of a second.
+    """
     return with_values(path.read_text("utf-8"), run=run).encode()
 
 
 def _page_file(server: State) -> FilePath:
+    """Return the path of the standalone HTML file. Raises Refusal (404) if it has not been built."""
     path = server.settings.page_file
     if not path.is_file():
         raise Refusal(
@@ -171,7 +175,7 @@ def _page_file(server: State) -> FilePath:
 
 @router.route(READ, "/page/{path:path}", Where.SERVER, Cost.FREE)
 async def own_page(server: Server, request: Request, path: str) -> Response:
-    """The page that needs no server, as a folder: its runs play in the visitor's browser."""
+    """Serve the standalone HTML file unpacked into a folder. Its runs are simulated in the visitor's browser."""
     folder = server.settings.data / "page"
     async with server.writes_page:
         if not server.page_policies or _is_newer(server.settings.page_file, folder / "index.html"):
@@ -186,7 +190,7 @@ async def own_page(server: Server, request: Request, path: str) -> Response:
 
 
 def _is_newer(file: FilePath, published: FilePath) -> bool:
-    """`./run` builds the file anew while the server runs."""
+    """Whether the file is newer than its published copy. `./run` rebuilds the file while the server runs."""
     try:
         return published.stat().st_mtime < file.stat().st_mtime <= time.time()
     except OSError:
@@ -194,20 +198,23 @@ def _is_newer(file: FilePath, published: FilePath) -> bool:
 
 
 def _publish(file: FilePath, folder: FilePath) -> dict[str, str]:
-    """Write the folder, and return the policy of each page in it: those of earlier versions have other scripts."""
+    """Unpack the standalone HTML file into the folder, and return the content security policy of each page there.
+
+    The pages of earlier versions have other scripts, and so need their own policies.
+    """
     publish(file, folder)
     return {page.name: policy(page, WASM) for page in folder.glob("*.html")}
 
 
 @router.route(READ, "/docs", Where.SERVER, Cost.FREE)
 async def to_documentation(server: Server) -> Response:
-    """The links of the documentation are relative to its folder."""
+    """Redirect /docs to /docs/, because the links in the documentation are relative to its folder."""
     return RedirectResponse(server.settings.public_path("/docs/"))
 
 
 @router.route(READ, "/docs/{path:path}", Where.SERVER, Cost.FREE)
 async def documentation(server: Server, request: Request, path: str) -> Response:
-    """A file of the documentation. Its pages show the program in frames."""
+    """Serve a file of the documentation. Its pages may embed the web UI in frames."""
     folder = docs()
     if folder is None:
         return HTMLResponse(
@@ -224,7 +231,7 @@ async def documentation(server: Server, request: Request, path: str) -> Response
 
 @router.route(READ, "/{path:path}", Where.SERVER, Cost.FREE)
 async def file(server: Server, request: Request, path: str) -> Response:
-    """A file of the page. The root path without its last slash leads to the page."""
+    """Serve a file of the web UI, or redirect the root path without its final slash to the index page."""
     if f"/{path}" == server.settings.root_path:
         query = request.url.query
         return RedirectResponse(server.settings.public_path(f"/?{query}" if query else "/"))
@@ -234,7 +241,10 @@ async def file(server: Server, request: Request, path: str) -> Response:
 async def _file(
     server: State, request: Request, folder: FilePath, path: str, immutable: str, root_path: str = ""
 ) -> Response:
-    """A file in a folder. Addresses of those below `immutable` carry a hash of their content, so they never change."""
+    """Return the response for a file in the folder. Raises Refusal (404) if it is missing or lies outside the folder.
+
+    URLs of files in the subfolder `immutable` contain a hash of their content, so browsers may cache them for a year.
+    """
     settings, folder = server.settings, folder.resolve()
     try:
         # Resolving a path outside could make Windows ask another host.

@@ -1,4 +1,4 @@
-"""Sessions over HTTP: make one, look at it, take its document, report or share link away."""
+"""Serves the routes that create a session, and return its status, scenario, report, metrics and share link."""
 
 import asyncio
 from typing import Annotated
@@ -24,7 +24,7 @@ from engine.run.report import run_report
 from engine.scenario.scenario import load_scenario
 
 _REPORT_EVENTS = 50_000
-"""How far a report looks ahead. The session's viewers wait meanwhile."""
+"""The most engine events that a report simulates ahead. The session's viewers wait meanwhile."""
 
 router = Router(prefix="/api/sessions", tags=["sessions"])
 Id = Annotated[str, Path(max_length=64, description="the session's id")]
@@ -54,7 +54,7 @@ async def create(server: Server, body: NewSession) -> Created:
 
 
 def from_s(start_s: float | None, most_s: float) -> float | None:
-    """The time to play to first, if any. Raises ScenarioError."""
+    """Return the virtual time to simulate up to first, or None for 0. Raises ScenarioError if it exceeds `most_s`."""
     if start_s is not None and start_s > most_s:
         allowed = f"at most {most_s:,g} virtual seconds on this server"
         raise ScenarioError("from_s", start_s, allowed, "too late a time to start at")
@@ -119,6 +119,7 @@ async def comparison(server: Server, id: Id) -> ComparisonFigures:
     """The metrics of all compared runs (tracks), once they show the same moment."""
 
     def count(tracks: list[Track]) -> dict[str, object]:
+        """Return the metrics of each track by its id."""
         found = compared_figures([track.run for track in tracks])
         return {track.id: own for track, own in zip(tracks, found, strict=True)}
 

@@ -1,4 +1,4 @@
-"""The WebSocket of a session: a hello, then messages in and frames out until one side ends it. See docs/wire.md."""
+"""Serves a session's WebSocket: a hello, then messages in and frames out until either side closes. See docs/wire.md."""
 
 import asyncio
 import contextlib
@@ -30,7 +30,7 @@ TYPES = ", ".join(sorted(str(m.model_fields["type"].annotation.__args__[0]) for 
 
 
 class Closing(Exception):
-    """The server closes the connection, with a message and a close code."""
+    """Raised to make the server close the WebSocket with this message and close code."""
 
     def __init__(self, message: str, code: int) -> None:
         self.message, self.code = message, code
@@ -71,7 +71,7 @@ async def socket(server: Server, websocket: WebSocket, id: str) -> None:
 
 
 async def _hello(websocket: WebSocket, settings: Settings) -> Hello:
-    """The first message. Raises Closing for anything else, or none in time."""
+    """Read and return the client's `hello`. Raises Closing for another message, a wrong version or a timeout."""
     allowed = 'begin with {"type": "hello", "v": 1, "token": …}'
     try:
         async with asyncio.timeout(settings.hello_s):
@@ -91,7 +91,7 @@ async def _hello(websocket: WebSocket, settings: Settings) -> Hello:
 
 
 def _field(text: str, name: str) -> object:
-    """A field of a message that may be wrong otherwise; None if it cannot be read."""
+    """Return a field of a JSON message without validating the message, or None if the field cannot be read."""
     try:
         message = json.loads(text)
     except (ValueError, RecursionError):
@@ -100,7 +100,7 @@ def _field(text: str, name: str) -> object:
 
 
 async def _text(websocket: WebSocket, settings: Settings) -> str:
-    """The next text message. Raises Closing for a binary or an oversized one."""
+    """Receive the next text message. Raises Closing for a binary or oversized message."""
     message = await websocket.receive()
     if message["type"] == "websocket.disconnect":
         raise WebSocketDisconnect(message.get("code", 1005))
@@ -139,7 +139,10 @@ async def _serve(websocket: WebSocket, viewer: Viewer, session: Session, track: 
 
 
 async def _listen(websocket: WebSocket, viewer: Viewer, session: Session, track: Track) -> None:
-    """Hand the viewer's messages to the session until it goes. Raises Closing for what cannot be tolerated."""
+    """Pass the viewer's messages to the session, within a rate limit, until the viewer disconnects.
+
+    Raises Closing for a binary or oversized message, or after MAX_REFUSED refused messages in a row.
+    """
     settings = session.settings
     bucket = Bucket(settings.command_rate, settings.command_burst)
     refused = 0
@@ -163,7 +166,7 @@ async def _listen(websocket: WebSocket, viewer: Viewer, session: Session, track:
 
 
 def _parse(text: str) -> messages.ClientMessage | ErrorMessage:
-    """The message, or what is wrong with it."""
+    """Parse a client's message, or return the error message to send if it is invalid."""
     try:
         message = messages.parse_client.validate_json(text)
     except ValidationError as error:

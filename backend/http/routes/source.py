@@ -1,4 +1,4 @@
-"""A protocol's source, the latest step, the messages in flight, and a counterexample's verdict."""
+"""Serves a protocol's source, the trace of the latest step, the messages in flight, and a counterexample's verdict."""
 
 from typing import Annotated
 
@@ -36,7 +36,7 @@ async def source(server: Server, name: Name) -> ProtocolSource:
 
 
 def _start(spec: ProtocolSpec, files: Files) -> CodePlace | None:
-    """The first handler of a publication, preferably in the protocol's own file."""
+    """Return the source line of the first publication handler, preferably in the protocol's own file, or None."""
     kinds = [k for k, message in enumerate(spec.messages) if message.shape == "publication"]
     places = [place for k in kinds if (place := files.place_of_rule(spec.handler(k)))]
     first = min(places, key=lambda place: list(files.texts).index(place.file), default=None)
@@ -44,11 +44,13 @@ def _start(spec: ProtocolSpec, files: Files) -> CodePlace | None:
 
 
 def _files_of(layer: Layer, files: Files) -> set[str]:
+    """Return the names of the shown files in which the layer's rules are defined."""
     places = map(files.place_of_rule, (*layer.every, *layer.on.values(), *layer.back.values()))
     return {place.file for place in places if place is not None}
 
 
 def _note(spec: ProtocolSpec, show_plugins: bool) -> str:
+    """Return the reason why a plug-in's source is not shown, or an empty string if the source is shown."""
     if spec.origin is None:
         return ""
     if not spec.origin.text:

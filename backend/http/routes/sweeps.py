@@ -1,4 +1,4 @@
-"""Sweeps over HTTP: estimate, start, follow and delete them, and read their results."""
+"""Serves the routes that estimate, start, follow and delete sweeps, and return their results."""
 
 import asyncio
 from collections.abc import Callable, Iterator
@@ -146,17 +146,18 @@ async def delete(server: Server, id: Id, visitor: Visitor = None) -> SweepGone:
 
 
 async def _count(server: Server, request: Request) -> None:
-    """Unlike `Cost.COUNTED`, this holds no turn of the address for the length of a download."""
+    """Count the request against the rate limit. Unlike `Cost.COUNTED`, this holds no queue slot during a download."""
     server.rates.take(request.scope)
 
 
 async def _count_unless_small(server: Server, request: Request, id: Id) -> None:
+    """Count the request against the rate limit, unless the sweep has at most FREE_CHUNKS result files."""
     if id not in server.jobs.all or await server.jobs.read(id, _chunk_count) > FREE_CHUNKS:
         await _count(server, request)
 
 
 def _chunk_count(root: FilePath, id: str) -> int:
-    """Counts no further than the decision needs, because this work is outside the rate limit."""
+    """Count a sweep's result files, but only up to FREE_CHUNKS + 1, because this work is outside the rate limit."""
     return len(list(islice(Folder(root / id).chunks(), FREE_CHUNKS + 1)))
 
 
@@ -164,7 +165,7 @@ UNLESS_SMALL = [Depends(_count_unless_small)]
 
 
 def _answers(model: Any) -> dict[str, Any]:
-    """The answers of a route that serialises in a thread, since they may be long."""
+    """Return the options of a route whose JSON of this model is serialised in a thread, because it may be long."""
     return {"responses": {200: {"model": model}, **refusals(404)}, "response_model": None}
 
 
@@ -217,6 +218,7 @@ async def failures(
 
 
 def _file(kind: str) -> dict[str, Any]:
+    """Return the options of a rate-limited route that streams a file of the media type `kind`."""
     schema = {"type": "string", "format": "binary"} if "parquet" in kind else {"type": "string"}
     file = {"content": {kind: {"schema": schema}}, "description": "The file."}
     responses = {200: file, **refusals(404)}
@@ -245,11 +247,13 @@ async def summary_csv(server: Server, id: Id) -> Response:
 
 
 async def _rows(server: Server, id: str, form: str, media_type: str) -> Response:
+    """Return all finished runs of a sweep as a download in the format `form`."""
     parts = await server.jobs.read(id, results.export_rows, form)
     return _attachment(parts, media_type, f"sweep-{id}.{form}")
 
 
 def _attachment(parts: Iterator[bytes], media_type: str, name: str) -> Response:
+    """Return a streaming response that the browser saves as a file with this name."""
     return StreamingResponse(
         parts, media_type=media_type, headers={"Content-Disposition": f'attachment; filename="{name}"'}
     )
@@ -260,7 +264,7 @@ def _json(text: str | bytes) -> Response:
 
 
 def _as_json(reader: Callable[..., BaseModel]) -> Callable[..., str]:
-    """The reader with JSON as its result."""
+    """Wrap a function that returns a model, so that it returns the model's JSON."""
     return lambda *args: reader(*args).model_dump_json()
 
 
@@ -269,7 +273,7 @@ def _as_json(reader: Callable[..., BaseModel]) -> Callable[..., str]:
 
 @router.websocket("/{id}/live", Where.SERVER, Cost.FREE)
 async def live(server: Server, websocket: WebSocket, id: str, visitor: Visitor = None) -> None:
-    """Sends a sweep's Job after every change, until it has ended."""
+    """Send a sweep's `Job` over a WebSocket after every change, until the sweep has ended."""
     await websocket.accept()
     try:
         try:
@@ -299,6 +303,7 @@ async def _wait_for_disconnect(websocket: WebSocket) -> None:
 
 
 async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, visitor: str | None) -> None:
+    """Send the job's description whenever it changes. Close the socket when the sweep or the server ends."""
     sent = None
     with job.watch() as changed:
         while True:

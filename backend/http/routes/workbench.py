@@ -1,4 +1,4 @@
-"""The routes that run code. Only the application in the page's sandbox has them: see backend/http/in_page.py."""
+"""Serves the routes that load and check edited code. Only the browser's sandbox has them: see `backend.http.in_page`."""
 
 from backend.http.bodies import NewSession
 from backend.http.check_bodies import CheckAsked, CheckState
@@ -11,7 +11,7 @@ from engine.check.failure import Kind
 
 
 def router_for(sessions: Sessions) -> Router:
-    """The routes of a workbench beside these sessions."""
+    """Return the routes of a new workbench, whose code runs in these sessions."""
     workbench = Workbench(sessions)
     router = Router(prefix="/api/workbench", tags=["workbench"])
 
@@ -41,6 +41,7 @@ def router_for(sessions: Sessions) -> Router:
         workbench.cancel_check()
 
     def _state(checking: Checking) -> CheckState:
+        """Return a check's progress and report, and the request that opens its failing run, if there is one."""
         failure = checking.report.failure if checking.report else None
         asked = failure and {"scenario": failure.scenario, "from_s": failure.from_s, "play": False}
         return CheckState(
