@@ -1,6 +1,6 @@
-"""Prints what the server tells of publications at random moments, and the finished runs' reports, for all protocols.
+"""Prints the server's view of publications at random moments, and the finished runs' reports, for all protocols.
 
-frontend/src/story/trueOfDeliveries.slow.test.ts reads it. DELIVERY_SEEDS: how many scenarios a protocol.
+frontend/src/story/trueOfDeliveries.slow.test.ts reads the output. DELIVERY_SEEDS sets the scenarios for each protocol.
 """
 
 import json
@@ -21,17 +21,19 @@ SEEDS = int(os.environ.get("DELIVERY_SEEDS", "2"))
 
 
 def counts_so_far(run):
-    """MPL sends an old publication again to a node that restarts, so its counts are those up to this moment."""
+    """Return MPL's message and duplicate counts so far, which can still grow when a node restarts. Else return {}."""
     entries = run_report(run)["publications"] if run.protocol.name == "mpl" else []
     return {p["id"]: {"messages": p["messages"], "duplicates": p["duplicates"]} for p in entries}
 
 
 def case(protocol, seed):
+    """Simulate one random scenario, and return the server's messages at several moments and the final report."""
     made = document(protocol, seed)
     run = Run(load_scenario(made), judged=False, trace="none")
     kept = {0.0: None}
 
     def start(t):
+        """Return a run from the latest snapshot at or before time t."""
         return Run(run.scenario, trace="none", judged=False, saved=kept[max(x for x in kept if x <= t)])
 
     run.advance(FIRST_S - 1)

@@ -1,6 +1,6 @@
-"""Every protocol after every kind of fault: what the page gets at some moments, and whether the run heals in the end.
+"""Simulates every protocol after every kind of fault, and records what the web UI receives and whether the run heals.
 
-`python -m tests.backend.live.faults_played_on [SEED]` prints them as JSON for frontend/src/story/healing.slow.test.ts.
+`python -m tests.backend.live.faults_played_on [SEED]` prints that as JSON for frontend/src/story/healing.slow.test.ts.
 """
 
 import json
@@ -24,11 +24,11 @@ VARIANTS = [
 ]
 SAMPLE_S = 1.0
 CALM_S = 6.0
-"""A run that is correct for so long has healed."""
+"""A run that is correct for this long has healed."""
 
 
 def start(name, params, seed):
-    """A correct run with three subscribers."""
+    """Return a run of the protocol that has become legitimate, with three subscribers if the protocol has any."""
     spec = BUILT_IN[name]
     has_clients = spec.has_far_messages or "brokers" in spec.overlays
     document = {
@@ -49,7 +49,7 @@ def start(name, params, seed):
 
 
 def play_on(run):
-    """Whether the run becomes correct, and stays so, within its time to settle."""
+    """Continue the run, and return whether it becomes legitimate and stays so within its settling time."""
     began = run.now
     while run.now < began + run.protocol.promised.settle_s + CALM_S:
         run.advance(run.now + SAMPLE_S)
@@ -59,7 +59,7 @@ def play_on(run):
 
 
 def faults(dice, has_clients):
-    """By kind: commands, and pauses in seconds."""
+    """Return the steps of each kind of fault. A step is a command, or a pause in seconds."""
     link, node = dice.choice(LINKS[:-1]), dice.choice("abce")
     subscribe = {"do": "subscribe", "node": "c0" if has_clients else "e", "channel": "y"}
     return {
@@ -78,7 +78,7 @@ def faults(dice, has_clients):
 
 
 def moment(run):
-    """What the page knows now."""
+    """Return the data that the web UI has about the run at its current time."""
     outlook = outlook_of(run, run)
     return {
         "t": run.now,
@@ -89,6 +89,7 @@ def moment(run):
 
 
 def case(before, kind, steps, dice):
+    """Apply one fault to a copy of the run `before`, and return some moments after it and whether the run heals."""
     run = Run(before.scenario, drawn=False, saved=before.kept())
     run.sample_s = SAMPLE_S
     for step in steps:
@@ -111,6 +112,7 @@ def case(before, kind, steps, dice):
 
 
 def variant(name, params, seed):
+    """Return the cases of all faults for one protocol with these parameters."""
     dice, run = random.Random(f"{name} {seed}"), start(name, params, seed)
     return {
         "title": " ".join([name, *(f"{key}={value}" for key, value in params.items())]),

@@ -1,4 +1,4 @@
-"""What the page gets at moments of real runs, and what is true then according to the document and the final report.
+"""Records what the web UI receives at moments of real runs, and what the scenario and final report say was true.
 
 `python -m tests.backend.live.stories_at_moments` prints them as JSON for frontend/src/story/trueStory.slow.test.ts.
 """
@@ -35,10 +35,11 @@ EVENTS = [
 ]
 """The second publication is lost, and f is isolated for a while."""
 EXAMPLE_S = 24
-"""How much of an example is looked at, from the moment at which it opens."""
+"""The virtual seconds of an example that are recorded, from the moment at which it opens."""
 
 
 def documents():
+    """Yield the title and scenario of each recorded run, apart from the examples."""
     story = {
         "topology": NETWORK,
         "radio": {"kind": "ideal", "delay_s": 0.15},
@@ -65,6 +66,7 @@ def documents():
 
 
 def cases():
+    """Yield the recording of each scenario in `documents`, and of each example."""
     for title, document in documents():
         yield case(title, document, range(int(document["duration_s"])))
     for name in examples.ORDER:
@@ -74,7 +76,7 @@ def cases():
 
 
 def answers(run):
-    """The explanation of the first missed publication, with its number."""
+    """Return a list with the number and explanation of the first missed publication, or an empty list."""
     missed = [p for p in run.publications if p.missing()][:1]
     return [
         (p.number, as_plain(why(lambda _: Run(run.scenario, trace="none", judged=False), p, run.now)))
@@ -83,6 +85,7 @@ def answers(run):
 
 
 def case(title, document, seconds):
+    """Simulate a scenario, and record the web UI's data shortly after each of the `seconds`, and the final report."""
     run, moments = Run(load_scenario({"version": 1, **document}), drawn=False), []
     for k in seconds:
         run.advance(k + 0.25)

@@ -1,31 +1,31 @@
-"""Virtual time against the wall clock."""
+"""Tests the pacing of virtual time against the wall clock, and the sizing of simulation slices."""
 
 import pytest
 
 from backend.live.clock import MAX_LAG_S, Load, Pace, Slices
 
 
-def test_time_passes_at_the_speed_asked_for() -> None:
+def test_virtual_time_passes_at_the_requested_speed() -> None:
     pace = Pace(10.0)
     assert pace.target(100.0, 5.0) == 5.0
     assert pace.target(100.1, 5.0) == pytest.approx(6.0)
     assert pace.target(100.2, 6.0) == pytest.approx(7.0)
 
 
-def test_a_run_that_cannot_keep_up_gives_lost_time_up() -> None:
+def test_a_run_that_falls_behind_does_not_catch_up_on_the_lost_time() -> None:
     pace = Pace(10.0)
     pace.target(0.0, 0.0)
     assert pace.target(60.0, 1.0) == pytest.approx(1.0 + MAX_LAG_S * 10.0)
     assert pace.target(60.1, 3.5) == pytest.approx(4.5), "the minute is forgotten, not caught up"
 
 
-def test_the_target_never_lies_in_the_past() -> None:
+def test_the_target_time_is_never_before_the_current_time_of_the_run() -> None:
     pace = Pace(1.0)
     pace.target(0.0, 0.0)
     assert pace.target(1.0, 7.0) == 7.0
 
 
-def test_achieved_is_what_was_measured() -> None:
+def test_the_achieved_speed_is_measured_from_recent_progress() -> None:
     pace = Pace(100.0)
     pace.target(0.0, 0.0)
     assert pace.achieved() == 100.0
@@ -48,7 +48,7 @@ def test_slices_get_shorter_when_many_runs_are_busy() -> None:
     assert (load.busy, runs[0].budget) == (0, alone)
 
 
-def test_slices_learn_how_much_fits() -> None:
+def test_the_event_budget_of_a_slice_adapts_to_the_measured_event_rate() -> None:
     slices = Slices(0.008)
     for _ in range(30):
         slices.learn(slices.budget, slices.budget / 250_000)
@@ -61,7 +61,7 @@ def test_slices_learn_how_much_fits() -> None:
     assert slices.budget == 1, "but there is always some progress"
 
 
-def test_after_a_slow_event_others_wait_for_one_event_at_most() -> None:
+def test_the_slice_budget_drops_to_one_event_after_a_slow_event_and_recovers() -> None:
     slices = Slices(0.008)
     slices.learn(slices.budget, 0.5)
     slices.learn(1, 0.5)

@@ -1,4 +1,4 @@
-"""A large audience gets no needless messages, and the presenter does not wait behind it."""
+"""Tests that a large audience gets no needless messages, and does not delay the presenter."""
 
 import asyncio
 import socket
@@ -15,6 +15,7 @@ from tests.backend.support import kind
 
 @pytest.fixture
 def crowd(monkeypatch):
+    """Make every running session behave as if it had a large audience."""
     monkeypatch.setattr(sessions, "CROWD", 0)
 
 
@@ -64,7 +65,7 @@ def test_the_number_of_viewers_stays_up_to_date(server, state):
         owner.until(lambda m: kind(m) == "run" and m["viewers"] == 1)
 
 
-def test_a_newcomer_to_an_unchanged_run_causes_no_frame_for_the_others(server):
+def test_a_viewer_joining_a_paused_run_causes_no_frame_for_other_viewers(server):
     session = server.create()
     with server.viewer(session) as owner:
         owner.send(type="pause")
@@ -77,7 +78,7 @@ def test_a_newcomer_to_an_unchanged_run_causes_no_frame_for_the_others(server):
             assert watcher.mirror.state() == owner.mirror.state()
 
 
-def test_a_full_batch_leaves_at_once_and_the_rest_follows_in_order():
+def test_a_pipe_sends_a_full_batch_at_once_and_keeps_messages_in_order():
     async def story():
         here, there = socket.socketpair()
         sender, receiver = await Pipe.on(here), await Pipe.on(there)

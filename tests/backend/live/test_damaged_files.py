@@ -1,4 +1,4 @@
-"""The files that a server derives are made again when they are damaged."""
+"""Tests that the server detects damage in its cached files, and rebuilds them or warns."""
 
 import atexit
 import tempfile
@@ -16,13 +16,13 @@ from tests.engine.plugins.support import written
 
 
 def damaged(data):
-    """Every cut and a flipped bit in every byte."""
+    """Yield every truncation of the data, and for each byte a copy with one bit of that byte flipped."""
     for at in range(len(data)):
         yield data[:at]
         yield data[:at] + bytes([data[at] ^ 4]) + data[at + 1 :]
 
 
-def test_a_damaged_shared_run_counts_as_missing(tmp_path):
+def test_a_damaged_cached_snapshot_counts_as_missing(tmp_path):
     prepared, run = Prepared(tmp_path, 10_000), PreparedRun(b"a snapshot", Curves(rows=[(1.0, (2, 3))]))
     prepared.keep("key", run)
     (path,) = tmp_path.iterdir()
@@ -34,7 +34,7 @@ def test_a_damaged_shared_run_counts_as_missing(tmp_path):
 
 
 @pytest.mark.parametrize("content", [b"", b"\xff\xfe", b"other 1e30", b"other nan"])
-def test_a_damaged_example_and_its_lease_are_made_again(tmp_path, content):
+def test_a_damaged_example_snapshot_and_lease_file_are_rebuilt(tmp_path, content):
     built = []
 
     def example():
@@ -51,7 +51,9 @@ def test_a_damaged_example_and_its_lease_are_made_again(tmp_path, content):
 
 
 @pytest.mark.parametrize("is_missing", [False, True])
-def test_a_damaged_copy_of_the_plugins_is_named(tmp_path, monkeypatch, is_missing):
+def test_a_damaged_plugin_copy_is_skipped_with_a_warning_that_names_the_file(
+    tmp_path, monkeypatch, is_missing
+):
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     monkeypatch.setattr(atexit, "register", lambda *arguments, **options: None)
     monkeypatch.setenv(found.VARIABLE, "")

@@ -1,4 +1,4 @@
-"""Viewers, Why? and "play until somebody misses" learn the state of a delivery."""
+"""Tests that viewers, explanations and the "until a miss" breakpoint get the right state of a delivery."""
 
 from backend.live import broadcast
 from backend.live.breakpoint import Breakpoint
@@ -20,10 +20,11 @@ CUT = {"t": 37, "do": "fail-link", "link": ["3", "4"]}
 
 
 def published(t):
+    """Return a command with which node 0 publishes at time t."""
     return {"t": t, "do": "publish", "node": "0", "channel": "c"}
 
 
-def test_playing_until_a_miss_passes_a_late_delivery_and_stops_once():
+def test_the_miss_breakpoint_ignores_a_late_delivery_and_fires_once_for_a_loss():
     run = Run(load_scenario({**SLOW, "events": [WANTED, published(10), published(30), CUT]}))
     breakpoint, stops = Breakpoint(run, Until(type="until", what="miss")), []
     while run.now < 60:
@@ -32,14 +33,15 @@ def test_playing_until_a_miss_passes_a_late_delivery_and_stops_once():
     assert stops == [38.0]  # four hops of 2 s, of which the last is lost
 
 
-def test_viewers_and_why_learn_of_a_miss_though_nothing_more_is_sent(server: Serving, monkeypatch):
-    """Also after newer publications have taken its place among the latest."""
+def test_a_missed_delivery_is_reported_even_if_no_further_message_is_sent(server: Serving, monkeypatch):
+    """This must also hold after newer publications have pushed it out of the latest publications."""
     monkeypatch.setattr(broadcast, "LATEST_PUBLICATIONS", 1)
     events = [WANTED, published(30), published(36.5), CUT]
     session = server.create({"scenario": {**SLOW, "events": events}, "play": False})
     with server.viewer(session) as viewer:
 
         def told(t):
+            """Run to time t, and return the first publication's state according to the socket and to the `why` route."""
             play_to(viewer, t)
             first = [p for p in viewer.all("publication") if p["number"] == 1][-1]
             (row,) = server.http.get(f"/api/sessions/{session['id']}/publications/1/why").json()["rows"]

@@ -1,4 +1,4 @@
-"""What was confirmed is on disk, whatever happens to the server or to its disk."""
+"""Tests that confirmed commands survive a killed server, and that a full disk is reported."""
 
 import asyncio
 import os
@@ -40,6 +40,7 @@ class Process:
         self.port = int(found[1])
 
     def create(self) -> dict[str, Any]:
+        """Create a session, and return the response's JSON."""
         url = f"http://127.0.0.1:{self.port}/api/sessions"
         return dict(httpx2.post(url, json={"scenario": scenario()}, timeout=60).json())
 
@@ -47,7 +48,7 @@ class Process:
         return Viewer(f"ws://127.0.0.1:{self.port}{session['ws']}", session["token"])
 
     def end(self, how: signal.Signals) -> str:
-        """End it; what it has printed as errors."""
+        """End the server with this signal, and return what it wrote to standard error."""
         if self.process.poll() is None:
             self.process.send_signal(how)
         self.process.wait(60)
@@ -58,7 +59,7 @@ class Process:
 
 @pytest.fixture
 def start(tmp_path: Path) -> Iterator[Callable[..., Process]]:
-    """Start a server; always with the same data folder."""
+    """Provide a function that starts a server, always with the same data folder, behind an optional command prefix."""
     started: list[Process] = []
 
     def begin(*before: str) -> Process:
@@ -71,7 +72,7 @@ def start(tmp_path: Path) -> Iterator[Callable[..., Process]]:
 
 
 @pytest.mark.slow
-def test_a_killed_server_loses_no_confirmed_command_and_a_second_at_most(
+def test_a_killed_server_loses_no_confirmed_command_and_little_virtual_time(
     start: Callable[..., Process],
 ) -> None:
     server = start()
@@ -101,7 +102,7 @@ def test_a_killed_server_loses_no_confirmed_command_and_a_second_at_most(
 
 
 @pytest.mark.slow
-def test_a_system_that_stops_all_processes_at_once_causes_no_error(start: Callable[..., Process]) -> None:
+def test_sigterm_to_the_whole_process_group_logs_no_error(start: Callable[..., Process]) -> None:
     server = start("setsid")
     session = server.create()
     with server.viewer(session) as viewer:
@@ -112,7 +113,7 @@ def test_a_system_that_stops_all_processes_at_once_causes_no_error(start: Callab
 
 
 @pytest.mark.slow
-def test_the_second_server_of_a_folder_says_where_the_first_is(
+def test_a_second_server_on_a_data_folder_exits_and_names_the_first_server(
     start: Callable[..., Process], tmp_path: Path
 ) -> None:
     first = start()
@@ -123,7 +124,9 @@ def test_the_second_server_of_a_folder_says_where_the_first_is(
 
 
 @pytest.mark.slow
-def test_a_full_disk_is_said_and_stops_nothing(start: Callable[..., Process], tmp_path: Path) -> None:
+def test_a_full_disk_is_reported_and_the_session_keeps_running(
+    start: Callable[..., Process], tmp_path: Path
+) -> None:
     (tmp_path / "data").mkdir()
     probe = [*TINY_DISK, str(tmp_path / "data"), "true"]
     if shutil.which("unshare") is None or subprocess.run(probe, capture_output=True, check=False).returncode:
@@ -139,7 +142,7 @@ def test_a_full_disk_is_said_and_stops_nothing(start: Callable[..., Process], tm
     assert "is full" in server.end(signal.SIGTERM)
 
 
-def test_a_session_that_is_still_to_be_written_is_no_sign_of_a_full_disk(tmp_path: Path) -> None:
+def test_a_session_with_pending_changes_is_not_reported_as_unsaved(tmp_path: Path) -> None:
     told: list[bool] = []
     session: Any = SimpleNamespace(
         main=SimpleNamespace(changed=True),

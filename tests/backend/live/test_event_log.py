@@ -1,4 +1,4 @@
-"""The event log gives the nodes in a message's fields by name."""
+"""Tests that the event log shows the nodes in a message's fields by name."""
 
 from typing import Any
 

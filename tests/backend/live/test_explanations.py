@@ -1,4 +1,4 @@
-"""Whether a run is said to heal, and to flood."""
+"""Tests the outlook, which says whether a protocol promises to recover, and the notice about flooding."""
 
 from dataclasses import replace
 
@@ -17,18 +17,19 @@ BRIDGE = {"do": "fail-link", "link": ["d", "f"]}
 
 
 def declaring(monkeypatch, promises):
+    """Return a legitimate PSVR run whose protocol is declared as not stabilising, and with these promises."""
     monkeypatch.setitem(PROTOCOLS, "psvr", replace(BUILT_IN["psvr"], stabilises=False, promises=promises))
     return start("psvr", {}, 1)
 
 
-def test_a_protocol_that_declares_nothing_promises_no_healing(monkeypatch):
+def test_a_protocol_without_declared_promises_does_not_promise_recovery(monkeypatch):
     run = declaring(monkeypatch, None)
     assert outlook(run).state == "promised"
     run.command(CUT)
     assert outlook(run) == ("unpromised", "The protocol does not stabilise.")
 
 
-def test_a_link_divides_or_merges_only_if_it_is_a_bridge(monkeypatch):
+def test_a_link_change_counts_as_partition_or_merge_only_for_a_bridge(monkeypatch):
     run = declaring(monkeypatch, Promises({Promise.PARTITION: "apart", Promise.MERGE: "together"}))
     reasons = []
     for command in CUT, BRIDGE, {**CUT, "do": "restore-link"}, {**BRIDGE, "do": "restore-link"}:
@@ -38,7 +39,7 @@ def test_a_link_divides_or_merges_only_if_it_is_a_bridge(monkeypatch):
     assert reasons == ["", "apart", "", "together"]
 
 
-def test_an_earlier_fault_counts_until_the_run_has_been_correct():
+def test_an_earlier_fault_affects_the_outlook_until_the_run_has_recovered():
     run = start("shen", {}, 1)
     run.command({"do": "corrupt", "node": "a", "layer": "tree"})
     corrupted = run.now
@@ -60,14 +61,14 @@ def test_a_promise_that_is_not_kept_in_time_is_overdue():
 
 
 @pytest.mark.parametrize(("protocol", "state"), [("psvr", "promised"), ("simple-routing", "unpromised")])
-def test_a_storm_counts_as_its_faults(protocol, state):
+def test_the_outlook_in_a_fault_storm_follows_from_its_individual_faults(protocol, state):
     run = start(protocol, {}, 1)
     run.command({"do": "storm", "duration_s": 10, "link_flaps_per_s": 2})
     run.advance(run.now + 5)
     assert outlook(run).state == state
 
 
-def test_the_kind_of_a_hidden_fault_is_not_told():
+def test_the_outlook_does_not_reveal_the_kind_of_a_hidden_fault():
     run = start("simple-routing", {}, 1)
     run.command({"do": "plant", "fault": "silent-node", "where": ["b"]})
     assert outlook_of(run, run).model_dump() == {"state": "unpromised", "reason": "", "damage": []}

@@ -1,4 +1,4 @@
-"""The message `find`, and the verdict on a counterexample, as a client uses them."""
+"""Tests the debugger's `find` request and the verdict on a counterexample, through a client."""
 
 from threading import Event
 
@@ -18,16 +18,18 @@ from tests.engine.run.test_code_search import line_of
 
 
 def find(viewer, **fields):
+    """Send a `find` request, and return its `done` or `error` answer."""
     viewer.send(type="find", ref=1, **fields)
     return viewer.until(lambda m: kind(m) in ("done", "error") and m["ref"] == 1)
 
 
 def at(server, id):
+    """Return the time of the session's latest step, and the nodes whose rules ran in that step."""
     trace = latest(server, id)
     return round(trace["t"], 6), [call["node"] for call in trace["calls"]]
 
 
-def test_a_new_session_continues_from_a_step_within_an_instant(server):
+def test_find_can_start_from_a_given_step_within_an_instant(server):
     """After an edit, the debugger repeats the run up to the end of the instant that was shown."""
     first, *others = (server.create({"scenario": LINE, "play": False}) for _ in range(3))
     with server.viewer(first) as viewer:
@@ -69,7 +71,7 @@ def test_find_moves_through_the_past_and_the_present_without_changing_the_run(se
         assert at(server, session["id"]) == (10.002, ["2"])
 
 
-def test_find_in_a_compared_run(server):
+def test_find_can_search_a_compared_run(server):
     session = server.create(
         {"scenario": {**LINE, "compare": [{"protocol": {"name": "psvr"}}]}, "play": False}
     )
@@ -80,7 +82,7 @@ def test_find_in_a_compared_run(server):
 
 
 @pytest.mark.hosts("local")
-def test_find_refuses_what_it_cannot_answer(server, monkeypatch):
+def test_find_reports_invalid_targets_no_match_and_its_time_limit(server, monkeypatch):
     with server.viewer(server.create({"scenario": LINE, "play": False})) as viewer:
         for fields, path in [
             ({}, "find.lines"),
@@ -98,6 +100,7 @@ def test_find_refuses_what_it_cannot_answer(server, monkeypatch):
 @pytest.mark.hosts("local", "processes")
 def test_the_verdict_is_about_the_scenario_without_the_owners_commands(server):
     def verdict(scenario, *commands):
+        """Create a session, give these commands, and return its verdict."""
         session = server.create({"scenario": scenario, "play": False})
         with server.viewer(session) as viewer:
             for command in commands:
@@ -116,7 +119,7 @@ def test_the_verdict_is_about_the_scenario_without_the_owners_commands(server):
     }
 
 
-def test_the_link_has_the_expectation_exactly_while_the_run_is_not_changed(server):
+def test_a_share_link_keeps_the_expectation_only_while_the_owner_gave_no_command(server):
     scenario = LINE | {"expect": {"what": "delivery", "by_s": 11}}
     session = server.create({"scenario": scenario, "play": False})
     with server.viewer(session) as viewer:
@@ -128,10 +131,11 @@ def test_the_link_has_the_expectation_exactly_while_the_run_is_not_changed(serve
 
 
 @pytest.mark.hosts("local")
-def test_searches_do_not_pile_up(server, monkeypatch):
+def test_a_newer_search_replaces_the_searches_that_are_still_queued(server, monkeypatch):
     may_end, searches, forwards = Event(), [], finding.Search.forwards
 
     def held(*arguments):
+        """Delay the search until the test releases it, and count the call."""
         searches.append(may_end.wait(PATIENCE_S))
         return forwards(*arguments)
 
@@ -152,10 +156,11 @@ def test_searches_do_not_pile_up(server, monkeypatch):
 @pytest.mark.parametrize(
     "about", [{"expect": {"what": "delivery", "by_s": 11}}, {"name": "Counterexample: missed"}]
 )
-def test_the_link_to_a_changed_counterexample_expects_nothing(server, about):
+def test_the_link_to_a_changed_counterexample_has_no_expectation(server, about):
     session = server.create({"scenario": LINE | about, "play": False})
 
     def expected():
+        """Return the expectation in the session's current share link."""
         link = server.http.get(f"/api/sessions/{session['id']}/link").raise_for_status().json()
         return expectation_of(decode(link["fragment"]).scenario)
 
@@ -185,11 +190,12 @@ def failing(own_server, own_registry):
     return own_server(show_plugins=True)
 
 
-def test_steps_lead_into_a_failing_event_and_back_out_of_it(failing):
+def test_the_debugger_steps_into_a_rule_that_raises_and_back_out(failing):
     server = failing
     session = server.create({"scenario": GRID, "play": False})
 
     def step(back=False):
+        """Go to the next or previous rule, and return the nodes that ran and whether the run has stopped."""
         assert kind(find(viewer, lines={"mine.py": []}, back=back)) == "done"
         return at(server, session["id"])[1], bool(viewer.all("run")[-1]["stopped"])
 
@@ -217,6 +223,7 @@ def test_a_compared_run_steps_into_its_error_and_back_out_of_it(failing):
     session = failing.create({"scenario": scenario, "play": False})
 
     def step(*, back):
+        """Go to the compared run's next or previous rule, and return that run's error text."""
         viewer.send(type="find", ref=1, lines={"mine.py": []}, run=1, back=back)
         return viewer.until("compared")["runs"][0]["problem"]
 
@@ -229,7 +236,7 @@ def test_a_compared_run_steps_into_its_error_and_back_out_of_it(failing):
 
 
 @pytest.mark.parametrize(("back", "events", "t"), [(True, 1, 10.0), (False, 10**6, 10.002)])
-def test_the_event_count_of_other_code_skips_no_instant(server, back, events, t):
+def test_find_skips_no_instant_when_from_events_does_not_fit_the_run(server, back, events, t):
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         play_to(viewer, 10.003)

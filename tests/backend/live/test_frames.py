@@ -1,4 +1,4 @@
-"""Binary frames: what is encoded is what the document's reader finds."""
+"""Tests that a decoder written from docs/wire.md reads back what the binary frames encode."""
 
 import random
 
@@ -13,17 +13,18 @@ I32 = st.integers(-(2**31), 2**31 - 1)
 
 
 def whole(kind: int, sections: list[bytes], n: int, m: int, number: int = 7) -> bytes:
+    """Return a frame with these sections and fixed header values."""
     return binary_frames.frame(kind, number, 1.5, n, m, 3, sections, 2)
 
 
-def test_the_header_is_as_documented() -> None:
+def test_the_frame_header_has_the_documented_layout() -> None:
     data = binary_frames.frame(binary_frames.FULL, 9, 2.25, 5, 4, 3, [], 17)
     assert data.hex() == "5243010109000000000000000000024005000000040000000300000000001100"
 
 
 @pytest.mark.slow
 @given(st.lists(I32, min_size=1, max_size=60), st.data())
-def test_changes_turn_the_old_column_into_the_new(old: list[int], data: st.DataObject) -> None:
+def test_a_column_delta_turns_the_old_column_into_the_new_column(old: list[int], data: st.DataObject) -> None:
     new = [data.draw(I32) if data.draw(st.booleans()) else value for value in old]
     n = len(old)
     mirror = Mirror()
@@ -35,7 +36,9 @@ def test_changes_turn_the_old_column_into_the_new(old: list[int], data: st.DataO
 
 
 @given(st.binary(min_size=1, max_size=60), st.randoms(use_true_random=False))
-def test_link_changes(old: bytes, chance: random.Random) -> None:
+def test_a_link_delta_turns_the_old_link_states_into_the_new_states(
+    old: bytes, chance: random.Random
+) -> None:
     new = bytes(chance.randrange(16) if chance.random() < 0.3 else byte for byte in old)
     mirror = Mirror()
     mirror.apply(decode(whole(1, [binary_frames.links_full(old)], 0, len(old))))
@@ -48,7 +51,9 @@ def test_link_changes(old: bytes, chance: random.Random) -> None:
     st.lists(st.lists(st.integers(0, 99), max_size=4), min_size=1, max_size=20),
     st.randoms(use_true_random=False),
 )
-def test_position_changes(old: list[list[int]], chance: random.Random) -> None:
+def test_a_ring_position_delta_turns_the_old_positions_into_the_new_positions(
+    old: list[list[int]], chance: random.Random
+) -> None:
     new = [
         [chance.randrange(99) for _ in range(chance.randrange(4))] if chance.random() < 0.3 else row
         for row in old
@@ -62,7 +67,7 @@ def test_position_changes(old: list[list[int]], chance: random.Random) -> None:
     assert mirror.positions == new
 
 
-def test_what_happened_comes_out_as_it_went_in() -> None:
+def test_sends_drops_samples_and_deliveries_survive_encoding_and_decoding() -> None:
     sends = [(1.25, 0.5, 1, 2, 3, -1, 4, 0), (1.5, 0.25, 2, 1, -1, 9, -1, 255)]
     drops = [(2.5, 1, 2, 3, 0)]
     deliveries = [(3.5, 4, 1), (3.75, 5, -1), (4.0, 6, 2)]
@@ -82,7 +87,7 @@ def test_a_change_everywhere_is_sent_as_a_full_column() -> None:
     assert changes == binary_frames.column_full(4, new)
 
 
-def test_numbers_beyond_the_range_wrap_around() -> None:
+def test_column_values_beyond_32_signed_bits_wrap_around() -> None:
     """Bit 31 of `wants` is a channel like the others."""
     found = decode(
         whole(1, [binary_frames.column_full(0, [1 << 31, -5]), binary_frames.links_full(b"")], 2, 0)

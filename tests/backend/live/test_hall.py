@@ -1,4 +1,4 @@
-"""Polls, and a class that comes along to the next run."""
+"""Tests the audience features: polls, the presenter's view, and redirecting watchers to the next session."""
 
 from collections.abc import Callable
 from typing import Any
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.hosts("local", "processes")
 
 
 def vote(viewer: Viewer, poll: str, voter: str, *answer: str) -> str:
-    """Vote, and wait until the session has handled it; the path of the error, if any."""
+    """Vote, wait until the session has handled the vote, and return the error's path or an empty string."""
     viewer.send(type="vote", poll=poll, voter=voter, answer=answer)
     viewer.send(type="undo", ref=1)  # refused, after the vote
     first = viewer.until("error")
@@ -22,10 +22,11 @@ def vote(viewer: Viewer, poll: str, voter: str, *answer: str) -> str:
 
 
 def result(viewer: Viewer) -> Any:
+    """Wait until the poll is closed, and return its result."""
     return viewer.until(lambda m: kind(m) == "polled" and m["poll"]["result"] is not None)["poll"]["result"]
 
 
-def test_everybody_has_one_vote_and_sees_the_answers_at_the_end(server: Serving) -> None:
+def test_each_viewer_has_one_vote_and_sees_the_result_when_the_poll_closes(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as presenter, server.viewer(session, owner=False) as first:
         presenter.send(type="ask", question="Which link?", about="link")
@@ -53,7 +54,7 @@ def test_everybody_has_one_vote_and_sees_the_answers_at_the_end(server: Serving)
     ("about", "right", "wrong"),
     [("link", "12", ["", "1", "11", "13", "1x"]), ("node", "1", ["x", "12"]), ("option", "y", ["1", "yn"])],
 )
-def test_only_answers_to_the_question_count(
+def test_a_vote_with_an_invalid_answer_or_poll_id_is_refused(
     server: Serving, about: str, right: str, wrong: list[str]
 ) -> None:
     session = server.create()
@@ -65,7 +66,9 @@ def test_only_answers_to_the_question_count(
         assert {vote(watcher, poll, "a", *answer) for answer in wrong} == {"vote.answer"}
 
 
-def test_watchers_are_led_on_until_the_presenter_is_back(own_server: Callable[..., Serving]) -> None:
+def test_watchers_are_redirected_to_the_next_session_until_the_presenter_returns(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server(park_s=0.5)
     session = server.create()
     with server.viewer(session) as presenter, server.viewer(session, owner=False) as watcher:
@@ -79,7 +82,7 @@ def test_watchers_are_led_on_until_the_presenter_is_back(own_server: Callable[..
         assert not late.all("led")
 
 
-def test_watchers_get_the_step_and_the_selection_of_the_owner_only(server: Serving) -> None:
+def test_only_the_owner_can_share_a_lesson_step_and_a_selection_with_watchers(server: Serving) -> None:
     session = server.create()
     step = {"name": "why-a-ring", "step": 2, "has_run": False}
     view = {"box": None, "pane": "both", "selected": ["1", "2"], "lesson": step}

@@ -1,4 +1,4 @@
-"""Frames do not show the partitions that a hidden fault causes."""
+"""Tests that state frames do not show the partitions that a hidden fault causes."""
 
 import pytest
 
@@ -9,6 +9,7 @@ from tests.engine.support import play, scenario
 
 
 def shown(run: Run) -> State:
+    """Return the state that a frame of this run would show."""
     frames = Frames()
     frames.replace_run(run, run)
     return frames.state
@@ -18,7 +19,9 @@ def shown(run: Run) -> State:
     ("fault", "where", "parts"),
     [("one-way-link", ["1", "2"], {0, 1, 2}), ("silent-node", ["1"], {-1, 0, 1, 2})],
 )
-def test_only_the_partitions_of_open_faults_are_shown(fault: str, where: list[str], parts: set[int]) -> None:
+def test_partitions_from_a_hidden_fault_are_shown_only_after_it_is_revealed(
+    fault: str, where: list[str], parts: set[int]
+) -> None:
     run = play(scenario({"kind": "line", "n": 6}, []), 30.0)
     run.command({"do": "fail-link", "link": ["3", "4"]})
     before = shown(run)

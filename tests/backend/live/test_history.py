@@ -1,9 +1,9 @@
-"""Curves of a long run."""
+"""Tests the history curves, which keep a long run's samples in bounded memory."""
 
 from backend.live.history import Curves
 
 
-def test_curves_stay_small_and_keep_short_faults() -> None:
+def test_history_curves_stay_within_their_limit_and_keep_short_faults() -> None:
     curves = Curves(limit=100)
     for k in range(10_000):
         curves.add(k / 10, (1 if k == 4_321 else 0, k))
@@ -22,7 +22,7 @@ def test_every_sample_of_a_short_run_is_kept() -> None:
     assert [row for _, row in curves.rows] == [(k,) for k in range(2_000)]
 
 
-def test_curves_can_be_cut_and_go_on() -> None:
+def test_history_curves_accept_new_samples_after_being_cut() -> None:
     curves = Curves()
     for k in range(10):
         curves.add(float(k), (k,))
@@ -31,7 +31,7 @@ def test_curves_can_be_cut_and_go_on() -> None:
     assert curves.rows[-2:] == [(4.0, (4,)), (4.5, (99,))]
 
 
-def test_curves_know_since_when_nodes_have_been_with_which_broker() -> None:
+def test_history_curves_record_when_each_node_changes_its_broker() -> None:
     curves = Curves()
     for t, brokers in ((1.0, [0, 0]), (2.0, [0, 0]), (3.0, [0, -1]), (5.0, [0, 0])):
         curves.follow(t, brokers)

@@ -1,4 +1,4 @@
-"""A new run hurries through its start-up, and a session gives links to the moment shown."""
+"""Tests that a new run hurries through its start-up at a higher speed, and that a session links to the moment shown."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ PUBLISH = {"t": 21, "do": "publish", "node": "0", "channel": "c"}
 
 
 def hurried(**changes: Any) -> tuple[Run, float]:
-    """The run at the end of its hurry, and the real seconds that the hurry takes on a fast enough machine."""
+    """Return a run at the end of its hurry, and the wall time that the hurry takes on a fast enough machine."""
     run, hurry, wall = Run(load_scenario(scenario(duration_s=600, **changes))), Hurry(), 0.0
     while (limit := hurry.limit(run)) is not None:
         before, speed = run.now, hurrying_speed(run)
@@ -28,28 +28,28 @@ def hurried(**changes: Any) -> tuple[Run, float]:
     return run, wall
 
 
-def test_it_ends_when_the_layers_are_correct_if_nothing_is_planned() -> None:
+def test_the_fast_start_up_ends_when_the_layers_are_legitimate_if_no_event_is_due() -> None:
     run, _ = hurried()
     assert None not in run.since
     assert run.now - max(t or 0 for t in run.since) <= 0.5
 
 
 @pytest.mark.parametrize("event", [PUBLISH, {"t": 3, "do": "fail-node", "node": "2"}])
-def test_it_ends_before_an_event_of_the_scenario(event: dict[str, Any]) -> None:
+def test_the_fast_start_up_ends_half_a_second_before_a_scenario_event(event: dict[str, Any]) -> None:
     assert hurried(events=[*scenario()["events"], event])[0].now == event["t"] - 0.5
 
 
-def test_it_does_not_skip_to_a_late_event() -> None:
+def test_the_fast_start_up_does_not_skip_ahead_to_a_late_event() -> None:
     assert hurried(events=[{**PUBLISH, "t": 500}])[0].now < 30
 
 
-def test_it_ends_although_the_layers_never_become_correct() -> None:
+def test_the_fast_start_up_ends_even_if_the_layers_never_become_legitimate() -> None:
     run, wall = hurried(radio={"kind": "ideal", "loss": 1.0})
     assert run.now == 60
     assert wall < 3
 
 
-def test_it_passes_the_publications_of_a_workload_while_nodes_measure_their_links() -> None:
+def test_the_fast_start_up_continues_past_workload_traffic_during_link_measurement() -> None:
     params = {"quality_in": 0.9, "quality_out": 0.5}
     run, wall = hurried(
         topology={"kind": "geometric", "n": 8, "mean_degree": 4},
@@ -65,7 +65,7 @@ def test_it_passes_the_publications_of_a_workload_while_nodes_measure_their_link
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in BUILT_IN if "publish" in protocol(name).services])
-def test_every_protocol_publishes_within_five_seconds(name: str) -> None:
+def test_every_protocol_shows_a_publication_within_five_seconds_of_wall_time(name: str) -> None:
     grid = (
         {"kind": "zones", "Z": 2, "clients": 4} if name == "spine" else {"kind": "grid", "rows": 3, "cols": 3}
     )
@@ -82,7 +82,7 @@ def test_every_protocol_publishes_within_five_seconds(name: str) -> None:
     [{"kind": "unit-disk"}, {"kind": "log-distance"}, {"kind": "log-distance", "mac": "ieee802.15.4"}],
     ids=["unit disk", "CSMA", "IEEE 802.15.4"],
 )
-def test_a_shared_medium_leaves_half_of_the_five_seconds_for_computing(radio: dict[str, Any]) -> None:
+def test_the_fast_start_up_on_a_shared_medium_is_paced_to_under_2_5_seconds(radio: dict[str, Any]) -> None:
     params = suited_params(protocol("psvr"), load_radio(radio).protocol_hints)
     run, wall = hurried(
         topology={"kind": "geometric", "n": 8, "mean_degree": 4},
@@ -95,7 +95,7 @@ def test_a_shared_medium_leaves_half_of_the_five_seconds_for_computing(radio: di
     assert wall < 2.5
 
 
-def test_it_waits_for_30_s_after_the_measurement_on_a_shared_medium() -> None:
+def test_the_fast_start_up_on_a_shared_medium_ends_30_s_after_link_measurement() -> None:
     radio = {"kind": "unit-disk", "loss": 0.5}
     run, _ = hurried(
         topology={"kind": "geometric", "n": 8, "mean_degree": 4}, radio=radio, events=[], link_selection="off"
@@ -104,7 +104,7 @@ def test_it_waits_for_30_s_after_the_measurement_on_a_shared_medium() -> None:
     assert run.now == 3 + 30  # the handshake takes three hello periods
 
 
-def test_a_session_returns_to_its_speed_and_keeps_its_digest(server: Serving) -> None:
+def test_after_the_fast_start_up_a_session_has_normal_speed_and_the_same_digest(server: Serving) -> None:
     document = scenario(events=[{**PUBLISH, "t": 4}])
     with server.viewer(server.create({"scenario": document, "hurry": True})) as owner:
         owner.until(lambda m: kind(m) == "run" and m["hurrying"] is None)
@@ -125,7 +125,7 @@ def test_a_session_returns_to_its_speed_and_keeps_its_digest(server: Serving) ->
     ],
     ids=lambda message: message["type"],
 )
-def test_a_session_gives_way_to_its_owner(server: Serving, message: dict[str, Any]) -> None:
+def test_a_request_from_the_owner_ends_the_fast_start_up(server: Serving, message: dict[str, Any]) -> None:
     document = scenario(radio={"kind": "ideal", "loss": 1.0})
     with server.viewer(server.create({"scenario": document, "hurry": True})) as owner:
         owner.send(**message)

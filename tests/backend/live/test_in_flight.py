@@ -1,4 +1,4 @@
-"""The list of messages in flight in a live session, and commands that name a copy by its `seq`."""
+"""Tests the list of messages in flight in a live session, and commands that name a copy by its `seq`."""
 
 import pytest
 
@@ -11,15 +11,18 @@ from tests.engine.support import document_of, publish
 
 
 def listed(server, id, **query):
+    """Return a page of the session's messages in flight, by default only the PUB messages."""
     query = {"message": "PUB"} | query
     return server.http.get(f"/api/sessions/{id}/in-flight", params=query).raise_for_status().json()
 
 
 def summary(answer):
+    """Return the receiver, `nth`, arrival time and held flag of each listed message."""
     return [(m["receiver"], m["nth"], m["due"], m["held"]) for m in answer["messages"]]
 
 
 def act(viewer, do, row, ref=1, **more):
+    """Apply the command `do` to a listed message, and return the `done` or `error` answer."""
     event = {
         "do": do,
         "from": row["sender"],
@@ -31,7 +34,7 @@ def act(viewer, do, row, ref=1, **more):
     return viewer.until(lambda m: kind(m) in ("done", "error") and m["ref"] == ref)
 
 
-def test_a_row_is_acted_on_once_and_the_command_can_be_undone(server):
+def test_a_listed_message_can_be_delayed_dropped_or_delivered_and_this_undone(server):
     session = server.create(**flood(publications=2))
     id = session["id"]
     with server.viewer(session) as viewer:
@@ -59,7 +62,7 @@ def test_a_row_is_acted_on_once_and_the_command_can_be_undone(server):
         assert listed(server, id, node="C") == answer
 
 
-def test_a_watcher_sees_the_list_but_cannot_act(server):
+def test_a_watcher_can_list_messages_in_flight_but_cannot_drop_them(server):
     session = server.create(**flood())
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
         play_to(owner, 10.125)
@@ -68,7 +71,7 @@ def test_a_watcher_sees_the_list_but_cannot_act(server):
         assert listed(server, session["id"])["messages"] == rows
 
 
-def test_an_action_in_the_past_continues_from_there(server):
+def test_dropping_a_message_in_the_past_continues_the_run_from_that_moment(server):
     session = server.create(**flood())
     with server.viewer(session) as viewer:
         play_to(viewer, 14)
@@ -79,7 +82,7 @@ def test_an_action_in_the_past_continues_from_there(server):
         assert [row[0] for row in summary(listed(server, session["id"]))] == ["C", "E"]
 
 
-def test_the_map_gets_the_subscriptions_in_flight_after_a_jump(server):
+def test_the_frame_after_a_seek_contains_the_subscriptions_in_flight(server):
     events = [
         {"t": t, "do": do, "node": "1", "channel": "c"}
         for t, do in ((20, "subscribe"), (20.25, "unsubscribe"))
@@ -92,7 +95,7 @@ def test_the_map_gets_the_subscriptions_in_flight_after_a_jump(server):
         assert [send[:4] for send in viewer.frames()[-1].sends] == [(20, 0.5, 1, 0), (20.25, 0.5, 1, 0)]
 
 
-def test_holding_a_message_removes_no_other_from_the_map_after_a_jump(server):
+def test_a_delayed_message_does_not_hide_other_messages_in_the_frame_after_a_seek(server):
     events = [{"t": t, "do": "subscribe", "node": "1", "channel": c} for t, c in ((20, "c"), (20.125, "d"))]
     events.append({"t": 20.25, "do": "delay-message", "from": "1", "to": "0", "message": "SUB", "by_s": 5})
     session = server.create(**document_of("sf", {"kind": "line", "n": 2}, events, 60, radio={"delay_s": 0.5}))
@@ -119,7 +122,7 @@ def test_pages_cover_thousands_of_messages_exactly_once(server):
 
 
 @pytest.mark.slow
-def test_a_moment_with_too_many_messages_is_refused_and_the_next_is_listed(server):
+def test_listing_is_refused_only_while_too_many_messages_are_in_flight(server):
     events = [publish("0", 10)] * 201 + [publish("0", 10.005)]
     scenario = document_of("flooding", {"kind": "star", "n": 101}, events, 20)
     session = server.create({"scenario": scenario, "play": False})
@@ -132,7 +135,7 @@ def test_a_moment_with_too_many_messages_is_refused_and_the_next_is_listed(serve
         assert listed(server, session["id"])["matching"] == 100
 
 
-def test_each_compared_run_has_its_own_list(server):
+def test_each_compared_run_lists_its_own_messages_in_flight(server):
     session = server.create(**flood(compare=[{"radio": {"kind": "ideal", "delay_s": 1}}]))
     with server.viewer(session) as viewer:
         play_to(viewer, 10.125)
@@ -156,7 +159,7 @@ def test_find_pauses_when_any_of_several_messages_is_in_flight(server):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("do", ["drop-message", "deliver-message"])
-def test_a_step_back_takes_an_action_back_and_further_steps_leave_the_instant(server, do):
+def test_stepping_back_shows_the_messages_in_flight_before_a_scheduling_command(server, do):
     session = server.create({"scenario": LINE, "play": False})
 
     def rows():

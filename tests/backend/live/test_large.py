@@ -1,4 +1,4 @@
-"""Sessions on large networks are played by the compiled engine. Viewers see the same as with the other one."""
+"""Tests that viewers see the same on the compiled engine, which large networks use, as on the interpreted engine."""
 
 from copy import deepcopy
 from pathlib import Path
@@ -18,11 +18,12 @@ GRID = {"kind": "grid", "rows": 3, "cols": 4}
 
 @pytest.fixture(autouse=True, scope="module")
 def _compiled() -> None:
+    """Compile the protocol once before the tests of this module."""
     Run(load_scenario(scenario()), engine="compiled")
 
 
 def visit(server: Serving, engine: str) -> list[Any]:
-    """What somebody sees who breaks things, inspects a node, looks back, asks why, and undoes."""
+    """Give commands, inspect a node, seek, ask why and undo in a new session, and return all that the viewer saw."""
     session = server.create({"scenario": scenario(topology=GRID, events=[]), "play": False})
     live, seen = server.sessions.live[session["id"]], []
     ids, address = live.run.network.ids, f"/api/sessions/{session['id']}"
@@ -71,7 +72,9 @@ def test_a_viewer_sees_the_same_with_both_engines(server: Serving, monkeypatch: 
         assert one == other
 
 
-def test_steps_lead_back_to_the_same_states(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_stepping_back_on_the_compiled_engine_restores_the_earlier_states(
+    server: Serving, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("engine.run.setup.LARGE_NODES", 10)
     session = server.create(topology=GRID, events=[])
     with server.viewer(session) as viewer:
@@ -88,8 +91,9 @@ def test_steps_lead_back_to_the_same_states(server: Serving, monkeypatch: pytest
             assert after(viewer, state["events"])["digest"] == state["digest"]
 
 
-def test_a_watched_run_keeps_its_trace_brief() -> None:
+def test_a_compiled_run_for_viewers_keeps_a_bounded_number_of_trace_records() -> None:
     def records(nodes: list[int] | None) -> list[int]:
+        """Return the number of trace records after each 300 s of a compiled run that watches these nodes."""
         run, counts = Run(load_scenario(scenario(topology=GRID, events=[])), engine="compiled"), []
         run.watch("all", nodes)
         for t in range(10, 601, 10):
@@ -102,7 +106,7 @@ def test_a_watched_run_keeps_its_trace_brief() -> None:
     assert min(records(None)) > 3 * BRIEF
 
 
-def test_a_large_session_outlives_its_server(tmp_path: Path) -> None:
+def test_a_large_session_survives_a_restart_of_the_server(tmp_path: Path) -> None:
     with serving(settings_for(tmp_path)) as server:
         session = server.create(topology={"kind": "grid", "rows": 50, "cols": 50}, events=[])
         with server.viewer(session) as viewer:

@@ -1,4 +1,4 @@
-"""Sessions outlive their viewers and their server: paused, parked, brought back the same."""
+"""Tests that sessions are paused and moved to disk (parked) without viewers, and come back unchanged."""
 
 import os
 import re
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.hosts("local", "processes")
 
 
 def play_a_while(server: Serving, session: dict[str, Any]) -> dict[str, Any]:
-    """Some virtual time, two commands, and hold; the run as it then stands."""
+    """Run the session past 20 s with two commands, pause it, and return its `run` message."""
     with server.viewer(session) as viewer:
         viewer.send(type="speed", value=40)
         viewer.send(type="play")
@@ -35,12 +35,15 @@ def play_a_while(server: Serving, session: dict[str, Any]) -> dict[str, Any]:
 
 
 def same(run: dict[str, Any], before: dict[str, Any]) -> None:
+    """Assert that a restored run is paused, and has the same status as before."""
     for name in ("t", "digest", "events", "counts", "dropped", "speed", "undoable"):
         assert run[name] == before[name], name
     assert run["playing"] is False
 
 
-def test_a_session_alone_pauses_and_then_parks(own_server: Callable[..., Serving]) -> None:
+def test_a_session_without_viewers_pauses_and_is_then_moved_to_disk(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server(pause_s=0.01, park_s=1.5)
     session = server.create()
     with server.viewer(session) as viewer:
@@ -57,7 +60,7 @@ def test_a_session_alone_pauses_and_then_parks(own_server: Callable[..., Serving
     assert session["id"] not in live, "looking at it must not wake it"
 
 
-def test_a_parked_session_comes_back_the_same(own_server: Callable[..., Serving]) -> None:
+def test_a_session_moved_to_disk_is_restored_unchanged(own_server: Callable[..., Serving]) -> None:
     server = own_server(park_s=0.01)
     session = server.create()
     before = play_a_while(server, session)
@@ -73,8 +76,9 @@ def test_a_parked_session_comes_back_the_same(own_server: Callable[..., Serving]
 
 
 @pytest.mark.slow
-def test_branches_and_what_was_undone_come_back_too(own_server: Callable[..., Serving]) -> None:
+def test_branches_and_the_redo_stack_are_restored_from_disk(own_server: Callable[..., Serving]) -> None:
     def ask(viewer: Viewer, type: str, ref: int, **fields: Any) -> str:
+        """Send a request, wait until it is done, and return the run's digest."""
         viewer.send(type=type, ref=ref, **fields)
         assert kind(viewer.until(lambda m: kind(m) in ("done", "error") and m["ref"] == ref)) == "done"
         return str(viewer.all("run")[-1]["digest"])
@@ -124,7 +128,7 @@ def test_a_session_survives_a_restart_of_the_server(tmp_path: Path, processes: b
 @pytest.mark.parametrize(
     "damage", ["snapshot = NULL", "snapshot = x'0011'", "engine = '0.1.0', snapshot = NULL", "digest = 'no'"]
 )
-def test_without_a_good_snapshot_the_document_is_replayed(
+def test_a_stored_session_without_a_usable_snapshot_is_replayed_from_its_scenario(
     tmp_path: Path, processes: bool, damage: str
 ) -> None:
     with serving(settings_for(tmp_path, processes=processes)) as server:
@@ -140,7 +144,9 @@ def test_without_a_good_snapshot_the_document_is_replayed(
         assert ("0.1.0" in (welcome["note"] or "")) == ("0.1.0" in damage)
 
 
-def test_a_session_parked_while_replaying_goes_on_replaying(tmp_path: Path, processes: bool) -> None:
+def test_a_session_stored_during_a_replay_finishes_the_replay_after_a_restart(
+    tmp_path: Path, processes: bool
+) -> None:
     with serving(settings_for(tmp_path, processes=processes)) as server:
         session = server.create()
         before = play_a_while(server, session)
@@ -162,13 +168,15 @@ def test_a_server_that_starts_deletes_old_sessions(tmp_path, processes):
 
 
 @pytest.mark.slow
-def test_the_first_example_is_prepared_before_anybody_asks(own_server, monkeypatch):
+def test_the_first_example_is_cached_when_the_server_starts(own_server, monkeypatch):
     monkeypatch.setattr(Precompiler, "start", lambda self: None)
     prepared = own_server(compile_ahead=True).server.state.sessions.prepared
     wait_for(prepared._file("example", "first-visit").exists, "the prepared run", 120)
 
 
-def test_when_all_places_are_taken_the_longest_alone_makes_room(own_server: Callable[..., Serving]) -> None:
+def test_a_full_server_moves_the_longest_unwatched_session_to_disk(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server(max_sessions=2)
     first, second = server.create(), server.create()
     with server.viewer(first) as viewer:
@@ -191,7 +199,7 @@ def test_when_all_places_are_taken_the_longest_alone_makes_room(own_server: Call
 
 @contextmanager
 def refusing_disk(server):
-    """The database takes no session, whichever process writes."""
+    """Make the database refuse to store any session during the block, whichever process writes."""
     store = server.server.state.store
     with store.database() as db:
         db.execute(
@@ -202,11 +210,12 @@ def refusing_disk(server):
         db.execute("DROP TRIGGER full")
 
 
-def test_a_disk_that_refuses_costs_no_session(own_server, monkeypatch):
+def test_a_session_stays_in_memory_while_writing_it_to_disk_fails(own_server, monkeypatch):
     server = own_server(park_s=0.01)
     park, parked = server.sessions.park, []
 
     async def noted(id):
+        """Try to park the session, and record whether it has left memory."""
         await park(id)
         parked.append(id not in server.sessions.live)
 
@@ -222,7 +231,7 @@ def test_a_disk_that_refuses_costs_no_session(own_server, monkeypatch):
         assert viewer.all("welcome")[0]["run"]["undoable"] == 1
 
 
-def test_a_session_that_cannot_be_parked_keeps_its_place(own_server):
+def test_a_session_that_cannot_be_written_to_disk_keeps_its_slot(own_server):
     server = own_server(max_sessions=1)
     session = server.create()
     with refusing_disk(server):
@@ -231,7 +240,7 @@ def test_a_session_that_cannot_be_parked_keeps_its_place(own_server):
     assert [server.create()["id"]] == list(server.sessions.live)
 
 
-def test_only_people_who_watch_count_as_viewers(server):
+def test_a_socket_that_has_not_sent_hello_does_not_count_as_a_viewer(server):
     session = server.create()
     with Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", hello=False), server.viewer(session):
         health = server.http.get("/api/health").json()
@@ -239,7 +248,7 @@ def test_only_people_who_watch_count_as_viewers(server):
 
 
 @pytest.mark.hosts("local")  # it looks into the session
-def test_a_mistake_of_ours_ends_one_session_with_a_number_and_it_comes_back(
+def test_an_internal_error_is_logged_and_ends_only_its_session_which_can_be_reopened(
     server: Serving, caplog: pytest.LogCaptureFixture
 ) -> None:
     session, other = server.create(), server.create()
@@ -266,7 +275,7 @@ def test_a_mistake_of_ours_ends_one_session_with_a_number_and_it_comes_back(
 
 @pytest.fixture
 def process(tmp_path: Path) -> Iterator[Callable[..., tuple[subprocess.Popen[str], int]]]:
-    """Start `ringcast serve` and read where it serves."""
+    """Provide a function that starts `ringcast serve`, and returns its process and port."""
     started: list[subprocess.Popen[str]] = []
     # A stop that waits for its time limit never ends.
     env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data"), "RINGCAST_STOP_S": "1e6"}
@@ -289,6 +298,7 @@ def process(tmp_path: Path) -> Iterator[Callable[..., tuple[subprocess.Popen[str
 
 
 def _session(port: int) -> dict[str, Any]:
+    """Create a session on the server at this port, and return the response's JSON."""
     import httpx2
 
     return dict(
@@ -299,7 +309,7 @@ def _session(port: int) -> dict[str, Any]:
 
 
 @pytest.mark.slow
-def test_sessions_survive_the_end_of_the_process(
+def test_sessions_survive_sigterm_and_sigkill_of_the_server(
     process: Callable[..., tuple[subprocess.Popen[str], int]],
 ) -> None:
     made, port = process()

@@ -1,4 +1,4 @@
-"""The message `breakpoints`: a playing session pauses at them, as a client sees it."""
+"""Tests through a client that a running session pauses at the lines that the `breakpoints` message sets."""
 
 from math import inf
 
@@ -16,17 +16,18 @@ PUBLISH = {FLOODING: [line_of("m.publication, 1))")]}
 
 
 def stop(viewer):
-    """The state in which the run has paused at its next breakpoint."""
+    """Wait until the run has paused at a breakpoint, and return its `run` message."""
     return viewer.until(lambda m: kind(m) == "run" and m["at_breakpoint"] and not m["playing"])
 
 
 def answered(viewer):
-    """Skips what the session has sent before it handles the next message."""
+    """Skip all messages that the session has sent so far, by waiting for the error of an invalid request."""
     viewer.send(type="find", ref=9)
     viewer.until(lambda m: kind(m) == "error" and m["ref"] == 9)
 
 
 def play(viewer):
+    """Resume the run at full speed, and return its `run` message at the next breakpoint."""
     answered(viewer)
     viewer.send(type="speed", value=100)
     viewer.send(type="play")
@@ -35,7 +36,7 @@ def play(viewer):
 
 @pytest.mark.slow
 @pytest.mark.hosts("local", "processes")
-def test_play_stops_at_each_breakpoint_in_the_present_and_in_the_past(server):
+def test_a_run_pauses_at_each_breakpoint_in_the_present_and_in_the_past(server):
     session, plain = (server.create({"scenario": LINE, "play": False}) for _ in range(2))
     # Node 0 publishes at 10 s. Both neighbours of node 1 get its broadcast in one instant.
     rules = {FLOODING: [*PUBLISH[FLOODING], line_of("if is_known(")]}
@@ -56,7 +57,7 @@ def test_play_stops_at_each_breakpoint_in_the_present_and_in_the_past(server):
 
 @pytest.mark.slow
 @pytest.mark.hosts("local")
-def test_a_command_in_a_playing_run_reaches_a_breakpoint_at_the_chosen_node(server):
+def test_a_command_in_a_running_session_hits_a_breakpoint_at_the_chosen_node(server):
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         viewer.send(type="breakpoints", lines=PUBLISH, node="1")
@@ -71,10 +72,11 @@ def test_a_command_in_a_playing_run_reaches_a_breakpoint_at_the_chosen_node(serv
 
 @pytest.mark.slow
 @pytest.mark.hosts("local")
-def test_the_copy_gives_its_thread_back_while_it_catches_up(server, monkeypatch):
+def test_the_breakpoint_lookahead_releases_its_worker_thread_while_catching_up(server, monkeypatch):
     advance, reached = line_breakpoints._Lookahead.advance, []
 
     def noted(ahead, until):
+        """Advance the lookahead by one slice, and record how far it got."""
         advance(ahead, until)
         reached.append(ahead.clear_until)
 

@@ -1,4 +1,4 @@
-"""Journeys through a live session: watch, play, command, step, undo, leave and come back."""
+"""Tests a live session through a client: watching, running, commands, steps, undo, leaving and returning."""
 
 from copy import deepcopy
 from typing import Any
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.hosts("local", "processes")
 FIG5 = {"example": "psvr-fig5", "play": False, "from_s": 0}
 
 
-def test_a_viewer_is_welcomed_with_everything_it_needs(server: Serving) -> None:
+def test_the_welcome_message_has_the_scenario_protocol_network_and_run_state(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
         welcome = viewer.all("welcome")[0]
@@ -34,7 +34,7 @@ def test_a_viewer_is_welcomed_with_everything_it_needs(server: Serving) -> None:
         assert (first.n, first.m, first.epoch) == (5, 4, welcome["world"]["epoch"])
 
 
-def test_a_viewer_sees_clients_walk_among_routers(server: Serving) -> None:
+def test_frames_show_mobile_clients_moving_and_routers_static(server: Serving) -> None:
     walk = {"kind": "waypoint", "speed_m_per_s": 60, "width_m": 400, "height_m": 400}
     zones = {"kind": "zones", "Z": 2, "clients": 4}
     session = server.create(topology=zones, protocol={"name": "hash"}, mobility=walk, events=[])
@@ -48,7 +48,7 @@ def test_a_viewer_sees_clients_walk_among_routers(server: Serving) -> None:
         assert stand == [True] * (len(before) - 4) + [False] * 4
 
 
-def test_a_viewer_sees_where_moving_nodes_are(server: Serving) -> None:
+def test_frames_carry_the_coordinates_of_mobile_nodes(server: Serving) -> None:
     walk = {"kind": "waypoint", "speed_m_per_s": 8, "width_m": 110, "height_m": 90}
     topology = {"kind": "geometric", "n": 5, "side_m": 80, "range_m": 50}
     session = server.create({"scenario": scenario(topology=topology, mobility=walk), "play": False})
@@ -68,7 +68,7 @@ def test_a_viewer_sees_where_moving_nodes_are(server: Serving) -> None:
 
 
 @pytest.mark.slow
-def test_a_newcomer_learns_who_has_been_with_which_broker(server: Serving) -> None:
+def test_a_late_viewer_gets_the_history_of_broker_attachments(server: Serving) -> None:
     session = server.create({"example": "out-of-reach"})
     with server.viewer(session) as viewer:
         viewer.send(type="speed", value=100)
@@ -84,7 +84,7 @@ def test_a_newcomer_learns_who_has_been_with_which_broker(server: Serving) -> No
     assert attached["t"] == sorted(attached["t"])
 
 
-def test_time_passes_only_while_playing(server: Serving) -> None:
+def test_virtual_time_stops_while_the_run_is_paused(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         viewer.send(type="speed", value=20)
         viewer.send(type="play")
@@ -96,7 +96,7 @@ def test_time_passes_only_while_playing(server: Serving) -> None:
         assert all(frame.t <= held["t"] for frame in viewer.frames())
 
 
-def test_deltas_add_up_to_the_state_a_newcomer_gets(server: Serving) -> None:
+def test_delta_frames_add_up_to_the_complete_frame_that_a_new_viewer_gets(server: Serving) -> None:
     session = server.create(
         {"scenario": scenario(topology={"kind": "gnp", "n": 40, "mean_degree": 4}, protocol={"name": "psvr"})}
     )
@@ -118,7 +118,7 @@ def test_deltas_add_up_to_the_state_a_newcomer_gets(server: Serving) -> None:
             assert any(byte == 15 for byte in links)
 
 
-def test_a_command_is_in_the_very_next_frame(server: Serving) -> None:
+def test_the_effect_of_a_command_is_in_the_next_frame(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         before = len(viewer.frames())
         done = viewer.command(5, do="fail-node", node="2")
@@ -130,7 +130,7 @@ def test_a_command_is_in_the_very_next_frame(server: Serving) -> None:
         assert event["by"] == "owner"
 
 
-def test_two_viewers_see_the_same_and_only_the_owner_acts(server: Serving) -> None:
+def test_two_viewers_see_the_same_state_and_only_the_owner_can_give_commands(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
         assert watcher.all("welcome")[0]["role"] == "watcher"
@@ -147,7 +147,7 @@ def test_two_viewers_see_the_same_and_only_the_owner_acts(server: Serving) -> No
         assert watcher.mirror.state() == owner.mirror.state()
 
 
-def test_watchers_see_what_the_owner_looks_at_and_are_counted(server: Serving) -> None:
+def test_watchers_get_the_map_view_of_the_owner_and_followers_are_counted(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
         usual = {"type": "looked", "box": None, "pane": None, "selected": [], "lesson": None}
@@ -165,7 +165,7 @@ def test_watchers_see_what_the_owner_looks_at_and_are_counted(server: Serving) -
         assert watcher.until("error")["path"] == "look"
 
 
-def test_the_worked_example_travels_over_the_wire(server: Serving) -> None:
+def test_frames_and_log_show_the_publication_route_of_figure_5_of_the_psvr_paper(server: Serving) -> None:
     """Fig. 5: PUB⟨7,8⟩ from 6, PUB⟨2,6⟩ from 8, PUB⟨3,4⟩ from 2; three messages in flight between the right nodes."""
     with server.viewer(server.create(FIG5)) as viewer:
         welcome = viewer.all("welcome")[0]
@@ -196,7 +196,7 @@ def test_the_worked_example_travels_over_the_wire(server: Serving) -> None:
         assert (ids[sent["to"]], sent["fields"]) == ("b", {"from_pos": 6, "goal": 7, "ep": 8})
 
 
-def test_the_curves_reach_the_viewer(server: Serving) -> None:
+def test_legitimacy_samples_reach_viewers_in_frames_and_in_the_history(server: Serving) -> None:
     session = server.create(FIG5)
     with server.viewer(session) as viewer:
         viewer.send(type="speed", value=100)
@@ -216,7 +216,7 @@ def test_the_curves_reach_the_viewer(server: Serving) -> None:
             assert all(since is not None for since in history["since"])
 
 
-def test_messages_of_other_kinds_are_streamed_on_demand(server: Serving) -> None:
+def test_control_messages_are_streamed_only_to_viewers_who_ask_for_them(server: Serving) -> None:
     session = server.create(FIG5)
     with server.viewer(session) as viewer, server.viewer(session, owner=False) as plain:
         names = [m["name"] for m in viewer.all("welcome")[0]["protocol"]["messages"]]
@@ -232,7 +232,7 @@ def test_messages_of_other_kinds_are_streamed_on_demand(server: Serving) -> None
         assert "BEACON" in viewer.until("error")["allowed"]
 
 
-def test_a_selected_node_is_inspected(server: Serving) -> None:
+def test_selecting_a_node_streams_its_layers_routing_table_and_messages(server: Serving) -> None:
     with server.viewer(server.create(FIG5)) as viewer:
         viewer.send(type="speed", value=100)
         viewer.send(type="play")
@@ -253,7 +253,7 @@ def test_a_selected_node_is_inspected(server: Serving) -> None:
         assert viewer.until("error")["path"] == "select.node"
 
 
-def test_stepping_plays_one_event_and_one_round(server: Serving) -> None:
+def test_a_step_advances_the_run_by_one_event_or_one_round(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         viewer.send(type="play")
         viewer.until(lambda m: isinstance(m, Frame) and m.t > 0)
@@ -298,7 +298,7 @@ def test_undo_goes_back_to_the_moment_before_the_command(server: Serving) -> Non
         assert viewer.until("error")["message"] == "there is nothing to undo"
 
 
-def test_nodes_that_join_make_a_new_world(server: Serving) -> None:
+def test_adding_a_node_sends_the_new_network_before_the_next_frame(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer, server.viewer(session, owner=False) as watcher:
         epoch = viewer.all("welcome")[0]["world"]["epoch"]
@@ -319,7 +319,7 @@ def test_a_new_channel_reaches_the_viewers(server: Serving) -> None:
         assert viewer.all("world")[-1]["channels"] == ["brand new"]
 
 
-def test_a_wrong_command_says_what_is_allowed_and_changes_nothing(server: Serving) -> None:
+def test_an_invalid_command_gets_an_error_with_allowed_values_and_changes_nothing(server: Serving) -> None:
     wrong: list[dict[str, Any]] = [
         {"do": "fail-node", "node": "nobody"},
         {"do": "fail-link", "link": ["0", "4"]},
@@ -345,7 +345,7 @@ def test_a_wrong_command_says_what_is_allowed_and_changes_nothing(server: Servin
 
 
 @pytest.mark.slow
-def test_the_first_visit_is_alive_at_once(server: Serving) -> None:
+def test_the_first_visit_example_is_legitimate_and_running_when_a_viewer_connects(server: Serving) -> None:
     session = server.create({"example": "first-visit"})
     info = server.http.get(f"/api/sessions/{session['id']}").json()
     assert not info["playing"], "time must not pass before anybody watches"
@@ -359,7 +359,7 @@ def test_the_first_visit_is_alive_at_once(server: Serving) -> None:
         viewer.until(lambda m: kind(m) == "publication" and m["delivered"])
 
 
-def test_an_example_begins_as_if_it_had_been_played(server: Serving) -> None:
+def test_a_cached_example_has_the_same_digest_as_one_simulated_from_the_start(server: Serving) -> None:
     name = "psvr-fig5"
     first, second = (server.create({"example": name, "play": False}) for _ in range(2))
     whole = server.create({"example": name, "play": False, "from_s": examples.from_s(name)})
@@ -370,7 +370,7 @@ def test_an_example_begins_as_if_it_had_been_played(server: Serving) -> None:
             assert viewer.all("welcome")[0]["run"]["digest"] == digest
 
 
-def test_speed_is_bounded_and_honest(server: Serving) -> None:
+def test_invalid_speeds_are_refused_and_the_achieved_speed_is_reported(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         for value in (0, 0.05, 101, -1, "fast", None):
             viewer.send(type="speed", value=value)

@@ -1,4 +1,4 @@
-"""A storm in a live session: one line of the document, each of its commands told, the recovery measured, undone as one."""
+"""Tests fault storms and workloads in a live session, and the limits on the size of a session's network."""
 
 from pathlib import Path
 from typing import Any
@@ -27,7 +27,7 @@ STORM: dict[str, Any] = {
 
 
 def at(viewer: Viewer, t: float) -> dict[str, Any]:
-    """Play past t and hold; how the run stands then."""
+    """Run past time t, pause, and return the `run` message."""
     viewer.send(type="speed", value=50)
     viewer.send(type="play")
     viewer.until(lambda m: isinstance(m, Frame) and m.t > t)
@@ -36,7 +36,7 @@ def at(viewer: Viewer, t: float) -> dict[str, Any]:
     return held
 
 
-def test_a_storm_is_told_command_by_command_and_undone_as_one(server: Serving) -> None:
+def test_a_fault_storm_is_reported_fault_by_fault_and_undone_as_one_command(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
         before = at(viewer, 10.0)
@@ -72,7 +72,7 @@ def test_a_storm_is_told_command_by_command_and_undone_as_one(server: Serving) -
         assert viewer.all("world")[-1]["ids"] == ["0", "1", "2", "3", "4"]
 
 
-def test_a_link_shared_in_the_middle_of_a_storm_is_verified(server: Serving) -> None:
+def test_a_share_link_made_during_a_fault_storm_replays_to_the_same_digest(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
         began = at(viewer, 5.0)["t"]
@@ -85,7 +85,7 @@ def test_a_link_shared_in_the_middle_of_a_storm_is_verified(server: Serving) -> 
         assert (run["verified"], run["digest"]) == (True, link["digest"])
 
 
-def test_a_workload_is_told_as_such(server: Serving) -> None:
+def test_commands_from_the_workload_are_marked_as_workload(server: Serving) -> None:
     workload = {"publishers": 2, "subscribers": ["1", "4"], "start_s": 2.0, "rate_per_s": 1.0}
     body = {"scenario": scenario(events=[], workload=workload)}
     with server.viewer(server.create(body)) as viewer:
@@ -95,7 +95,7 @@ def test_a_workload_is_told_as_such(server: Serving) -> None:
         assert {m["event"]["do"] for m in events} == {"subscribe", "publish"}
 
 
-def test_a_storm_that_would_add_too_many_nodes_is_refused(tmp_path: Path) -> None:
+def test_a_fault_storm_that_would_add_too_many_nodes_is_refused(tmp_path: Path) -> None:
     with serving(settings_for(tmp_path, max_nodes=50)) as server, server.viewer(server.create()) as viewer:
         viewer.send(type="command", ref=1, event={"do": "storm", "duration_s": 9.0, "joins_per_s": 10.0})
         error = viewer.until("error")
@@ -106,7 +106,7 @@ def test_a_storm_that_would_add_too_many_nodes_is_refused(tmp_path: Path) -> Non
         assert viewer.all("event") == []
 
 
-def test_a_session_pauses_before_a_node_that_needs_too_much_memory(
+def test_a_session_pauses_if_adding_a_node_would_need_too_much_memory(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     joins = {"t": 2.0, "do": "add-node", "id": "late", "x": 0, "y": 0, "links": ["0"]}
@@ -128,7 +128,7 @@ def test_a_session_pauses_before_a_node_that_needs_too_much_memory(
         assert viewer.until(lambda m: kind(m) == "run" and m["t"] == 0.0)["stopped"] == ""
 
 
-def test_a_protocol_for_every_pair_of_nodes_is_refused_on_large_networks(tmp_path: Path) -> None:
+def test_a_protocol_with_state_for_each_node_pair_is_refused_on_large_networks(tmp_path: Path) -> None:
     document = scenario(protocol={"name": "source-trees"}, events=[])
     with serving(settings_for(tmp_path, max_nodes_pairwise=4)) as server:
         refused = server.http.post("/api/sessions", json={"scenario": document})
@@ -142,7 +142,7 @@ def test_a_protocol_for_every_pair_of_nodes_is_refused_on_large_networks(tmp_pat
         assert viewer.until("error")["allowed"] == "at most 5 nodes"
 
 
-def test_a_protocol_for_every_pair_of_nodes_is_refused_on_dense_networks(tmp_path: Path) -> None:
+def test_a_protocol_with_state_for_each_node_pair_is_refused_on_dense_networks(tmp_path: Path) -> None:
     topology = {"kind": "gnp", "n": 400, "mean_degree": 40}
     document = load_scenario(scenario(topology=topology, protocol={"name": "source-trees"}, events=[]))
     with pytest.raises(ScenarioError, match="too slow to watch with") as refused:
@@ -150,7 +150,7 @@ def test_a_protocol_for_every_pair_of_nodes_is_refused_on_dense_networks(tmp_pat
     assert "at most 6,250 links between 400 nodes" in refused.value.allowed
 
 
-def test_more_moving_nodes_than_the_page_can_show_are_refused(tmp_path: Path) -> None:
+def test_more_mobile_nodes_than_the_web_ui_can_show_are_refused(tmp_path: Path) -> None:
     topology = {"kind": "geometric", "n": 201, "side_m": 300, "range_m": 30, "allow_disconnected": True}
     walk = {"kind": "waypoint", "speed_m_per_s": 2, "width_m": 300, "height_m": 300}
     document = load_scenario(

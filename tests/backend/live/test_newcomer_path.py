@@ -1,4 +1,4 @@
-"""The route of the latest publication, as it is sent to a viewer who joins later."""
+"""Tests the route of the latest publication in the first frame of a viewer who joins later."""
 
 import pytest
 
@@ -25,6 +25,7 @@ def test_a_dropped_hop_is_not_drawn(monkeypatch):
 
 
 def hops_for_newcomers(monkeypatch, run):
+    """Return the (sender, receiver) pairs of the first publication's hops in a new viewer's first frame."""
     sent = []
     monkeypatch.setattr(binary_frames, "events", lambda _, rows, **__: sent.extend(rows) or [])
     frames = Frames()

@@ -1,4 +1,4 @@
-"""A server that starts with other plug-ins or settings deletes no part of a session, and says what has changed."""
+"""Tests that a restart with other plug-ins or settings deletes no part of a session, and reports what has changed."""
 
 from contextlib import closing, contextmanager
 
@@ -17,7 +17,7 @@ MINE, SHEN, FLOODING, SB = ({"protocol": {"name": name}} for name in ("my-flood"
 
 @pytest.fixture
 def visit(tmp_path):
-    """Start a server, and open a session there: a new one with these changes, or that of the first visit."""
+    """Provide a context manager that starts a server and connects to one session, which its first use creates."""
     sessions = []
 
     @contextmanager
@@ -36,6 +36,7 @@ def visit(tmp_path):
 
 @contextmanager
 def stored(folder, welcome):
+    """Yield the stored form of the session for editing, and write it back afterwards."""
     with closing(Store(folder / "data")) as store:
         parked = store.load(welcome["session"])
         yield parked
@@ -43,10 +44,11 @@ def stored(folder, welcome):
 
 
 def compared(welcome):
+    """Return the track number and protocol name of each compared run in a `welcome` message."""
     return [(run["id"].partition(".")[2], run["variant"]["protocol"]["name"]) for run in welcome["compared"]]
 
 
-def test_a_compared_run_outlasts_a_start_without_its_plugin_and_every_change(visit, tmp_path):
+def test_a_compared_run_survives_a_restart_without_its_plugin_and_later_edits(visit, tmp_path):
     register(written(tmp_path))
     with visit(compare=[MINE, SHEN]) as (viewer, _):
         play_to(viewer, 2)
@@ -69,7 +71,7 @@ def test_a_compared_run_outlasts_a_start_without_its_plugin_and_every_change(vis
         assert ask(viewer, "redo", 5)["undoable"] == 2
 
 
-def test_a_compared_run_outlasts_a_start_with_lower_limits(visit):
+def test_a_compared_run_survives_a_restart_with_lower_limits(visit):
     with visit(compare=[FLOODING]):
         pass
     with visit({"max_nodes": 4}) as (_, welcome):
@@ -92,7 +94,7 @@ def test_unknown_stored_fields_and_an_earlier_note_are_kept(visit, tmp_path):
 
 
 @pytest.mark.parametrize("document", [MINE, {"compare": [MINE]}], ids=["main", "compared"])
-def test_only_a_changed_plugin_gives_a_note(visit, tmp_path, document):
+def test_a_restored_session_warns_only_if_its_plugin_has_changed(visit, tmp_path, document):
     register(written(tmp_path))
     with visit(**document) as (viewer, welcome):
         play_to(viewer, 2)
@@ -109,7 +111,7 @@ def test_only_a_changed_plugin_gives_a_note(visit, tmp_path, document):
             )
 
 
-def test_a_replayed_session_without_a_stored_hash_gets_the_note(visit, tmp_path):
+def test_a_replayed_session_without_a_stored_plugin_hash_warns_that_results_may_differ(visit, tmp_path):
     register(written(tmp_path))
     with visit(**MINE) as (_, welcome):
         pass

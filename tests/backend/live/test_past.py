@@ -1,4 +1,4 @@
-"""Looking at the past of a live session, and going on from there: exactly, for everybody, and without losing anything."""
+"""Tests seeking into a live session's past, and forking, undoing and redoing from there."""
 
 from copy import deepcopy
 from math import inf
@@ -19,26 +19,26 @@ pytestmark = pytest.mark.hosts("local", "processes")
 
 
 def play_to(viewer: Viewer, t: float) -> dict[str, Any]:
-    """Play until then, and hold; how the run stands."""
+    """Run to time t, and return the `run` message of the paused run."""
     viewer.send(type="speed", value=50)
     viewer.send(type="until", what="time", t=t)
     return dict(viewer.until(lambda m: kind(m) == "run" and not m["playing"] and m["t"] >= t))
 
 
 def shown(viewer: Viewer, t: float) -> dict[str, Any]:
-    """The run's state once time t is shown with a complete picture."""
+    """Wait until time t is shown with a complete frame, and return the `run` message."""
     run = viewer.until(lambda m: kind(m) == "run" and m["t"] == t and m["replaying"] is None)
     viewer.until(lambda m: isinstance(m, Frame) and m.kind == 1 and m.t == t)
     return dict(run)
 
 
 def after(viewer: Viewer, events: int) -> dict[str, Any]:
-    """The run's state after so many engine events."""
+    """Wait until the run shows exactly this number of engine events, and return the `run` message."""
     return dict(viewer.until(lambda m: kind(m) == "run" and m["events"] == events and m["replaying"] is None))
 
 
 def ask(viewer: Viewer, type: str, ref: int, **fields: Any) -> dict[str, Any]:
-    """Ask for another branch and wait until the run is there; how it then stands."""
+    """Send a request such as `undo` or `switch`, wait until it is done, and return the latest `run` message."""
     viewer.send(type=type, ref=ref, **fields)
     done = viewer.until(lambda m: kind(m) in ("done", "error") and m["ref"] == ref)
     assert kind(done) == "done", done
@@ -46,10 +46,11 @@ def ask(viewer: Viewer, type: str, ref: int, **fields: Any) -> dict[str, Any]:
 
 
 def moment(run: dict[str, Any]) -> tuple[float, str]:
+    """Return the time and digest in a `run` message, which identify the run's state."""
     return run["t"], run["digest"]
 
 
-def test_every_moment_is_the_one_that_it_was(server: Serving) -> None:
+def test_seeking_shows_all_viewers_the_exact_state_and_digest_of_that_time(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
         stops = []
@@ -82,7 +83,7 @@ def test_every_moment_is_the_one_that_it_was(server: Serving) -> None:
 
 
 @pytest.mark.slow
-def test_nodes_that_walk_are_where_they_were(server: Serving) -> None:
+def test_seeking_restores_the_earlier_positions_of_mobile_nodes(server: Serving) -> None:
     walk = {"kind": "waypoint", "speed_m_per_s": 8, "width_m": 110, "height_m": 90}
     field = {"kind": "geometric", "n": 5, "side_m": 80, "range_m": 50}
     with server.viewer(server.create(topology=field, mobility=walk)) as viewer:
@@ -94,7 +95,7 @@ def test_nodes_that_walk_are_where_they_were(server: Serving) -> None:
             assert viewer.mirror.state() == state
 
 
-def test_the_past_can_be_played_up_to_the_present(server: Serving) -> None:
+def test_resuming_in_the_past_runs_up_to_the_present_and_pauses(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         now = play_to(viewer, 20.0)
         viewer.send(type="seek", t=15.0)
@@ -106,7 +107,7 @@ def test_the_past_can_be_played_up_to_the_present(server: Serving) -> None:
         assert not history, "the curves stay as they are"
 
 
-def test_steps_lead_back_to_the_same_states(server: Serving) -> None:
+def test_stepping_back_restores_the_earlier_digests(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         count = play_to(viewer, 12.0)["events"]
         digests: list[str] = []
@@ -121,7 +122,7 @@ def test_steps_lead_back_to_the_same_states(server: Serving) -> None:
         assert shown(viewer, t - 1)["present"] is not None
 
 
-def test_going_on_from_the_past_keeps_what_was_there(server: Serving) -> None:
+def test_forking_in_the_past_keeps_the_original_run_as_a_branch(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
         held = play_to(viewer, 15.0)
@@ -166,7 +167,7 @@ def test_a_command_in_the_past_makes_a_branch_and_a_refused_one_does_not(server:
 
 
 @pytest.mark.parametrize("t", [30.0, 30.03])
-def test_the_history_follows_a_command_in_the_past_and_its_undo(server: Serving, t: float) -> None:
+def test_the_history_curves_reflect_a_command_in_the_past_and_its_undo(server: Serving, t: float) -> None:
     def wrong_at_end() -> int:
         return sum(layer[-1] for layer in viewer.all("history")[-1]["wrong"])
 
@@ -197,7 +198,9 @@ def test_a_branch_counts_the_deliveries_of_a_finished_publication(server: Servin
 
 
 @pytest.mark.parametrize("detour", ["undo", "fork"])
-def test_the_welcome_tells_the_owners_commands_from_the_scenarios(server: Serving, detour: str) -> None:
+def test_the_welcome_message_separates_owner_commands_from_scenario_events(
+    server: Serving, detour: str
+) -> None:
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         for ref, node in enumerate(("0", "1", "2"), 1):
@@ -214,7 +217,7 @@ def test_the_welcome_tells_the_owners_commands_from_the_scenarios(server: Servin
         assert [event["node"] for event in own] == ["0", "1"]
 
 
-def test_undo_and_redo_lead_to_and_fro_and_lose_nothing(server: Serving) -> None:
+def test_undo_and_redo_restore_exact_states_and_keep_replaced_commands_as_a_branch(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         stands = [play_to(viewer, 10.0)]
         for ref, node in enumerate(("1", "2", "3"), 1):
@@ -239,7 +242,7 @@ def test_undo_and_redo_lead_to_and_fro_and_lose_nothing(server: Serving) -> None
         assert moment(ask(viewer, "switch", 33, branch=replaced["id"])) == moment(stands[3])
 
 
-def test_watchers_see_the_past_but_do_not_choose_it(server: Serving) -> None:
+def test_watchers_see_the_past_but_cannot_seek_or_change_branches(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
         play_to(owner, 10.0)
@@ -262,8 +265,8 @@ def test_watchers_see_the_past_but_do_not_choose_it(server: Serving) -> None:
             assert late.mirror.state() == owner.mirror.state()
 
 
-def test_a_look_at_the_present_is_answered_too(server: Serving) -> None:
-    """The page waits for each answer before it asks for another moment."""
+def test_a_seek_to_the_present_is_answered_even_if_the_present_is_shown(server: Serving) -> None:
+    """The web UI waits for each answer before it asks for another moment."""
     with server.viewer(server.create()) as viewer:
         now = play_to(viewer, 10.0)
         for _ in range(3):
@@ -272,11 +275,14 @@ def test_a_look_at_the_present_is_answered_too(server: Serving) -> None:
 
 
 @pytest.mark.hosts("local")  # it looks into the session
-def test_many_seeks_at_once_cost_no_more_than_few(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_newer_seek_replaces_the_seeks_that_are_still_queued(
+    server: Serving, monkeypatch: pytest.MonkeyPatch
+) -> None:
     sought: list[float | None] = []
     seek = time_controls.seek
 
     async def watched(self: Session, t: float | None) -> None:
+        """Record the time of the seek, and carry it out."""
         sought.append(t)
         await seek(self, t)
 
@@ -303,7 +309,9 @@ def test_many_seeks_at_once_cost_no_more_than_few(server: Serving, monkeypatch: 
         ({"type": "rename", "branch": 1, "name": "x" * 61}, "name"),
     ],
 )
-def test_what_is_not_possible_gets_an_error(server: Serving, message: dict[str, Any], path: str) -> None:
+def test_invalid_seek_and_branch_requests_get_an_error(
+    server: Serving, message: dict[str, Any], path: str
+) -> None:
     with server.viewer(server.create()) as viewer:
         viewer.send(**message)
         error = viewer.until("error")
@@ -311,8 +319,8 @@ def test_what_is_not_possible_gets_an_error(server: Serving, message: dict[str, 
         assert error["message"]
 
 
-def test_contents_keep_their_numbers(server: Serving) -> None:
-    """A look at the past replays a document that has later subscriptions and publications than there were then."""
+def test_seeking_keeps_the_digest_with_content_based_subscriptions(server: Serving) -> None:
+    """A seek replays a scenario that has later subscriptions and publications than there were then."""
     body = {"scenario": scenario(protocol={"name": "brokers"}), "play": False}
     with server.viewer(server.create(body)) as viewer:
         content = {"kind": "rain", "mm": 3}
@@ -346,7 +354,7 @@ def test_contents_keep_their_numbers(server: Serving) -> None:
         ),
     ],
 )
-def test_a_run_plays_until_something_happens(
+def test_until_pauses_the_run_at_a_broken_layer_a_receipt_or_a_miss(
     server: Serving, what: str, name: str, commands: list[dict[str, Any]], after: tuple[float, float]
 ) -> None:
     subscribers = [
@@ -369,7 +377,7 @@ def test_a_run_plays_until_something_happens(
 
 
 @pytest.mark.parametrize("what", ["layer", "receive"])
-def test_nobody_waits_for_what_is_not_there(server: Serving, what: str) -> None:
+def test_until_refuses_an_unknown_layer_or_node(server: Serving, what: str) -> None:
     with server.viewer(server.create()) as viewer:
         viewer.send(type="until", what=what, name="nobody")
         assert viewer.until("error")["path"] == "until.name"
@@ -377,7 +385,7 @@ def test_nobody_waits_for_what_is_not_there(server: Serving, what: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.hosts("local")  # it looks into the session
-def test_a_long_way_is_played_by_the_compiled_engine(
+def test_a_long_replay_uses_the_compiled_engine_and_gives_the_same_digest(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     document = scenario(protocol={"name": "flooding"})
@@ -387,6 +395,7 @@ def test_a_long_way_is_played_by_the_compiled_engine(
     engines = []
 
     def watched(self: Track, goal: float, stop: float = inf) -> bool:
+        """Record the engine of each slice, and simulate the slice."""
         if self.run.protocol.name == "flooding":  # not a session of another test
             engines.append(self.run.engine)
         return advance(self, goal, stop)

@@ -1,4 +1,4 @@
-"""On a full server the places for sessions are shared among addresses and browsers."""
+"""Tests that a full server shares its session slots fairly among addresses and browsers."""
 
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
@@ -16,7 +16,7 @@ HALL, ELSEWHERE = "192.0.2.1", "192.0.2.2"
 
 
 class Browser:
-    """Has a cookie, and comes through a proxy on loopback."""
+    """A client with its own id cookie, which appears to come from `address` through a proxy on loopback."""
 
     def __init__(self, server, tabs, address):
         self.server, self.tabs = server, tabs
@@ -24,14 +24,17 @@ class Browser:
         self.headers = {"Cookie": f"{COOKIE}={cookie}", "X-Forwarded-For": address}
 
     def post(self):
+        """Request a new session, and return the HTTP response."""
         url = self.server.http.base_url.join("/api/sessions")
         return httpx2.post(url, json={"scenario": scenario()}, headers=self.headers, timeout=PATIENCE_S)
 
     def connect(self, session):
+        """Open a WebSocket to the session as its owner, and return the viewer."""
         url = f"ws://127.0.0.1:{self.server.port}{session['ws']}"
         return self.tabs.enter_context(Viewer(url, session["token"], additional_headers=self.headers))
 
     def open(self):
+        """Create a session and connect to it. Return the session's JSON and the viewer."""
         response = self.post()
         assert response.status_code == 201, response.text
         viewer = self.connect(response.json())
@@ -41,6 +44,7 @@ class Browser:
 
 @pytest.fixture
 def hall(own_server):
+    """Provide a function that starts a server with few session slots, and returns its host and a browser per address."""
     with ExitStack() as tabs:
 
         def start(places, *addresses):
@@ -53,7 +57,7 @@ def hall(own_server):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("address", [HALL, ELSEWHERE])
-def test_a_newcomer_takes_the_least_watched_place_of_one_who_holds_more(hall, address):
+def test_a_new_visitor_gets_the_least_watched_slot_of_a_visitor_with_more_sessions(hall, address):
     host, lecturer, newcomer = hall(2, HALL, address)
     (lecture, _), (spare, tab) = lecturer.open(), lecturer.open()
     newcomer.connect(lecture).until("welcome")
@@ -63,7 +67,7 @@ def test_a_newcomer_takes_the_least_watched_place_of_one_who_holds_more(hall, ad
 
     own = newcomer.post().json()
     assert tab.until_closed()[1] == Close.GOING_AWAY
-    assert lecturer.connect(spare).until_closed()[1] == Close.FULL  # before the newcomer's page has connected
+    assert lecturer.connect(spare).until_closed()[1] == Close.FULL  # before the newcomer has connected
     newcomer.connect(own).until("welcome")
     assert lecturer.connect(spare).until_closed()[1] == Close.FULL
     assert newcomer.post().status_code == 503
@@ -75,7 +79,7 @@ def test_a_newcomer_takes_the_least_watched_place_of_one_who_holds_more(hall, ad
 
 
 @pytest.mark.slow
-def test_nobody_loses_an_only_session(hall):
+def test_a_full_server_never_takes_the_only_watched_session_of_a_browser(hall):
     _, first, second, near, far = hall(2, HALL, HALL, HALL, ELSEWHERE)
     first.open()
     second.open()
@@ -83,7 +87,7 @@ def test_nobody_loses_an_only_session(hall):
 
 
 @pytest.mark.slow
-def test_a_socket_wakes_a_session_for_its_own_browser(hall, monkeypatch):
+def test_a_session_loaded_by_a_websocket_counts_against_the_connecting_browser(hall, monkeypatch):
     monkeypatch.setattr("backend.live.host.RETURN_S", 0.0)
     host, first, second = hall(2, HALL, HALL)
     session = second.post().json()
@@ -95,7 +99,7 @@ def test_a_socket_wakes_a_session_for_its_own_browser(hall, monkeypatch):
 
 
 @pytest.mark.slow
-def test_requests_at_once_take_no_more_than_a_share(hall):
+def test_concurrent_requests_take_no_more_than_a_fair_share_of_session_slots(hall):
     host, first, second = hall(3, HALL, ELSEWHERE)
     held = {first.open()[0]["id"] for _ in range(3)}
     with ThreadPoolExecutor(3) as pool:

@@ -1,4 +1,4 @@
-"""A live session of a class in ordinary Python."""
+"""Tests live sessions of a protocol that is written as an ordinary Python class."""
 
 import pytest
 
@@ -26,7 +26,7 @@ class Hoarder(Protocol):
 
 
 @pytest.mark.slow
-def test_a_batch_is_drawn_logged_and_listed_and_the_run_is_rewound(own_server):
+def test_a_message_with_several_publications_is_drawn_logged_and_listed(own_server):
     loaded()
     server = own_server(show_plugins=True)
     assert server.http.get("/api/protocols/batcher/source").json()["start"] == {

@@ -1,4 +1,4 @@
-"""What is replayed once for everybody who opens the same link, and how little one visitor can do to the others."""
+"""Tests the cache of snapshots, with which a share link is replayed only once for all who open it."""
 
 from pathlib import Path
 from typing import Any
@@ -21,7 +21,7 @@ TALK = [
 
 
 def link(end_s: float = 20.0, **changes: Any) -> str:
-    """A link to a run with a publication that arrives."""
+    """Return a share link's fragment for a run with one publication that is delivered."""
     run = Run(load_scenario(scenario(events=TALK, **changes)))
     run.advance(end_s)
     return share_link.encode(share_link.Shared(run.scenario, ENGINE_VERSION, run.digest, end_s))
@@ -34,6 +34,7 @@ def test_a_link_that_many_open_at_once_is_replayed_once(
     may_replay = Prepared.may_replay
 
     def noted(self: Prepared, key: str, session: str) -> bool:
+        """Record each session that gets the lease on the replay."""
         allowed = may_replay(self, key, session)
         if allowed:
             players.add(session)
@@ -53,7 +54,7 @@ def test_a_link_that_many_open_at_once_is_replayed_once(
     assert players == {sessions[0]["id"]}
 
 
-def test_who_shares_a_run_leaves_its_moment_to_those_who_open_the_link(
+def test_making_a_share_link_caches_a_snapshot_so_that_opening_it_needs_no_replay(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     session = server.create(seed=32)
@@ -73,7 +74,7 @@ def test_who_shares_a_run_leaves_its_moment_to_those_who_open_the_link(
         viewer.until(lambda m: kind(m) == "run" and m["t"] == 5.0 and m["replaying"] is None)
 
 
-def test_the_log_tells_what_was_replayed(server: Serving) -> None:
+def test_the_event_log_covers_the_replayed_part_of_a_shared_run(server: Serving) -> None:
     shared = link(seed=31)
     for _ in range(2):  # replayed, then prepared
         with server.viewer(server.create({"link": shared})) as viewer:
@@ -87,7 +88,7 @@ def test_the_log_tells_what_was_replayed(server: Serving) -> None:
             assert len([line for line in log if line["kind"] == "delivery"]) == 1
 
 
-def test_only_one_session_replays_as_long_as_it_goes_on(tmp_path: Path) -> None:
+def test_only_one_session_holds_the_replay_lease_until_the_lease_expires(tmp_path: Path) -> None:
     now = 0.0
     prepared = Prepared(tmp_path, 1_000, clock=lambda: now)
     assert prepared.may_replay("run", "first")
@@ -102,7 +103,7 @@ def test_only_one_session_replays_as_long_as_it_goes_on(tmp_path: Path) -> None:
     assert not prepared.may_replay("run", "first")
 
 
-def test_shared_runs_have_bounded_room_and_leave_examples_alone(tmp_path: Path) -> None:
+def test_the_cache_evicts_the_least_recently_used_shared_runs_but_no_examples(tmp_path: Path) -> None:
     prepared = Prepared(tmp_path, 3_000)
     small = load_scenario(scenario())
     prepared.example("first", 1.0, lambda: Run(small))
@@ -122,15 +123,17 @@ def test_shared_runs_have_bounded_room_and_leave_examples_alone(tmp_path: Path) 
     assert prepared.example("first", 1.0, again)[0].now == 1.0
 
 
-def test_a_compared_run_is_replayed_once(own_server, monkeypatch):
+def test_a_compared_run_is_replayed_once_for_sessions_with_the_same_scenario(own_server, monkeypatch):
     server, replayed, advance = own_server(), set(), Track.advance
 
     def watched(self, goal, *stop):
+        """Record each track that has to simulate, and simulate the slice."""
         if self.run.now < goal:
             replayed.add(self.id)
         return advance(self, goal, *stop)
 
     def at_20(seed):
+        """Open a session at 20 s. Return whether its compared run was replayed, and that run's digest and history."""
         document = scenario(events=TALK, seed=seed, compare=[{"protocol": {"name": "shen"}}])
         id = server.create({"scenario": document, "from_s": 20, "play": False})["id"] + ".1"
         digest = server.http.get(f"/api/sessions/{id}/report").json()["digest"]
@@ -145,7 +148,7 @@ def test_a_compared_run_is_replayed_once(own_server, monkeypatch):
     assert other[1] != first[1]
 
 
-def test_equal_documents_at_the_same_time_have_one_key() -> None:
+def test_equal_scenarios_at_the_same_time_have_the_same_cache_key() -> None:
     same = load_scenario(scenario(duration_s=60.0)), load_scenario(scenario(duration_s=60))
     assert key_of(same[0], 3.0) == key_of(same[1], 3.0) != key_of(same[0], 4.0)
     assert key_of(load_scenario(scenario(seed=4)), 3.0) != key_of(same[0], 3.0)

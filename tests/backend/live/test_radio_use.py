@@ -1,4 +1,4 @@
-"""Bytes, air time and energy on the socket are those of the report, and go only to viewers who ask."""
+"""Tests that the socket's bytes, air time and energy equal those of the report, and go only to viewers who ask."""
 
 import pytest
 
@@ -16,13 +16,14 @@ FLOODING = {"protocol": {"name": "flooding"}}
 
 
 def reported(server, t, **changes):
-    """`radio_use` of another session, which has played to t without a viewer."""
+    """Return `radio_use` from the report of a separate session that was simulated to time t without a viewer."""
     id = server.create({"scenario": scenario(events=EVENTS, **changes), "from_s": t, "play": False})["id"]
     wait_for(lambda: server.http.get(f"/api/sessions/{id}").json()["t"] == t, "the replay")
     return server.http.get(f"/api/sessions/{id}/report").json()["radio_use"]
 
 
 def check(viewer, t, tint, report):
+    """Wait for the `radio-use` message for time t and this tint, and assert that it agrees with the report."""
     found = viewer.until(lambda m: kind(m) == "radio-use" and (m["t"], m["tint"]) == (t, tint))
     assert found["values"] == pytest.approx(report["nodes"].get(tint, []), abs=1e-9)
     assert found["total"] == pytest.approx(report["total"], abs=1e-9)
@@ -32,7 +33,7 @@ def check(viewer, t, tint, report):
 
 
 @pytest.mark.slow
-def test_watchers_of_each_track_get_the_report_of_the_moment_shown(server):
+def test_the_radio_use_sent_to_watchers_equals_the_report_at_the_moment_shown(server):
     session = server.create(events=EVENTS, compare=[FLOODING])
     with (
         server.viewer(session) as owner,
@@ -65,7 +66,7 @@ def test_watchers_of_each_track_get_the_report_of_the_moment_shown(server):
                 assert figures[name] == pytest.approx(expected["total"][name], abs=1e-9)
 
 
-def test_an_unknown_tint_is_refused(server):
+def test_an_unknown_metric_for_tinting_nodes_is_refused(server):
     with server.viewer(server.create()) as viewer:
         viewer.send(type="show", messages=[], tint="count")
         assert "tint" in viewer.until("error")["path"]

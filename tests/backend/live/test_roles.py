@@ -1,4 +1,4 @@
-"""The special nodes that the map marks are the nodes at which the running protocol has its subscriptions."""
+"""Tests that the special nodes that the map marks are those at which the protocol stores its subscriptions."""
 
 from pathlib import Path
 
@@ -14,6 +14,7 @@ SUBSCRIBER = "r1-2"
 
 
 def played(protocol: str, *events: dict[str, object]) -> Run:
+    """Return a run of the protocol at 100 s, with one subscriber and these further events."""
     subscribe = {"t": 1, "do": "subscribe", "node": SUBSCRIBER, "channel": "news"}
     document = {
         "version": 1,
@@ -28,7 +29,7 @@ def played(protocol: str, *events: dict[str, object]) -> Run:
 
 
 def keepers(run: Run, layer: str) -> set[str]:
-    """The working nodes that have a record of the subscription."""
+    """Return the working nodes that have a record of the subscription in this layer."""
     who, wanted = getattr(run.simulation.state(), layer).who, run.network.index(SUBSCRIBER)
     return {
         node for v, node in enumerate(run.network.ids) if run.simulation.sim.alive[v] and wanted in who[v]
@@ -37,7 +38,7 @@ def keepers(run: Run, layer: str) -> set[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "role"), [("hash", "broker"), ("rb", "rendezvous")])
-def test_the_special_node_keeps_the_subscription_and_is_replaced_when_it_fails(
+def test_the_marked_broker_stores_the_subscription_and_is_replaced_when_it_fails(
     protocol: str, role: str
 ) -> None:
     run = played(protocol)
@@ -50,7 +51,7 @@ def test_the_special_node_keeps_the_subscription_and_is_replaced_when_it_fails(
 
 
 def registered_copy(folder: Path, protocol: str, original: str = "", edited: str = "") -> str:
-    """The name of a copy of the protocol, with one piece of its code replaced."""
+    """Register a copy of the protocol as a plug-in, with `original` replaced by `edited`, and return its name."""
     file, text = copy_of(BUILT_IN[protocol])
     assert original in text
     (folder / file).write_text(text.replace(original, edited), encoding="utf-8")
@@ -60,7 +61,9 @@ def registered_copy(folder: Path, protocol: str, original: str = "", edited: str
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
 @pytest.mark.parametrize(("protocol", "role"), [("hash", "broker"), ("rb", "rendezvous")])
-def test_a_renamed_copy_has_its_special_node(tmp_path: Path, protocol: str, role: str) -> None:
+def test_a_renamed_copy_of_a_protocol_still_has_its_broker_marked(
+    tmp_path: Path, protocol: str, role: str
+) -> None:
     run = played(registered_copy(tmp_path, protocol))
     [special] = special_nodes(run)
     assert run.protocol.name != protocol
@@ -69,7 +72,7 @@ def test_a_renamed_copy_has_its_special_node(tmp_path: Path, protocol: str, role
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
-def test_a_copy_with_another_hash_gets_no_wrong_mark(tmp_path: Path) -> None:
+def test_no_node_is_marked_for_a_protocol_copy_with_another_hash_function(tmp_path: Path) -> None:
     run = played(registered_copy(tmp_path, "rb", "return 2 * key", "return 2 * (KEY - key)"))
     assert keepers(run, "rendezvous") not in (set(), keepers(played("rb"), "rendezvous"))
     assert special_nodes(run) == []

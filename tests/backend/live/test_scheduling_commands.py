@@ -1,4 +1,4 @@
-"""Scheduling commands in a live session: what viewers are sent, and seeking and undoing past them."""
+"""Tests commands that delay or drop messages in a live session: what viewers get, and seeking and undoing."""
 
 import pytest
 
@@ -11,7 +11,7 @@ B, C, D = 1, 2, 3
 PUB = {"from": "B", "message": "PUB"}
 
 
-def test_viewers_see_the_changed_flights_also_after_a_seek(server):
+def test_viewers_see_delayed_and_dropped_messages_also_after_a_seek(server):
     with server.viewer(server.create(**flood())) as viewer:
         before = play_to(viewer, 10.125)
         viewer.command(1, do="delay-message", to="C", by_s=2, **PUB)
@@ -35,7 +35,7 @@ def test_viewers_see_the_changed_flights_also_after_a_seek(server):
         assert moment(ask(viewer, "undo", 4)) == moment(before)
 
 
-def test_a_warning_appears_when_a_command_of_the_document_finds_no_message(server):
+def test_a_warning_appears_when_drop_message_in_the_scenario_finds_no_message(server):
     document = flood({"t": 5, "do": "drop-message", "to": "C", **PUB})
     with server.viewer(server.create(**document)) as viewer:
         assert play_to(viewer, 4)["warnings"] == []
@@ -43,7 +43,7 @@ def test_a_warning_appears_when_a_command_of_the_document_finds_no_message(serve
         assert "drop-message had no effect" in warning
 
 
-def test_an_event_after_the_end_is_a_warning_only_until_the_session_reaches_it(server):
+def test_an_event_after_the_duration_causes_a_warning_until_the_session_reaches_it(server):
     document = flood(*({"t": t, "do": "note", "text": "note"} for t in (40, 1, 2)))
     with server.viewer(server.create(**document)) as viewer:
         assert "comes after the end" in play_to(viewer, 25)["warnings"][0]

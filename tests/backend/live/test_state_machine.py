@@ -1,4 +1,4 @@
-"""What a session may do when: the table of transitions, and stories played without a server or a clock."""
+"""Tests the playback state machine: its table of transitions, and sequences of requests without a server."""
 
 import asyncio
 from pathlib import Path
@@ -23,12 +23,12 @@ ILLEGAL = [(state, trigger) for state in State for trigger in Trigger if trigger
 
 
 def playback(goal: float | None = None, play: bool = False, t: float = 0.0) -> Playback:
-    """A session of 100 virtual seconds, which pauses when nobody has watched for 10 s."""
+    """Return the state machine of a session of 100 virtual seconds, which pauses after 10 s without a viewer."""
     return Playback(0.0, t, end_s=100.0, pause_s=10.0, speed=2.0, goal=goal, play=play)
 
 
 def sound(machine: Playback) -> bool:
-    """There is a goal exactly where a state needs one."""
+    """Whether the state machine has a goal exactly if its state needs a goal."""
     return (machine.goal is not None) == (machine.state in WITH_GOAL)
 
 
@@ -54,7 +54,7 @@ def test_an_illegal_trigger_is_refused_and_changes_nothing(state: State, trigger
     assert (machine.state, machine.goal) == (state, 5.0 if state in WITH_GOAL else None)
 
 
-def test_time_passes_for_viewers_only() -> None:
+def test_a_run_starts_with_its_first_viewer_and_pauses_after_the_last_has_left() -> None:
     machine = playback(play=True)
     assert (machine.state, machine.target(5.0, 0.0)) == (State.READY, None)
     machine.enter()
@@ -66,7 +66,7 @@ def test_time_passes_for_viewers_only() -> None:
     assert machine.state is State.PAUSED
 
 
-def test_a_replay_waits_while_nobody_is_there() -> None:
+def test_a_replay_is_suspended_while_the_session_has_no_viewer() -> None:
     machine = playback(goal=50.0)
     assert machine.target(9.0, 0.0) == 50.0
     assert machine.target(11.0, 20.0) is None
@@ -77,7 +77,7 @@ def test_a_replay_waits_while_nobody_is_there() -> None:
 
 
 @pytest.mark.parametrize(("watched", "after"), [(True, State.PLAYING), (False, State.READY)])
-def test_after_a_replay_it_plays_on_if_somebody_watches(watched: bool, after: State) -> None:
+def test_the_run_continues_after_a_replay_only_if_it_has_a_viewer(watched: bool, after: State) -> None:
     machine = playback(goal=50.0, play=True)
     if watched:
         machine.enter()
@@ -85,7 +85,7 @@ def test_after_a_replay_it_plays_on_if_somebody_watches(watched: bool, after: St
     assert machine.state is after
 
 
-def test_an_undo_while_playing_plays_on() -> None:
+def test_an_undo_in_a_running_session_keeps_it_running_unless_paused() -> None:
     machine = playback(play=True)
     machine.enter()
     machine.fire(Trigger.SWITCH, goal=3.0)
@@ -95,7 +95,7 @@ def test_an_undo_while_playing_plays_on() -> None:
     assert machine.state is State.PAUSED
 
 
-def test_the_present_goes_on_as_it_did_after_a_look_at_the_past() -> None:
+def test_returning_from_the_past_restores_the_speed_and_running_state() -> None:
     machine = playback(play=True, t=50.0)
     machine.enter()
     machine.look_back(20.0, 50.0)
@@ -109,7 +109,7 @@ def test_the_present_goes_on_as_it_did_after_a_look_at_the_past() -> None:
     assert (machine.state, machine.pace.speed, machine.latest) == (State.PLAYING, 2.0, 100.0)
 
 
-def test_nobody_looks_back_before_the_present_is_there() -> None:
+def test_seeking_is_refused_during_the_initial_replay() -> None:
     machine = playback(goal=50.0)
     with pytest.raises(ScenarioError, match="replayed"):
         machine.look_back(10.0, 20.0)
@@ -127,13 +127,13 @@ def test_a_session_ends_when_its_time_is_used_up() -> None:
 
 
 class Timeline:
-    """A run that is nothing but its time."""
+    """A fake session whose run consists only of its virtual time."""
 
     def __init__(self, machine: Playback) -> None:
         self.machine, self.wall, self.t = machine, 0.0, 0.0
 
     def tick(self, seconds: float, slice_s: float) -> None:
-        """Let wall time pass, and play one slice."""
+        """Let `seconds` of wall time pass, and advance the run by at most `slice_s` towards its target."""
         self.wall += seconds
         target = self.machine.target(self.wall, self.t)
         if target is not None:
@@ -143,7 +143,7 @@ class Timeline:
                 self.machine.reached(self.t)
 
     def fire(self, trigger: Trigger, goal: float) -> None:
-        """What a session does at a viewer's message."""
+        """Apply a viewer's trigger as a session would, and assert that an illegal trigger is refused."""
         before = self.machine.state
         if trigger not in TRANSITIONS[before]:
             with pytest.raises(ScenarioError):
@@ -161,7 +161,7 @@ class Timeline:
             self.machine.fire(trigger)
 
     def seek(self, share: float) -> None:
-        """Look at a moment of the past."""
+        """Seek to `share` percent of the present time."""
         now = self.t if self.machine.present is None else self.machine.present.t
         try:
             self.machine.look_back(share * now / 100, now)
@@ -171,7 +171,7 @@ class Timeline:
             self.t = min(self.t, share * now / 200)
 
     def look_up(self) -> None:
-        """Back to the present."""
+        """Return to the present, if the past is shown."""
         if self.machine.present is not None:
             self.t = self.machine.present.t
             self.machine.look_up(self.t)
@@ -186,7 +186,9 @@ DOINGS = st.one_of(
 
 
 @given(st.lists(DOINGS, max_size=60), st.none() | st.floats(0.0, 100.0), st.booleans())
-def test_no_sequence_leaves_the_table(doings: list[Any], goal: float | None, play: bool) -> None:
+def test_random_triggers_keep_the_invariants_of_the_state_machine(
+    doings: list[Any], goal: float | None, play: bool
+) -> None:
     machine = playback(goal, play)
     run = Timeline(machine)
     for what, number in doings:
@@ -236,7 +238,7 @@ MESSAGES = st.sampled_from(
 
 
 class Nowhere:
-    """A connection that takes everything."""
+    """A fake connection that discards everything it is sent."""
 
     async def send_text(self, data: str) -> None: ...
     async def send_bytes(self, data: bytes) -> None: ...
@@ -246,7 +248,9 @@ class Nowhere:
 @pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(st.lists(MESSAGES, max_size=25), st.sampled_from([None, 3.0]), st.booleans())
-def test_whatever_viewers_send_the_session_goes_on(asked: list[Any], goal: float | None, play: bool) -> None:
+def test_random_viewer_requests_never_crash_a_session(
+    asked: list[Any], goal: float | None, play: bool
+) -> None:
     async def story() -> None:
         run = Run(load_scenario(scenario(topology={"kind": "line", "n": 3}, events=[])), trace="none")
         limits = settings_for(Path("unused"), max_virtual_s=20.0)
@@ -271,10 +275,11 @@ def test_whatever_viewers_send_the_session_goes_on(asked: list[Any], goal: float
 @pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(st.lists(st.lists(MESSAGES, max_size=4), max_size=10), st.sampled_from([None, 3.0]))
-def test_whatever_viewers_send_a_compared_track_is_the_run_of_its_document(bursts, goal):
+def test_after_random_requests_a_compared_track_equals_a_separate_run_of_its_scenario(bursts, goal):
     flooding = {"protocol": {"name": "flooding"}}
 
     def seen(session, track):
+        """Return the main run's time and scenario, and the compared track's time and digest."""
         return session.run.now, as_document(session.run.scenario), track.run.now, track.run.digest
 
     async def story():
@@ -293,7 +298,7 @@ def test_whatever_viewers_send_a_compared_track_is_the_run_of_its_document(burst
             alone = Run(load_scenario({**document, **flooding, "compare": []}))
             alone.advance(t)
             assert shown == t
-            assert digest == alone.digest or t == 0.0  # the first moment may be yet to play
+            assert digest == alone.digest or t == 0.0  # the events at time 0 may not have run yet
         await session.stop("the story is over", messages.Close.GOING_AWAY)
 
     asyncio.run(story())

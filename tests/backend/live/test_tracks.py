@@ -1,4 +1,4 @@
-"""A compared track shows what a session of its protocol alone shows, and a person who watches all tracks counts once."""
+"""Tests that a compared track equals a separate session of its protocol, and that viewers are counted once."""
 
 from contextlib import ExitStack
 
@@ -23,11 +23,12 @@ ROUTES = (
 
 
 def watch(server, id):
+    """Connect to the track with this id as a watcher."""
     return server.viewer({"ws": f"/ws/{id}"}, owner=False)
 
 
 def picture(viewer, t):
-    """The overlays and the inspector of node 3, once the viewer's run rests at time t."""
+    """Wait until the viewer's run rests at time t, and return its state, node 3's inspection and the message counts."""
     states = [viewer.all("welcome")[0]["run"], *viewer.all("run")]
     if (states[-1]["t"], states[-1]["replaying"]) != (t, None):
         viewer.seen = len(viewer.messages)
@@ -39,6 +40,7 @@ def picture(viewer, t):
 
 
 def answers(server, id):
+    """Return the track's responses from all ROUTES and its session info, without the fields that must differ."""
     found = {route: server.http.get(f"/api/sessions/{id}/{route}") for route in ROUTES}
     assert {response.status_code for response in found.values()} == {200}
     found = {route: response.json() for route, response in found.items()}
@@ -48,11 +50,11 @@ def answers(server, id):
 
 
 def lines(viewer):
-    """The log. Of layers it has only the last change in each frame, so those lines are left out."""
+    """Return the viewer's sorted log lines, without the lines about layers, which depend on the timing of frames."""
     return sorted(str(line) for log in viewer.all("log") for line in log["lines"] if line["kind"] != "layer")
 
 
-def test_a_track_shows_what_a_session_of_its_protocol_shows(own_server):
+def test_a_compared_track_shows_the_same_as_a_separate_session_of_its_protocol(own_server):
     server = own_server(snapshots_mb=0)  # the inspector remembers messages back to the snapshot
     alone, both = server.create(), server.create(protocol={"name": "flooding"}, compare=[PSVR])
     with (
@@ -62,6 +64,7 @@ def test_a_track_shows_what_a_session_of_its_protocol_shows(own_server):
     ):
 
         def compare(t):
+            """Assert that the compared track and the separate session agree at time t, and return the track's picture."""
             seen = picture(track, t)
             assert seen == picture(single, t)
             assert answers(server, both["id"] + ".1") == answers(server, alone["id"])
@@ -96,7 +99,7 @@ def test_a_track_shows_what_a_session_of_its_protocol_shows(own_server):
 
 
 @pytest.mark.slow
-def test_a_request_about_a_track_waits_until_it_is_there_and_wakes_its_session(own_server):
+def test_a_request_for_a_compared_track_loads_its_session_and_waits_for_the_replay(own_server):
     server = own_server(max_sessions=1)
     body = {"from_s": 200, "play": False}
     alone = server.create({"scenario": scenario(), **body})["id"]
@@ -111,7 +114,7 @@ def test_a_request_about_a_track_waits_until_it_is_there_and_wakes_its_session(o
         assert server.http.get(f"/api/sessions/{unknown}/scenario").status_code == 404
 
 
-def test_a_person_who_watches_four_tracks_takes_one_place(own_server):
+def test_a_person_who_watches_four_tracks_counts_as_one_viewer(own_server):
     server = own_server(max_viewers=2)
     id = server.create(compare=OTHERS)["id"]
     tracks = [id, f"{id}.1", f"{id}.2", f"{id}.3"]
@@ -138,7 +141,7 @@ def test_somebody_who_watches_only_a_compared_track_is_a_viewer(server):
         assert viewer.until(lambda m: kind(m) == "run" and m["t"] > 0)["viewers"] == 1
 
 
-def test_further_tracks_give_no_further_votes(server):
+def test_a_vote_on_the_socket_of_a_compared_track_is_refused(server):
     session = server.create(compare=OTHERS[:1])
     id = session["id"]
     with server.viewer(session) as presenter, watch(server, id) as main, watch(server, f"{id}.1") as other:
@@ -149,16 +152,18 @@ def test_further_tracks_give_no_further_votes(server):
         assert result(presenter) == [{"answer": ["1"], "votes": 1}]
 
 
-def test_the_id_of_a_track_never_names_another_run(own_server):
+def test_a_track_id_is_never_reused_for_another_compared_run(own_server):
     server = own_server(max_sessions=1, pause_s=0.1)
     session = server.create({"scenario": scenario(compare=OTHERS), "play": False})
     id = session["id"]
 
     def protocols():
+        """Return the protocol of each of the tracks 1 to 4, or None for a track that does not exist."""
         found = [server.http.get(f"/api/sessions/{id}.{k}").json() for k in range(1, 5)]
         return [info.get("protocol") for info in found]
 
     def compare(runs):
+        """Set the compared runs, and then force the session to disk by creating another session."""
         with server.viewer(session) as owner:
             owner.send(type="compare", ref=1, runs=runs)
             owner.until("compared")

@@ -1,4 +1,4 @@
-"""A viewer's queue: in order, bounded, and never in anybody's way."""
+"""Tests that a viewer's send queue keeps its order, stays bounded, and never blocks the session."""
 
 import asyncio
 import json
@@ -12,7 +12,7 @@ from backend.live.viewer import Viewer, close_reason
 
 
 class Wire:
-    """A connection that takes messages only while it is open."""
+    """A fake connection that records what it is sent, and blocks sending until its event `open` is set."""
 
     def __init__(self) -> None:
         self.sent: list[str | bytes] = []
@@ -35,7 +35,7 @@ class Wire:
 
 
 def play(story: Callable[[Viewer, Wire], Coroutine[Any, Any, None]], stuck_s: float = 30.0) -> Wire:
-    """A story with a viewer whose messages are pumped."""
+    """Run the coroutine `story` with a viewer whose queue is being sent, and return the viewer's fake connection."""
 
     async def run() -> Wire:
         wire = Wire()
@@ -50,6 +50,7 @@ def play(story: Callable[[Viewer, Wire], Coroutine[Any, Any, None]], stuck_s: fl
 
 
 async def settled() -> None:
+    """Yield to the event loop often enough for the other tasks to finish what they can."""
     for _ in range(50):
         await asyncio.sleep(0)
 
@@ -75,7 +76,7 @@ def test_a_delta_never_comes_before_a_full_frame() -> None:
     assert play(story).sent == []
 
 
-def test_a_slow_viewer_loses_frames_and_asks_for_a_full_one_when_it_is_through() -> None:
+def test_a_slow_viewer_skips_frames_and_gets_a_full_frame_once_its_queue_is_empty() -> None:
     asked = []
 
     async def story(viewer: Viewer, wire: Wire) -> None:
@@ -99,7 +100,7 @@ def test_a_slow_viewer_loses_frames_and_asks_for_a_full_one_when_it_is_through()
     assert json.loads(sent[1]) == {"type": "pong", "ref": 7}
 
 
-def test_of_messages_with_a_key_only_the_latest_is_sent() -> None:
+def test_a_queued_message_is_replaced_by_a_later_message_with_the_same_key() -> None:
     async def story(viewer: Viewer, wire: Wire) -> None:
         viewer.send(Pong(ref=0))
         await settled()
@@ -113,7 +114,7 @@ def test_of_messages_with_a_key_only_the_latest_is_sent() -> None:
     assert [json.loads(m)["ref"] for m in play(story).sent] == [0, 4, 9]
 
 
-def test_a_viewer_that_lets_everything_pile_up_is_let_go_with_words() -> None:
+def test_a_viewer_whose_queue_overflows_is_disconnected_with_a_bye_message() -> None:
     async def story(viewer: Viewer, wire: Wire) -> None:
         for ref in range(module.MAX_ITEMS + 1):
             viewer.send(Pong(ref=ref))
@@ -126,7 +127,7 @@ def test_a_viewer_that_lets_everything_pile_up_is_let_go_with_words() -> None:
     assert json.loads(wire.sent[-1])["type"] == "bye"
 
 
-def test_a_viewer_that_is_stuck_is_given_up() -> None:
+def test_a_viewer_whose_connection_stalls_is_dropped() -> None:
     async def story(viewer: Viewer, wire: Wire) -> None:
         viewer.send(Pong(ref=1))
         async with asyncio.timeout(5):
@@ -136,7 +137,7 @@ def test_a_viewer_that_is_stuck_is_given_up() -> None:
     assert play(story, stuck_s=0.01).sent == []
 
 
-def test_a_bucket_lets_a_burst_through_and_then_the_rate() -> None:
+def test_a_token_bucket_allows_a_burst_and_then_its_refill_rate() -> None:
     now = 0.0
     bucket = Bucket(2.0, 3, lambda: now)
     assert [bucket.take() for _ in range(4)] == [True, True, True, False]
@@ -146,6 +147,6 @@ def test_a_bucket_lets_a_burst_through_and_then_the_rate() -> None:
     assert [bucket.take() for _ in range(4)] == [True, True, True, False]
 
 
-def test_a_reason_fits_into_a_close_frame() -> None:
+def test_a_close_reason_is_shortened_to_fit_a_websocket_close_frame() -> None:
     assert len(close_reason("ö" * 200).encode()) <= 123
     assert close_reason("short") == "short"

@@ -1,4 +1,4 @@
-"""The wire's three descriptions agree: the models, the TypeScript and the document."""
+"""Tests that the three descriptions of the WebSocket protocol agree: the models, the TypeScript and docs/wire.md."""
 
 import re
 from typing import get_args
@@ -16,13 +16,13 @@ DOC = (gen_wire.WIRE.parents[2] / "docs" / "wire.md").read_text("utf-8")
 SECTIONS: dict[str, str] = dict(re.findall(r"^##+ (.*)\n((?:(?!#).*\n)*)", DOC, re.MULTILINE))
 
 
-def test_the_typescript_is_up_to_date() -> None:
+def test_the_generated_typescript_types_are_up_to_date() -> None:
     for path, text in gen_wire.generate().items():
         assert path.read_text("utf-8") == text, "run python -m tools.gen_wire"
 
 
 @pytest.mark.parametrize("model", [*messages.CLIENT, *SERVER], ids=lambda m: m.__name__)
-def test_the_document_tells_of_every_message_and_field(model: type[BaseModel]) -> None:
+def test_the_wire_documentation_mentions_every_message_and_field(model: type[BaseModel]) -> None:
     name = get_args(model.model_fields["type"].annotation)[0]
     text = SECTIONS.get(f"`{name}`")
     if text is None:  # a row of a table
@@ -34,7 +34,7 @@ def test_the_document_tells_of_every_message_and_field(model: type[BaseModel]) -
             assert f"`{field}`" in text, f"docs/wire.md does not mention {name}.{field}"
 
 
-def test_the_document_lists_every_section() -> None:
+def test_the_wire_documentation_lists_every_frame_section() -> None:
     sections = [
         v
         for k, v in vars(binary_frames).items()
@@ -44,13 +44,13 @@ def test_the_document_lists_every_section() -> None:
         assert re.search(rf"^\| {tag} ", DOC, re.MULTILINE), tag
 
 
-def test_the_document_lists_every_close_code() -> None:
+def test_the_wire_documentation_lists_every_close_code() -> None:
     for name, code in vars(messages.Close).items():
         if name.isupper():
             assert re.search(rf"^\| {code} ", DOC, re.MULTILINE), name
 
 
-def test_protocols_are_declared_as_the_models_say() -> None:
+def test_every_protocol_description_matches_the_wire_model() -> None:
     for spec in protocols().values():
         declared = describe(spec)
         assert Protocol.model_validate(declared).model_dump() == declared
