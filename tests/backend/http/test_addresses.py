@@ -1,4 +1,4 @@
-"""A server that listens on every address says where other machines open it, and answers there."""
+"""Tests that a server that listens on all addresses reports its LAN address, and accepts requests there."""
 
 import socket
 from pathlib import Path
@@ -18,7 +18,7 @@ V4, V6 = socket.AF_INET, socket.AF_INET6
 
 @pytest.fixture
 def routes(monkeypatch: pytest.MonkeyPatch) -> dict[int, str]:
-    """The addresses this machine sends from, by family; without one there is no route."""
+    """Fake the machine's outgoing addresses. A test fills the dict by address family; other families have no route."""
     found: dict[int, str] = {}
 
     class Probe(socket.socket):
@@ -47,14 +47,14 @@ def routes(monkeypatch: pytest.MonkeyPatch) -> dict[int, str]:
         ("10.0.0.7", {V4: "192.168.1.5"}, "10.0.0.7"),
     ],
 )
-def test_where_other_machines_reach_a_server(
+def test_the_lan_address_follows_from_the_listening_host_and_the_routes(
     routes: dict[int, str], host: str, found: dict[int, str], expected: str | None
 ) -> None:
     routes.update(found)
     assert lan_host(host) == expected
 
 
-def test_the_greeting_names_the_address_for_others(routes: dict[int, str]) -> None:
+def test_the_start_up_message_names_the_lan_address(routes: dict[int, str]) -> None:
     assert where("127.0.0.1", 8000) == "Ringcast is at http://127.0.0.1:8000/"
     assert "--host ADDRESS" in where("0.0.0.0", 8000)
     routes[V6] = "2001:db8::5"
@@ -63,16 +63,16 @@ def test_the_greeting_names_the_address_for_others(routes: dict[int, str]) -> No
     assert "    http://[2001:db8::5]:8000/" in lines
 
 
-def test_a_class_reaches_the_server_and_nobody_else_does_by_default() -> None:
+def test_serve_listens_on_loopback_by_default_and_on_all_addresses_with_class() -> None:
     hosts = [parser().parse_args(["serve", *option]).host for option in ([], ["--class"])]
     assert hosts == ["127.0.0.1", "0.0.0.0"]
 
 
 @pytest.mark.parametrize("host", ["0.0.0.0", "::"])
-def test_pages_at_the_address_for_others_may_use_the_server(
+def test_requests_with_the_lan_address_as_origin_or_host_are_accepted(
     host: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    # Loopback stands for the network, which a machine that tests may lack.
+    # Loopback stands in for the LAN, which the test machine may lack.
     monkeypatch.setattr(addresses, "_route_source", lambda family: "127.0.0.1")
     with serving(settings_for(tmp_path, hosts="play.example"), host) as server:
         url = server.http.get("/api/health").json()["lan_url"]
@@ -85,7 +85,7 @@ def test_pages_at_the_address_for_others_may_use_the_server(
 
 
 @pytest.mark.parametrize("host", ["0.0.0.0", "127.0.0.1"])
-def test_another_name_is_refused_wherever_the_server_listens(
+def test_an_unknown_host_header_is_refused_wherever_the_server_listens(
     host: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(addresses, "_route_source", lambda family: "127.0.0.1")
@@ -93,7 +93,7 @@ def test_another_name_is_refused_wherever_the_server_listens(
         assert server.http.get("/api/health", headers={"Host": "evil.example"}).status_code == 421
 
 
-def test_all_addresses_of_ipv6_include_those_of_ipv4(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_listening_on_all_ipv6_addresses_also_accepts_ipv4(monkeypatch: pytest.MonkeyPatch) -> None:
     sock = Mock()
     monkeypatch.setattr(socket, "socket", lambda family, kind: sock)
     listening("::", 8000)

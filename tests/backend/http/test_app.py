@@ -1,4 +1,4 @@
-"""Each session's process makes an application of its own, so that must cost little."""
+"""Tests that creating the application is cheap, because each session process creates its own."""
 
 from fastapi.dependencies import utils
 from starlette.testclient import TestClient
@@ -7,10 +7,11 @@ from backend.http.app import create_app
 from backend.settings import Settings
 
 
-def test_a_new_application_builds_no_route_again(tmp_path, monkeypatch):
+def test_creating_an_application_reuses_the_routes_without_analysing_them_again(tmp_path, monkeypatch):
     analysed, analyse = [], utils.analyze_param
 
     def note(**options):
+        """Record that FastAPI analyses a route's parameter, and analyse it."""
         analysed.append(options["param_name"])
         return analyse(**options)
 

@@ -1,4 +1,4 @@
-"""A server whose documentation and one-file page are built while it runs, as `./run` does it."""
+"""Tests a server whose documentation and standalone HTML file are built while it runs, as `./run` does."""
 
 import os
 
@@ -8,7 +8,7 @@ from tests.backend import test_static_page
 page = test_static_page.page
 
 
-def test_the_documentation_says_that_it_is_not_ready_until_it_is(server, tmp_path, monkeypatch):
+def test_the_docs_route_shows_a_waiting_notice_until_the_docs_are_built(server, tmp_path, monkeypatch):
     monkeypatch.setattr(static_page, "DOCS", tmp_path)
     waiting = server.http.get("/docs/")
     assert (waiting.status_code, waiting.headers["content-type"]) == (503, "text/html; charset=utf-8")
@@ -18,7 +18,7 @@ def test_the_documentation_says_that_it_is_not_ready_until_it_is(server, tmp_pat
     assert server.http.get("/docs/").text == "ready"
 
 
-def test_a_newer_file_replaces_the_published_one(own_server, page, tmp_path):
+def test_a_rebuilt_standalone_html_file_replaces_the_published_copy(own_server, page, tmp_path):
     http = own_server(page_file=page).http
     assert "built again" not in http.get("/page/").text
     os.utime(tmp_path / "data" / "page" / "index.html", (0, 0))
@@ -26,7 +26,9 @@ def test_a_newer_file_replaces_the_published_one(own_server, page, tmp_path):
     assert "built again" in http.get("/page/").text
 
 
-def test_scripts_have_their_type_whatever_the_system_says(server, tmp_path, monkeypatch):
+def test_scripts_are_served_as_javascript_whatever_mime_type_the_system_guesses(
+    server, tmp_path, monkeypatch
+):
     monkeypatch.setattr(static_page, "DOCS", tmp_path)
     monkeypatch.setattr("starlette.responses.guess_type", lambda name: ("text/plain", None))
     for name in ("index.html", "site.js"):

@@ -1,4 +1,4 @@
-"""A class behind one address gets in, whatever one visitor there or elsewhere does."""
+"""Tests that the rate limits let a whole class behind one address work, whatever a single visitor does."""
 
 import asyncio
 
@@ -23,9 +23,11 @@ class Limits:
         self.rates = Rates(s.create_rate, s.create_burst, s.address_browsers, clock=lambda: self.now)
 
     def passed(self, times, browser=None, address=HALL):
+        """Make `times` requests, and return how many the rate limits allowed."""
         return sum(not self.retry_s(browser, address) for _ in range(times))
 
     def retry_s(self, browser, address=HALL):
+        """Make one request, and return its Retry-After seconds, or 0 if it was allowed."""
         try:
             self.rates.take(scope(browser, address))
         except Refusal as refusal:
@@ -34,11 +36,12 @@ class Limits:
 
 
 def scope(browser, address=HALL):
+    """Return a minimal ASGI scope for a request from this browser id and address."""
     return {"client": (address, 1), BROWSER: browser}
 
 
 @pytest.mark.slow
-def test_a_hall_works_beside_a_browser_and_a_script_that_hammer():
+def test_300_students_pass_the_rate_limit_while_two_clients_at_their_address_flood():
     limits = Limits()
     assert limits.passed(5_000, "hammer") == limits.passed(5_000) == 40
     assert all(limits.passed(4, f"student {k}") == 4 for k in range(300))
@@ -49,7 +52,7 @@ def test_a_hall_works_beside_a_browser_and_a_script_that_hammer():
 
 
 @pytest.mark.slow
-def test_all_ids_of_an_address_reach_its_ceiling_and_the_others_go_on():
+def test_many_browser_ids_hit_the_address_ceiling_without_locking_out_others():
     limits = Limits()
     dropped = sum(limits.passed(50, f"dropped {k}") for k in range(599))
     assert limits.passed(10, "student") == 3
@@ -69,7 +72,7 @@ def test_retry_after_is_the_time_until_a_request_passes():
     assert limits.retry_s("a") == 0
 
 
-def test_ipv6_counts_by_network_and_site():
+def test_ipv6_clients_are_rate_limited_by_64_bit_network_and_48_bit_site():
     limits = Limits()
     assert sum(limits.passed(1, address=f"2001:db8:0:1::{k:x}") for k in range(100)) == 40
     assert sum(limits.passed(40, address=f"2001:db8:0:{k:x}::1") for k in range(2, 100)) == 120
@@ -78,7 +81,7 @@ def test_ipv6_counts_by_network_and_site():
     assert limits.passed(50, address=f"::ffff:{ELSEWHERE}") == 40
 
 
-def test_memory_is_bounded():
+def test_the_number_of_rate_limit_buckets_is_bounded():
     limits = Limits()
     for k in range(MAX_BUCKETS + 10):
         limits.passed(1, f"browser {k}", f"10.0.{k // 256}.{k % 256}")
@@ -87,11 +90,12 @@ def test_memory_is_bounded():
     assert kept == {MAX_BUCKETS}
 
 
-def test_requests_queue_by_browser_and_address():
+def test_concurrent_requests_are_limited_for_each_browser_and_each_address():
     async def scene():
         turns, started, finish = Turns(10), [], asyncio.Event()
 
         async def request(browser, address=HALL):
+            """Wait for a turn, record the start, and hold the turn until `finish` is set."""
             async with turns.turn(scope(browser, address)):
                 started.append(browser)
                 await finish.wait()
@@ -111,17 +115,19 @@ def test_requests_queue_by_browser_and_address():
 
 
 def new_cookie(server, path="/", **options):
+    """Request the path as a new client, and return the browser id cookie that the response sets, or None."""
     return httpx2.get(server.http.base_url.join(path), **options).cookies.get(COOKIE)
 
 
 def statuses(server, cookie, times):
+    """Post `times` invalid session requests with this cookie, and return their status codes."""
     headers = {"Cookie": f"{COOKIE}={cookie}"} if cookie else {}
     return [server.http.post("/api/sessions", headers=headers).status_code for _ in range(times)]
 
 
 @pytest.mark.slow
 @pytest.mark.hosts("local", "processes")
-def test_only_a_signed_cookie_has_a_limit_of_its_own(own_server):
+def test_only_a_browser_with_a_signed_cookie_gets_its_own_rate_limit(own_server):
     server = own_server(create_burst=2, create_rate=0.001, address_browsers=3)
     assert new_cookie(server, "/?embed") is new_cookie(server, "/api/health") is None
     first, second, third, fourth = (new_cookie(server) for _ in range(4))
@@ -137,7 +143,7 @@ def test_only_a_signed_cookie_has_a_limit_of_its_own(own_server):
     assert made.status_code == 201
 
 
-def test_a_cookie_outlasts_a_restart(tmp_path):
+def test_a_browser_cookie_stays_valid_after_a_restart_of_the_server(tmp_path):
     settings = settings_for(tmp_path)
     with serving(settings) as server:
         answer = server.http.get("/")
@@ -149,6 +155,6 @@ def test_a_cookie_outlasts_a_restart(tmp_path):
         assert new_cookie(server, headers=headers) is not None
 
 
-def test_the_cookie_stays_below_the_root_path(own_server):
+def test_the_browser_cookie_is_scoped_to_the_root_path(own_server):
     cookie = own_server(root_path="/class").http.get("/class/").headers["set-cookie"]
     assert "Path=/class/" in cookie.split("; ")

@@ -1,4 +1,4 @@
-"""The server compresses the web UI's files once, and keeps validators, ranges and HEAD right (RFC 9110)."""
+"""Tests that the web UI's files are compressed once, with correct ETags, ranges and HEAD responses (RFC 9110)."""
 
 import gzip
 from concurrent.futures import ThreadPoolExecutor
@@ -25,6 +25,7 @@ FILES += [f"/page/python/{static_page.ENGINE_VERSION}/pyodide.asm.wasm"]
 
 @pytest.fixture
 def site(own_server, page, tmp_path, monkeypatch):  # noqa: F811
+    """Provide a function that starts a server with a fake web UI, documentation and standalone HTML file."""
     for name in (
         "index.html",
         "assets/a.js",
@@ -43,7 +44,7 @@ def site(own_server, page, tmp_path, monkeypatch):  # noqa: F811
 
 
 def fetch(server, path, encoding="gzip", method="GET", **headers):
-    """The response, and its body as it was sent."""
+    """Return the response for a path, and its body as it was sent, without decompression."""
     headers = {name.replace("_", "-"): value for name, value in headers.items()} | {
         "Accept-Encoding": encoding
     }
@@ -70,7 +71,7 @@ def test_every_part_of_the_web_ui_is_compressed(site, root_path):
     assert (b'content="/lab"' in fetch(server, "/page/", "identity")[1]) == bool(root_path)
 
 
-def test_each_representation_has_its_own_etag(site):
+def test_compressed_and_uncompressed_responses_have_different_etags(site):
     server = site()
     for path in FILES:
         full = {encoding: fetch(server, path, encoding)[0].headers for encoding in ("identity", "gzip")}
@@ -83,7 +84,7 @@ def test_each_representation_has_its_own_etag(site):
                     assert response.headers[name] == headers[name], path
 
 
-def test_a_range_counts_the_bytes_of_the_uncompressed_file(site):
+def test_a_range_request_gets_bytes_of_the_uncompressed_file(site):
     server = site()
     part, sent = fetch(server, "/assets/a.js", range="bytes=6-12")
     assert (part.status_code, sent, part.headers.get("content-encoding")) == (206, b"<title>", None)
@@ -92,7 +93,7 @@ def test_a_range_counts_the_bytes_of_the_uncompressed_file(site):
     assert (restarted.status_code, sent) == (200, TEXT)
 
 
-def test_only_what_the_client_accepts_and_what_can_shrink_is_compressed(site):
+def test_gzip_is_used_only_if_the_client_accepts_it_and_the_file_type_compresses(site):
     server = site()
     for header in ("GZIP", "br, gzip;q=0.5", "*", "x-gzip", "gzip;q=0.001"):
         assert gzip.decompress(fetch(server, "/icon.svg", header)[1]) == TEXT, header
@@ -114,7 +115,7 @@ def test_each_version_of_a_file_is_compressed_once(site, monkeypatch):
     assert compress.call_count == 2
 
 
-def test_writing_a_run_into_the_standalone_file_counts_once_by_any_method(site):
+def test_downloading_the_standalone_file_with_a_run_is_rate_limited_for_each_method(site):
     server = site(create_burst=3, create_rate=1e-6)
     server.http.get("/")  # gives the client the cookie by which it is counted
     asks = [

@@ -1,4 +1,4 @@
-"""Saying what a file is: the parameters `format` and `columns` of the API, and the preview in its answers."""
+"""Tests the API's parameters `format` and `columns` for uploaded files, and the file preview in its responses."""
 
 import base64
 import gzip
@@ -14,10 +14,11 @@ JUMP = "# Hütte\r\n0 0 0 0\r\n1 0 20 0\r\n1 40 400 0\r\n"
 
 
 def movements(server, data, **fields):
+    """Upload these bytes as a movement file, and return the response."""
     return server.http.post("/api/mobility", json={"base64": base64.b64encode(data).decode(), **fields})
 
 
-def test_formats_have_names_that_differ(server):
+def test_the_listed_file_formats_have_unique_names(server):
     listed = server.http.get("/api/formats").json()
     formats = {form["name"]: form for form in listed}
     assert len(formats) == len(listed)
@@ -29,7 +30,7 @@ def test_formats_have_names_that_differ(server):
     "data",
     [JUMP.encode("utf-16"), JUMP.encode("cp1252"), JUMP.encode("utf-8-sig"), gzip.compress(JUMP.encode())],
 )
-def test_a_movement_file_arrives_as_bytes(server, data):
+def test_a_movement_file_is_read_in_several_text_encodings_and_gzipped(server, data):
     found = movements(server, data, nodes=["a", "b"]).json()
     assert found["mobility"]["paths"]["b"] == [[0, 20, 0], [40, 400, 0]]
     assert (found["format"], found["preview"]["candidates"]) == ("cooja", ["cooja-movements"])
@@ -37,11 +38,11 @@ def test_a_movement_file_arrives_as_bytes(server, data):
 
 
 @pytest.mark.parametrize("body", [{}, {"text": "0 0 0", "base64": "MCAwIDA="}, {"base64": "a"}])
-def test_a_movement_file_is_text_or_base64(server, body):
+def test_a_movement_upload_needs_exactly_one_of_text_and_valid_base64(server, body):
     refused(server.http.post("/api/mobility", json=body), 422)
 
 
-def test_an_unclear_file_is_refused_with_candidates_and_first_lines(server):
+def test_an_ambiguous_file_is_refused_with_candidate_formats_and_its_first_lines(server):
     response = movements(server, BOTH_SIZES)
     assert "ambiguous" in refused(response, 422)["message"]
     preview = response.json()["preview"]
@@ -55,7 +56,7 @@ def test_an_unclear_file_is_refused_with_candidates_and_first_lines(server):
     assert "bonnmotion" in refused(movements(server, BOTH_SIZES, format="bonmotion"), 422)["allowed"]
 
 
-def test_a_preview_is_short_and_printable(server):
+def test_a_file_preview_is_short_and_printable(server):
     response = server.http.post(
         "/api/networks", content=("Dear all,\u202e " + "so on " * 99 + "\n").encode() * 50
     )
@@ -75,7 +76,7 @@ def test_the_preview_names_the_columns_that_give_delivery_ratios(server):
     assert found["preview"]["columns"] == ["source", "target", "sent", "lost"]
 
 
-def test_the_columns_of_a_table_can_be_named(server):
+def test_the_columns_parameter_sets_the_meaning_of_each_table_column(server):
     data = b"Ost;Ding;Nord\n0;barn;0\n10;well;5\n"
     response = server.http.post("/api/networks", content=data)
     assert response.json()["preview"]["first_rows"][:2] == [["Ost", "Ding", "Nord"], ["0", "barn", "0"]]
@@ -93,7 +94,7 @@ def test_the_columns_of_a_table_can_be_named(server):
     assert walk["mobility"]["paths"] == {"a": [[0, 1, 2], [5, 3, 4]]}
 
 
-def test_each_reading_of_an_ambiguous_table_can_be_chosen(server):
+def test_each_offered_interpretation_of_an_ambiguous_workbook_can_be_chosen(server):
     data = as_workbook(
         Old=[["from", "to"], ["a", "b"]], New=[["The farm"], ["src", "dst"], ["c", "d"], ["d", "e"]]
     )
@@ -117,7 +118,7 @@ def test_each_reading_of_an_ambiguous_table_can_be_chosen(server):
     assert "New" in refused(server.http.post("/api/networks?sheet=Nev", content=data), 422)["allowed"]
 
 
-def test_the_format_of_a_network_file_can_be_named(server):
+def test_the_format_parameter_resolves_an_ambiguous_network_file(server):
     response = server.http.post("/api/networks", content=BOTH_SIZES)
     refused(response, 422)
     assert {"bonnmotion", "bonnmotion-3d"} <= set(response.json()["preview"]["candidates"])
@@ -125,13 +126,13 @@ def test_the_format_of_a_network_file_can_be_named(server):
     assert found["mobility"]["paths"]["0"][1] == [5, 30, 40]
 
 
-def test_python_shows_the_notes_of_a_file_as_warnings(tmp_path):
+def test_the_python_api_shows_the_import_notes_of_a_file_as_warnings(tmp_path):
     (tmp_path / "links.txt").write_text("a b\nb c\nc a\nc c\n")
     with pytest.warns(UserWarning, match="links.txt: links from a node to itself left out: 1"):
         ringcast.run(topology=tmp_path / "links.txt", protocol="flooding", duration_s=1, engine="interpreted")
 
 
-def test_a_track_in_degrees_is_projected_around_the_origin_of_the_network(server):
+def test_movements_in_degrees_are_projected_around_the_origin_of_the_network(server):
     sites = "id,lat,lon\nwest,0.5,11.5\neast,0.5,11.504\n"
     topology = server.http.post("/api/networks", content=sites).json()["topology"]
     track = "time,id,lat,lon\n0,west,0.5,11.5\n9,west,0.5,11.502\n"

@@ -1,4 +1,4 @@
-"""Forwarded headers count only from the proxies that the operator names."""
+"""Tests that forwarded headers are applied correctly, and only if they come from a trusted proxy."""
 
 import json
 
@@ -14,6 +14,7 @@ HOST, PORT, PROTO = "X-Forwarded-Host", "X-Forwarded-Port", "X-Forwarded-Proto"
 
 @pytest.fixture(scope="module")
 def proxied(tmp_path_factory):
+    """Provide a server that trusts a proxy on loopback, and has a public host name and a public IPv6 address."""
     folder = tmp_path_factory.mktemp("proxied")
     (folder / "index.html").write_text("<head></head>")
     with serving(settings_for(folder, hosts="class.example,[2001:DB8:0::1]", dist=folder)) as server:
@@ -21,7 +22,7 @@ def proxied(tmp_path_factory):
 
 
 def post(server, origin, headers, path="/api/unlink"):
-    """422 if the request gets past the guard."""
+    """Post an empty body with this Origin, and return the status. It is 422 if the request gets past the guard."""
     headers = {"Host": "class.example", "Origin": origin, **headers}
     return server.http.post(path, json={}, headers=headers).status_code
 
@@ -52,11 +53,11 @@ def post(server, origin, headers, path="/api/unlink"):
         ("http://localhost", {"Host": "rebound.example", HOST: "localhost"}, 421),
     ],
 )
-def test_own_pages_get_in_and_no_others(proxied, origin, headers, status):
+def test_behind_a_proxy_only_the_public_origin_of_the_server_is_accepted(proxied, origin, headers, status):
     assert post(proxied, origin, headers) == status
 
 
-def test_an_http_page_gets_no_socket_of_an_https_server(proxied):
+def test_an_http_origin_cannot_open_a_websocket_to_an_https_server(proxied):
     url = f"ws://127.0.0.1:{proxied.port}{proxied.create()['ws']}"
     headers = {HOST: "class.example", PROTO: "https", PORT: "443"}
     with Viewer(url, origin="https://class.example", additional_headers=headers) as viewer:
@@ -65,7 +66,7 @@ def test_an_http_page_gets_no_socket_of_an_https_server(proxied):
         Viewer(url, origin="http://class.example", additional_headers=headers)
 
 
-def test_previews_name_the_public_address(proxied):
+def test_link_previews_use_the_public_address_behind_a_proxy(proxied):
     fragment = proxied.http.get(f"/api/sessions/{proxied.create()['id']}/link").json()["fragment"]
     path = proxied.http.post("/api/links", json={"fragment": fragment}).json()["path"]
     page = proxied.http.get(path, headers={"Host": "class.example", PROTO: "https", PORT: "8443"}).text
@@ -73,14 +74,14 @@ def test_previews_name_the_public_address(proxied):
 
 
 @pytest.mark.parametrize(("proxies", "status"), [("none", 403), ("192.0.2.0/24", 403), ("127.0.0.0/8", 422)])
-def test_only_named_proxies_are_believed(own_server, proxies, status):
+def test_forwarded_headers_are_trusted_only_from_configured_proxies(own_server, proxies, status):
     server = own_server(hosts="class.example", proxies=proxies)
     assert post(server, "https://class.example:8443", {PORT: "8443"}) == status
     assert post(server, "https://class.example", {"Host": "localhost", HOST: "class.example"}) == status
 
 
 @pytest.mark.parametrize("headers", [{}, {"X-Forwarded-For": "127.0.0.1"}, {"X-Forwarded-For": "192.0.2.1"}])
-def test_no_address_opens_the_operators_routes(proxied, headers):
+def test_the_operator_routes_need_the_key_whatever_the_client_address(proxied, headers):
     assert proxied.http.get("/api/work", headers=headers).status_code == 403
     assert proxied.http.delete("/api/work/some", headers=headers).status_code == 403
 
@@ -92,7 +93,7 @@ def test_a_proxy_must_be_an_address_or_a_network(text):
 
 
 def socket_status(server, origin, headers):
-    """101 if the handshake gets past the guard."""
+    """Return the status of a WebSocket handshake with this Origin. It is 101 if the handshake gets past the guard."""
     try:
         with Viewer(
             f"ws://127.0.0.1:{server.port}/ws/x", hello=False, origin=origin, additional_headers=headers
@@ -103,7 +104,7 @@ def socket_status(server, origin, headers):
 
 
 def spellings(scheme, name, port):
-    """The headers with which proxies report that a browser has asked for this address."""
+    """Yield the different sets of headers with which proxies report that a browser has asked for this address."""
     yield {PROTO: scheme, HOST: f"{name}:{port}"}
     yield {PROTO: scheme, HOST: f"{name}:{port}", PORT: "8080"}
     yield {PROTO: scheme, HOST: name, PORT: str(port)}
@@ -123,7 +124,7 @@ def spellings(scheme, name, port):
     ("scheme", "port", "suffix"),
     [("https", 443, ""), ("http", 80, ""), ("https", 8443, ":8443"), ("http", 443, ":443")],
 )
-def test_every_spelling_of_the_public_address_admits_only_its_own_page(
+def test_every_form_of_forwarded_headers_admits_only_the_public_origin(
     proxied, name, sent, scheme, port, suffix
 ):
     own, others = (
@@ -153,11 +154,13 @@ def test_every_spelling_of_the_public_address_admits_only_its_own_page(
         ("https://class.example", {HOST: "\N{MICRO SIGN}".encode("latin-1")}, 421),
     ],
 )
-def test_default_ports_and_odd_addresses(proxied, origin, headers, status):
+def test_the_origin_check_handles_default_ports_and_refuses_malformed_addresses(
+    proxied, origin, headers, status
+):
     assert post(proxied, origin, headers) == status
 
 
-def test_default_ports_do_not_matter_without_a_proxy_or_in_the_settings(own_server):
+def test_explicit_default_ports_are_ignored_in_the_host_header_and_allowed_origins(own_server):
     server = own_server(hosts="Class.Example:8443", origins="HTTPS://Slides.Example:443/", proxies="none")
     assert post(server, "http://class.example", {"Host": "class.example:80"}) == 422
     assert post(server, "https://slides.example", {}) == 422
@@ -165,7 +168,7 @@ def test_default_ports_do_not_matter_without_a_proxy_or_in_the_settings(own_serv
     assert post(server, "https://class.example:1", {"Forwarded": 'host="class.example:1"'}) == 403
 
 
-def test_forwarded_names_the_visitor_unless_x_forwarded_for_does(own_server):
+def test_the_client_address_comes_from_x_forwarded_for_or_else_from_forwarded(own_server):
     server = own_server(create_burst=1, create_rate=1e-6)
 
     def statuses(*headers):

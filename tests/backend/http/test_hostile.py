@@ -1,4 +1,4 @@
-"""Garbage on the socket: answered with words and a proper close code, and the server stays up."""
+"""Tests that invalid WebSocket input gets an error message and a proper close code, and that the server stays up."""
 
 import json
 import socket
@@ -18,6 +18,7 @@ pytestmark = pytest.mark.hosts("local", "processes")
 
 @pytest.fixture(autouse=True)
 def _stays_up(server: Serving) -> Iterator[None]:
+    """Check after each test that the server still answers and creates sessions."""
     yield
     assert server.http.get("/api/health").status_code == 200
     server.create()
@@ -25,7 +26,7 @@ def _stays_up(server: Serving) -> Iterator[None]:
 
 @pytest.fixture
 def stranger(server: Serving) -> Iterator[Callable[..., Viewer]]:
-    """A connection that has not said anything yet."""
+    """Provide a function that opens a WebSocket without sending `hello`."""
     opened: list[Viewer] = []
 
     def connect(path: str | None = None, **extra: Any) -> Viewer:
@@ -39,7 +40,7 @@ def stranger(server: Serving) -> Iterator[Callable[..., Viewer]]:
 
 
 def said(viewer: Viewer, code: int) -> str:
-    """The words of the bye that came with this close code."""
+    """Assert that the server closes the connection with `bye` and this code, and return the text of the `bye`."""
     bye, closed = viewer.until_closed()
     assert closed == code
     assert bye is not None
@@ -72,27 +73,29 @@ def said(viewer: Viewer, code: int) -> str:
         ("é" * 40_000, Close.TOO_BIG),
     ],
 )
-def test_a_wrong_beginning(stranger: Callable[..., Viewer], data: str | bytes, code: int) -> None:
+def test_an_invalid_first_message_closes_the_socket_with_the_matching_code(
+    stranger: Callable[..., Viewer], data: str | bytes, code: int
+) -> None:
     viewer = stranger()
     viewer.ws.send(data)
     said(viewer, code)
 
 
-def test_an_unknown_session(stranger: Callable[..., Viewer]) -> None:
+def test_a_socket_for_an_unknown_session_is_closed_with_a_reason(stranger: Callable[..., Viewer]) -> None:
     for path in ("/ws/unknown", "/ws/" + "x" * 1_000, "/ws/%00"):
         viewer = stranger(path)
         viewer.send(type="hello", v=1, token=None)
         assert "no such session" in said(viewer, Close.UNKNOWN_SESSION)
 
 
-def test_silence(own_server: Callable[..., Serving]) -> None:
+def test_a_socket_that_sends_no_hello_in_time_is_closed(own_server: Callable[..., Serving]) -> None:
     server = own_server(hello_s=0.05)
     with Viewer(f"ws://127.0.0.1:{server.port}{server.create()['ws']}", hello=False) as viewer:
         assert "no hello within 0.05 s" in said(viewer, Close.NO_HELLO)
 
 
-def test_a_message_far_beyond_the_limit(stranger: Callable[..., Viewer]) -> None:
-    """Too big even to be read: closed by the protocol itself."""
+def test_a_message_far_beyond_the_size_limit_closes_the_socket(stranger: Callable[..., Viewer]) -> None:
+    """The message is too large to be read, so the WebSocket library itself closes the connection."""
     viewer = stranger()
     viewer.ws.send("x" * 1_000_000)
     _, code = viewer.until_closed()
@@ -121,7 +124,7 @@ def test_a_message_far_beyond_the_limit(stranger: Callable[..., Viewer]) -> None
         ('{"type": "hello", "v": 1}', "type"),
     ],
 )
-def test_a_message_that_makes_no_sense_gets_words_and_nothing_else_happens(
+def test_an_invalid_message_gets_an_error_and_the_connection_stays_usable(
     server: Serving, text: str, path: str
 ) -> None:
     with server.viewer(server.create()) as viewer:
@@ -148,13 +151,13 @@ def test_deeply_nested_events_are_refused(server: Serving) -> None:
         assert viewer.until("error")["ref"] == 1
 
 
-def test_binary_after_the_hello(server: Serving) -> None:
+def test_a_binary_message_after_hello_closes_the_socket(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         viewer.ws.send(b"\x00\x01")
         said(viewer, Close.UNSUPPORTED)
 
 
-def test_endless_garbage_ends_the_connection(server: Serving) -> None:
+def test_many_invalid_messages_in_a_row_close_the_socket(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
         for _ in range(MAX_REFUSED):
             viewer.ws.send("garbage")
@@ -172,7 +175,7 @@ def test_too_many_commands_are_refused_not_queued(own_server: Callable[..., Serv
         viewer.until("pong")
 
 
-def test_a_page_of_another_site_gets_no_socket(server: Serving) -> None:
+def test_a_websocket_from_a_foreign_origin_is_refused(server: Serving) -> None:
     session = server.create()
     with pytest.raises(InvalidStatus) as caught:
         Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", origin="https://evil.example")
@@ -183,7 +186,7 @@ def test_a_page_of_another_site_gets_no_socket(server: Serving) -> None:
         viewer.until("welcome")
 
 
-def test_another_host_name_gets_no_socket(server: Serving) -> None:
+def test_a_websocket_with_an_unknown_host_header_is_refused(server: Serving) -> None:
     with socket.create_connection(("127.0.0.1", server.port), 10) as raw:
         raw.sendall(
             b"GET /ws/x HTTP/1.1\r\nHost: evil.example\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
@@ -192,7 +195,7 @@ def test_another_host_name_gets_no_socket(server: Serving) -> None:
         assert b" 403 " in raw.recv(4_096).split(b"\r\n")[0]
 
 
-def test_no_more_viewers_than_allowed(own_server: Callable[..., Serving]) -> None:
+def test_a_viewer_beyond_the_limit_of_a_session_is_refused(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_viewers=2)
     session = server.create()
     third = f"ws://127.0.0.1:{server.port}{session['ws']}"
@@ -201,8 +204,10 @@ def test_no_more_viewers_than_allowed(own_server: Callable[..., Serving]) -> Non
 
 
 @pytest.mark.slow
-def test_a_viewer_that_stops_reading_stalls_nobody(own_server: Callable[..., Serving]) -> None:
-    """Its socket fills up; the others go on; it is let go, and the server can stop."""
+def test_a_viewer_that_stops_reading_is_dropped_without_stalling_other_viewers(
+    own_server: Callable[..., Serving],
+) -> None:
+    """The viewer's socket buffer fills up and the viewer is dropped, while the other viewer misses no frame."""
     server = own_server(stuck_s=0.5)
     session = server.create({"example": "first-visit"})
     for listener in server.server.servers[0].sockets:  # the usual megabytes take long to fill
@@ -228,13 +233,14 @@ def test_a_viewer_that_stops_reading_stalls_nobody(own_server: Callable[..., Ser
 
 
 def _masked(text: str) -> bytes:
+    """Encode a short text as a client's WebSocket frame, with a mask of zeros."""
     data = text.encode()
     assert len(data) < 126
     return bytes([0x81, 0x80 | len(data), 0, 0, 0, 0]) + data
 
 
 def _lazy(server: Serving, session: dict[str, Any]) -> socket.socket:
-    """A viewer that says hello and never reads."""
+    """Return the raw socket of a viewer that has sent `hello` and never reads."""
     raw = socket.socket()
     raw.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4_096)
     raw.connect(("127.0.0.1", server.port))

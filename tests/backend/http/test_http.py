@@ -1,4 +1,4 @@
-"""The HTTP API: what it answers, what it refuses and how, and that its description is true."""
+"""Tests the HTTP API's responses and errors, and that its OpenAPI description is accurate."""
 
 import json
 import re
@@ -29,7 +29,7 @@ LEIPZIG = {
 
 
 def refused(response: Any, status: int) -> dict[str, str]:
-    """The problem in an answer that must be a refusal in the one form."""
+    """Assert that the response is an error with this status in the standard form, and return the error's fields."""
     assert response.status_code == status, response.text
     assert "Traceback" not in response.text
     problem = ErrorBody.model_validate(response.json()).error
@@ -39,19 +39,19 @@ def refused(response: Any, status: int) -> dict[str, str]:
 
 
 def size_of(document: dict[str, Any]) -> tuple[int, int]:
-    """Nodes and links of a scenario, if a server can run it."""
+    """Build a scenario within a server's default limits, and return its numbers of nodes and links."""
     network = build(load_scenario(document), Settings.from_env({})).network
     return len(network.ids), len(network.links)
 
 
-def test_health(server: Serving) -> None:
+def test_the_health_route_reports_ok_and_the_version(server: Serving) -> None:
     health = server.http.get("/api/health").json()
     assert health["ok"] is True
     assert re.fullmatch(r"\d+\.\d+\.\d+", health["version"])
 
 
 @pytest.mark.slow
-def test_every_example_can_be_played(server: Serving) -> None:
+def test_every_example_is_a_valid_scenario_or_sweep(server: Serving) -> None:
     examples = server.http.get("/api/examples").json()
     assert examples[0]["name"] == "first-visit"
     assert len(examples) >= 4
@@ -65,7 +65,7 @@ def test_every_example_can_be_played(server: Serving) -> None:
         assert size_of(document) > (1, 0)
 
 
-def test_the_catalogue_lists_networks_that_can_be_had(server: Serving) -> None:
+def test_built_in_networks_are_listed_and_can_be_fetched_by_name(server: Serving) -> None:
     networks = server.http.get("/api/networks").json()
     assert {"leipzig", "bremen", "munich", "psvr-fig5", "psvr-fig4", "mesh-17"} <= {
         n["name"] for n in networks
@@ -85,7 +85,7 @@ def test_the_catalogue_lists_networks_that_can_be_had(server: Serving) -> None:
     refused(server.http.get("/api/networks/leipzig?range_m=nan"), 422)
 
 
-def test_protocols_and_schemas(server: Serving) -> None:
+def test_the_api_lists_all_protocols_and_serves_the_json_schemas(server: Serving) -> None:
     listed = server.http.get("/api/protocols").json()
     assert [p["name"] for p in listed] == list(protocols())
     refused(server.http.post("/api/protocols/psvrr/check", json={"params": {}}), 404)
@@ -119,7 +119,7 @@ def test_a_movement_file_is_read(server: Serving) -> None:
     assert error["path"] == "walk.movements, line 2"
 
 
-def test_a_file_that_is_no_network_gets_words(server: Serving) -> None:
+def test_uploading_a_file_that_is_not_a_network_gets_an_error_message(server: Serving) -> None:
     refused(server.http.post("/api/networks?filename=<b>x</b>", content=b"\x00\x01\x02\xff"), 422)
 
 
@@ -144,7 +144,7 @@ BAD_BODIES: list[bytes] = [
 
 
 @pytest.mark.parametrize("body", BAD_BODIES, ids=range(len(BAD_BODIES)))
-def test_a_body_that_makes_no_sense_gets_words(server: Serving, body: bytes) -> None:
+def test_a_malformed_request_body_gets_an_error_message(server: Serving, body: bytes) -> None:
     response = server.http.post("/api/sessions", content=body, headers={"Content-Type": "application/json"})
     assert response.status_code in (400, 422), response.text
     refused(response, response.status_code)
@@ -159,7 +159,7 @@ def test_a_body_that_makes_no_sense_gets_words(server: Serving, body: bytes) -> 
     ],
     ids=["document", "protocol", "network"],
 )
-def test_a_wrong_scenario_is_refused_by_its_place(
+def test_an_invalid_scenario_is_refused_with_the_path_of_the_wrong_field(
     server: Serving, path: str, document: dict[str, Any]
 ) -> None:
     assert refused(server.http.post("/api/sessions", json={"scenario": document}), 422)["path"] == path
@@ -171,6 +171,7 @@ def test_a_body_that_is_too_big_is_refused_without_being_read(own_server: Callab
     assert problem["allowed"] == "at most 10,000 bytes"
 
     def trickle() -> Iterator[bytes]:
+        """Yield a body in chunks, so that the request has no Content-Length."""
         for _ in range(100):
             yield b"y" * 1_000
 
@@ -187,7 +188,7 @@ def test_a_body_announced_as_huge_is_refused_at_once(server: Serving) -> None:
     assert answer.startswith(b"HTTP/1.1 413")
 
 
-def test_unknown_things_are_404(server: Serving) -> None:
+def test_unknown_sessions_links_and_paths_get_404(server: Serving) -> None:
     for path in ("", "/scenario", "/report", "/link"):
         assert refused(server.http.get(f"/api/sessions/nothing{path}"), 404)["path"] == "session"
     refused(server.http.get("/api/nowhere"), 404)
@@ -199,7 +200,9 @@ def test_unknown_things_are_404(server: Serving) -> None:
     assert server.http.delete("/api/sessions").status_code == 405
 
 
-def test_too_many_requests_from_one_address(own_server: Callable[..., Serving]) -> None:
+def test_too_many_requests_from_one_address_get_429_with_retry_after(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server(create_rate=0.001, create_burst=2)
     server.create()
     server.create()
@@ -208,7 +211,7 @@ def test_too_many_requests_from_one_address(own_server: Callable[..., Serving]) 
     assert int(response.headers["Retry-After"]) >= 1
 
 
-def test_a_network_too_big_for_this_server(own_server: Callable[..., Serving]) -> None:
+def test_a_network_above_the_node_limit_of_the_server_is_refused(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_nodes=100)
     assert (
         "100 nodes" in refused(server.http.post("/api/sessions", json={"scenario": LEIPZIG}), 422)["allowed"]
@@ -217,7 +220,7 @@ def test_a_network_too_big_for_this_server(own_server: Callable[..., Serving]) -
     assert "100 nodes" in refused(server.http.post("/api/networks", content=edges), 422)["allowed"]
 
 
-def test_a_report_is_what_its_schema_says(server: Serving) -> None:
+def test_a_run_report_conforms_to_its_schema(server: Serving) -> None:
     session = server.create({"example": "psvr-fig5"})
     with server.viewer(session) as viewer:
         viewer.send(type="speed", value=100)
@@ -232,7 +235,7 @@ def test_a_report_is_what_its_schema_says(server: Serving) -> None:
     assert report["ring"]["length"] == 10
 
 
-def test_information_about_a_session(server: Serving) -> None:
+def test_session_info_describes_the_run_without_revealing_the_token(server: Serving) -> None:
     session = server.create()
     info = server.http.get(f"/api/sessions/{session['id']}").json()
     assert (
@@ -243,11 +246,11 @@ def test_information_about_a_session(server: Serving) -> None:
     assert document["topology"] == {"kind": "line", "n": 5}
 
 
-# --- who may ask
+# --- Host and Origin checks
 
 
 @pytest.mark.parametrize("host", ["evil.example", "evil.example:8000", "127.0.0.1.evil.example", "", "[::2]"])
-def test_another_host_name_is_refused(server: Serving, host: str) -> None:
+def test_an_unknown_host_header_is_refused(server: Serving, host: str) -> None:
     refused(server.http.get("/api/health", headers={"Host": host}), 421)
 
 
@@ -256,7 +259,7 @@ def test_names_of_this_machine_are_accepted(server: Serving, host: str) -> None:
     assert server.http.get("/api/health", headers={"Host": host}).status_code == 200
 
 
-def test_pages_of_other_sites_cannot_post(server: Serving) -> None:
+def test_a_post_from_a_foreign_origin_is_refused(server: Serving) -> None:
     for origin in ("https://evil.example", "null", "http://127.0.0.1:1", "http://["):
         response = server.http.post(
             "/api/sessions", json={"example": "psvr-fig5"}, headers={"Origin": origin}
@@ -269,21 +272,21 @@ def test_pages_of_other_sites_cannot_post(server: Serving) -> None:
     )
 
 
-def test_half_a_character_is_refused_like_anything_else(server: Serving) -> None:
+def test_a_lone_surrogate_in_json_gets_an_ordinary_422_error(server: Serving) -> None:
     headers = {"Content-Type": "application/json"}
     for path in ("/api/sweeps/estimate", "/api/sessions"):
         response = server.http.post(path, content=b'"\\ud800"', headers=headers)
         assert "ud800" in refused(response, 422)["value"]
 
 
-def test_origins_and_hosts_can_be_allowed(own_server: Callable[..., Serving]) -> None:
+def test_further_origins_and_hosts_can_be_allowed_in_the_settings(own_server: Callable[..., Serving]) -> None:
     server = own_server(hosts="play.example,127.0.0.1", origins="https://other.example")
     assert server.http.get("/api/health", headers={"Host": "play.example"}).status_code == 200
     body, headers = {"example": "psvr-fig5"}, {"Origin": "https://other.example"}
     assert server.http.post("/api/sessions", json=body, headers=headers).status_code == 201
 
 
-def test_every_answer_carries_the_security_headers(server: Serving) -> None:
+def test_every_response_carries_the_security_headers(server: Serving) -> None:
     for path in ("/", "/api/health", "/api/nowhere", "/nowhere"):
         headers = server.http.get(path).headers
         assert "default-src 'none'" in headers["Content-Security-Policy"]
@@ -293,10 +296,12 @@ def test_every_answer_carries_the_security_headers(server: Serving) -> None:
         assert "server" not in headers
 
 
-# --- the page
+# --- the web UI
 
 
-def test_the_page_and_its_files(own_server: Callable[..., Serving], tmp_path: Any) -> None:
+def test_the_web_ui_files_are_served_with_cache_headers_and_only_from_their_folder(
+    own_server: Callable[..., Serving], tmp_path: Any
+) -> None:
     dist = tmp_path / "dist"
     (dist / "assets").mkdir(parents=True)
     (dist / "index.html").write_text("<!doctype html><script>let a = 1</script><title>Ringcast</title>")
@@ -322,7 +327,7 @@ def test_the_page_and_its_files(own_server: Callable[..., Serving], tmp_path: An
     refused(server.http.get("/assets"), 404)
 
 
-def test_without_a_built_page_there_are_instructions(
+def test_the_index_page_shows_build_instructions_if_the_web_ui_is_not_built(
     own_server: Callable[..., Serving], tmp_path: Any
 ) -> None:
     server = own_server(dist=tmp_path / "nothing")
@@ -331,10 +336,10 @@ def test_without_a_built_page_there_are_instructions(
     assert "./run" in page.text
 
 
-# --- the description
+# --- the OpenAPI description
 
 
-def test_the_description_is_complete_and_true(server: Serving) -> None:
+def test_the_openapi_description_documents_the_responses_of_every_route(server: Serving) -> None:
     spec = server.http.get("/api/openapi.json").json()
     assert "HTTPValidationError" not in json.dumps(spec), "refusals have another form here"
     for path, methods in spec["paths"].items():
@@ -356,13 +361,13 @@ def test_the_description_is_complete_and_true(server: Serving) -> None:
                     )
             if "{" in path:
                 assert "404" in answers, where
-            if method == "post" and not path.endswith(("/cancel", "/resume")):  # which need no words
+            if method == "post" and not path.endswith(("/cancel", "/resume")):  # these have no body
                 assert "413" in answers, where
                 assert route["requestBody"]["required"], where
 
 
 @pytest.mark.slow
-def test_answers_have_the_fields_the_description_promises(server: Serving) -> None:
+def test_get_responses_conform_to_their_openapi_schemas(server: Serving) -> None:
     session = server.create({"example": "psvr-fig5", "play": False})
     with server.viewer(session) as viewer:
         viewer.command(1, do="publish", node="d", channel="news")
@@ -407,7 +412,7 @@ def test_answers_have_the_fields_the_description_promises(server: Serving) -> No
 
 
 def _conforms(value: Any, schema: dict[str, Any], spec: dict[str, Any], where: str) -> None:
-    """A small check of types, required fields and unknown ones."""
+    """Assert that a value fits an OpenAPI schema: its types, its required fields, and no unknown fields."""
     if "$ref" in schema:
         schema = spec["components"]["schemas"][schema["$ref"].rsplit("/", 1)[1]]
     if "anyOf" in schema:
@@ -437,7 +442,7 @@ def _conforms(value: Any, schema: dict[str, Any], spec: dict[str, Any], where: s
             assert isinstance(value, bool), where
 
 
-def test_the_document_lists_every_request(server: Serving) -> None:
+def test_the_api_documentation_lists_every_route(server: Serving) -> None:
     doc = (ROOT / "docs" / "api.md").read_text("utf-8")
     spec = server.http.get("/api/openapi.json").json()
     listed = set(re.findall(r"^\| `(\w+ /api/[^`]*)`", doc, re.MULTILINE))

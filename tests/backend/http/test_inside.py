@@ -1,4 +1,4 @@
-"""The server without a socket: asked by messages, it answers as over a network."""
+"""Tests `MessageServer`, which serves the application through function calls instead of a socket."""
 
 import asyncio
 import json
@@ -29,7 +29,7 @@ class Answer(NamedTuple):
 
 
 class Client:
-    """Numbers requests, and sorts the answers by them."""
+    """A client of a `MessageServer` that numbers its requests, and queues the answers by those numbers."""
 
     def __init__(self, app: ASGIApp) -> None:
         self.server = MessageServer(app, lambda *answer: self.queue(answer[0]).put_nowait(Answer(*answer)))
@@ -40,9 +40,11 @@ class Client:
         return self.queues.setdefault(id, asyncio.Queue())
 
     async def next(self, id: int) -> Answer:
+        """Wait for the next answer to the request or connection with this id."""
         return await asyncio.wait_for(self.queue(id).get(), WAIT_S)
 
     async def ask(self, method: str, address: str, body: object = None) -> Answer:
+        """Send an HTTP request with a JSON body, and return its response."""
         self.last += 1
         content = b"" if body is None else json.dumps(body).encode()
         self.server.request(self.last, method, address, content, [("Content-Type", "application/json")])
@@ -51,6 +53,7 @@ class Client:
         return answer
 
     async def open(self, address: str) -> int:
+        """Open a WebSocket, and return its connection id."""
         self.last += 1
         self.server.open(self.last, address)
         assert (await self.next(self.last)).kind == "open"
@@ -59,13 +62,14 @@ class Client:
 
 @asynccontextmanager
 async def client(folder: Path, **changes: Any) -> AsyncIterator[Client]:
+    """Yield a client of a started application that has this data folder and these settings."""
     made = Client(create_app(settings_for(folder, **changes)))
     await made.server.start()
     yield made
     await made.server.stop()
 
 
-def test_a_run_is_made_watched_and_shared(tmp_path: Path) -> None:
+def test_a_session_can_be_created_watched_and_shared_without_a_network(tmp_path: Path) -> None:
     async def journey() -> None:
         async with client(tmp_path) as page:
             answer = await page.ask("POST", "/api/sessions", {"example": "psvr-fig5"})
@@ -87,7 +91,7 @@ def test_a_run_is_made_watched_and_shared(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_a_long_replay_needs_no_compiled_engine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A browser has none."""
+    """A browser has no compiled engine."""
     monkeypatch.setattr(snapshots, "HAS_NUMBA", False)
     monkeypatch.setattr(snapshots, "LONG_EVENTS", 0)
     monkeypatch.setitem(sys.modules, "engine.run.compiled_simulation", None)  # importing it fails
@@ -110,7 +114,7 @@ def test_a_long_replay_needs_no_compiled_engine(tmp_path: Path, monkeypatch: pyt
     asyncio.run(journey())
 
 
-def test_refusals_are_those_of_the_server(tmp_path: Path) -> None:
+def test_errors_without_a_network_have_the_same_statuses_and_close_codes(tmp_path: Path) -> None:
     async def journey() -> None:
         async with client(tmp_path) as page:
             assert (await page.ask("GET", "/api/nowhere")).status == 404
@@ -127,7 +131,9 @@ def test_refusals_are_those_of_the_server(tmp_path: Path) -> None:
     asyncio.run(journey())
 
 
-def test_an_application_that_fails_still_answers(caplog: pytest.LogCaptureFixture) -> None:
+def test_an_exception_in_the_application_gives_500_or_an_abnormal_close(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
     async def fail(scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "websocket":
             await send({"type": "websocket.accept"})
@@ -147,7 +153,7 @@ def test_an_application_that_fails_still_answers(caplog: pytest.LogCaptureFixtur
     ]
 
 
-def test_an_application_that_does_not_start_says_why() -> None:
+def test_a_failed_application_start_raises_with_its_message() -> None:
     async def refuse(scope: Scope, receive: Receive, send: Send) -> None:
         await receive()
         await send({"type": "lifespan.startup.failed", "message": "no room"})
@@ -156,11 +162,12 @@ def test_an_application_that_does_not_start_says_why() -> None:
         asyncio.run(Client(refuse).server.start())
 
 
-def test_a_connection_that_is_closed_takes_no_more_messages() -> None:
-    """The application learns of it as from any server: by an OSError."""
+def test_sending_on_a_closed_connection_raises_oserror() -> None:
+    """The application gets an OSError, as it would from any ASGI server."""
     heard: list[Any] = []
 
     async def chatter(scope: Scope, receive: Receive, send: Send) -> None:
+        """Act as an ASGI application that tries to send after the disconnect, and record what happens."""
         await send({"type": "websocket.accept"})
         heard.extend([await receive(), await receive()])
         try:
@@ -182,7 +189,9 @@ def test_a_connection_that_is_closed_takes_no_more_messages() -> None:
     ]
 
 
-def test_whoever_leaves_before_the_answer_is_no_failure(caplog: pytest.LogCaptureFixture) -> None:
+def test_a_client_that_disconnects_before_the_handshake_logs_no_error(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
     async def app(scope: Scope, receive: Receive, send: Send) -> None:
         while (await receive())["type"] != "websocket.disconnect":
             pass

@@ -1,4 +1,4 @@
-"""Share links: the identical run, proved; and what becomes of altered ones."""
+"""Tests that a share link reproduces the identical run, and that altered links are refused."""
 
 from collections.abc import Callable
 from typing import Any
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.hosts("local", "processes")
 
 
 def fragment(end_s: float = 20.0, engine: str = ENGINE_VERSION, digest: str | None = None) -> str:
-    """A link to the small scenario, played for a while."""
+    """Return a link's fragment for the small scenario at `end_s`, optionally with another engine or digest."""
     run = Run(load_scenario(scenario()))
     run.advance(end_s)
     return share_link.encode(
@@ -29,7 +29,7 @@ def fragment(end_s: float = 20.0, engine: str = ENGINE_VERSION, digest: str | No
 
 
 def verified(server: Serving, link: str) -> tuple[dict[str, Any], dict[str, Any]]:
-    """The welcome and the final state of a session made from a link."""
+    """Open a link, and return the `welcome` message and the `run` message after the replay."""
     with server.viewer(server.create({"link": link})) as viewer:
         run = viewer.until(lambda m: kind(m) == "run" and m["replaying"] is None)
         return viewer.all("welcome")[0], run
@@ -63,8 +63,8 @@ def test_a_link_opens_the_identical_run(server: Serving) -> None:
             assert {p["data"] for p in welcome["publications"] + other.all("publication")} == {"hello"}
 
 
-def test_viewers_see_the_moment_that_a_link_leads_to(server: Serving) -> None:
-    """Nothing of the first moment is played yet, as after a single step something of it may be left."""
+def test_making_a_link_finishes_the_instant_so_viewers_see_the_same_digest(server: Serving) -> None:
+    """The events at time 0 have not run yet, just as a single step may leave events of an instant."""
     session = server.create(events=[{"t": 0, "do": "subscribe", "node": "4", "channel": "c"}])
     with server.viewer(session) as viewer:
         link = server.http.get(f"/api/sessions/{session['id']}/link").json()
@@ -73,7 +73,7 @@ def test_viewers_see_the_moment_that_a_link_leads_to(server: Serving) -> None:
         assert viewer.all("run")[-1]["digest"] == link["digest"]
 
 
-def test_a_shared_moment_is_played_from_shortly_before_it(server: Serving) -> None:
+def test_a_link_to_a_moment_starts_running_three_seconds_before_it(server: Serving) -> None:
     whole = fragment(20.0)
     shared = server.http.post("/api/moments", json={"fragment": whole, "question": "Why so late? "}).json()
     assert shared["digest"] == share_link.decode(whole).digest
@@ -89,7 +89,7 @@ def test_a_shared_moment_is_played_from_shortly_before_it(server: Serving) -> No
         refused(server.http.post("/api/moments", json=body), 422)
 
 
-def test_a_link_whose_run_comes_out_differently_says_so(server: Serving) -> None:
+def test_a_link_with_a_wrong_digest_is_reported_as_not_verified(server: Serving) -> None:
     _, run = verified(server, fragment(digest="0123456789abcdef"))
     assert run["verified"] is False
 
@@ -106,13 +106,13 @@ def test_a_link_of_another_engine_version_opens_with_a_note(server: Serving) -> 
 
 
 def link_to(end_s: float) -> str:
-    """A link to a network of 300 nodes, whose replay takes a while."""
+    """Return a link to time `end_s` of a network of 300 nodes, whose replay takes a while."""
     big = scenario(topology={"kind": "gnp", "n": 300, "mean_degree": 6}, protocol={"name": "psvr"}, events=[])
     return share_link.encode(share_link.Shared(load_scenario(big), ENGINE_VERSION, "0" * 16, end_s))
 
 
 @pytest.mark.slow
-def test_what_is_asked_for_during_a_replay_waits_for_its_end(server: Serving) -> None:
+def test_requests_during_a_replay_are_carried_out_in_order_after_it(server: Serving) -> None:
     session = server.create({"link": link_to(20.0)})
     with server.viewer(session) as viewer:
         assert viewer.all("welcome")[0]["run"]["replaying"] == 20.0
@@ -134,7 +134,9 @@ def test_what_is_asked_for_during_a_replay_waits_for_its_end(server: Serving) ->
 
 @pytest.mark.slow
 @pytest.mark.hosts("local")  # it looks into the session
-def test_no_more_than_so_much_waits_for_a_replay(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_number_of_requests_waiting_for_a_replay_is_limited(
+    server: Serving, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("backend.live.session.MOST_WAITING", 1)
     monkeypatch.setattr("backend.live.sessions.REPLAY_WAIT_S", 0.1)
     session = server.create({"link": link_to(3_000.0)})
@@ -149,7 +151,7 @@ def test_no_more_than_so_much_waits_for_a_replay(server: Serving, monkeypatch: p
 
 @pytest.mark.slow
 @pytest.mark.hosts("local")  # it looks into the session
-def test_a_replay_waits_while_nobody_is_there(
+def test_a_replay_is_suspended_until_a_viewer_or_a_request_needs_the_run(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("backend.live.sessions.REPLAY_WAIT_S", 0.1)
@@ -158,6 +160,7 @@ def test_a_replay_waits_while_nobody_is_there(
     replay, load = server.sessions.live[session["id"]], server.sessions.load
 
     def waits() -> float:
+        """Wait until the replay is suspended, and return its virtual time."""
         wait_for(lambda: load.busy == 0, "it to wait")
         return float(replay.run.now)
 
@@ -197,7 +200,7 @@ def test_an_altered_link_is_refused(server: Serving) -> None:
         assert refused(server.http.post(address, json=body), 422)["path"] == "link"
 
 
-def test_short_links_are_named_by_content(server: Serving) -> None:
+def test_the_same_fragment_always_gets_the_same_short_link(server: Serving) -> None:
     first = server.http.post("/api/links", json={"fragment": WHOLE})
     assert first.status_code == 201
     again = server.http.post("/api/links", json={"fragment": "#" + WHOLE}).json()
@@ -208,7 +211,7 @@ def test_short_links_are_named_by_content(server: Serving) -> None:
     assert stored["kept_until"] > "2026"
 
 
-def test_a_long_link_offers_a_short_one() -> None:
+def test_a_long_share_link_is_flagged_for_shortening() -> None:
     nodes = [
         {"id": f"node number {k * 7919 % 997}", "x": k * 37 % 1013, "y": k * 91 % 1009} for k in range(400)
     ]
@@ -221,7 +224,7 @@ def test_a_long_link_offers_a_short_one() -> None:
     assert link.short
 
 
-def test_how_a_session_starts_survives_being_parked() -> None:
+def test_the_start_settings_of_a_session_survive_a_json_round_trip() -> None:
     curves = Curves(limit=10)
     for k in range(100):
         curves.add(float(k), (k, -k))

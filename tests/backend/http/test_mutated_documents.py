@@ -1,4 +1,7 @@
-"""Wrong and heavy documents stop nobody. In full: `python -m tests.backend.mutated_documents 10000`."""
+"""Tests that invalid or expensive scenarios do not disturb other sessions.
+
+The full test is `python -m tests.backend.mutated_documents 10000`.
+"""
 
 from collections.abc import Callable
 
@@ -9,7 +12,9 @@ from tests.backend.support import PATIENCE_S, Serving
 
 
 @pytest.mark.slow
-def test_a_few_mutated_documents(own_server: Callable[..., Serving]) -> None:
+def test_randomly_mutated_scenarios_do_not_disturb_another_session(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server(processes=True, create_rate=1e6, create_burst=10**6)
     url = f"http://127.0.0.1:{server.port}"
     bystander = mutated_documents.watch(url)

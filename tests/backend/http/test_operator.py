@@ -1,4 +1,4 @@
-"""Whoever runs the server: HTTPS by one option, and ending what others started."""
+"""Tests the operator's tools: HTTPS with a generated certificate, and listing and ending sessions."""
 
 import re
 import ssl
@@ -22,6 +22,7 @@ RINGCAST = [sys.executable, "-m", "backend.cli"]
 
 
 def ringcast(*arguments: str) -> subprocess.CompletedProcess[str]:
+    """Run the command `ringcast` with these arguments, and capture its output."""
     return subprocess.run([*RINGCAST, *arguments], capture_output=True, text=True, check=False)
 
 
@@ -50,7 +51,7 @@ def test_the_operator_ends_a_session_over_https(tmp_path: Path, monkeypatch: pyt
     assert "no server answers" in ringcast("list").stderr
 
 
-def test_nobody_else_can(own_server: Callable[..., Serving]) -> None:
+def test_only_the_operator_can_list_and_end_sessions(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     session, other = server.create(), server.create()
     path = f"/api/work/{session['id']}"
@@ -66,10 +67,13 @@ def test_nobody_else_can(own_server: Callable[..., Serving]) -> None:
     ]
 
 
-def test_a_certificate_is_kept_while_it_is_of_use(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_certificate_is_reused_unless_it_lacks_a_host_is_damaged_or_expires_soon(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     file = tmp_path / CERTIFICATE
 
     def made_for(*hosts: str) -> str:
+        """Ensure that there is a certificate for these hosts, and return its fingerprint."""
         certificate.ensure(file, hosts)
         return certificate.fingerprint(file)
 

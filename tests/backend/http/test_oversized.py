@@ -1,4 +1,4 @@
-"""`ringcast run` plays networks as large as memory allows. A server refuses them before it builds them."""
+"""Tests that a server refuses large networks before building them, while `ringcast run` is limited only by memory."""
 
 import asyncio
 import json
@@ -31,7 +31,7 @@ LARGE = [
 
 @pytest.fixture
 def built(monkeypatch: pytest.MonkeyPatch) -> list[dict[str, Any]]:
-    """The topologies that are built from now on."""
+    """Record the topologies that are built during the test, and fail if any of them is in LARGE."""
     found: list[dict[str, Any]] = []
     for kind in Source.__subclasses__():
 
@@ -46,7 +46,7 @@ def built(monkeypatch: pytest.MonkeyPatch) -> list[dict[str, Any]]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("topology", LARGE, ids=lambda topology: topology["kind"])
-def test_no_request_builds_a_large_network(
+def test_every_route_refuses_an_oversized_network_before_building_it(
     server: Serving, built: list[dict[str, Any]], topology: dict[str, Any]
 ) -> None:
     document = scenario(topology=topology)
@@ -84,8 +84,11 @@ def test_no_request_builds_a_large_network(
     assert topology not in built
 
 
-def test_the_lower_limit_of_a_page_holds_before_building(tmp_path: Path, built: list[dict[str, Any]]) -> None:
+def test_a_lower_node_limit_is_also_checked_before_the_network_is_built(
+    tmp_path: Path, built: list[dict[str, Any]]
+) -> None:
     async def status(**changes: Any) -> int:
+        """Return the status of a request for a new session on a server that allows 7 nodes."""
         async with client(tmp_path, max_nodes=7) as page:
             return (await page.ask("POST", "/api/sessions", {"scenario": scenario(**changes)})).status
 
@@ -98,7 +101,7 @@ def test_the_lower_limit_of_a_page_holds_before_building(tmp_path: Path, built: 
     assert fits in built
 
 
-def test_memory_limits_a_run_but_not_a_link(
+def test_the_run_command_is_limited_by_memory_and_the_link_command_by_node_count(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(limits, "MAX_NODES", 4)
@@ -115,7 +118,9 @@ def test_memory_limits_a_run_but_not_a_link(
 
 
 @pytest.mark.parametrize(("container", "size"), [("max\n", 2_048_000), ("1000000\n", 1_000_000)])
-def test_available_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, container: str, size: int) -> None:
+def test_available_memory_is_the_smaller_of_the_machine_and_the_container_limit(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, container: str, size: int
+) -> None:
     machine = memory.psutil.virtual_memory()._replace(free=10_240, available=2_048_000)
     (tmp_path / "limit").write_text(container)
     monkeypatch.setattr(memory.psutil, "virtual_memory", lambda: machine)

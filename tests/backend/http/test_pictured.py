@@ -1,4 +1,4 @@
-"""What the page shows of radios and deliveries: link quality, losses and why, who was reached, what parameters do."""
+"""Tests the data that the web UI shows: link quality, reasons for losses, deliveries and parameter warnings."""
 
 from typing import Any
 
@@ -20,8 +20,9 @@ AIRY: dict[str, Any] = scenario(
 )
 
 
-def test_links_have_a_quality_where_it_is_known(server: Serving) -> None:
+def test_the_world_message_has_link_qualities_from_the_network_or_the_radio(server: Serving) -> None:
     def quality(document: dict[str, Any]) -> tuple[dict[str, Any], list[float]]:
+        """Return the `world` message of a new session, and the link qualities in it."""
         with server.viewer(server.create({"scenario": document, "play": False})) as viewer:
             world = viewer.all("welcome")[0]["world"]
             return world, world["quality"]
@@ -40,7 +41,7 @@ def test_links_have_a_quality_where_it_is_known(server: Serving) -> None:
     assert min(heard) < 0.7
 
 
-def test_a_node_that_moves_has_links_of_another_quality() -> None:
+def test_moving_a_node_changes_the_quality_of_only_its_own_links() -> None:
     run = Run(load_scenario(AIRY), trace="none")
     before = dict(zip(run.network.links, run.link_quality(), strict=True))
     run.command(
@@ -63,7 +64,7 @@ def test_every_loss_is_streamed_with_its_reason_on_demand(server: Serving) -> No
         assert {FADING, COLLISION} & reasons
 
 
-def test_who_was_reached_comes_with_the_curves(server: Serving) -> None:
+def test_the_history_counts_the_subscribers_that_each_publication_reached(server: Serving) -> None:
     body = {
         "scenario": scenario(protocol={"name": "psvr", "params": {"root": "0", "lease_s": 2}}),
         "play": False,
@@ -88,7 +89,7 @@ def test_who_was_reached_comes_with_the_curves(server: Serving) -> None:
 
 
 @pytest.mark.slow
-def test_only_the_latest_publications_are_told() -> None:
+def test_the_history_lists_only_the_latest_2000_publications() -> None:
     work = {"publishers": 1, "subscribers": 2, "rate_per_s": 50, "publications": "periodic", "start_s": 1}
     run = Run(load_scenario(scenario(workload=work, events=[])), trace="none")
     run.advance(50.0)
@@ -97,7 +98,7 @@ def test_only_the_latest_publications_are_told() -> None:
     assert publications.first + 1_999 == len(run.publications)
 
 
-def test_parameters_that_mislead_are_named(server: Serving) -> None:
+def test_the_parameter_check_warns_of_risky_values_and_refuses_invalid_values(server: Serving) -> None:
     def check(params: dict[str, Any]) -> Any:
         return server.http.post("/api/protocols/psvr/check", json={"params": params})
 
@@ -110,7 +111,7 @@ def test_parameters_that_mislead_are_named(server: Serving) -> None:
     refused(server.http.post("/api/protocols/psfr/check", json={}), 404)
 
 
-def test_a_radio_says_what_its_settings_amount_to(server: Serving) -> None:
+def test_the_radio_route_reports_the_range_and_refuses_invalid_settings(server: Serving) -> None:
     def check(radio: dict[str, Any]) -> Any:
         return server.http.post("/api/radio", json={"radio": radio})
 

@@ -1,4 +1,4 @@
-"""Sessions in processes of their own: one that hangs, grows or dies costs the others nothing."""
+"""Tests that a session process that hangs, runs out of memory or dies does not affect the other sessions."""
 
 import asyncio
 import os
@@ -30,20 +30,20 @@ def _pid(server: Serving, session: dict[str, Any]) -> int:
 
 @pytest.fixture
 def now(monkeypatch):
-    """The time for the janitor and the watchdogs of this test's own server, in a list. Only the test moves it."""
+    """Provide the server's clock as a list with one time in it, which only the test advances."""
     now, make = [time.monotonic()], Players.__init__
     monkeypatch.setattr(Players, "__init__", lambda *arguments: make(*arguments, clock=lambda: now[0]))
     return now
 
 
 def _hang(server, session, now):
-    """Stop a session's process, and let time pass for its watchdog alone."""
+    """Suspend a session's process, and make time pass quickly for that process's watchdog alone."""
     os.kill(_pid(server, session), signal.SIGSTOP)
     server.sessions.live[session["id"]].clock = count(now[0], 10.0).__next__
 
 
 @pytest.mark.slow
-def test_a_session_elsewhere_answers_as_one_here(server: Serving) -> None:
+def test_sessions_in_separate_processes_serve_websockets_and_http_requests(server: Serving) -> None:
     session, other = server.create(), server.create()
     assert len({_pid(server, session), _pid(server, other), os.getpid()}) == 3
     with server.viewer(session) as viewer, server.viewer(session, owner=False) as watcher:
@@ -67,7 +67,9 @@ def test_a_session_elsewhere_answers_as_one_here(server: Serving) -> None:
 
 
 @pytest.mark.slow
-def test_one_that_hangs_is_ended_and_the_others_go_on(own_server: Callable[..., Serving], now) -> None:
+def test_a_hanging_session_process_is_killed_and_other_sessions_continue(
+    own_server: Callable[..., Serving], now
+) -> None:
     server = own_server(step_s=3.0)
     session, other = server.create(), server.create()
     with server.viewer(session) as viewer, server.viewer(other) as bystander:
@@ -94,7 +96,9 @@ def test_one_that_hangs_is_ended_and_the_others_go_on(own_server: Callable[..., 
 
 
 @pytest.mark.slow
-def test_one_that_grows_is_refused_with_a_sentence(own_server: Callable[..., Serving]) -> None:
+def test_a_session_that_exceeds_its_memory_limit_is_refused_with_a_message(
+    own_server: Callable[..., Serving],
+) -> None:
     server = own_server(session_mb=200.0)
     large = scenario(topology={"kind": "gnp", "n": 15_000, "mean_degree": 12.0})
     response = server.http.post("/api/sessions", json={"scenario": large}, timeout=60)
@@ -127,7 +131,7 @@ def test_a_process_ends_when_its_session_is_on_disk(own_server: Callable[..., Se
         assert viewer.all("welcome")[0]["set_back"] is None
 
 
-def test_a_stop_puts_all_on_disk(tmp_path):
+def test_stopping_the_server_saves_sessions_and_ends_their_processes(tmp_path):
     # A stop that waits for its time limit never ends.
     with serving(settings_for(tmp_path, processes=True, stop_s=1e6)) as server:
         session = server.create()
@@ -148,7 +152,7 @@ def test_a_stop_puts_all_on_disk(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_requests_of_others_survive_the_end_of_the_shared_process(own_server):
+def test_requests_are_retried_separately_when_the_shared_process_dies(own_server):
     server = own_server(session_mb=200.0)
     upload = partial(server.http.post, "/api/networks", content=b"a b\nb c", timeout=120)
     large = scenario(topology={"kind": "gnp", "n": 15_000, "mean_degree": 12.0})
@@ -166,7 +170,7 @@ def test_the_requests_of_others_survive_the_end_of_the_shared_process(own_server
     assert upload().status_code == 200
 
 
-def test_a_request_that_waits_too_long_for_its_repetition_is_told_to_come_back(tmp_path):
+def test_a_request_that_waits_too_long_for_its_retry_gets_503(tmp_path):
     async def ask():
         players = Players(settings_for(tmp_path, answer_s=0.001), None, None, "")
         async with players._lock("alone"):

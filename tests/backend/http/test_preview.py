@@ -1,4 +1,4 @@
-"""What chats show for a short link."""
+"""Tests the preview that chat programs show for a short link."""
 
 import io
 from collections.abc import Callable
@@ -18,12 +18,12 @@ from tests.backend.support import Serving, scenario
 
 @pytest.fixture
 def with_page(own_server: Callable[..., Serving], tmp_path: Path) -> Serving:
-    """A server with a page."""
+    """Provide a server with a minimal built web UI."""
     return own_server(dist=page(tmp_path))
 
 
 def page(folder: Path) -> Path:
-    """A built page that says nothing."""
+    """Write a minimal built web UI into the folder, and return its `dist` folder."""
     dist = folder / "dist"
     dist.mkdir()
     (dist / "index.html").write_text("<!doctype html><head><title>Ringcast</title></head>")
@@ -31,14 +31,14 @@ def page(folder: Path) -> Path:
 
 
 def short(server: Serving, question: str = "", **changes: Any) -> str:
-    """The path of a short link to a moment."""
+    """Store a short link to a moment of the small scenario, and return the link's path."""
     run = load_scenario(scenario(**changes))
     shared = share_link.Shared(run, ENGINE_VERSION, "0" * 16, 20.0, 3.0, question)
     answer = server.http.post("/api/links", json={"fragment": share_link.encode(shared)})
     return str(answer.json()["path"])
 
 
-def test_the_page_of_a_short_link_says_what_it_leads_to(with_page: Serving) -> None:
+def test_a_short_link_page_has_open_graph_tags_and_a_preview_picture(with_page: Serving) -> None:
     path = short(with_page, 'Why "late"? <b>')
     answer = with_page.http.get(path)
     assert answer.headers["content-type"].startswith("text/html")
@@ -52,20 +52,20 @@ def test_the_page_of_a_short_link_says_what_it_leads_to(with_page: Serving) -> N
     assert image.size == (preview.WIDTH, preview.HEIGHT)
 
 
-def test_opening_short_links_again_and_again_costs_little(
+def test_link_previews_are_cached_and_new_previews_are_rate_limited(
     own_server: Callable[..., Serving], tmp_path: Path
 ) -> None:
     server = own_server(dist=page(tmp_path), create_rate=0.001, create_burst=3)
     first, second = short(server, "one"), short(server, "two")
     for _ in range(3):
         assert "og:title" in server.http.get(first).text  # read once
-    server.http.cookies.clear()  # as a chat has none
+    server.http.cookies.clear()  # a chat program sends no cookies
     answer = server.http.get(second)
     assert answer.status_code == 200
     assert "og:title" not in answer.text
 
 
-def test_a_subscriber_is_filled_and_a_failed_node_is_marked() -> None:
+def test_the_preview_picture_colours_subscribers_and_failed_nodes() -> None:
     events = [
         {"t": 1, "do": "subscribe", "node": "4", "channel": "c"},
         {"t": 2, "do": "fail-node", "node": "2"},
@@ -84,7 +84,7 @@ def test_a_subscriber_is_filled_and_a_failed_node_is_marked() -> None:
     assert colours == [paper, paper, wrong, paper, ink]
 
 
-def test_without_a_small_network_or_a_known_link_there_is_no_picture(with_page: Serving) -> None:
+def test_a_large_network_or_an_unknown_link_has_no_preview_picture(with_page: Serving) -> None:
     large = short(with_page, topology={"kind": "line", "n": 1_001}, protocol={"name": "psvr"}, events=[])
     for path in (large, "/s/unknown"):
         assert with_page.http.get(path).status_code == 200
@@ -93,7 +93,9 @@ def test_without_a_small_network_or_a_known_link_there_is_no_picture(with_page: 
 
 
 @pytest.mark.slow
-def test_few_pictures_are_kept(with_page: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_preview_cache_keeps_only_the_newest_pictures(
+    with_page: Serving, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(preview, "MOST_KEPT", 2)
     paths = [short(with_page, seed=seed) for seed in (41, 42, 43)]
     for path in [*paths, paths[0]]:

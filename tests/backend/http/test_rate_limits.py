@@ -1,4 +1,4 @@
-"""Every route counts against the rate limit as the API's description says, whichever process answers it."""
+"""Tests that every route is rate limited as the OpenAPI description says, whichever process answers it."""
 
 import re
 
@@ -10,7 +10,7 @@ from backend.http.policy import Cost, Where
 pytestmark = pytest.mark.hosts("local", "processes")
 
 
-def test_every_route_declares_where_it_runs_and_what_it_costs():
+def test_every_route_declares_its_process_and_its_rate_limit_cost():
     for router in ROUTERS:
         assert [route for route, _, _ in router.declared] == router.api.routes
         for route, where, cost in router.declared:
@@ -18,7 +18,7 @@ def test_every_route_declares_where_it_runs_and_what_it_costs():
             assert where is Where.SERVER or cost is not Cost.UNLESS_CACHED, route
 
 
-def test_the_api_has_no_other_routes(server):
+def test_the_openapi_description_has_exactly_the_declared_routes(server):
     paths = server.http.get("/api/openapi.json").json()["paths"]
     declared = {
         (route.path_format, method.lower())
@@ -39,14 +39,14 @@ def test_the_api_has_no_other_routes(server):
         ("POST", "/api/sessions", 422),
     ],
 )
-def test_a_request_counts_once(own_server, method, path, status):
+def test_a_request_counts_once_against_the_rate_limit(own_server, method, path, status):
     server = own_server(create_burst=3, create_rate=0.001)
     path = path.format(id=server.create()["id"])
     assert [server.http.request(method, path).status_code for _ in range(6)] == [status] * 2 + [429] * 4
 
 
 @pytest.mark.slow
-def test_exactly_the_routes_that_declare_a_limit_have_one(own_server):
+def test_exactly_the_routes_that_document_429_are_rate_limited(own_server):
     server = own_server(create_burst=1, create_rate=1e-6)
     session = server.create()  # uses up the burst
     declared, limited = set(), set()
@@ -75,7 +75,7 @@ def test_exactly_the_routes_that_declare_a_limit_have_one(own_server):
     }
 
 
-def test_a_built_in_network_counts_only_when_it_must_be_built(own_server):
+def test_a_built_in_network_is_rate_limited_only_when_it_is_not_cached(own_server):
     server = own_server(create_burst=2, create_rate=1e-6)
     queries = ["", "", "?range_m=3", "?range_m=4", ""]
     responses = [server.http.get(f"/api/networks/iotlab-lille{query}") for query in queries]
@@ -84,7 +84,7 @@ def test_a_built_in_network_counts_only_when_it_must_be_built(own_server):
 
 
 @pytest.mark.slow
-def test_the_description_lists_the_statuses_that_come_before_any_route(server):
+def test_the_openapi_description_lists_the_errors_of_the_guard_and_the_body_parser(server):
     for path, operations in server.http.get("/api/openapi.json").json()["paths"].items():
         for method, operation in operations.items():
             bad = [{"headers": {"Host": "other.example"}}]

@@ -1,4 +1,4 @@
-"""A server below a root path, behind a proxy that passes the path on or removes it."""
+"""Tests a server below a root path, behind a proxy that either keeps that prefix or removes it."""
 
 import re
 import subprocess
@@ -22,6 +22,7 @@ PAGE = '<head><title>Ringcast</title><script type="module" src="./assets/a.js"><
 
 @pytest.fixture
 def dist(tmp_path: Path) -> Path:
+    """Write a minimal built web UI, and return its folder."""
     (tmp_path / "dist" / "assets").mkdir(parents=True)
     (tmp_path / "dist" / "index.html").write_text(PAGE)
     (tmp_path / "dist" / "assets" / "a.js").write_text("1")
@@ -29,7 +30,7 @@ def dist(tmp_path: Path) -> Path:
 
 
 @pytest.mark.parametrize("root_path", ["", PATH])
-def test_one_build_finds_its_parts_from_every_depth(own_server, dist, root_path):
+def test_the_index_page_links_its_assets_correctly_at_every_url_depth(own_server, dist, root_path):
     server = own_server(dist=dist, root_path=root_path)
     for start in {"", root_path}:
         for path in ("/", "/index.html", "/sweep", "/sweep/x", "/s/unknown", short(server)):
@@ -53,13 +54,13 @@ def test_redirects_previews_and_the_api_description_name_the_root_path(own_serve
     assert server.http.get(picture).headers["content-type"] == "image/png"
 
 
-def test_the_notice_of_a_missing_page_links_below_the_root_path(own_server, tmp_path):
+def test_the_notice_about_an_unbuilt_web_ui_has_links_below_the_root_path(own_server, tmp_path):
     notice = own_server(dist=tmp_path / "none", root_path=PATH).http.get(f"{PATH}/sweep/x").text
     assert re.findall(r'href="(.*?)"', notice) == [f"{PATH}/api/health", f"{PATH}/docs/"]
 
 
 @pytest.mark.hosts("local", "processes")
-def test_sessions_play_in_every_spelling(own_server):
+def test_sessions_are_reachable_with_a_present_absent_or_escaped_root_path(own_server):
     server = own_server(root_path=PATH)
     session = server.http.post(f"{PATH}/api/sessions", json={"scenario": scenario(), "play": False}).json()
     for start in SPELLINGS:
@@ -70,7 +71,7 @@ def test_sessions_play_in_every_spelling(own_server):
         assert server.http.get(f"{start}/api/sessions/{session['id']}").status_code == 404
 
 
-def test_guards_hold_in_every_spelling(own_server, dist):
+def test_request_guards_apply_with_a_present_absent_or_escaped_root_path(own_server, dist):
     http = own_server(dist=dist, root_path=PATH, max_body=1_000, sweep_key="k" * 32).http
     for start in SPELLINGS:
         assert http.get(f"{start}/api/work").status_code == 403
@@ -84,14 +85,14 @@ def test_guards_hold_in_every_spelling(own_server, dist):
         assert "x-frame-options" not in http.get(f"{start}/?embed").headers
 
 
-def test_all_spellings_count_against_one_limit(own_server):
+def test_urls_with_and_without_the_root_path_share_one_rate_limit(own_server):
     http = own_server(root_path=PATH, create_burst=3, create_rate=0.001).http
     answers = [http.post(f"{start}/api/links", json={}).status_code for start in SPELLINGS * 2]
     assert answers == [422] * 3 + [429] * 3
 
 
 @pytest.mark.slow
-def test_the_command_prints_the_address_and_the_operator_reaches_it(tmp_path, monkeypatch):
+def test_serve_prints_the_url_with_its_root_path_and_ringcast_list_reaches_it(tmp_path, monkeypatch):
     monkeypatch.setenv("RINGCAST_DATA", str(tmp_path))
     monkeypatch.setenv("RINGCAST_PROCESSES", "0")
     monkeypatch.setenv("RINGCAST_ROOT_PATH", "/overruled")
@@ -121,7 +122,7 @@ def test_a_malformed_root_path_is_refused(given):
         Settings.from_env({"RINGCAST_ROOT_PATH": given})
 
 
-def test_a_root_path_cannot_begin_like_a_path_of_the_server():
+def test_a_root_path_that_collides_with_a_route_of_the_server_is_refused():
     paths = [route.path for router in ROUTERS for route in router.api.routes]
     paths += [f"/{file.name}" for file in (ROOT / "frontend" / "public").iterdir()]
     assert {path.split("/")[1] for path in paths} - {"", "{path:path}"} | {"assets"} == set(OWN_NAMES)

@@ -1,4 +1,4 @@
-"""The figures of a session, asked over HTTP."""
+"""Tests the HTTP routes that return the metrics of a session and of its compared runs."""
 
 import pytest
 
@@ -13,7 +13,7 @@ EVENTS = [
 ]
 
 
-def test_the_figures_of_a_session(server: Serving) -> None:
+def test_session_metrics_report_deliveries_overhead_and_faults(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 30, "play": False})
     wait_for(lambda: server.http.get(f"/api/sessions/{session['id']}").json()["t"] == 30, "the replay")
     found = server.http.get(f"/api/sessions/{session['id']}/figures").json()
@@ -25,7 +25,7 @@ def test_the_figures_of_a_session(server: Serving) -> None:
     assert (fault["cause"]["do"], fault["cause"]["link"]) == ("fail-link", ["2", "3"])
 
 
-def test_a_session_that_is_gone_has_no_figures(server: Serving) -> None:
+def test_the_metrics_of_an_unknown_session_get_404(server: Serving) -> None:
     assert server.http.get("/api/sessions/nowhere/figures").status_code == 404
 
 

@@ -1,4 +1,4 @@
-"""The source of protocols, and what ran in a step, asked over HTTP."""
+"""Tests the HTTP routes that return a protocol's source, and the rules that ran in a step."""
 
 import pytest
 
@@ -14,16 +14,17 @@ from tests.engine.run.test_code import FLOODING, LINE, ROOT, SQUARE, texts
 
 
 def latest(server, id):
+    """Return the trace of the latest step of this session or track."""
     return server.http.get(f"/api/sessions/{id}/step").raise_for_status().json()
 
 
 def step(viewer, events, **more):
-    """How the run stands after a step away from so many events."""
+    """Take a single step from a run at this number of events, and return the `run` message after the step."""
     viewer.send(type="step", what="event", **more)
     return viewer.until(lambda m: kind(m) == "run" and m["events"] != events and m["replaying"] is None)
 
 
-def test_the_source_is_that_of_the_protocol_and_its_layers(server):
+def test_the_source_route_returns_the_files_of_a_protocol_and_its_layers(server):
     answer = server.http.get("/api/protocols/flooding/source").json()
     assert [(file["file"], file["layers"]) for file in answer["files"][:2]] == [
         (FLOODING, ["Flooding"]),
@@ -36,7 +37,9 @@ def test_the_source_is_that_of_the_protocol_and_its_layers(server):
 
 
 @pytest.mark.parametrize("shown", [False, True])
-def test_the_operator_decides_about_a_plug_in(own_server, own_registry, tmp_path, shown):
+def test_the_source_of_a_plugin_is_shown_only_if_the_operator_allows_it(
+    own_server, own_registry, tmp_path, shown
+):
     register(written(tmp_path))
     server = own_server(show_plugins=shown)
     id = server.create({"scenario": GRID, "from_s": 1, "play": False})["id"]
@@ -50,7 +53,7 @@ def test_the_operator_decides_about_a_plug_in(own_server, own_registry, tmp_path
 
 
 @pytest.mark.hosts("local", "processes")
-def test_steps_forward_and_back_on_each_track(server):
+def test_the_step_trace_follows_steps_forward_and_back_on_each_track(server):
     other = {"protocol": {"name": "flooding", "params": {"memory": 4}}}
     session = server.create({"scenario": {**LINE, "compare": [other]}, "play": False})
     with server.viewer(session) as viewer:
@@ -79,7 +82,7 @@ def test_steps_forward_and_back_on_each_track(server):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", [{"kind": "ideal", "loss": 0.5}, {"kind": "log-distance"}])
-def test_a_step_of_several_events_is_taken_back_whole(server, radio):
+def test_stepping_back_undoes_all_engine_events_of_a_step(server, radio):
     session = server.create(topology=SQUARE, radio=radio, events=[])
     with server.viewer(session) as viewer:
         states = [play_to(viewer, 5.0)]
@@ -91,7 +94,7 @@ def test_a_step_of_several_events_is_taken_back_whole(server, radio):
             assert after(viewer, state["events"])["digest"] == state["digest"]
 
 
-def test_a_step_is_replayed_once_and_not_while_time_passes(server, monkeypatch):
+def test_a_step_trace_is_computed_once_and_only_while_the_run_is_paused(server, monkeypatch):
     replays, trace_step = [], steps.trace_step
     monkeypatch.setattr(steps, "trace_step", lambda *given: replays.append(1) or trace_step(*given))
     session = server.create({"scenario": LINE, "play": False})
@@ -104,7 +107,7 @@ def test_a_step_is_replayed_once_and_not_while_time_passes(server, monkeypatch):
     assert len(replays) == 1
 
 
-def test_a_link_can_leave_the_run_within_its_moment(server):
+def test_a_link_request_with_stay_does_not_advance_the_run_past_its_step(server):
     session = server.create({"scenario": LINE, "play": False})
     address = f"/api/sessions/{session['id']}/link"
     with server.viewer(session) as viewer:
@@ -116,7 +119,7 @@ def test_a_link_can_leave_the_run_within_its_moment(server):
         assert latest(server, session["id"])["events"] == before["events"] + 1
 
 
-def test_edited_code_is_marked_like_the_original_and_prints_once(own_server, own_registry):
+def test_edited_code_is_traced_like_the_original_and_replays_do_not_print_again(own_server, own_registry):
     file, text = copy_of(BUILT_IN["flooding"])
     edited = Edited(Code(file=file, text=text.replace("m.hops < st.env.n", "print(v) or m.hops < st.env.n")))
     add([edited.spec])

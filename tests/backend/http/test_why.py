@@ -1,4 +1,4 @@
-"""Why a subscriber missed a publication, asked over HTTP."""
+"""Tests the HTTP routes that explain a publication's deliveries, and the origin of a node's values."""
 
 from typing import Any
 
@@ -17,7 +17,7 @@ EVENTS = [
 
 
 def ask(server: Serving, session: dict[str, Any], number: int) -> Any:
-    """The server's answer, once the run has been played."""
+    """Request the explanation of a publication, retrying until the replay is over, and return the response."""
     found: list[Any] = []
 
     def answered() -> bool:
@@ -29,7 +29,7 @@ def ask(server: Serving, session: dict[str, Any], number: int) -> Any:
     return found[0]
 
 
-def test_the_way_of_a_publication_and_why_another_was_lost(server: Serving) -> None:
+def test_why_explains_the_route_of_a_delivery_and_the_cause_of_a_loss(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     first, second = (ask(server, session, number).json() for number in (1, 2))
     (row,) = first["rows"]
@@ -50,7 +50,7 @@ def test_the_way_of_a_publication_and_why_another_was_lost(server: Serving) -> N
     assert second["hops"][row["way"][-1]]["outcome"] == "dead-link"
 
 
-def test_a_background_question_about_no_publication_is_not_an_error(server: Serving) -> None:
+def test_a_background_why_request_for_an_unknown_publication_gets_204(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     assert ask(server, session, 3).status_code == 422
     path = f"/api/sessions/{session['id']}/publications/{{}}/why?background=true"
@@ -60,7 +60,7 @@ def test_a_background_question_about_no_publication_is_not_an_error(server: Serv
 
 
 @pytest.mark.hosts("local")  # it looks into the session
-def test_the_same_question_is_answered_once(server: Serving) -> None:
+def test_a_repeated_why_request_is_answered_from_the_cache(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     ask(server, session, 1)
     kept = len(server.sessions.answers)
@@ -68,14 +68,14 @@ def test_the_same_question_is_answered_once(server: Serving) -> None:
     assert len(server.sessions.answers) == kept
 
 
-def test_what_was_not_published_has_no_answer(server: Serving) -> None:
+def test_a_why_request_for_an_unknown_publication_gets_422(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     response = ask(server, session, 3)
     assert response.status_code == 422
     assert response.json()["error"]["allowed"] == "1 to 2"
 
 
-def test_who_set_a_fact_of_a_node(server: Serving) -> None:
+def test_the_origin_route_explains_which_message_set_a_node_variable(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     ask(server, session, 1)  # waits for the replay
     path = f"/api/sessions/{session['id']}/nodes/2/origin"
