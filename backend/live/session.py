@@ -53,11 +53,17 @@ class BreakpointGuard(Protocol):
     """Keeps a running session from passing a line breakpoint. `backend.live.line_breakpoints` implements it."""
 
     @property
-    def limit(self) -> float: ...
+    def limit(self) -> float:
+        """The virtual time up to which the session may advance without passing a breakpoint."""
+        ...
 
-    async def check(self) -> None: ...
+    async def check(self) -> None:
+        """Search ahead for breakpoints, and pause the session if it has reached one."""
+        ...
 
-    def forget_course(self) -> None: ...
+    def forget_course(self) -> None:
+        """Discard the search ahead, because the owner has moved the run."""
+        ...
 
 
 class Session(Actor):
