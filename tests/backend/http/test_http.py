@@ -322,7 +322,7 @@ def test_the_web_ui_files_are_served_with_cache_headers_and_only_from_their_fold
     again = server.http.get(
         "/icon.svg", headers={"If-None-Match": server.http.get("/icon.svg").headers["ETag"]}
     )
-    assert again.status_code in (200, 304)
+    assert again.status_code == 304
     refused(server.http.get("/..%2fsecret.txt"), 404)
     refused(server.http.get("/assets"), 404)
 
