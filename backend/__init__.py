@@ -10,6 +10,8 @@ from engine.core.deprecation import Moved, MovedModules
 
 _FIGURES = "backend.research.figures"
 _PROGRESS = {"told": "on_progress"}
+_COMMON = ("files", "input_options", "inputs", "switching", "unwatched")
+_SERVER = ("certificate", "connections", "data_folder", "windows_loop")
 MODULES = {
     "backend.bench.plain": Moved("backend.research.bench.networkx_analysis", keywords={"kept": "members"}),
     "backend.figures.routes": Moved(
@@ -21,11 +23,13 @@ MODULES = {
     "backend.figures.psvr_8": Moved(f"{_FIGURES}.psvr_8"),
     "backend.figures.psvr_11": Moved(f"{_FIGURES}.psvr_11"),
     "backend.cli.networks": Moved(
-        "backend.cli.inputs",
+        "backend._common.inputs",
         find_network="backend.cli.deprecated:find_network",
         FoundNetwork="backend.cli.deprecated:FoundNetwork",
         print_notes="backend.cli.documents:print_notes",
     ),
+    **{f"backend.cli.{name}": Moved(f"backend._common.{name}") for name in _COMMON},
+    **{f"backend.cli.{name}": Moved(f"backend._server.{name}") for name in _SERVER},
     "backend.wire": Moved("backend.live.messages", Repair="backend.live.messages:Recovery"),
     "backend.http.players.player": Moved("backend.http.player"),
     "backend.live.comparison": Moved("backend.live.follow"),

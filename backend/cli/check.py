@@ -10,8 +10,9 @@ from pathlib import Path
 from textwrap import fill
 from typing import TYPE_CHECKING, Any
 
+from backend._common import PAGE
+from backend._common.files import open_output, read_file
 from backend.cli.commands import add_command
-from backend.cli.files import open_output, read_file
 from backend.outputs import output_file, output_folder
 from backend.terminal import clear_progress, count, seconds, seed, show_progress, show_share
 from engine.core.errors import ScenarioError
@@ -22,7 +23,6 @@ if TYPE_CHECKING:
     from engine.check.report import CheckProgress, CheckReport, SearchResult
     from engine.check.task import Task
 
-PAGE = "http://127.0.0.1:8000/"
 TIMEOUT_S = 300
 EXHAUSTIVE_TIMEOUT_S = 3600
 WIDTH = 100

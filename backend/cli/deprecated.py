@@ -1,9 +1,9 @@
-"""Keeps the network-reading API of version 2.1.0 working. `backend.cli.inputs` has replaced it."""
+"""Keeps the network-reading API of version 2.1.0 working. `backend._common.inputs` has replaced it."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from backend.cli.inputs import Input, load_network
+from backend._common.inputs import Input, load_network
 from engine.mobility.trace import Trace
 from engine.networks.topology import Topology
 
@@ -17,7 +17,7 @@ class Source(NamedTuple):
 
 
 class FoundNetwork(NamedTuple):
-    """The first three fields of `backend.cli.inputs.Loaded`."""
+    """The first three fields of `backend._common.inputs.Loaded`."""
 
     topology: Topology
     mobility: Trace | None = None
@@ -25,6 +25,6 @@ class FoundNetwork(NamedTuple):
 
 
 def find_network(name: str, format: str = "", columns: Sequence[str] = ()) -> FoundNetwork:
-    """Load a network file or a built-in network, like `backend.cli.inputs.load_network`."""
+    """Load a network file or a built-in network, like `backend._common.inputs.load_network`."""
     options = {option: value for option, value in (("format", format), ("columns", columns)) if value}
     return FoundNetwork(*load_network(Input(name, options))[:3])

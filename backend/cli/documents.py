@@ -6,9 +6,9 @@ import sys
 from collections.abc import Iterable
 from typing import Any
 
+from backend._common.files import read_file
+from backend._common.input_options import OPTIONS, add_options, by_file, lists_formats
 from backend.cli.commands import add_command
-from backend.cli.files import read_file
-from backend.cli.input_options import OPTIONS, add_options, by_file, lists_formats
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import text_of
@@ -57,7 +57,7 @@ def _dump(document: Any) -> None:
 def _topology(args: argparse.Namespace) -> int:
     """Run `ringcast topology`: print a network's size and shape, or convert it to the format of --to."""
     from backend import networks
-    from backend.cli.inputs import Input, load_network
+    from backend._common.inputs import Input, load_network
     from engine.networks.formats.registry import write_network
 
     if args.to == "list" or lists_formats(args.options):
@@ -158,7 +158,7 @@ def _schema(args: argparse.Namespace) -> int:
 
 keep_constants(
     __name__,
-    "backend.cli.input_options",
+    "backend._common.input_options",
     COLUMNS_HELP=OPTIONS["columns"].help,
     column_names=OPTIONS["columns"].parse,
 )

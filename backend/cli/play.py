@@ -13,16 +13,16 @@ from io import StringIO
 from pathlib import Path
 from typing import Any
 
+from backend._common.files import open_output, read_file
+from backend._common.input_options import FileFlag, Given, add_options, by_file, lists_formats
+from backend._common.inputs import Input, load_movements, load_network
+from backend._common.switching import EVENTS_PER_SLICE, play_to_end
+from backend._common.unwatched import CompilationNotice as CompilationNotice
+from backend._common.unwatched import needs_layout as needs_layout
+from backend._common.unwatched import start_run
 from backend.cli.commands import add_command
 from backend.cli.deprecated import Source as ReleasedSource
 from backend.cli.documents import list_formats, print_notes, print_reading
-from backend.cli.files import open_output, read_file
-from backend.cli.input_options import FileFlag, Given, add_options, by_file, lists_formats
-from backend.cli.inputs import Input, load_movements, load_network
-from backend.cli.switching import play_to_end
-from backend.cli.unwatched import CompilationNotice as CompilationNotice
-from backend.cli.unwatched import needs_layout as needs_layout
-from backend.cli.unwatched import start_run
 from backend.memory import available_bytes
 from backend.outputs import FILE, is_stream, output_file
 from backend.terminal import clear_progress, gigabytes, seconds, show_progress
@@ -37,8 +37,6 @@ from engine.scenario.expectation import NAME
 from engine.scenario.proposal import proposed_scenario
 from engine.scenario.scenario import Scenario, load_scenario
 
-EVENTS_PER_SLICE = {"interpreted": 50_000, "compiled": 2_000_000}
-"""Events between two updates of the progress line."""
 SILENT_S = 1.0
 """Shorter runs show no progress."""
 
@@ -254,4 +252,4 @@ def _play(
     return run
 
 
-keep_constants(__name__, "backend.cli.inputs.Input", Source=ReleasedSource)
+keep_constants(__name__, "backend._common.inputs.Input", Source=ReleasedSource)

@@ -8,14 +8,14 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+from backend._common.files import open_output
+from backend._common.unwatched import needs_layout, start_run
 from backend.address import add_host_and_port
 from backend.cli.commands import add_command
 from backend.cli.documents import print_notes
-from backend.cli.files import open_output
 from backend.cli.interruption import Interruption, stop_as_with_ctrl_c
 from backend.cli.node import survive_closed_pipes
 from backend.cli.play import EVENTS_PER_SLICE, read_scenario
-from backend.cli.unwatched import needs_layout, start_run
 from backend.outputs import output_file
 from backend.terminal import clear_progress, seconds, show_progress
 from engine.run.report import run_report
@@ -118,7 +118,7 @@ def _run(scenario: Scenario, end: float, interruption: Interruption) -> tuple[Ru
 
 def _serve(scenario: Scenario, args: argparse.Namespace, interruption: Interruption) -> Run:
     """Show the real processes in the web UI until the server is stopped, and return their run."""
-    from backend.cli.serve import listening, make_server
+    from backend._server.server import listening, make_server
     from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host
     from backend.live.real_session import RealSession
     from backend.real.testbed import real_run

@@ -6,8 +6,8 @@ import os
 import sys
 from typing import Any
 
+from backend._common.files import open_output, read_file
 from backend.cli.commands import add_command
-from backend.cli.files import open_output, read_file
 from backend.outputs import output_file
 from backend.terminal import clear_progress, count, seed, show_share
 from engine.documents.json_reader import parse_json

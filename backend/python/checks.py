@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from os import PathLike
 from typing import Any
 
+from backend._common import PAGE
 from backend.check_pool import MAX_PROCESSES, Pool
-from backend.cli.check import PAGE
 from backend.python.labels import builtin
 from backend.python.plain import Converter
 from backend.terminal import MAX_COUNT, progress_bar

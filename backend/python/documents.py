@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
 
 from backend import examples
-from backend.cli.files import read_file
+from backend._common.files import read_file
 from backend.python.axes import base_and_axes
 from backend.python.frames import is_table
 from backend.python.graphs import is_graph

@@ -9,7 +9,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from backend.cli.inputs import Input, Loaded
+from backend._common.inputs import Input, Loaded
 from backend.python.labels import Labels, builtin, text_of
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole

@@ -6,8 +6,8 @@ from argparse import ArgumentTypeError
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from backend.cli.input_options import OPTIONS, Given, by_file
-from backend.cli.inputs import Input, Loaded, load_movements, load_network, with_range
+from backend._common.input_options import OPTIONS, Given, by_file
+from backend._common.inputs import Input, Loaded, load_movements, load_network, with_range
 from backend.errors import Refusal
 from backend.python import frames
 from backend.python.graphs import is_graph

@@ -13,7 +13,7 @@ from functools import cache
 from html import escape
 from pathlib import Path
 
-from backend.cli.serve import listening, make_server
+from backend._server.server import listening, make_server
 from backend.settings import Settings
 from backend.terminal import is_notebook
 

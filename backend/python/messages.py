@@ -7,7 +7,7 @@ import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from backend.cli.input_options import OPTIONS
+from backend._common.input_options import OPTIONS
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import COLUMNS
 from engine.scenario.read_file import all_formats

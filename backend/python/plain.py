@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping
 from itertools import islice
 from typing import Any
 
-from backend.cli.input_options import OPTIONS
+from backend._common.input_options import OPTIONS
 from backend.python.frames import as_rows, is_frame
 from backend.python.graphs import as_topology, is_graph
 from backend.python.inputs import FIELDS, Inputs

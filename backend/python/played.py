@@ -7,10 +7,9 @@ from io import StringIO
 from threading import Lock
 from typing import Any
 
-from backend.cli.check import PAGE
-from backend.cli.play import EVENTS_PER_SLICE
-from backend.cli.switching import play_to_end
-from backend.cli.unwatched import needs_layout, start_run
+from backend._common import PAGE
+from backend._common.switching import EVENTS_PER_SLICE, play_to_end
+from backend._common.unwatched import needs_layout, start_run
 from backend.memory import available_bytes
 from backend.python.documents import Request
 from backend.terminal import progress_bar

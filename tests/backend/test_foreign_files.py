@@ -7,8 +7,8 @@ import shutil
 import pytest
 
 from backend import static_page
-from backend.cli import certificate
-from backend.cli.files import open_output
+from backend._common.files import open_output
+from backend._server import certificate
 from backend.jobs import folders
 from backend.live.history import Curves
 from backend.live.prepared import Prepared, PreparedRun

@@ -54,7 +54,7 @@ def test_the_libraries_of_https_and_of_pictures_work(installed):
     code = """
 from pathlib import Path
 from backend import examples
-from backend.cli import certificate
+from backend._server import certificate
 from backend.http import preview
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import Shared

@@ -21,6 +21,7 @@ from engine.scenario.scenario import load_scenario
     [
         ("backend.live.clock:SLICE_S", 0.008),
         ("backend.live.session:FRAME_S", 0.05),
+        ("backend.cli.serve:BACKLOG", 1_000),
         ("backend.live.sessions:STOP_S", 4.0),
         ("engine.layers.broker_routes:WANTS", Input("subscribed channels", 0, "channels")),
     ],

@@ -8,8 +8,8 @@ import sys
 
 import pytest
 
+from backend._common.files import open_output
 from backend.cli import main, parser
-from backend.cli.files import open_output
 from backend.outputs import output_file, output_folder
 from backend.research import bench
 from backend.research.figures import make

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from backend.cli import switching
+from backend._common import switching
 from engine.compiled.codegen import Stack
 from engine.run import engine_choice
 from engine.run.batch import run_batch
@@ -128,7 +128,7 @@ def test_without_a_free_core_a_run_compiles_only_if_that_ends_sooner(
     monkeypatch, cache, capsys, slice_s, engine, cores, wall_s
 ):
     cache.note.touch()
-    monkeypatch.setattr(switching, "_cores", lambda: cores)
+    monkeypatch.setattr(switching, "cores", lambda: cores)
     assert played(monkeypatch, slice_s, wall_s) == engine
     assert ("Compiling PSVR" in capsys.readouterr().err) == (engine == "compiled")
     assert not switching._compilers
@@ -150,7 +150,7 @@ def test_a_run_goes_on_while_a_second_process_compiles(
             cache.note.touch()
         return code
 
-    monkeypatch.setattr(switching, "_cores", lambda: 2)
+    monkeypatch.setattr(switching, "cores", lambda: 2)
     monkeypatch.setattr(
         switching, "_start_compiler", lambda x: started.append(x) or SimpleNamespace(poll=poll)
     )

@@ -7,8 +7,8 @@ from unittest.mock import Mock
 
 import pytest
 
+from backend._server.server import listening, where
 from backend.cli import parser
-from backend.cli.serve import listening, where
 from backend.http import addresses
 from backend.http.addresses import lan_host
 from tests.backend.support import serving, settings_for

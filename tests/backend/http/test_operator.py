@@ -11,8 +11,8 @@ from pathlib import Path
 import httpx2
 import pytest
 
-from backend.cli import certificate
-from backend.cli.data_folder import CERTIFICATE
+from backend._server import certificate
+from backend._server.data_folder import CERTIFICATE
 from backend.live.messages import Close
 from tests.backend.support import Serving, Viewer, kind, scenario
 

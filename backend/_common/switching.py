@@ -16,7 +16,8 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from pathlib import Path
 
-from backend.cli.unwatched import needs_layout, start_run
+from backend._common.unwatched import needs_layout, start_run
+from backend.platforms import cores
 from backend.terminal import clear_progress, is_terminal
 from engine.core.errors import Interruption, OutsideSubset, ScenarioError
 from engine.run.engine_choice import Code, Place
@@ -24,6 +25,8 @@ from engine.run.run import Run
 from engine.run.setup import HAS_NUMBA
 from engine.scenario.scenario import Scenario, as_document
 
+EVENTS_PER_SLICE = {"interpreted": 50_000, "compiled": 2_000_000}
+"""Events between two updates of the progress line."""
 READY_S: dict[Place, float] = {"loaded": 0.1, "cached": 0.5, "missing": 10.0}
 """About how long the compiled engine needs to get ready."""
 BACKGROUND_S = 4.0
@@ -79,7 +82,7 @@ def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object
         # The lower of two projections counts, so that a single burst of messages decides nothing.
         latest_s = (now - measured) / (run.now - measured_at) * (end_s - run.now)
         expected_s, left_s = min(left_s, latest_s) - REPLAY * (now - start), latest_s
-        has_free_core = _cores() > 1 and now - start > UNDISTURBED * (time.perf_counter() - wall_start)
+        has_free_core = cores() > 1 and now - start > UNDISTURBED * (time.perf_counter() - wall_start)
         try:
             if (compiled := _take_over(run, code, expected_s, has_free_core)) is not None:
                 return compiled
@@ -127,10 +130,6 @@ class _NotCompiled(Interruption):
 def _refuse(title: str) -> None:
     """Abort a run's set-up when it would begin to compile."""
     raise _NotCompiled
-
-
-def _cores() -> int:
-    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 
 
 def _start_compiler(scenario: Scenario) -> subprocess.Popen[bytes]:

@@ -6,8 +6,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from backend.cli.files import read_file
-from backend.cli.input_options import OPTIONS
+from backend._common.files import read_file
+from backend._common.input_options import OPTIONS
 from backend.errors import Refusal
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT, MAX_TRACE
@@ -22,7 +22,7 @@ from engine.networks.topology import Topology
 
 
 class Input(NamedTuple):
-    """A file (- for standard input) or a built-in network, and options from `backend.cli.input_options`.
+    """A file (- for standard input) or a built-in network, and options from `backend._common.input_options`.
 
     data: the content of the file, if it is in memory already.
     """
