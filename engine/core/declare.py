@@ -646,7 +646,10 @@ class ProtocolSpec:
 
     def layer(self, name: str) -> Layer:
         """The layer called `name`. Raises KeyError."""
-        return next(layer for layer in self.layers if layer.name == name)
+        for layer in self.layers:
+            if layer.name == name:
+                return layer
+        raise KeyError(name)
 
 
 class Field(NamedTuple):

@@ -62,3 +62,10 @@ def line(params: dict[str, Any]) -> dict[str, Any]:
     """A scenario with four nodes in a row."""
     protocol = {"name": "psvr", "params": params}
     return {"version": 1, "topology": {"kind": "line", "n": 4}, "protocol": protocol, "duration_s": 1}
+
+
+def test_an_unknown_layer_name_raises_key_error():
+    spec = protocol("psvr")
+    assert spec.layer("tree").name == "tree"
+    with pytest.raises(KeyError, match="trees"):
+        spec.layer("trees")
