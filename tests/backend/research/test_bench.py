@@ -47,7 +47,7 @@ def test_the_engine_benchmark_has_a_table_row_for_every_compared_program(
     for line in ("| 1,000,000 ", "| interpreted ", "| compiled, cold ", "| compiled, warm ", "Machine: "):
         assert text.count(f"\n{line}") + text.startswith(line) == 1, line
     assert "**Threads**" in text
-    assert ("no g++" in text) == (not GPP)
+    assert ("no working g++" in text) == (not GPP)
 
 
 @pytest.mark.slow
