@@ -28,6 +28,12 @@ class Figures(BaseModel):
     """The metrics by which a run is compared with others. Messages are counted at every hop."""
 
     t: float = Field(description="the virtual time up to which the metrics are counted")
+    warmup_s: float | None = Field(
+        default=None,
+        exclude_if=lambda seconds: seconds is None,
+        json_schema_extra={"x-optional": True},
+        description="the virtual time from which all metrics except `healings` are counted; only with a warm-up",
+    )
     protocol: dict[str, Any] = Field(description="the protocol of the run, as in its document")
     radio: dict[str, Any] = Field(description="the radio of the run, as in its document")
     publications: int
@@ -57,7 +63,7 @@ class Figures(BaseModel):
     upkeep_per_s: float | None = Field(
         description="control overhead: messages per second of all nodes, except publications"
     )
-    bytes: int = Field(description="sent by all nodes since the start, pending publications included")
+    bytes: int = Field(description="sent by all nodes, pending publications included")
     most_bytes: int = Field(description="the most bytes that one node has sent")
     air_time_s: float = Field(description="the total transmission time of all nodes")
     energy_j: float = Field(description="the energy that all nodes have used to send and receive")

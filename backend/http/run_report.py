@@ -83,7 +83,7 @@ class ReportedOutOfReach(ReportedStates):
 class ReportedCounts(ReportedStates):
     """The counts for the delivery ratio, which is `delivered` ÷ `expected`."""
 
-    publications: int = Field(description="all publications")
+    publications: int = Field(description="all publications after the warm-up")
     unfinished: int = Field(
         description="publications that were on their way at `end_s`; the simulation was continued to find their outcome"
     )
@@ -178,7 +178,7 @@ class ReportedTravel(Part):
 
 
 class ReportedTotal(Part):
-    """What the radios have done since the run began."""
+    """What the radios have done since the end of the warm-up, or else since the run began."""
 
     bytes: int = Field(description="sent, with headers, retries and ACKs")
     publication_bytes: int | None = Field(description="the bytes sent for publications; null: unknown")
@@ -220,6 +220,18 @@ class ReportedRadioUse(Part):
     nodes: ReportedRadios = Field(description="each node")
 
 
+class ReportedWarmup(Part):
+    """What happened during the warm-up, and is therefore missing from the other counts."""
+
+    until_s: float = Field(description="the scenario's `warmup_s`")
+    messages: int = Field(description="messages sent, of every kind")
+    bytes: int = Field(description="bytes sent by all nodes")
+    publications: int = Field(description="publications made")
+    expected: int = Field(description="the expected deliveries of these publications")
+    delivered: int = Field(description="how many of these deliveries took place, also after the warm-up")
+    duplicates: int = Field(description="the duplicate deliveries of these publications")
+
+
 class Report(Part):
     """A run report."""
 
@@ -233,6 +245,12 @@ class Report(Part):
         description="what automatic link selection has chosen; only if it has set a parameter",
     )
     end_s: float = Field(description="the virtual seconds simulated")
+    warmup: ReportedWarmup | None = Field(
+        default=None,
+        exclude_if=lambda warmup: warmup is None,
+        description="only with a warm-up, which `messages`, `travel`, `counters`, `dropped`, `radio_use`, `delivery` "
+        "and `ignored_requests` then leave out",
+    )
     digest: str = Digest
     events: int = Field(description="the number of engine events processed")
     messages: dict[str, int] = Field(description="messages sent, by name; a broadcast counts once")
@@ -255,7 +273,9 @@ class Report(Part):
     ignored_requests: int = Field(
         description="the commands `publish`, `subscribe`, `unsubscribe` and `leave` to failed nodes"
     )
-    publications: list[ReportedPublication] = Field(description="in order of publishing")
+    publications: list[ReportedPublication] = Field(
+        description="in order of publishing, including the warm-up"
+    )
     legitimacy: dict[str, ReportedLayer] = Field(
         description="by judged layer, bottom up; empty if no layer is judged"
     )

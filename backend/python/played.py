@@ -16,6 +16,7 @@ from backend.terminal import progress_bar
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
 from engine.run._books import books_of
+from engine.run._window import after_warmup
 from engine.run.report import radios, run_report
 
 _QUIET = Lock()
@@ -112,20 +113,22 @@ class Played:
 
     def radio_use(self) -> dict[str, list[Any]]:
         """The report's columns of bytes, air time and energy, without the ids."""
-        columns: dict[str, list[Any]] = radios(self.run.simulation, split=not self.books.untraced)["nodes"]
+        use, split = after_warmup(self.run).radio_use, not self.books.untraced
+        columns: dict[str, list[Any]] = radios(self.run.simulation, split=split, use=use)["nodes"]
         del columns["node"]
         return columns
 
     def title(self) -> str:
         """Return a caption with the protocol, the number of nodes and the simulated time."""
         run = self.run
-        return f"{run.protocol.title} on {len(run.network.ids):,} nodes for {run.now:g} s"
+        warmup = f", with a warm-up of {run.scenario.warmup_s:g} s" if run.scenario.warmup_s else ""
+        return f"{run.protocol.title} on {len(run.network.ids):,} nodes for {run.now:g} s{warmup}"
 
     def outcome(self) -> str:
         """Return a short text with the numbers of publications and deliveries."""
         counts = self.books.counts()
         if not counts["publications"]:
-            return "Nothing was published."
+            return f"Nothing was published{' after the warm-up' if self.books.publications else ''}."
         notes = {
             "arrived after the end": counts["after_end"],
             "kept": counts["kept"],

@@ -43,6 +43,7 @@ Measuring
     _books                 the delivery ratio, and the final state of every pair of a publication and a subscriber
     _untraced              when the hops and transmissions of publications are unknown
     energy                 the bytes, air time and energy of each node
+    _window                the counts after the warm-up, or in any other window of time
     metrics                the metrics that sweeps and batches offer
     figures                the few metrics by which runs are compared side by side
 

@@ -1,9 +1,9 @@
 """Does a run's delivery accounting (its "books"): the final state of each publication-subscriber pair, and the totals.
 
-The delivery ratio is `delivered` ÷ `expected` over all publications, so no pair is left out because of its outcome or its
-age. Counting pairs that are still on their way as lost would lower the ratio, and leaving them out would raise it, because
-failures usually take longer than successes. A copy of the run therefore continues until no publication travels any more,
-which also completes the counts of transmissions and duplicates.
+The delivery ratio is `delivered` ÷ `expected` over all publications after the warm-up, so no pair is left out because of
+its outcome or its age. Counting pairs that are still on their way as lost would lower the ratio, and leaving them out
+would raise it, because failures usually take longer than successes. A copy of the run therefore continues until no
+publication travels any more, which also completes the counts of transmissions and duplicates.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from engine.documents.wording import plural
 from engine.registry import is_built_in
 from engine.run._held import HeldPublications
 from engine.run._untraced import why_untraced
+from engine.run._window import made_between
 from engine.run.copies import buffers_are_idle
 from engine.run.deliveries import Publication, tally
 from engine.run.delivery_states import DeliveryState, is_travelling, pending
@@ -58,11 +59,12 @@ class Books:
     """The final delivery results of a run, found by continuing a copy of the run until no publication is in transit.
 
     `publications` are the run's publications, including what happened to them in that continuation.
+    `measured` are the publications that were made after the warm-up.
     `untraced` says why their hops and transmissions are unknown, and is empty if they are known.
     """
 
     def __init__(self, run: RunState, most_events: int | None = None) -> None:
-        self._end_s = run.now
+        self._end_s, self._warmup_s = run.now, run.scenario.warmup_s
         self._unfinished = {
             p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
@@ -70,8 +72,10 @@ class Books:
         workload = run.scenario.workload
         has_ended = workload is not None and (workload.end_s or run.scenario.duration_s) <= run.now
         self._load_ends = has_ended and run.scenario.radio.shares_medium
-        self._ignored = run.simulation.interventions.ignored_requests
+        ignored_earlier = (run._warmup_reading or {}).get("ignored_requests", 0)
+        self._ignored = run.simulation.interventions.ignored_requests - ignored_earlier
         self.publications = later.publications[: len(run.publications)]
+        self.measured = made_between(self.publications, self._warmup_s)
         if run.protocol.objects is not None:  # a copy in an attribute shows only when it is delivered
             late = (p for p in self.publications if p.missing() != run.publications[p.number - 1].missing())
             self._unfinished.update(p.number for p in late)
@@ -84,7 +88,7 @@ class Books:
         self.untraced = why_untraced(run.protocol, self.publications)
 
     def counts(self, publications: Sequence[Publication] | None = None) -> dict[str, Any]:
-        """Count the publication-subscriber pairs by delivery state, for these publications or by default for all."""
+        """Count the publication-subscriber pairs by delivery state, for these publications or by default for `measured`."""
         chosen = self._chosen(publications)
         expected, out_of_reach, after_end = Counter[DeliveryState](), Counter[DeliveryState](), 0
         for p in chosen:
@@ -112,6 +116,7 @@ class Books:
     def warnings(self) -> list[str]:
         """Return warnings about circumstances that could make the delivery counts misleading."""
         counts, found = self.counts(), [self.untraced] if self.untraced else []
+        found += self._warmup_warnings()
         found += [
             f"While the simulation was continued after its end, {text}." for text in self._later_overflows
         ]
@@ -150,10 +155,24 @@ class Books:
             )
         return found
 
+    def _warmup_warnings(self) -> list[str]:
+        """Return a warning if the warm-up has left no time or no publication to measure."""
+        if self._warmup_s and self._end_s <= self._warmup_s:
+            return [
+                f"The run has reached only {self._end_s:g} s, and its warm-up lasts until {self._warmup_s:g} s, "
+                "so the metrics cover no time. Simulate for longer, or lower warmup_s."
+            ]
+        if self.publications and not self.measured:
+            return [
+                f"All publications were made during the warm-up, before {self._warmup_s:g} s, "
+                "so the metrics count no delivery. Publish later, or lower warmup_s."
+            ]
+        return []
+
     def _chosen(self, publications: Sequence[Publication] | None) -> Sequence[Publication]:
-        """Return the continued versions of these publications, or of all publications for None."""
+        """Return the continued versions of these publications, or `measured` for None."""
         if publications is None:
-            return self.publications
+            return self.measured
         return [self.publications[p.number - 1] for p in publications]
 
 

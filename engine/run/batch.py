@@ -164,7 +164,8 @@ def _child(parent: Any, name: str, path: str, value: object) -> Any:
 def results(run: Run, metrics: Collection[str] = ()) -> Row:
     """Return the results of a run as a row with the columns of `run_batch`. For `metrics`, see `play_one`."""
     measured = Results(run)
-    worst_s, worst_why = worst_moment(run, measured.deliveries.all)
+    after_warmup_first = sorted(measured.deliveries.all, key=lambda p: p.t < run.scenario.warmup_s)
+    worst_s, worst_why = worst_moment(run, after_warmup_first)
     asked = {name.split(".")[0] for name in metrics}
     wanted = [m for m in METRICS if m.name in asked or not m.on_request]
     of_tables = (*run._overflow_warnings().values(), *run.sizes.warnings())

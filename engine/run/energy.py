@@ -17,7 +17,7 @@ SEND_MA = ((-25, 8.5), (-15, 9.9), (-10, 11.2), (-7, 12.5), (-5, 13.9), (-3, 15.
 
 
 class RadioUse(NamedTuple):
-    """What the radios have done since the run began. Each list has an entry for each node."""
+    """What the radios have done in a period of time. Each list has an entry for each node."""
 
     bytes: list[int]
     publication_bytes: list[int]
@@ -55,21 +55,36 @@ def send_ma(tx_dbm: float) -> float:
 
 def radio_use(simulation: Simulation) -> RadioUse:
     """Compute the bytes, times and energy of each node's radio so far."""
-    sim, radio = simulation.sim, simulation.radio
+    return _use_of(simulation.radio, _read_meter(simulation))
+
+
+def _read_meter(simulation: Simulation) -> dict[str, list[Any]]:
+    """Return each node's radio counters. They are sums, so two readings can be subtracted."""
+    sim = simulation.sim
     (traffic, radio_s), now = sim.meter(), sim.now
+    return {
+        "published": traffic[PUBLISHED],
+        "upkeep": traffic[UPKEEP],
+        "heard": traffic[HEARD],
+        "overlap_s": radio_s[OVERLAP],
+        "on_s": [t + now * on for t, on in zip(radio_s[SWITCHED], sim.alive, strict=True)],
+    }
+
+
+def _use_of(radio: object, meter: dict[str, list[Any]]) -> RadioUse:
+    """Convert radio counters to bytes, times and energy under this radio model."""
     byte_s = BYTE / getattr(radio, "bitrate_bps", BITRATE_BPS)
     send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in (send_ma(getattr(radio, "tx_dbm", 0.0)), RECEIVE_MA))
-    sent = [a + b for a, b in zip(traffic[PUBLISHED], traffic[UPKEEP], strict=True)]
+    sent = [a + b for a, b in zip(meter["published"], meter["upkeep"], strict=True)]
     sending_s = [size * byte_s for size in sent]
-    on_s = [t + now * on for t, on in zip(radio_s[SWITCHED], sim.alive, strict=True)]
-    silent_s = [max(0.0, on - sending) for on, sending in zip(on_s, sending_s, strict=True)]
-    heard_s = [size * byte_s - twice for size, twice in zip(traffic[HEARD], radio_s[OVERLAP], strict=True)]
+    silent_s = [max(0.0, on - sending) for on, sending in zip(meter["on_s"], sending_s, strict=True)]
+    heard_s = [size * byte_s - twice for size, twice in zip(meter["heard"], meter["overlap_s"], strict=True)]
     receiving_s = [min(max(0.0, heard), most) for heard, most in zip(heard_s, silent_s, strict=True)]
     listening_s = [silent - receiving for silent, receiving in zip(silent_s, receiving_s, strict=True)]
     return RadioUse(
         bytes=sent,
-        publication_bytes=traffic[PUBLISHED],
-        upkeep_bytes=traffic[UPKEEP],
+        publication_bytes=meter["published"],
+        upkeep_bytes=meter["upkeep"],
         air_time_s=sending_s,
         receiving_s=receiving_s,
         listening_s=listening_s,

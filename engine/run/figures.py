@@ -11,11 +11,11 @@ from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.documents.field_types import Part
 from engine.run._untraced import why_untraced
+from engine.run._window import made_between
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, awaited, is_at_rest, states
 from engine.run.metrics import Results
 from engine.run.outlook import outlook
-from engine.run.report import counters
 from engine.run.run import Run
 
 LATEST = 10
@@ -30,8 +30,8 @@ def figures(run: Run) -> dict[str, Any]:
 def compared_figures(runs: Sequence[Run]) -> list[dict[str, Any]]:
     """Return the comparison metrics of each run.
 
-    The counts of deliveries cover all publications. Costs, delays and duplicates cover only the publications that are
-    final in all runs that are at the same simulated time.
+    The counts of deliveries cover all publications after the warm-up. Costs, delays and duplicates cover only the
+    publications that are final in all runs that are at the same simulated time. Recoveries ignore the warm-up.
     """
     pending = defaultdict[float, set[tuple[float, int]]](set)
     for run in runs:
@@ -46,14 +46,16 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
     between runs.
     """
     results = Results(run)
-    published, sent = results.deliveries.all, results.transmissions
+    logged, sent, window = results.deliveries.all, results.transmissions, results.window
+    published = made_between(logged, window.begin_s)
     final = [p for p in published if (p.t, p.node) not in pending]
     waiting = [p for p in published if (p.t, p.node) in pending]
     took = [max(t for t, _ in found) - p.t for p in final if (found := p.arrivals())]
-    is_traced = not why_untraced(run.protocol, published)
+    is_traced = not why_untraced(run.protocol, logged)
     subscribed_s, upkeep = subscription_seconds(run), sent["subscription"] + sent["structure"]
     return {
         "t": run.now,
+        **({"warmup_s": window.begin_s} if window.begin_s else {}),
         "protocol": _plain(run.scenario.protocol),
         "radio": _plain(run.scenario.radio),
         "publications": len(published),
@@ -67,16 +69,16 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
         else None,
         "last_delivery_s": fmean(took) if took else None,
         "duplicates": sum(p.duplicates for p in final),
-        "upkeep_per_s": upkeep / run.now if run.now and is_traced else None,
-        "subscription_upkeep_per_s": sent["subscription"] / run.now
-        if run.now and is_traced and results.knows_purposes
+        "upkeep_per_s": upkeep / window.seconds if window.seconds and is_traced else None,
+        "subscription_upkeep_per_s": sent["subscription"] / window.seconds
+        if window.seconds and is_traced and results.knows_purposes
         else None,
         "bytes": sum(results.radio_use.bytes),
         "most_bytes": max(results.radio_use.bytes),
         "air_time_s": fsum(results.radio_use.air_time_s),
         "energy_j": fsum(results.radio_use.energy_j),
-        **({"counters": counters(run.simulation)} if run.protocol.counters else {}),
-        "healings": list(_healings(run, published, waiting)),
+        **({"counters": window.counters} if run.protocol.counters else {}),
+        "healings": list(_healings(run, logged, [p for p in logged if (p.t, p.node) in pending])),
     }
 
 
@@ -87,20 +89,21 @@ def _is_kept(run: Run, publication: Publication) -> bool:
 
 
 def subscription_seconds(run: Run) -> float:
-    """Return the sum of the durations of all subscriptions so far, in seconds.
+    """Return the sum of the durations of all subscriptions since the warm-up, in seconds.
 
     Nodes renew the subscriptions of many others in one message. So each subscription gets an equal share of all
     messages about subscriptions, for as long as it lasts.
     """
     since: dict[Any, float] = {}
-    total = 0.0
+    total, warmup_s = 0.0, run.scenario.warmup_s
     for index in run.applied:
         _, event = run.event(index)
+        t = max(event.t, warmup_s)
         if isinstance(event, Subscribe):
-            since.setdefault((event.node, event.subject), event.t)
+            since.setdefault((event.node, event.subject), t)
         elif isinstance(event, Unsubscribe):
-            total += event.t - since.pop((event.node, event.subject), event.t)
-    return total + sum(run.now - t for t in since.values())
+            total += t - since.pop((event.node, event.subject), t)
+    return total + sum(max(0.0, run.now - t) for t in since.values())
 
 
 def _plain(part: Part) -> dict[str, Any]:

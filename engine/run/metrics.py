@@ -9,14 +9,13 @@ from typing import Any, Literal, NamedTuple
 from engine.core.declare import NONE, ProtocolSpec, Role, fields
 from engine.core.trace import REASONS
 from engine.layers.records import end_of_records
-from engine.run import views
 from engine.run._books import Books, books_of
+from engine.run._window import Window, after_warmup
 from engine.run.deliveries import DeliveryLog, Publication
 from engine.run.delivery_states import finished
-from engine.run.energy import RadioUse, radio_use
+from engine.run.energy import RadioUse
 from engine.run.memory import values_in_use
 from engine.run.recoveries import rounds
-from engine.run.report import counters
 from engine.run.run import Run
 
 LATE_S = 1.0
@@ -26,7 +25,7 @@ PURPOSES = ("subscriptions", "structure")
 
 
 class Results:
-    """A run with cached intermediate results that several metrics share."""
+    """A run with cached intermediate results that several metrics share. They cover the time after the warm-up."""
 
     def __init__(self, run: Run) -> None:
         self.run = run
@@ -42,9 +41,19 @@ class Results:
         return books_of(self.run)
 
     @cached_property
+    def window(self) -> Window:
+        """The counts of messages, bytes and losses in the time that the metrics cover."""
+        return after_warmup(self.run)
+
+    @cached_property
+    def published(self) -> list[Publication]:
+        """The publications that the metrics cover, including what happened to them after the end of the run."""
+        return self._books.measured
+
+    @cached_property
     def tallies(self) -> dict[str, Any]:
-        """Sums over all publications; None where a sum is unknown."""
-        return self._books.sums()
+        """Sums over the publications; None where a sum is unknown."""
+        return self._books.sums(self.published)
 
     @cached_property
     def finished(self) -> list[Publication]:
@@ -54,7 +63,7 @@ class Results:
     @cached_property
     def delays_s(self) -> list[float]:
         """The seconds from publication to delivery, for each first delivery to a subscriber."""
-        return [t - p.t for p in self._books.publications for t, _ in p.arrivals()]
+        return [t - p.t for p in self.published for t, _ in p.arrivals()]
 
     @cached_property
     def stabilised_s(self) -> dict[str, float | None]:
@@ -64,7 +73,7 @@ class Results:
     @cached_property
     def last_delivery_s(self) -> float | None:
         """The mean seconds from a publication to its last delivery, or None if nothing was delivered."""
-        took = [max(t for t, _ in found) - p.t for p in self._books.publications if (found := p.arrivals())]
+        took = [max(t for t, _ in found) - p.t for p in self.published if (found := p.arrivals())]
         return fmean(took) if took else None
 
     @cached_property
@@ -73,7 +82,7 @@ class Results:
         sent = dict.fromkeys(("publication", "subscription", "structure"), 0)
         for m in self.run.protocol.messages:
             if m.shape in sent:
-                cost = self.run.travel[m.name]
+                cost = self.window.travel[m.name]
                 sent[m.shape] += cost["underlay"] + cost["access"]
         return sent
 
@@ -86,7 +95,7 @@ class Results:
     @cached_property
     def radio_use(self) -> RadioUse:
         """Bytes, air time and energy of each node."""
-        return radio_use(self.run.simulation)
+        return self.window.radio_use
 
     @property
     def healed_s(self) -> float | None:
@@ -171,10 +180,9 @@ def _wrong(results: Results) -> Mapping[str, int]:
 
 def _costs(results: Results) -> Mapping[str, int]:
     """Return each message type's counts in the overlay, underlay and access links, for content-based protocols only."""
-    run = results.run
-    if not run.protocol.by_content:
+    if not results.run.protocol.by_content:
         return {}
-    return {f"{name}.{part}": x for name, row in run.travel.items() for part, x in row.items()}
+    return {f"{name}.{part}": x for name, row in results.window.travel.items() for part, x in row.items()}
 
 
 def _records(results: Results) -> Mapping[str, float]:
@@ -192,9 +200,9 @@ def _records(results: Results) -> Mapping[str, float]:
 def _upkeep(results: Results) -> Mapping[str, float | None]:
     """Return the control overhead by purpose, in transmissions per node and second. An unknown value is None."""
     run, sent = results.run, results.transmissions
-    if results._books.untraced:
+    node_seconds = len(run.network.ids) * results.window.seconds
+    if results._books.untraced or not node_seconds:
         return dict.fromkeys(PURPOSES)
-    node_seconds = len(run.network.ids) * run.now
     return {
         "subscriptions": sent["subscription"] / node_seconds if results.knows_purposes else None,
         "structure": sent["structure"] / node_seconds,
@@ -218,7 +226,7 @@ def _mean_delay(results: Results) -> float | None:
 def _most_hops(results: Results) -> int | None:
     """Return the hops of the longest route of any delivery, or None if there is none or hops are unknown."""
     books = results._books
-    found = (hops or 0 for p in books.publications for _, hops in p.arrivals())
+    found = (hops or 0 for p in results.published for _, hops in p.arrivals())
     return None if books.untraced else max(found, default=None)
 
 
@@ -231,7 +239,7 @@ def _late(results: Results) -> float | None:
 def _sent_by(results: Results) -> Mapping[str, float]:
     """Return the transmissions per node: the mean, the maximum, and the means of any brokers and their clients."""
     simulation = results.run.simulation
-    sent, is_broker = simulation.sim.sent_by, simulation.overlay("brokers", "is_broker")
+    sent, is_broker = results.window.sent_by, simulation.overlay("brokers", "is_broker")
     found: dict[str, float] = {"mean": fmean(sent), "most": max(sent)}
     if is_broker is not None:
         for name, flag in (("brokers", 1), ("clients", 0)):
@@ -294,7 +302,7 @@ METRICS = (
         ratio=("transmissions", "received"), help="Only transmissions of publications count.",
     ),
     Metric(
-        "messages", "messages", "Cost", "less", lambda r: sum(r.run.counts.values()),
+        "messages", "messages", "Cost", "less", lambda r: sum(r.window.counts.values()),
         help="All messages sent, of every kind.",
     ),
     Metric(
@@ -370,7 +378,7 @@ METRICS = (
     Metric("duplicates", "duplicates", "Outcome", "less", _tally("duplicates")),
     Metric(
         "overflows", "overflows of tables", "Outcome", "less", lambda r: sum(r.run.overflows().values()),
-        help="The live entries and messages that bounded tables and rate limits have lost.",
+        help="The live entries and messages that bounded tables and rate limits have lost, also during a warm-up.",
     ),
     Metric("transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions")),
     Metric("hops", "hops of all deliveries", "Outcome", "less", _tally("hops")),
@@ -395,19 +403,19 @@ METRICS = (
         null_is_worst=True,
     ),
     Metric("wrong", "wrong variables of the {}", "Healing", "less", _wrong, family="layer", help="At the end."),
-    Metric("sent", "{} messages", "Messages", "less", lambda r: r.run.counts, family="message"),
+    Metric("sent", "{} messages", "Messages", "less", lambda r: r.window.counts, family="message"),
     Metric(
         "records", "subscriptions kept by a node ({})", "Cost", "less", _records, family="nodes",
         help="Subscriptions stored for other nodes, at the end of the run.",
     ),
     Metric(
-        "count", "count of {}", "Cost", "", lambda r: counters(r.run.simulation), family="counter", counted=False,
+        "count", "count of {}", "Cost", "", lambda r: r.window.counters, family="counter", counted=False,
         help="What the protocol counts with self.count, summed over all nodes.",
     ),
     Metric("travel", "{} messages", "Messages", "less", _costs, family="cost"),
     Metric(
         "dropped", "messages lost ({})", "Messages", "less",
-        lambda r: dict.fromkeys(REASONS, 0) | views.dropped(r.run.simulation), family="reason",
+        lambda r: dict.fromkeys(REASONS, 0) | r.window.dropped, family="reason",
     ),
 )  # fmt: skip
-"""All metrics. To add a metric, add an entry here."""
+"""All metrics. To add a metric, add an entry here, and say in `engine.run._window` what the metric covers."""

@@ -6,15 +6,15 @@ from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
-from engine.core.simulator import Simulator
-from engine.run._books import books_of
+from engine.run._books import Books, books_of
+from engine.run._window import Window, after_warmup, made_between
 from engine.run.deliveries import Publication, tally
 from engine.run.delivery_states import DeliveryState, pending
-from engine.run.energy import radio_use
+from engine.run.energy import RadioUse, radio_use
 from engine.run.recoveries import Recoveries, rounds
 from engine.run.simulation import Simulation, Trees
 from engine.run.state import RunState
-from engine.run.views import dropped, positions, wrong_bits
+from engine.run.views import positions, wrong_bits
 from engine.scenario.scenario import as_document
 
 
@@ -24,6 +24,7 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
     `most_events`: a limit on the events that are simulated to find the outcome of travelling publications.
     """
     simulation, books = run.simulation, books_of(run, most_events)
+    window = after_warmup(run)
     unknown = {"messages": None} if books.untraced else {}
     published, trees = run.publications, simulation.trees()
     simulation.list_sends(published)
@@ -33,16 +34,17 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
         "scenario": as_document(run.scenario),
         **({"link_selection": {"params": run.selected, "note": run.selection_note}} if run.selected else {}),
         "end_s": round(run.now, 9),
+        **({"warmup": _warmup(run, books, window)} if window.begin_s else {}),
         "digest": run.digest,
         "events": run.events,
-        "messages": run.counts,
-        **({"travel": run.travel} if run.protocol.by_content else {}),
-        **({"counters": counters(simulation)} if run.protocol.objects is not None else {}),
-        "dropped": dropped(simulation),
+        "messages": window.counts,
+        **({"travel": window.travel} if run.protocol.by_content else {}),
+        **({"counters": window.counters} if run.protocol.objects is not None else {}),
+        "dropped": window.dropped,
         "overflows": run.overflows(),
-        "radio_use": radios(simulation, split=not books.untraced),
+        "radio_use": radios(simulation, split=not books.untraced, use=window.radio_use),
         "delivery": books.counts(),
-        "ignored_requests": simulation.interventions.ignored_requests,
+        "ignored_requests": window.ignored_requests,
         "publications": [publication(simulation, p) | _pending(run, p) | unknown for p in published],
         "legitimacy": {
             name: {"wrong": wrong, "since_s": None if since is None else round(since, 9)}
@@ -62,18 +64,23 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
     }
 
 
-def counters(simulation: Simulation) -> dict[str, float]:
-    """The sums of `self.count` over all nodes, by name."""
-    sim = simulation.sim
-    return dict(sim.own_counters) if isinstance(sim, Simulator) else {}
+def _warmup(run: RunState, books: Books, window: Window) -> dict[str, Any]:
+    """Return the report's account of what the warm-up has left out of the counts."""
+    sums = books.sums(made_between(books.publications, 0.0, window.begin_s))
+    return {
+        "until_s": window.begin_s,
+        "messages": sum(run.counts.values()) - sum(window.counts.values()),
+        "bytes": sum(radio_use(run.simulation).bytes) - sum(window.radio_use.bytes),
+        **{name: sums[name] for name in ("publications", "expected", "delivered", "duplicates")},
+    }
 
 
-def radios(simulation: Simulation, *, split: bool = True) -> dict[str, Any]:
+def radios(simulation: Simulation, *, split: bool = True, use: RadioUse | None = None) -> dict[str, Any]:
     """Return the report's bytes, air time and energy: in total, for the busiest node, and per node in compact columns.
 
-    `split`: whether it is known which bytes were sent for publications.
+    `split`: whether it is known which bytes were sent for publications. `use`: the values, by default of the whole run.
     """
-    use, ids = radio_use(simulation), simulation.network.ids
+    use, ids = use or radio_use(simulation), simulation.network.ids
     busiest = use.busiest()
 
     def shown(name: str, x: float) -> float | None:

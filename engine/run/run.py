@@ -25,6 +25,7 @@ from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import COMMAND, Record
 from engine.registry import digest_of, protocol
 from engine.run import setup, snapshot, views
+from engine.run._window import just_before, read
 from engine.run.checks import check_channels, check_later_events
 from engine.run.checks import checked as checked
 from engine.run.deprecated import DeprecatedMembers
@@ -99,6 +100,7 @@ class Run(DeprecatedMembers):
         # Checks interrupt the engine, so those of the depth begin when the links in use can change.
         needed = self.simulation.has_tables or (self._setup.automatic_depth and links_vary(self.simulation))
         self._next_check = CHECK_S if needed else inf
+        self._warmup_end = just_before(scenario.warmup_s) if scenario.warmup_s else inf  # inf once it is over
         self._ticks = 0  # samples due so far on the regular grid
         self._records: list[Record] = []
         self._latest_step = Progress(0, 0), Progress(0, 0), -inf  # from, to, and when it ended
@@ -122,7 +124,7 @@ class Run(DeprecatedMembers):
             grid = self.simulation.next_sample((self._ticks + 1) * self.sample_s)
             step = (self._steps + 1) * self._step_s
             check = self._next_check
-            stop = min(until, grid, step, check, last_check, until if due is None else due)
+            stop = min(until, grid, step, check, last_check, self._warmup_end, until if due is None else due)
             before = sim.events
             done = self._collecting(self.simulation.run, stop, budget)
             if not done:
@@ -151,8 +153,10 @@ class Run(DeprecatedMembers):
             elif last_check <= stop:
                 self._check_tables()
                 last_check = inf
-            elif stop >= until:
-                return until >= end
+            else:
+                self._follow_warmup(stop)
+                if stop >= until:
+                    return until >= end
 
     def _due(self) -> float | None:
         """When the next command or delayed message is due; None: there is none."""
@@ -163,6 +167,11 @@ class Run(DeprecatedMembers):
         """Return the end time of the scenario if the tables must still be checked then, and infinity otherwise."""
         end = self.scenario.duration_s
         return end if self.simulation.has_tables and self.now <= end else inf
+
+    def _follow_warmup(self, reached_s: float) -> None:
+        """Read the counters if the run has reached the last moment of its warm-up."""
+        if self._warmup_end <= reached_s:
+            self._warmup_reading, self._warmup_end = read(self), inf
 
     def _follow_depth(self) -> None:
         """Raise the automatic depth limit if the tree has outgrown it."""
@@ -198,7 +207,7 @@ class Run(DeprecatedMembers):
                 self.advance(min(due, self.now + IDLE_S))
                 break
             grid = min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)
-            stop = min(inf if due is None else due, grid, self._next_check, last_check)
+            stop = min(inf if due is None else due, grid, self._next_check, last_check, self._warmup_end)
             if stop >= t:
                 self._collecting(self.simulation.step)
                 break
@@ -389,6 +398,7 @@ class Run(DeprecatedMembers):
             "last_send": [list(pair) for pair in simulation.last_send.items()],
             "applied": list(self.applied),
             "recoveries": self.recoveries.as_plain(),
+            **({"warmup": self._warmup_reading} if self._warmup_reading else {}),
         }
         return marshal.dumps(state)
 
@@ -427,5 +437,7 @@ class Run(DeprecatedMembers):
         self._next_check = saved.get("next_check", (self.now // CHECK_S + 1) * CHECK_S) or inf
         self.samples = [(t, tuple(wrong)) for t, wrong in saved["samples"]]
         self.since = list(saved["since"])
+        if "warmup" in saved:
+            self._warmup_reading, self._warmup_end = saved["warmup"], inf
         self.recoveries.fill(saved["recoveries"])
         self.simulation.last_send = dict(saved["last_send"])

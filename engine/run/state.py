@@ -44,6 +44,7 @@ class RunState:
         self.since: list[float | None] = [None] * len(self.layers)
         self.recoveries = Recoveries(len(self.layers), len(self.protocol.messages))
         self.applied: list[int] = []  # commands that have taken effect, in order: see `event`
+        self._warmup_reading: dict[str, Any] | None = None  # the counters at the end of the warm-up
         self._disturbances: list[Command] = []
         self._filtered = 0  # of `applied`, for `disturbances`
         self._copies: tuple[tuple[int, int, float], dict[int, Copies]] = (-1, 0, 0.0), {}

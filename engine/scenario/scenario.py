@@ -87,6 +87,11 @@ class Scenario(Part):
     duration_s: Annotated[float, Number(0, MAX_TIME_S, "seconds", open_low=True)] = Field(
         description="the virtual time at which a run ends on the command line and in a sweep"
     )
+    warmup_s: Annotated[float, Number(0, MAX_TIME_S, "seconds")] = Field(
+        default=0.0,
+        description="the end of the warm-up: metrics count only what happens from this virtual time on",
+        exclude_if=lambda seconds: not seconds,  # documents without it stay readable for older versions
+    )
     compare: tuple[Variant, ...] = Field(
         default=(),
         max_length=3,
@@ -177,6 +182,9 @@ def load_scenario(data: bytes | str | dict[str, Any], what: str = "scenario") ->
     except ValidationError as e:
         raise explain(e, document, Scenario) from None
     scenario.topology.check("topology")
+    if scenario.warmup_s >= scenario.duration_s:
+        allowed = f"less than duration_s, which is {scenario.duration_s:g}"
+        raise ScenarioError("warmup_s", scenario.warmup_s, allowed, "the warm-up leaves no time to measure")
     return scenario
 
 

@@ -112,13 +112,13 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
 
 
 def _by_channel(scenario: Scenario, network: Any) -> Mapping[str, tuple[set[int], list[int]]]:
-    """Return, for each channel, the indices of its subscribers and the index of the publisher of each publication."""
+    """Return, for each channel, its subscribers and the publisher of each publication after the warm-up, as indices."""
     channels: dict[str, tuple[set[int], list[int]]] = defaultdict(lambda: (set(), []))
     schedule = Schedule(scenario, network)
     while schedule.due is not None and schedule.due <= scenario.duration_s:
         _, event = schedule.pop()
         if isinstance(event, Subscribe):
             channels[event.topic][0].add(network.index_by_id[event.node])
-        elif isinstance(event, Publish):
+        elif isinstance(event, Publish) and event.t >= scenario.warmup_s:
             channels[event.topic][1].append(network.index_by_id[event.node])
     return channels

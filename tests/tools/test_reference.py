@@ -143,6 +143,7 @@ def test_the_report_has_exactly_the_listed_fields(own_registry):
                 "workload": {"subscribers": 3, "publications": "periodic", "rate_per_s": 0.2},
                 "events": [{"t": 40, "do": "loss-burst", "loss": 0.2, "duration_s": 2}],
                 "duration_s": 50,
+                "warmup_s": 10 if name == "flooding" else 0,
             }
         )
         assert Report.model_validate(report).model_dump(by_alias=True) == report

@@ -530,6 +530,8 @@ export interface FieldValue {
 export interface Figures {
   /** the virtual time up to which the metrics are counted */
   t: number;
+  /** the virtual time from which all metrics except `healings` are counted; only with a warm-up */
+  warmup_s?: number | null;
   /** the protocol of the run, as in its document */
   protocol: Record<string, unknown>;
   /** the radio of the run, as in its document */
@@ -556,7 +558,7 @@ export interface Figures {
   subscription_upkeep_per_s: number | null;
   /** control overhead: messages per second of all nodes, except publications */
   upkeep_per_s: number | null;
-  /** sent by all nodes since the start, pending publications included */
+  /** sent by all nodes, pending publications included */
   bytes: number;
   /** the most bytes that one node has sent */
   most_bytes: number;
@@ -1307,7 +1309,7 @@ export interface Problem {
   message: string;
 }
 
-/** After this, and time to settle, each publication reaches each connected subscriber once, and nobody else. */
+/** A kind of fault or change that a protocol guarantees to cope with. After it, and a settling time, each publication reaches each connected subscriber exactly once, and no other node. */
 export interface Promise {
 }
 

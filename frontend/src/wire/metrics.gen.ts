@@ -348,7 +348,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "The live entries and messages that bounded tables and rate limits have lost.",
+    "help": "The live entries and messages that bounded tables and rate limits have lost, also during a warm-up.",
     "family": "",
     "of_delivered": false
   },
