@@ -1,4 +1,4 @@
-"""What all parts of a node share: a clock, random numbers, counters and warnings."""
+"""Provides what all layers of a node share: a clock, random numbers, counters, warnings and bounded tables."""
 
 import asyncio
 import logging
@@ -6,7 +6,7 @@ import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Callable
 from random import Random, SystemRandom
-from typing import Any, TypeVar
+from typing import Any, Generic, TypeVar
 
 log = logging.getLogger("ringcast.node")
 K = TypeVar("K")
@@ -14,11 +14,13 @@ V = TypeVar("V")
 
 REPEAT_WARNING_S = 600.0
 MOST_WARNINGS = 32
-"""Different warnings of one kind within `REPEAT_WARNING_S`, so that strangers cannot fill the log."""
+"""The limit for different warnings of one kind within `REPEAT_WARNING_S`, so that strangers cannot fill the log."""
+ENTRY_BYTES = 200
+"""The approximate memory of the Python objects around a stored payload, which counts towards limits in bytes."""
 
 
 class Context:
-    """The surroundings of one node. Tests pass a loop with virtual time, and seeded random numbers."""
+    """The clock, timers and counters of one node. Tests pass a loop with virtual time, and seeded random numbers."""
 
     def __init__(self, loop: asyncio.AbstractEventLoop, random: Random | None = None) -> None:
         self._loop, self.time = loop, loop.time
@@ -58,9 +60,14 @@ class Context:
             text = f'further warnings of the kind "{counter}" are suppressed for up to {REPEAT_WARNING_S / 60:g} minutes'
         log.warning("%s", text)
 
+    def lose(self, reason: str, text: str, count: int = 1) -> None:
+        """Count messages as lost, both in total and under their reason, and warn with this text."""
+        self.counters["messages lost"] += count
+        self.warn(f"lost: {reason}", printable(text), count)
+
 
 def printable(text: str) -> str:
-    """The text with escapes in place of control characters, which could command a terminal."""
+    """Return the text with escapes in place of control characters, which could command a terminal."""
     return text if text.isprintable() else "".join(c if _is_harmless(c) else repr(c)[1:-1] for c in text)
 
 
@@ -75,3 +82,32 @@ def put_bounded(table: dict[K, V], key: K, value: V, most: int) -> None:
     table[key] = value
     if len(table) > most:
         del table[next(iter(table))]
+
+
+class ByteTable(Generic[K, V]):
+    """A dictionary that removes its oldest entries when their sizes exceed a number of bytes."""
+
+    def __init__(self, most_bytes: int) -> None:
+        self._entries: dict[K, tuple[V, int]] = {}
+        self._free_bytes = most_bytes
+
+    def get(self, key: K) -> V | None:
+        entry = self._entries.get(key)
+        return None if entry is None else entry[0]
+
+    def values(self) -> list[V]:
+        return [value for value, _ in self._entries.values()]
+
+    def put(self, key: K, value: V, size: int) -> int:
+        """Store the value as the newest entry, and return the number of old entries that were removed for it."""
+        self.discard(key)
+        self._entries[key] = value, size
+        self._free_bytes -= size
+        count = len(self._entries)
+        while self._free_bytes < 0:
+            self.discard(next(iter(self._entries)))
+        return count - len(self._entries)
+
+    def discard(self, key: K) -> None:
+        if entry := self._entries.pop(key, None):
+            self._free_bytes += entry[1]

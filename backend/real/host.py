@@ -129,6 +129,7 @@ class Host:
         self._is_receiving = False
         self.counters: dict[str, float] = dict.fromkeys(spec.counters, 0)  # the protocol's own metrics
         self.on_deliver: Callable[[int, int, bytes], None] = lambda channel, publication, payload: None
+        self.has_application_data: Callable[[bytes], bool] = lambda payload: False
         link.upper = self
 
     def start(self, epoch: float | None = None) -> None:
@@ -293,7 +294,7 @@ class Host:
 
     def broadcast(self, v: int, m: Any) -> None:
         if self._has_fixed_slots or not self._is_storm(m):  # a testbed shows storms as the simulator does
-            for item in self._pack(NONE, m):
+            for item in self._pack(NONE, m)[0]:
                 self._link.broadcast(item)
 
     def _is_storm(self, m: Any) -> bool:
@@ -317,12 +318,15 @@ class Host:
         if j == NONE:
             self.broadcast(v, m)
         elif 0 <= j < len(self.peers):
-            for item in self._pack(self.peers[j], m):
-                self._link.unicast(self.peers[j], item)
+            items, payload = self._pack(self.peers[j], m)
+            is_data = payload is not None and self.has_application_data(payload)
+            for item in items:
+                self._link.unicast(self.peers[j], item, is_data)
         else:
             raise ProtocolBug(f"there is no slot {j}")
 
-    def _pack(self, to: int, m: Any) -> list[Raw]:
+    def _pack(self, to: int, m: Any) -> tuple[list[Raw], bytes | None]:
+        """Return the items that carry a message on the link, and the payload of its first publication."""
         kind, _, ends_in_list, _, _ = self._wire_of[type(m)]
         values: list[Any]
         if ends_in_list:
@@ -334,11 +338,11 @@ class Host:
             self._context.warn(
                 "too long", f"a message {name} is too long for a datagram; send fewer values at once"
             )
-            return []
+            return [], None
         payloads = [(x, self._needed_payload(x)) for x in publications_in(m)]
         ahead = [Raw(encode((len(self._wires), x, payload, 0))) for x, payload in payloads[1:] if payload]
         first = payloads[0][1] if payloads else None
-        return [*ahead, Raw(encode((kind, values, first, self._mark(to, m, values))))]
+        return [*ahead, Raw(encode((kind, values, first, self._mark(to, m, values))))], first
 
     def after(self, v: int, delay: float, m: Any) -> None:
         if self._wire_of[type(m)].ends_in_list:  # the rule may reuse its list before the message is due

@@ -1,4 +1,4 @@
-"""What the radio does for a simulated node, over datagrams: broadcast, and unicast with acknowledgements.
+"""Implements the link layer of a real node over datagrams: neighbours, broadcast, and acknowledged unicast.
 
 Theory of operation. A node accepts a sender's frames only after the sender has answered a random challenge with its
 present boot number, and then only with rising counters (as in RFC 8967, section 4.3). So a recorded frame cannot be
@@ -11,6 +11,8 @@ acknowledged, and can overtake unicasts.
 
 A node with long queues answers BUSY instead of ACK. Its neighbours then pause between frames, so their queues grow
 too, until the publisher has to wait. Since nobody stops sending, a cycle of busy nodes cannot deadlock.
+A node slows a sender only if that harms no other receiver. If application data also goes to a neighbour that keeps up,
+or to the node's own application, the slow neighbour's queue overflows instead, and only its subscribers lack messages.
 """
 
 import asyncio
@@ -22,16 +24,25 @@ from typing import Any, Protocol, TypeAlias
 from cryptography.exceptions import InvalidTag
 from msgspec import DecodeError, Raw, msgpack
 
+from backend.real._queue import Queue
 from backend.real.context import Context, log, printable, put_bounded
-from backend.real.frames import HEADER, OVERHEAD, ROOM, Cipher, What, decode_body, encode
+from backend.real.frames import HEADER, OVERHEAD, Cipher, What, decode_body, encode
 
 Address: TypeAlias = tuple[Any, ...]
 Settings: TypeAlias = dict[str, str]
 
 ACK_WAITS_S = (0.05, 0.1, 0.2, 0.4)
+"""The time that each try waits for its acknowledgement, unless the neighbour's round trip needs longer."""
+LONGEST_ROUND_TRIP_S = 1.0
 BUSY_PAUSE_S = 0.02
-BUSY_ITEMS, MOST_ITEMS = 256, 8192
-"""The length of a queue that slows the senders, and the length at which further items are dropped."""
+SHORT_ITEMS, BUSY_ITEMS = 16, 256
+"""The length of a queue at which background traffic waits, and the length at which all senders are slowed."""
+QUEUE_BYTES, DATA_BYTES = 8 << 20, 1 << 20
+"""The limit of a queue, and the lower limit for a neighbour's application data, which leaves room for control messages."""
+SERVED_S = 10.0
+"""For this long after its latest application data, a neighbour or the node's application counts as a receiver."""
+BACKLOG_CHECKS = 3
+"""The number of consecutive checks, one every `KEEPALIVE_S`, that find a long queue before the node warns."""
 BROADCASTS_PER_S, BROADCAST_BURST = 400, 32
 """Nothing else limits broadcast frames. Wi-Fi sends them at its lowest rate, of a few Mbit/s."""
 KEEPALIVE_S, FORGET_S = 2.0, 60.0
@@ -45,16 +56,16 @@ class Upper(Protocol):
     """The layer above a link. Neighbours are node ids."""
 
     def meet(self, w: int) -> bool:
-        """A new neighbour; False refuses it."""
+        """Add a new neighbour, or return False to refuse it."""
 
     def part(self, w: int) -> None:
-        """The neighbour has long been silent."""
+        """Remove a neighbour that has long been silent."""
 
     def receive(self, w: int, item: Raw) -> None:
-        """An item from a neighbour."""
+        """Handle an item from a neighbour."""
 
     def came_back(self, w: int, item: Raw) -> None:
-        """The neighbour has not acknowledged this item."""
+        """Handle an item that the neighbour has not acknowledged."""
 
 
 @dataclass(slots=True)
@@ -68,7 +79,11 @@ class Neighbour:
     heard_s: float = 0.0
     earlier_boots: deque[int] = field(default_factory=lambda: deque(maxlen=8))
     taken: int = -1  # the number of its latest unicast
-    queue: deque[Raw] = field(default_factory=deque)
+    queue: Queue = field(default_factory=Queue)
+    busy_since_s: float = 0.0  # when the queue last grew to `BUSY_ITEMS`
+    served_s: float = float("-inf")  # when application data was last queued
+    round_trip_s: float = 0.0
+    sent_s: float = 0.0  # the first try of the frame in flight
     in_flight: list[Raw] = field(default_factory=list)
     number: int = 0  # of the frame in flight
     timer: asyncio.Handle | None = None  # for the next try, or for the end of a pause
@@ -109,27 +124,36 @@ class Link:
         self.neighbours: dict[int, Neighbour] = {}
         self._strangers: dict[int, Stranger] = {}
         self._unheard = dict.fromkeys(listed)  # the listed addresses that have sent no authentic frame
-        self._broadcasts: deque[Raw] = deque()
+        self._broadcasts = Queue()
         self._broadcast_s = float("-inf")  # when the broadcasts so far would have ended at the highest rate
         self._waiting: dict[int, Neighbour] = {}  # neighbours whose queue may be due
         self._flush_is_due = self._is_paced = False
-        self.application_is_behind: Callable[[], bool] = lambda: False
+        self.delivered_s = float("-inf")  # when the node's own application last got a message
         self.on_progress: Callable[[], None] = lambda: None
 
     def start(self) -> None:
-        """Make the node known."""
+        """Announce the node to its neighbours, now and periodically."""
         self._keep_up()
         self._context.every(KEEPALIVE_S, self._keep_up)
 
     def _keep_up(self) -> None:
+        """Send a keep-alive if needed, warn about backlogs, and forget the neighbours that have long been silent."""
         now = self._context.time()
         if now - self._broadcast_s >= KEEPALIVE_S:
             self._broadcast([])
+        self._check_backlog(self._broadcasts, "broadcasts")
         for w, x in list(self.neighbours.items()):
+            self._check_backlog(x.queue, f"messages for {x.name}")
             if now - x.heard_s > FORGET_S and x.timer is None and not x.queue:
                 del self.neighbours[w]
                 self.upper.part(w)
                 log.info("neighbour %s is gone", x.name)
+
+    def _check_backlog(self, queue: Queue, what: str) -> None:
+        queue.long_checks = queue.long_checks + 1 if len(queue) >= BUSY_ITEMS // 2 else 0
+        if queue.long_checks >= BACKLOG_CHECKS:
+            text = f"a backlog of {what} delays them, because the link is too slow; publish less, or subscribe to less"
+            self._context.warn("backlog", text)
 
     def warn_about_silence(self) -> None:
         """Name the peers that have not answered since the start. A node with another key never answers."""
@@ -145,10 +169,27 @@ class Link:
 
     @property
     def is_busy(self) -> bool:
-        """Whether a queue is so long that senders should wait."""
+        """Whether the node's own publishers should wait."""
+        return self._slows(None)
+
+    def _slows(self, sender: Neighbour | None) -> bool:
+        """Return whether a queue is long, and slowing this sender (None for the node itself) harms no other receiver."""
         if len(self._broadcasts) >= BUSY_ITEMS:
             return True
-        return any(len(x.queue) >= BUSY_ITEMS for x in self.neighbours.values())
+        busy = [x.busy_since_s for x in self.neighbours.values() if len(x.queue) >= BUSY_ITEMS]
+        if not busy:
+            return False
+        recently = min(busy) - SERVED_S
+        if sender is not None and self.delivered_s > recently:
+            return False
+        others = (x for x in self.neighbours.values() if x is not sender and len(x.queue) < BUSY_ITEMS)
+        return not any(x.served_s > recently for x in others)
+
+    @property
+    def has_backlog(self) -> bool:
+        """Whether background traffic should wait. It does not wait for a neighbour that has fallen far behind."""
+        queues = self._broadcasts, *(x.queue for x in self.neighbours.values())
+        return any(SHORT_ITEMS <= len(queue) < 2 * BUSY_ITEMS for queue in queues)
 
     @property
     def is_idle(self) -> bool:
@@ -157,26 +198,34 @@ class Link:
 
     def broadcast(self, item: Raw) -> None:
         """Send to all neighbours."""
-        self._enqueue(self._broadcasts, item)
+        self._enqueue(self._broadcasts, item, QUEUE_BYTES)
 
-    def unicast(self, w: int, item: Raw) -> None:
-        """Send to one neighbour."""
+    def unicast(self, w: int, item: Raw, is_data: bool = False) -> None:
+        """Send to one neighbour. `is_data` says that the item carries an application's message."""
         if (x := self.neighbours.get(w)) is None:  # a testbed gives slots to nodes that were never heard
             self._context.later(ACK_WAITS_S[0], self.upper.came_back, w, item)
             return
         self._waiting[w] = x
-        self._enqueue(x.queue, item)
+        if is_data:
+            x.served_s = self._context.time()
+        self._enqueue(x.queue, item, DATA_BYTES if is_data else QUEUE_BYTES)
+        if len(x.queue) == BUSY_ITEMS:
+            x.busy_since_s = self._context.time()
 
-    def _enqueue(self, queue: deque[Raw], item: Raw) -> None:
-        if len(queue) >= MOST_ITEMS:
-            self._context.warn("queue full", "messages are dropped, because a queue is full")
+    def _enqueue(self, queue: Queue, item: Raw, most_bytes: int) -> None:
+        if queue.bytes >= most_bytes:
+            text = (
+                "messages are dropped, because a link's queue is full; those with QoS 1 are sent again later"
+            )
+            self._context.warn("queue full", text)
             return
-        queue.append(item)
+        queue.put(item)
         if not self._flush_is_due:
             self._flush_is_due = True
             self._context.later(0.0, self._flush)
 
     def _flush(self) -> None:
+        """Send the frames that may leave now."""
         self._flush_is_due = False
         while self._broadcasts and not self._is_paced:
             ahead_s = self._broadcast_s - self._context.time()
@@ -184,10 +233,10 @@ class Link:
                 self._is_paced = True
                 self._context.later(1 / BROADCASTS_PER_S, self._resume_broadcasts)
             else:
-                self._broadcast(_batch(self._broadcasts))
+                self._broadcast(self._broadcasts.take_frame())
         for w, x in self._waiting.items():
             if x.queue and x.timer is None:
-                x.in_flight, x.number = _batch(x.queue), self._counter
+                x.in_flight, x.number, x.sent_s = x.queue.take_frame(), self._counter, self._context.time()
                 self._try(w, x, 0)
         self._waiting.clear()
         self.on_progress()
@@ -202,14 +251,15 @@ class Link:
         self._send(list(dict.fromkeys((*self._listed, *others))), What.BROADCAST, -1, 0, items)
 
     def _try(self, w: int, x: Neighbour, tries: int) -> None:
+        """Send the frame in flight, or return all items for this neighbour to the host after the last try."""
         if tries < len(ACK_WAITS_S):
             if tries:
                 self._counters["retries"] += 1
-            x.timer = self._context.later(ACK_WAITS_S[tries], self._try, w, x, tries + 1)
+            wait_s = max(ACK_WAITS_S[tries], 1.5 * x.round_trip_s)
+            x.timer = self._context.later(wait_s, self._try, w, x, tries + 1)
             self._send((x.address,), What.UNICAST, w, x.number, x.in_flight)
             return
-        lost, x.in_flight, x.timer = [*x.in_flight, *x.queue], [], None
-        x.queue.clear()
+        lost, x.in_flight, x.timer = [*x.in_flight, *x.queue.take_all()], [], None
         self._counters["unacknowledged"] += len(lost)
         for item in lost:
             self.upper.came_back(w, item)
@@ -239,7 +289,7 @@ class Link:
             self._flush()
 
     def _take(self, frame: bytes, address: Address) -> str | None:
-        """The reason for dropping the frame; None if it was accepted."""
+        """Handle a frame. Return the reason for dropping it, or None if it was accepted."""
         if len(frame) < OVERHEAD:
             return "not authentic"
         _, w, boot, counter = HEADER.unpack_from(frame)
@@ -279,8 +329,8 @@ class Link:
         return None
 
     def _take_unicast(self, w: int, x: Neighbour, number: int, items: list[Raw]) -> str | None:
-        """A repetition means that the acknowledgement was lost, so it is acknowledged too."""
-        answer = What.BUSY if self.is_busy or self.application_is_behind() else What.ACK
+        """Acknowledge a unicast, and pass it up unless it is a repetition, whose first acknowledgement was lost."""
+        answer = What.BUSY if self._slows(x) else What.ACK
         self._send((x.address,), answer, w, number, [])
         is_new, x.taken = number > x.taken, max(number, x.taken)
         if is_new:
@@ -292,10 +342,14 @@ class Link:
             self.upper.receive(w, item)
 
     def _control(self, w: int, x: Neighbour, what: What, number: int) -> None:
+        """Handle a neighbour's challenge or acknowledgement."""
         if what is What.CHALLENGE:
             self._send((x.address,), What.REPLY, w, number, self._introduction)
         elif what is not What.REPLY and x.timer is not None and x.in_flight and number == x.number:
             x.timer.cancel()
+            # After a lost frame the measured time is too long, so the estimate falls at once but rises slowly.
+            measured_s = self._context.time() - x.sent_s
+            x.round_trip_s = min(measured_s, 1.25 * x.round_trip_s + 0.001, LONGEST_ROUND_TRIP_S)
             x.in_flight, x.timer, self._waiting[w] = [], None, x
             if what is What.BUSY:
                 x.timer = self._context.later(BUSY_PAUSE_S, self._resume, w, x)
@@ -346,21 +400,16 @@ class Link:
 
 
 def shown(address: Address) -> str:
-    """HOST:PORT."""
+    """Return an address as HOST:PORT."""
     return f"[{address[0]}]:{address[1]}" if ":" in address[0] else f"{address[0]}:{address[1]}"
 
 
-def _batch(queue: deque[Raw]) -> list[Raw]:
-    """Remove the items of one frame from the queue. An item that is too long for a frame is left to IP to fragment."""
-    batch = [queue.popleft()]
-    size = len(batch[0])
-    while queue and (size := size + len(queue[0])) <= ROOM:
-        batch.append(queue.popleft())
-    return batch
-
-
 def _differences(theirs: Settings, ours: Settings) -> str:
+    """Describe the settings in which two nodes differ."""
     names = [name for name in {**ours, **theirs} if theirs.get(name) != ours.get(name)]
     if "protocol" in names:
         names = ["protocol"]
-    return "; ".join(f"it has {x} = {theirs.get(x)}, and this node has {ours.get(x)}" for x in names)
+    default = "its default"  # an introduction omits the newer parameters that have their default values
+    return "; ".join(
+        f"it has {x} = {theirs.get(x, default)}, and this node has {ours.get(x, default)}" for x in names
+    )

@@ -1,22 +1,22 @@
-"""`ringcast.Node`: one node of a real network, for asyncio programs."""
+"""Defines `ringcast.Node`, which runs one node of a real network in an asyncio program."""
 
 import asyncio
 import os
 import secrets
 import socket
-from collections import deque
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, Self
 
-from backend.real import topics
-from backend.real.context import Context, log
+from backend.real._inbox import Delivery, Inbox
+from backend.real._store import KEEP_S
+from backend.real.context import Context
 from backend.real.frames import LOOPBACK_KEY, read_key
 from backend.real.host import Host
 from backend.real.link import Link, shown
 from backend.real.program import configure, node_id, real_protocol
-from backend.real.streams import KEEP_S, PERIOD_S, Streams
-from backend.real.topics import Message, Topics
+from backend.real.streams import PERIOD_S, Streams
+from backend.real.topics import Message, Topics, check
 from backend.real.udp import Datagrams, Endpoint
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -24,10 +24,8 @@ from engine.plain.protocol import Protocol
 from engine.plugins.classes import is_protocol_class
 from engine.registry import register
 
-BUSY_INBOX, MOST_INBOX = 256, 4096
-"""Unread messages that slow the neighbours, and unread messages at which the node accepts no more."""
 YIELD_EVERY = 64
-"""Calls of `publish` after which the event loop has its turn, even if no queue is full."""
+"""The number of calls of `publish` after which the event loop has its turn, even if no queue is full."""
 LINGER_S = 1.0
 ROUTES_S = 5.0
 """The time after the start by which a small network has found its routes and repeated the first messages."""
@@ -78,6 +76,7 @@ class Node:
         spec = real_protocol(protocol)
         self._program, self._settings = configure(spec, params or {}, nodes)
         self.name = f"{socket.gethostname()[:40]}-{secrets.token_hex(3)}" if name is None else str(name)
+        self._has_fixed_name = name is not None
         self._id = node_id(spec, self.name, nodes)
         listed = (
             list(map(str, peers))
@@ -89,7 +88,7 @@ class Node:
             allowed = "--key-file FILE with the same file on all nodes; `ringcast key FILE` creates it"
             raise ScenarioError("key file", "nothing", allowed, "a key is required beyond loopback")
         self._key = LOOPBACK_KEY if key_file is None else read_key(key_file)
-        self._inbox: deque[Message] = deque()
+        self._inbox = Inbox()
         self._has_mail, self._has_progressed = asyncio.Event(), asyncio.Event()
         self._topics: Topics | None = None
         self._is_open, self._published, self.confirm_s = False, 0, KEEP_S
@@ -112,19 +111,17 @@ class Node:
             endpoint.listed,
             multicast=endpoint.interface is not None,
         )
-        # An application that has stopped reading must not slow what the node only relays.
-        link.application_is_behind = lambda: BUSY_INBOX <= len(self._inbox) < MOST_INBOX
         link.on_progress = self._has_progressed.set
-        context.every(PERIOD_S, self._has_progressed.set)  # kept parts expire
+        context.every(PERIOD_S, self._has_progressed.set)  # stored parts become old enough to discard
         chosen = {p.name: 1 for p in spec.all_params() if p.chooses_nodes}
         self._host = host = Host(context, self._program, self._id, link, chosen)
         self._datagrams.listen(link.receive)
+        if endpoint.interface is not None:
+            self._datagrams.follow_interface(endpoint)
         host.start()
         context.later(SILENCE_S, link.warn_about_silence)
         if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
-            self._topics = Topics(
-                context, host, link, self.name, self._arrived, lambda: len(self._inbox) < MOST_INBOX
-            )
+            self._topics = Topics(context, host, link, self.name, self._arrived, self._inbox.has_room)
         self._is_open, self._started_s = True, context.time()
         return self
 
@@ -134,30 +131,41 @@ class Node:
         A node that has recently published with QoS 1 first waits for its subscribers, but only briefly after an exception.
         """
         try:
-            if self._topics and self._topics.streams.close():
+            if self._topics and self._topics.streams.close(ends_session=not self._has_fixed_name):
                 await self._confirmation(self._topics.streams, LINGER_S if any(error) else self.confirm_s)
             with suppress(TimeoutError):
                 async with asyncio.timeout(LINGER_S):
                     while not self._link.is_idle:
                         await self._progress()
         finally:
+            self._count_unconfirmed()
             self._is_open, self.context.stopped = False, True
             self._datagrams.close()
             self._has_mail.set()
             self._has_progressed.set()
 
     async def _confirmation(self, streams: Streams, most_s: float) -> None:
-        """The subscribers are unknown, so the node gives all of them some time to answer before the first answer counts."""
+        """Wait for the subscribers' confirmation. They are unknown, so all get some time before the first answer counts."""
         with suppress(TimeoutError):
             async with asyncio.timeout(most_s):
                 await asyncio.sleep(max(PERIOD_S, self._started_s + ROUTES_S - self.context.time()))
                 while self._link.neighbours and not streams.is_confirmed:
                     await self._progress()
-        if not (self._link.neighbours or streams.is_confirmed):
-            log.warning("node %s stops without neighbours, so its latest messages are lost", self.name)
-        elif not streams.is_confirmed:
-            text = "node %s stops, but its latest messages are not confirmed; they may be lost, or have no subscriber"
-            log.warning(text, self.name)
+
+    def _count_unconfirmed(self) -> None:
+        """Count the messages with QoS 1 that end with this node although a subscriber may lack them."""
+        count, sessions = self._topics.streams.publisher.unconfirmed() if self._topics else (0, [])
+        if not count:
+            return
+        if sessions:
+            text = (
+                f"stops, but its latest messages are not confirmed by {', '.join(sessions)}; they may be lost"
+            )
+        elif self._link.neighbours:
+            text = "stops, but its latest messages are not confirmed; they may be lost, or have no subscriber"
+        else:
+            text = "stops without neighbours, so its latest messages are lost"
+        self.context.lose("shutdown", f"node {self.name} {text}", count)
 
     @property
     def neighbours(self) -> list[str]:
@@ -172,18 +180,18 @@ class Node:
 
     def subscribe(self, topic_filter: str) -> None:
         """Receive other nodes' messages on these topics; + and # are wildcards as in MQTT. Raises ScenarioError."""
-        self._running().subscribe(topic_filter)
+        self.topics.subscribe(topic_filter)
 
     def unsubscribe(self, topic_filter: str) -> None:
         """Undo `subscribe` with the same filter."""
-        self._running().unsubscribe(topic_filter)
+        self.topics.unsubscribe(topic_filter)
 
     async def publish(self, topic: str, payload: bytes | str, *, qos: int = 1, retain: bool = False) -> None:
         """Send at most 64 kB to the subscribers on other nodes. It waits while the network is congested.
 
-        With `qos=1`, subscribers get the messages once and in order, if this node keeps running and the routes
-        heal within 30 s. With `qos=0`, a message is sent once. Later subscribers get a message with `retain` too.
-        Raises ScenarioError.
+        With `qos=1`, subscribers get the messages once and in order, while this node runs and its store of 32 MB
+        covers their backlog. With `qos=0`, a message is sent once. Later subscribers also get a message with
+        `retain`. Raises ScenarioError.
         """
         try:
             data = payload.encode() if isinstance(payload, str) else bytes(memoryview(payload))
@@ -192,23 +200,25 @@ class Node:
             raise ScenarioError(
                 "payload", ascii(payload)[:80], allowed, "neither bytes nor valid text"
             ) from None
-        topics.check(topic, data, qos)
+        check(topic, data, qos)
         (await self.ready_to_publish(qos)).publish(topic, data, int(qos), retain)
 
     async def ready_to_publish(self, qos: int) -> Topics:
-        """The layer that takes a message, as soon as it has room."""
+        """Wait until the network has room for a message, and return the layer that takes it."""
         self._published += 1
         if self._published % YIELD_EVERY == 0:
             await asyncio.sleep(0)
-        while self._running().must_wait(qos):
+        while self.topics.must_wait(qos):
             await self._progress()
-        return self._running()
+        return self.topics
 
     async def _progress(self) -> None:
         self._has_progressed.clear()
         await self._has_progressed.wait()
 
-    def _running(self) -> Topics:
+    @property
+    def topics(self) -> Topics:
+        """The topic layer of the running node, for the MQTT bridge. Raises RuntimeError and ScenarioError."""
         if not self._is_open:
             raise RuntimeError("the node is not running; use it within `async with`")
         if self._topics is None:
@@ -217,20 +227,26 @@ class Node:
             raise ScenarioError("protocol", spec.name, "a publish/subscribe protocol", problem)
         return self._topics
 
-    def _arrived(self, message: Message) -> None:
-        self._inbox.append(message)
+    def _arrived(self, delivery: Delivery) -> None:
+        self._inbox.append(delivery)
         self._has_mail.set()
 
     def __aiter__(self) -> Self:
         return self
 
     async def __anext__(self) -> Message:
-        while not self._inbox:
+        return (await self.next_delivery()).message
+
+    async def next_delivery(self) -> Delivery:
+        """Return the next message that has not expired, with its properties. Raises StopAsyncIteration at the end."""
+        while True:
+            while self._topics and (delivery := self._inbox.pop()):
+                if valid := self._topics.apply_expiry(delivery):
+                    return valid
             if not self._is_open:
                 raise StopAsyncIteration
             self._has_mail.clear()
             await self._has_mail.wait()
-        return self._inbox.popleft()
 
 
 def _has_names(params: object) -> bool:

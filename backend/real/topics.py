@@ -1,88 +1,35 @@
-"""Messages with MQTT's topics and real payloads, on a protocol's numbered channels.
+"""Carries messages with MQTT's topics and real payloads over a protocol's numbered channels.
 
 The first level of a topic chooses its channel by a hash, and a filter with a wildcard there subscribes to all channels.
-The receiving node then matches the whole topic. A message is cut into parts that fit a frame.
-
-The publisher of a retained message repeats it, for nodes that subscribe later. Of two retained messages on one topic,
-the message with the higher version wins on every node. A message that a broker had stored before its node started has no
-known age, so it gets the lowest version. It still replaces a message that its publisher no longer repeats.
+The receiving node then matches the whole topic. A message is cut into parts that fit a frame. The parts of a message
+with QoS 1 travel in a stream (`streams`), and `_retained` orders and repeats the retained messages.
 """
 
 import re
-import time
 import zlib
 from collections.abc import Callable
-from dataclasses import dataclass
-from typing import Annotated, NamedTuple
 
-from msgspec import DecodeError, Meta, Struct, msgpack
+from msgspec import DecodeError
 
-from backend.real.context import Context, put_bounded
+from backend.real._inbox import Delivery, Position
+from backend.real._inbox import Message as Message
+from backend.real._parts import Assembler, ends_message, split
+from backend.real._publisher import Ticket
+from backend.real._records import EVERYBODY, Part, Plain, Record, Whole, decode_record, has_application_data
+from backend.real._retained import Retained, Value
+from backend.real.context import Context
 from backend.real.frames import encode
 from backend.real.host import Host
 from backend.real.link import Link
-from backend.real.streams import EVERYBODY, MOST_KEPT, PERIOD_S, Ask, Origin, Part, Skip, Streams
+from backend.real.streams import Streams
 from engine.core.errors import ScenarioError
 from engine.documents import topic_filters
 
-MOST_PAYLOAD, LONGEST_TOPIC = 65_536, 1024
-PART_BYTES = 1024
+MOST_PAYLOAD, MOST_PROPERTIES, LONGEST_TOPIC = 65_536, 65_536, 1024
 MOST_SEEN = 16_384
-MOST_UNFINISHED = 1024
-MOST_RETAINED, MOST_VERSIONS = 1024, 65_536
-"""Retained messages that a node repeats, and topics whose latest version it knows."""
-REPEAT_S, REPEATED_BYTES_PER_S = 10.0, 65_536
-SILENT_S = 2.5 * REPEAT_S
-"""After this time without a repetition, the publisher of a retained message is taken to be gone."""
-ORIGIN_BITS = 16
-"""A version is a time in milliseconds, followed by so many bits of its publisher's origin."""
-STORED, LAST_TIME = 1, (1 << 46) - 1
-"""The time of a retained message of unknown age, and the highest time."""
 _NONCHARACTERS = "".join(chr(plane << 16 | low) for plane in range(17) for low in (0xFFFE, 0xFFFF))
 _FORBIDDEN = re.compile(f"[\0-\x1f\x7f-\x9f\ud800-\udfff\ufdd0-\ufdef{_NONCHARACTERS}]")
 """Characters for which a broker may close the connection (MQTT 5.0, section 1.5.4)."""
-
-
-class Message(NamedTuple):
-    """A message that has arrived. `sender` is the name of the node that published it."""
-
-    topic: str
-    payload: bytes
-    sender: str
-    qos: int = 0
-    retain: bool = False
-
-
-class Whole(Struct, array_like=True):
-    """A message before it is cut into parts. `version` is 0 unless the message is retained."""
-
-    topic: str
-    payload: bytes
-    sender: str
-    qos: Annotated[int, Meta(ge=0, le=1)]
-    version: Annotated[int, Meta(ge=0, lt=(LAST_TIME + 1) << ORIGIN_BITS)]
-    is_repetition: bool
-
-
-@dataclass(slots=True)
-class Latest:
-    """What a node knows about the retained message of a topic. `digest` is the hash of its payload."""
-
-    version: int
-    sender: str
-    digest: int
-    heard_s: float
-
-
-class Plain(Struct, tag=0, array_like=True):
-    """A part with QoS 0."""
-
-    origin: Origin
-    data: bytes
-
-
-_decode_record = msgpack.Decoder(Plain | Part | Ask | Skip).decode
-_decode_whole = msgpack.Decoder(Whole).decode
 
 
 class Topics:
@@ -94,50 +41,56 @@ class Topics:
         host: Host,
         link: Link,
         name: str,
-        arrived: Callable[[Message], None],
+        arrived: Callable[[Delivery], None],
         has_room: Callable[[], bool],
     ) -> None:
-        self._context, self._host, self._link, self._name, self._arrived = context, host, link, name, arrived
-        self._origin = context.random.getrandbits(32)
+        self._context, self._host, self._link, self._name = context, host, link, name
+        self._arrived, self._has_room = arrived, has_room
+        self._origin = origin = context.random.getrandbits(32)
         self._publication = context.random.getrandbits(62)  # so that no other node or restart has the same
         self._serial = 0
         self._filters: set[str] = set()
         self._channels: set[int] = set()
         self._seen: set[int] = set()
         self._seen_before: set[int] = set()
-        self._unfinished: dict[tuple[int, int, int], tuple[bytes, dict[int, bytes]]] = {}
-        self._latest: dict[str, Latest] = {}
-        self._own_digests: dict[str, int] = {}  # of the last retained payload that this node published
-        self._retained: dict[str, tuple[float, Whole]] = {}  # with the time at which each was last sent
-        self._repeat_budget = 0.0
-        self.streams = Streams(
-            context,
-            self._origin,
-            name,
-            send=self._send,
-            take=self._take_in_order,
-            is_busy=lambda: link.is_busy,
-            has_room=has_room,
-        )
-        self._has_room = has_room
-        host.on_deliver = self._delivered
-        self._follow_filters()
-        context.every(PERIOD_S, self._repeat_retained)
+        self._assembler = Assembler(context)
+        self.streams = Streams(context, origin, link, send=self._send, take=self._take, has_room=has_room)
+        self._publisher, self._subscriber = self.streams.publisher, self.streams.subscriber
+        self._retained = Retained(context, origin, self._repeat, self._accept_retained)
+        self._publisher.on_skip = self._retained.repeat_before
+        host.on_deliver, host.has_application_data = self._receive, has_application_data
+        self._update_channels()
 
     # --- subscribing
 
     def subscribe(self, wanted: str) -> None:
-        """Receive the messages that match this filter. Raises ScenarioError."""
+        """Receive the messages that match this filter, beginning with known retained messages. Raises ScenarioError."""
         _check_filter(wanted)
+        unwanted = [value for value in self._retained.foreign.values() if not self._wants(value.whole.topic)]
         self._filters.add(wanted)
-        self._follow_filters()
+        self._update_channels()
+        for value in unwanted:
+            if self._wants(value.whole.topic) and not value.has_expired(self._context.time()):
+                self._deliver(value.whole, value.sent_s, None, retain=True)
 
     def unsubscribe(self, wanted: str) -> None:
         """Undo `subscribe` with the same filter. Raises ScenarioError."""
         _check_filter(wanted)
         self._filters.discard(wanted)
-        self._follow_filters()
-        self._latest = {t: x for t, x in self._latest.items() if t in self._retained or self._wants(t)}
+        self._update_channels()
+
+    def keep_session(self, *, is_resumed: bool = False) -> None:
+        """Let publishers remember which messages this node has passed to `settle`, so that a restart loses nothing.
+
+        `is_resumed` says that a node with this name has run before, which a publisher that started since cannot know.
+        """
+        self._subscriber.session = self._name
+        self._subscriber.is_resumed |= is_resumed
+
+    def settle(self, delivery: Delivery) -> None:
+        """Note that a message is safe or counted as lost, so that the node does not need it again after a restart."""
+        if delivery.position is not None:
+            self._subscriber.settle(delivery.position)
 
     def _wants(self, topic: str) -> bool:
         return topic in self._filters or any(topic_filters.matches(f, topic) for f in self._filters)
@@ -146,74 +99,87 @@ class Topics:
         others = self._host.st.env.channels - 1
         return 1 + zlib.crc32(topic.partition("/")[0].encode()) % others if others else EVERYBODY
 
-    def _follow_filters(self) -> None:
-        # A node that repeats a retained message has to hear when another node replaces it.
-        wanted = {EVERYBODY, *map(self._channel, (*self._filters, *self._retained))}
+    def _update_channels(self) -> None:
+        """Subscribe to the channels of the filters and of the node's retained messages, which others may replace."""
+        wanted = {
+            EVERYBODY,
+            *map(self._channel, self._filters),
+            *(x.channel for x in self._retained.own.values()),
+        }
         if any(map(topic_filters.begins_with_wildcard, self._filters)):
             wanted = set(range(self._host.st.env.channels))
         changed, self._channels = wanted ^ self._channels, wanted
         for channel in sorted(changed):
-            self.streams.subscribe(channel, channel in wanted)
+            self._subscriber.subscribe(channel, channel in wanted)
             self._host.request("subscribe" if channel in wanted else "unsubscribe", channel)
+        for value in self._retained.foreign.values():
+            if value.channel not in wanted:  # it would become outdated
+                self._retained.foreign.discard(value.whole.topic)
 
     # --- publishing
 
     def must_wait(self, qos: int) -> bool:
-        """Whether a publisher has to wait, because a queue is long or too many parts are kept."""
-        return self._link.is_busy or (qos > 0 and self.streams.kept >= MOST_KEPT)
+        """Return whether a publisher has to wait, because the links are congested or the store is full."""
+        return self._link.is_busy or (qos > 0 and not self._publisher.store.make_room())
 
     def publish(
-        self, topic: str, payload: bytes, qos: int, retain: bool, *, stored: bool = False, again: bool = False
-    ) -> None:
-        """Send a message that has passed `check`.
+        self,
+        topic: str,
+        payload: bytes,
+        qos: int,
+        retain: bool,
+        *,
+        stored: bool = False,
+        again: bool = False,
+        properties: bytes = b"",
+        lifetime_s: float | None = None,
+    ) -> Ticket | None:
+        """Send a message that has passed `check`. Return its ticket if it was sent with QoS 1.
 
-        `stored`: a broker had retained it before this node connected. `again`: the node has read the broker's retained
-        messages before, so a message that it does not know has been published since.
+        `stored` says that a broker had retained the message before this node connected. `again` says that the node has
+        read the broker's retained messages before, so a message that it does not know has been published since.
+        `properties` are opaque to the network, and `lifetime_s` is the time that remains until the message expires.
         """
-        whole = Whole(topic, payload, self._name, qos, 0, False)
-        if retain:
-            now, digest, known = self._context.time(), hash(payload), self._latest.get(topic)
-            previous = self._own_digests.get(topic)
-            put_bounded(self._own_digests, topic, digest, MOST_VERSIONS)
-            whole.is_repetition = stored and previous is None and not again
-            if (stored and previous == digest) or (whole.is_repetition and known):
-                return
-            # The clock orders versions across restarts. A node whose clock is behind still wins against what it knows.
-            later = max((known.version >> ORIGIN_BITS) + 1 if known else 0, time.time_ns() // 1_000_000)
-            moment = STORED if whole.is_repetition else min(later, LAST_TIME)
-            whole.version = moment << ORIGIN_BITS | self._origin % (1 << ORIGIN_BITS)
-            put_bounded(self._latest, topic, Latest(whole.version, self._name, digest, now), MOST_VERSIONS)
-            if len(self._retained) >= MOST_RETAINED and topic not in self._retained:
-                text = f"a node repeats only {MOST_RETAINED:,} retained messages to later subscribers"
-                self._context.warn("retained forgotten", text)
-            put_bounded(self._retained, topic, (now, whole), MOST_RETAINED)
-            if self._channel(topic) not in self._channels:
-                self._follow_filters()
-        self._send_parts(whole)
+        lifetime_s = None if lifetime_s is None else max(0.0, lifetime_s)
+        whole, channel = (
+            Whole(topic, payload, self._name, qos, 0, False, properties, lifetime_s),
+            self._channel(topic),
+        )
+        if not retain:
+            return self._send_message(channel, whole)
+        if (value := self._retained.publish(whole, channel, stored, again)) is None:
+            return None
+        if channel not in self._channels:
+            self._update_channels()
+        if not qos and whole.is_repetition:
+            self._retained.repeat_soon(topic)
+        elif ticket := self._send_message(channel, whole):
+            value.number = ticket.first
+            return ticket
+        else:  # a subscriber can notice only the loss of a copy in the stream
+            self._retained.repeat_later(topic)
+        return None
 
-    def _repeat_retained(self) -> None:
-        now = self._context.time()
-        self._repeat_budget = min(0.0, self._repeat_budget) + PERIOD_S * REPEATED_BYTES_PER_S
-        for topic, (sent_s, whole) in list(self._retained.items()):
-            if now - sent_s < REPEAT_S or self._repeat_budget <= 0 or self.must_wait(whole.qos):
-                return
-            whole.is_repetition = True
-            put_bounded(self._retained, topic, (now, whole), MOST_RETAINED)
-            self._repeat_budget -= PART_BYTES + len(whole.payload)
-            self._send_parts(whole, is_resent=True)
+    def _send_message(self, channel: int, whole: Whole) -> Ticket | None:
+        if whole.qos:
+            return self._publisher.publish(channel, self._split(whole), is_repetition=False)
+        for part in self._split(whole):
+            self._send(channel, Plain(self._origin, part))
+        return None
 
-    def _send_parts(self, whole: Whole, *, is_resent: bool = False) -> None:
-        """A part begins with its index, the number of parts, and two bytes that tell consecutive messages apart."""
-        data, channel = encode(whole), self._channel(whole.topic)
-        count, self._serial = -(-len(data) // PART_BYTES), (self._serial + 1) % 65_536
-        for k in range(count):
-            part = bytes((k, count)) + self._serial.to_bytes(2) + data[k * PART_BYTES : (k + 1) * PART_BYTES]
-            if whole.qos:
-                self.streams.publish(channel, part, is_repetition=is_resent)
-            else:
-                self._send(channel, Plain(self._origin, part))
+    def _repeat(self, whole: Whole) -> int | None:
+        """Send a retained message again, and return the number of its first part; return None if it has to wait."""
+        if self._link.has_backlog or self.must_wait(1):
+            return None
+        return self._publisher.publish(
+            self._channel(whole.topic), self._split(whole), is_repetition=True
+        ).first
 
-    def _send(self, channel: int, record: Plain | Part | Ask | Skip) -> None:
+    def _split(self, whole: Whole) -> list[bytes]:
+        self._serial += 1
+        return split(whole, self._serial)
+
+    def _send(self, channel: int, record: Record) -> None:
         self._publication += 1
         self._is_new(self._publication)  # a flood may bring it back
         self._host.publish(channel, self._publication, encode(record))
@@ -221,7 +187,7 @@ class Topics:
     # --- receiving
 
     def _is_new(self, publication: int) -> bool:
-        """Most protocols may deliver a publication twice."""
+        """Remember a publication, and return whether it was unknown. Most protocols may deliver a publication twice."""
         if publication in self._seen or publication in self._seen_before:
             return False
         if len(self._seen) >= MOST_SEEN:
@@ -229,70 +195,76 @@ class Topics:
         self._seen.add(publication)
         return True
 
-    def _delivered(self, channel: int, publication: int, payload: bytes) -> None:
+    def _receive(self, channel: int, publication: int, payload: bytes) -> None:
+        """Handle a publication that the protocol has delivered."""
         if not self._is_new(publication):
             return
         try:
-            record = _decode_record(payload)
-        except (DecodeError, RecursionError):
-            self._context.counters["malformed"] += 1
-            return
-        if isinstance(record, Plain) and not self._has_room():
-            text = "messages with QoS 0 are dropped, because the application reads too slowly"
-            self._context.warn("inbox full", text)
-        elif isinstance(record, Plain):
-            self._take((record.origin, channel, 0), record.data)
-        else:  # it may publish, which a rule that is still running does not expect
-            self._context.later(0.0, self.streams.receive, channel, record)
-
-    def _take_in_order(self, origin: int, channel: int, part: bytes) -> None:
-        self._take((origin, channel, 1), part)
-
-    def _take(self, source: tuple[int, int, int], part: bytes) -> None:
-        """Collect the parts of a message. A source has one unfinished message at a time."""
-        if len(part) < 4:
-            self._context.counters["malformed"] += 1
-            return
-        data = part[4:]
-        if part[1] > 1:
-            label, parts = self._unfinished.pop(source, (b"", {}))
-            parts = parts if label == part[1:4] else {}
-            parts[part[0]] = data
-            if len(parts) < part[1]:
-                put_bounded(self._unfinished, source, (part[1:4], parts), MOST_UNFINISHED)
-                return
-            data = b"".join(parts[k] for k in sorted(parts))
-        try:
-            self._accept(_decode_whole(data))
+            record = decode_record(payload)
         except (DecodeError, UnicodeError, RecursionError):
             self._context.counters["malformed"] += 1
+            return
+        if not isinstance(
+            record, Plain
+        ):  # the streams may publish, which a rule that is running does not expect
+            if isinstance(record, Part) and record.data is None:
+                self._retained.note_alive(record.origin)
+            self._context.later(0.0, self.streams.receive, channel, record)
+        elif not self._has_room():
+            text = "messages with QoS 0 are dropped, because the application reads too slowly"
+            self._context.warn("inbox full", text)
+        elif whole := self._assembler.add((record.origin, channel, 0), record.data):
+            self._accept(whole, record.origin, self._context.time(), None)
 
-    def _accept(self, whole: Whole) -> None:
-        topic, wanted, known = whole.topic, self._wants(whole.topic), self._latest.get(whole.topic)
-        is_latest = is_news = whole.version > 0 and (known is None or self._replaces(whole, known))
-        if is_latest:
-            latest = Latest(whole.version, whole.sender, hash(whole.payload), self._context.time())
-            is_news = known is None or known.digest != latest.digest
-            self._retained.pop(topic, None)
-            self._latest.pop(topic, None)
-            if wanted:
-                put_bounded(self._latest, topic, latest, MOST_VERSIONS)
-        elif known and known.version == whole.version:
-            known.heard_s = self._context.time()
-        if wanted and (is_news or not whole.is_repetition):
-            self._arrived(Message(topic, whole.payload, whole.sender, whole.qos, is_latest))
+    def _take(self, position: Position, part: bytes, sent_s: float) -> bool:
+        """Handle the next part of a stream, and return whether it ends a message."""
+        origin, channel, number = position
+        if whole := self._assembler.add((origin, channel, 1), part):
+            first = (origin, channel, number - part[0]) if self._subscriber.session else None
+            self._accept(whole, origin, sent_s, first)
+        return ends_message(part)
 
-    def _replaces(self, whole: Whole, known: Latest) -> bool:
-        if whole.version >> ORIGIN_BITS != STORED or whole.version >= known.version:
-            return whole.version > known.version
-        if (whole.version - known.version) % (1 << ORIGIN_BITS) == 0 or whole.topic in self._retained:
-            return False  # it was overtaken by its publisher's next message, or this node repeats a later message
-        has_restarted = whole.sender == known.sender
-        return has_restarted or self._context.time() - known.heard_s > SILENT_S
+    def _accept(self, whole: Whole, origin: int, sent_s: float, position: Position | None) -> None:
+        if whole.version:
+            self._accept_retained(Value(whole, origin, self._channel(whole.topic), sent_s), position)
+        elif self._wants(whole.topic):
+            self._deliver(whole, sent_s, position, retain=False)
+
+    def _accept_retained(self, value: Value, position: Position | None = None) -> None:
+        whole = value.whole
+        # A message that has expired on its way must still delete an earlier message that the application may have.
+        may_replace = self._subscriber.is_resumed or self._retained.get(whole.topic) is not None
+        is_latest, is_news = self._retained.receive(value)
+        retain = is_latest and (may_replace or not value.has_expired(self._context.time()))
+        if self._wants(whole.topic) and ((retain and is_news) or not whole.is_repetition):
+            self._deliver(whole, value.sent_s, position, retain=retain)
+
+    def _deliver(self, whole: Whole, sent_s: float, position: Position | None, *, retain: bool) -> None:
+        message = Message(whole.topic, whole.payload, whole.sender, whole.qos, retain)
+        expires_s = None if whole.lifetime_s is None else sent_s + whole.lifetime_s
+        if position is not None:
+            self._subscriber.hold(position)
+        self._link.delivered_s = self._context.time()
+        if delivery := self.apply_expiry(Delivery(message, whole.properties, expires_s, position)):
+            self._arrived(delivery)
+
+    def apply_expiry(self, delivery: Delivery) -> Delivery | None:
+        """Return the delivery if it is still valid. An expired message becomes None, or a deletion if it is retained."""
+        if delivery.expires_s is None or self._context.time() < delivery.expires_s:
+            return delivery
+        message = delivery.message
+        if message.qos and (message.payload or not message.retain):
+            self._context.lose(
+                "expired", f"messages with QoS 1 from {message.sender} have expired on their way"
+            )
+        if message.retain:
+            return Delivery(message._replace(payload=b""), position=delivery.position)
+        self.settle(delivery)
+        return None
 
 
-def check(topic: str, payload: bytes, qos: int) -> None:
-    """Raises ScenarioError for a message that cannot be published."""
+def check(topic: str, payload: bytes, qos: int, properties: bytes = b"") -> None:
+    """Check that a message can be published, and raise ScenarioError otherwise."""
     if not (_is_text(topic) and topic_filters.is_valid_name(topic)):
         raise ScenarioError(
             "topic",
@@ -304,6 +276,9 @@ def check(topic: str, payload: bytes, qos: int) -> None:
         raise ScenarioError(
             "payload", f"{len(payload):,} bytes", f"at most {MOST_PAYLOAD:,} bytes", "too long"
         )
+    if len(properties) > MOST_PROPERTIES:
+        allowed = f"at most {MOST_PROPERTIES:,} bytes"
+        raise ScenarioError("properties", f"{len(properties):,} bytes", allowed, "too long")
     if qos not in (0, 1):
         raise ScenarioError("qos", qos, "0 or 1", "not supported")
 

@@ -1,4 +1,4 @@
-"""The socket of a node: UDP to listed peers, or IPv6 link-local multicast on one interface."""
+"""Opens and serves the socket of a node: UDP to listed peers, or IPv6 link-local multicast on one interface."""
 
 import asyncio
 import errno
@@ -8,7 +8,7 @@ import sys
 from collections.abc import Callable, Sequence
 from ipaddress import ip_address
 
-from backend.real.context import Context
+from backend.real.context import Context, log
 from backend.real.link import Address, shown
 from engine.core.errors import ScenarioError
 
@@ -17,11 +17,17 @@ GROUP = "ff02::7263"
 """Routers never forward a link-local group."""
 RECEIVE_BUFFER = 1 << 20
 READS_AT_ONCE = 64
-"""Datagrams before timers have their turn."""
+"""The number of datagrams that are read before timers have their turn."""
+CHECK_INTERFACE_S = 1.0
+QUIET_CHECKS = 10
+"""After this many checks without a datagram, a multicast socket is opened again.
+
+An interface that has disappeared and returned between two checks can have its old index, but has left the group.
+"""
 
 
 def split_address(text: str, option: str, default_port: int = PORT) -> tuple[str, int]:
-    """The host and port of HOST:PORT, [IPV6]:PORT, HOST, or a PORT on loopback. Raises ScenarioError."""
+    """Return the host and port of HOST:PORT, [IPV6]:PORT, HOST, or a PORT on loopback. Raises ScenarioError."""
     host, port = text, str(default_port)
     if text.isdigit():
         host, port = "127.0.0.1", text
@@ -46,7 +52,7 @@ def _resolve(text: str, option: str, family: int = socket.AF_UNSPEC, port: int =
 
 
 def loopback_address(text: str, option: str, default_port: int) -> tuple[str, int]:
-    """The numeric host and the port of a server that gets unencrypted traffic. Raises ScenarioError."""
+    """Return the numeric host and the port of a server that gets unencrypted traffic. Raises ScenarioError."""
     host, port, *_ = _resolve(text, option, port=default_port)[1]
     if port == 0:
         raise ScenarioError(option, text, "a port from 1 to 65535", "not the port of a server")
@@ -59,7 +65,10 @@ def loopback_address(text: str, option: str, default_port: int) -> tuple[str, in
 
 
 class Endpoint:
-    """Where a node listens, and where its broadcasts go. It opens nothing before `open`. Raises ScenarioError."""
+    """The address at which a node listens, and the addresses of its broadcasts. It opens nothing before `open`.
+
+    Raises ScenarioError.
+    """
 
     def __init__(self, listen: str | None, peers: Sequence[str], interface: str | None) -> None:
         self.interface, self._index = interface, 0
@@ -92,8 +101,17 @@ class Endpoint:
         """Whether only this machine can reach the node."""
         return ip_address(self._own[0]).is_loopback
 
+    def look_up_interface(self) -> int:
+        """Return the present index of the interface, or 0 if it is gone. Later sockets and broadcasts use this index."""
+        try:
+            self._index = socket.if_nametoindex(self.interface or "")
+        except OSError:
+            return 0
+        self.listed[:] = [(GROUP, self._own[1], 0, self._index)]  # the link has the same list
+        return self._index
+
     def open(self) -> socket.socket:
-        """The bound socket. Raises ScenarioError."""
+        """Return a new bound socket. Raises ScenarioError."""
         sock = socket.socket(self._family, socket.SOCK_DGRAM)
         try:
             if self.interface is not None:
@@ -122,12 +140,47 @@ class Datagrams:
     """Sends and receives on a bound socket without blocking. Network errors are counted, because links come and go."""
 
     def __init__(self, context: Context, sock: socket.socket) -> None:
-        self._context, self._socket, self._loop = context, sock, asyncio.get_running_loop()
+        self._context, self._loop = context, asyncio.get_running_loop()
+        self._receive: Callable[[bytes, Address], None] = lambda frame, address: None
+        self._index = self._quiet_checks = 0
+        self._use(sock)
+
+    def _use(self, sock: socket.socket) -> None:
+        self._socket, self._is_open = sock, True
         sock.setblocking(False)
         sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, RECEIVE_BUFFER)
 
+    def follow_interface(self, endpoint: Endpoint) -> None:
+        """Open a new socket whenever the endpoint's interface has disappeared and returned, as a USB adapter may."""
+        self._index = endpoint.listed[0][3]
+        self._context.every(CHECK_INTERFACE_S, lambda: self._check_interface(endpoint))
+
+    def _check_interface(self, endpoint: Endpoint) -> None:
+        previous, self._index = self._index, endpoint.look_up_interface()
+        self._quiet_checks += 1
+        if self._is_open and self._index == previous and self._quiet_checks < QUIET_CHECKS:
+            return
+        self.close()
+        if not self._index:
+            text = f"the interface {endpoint.interface} has disappeared; the node waits for its return"
+            self._context.warn("interface missing", text)
+            return
+        try:
+            self._use(endpoint.open())
+        except ScenarioError as error:
+            text = f"the interface {endpoint.interface} cannot be used, and the node keeps trying: {error}"
+            self._context.warn("interface missing", text)
+            return
+        self._quiet_checks = 0
+        self.listen(self._receive)
+        if self._index != previous:
+            log.info("the interface %s has returned", endpoint.interface)
+
     def send(self, frame: bytes, address: Address) -> None:
         """Send one datagram."""
+        if not self._is_open:
+            self._context.counters["send failed"] += 1
+            return
         try:
             self._socket.sendto(frame, address)
         except OSError as error:
@@ -135,9 +188,11 @@ class Datagrams:
 
     def listen(self, receive: Callable[[bytes, Address], None]) -> None:
         """Pass each datagram to `receive` from now on."""
+        self._receive = receive
         self._loop.add_reader(self._socket, self._read, receive)
 
     def _read(self, receive: Callable[[bytes, Address], None]) -> None:
+        self._quiet_checks = 0
         for _ in range(READS_AT_ONCE):
             try:
                 frame, address = self._socket.recvfrom(65_536)
@@ -147,5 +202,7 @@ class Datagrams:
 
     def close(self) -> None:
         """Stop listening, and close the socket."""
-        self._loop.remove_reader(self._socket)
-        self._socket.close()
+        if self._is_open:
+            self._is_open = False
+            self._loop.remove_reader(self._socket)
+            self._socket.close()

@@ -1,4 +1,4 @@
-"""The link in virtual time: order, retries, back-pressure, and frames that must be refused."""
+"""Tests the link in virtual time: order, retries, back-pressure, and frames that must be refused."""
 
 import os
 from random import Random
@@ -207,22 +207,33 @@ def test_a_node_that_is_alone_on_its_interface_says_so(caplog):
 
 def test_a_congested_receiver_slows_its_sender():
     mesh = pair()
-    mesh[1].link.application_is_behind = lambda: True
+    mesh[1].link._slows = lambda sender: True
     send(mesh, items(300, 1000))
     assert mesh[0].link.is_busy
     assert 40 <= len(mesh.run(1)[1].upper.got) <= 50
-    mesh[1].link.application_is_behind = lambda: False
+    del mesh[1].link._slows
     assert len(mesh.run(1)[1].upper.got) == 300
     assert not mesh[0].link.is_busy
 
 
-def test_broadcasts_are_paced_and_a_full_queue_is_reported(caplog):
+def test_a_link_with_a_long_round_trip_stops_sending_each_frame_twice():
     mesh = pair()
-    for item in items(link.MOST_ITEMS + 5, 1000):
+    mesh.delays_s = {0: 0.05, 1: 0.05}
+    send(mesh, items(100, 1000))
+    retries = mesh.run(3)[0].counters["retries"]
+    assert (len(mesh.run(8)[1].upper.got), mesh[0].counters["retries"]) == (100, retries)
+
+
+def test_broadcasts_are_paced_and_a_full_queue_is_reported(caplog, monkeypatch):
+    monkeypatch.setattr(link, "QUEUE_BYTES", 500 * 1100)
+    mesh = pair()
+    for item in [encode(bytes(997))] * 505:  # each counts as 1,100 bytes
         mesh[0].link.broadcast(Raw(item))
     assert 400 <= len(mesh.run(1)[1].upper.got) <= 440
     assert mesh[0].counters["queue full"] == 5
-    assert caplog.messages == ["messages are dropped, because a queue is full"]
+    assert [text.split(";")[0] for text in caplog.messages] == [
+        "messages are dropped, because a link's queue is full"
+    ]
 
 
 def test_a_key_is_private_and_never_overwritten(tmp_path):

@@ -1,8 +1,8 @@
-"""QoS 1 on slow routes, with slow readers and at the end of a publisher, in virtual time."""
+"""Tests QoS 1 on slow routes, with slow readers and when a publisher stops, in virtual time."""
 
 import pytest
 
-from backend.real import streams, topics
+from backend.real import _store
 from tests.backend.real.test_topics import publish, settled
 from tests.backend.real.virtual import Mesh, line, ring
 
@@ -41,8 +41,8 @@ def test_parts_that_wait_in_a_queue_are_not_sent_again():
 
 
 @pytest.mark.slow
-def test_a_slow_reader_slows_the_publisher_and_loses_nothing(monkeypatch):
-    monkeypatch.setattr(topics, "MOST_KEPT", 700)
+def test_a_slow_reader_that_is_the_only_subscriber_slows_the_publisher_and_loses_nothing(monkeypatch):
+    monkeypatch.setattr(_store, "STORE_BYTES", 700 * 230)
     mesh, count, read = settled(line(2), 1), 0, []
     mesh[1].room = 20
     for _ in range(150):
@@ -98,14 +98,70 @@ def test_the_repetitions_of_a_retained_message_need_no_confirmation():
     assert not mesh.run(45)[0].topics.streams.close()
 
 
-def test_a_reader_that_has_stopped_does_not_block_the_publisher(caplog):
+@pytest.mark.slow
+def test_a_reader_that_has_stopped_does_not_block_the_publisher(monkeypatch, caplog):
+    monkeypatch.setattr(_store, "STORE_BYTES", 500)
     mesh = settled(line(2), 1)
     mesh[1].room = 2
     for _ in range(10):
         publish(mesh, 0, b"")
-    assert mesh.run(2 * streams.KEEP_S + 10)[0].topics.streams.kept == 0
-    assert (len(mesh[1].inbox), mesh[1].counters["parts lost"]) == (2, 8)
+    assert not mesh.run(2 * _store.KEEP_S + 10)[0].topics.must_wait(1)
+    assert (len(mesh.run(6)[1].inbox), mesh[1].counters["lost: slow reader"]) == (2, 6)
     assert "the application left them unread" in caplog.text
+    mesh[1].room = 10
+    assert len(mesh.run(1)[1].inbox) == 4
+
+
+def publish_at_rate(mesh, per_tick, ticks, size):
+    """Offer messages ten times a second, and return the payloads. The publisher must never have to wait."""
+    sent = []
+    for _ in range(ticks):
+        for _ in range(per_tick):
+            assert not mesh[0].topics.must_wait(1)
+            sent.append(b"%*d" % (size, len(sent)))
+            publish(mesh, 0, sent[-1])
+        mesh.run(0.1)
+    return sent
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("links", [[(0, 1), (0, 2)], line(3), [(0, 3), (3, 1), (3, 2)]], ids=str)
+def test_a_subscriber_behind_a_slow_link_delays_only_itself(links, monkeypatch, caplog):
+    monkeypatch.setattr("backend.real.link.DATA_BYTES", 400_000)
+    mesh = Mesh(links, "psvr2")
+    mesh.delays_s[2] = 0.04  # about 25 frames per second
+    for k in 1, 2:
+        mesh[k].topics.subscribe("#")
+    sent = publish_at_rate(mesh.run(12), 10, 90, 900)
+    assert mesh[1].payloads == sent
+    assert mesh.total("queue full") > 0
+    assert "a backlog of messages for host 2" in caplog.text
+    assert (mesh.run(60)[2].payloads, mesh.total("messages lost")) == (sent, 0)
+
+
+@pytest.mark.slow
+def test_a_slow_reader_beside_a_fast_reader_loses_its_own_messages_and_counts_them(monkeypatch):
+    monkeypatch.setattr(_store, "STORE_BYTES", 400 * 230)
+    mesh, sent = Mesh([(0, 1), (0, 2)], "psvr2"), []
+    for k in 1, 2:
+        mesh[k].topics.subscribe("#")
+    mesh.run(12)
+    for second in range(80):
+        mesh[2].room = second
+        sent += publish_at_rate(mesh, 1, 10, 1)
+    assert mesh[1].payloads == sent
+    mesh[2].room = 1000
+    assert 0 < mesh.run(10)[2].counters["messages lost"] == len(sent) - len(mesh[2].inbox)
+
+
+@pytest.mark.slow
+def test_a_backlog_beyond_the_window_of_version_2_2_arrives_whole(monkeypatch):
+    monkeypatch.setattr("backend.real._publisher.OLD_WINDOW", 5)
+    mesh = settled(line(2), 1)
+    mesh.cut_link(0, 1)
+    sent = publish_at_rate(mesh, 2, 20, 1)
+    mesh.cut.clear()
+    assert (mesh.run(15)[1].payloads, mesh.total("messages lost")) == (sent, 0)
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""Topics, long payloads, QoS 1 and retained messages, in virtual time."""
+"""Tests topics, long payloads, QoS 1 and retained messages in virtual time."""
 
 from random import Random
 
@@ -6,9 +6,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from backend.real import streams, topics
+from backend.real import _store
+from backend.real._records import Plain, Whole
 from backend.real.frames import encode
-from backend.real.topics import Message, Plain, Whole, check
+from backend.real.topics import Message, check
 from engine.core.errors import ScenarioError
 from tests.backend.real.virtual import Mesh, line, ring
 
@@ -20,7 +21,7 @@ def settled(links, subscriber, wanted="#", protocol="psvr2", seed=1):
 
 
 def publish(mesh, k, payload, topic="news", qos=1, retain=False, **more):
-    mesh[k].topics.publish(topic, payload, qos, retain, **more)
+    return mesh[k].topics.publish(topic, payload, qos, retain, **more)
 
 
 @pytest.mark.parametrize(
@@ -102,35 +103,40 @@ def test_a_publisher_that_restarts_is_heard_again():
     assert mesh.run(15)[2].payloads == [b"first life", b"second life"]
 
 
-def test_a_loss_after_a_long_partition_is_reported(caplog):
-    mesh = settled(line(3), 2)
-    publish(mesh, 0, b"before")
-    mesh.run(1).cut_link(0, 1)
-    publish(mesh, 0, b"lost")
-    mesh.run(40).cut.clear()
-    publish(mesh, 0, b"after")
-    assert mesh.run(15)[2].payloads == [b"before", b"after"]
-    assert mesh[2].counters["parts lost"] == 1
-    assert "from host 0 are lost, because that node was out of reach for too long" in caplog.text
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("history", ["none", "received", "before the subscription"])
-@pytest.mark.parametrize("after", [[], [b"after"]])
-@pytest.mark.parametrize("cut_s", [35, 100])
-def test_the_loss_of_the_first_or_last_message_of_a_stream_is_reported(history, after, cut_s):
+@pytest.mark.parametrize(("cut_s", "after"), [(35, []), (200, [b"after"])])
+def test_the_first_or_last_message_of_a_stream_survives_a_long_partition(history, after, cut_s):
+    mesh = partitioned_after(history)
+    publish(mesh, 0, b"waits")
+    mesh.run(cut_s).cut.clear()
+    for payload in after:
+        publish(mesh, 0, payload)
+    assert (mesh.run(20)[2].payloads, mesh.total("messages lost")) == ([b"waits", *after], 0)
+
+
+def partitioned_after(history):
     mesh = settled(line(3), 2, "news" if history == "received" else "$nothing")
     if history != "none":
         publish(mesh, 0, b"before")
     mesh.run(3).cut_link(0, 1)
     mesh[2].topics.subscribe("news")
     mesh[2].inbox.clear()
-    publish(mesh.run(2), 0, b"lost")
-    mesh.run(cut_s).cut.clear()
-    for payload in after:
-        publish(mesh, 0, payload)
-    assert mesh.run(20)[2].payloads == after
-    assert mesh[2].counters["parts lost"] == 1
+    return mesh.run(2)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("history", ["none", "received", "before the subscription"])
+def test_a_message_that_a_full_store_discards_during_a_partition_is_counted(history, monkeypatch, caplog):
+    monkeypatch.setattr(_store, "STORE_BYTES", 1000)
+    mesh = partitioned_after(history)
+    publish(mesh, 0, b"lost")
+    publish(mesh.run(35), 0, bytes(600))
+    assert not mesh[0].topics.must_wait(1)
+    mesh.cut.clear()
+    assert mesh.run(20)[2].payloads == [bytes(600)]
+    assert [mesh[2].counters[x] for x in ("messages lost", "lost: store full", "parts lost")] == [1, 1, 1]
+    assert "from host 0 are lost, because that node was out of reach for too long" in caplog.text
 
 
 @pytest.mark.slow
@@ -155,13 +161,13 @@ def test_a_slow_link_far_away_slows_the_publisher_and_nothing_is_dropped():
     assert len(mesh.run(20)[3].inbox) == count
 
 
-def test_a_publisher_waits_while_too_many_parts_are_kept(monkeypatch):
-    monkeypatch.setattr(topics, "MOST_KEPT", 10)
+def test_a_publisher_waits_while_its_store_is_full_of_recent_parts(monkeypatch):
+    monkeypatch.setattr(_store, "STORE_BYTES", 2000)
     mesh = settled(line(2), 1)
     for _ in range(10):
         publish(mesh, 0, b"")
     assert (mesh.run(1)[0].topics.must_wait(1), mesh[0].topics.must_wait(0)) == (True, False)
-    assert not mesh.run(streams.KEEP_S)[0].topics.must_wait(1)
+    assert not mesh.run(_store.KEEP_S)[0].topics.must_wait(1)
 
 
 def test_qos_1_waits_for_room_in_the_inbox():
@@ -257,7 +263,7 @@ _RECORDS = st.one_of(
 @given(st.lists(_RECORDS.map(encode) | st.binary(max_size=20), max_size=12))
 def test_no_payload_raises_or_stops_the_topics(payloads):
     mesh = Mesh(line(2), "flooding")
-    mesh[1].topics.streams._origin = 7
+    mesh[1].topics.streams.publisher._origin = mesh[1].topics.streams.subscriber._origin = 7
     mesh[1].topics.subscribe("#")
     publish(mesh.run(3), 1, b"kept")
     for number, payload in enumerate(payloads):

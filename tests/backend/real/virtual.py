@@ -73,7 +73,7 @@ class Station:
     def __init__(self, mesh, k, protocol, params, key, name):
         self.context = Context(mesh.loop, Random(mesh.random.random()))
         self.counters, self.inbox, self.topics = self.context.counters, [], None
-        self.room = float("inf")
+        self.room, self.deliveries, self.settles = float("inf"), [], True
         spec = protocol and real_protocol(protocol)
         name = name or (str(k) if not spec or needs_small_ids(spec) else f"host {k}")
         program, settings = configure(spec, params or {}, mesh.nodes) if spec else (None, {})
@@ -94,9 +94,15 @@ class Station:
                 self.host,
                 self.link,
                 name,
-                self.inbox.append,
+                self._arrived,
                 lambda: len(self.inbox) < self.room,
             )
+
+    def _arrived(self, delivery):
+        self.inbox.append(delivery.message)
+        self.deliveries.append(delivery)
+        if self.settles:
+            self.topics.settle(delivery)
 
     @property
     def payloads(self):

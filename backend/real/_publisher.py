@@ -1,0 +1,244 @@
+"""Implements the publisher's side of the streams: it sends parts, answers requests and tracks confirmations."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from backend.real import _store
+from backend.real._records import Ask, Part, Receipt, Record, Skip
+from backend.real._store import KEEP_S, Outgoing, Store
+from backend.real.context import Context, put_bounded
+from backend.real.link import Link
+
+IDLE_PERIOD_S = 5.0
+"""The time between the announcements of a stream that has had no message for `KEEP_S`."""
+POLL_AFTER_S = 15.0
+"""The age of an unconfirmed part at which the publisher asks all subscribers for their positions."""
+DISCOVERY_S = 15.0
+"""The time after the start by which a node has heard of the sessions that it can reach."""
+FORGET_SESSION_S = 86_400.0
+MOST_SUBSCRIBERS = 4096
+OLD_WINDOW = 16_384
+"""Ringcast 2.2.0 ignores parts that are far ahead of `Part.first`, so that field covers at most this many parts."""
+
+
+class Ticket(NamedTuple):
+    """Identifies a published message by its channel and the range of its part numbers."""
+
+    channel: int
+    first: int
+    end: int
+
+
+@dataclass(slots=True)
+class Session:
+    """What a publisher knows about a subscriber with a session. `positions` are the confirmed numbers by channel."""
+
+    origin: int
+    known_since_s: float
+    heard_s: float = 0.0
+    is_resumed: bool = False
+    channels: set[int] = field(default_factory=set)
+    positions: dict[int, int] = field(default_factory=dict)
+
+    def advance(self, channel: int, number: int) -> None:
+        self.positions[channel] = max(number, self.positions.get(channel, 0))
+
+
+class Publisher:
+    """Sends the streams of one node. `on_skip(channel, number)` learns that a subscriber lacks the earlier parts."""
+
+    def __init__(
+        self, context: Context, origin: int, link: Link, send: Callable[[int, Record], None]
+    ) -> None:
+        self._context, self._origin, self._link, self._send = context, origin, link, send
+        self.store = Store(context)
+        self._streams = self.store.streams
+        self.sessions: dict[str, Session] = {}
+        self._started_s = context.time()
+        self._is_closing = False
+        self._closing: list[int] = []  # the channels that need a confirmation before the node stops
+        self.on_skip: Callable[[int, int], None] = lambda channel, number: None
+
+    def publish(self, channel: int, parts: list[bytes], *, is_repetition: bool) -> Ticket:
+        """Send and store the parts of a message. The caller waits until `store.make_room` succeeds."""
+        for data in parts:
+            out = self.store.append(channel, data)
+            self._send_part(channel, out.end - 1)
+        if not is_repetition:
+            out.goal, out.goal_s = out.end, self._context.time()
+            out.reached.clear()
+        return Ticket(channel, out.end - len(parts), out.end)
+
+    def _header(self, out: Outgoing, number: int) -> Part:
+        """Return a record for this part, without its data."""
+        now, first = self._context.time(), max(out.first, out.end - OLD_WINDOW)
+        ages_s = now - out.began_s, now - out.published_s(first - 1), now - out.published_s(number)
+        older = (out.first, now - out.discarded_s) if out.first < first else None
+        return Part(self._origin, first, number, None, ages_s, confirmed=out.confirmed, older=older)
+
+    def _send_part(self, channel: int, number: int) -> None:
+        out = self._streams[channel]
+        part, kept = self._header(out, number), out.kept[number - out.first]
+        part.data, kept.sent_s = kept.data, part.ages_s[0]
+        self._send(channel, part)
+
+    def announce(self) -> None:
+        """Announce the latest number of each stream that is due, and count the losses of sessions."""
+        now = self._context.time()
+        self.sessions = {name: x for name, x in self.sessions.items() if now - x.heard_s < FORGET_SESSION_S}
+        for channel, out in self._streams.items():
+            self._count_discarded(channel, out)
+            out.confirmed = min(self._reachable_positions(channel), default=0)
+            wants_answer = self._wants_answer(out)
+            is_active = now - out.kept[-1].published_s < KEEP_S
+            if wants_answer or is_active or now - out.announced_s >= IDLE_PERIOD_S:
+                part, out.announced_s = self._header(out, out.end - 1), now
+                part.sender, part.wants_answer, part.is_last = self._link.name, wants_answer, self._is_closing
+                out.polled_s = now if wants_answer else out.polled_s
+                self._send(channel, part)
+
+    def _wants_answer(self, out: Outgoing) -> bool:
+        if self._is_closing or (self.store.bytes >= _store.STORE_BYTES and self.store.is_awaited(out)):
+            return True
+        now = self._context.time()
+        is_overdue = out.delivered < out.goal and now - out.published_s(out.delivered) > POLL_AFTER_S
+        return is_overdue and now - out.polled_s >= IDLE_PERIOD_S
+
+    def _count_discarded(self, channel: int, out: Outgoing) -> None:
+        """Count the discarded parts that a session has not confirmed, because that session may never return."""
+        for name, session in self._subscribed(channel).items():
+            position = session.positions.get(channel, 0)
+            was_subscribed = channel in session.positions or session.known_since_s <= out.began_s
+            if was_subscribed and position < out.first:
+                session.advance(channel, out.first)
+                text = f"messages with QoS 1 for {name} are lost, because the store filled up before it confirmed them"
+                self._context.lose("store full", text, out.first - position)
+
+    # --- requests and receipts
+
+    def answer(self, ask: Ask) -> None:
+        """Tell a subscriber where to start, and send the parts that it lacks."""
+        if ask.origin != self._origin or (out := self._streams.get(ask.channel)) is None:
+            return
+        start = self._start_for(ask, out)
+        self._note_progress(ask, out, start)
+        skipped = start if start > out.first else 0  # discarded parts are lost, not skipped
+        if ask.first < skipped or ask.gap_end:
+            self._send(ask.channel, Skip(self._origin, ask.asker, skipped, ask.gap_end))
+            self.on_skip(ask.channel, start)
+        for number, lacks in enumerate(ask.lacks, ask.first):
+            if lacks and start <= number < out.end and out.kept[number - out.first].sent_s < ask.latest_s:
+                self._context.counters["parts sent again"] += 1
+                self._send_part(ask.channel, number)
+                if self._link.is_busy:  # the subscriber will ask again for the rest
+                    return
+
+    def _start_for(self, ask: Ask, out: Outgoing) -> int:
+        """Return the number of the first stored part that is meant for the asker."""
+        if not ask.session:
+            return out.first_since(ask.since_s)
+        session = self._session(ask.session, ask.asker, ask.is_resumed)
+        session.channels.add(ask.channel)
+        if session.is_resumed:
+            return max(out.first, session.positions.get(ask.channel, 0))
+        start = out.first_since(ask.since_s)
+        if start > out.first or ask.channel not in session.positions:
+            session.advance(ask.channel, start)
+        return start
+
+    def _note_progress(self, ask: Ask, out: Outgoing, start: int) -> None:
+        if not ask.session:  # a session confirms only with receipts
+            out.delivered = max(out.delivered, min(ask.taken, out.end))
+        if ask.taken >= out.fastest:
+            out.fastest = ask.taken
+            if ask.is_progressing and ask.first < out.end:
+                out.awaited_s = self._context.time()
+        if ask.taken >= out.goal or (self._closing and max(start, ask.first) < out.goal):
+            put_bounded(
+                out.reached, ask.asker, max(ask.taken, out.reached.get(ask.asker, 0)), MOST_SUBSCRIBERS
+            )
+        elif self._closing:  # it has subscribed too late
+            out.reached.pop(ask.asker, None)
+
+    def note_receipt(self, origin: int, receipt: Receipt) -> None:
+        """Remember the subscriptions of a session, and its positions in this node's streams."""
+        session = self._session(receipt.session, origin, receipt.is_resumed)
+        session.channels = set(receipt.channels)
+        for publisher, channel, number in receipt.positions:
+            out = self._streams.get(channel)
+            if publisher == self._origin and out and session.positions.get(channel, 0) < number <= out.end:
+                session.advance(channel, number)
+                out.delivered = max(out.delivered, number)
+
+    def _session(self, name: str, origin: int, is_resumed: bool) -> Session:
+        """Return the session with this name, which has just been heard. A new origin means that its node restarted."""
+        now = self._context.time()
+        session = self.sessions.get(name) or Session(origin, now)
+        session.is_resumed |= is_resumed or origin != session.origin
+        session.origin, session.heard_s = origin, now
+        put_bounded(self.sessions, name, session, MOST_SUBSCRIBERS)
+        return session
+
+    def _subscribed(self, channel: int) -> dict[str, Session]:
+        return {name: session for name, session in self.sessions.items() if channel in session.channels}
+
+    def _reachable_positions(self, channel: int) -> list[int]:
+        recently = self._context.time() - KEEP_S
+        return [
+            x.positions.get(channel, 0) for x in self._subscribed(channel).values() if x.heard_s > recently
+        ]
+
+    # --- confirmations
+
+    def is_settled(self, ticket: Ticket) -> bool:
+        """Return whether the source of a message may forget it.
+
+        That is the case when all reachable sessions have confirmed the message. If one subscriber has confirmed it, the
+        others can delay this by at most `KEEP_S`. A node that knows no session has no receipts to wait for.
+        """
+        out, now = self._streams[ticket.channel], self._context.time()
+        if ticket.end <= out.first:
+            return True
+        age_s = now - out.published_s(ticket.end - 1)
+        if ticket.end <= out.delivered:
+            return age_s > KEEP_S or all(x >= ticket.end for x in self._reachable_positions(ticket.channel))
+        if self._subscribed(ticket.channel) or not self._link.neighbours:
+            return False
+        return now - self._started_s > DISCOVERY_S and age_s > 1.0
+
+    def withdraw(self, ticket: Ticket) -> None:
+        """Stop expecting a confirmation for this message and the later messages of its stream."""
+        out = self._streams[ticket.channel]
+        out.goal = min(out.goal, ticket.first)
+
+    def close(self) -> bool:
+        """Ask the subscribers for their positions, and return whether recent messages need their confirmation."""
+        recently = self._context.time() - KEEP_S
+        self._closing = [
+            channel for channel, out in self._streams.items() if out.goal and out.goal_s > recently
+        ]
+        self._is_closing = True
+        self.announce()
+        return bool(self._closing)
+
+    @property
+    def is_confirmed(self) -> bool:
+        """Whether subscribers have confirmed each recent stream, and no reachable subscriber lacks a part."""
+        return all(
+            self._lowest_position(channel, self._reachable_positions(channel)) >= self._streams[channel].goal
+            for channel in self._closing
+        )
+
+    def _lowest_position(self, channel: int, of_sessions: list[int]) -> int:
+        out = self._streams[channel]
+        return min([out.delivered, *out.reached.values(), *of_sessions])
+
+    def unconfirmed(self) -> tuple[int, list[str]]:
+        """Return the number of parts that some subscriber may lack, and the names of the sessions that lack any."""
+        count, names = 0, set()
+        for channel, out in self._streams.items():
+            positions = {name: x.positions.get(channel, 0) for name, x in self._subscribed(channel).items()}
+            count += max(0, out.goal - self._lowest_position(channel, list(positions.values())))
+            names |= {name for name, position in positions.items() if position < out.goal}
+        return count, sorted(names)

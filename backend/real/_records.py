@@ -1,0 +1,125 @@
+"""Defines the records that nodes exchange as the payloads of a protocol's publications.
+
+A record is a MessagePack array. A node ignores additional fields at its end, so a later version can append fields that
+have defaults. Ringcast 2.2.0 knows neither the fields marked "since 2.3.0" nor `Receipt`.
+"""
+
+from typing import Annotated, TypeAlias
+
+from msgspec import DecodeError, Meta, Struct, msgpack
+
+EVERYBODY = 0
+"""The channel of requests and receipts, to which all nodes subscribe."""
+ORIGIN_BITS = 16
+"""The version of a retained message is a time in milliseconds, followed by this many bits of its publisher's origin."""
+LAST_TIME = (1 << 46) - 1
+
+Number = Annotated[int, Meta(ge=0, lt=1 << 62)]
+Origin = Annotated[int, Meta(ge=0, lt=1 << 32)]
+"""A random number that identifies a node from its start to its end."""
+Seconds = Annotated[float, Meta(ge=0, le=1e12)]
+Name = Annotated[str, Meta(max_length=256)]
+Version = Annotated[int, Meta(ge=0, lt=(LAST_TIME + 1) << ORIGIN_BITS)]
+
+
+class Whole(Struct, array_like=True):
+    """A message before it is cut into parts. `version` is 0 unless the message is retained."""
+
+    topic: str
+    payload: bytes
+    sender: str
+    qos: Annotated[int, Meta(ge=0, le=1)]
+    version: Version
+    is_repetition: bool
+    # Since 2.3.0. Both durations refer to the time at which the message was cut into parts.
+    properties: bytes = b""
+    lifetime_s: Seconds | None = None
+    age_s: Seconds | None = None  # of a retained message, if it is known
+    replaces: Version = 0  # the version of the previous retained message, if the publisher knew it
+
+
+class Plain(Struct, tag=0, array_like=True):
+    """A part with QoS 0."""
+
+    origin: Origin
+    data: bytes
+
+
+class Part(Struct, tag=1, array_like=True):
+    """Part `number` of a stream whose parts are stored from `first` on. Without data, it announces the latest number.
+
+    `ages_s` are the ages of the parts 0, `first - 1` (or 0, if `first` is 0) and `number`. Only an announcement
+    names its `sender`. If it `wants_answer`, subscribers send a request even if they lack nothing.
+    """
+
+    origin: Origin
+    first: Number
+    number: Number
+    data: bytes | None
+    ages_s: tuple[Seconds, Seconds, Seconds]
+    sender: Name = ""
+    wants_answer: bool = False
+    # Since 2.3.0.
+    confirmed: Number | None = None  # the lowest position that a reachable session has confirmed
+    older: tuple[Number, Seconds] | None = None  # replaces `first` and its age if more parts are stored
+    is_last: bool = False  # the publisher is stopping
+
+
+class Ask(Struct, tag=2, array_like=True):
+    """A request to `origin` for the parts from `first` on whose byte in `lacks` is 1."""
+
+    origin: Origin
+    channel: Number
+    asker: Origin
+    since_s: Seconds  # the start of the subscription, on the stream's clock
+    first: Number
+    lacks: bytes
+    latest_s: Seconds  # the time of the latest record that has arrived, on the stream's clock
+    is_progressing: bool
+    taken: Number  # follows the last part that the asker has taken and not skipped
+    # Since 2.3.0.
+    gap_end: Number = (
+        0  # the asker has missed parts before this number, which may have held retained messages
+    )
+    session: Name = ""
+    is_resumed: bool = False
+
+
+class Receipt(Struct, array_like=True):
+    """A session's subscriptions, and its position in some streams as (origin, channel, number of the next part)."""
+
+    session: Name
+    is_resumed: bool
+    channels: list[Number]
+    positions: list[tuple[Origin, Number, Number]]
+
+
+class Skip(Struct, tag=3, array_like=True):
+    """Tells `asker` that the parts before `number` are not meant for it.
+
+    A node also sends its `Receipt` in a Skip that is addressed to itself, because Ringcast 2.2.0 ignores such a record.
+    """
+
+    origin: Origin
+    asker: Origin
+    number: Number
+    # Since 2.3.0.
+    gap_end: Number = 0  # as in the request that this record answers
+    receipt: Receipt | None = None
+
+
+Record: TypeAlias = Plain | Part | Ask | Skip
+decode_record = msgpack.Decoder(Record).decode
+decode_whole = msgpack.Decoder(Whole).decode
+_PLAIN_PREFIX = msgpack.encode(Plain(0, b""))[:2]
+
+
+def has_application_data(payload: bytes) -> bool:
+    """Return whether an encoded record carries a part of a message, as opposed to only controlling a stream."""
+    if payload.startswith(_PLAIN_PREFIX):
+        return True
+    try:
+        record = decode_record(payload)
+    except (DecodeError, UnicodeError, RecursionError):
+        return False
+    return isinstance(record, Part) and record.data is not None

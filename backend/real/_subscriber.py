@@ -1,0 +1,275 @@
+"""Implements the subscriber's side of the streams: it orders parts, requests missing parts and counts losses."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import TypeAlias
+
+from backend.real._inbox import Position
+from backend.real._records import EVERYBODY, Ask, Part, Receipt, Record, Skip
+from backend.real._store import KEEP_S, NEVER
+from backend.real.context import Context, printable, put_bounded
+
+ASK_EVERY_S = 0.25
+ASKED_AT_ONCE = 512
+MOST_STREAMS = 4096
+MOST_EARLY = 32_768
+"""The number of parts, of at most 1 kB each, that may wait for earlier parts or for room in the inbox."""
+GIVE_UP_S, GIVE_UP_RESTARTED_S = 600.0, 2.0
+"""How long missing parts are awaited from a silent publisher, and from a publisher that has restarted."""
+HEARTBEAT_S, POSITIONS_PER_RECEIPT = 10.0, 48
+CLOCK_DRIFT = 1e-3
+"""An upper bound for the relative difference between the speeds of two clocks."""
+Take: TypeAlias = Callable[[Position, bytes, float], bool]
+"""Receives the position, the data and the publication time of a part, and returns whether the part ends a message."""
+
+
+@dataclass(slots=True)
+class Incoming:
+    """Another node's stream. `next` is the number to take next, and `end` follows the highest known number."""
+
+    origin: int
+    channel: int
+    next: int = 0
+    end: int = 0
+    taken: int = 0  # as in `Ask`
+    gap_end: int = 0  # as in `Ask`
+    owed: int = 1 << 62  # the parts from this number on are known to be younger than the subscription
+    complete: int = 0  # follows the last message that was taken or skipped
+    sender: str = ""
+    is_of_2_2: bool = False  # the publisher runs Ringcast 2.2.0
+    patience_s: float = GIVE_UP_S  # shorter if the publisher is stopping or has restarted
+    needs_receipt: bool = False
+    began_s: float = float("inf")  # the time of part 0, too late by the shortest transit
+    since_s: float = 0.0  # as in `Ask`, and too early by the shortest transit
+    latest_s: float = 0.0  # as in `Ask`
+    heard_s: float = 0.0
+    asked_s: float = NEVER
+    early: dict[int, tuple[bytes, float]] = field(default_factory=dict)  # with times on the stream's clock
+    unsettled: dict[int, None] = field(default_factory=dict)  # the first numbers of messages, in order
+
+    @property
+    def settled(self) -> int:
+        """The number of the part at which a restarted node has to continue."""
+        return next(iter(self.unsettled), self.complete)
+
+
+class Subscriber:
+    """Receives the streams of other nodes, and passes their parts to `take` in order while `has_room` is true."""
+
+    def __init__(
+        self,
+        context: Context,
+        origin: int,
+        send: Callable[[int, Record], None],
+        take: Take,
+        has_room: Callable[[], bool],
+    ) -> None:
+        self._context, self._origin = context, origin
+        self._send, self._take, self._has_room = send, take, has_room
+        self._streams: dict[tuple[int, int], Incoming] = {}
+        self._subscribed_at: dict[int, float] = {}
+        self._early_parts = 0  # an upper bound, which is corrected periodically
+        self._taken_s = NEVER  # of any stream, because the streams compete for one inbox
+        self._receipt_s = NEVER
+        self.session, self.is_resumed = "", False
+
+    def subscribe(self, channel: int, on: bool) -> None:
+        """Start or stop receiving the streams of a channel."""
+        self._receipt_s = NEVER
+        if on:
+            self._subscribed_at[channel] = self._context.time()
+            return
+        del self._subscribed_at[channel]
+        for key, x in self._streams.items():
+            if (
+                x.channel == channel
+            ):  # a later subscription needs the retained messages, but not the same parts
+                gap_end = 0 if x.is_of_2_2 else x.next
+                self._streams[key] = Incoming(*key, x.next, taken=x.taken, gap_end=gap_end, heard_s=x.heard_s)
+
+    def receive_part(self, channel: int, part: Part) -> None:
+        """Handle a part or an announcement."""
+        if channel not in self._subscribed_at or part.origin == self._origin:
+            return
+        key = part.origin, channel
+        stream = self._streams.get(key) or Incoming(*key)
+        put_bounded(self._streams, key, stream, MOST_STREAMS)
+        first, before_first_s = part.older or (part.first, part.ages_s[1])
+        self._note_times(stream, part, first, before_first_s)
+        if part.sender:
+            self._note_announcement(stream, part)
+        if part.data is not None and self._has_room_for(stream, part.number - max(first, stream.next)):
+            stream.early[part.number] = part.data, part.ages_s[0] - part.ages_s[2]
+            self._early_parts += 1
+        if stream.next < first:
+            stream.gap_end = 0 if stream.is_of_2_2 else first
+            self._skip_to(stream, first, *self._reason_for_gap())
+        self._take_in_order(stream)
+        self._ask(stream, always=part.wants_answer)
+
+    def _note_times(self, stream: Incoming, part: Part, first: int, before_first_s: float) -> None:
+        """Relate the stream's clock to this node's clock, and find the parts that are younger than the subscription."""
+        now, (clock_s, _, age_s) = self._context.time(), part.ages_s
+        subscribed_s = now - self._subscribed_at[stream.channel]
+        ages = (0, clock_s), (first - 1, before_first_s), (part.number, age_s), (part.number + 1, 0.0)
+        stream.owed = min(stream.owed, *(number for number, age in ages if age <= subscribed_s))
+        stream.began_s = min(now - clock_s, stream.began_s + CLOCK_DRIFT * (now - stream.heard_s))
+        stream.since_s = max(stream.since_s, clock_s - subscribed_s)
+        stream.end, stream.heard_s, stream.latest_s = max(stream.end, part.number + 1), now, clock_s
+        stream.is_of_2_2 = part.confirmed is None
+
+    def _note_announcement(self, stream: Incoming, part: Part) -> None:
+        if not stream.sender:
+            self._note_restart(part.sender, part.origin)
+            stream.needs_receipt = True
+        stream.sender, stream.patience_s = part.sender, KEEP_S if part.is_last else GIVE_UP_S
+        stream.needs_receipt |= part.confirmed is not None and part.confirmed < stream.settled
+
+    def _note_restart(self, sender: str, origin: int) -> None:
+        """End the streams that a node with this name has sent under another origin."""
+        earlier = [x for x in self._streams.values() if x.sender == sender and x.origin != origin]
+        if any(x.patience_s == GIVE_UP_S and not x.is_of_2_2 for x in earlier):
+            risk = "its last messages with QoS 1 may be lost, unless its broker sends them again"
+            text = f"node {sender} has restarted after it was killed or out of reach; {risk}"
+            self._context.warn("publisher restarted", printable(text))
+        for stream in earlier:
+            stream.patience_s = GIVE_UP_RESTARTED_S
+
+    def _has_room_for(self, stream: Incoming, distance: int) -> bool:
+        """Return whether to store a part that is this far ahead of the next part."""
+        if distance <= 0:
+            return distance == 0
+        return self._early_parts < MOST_EARLY and (distance < ASKED_AT_ONCE or self._has_room())
+
+    def _reason_for_gap(self) -> tuple[str, str]:
+        if self._has_room():
+            return "store full", "that node was out of reach for too long, or the route is too slow"
+        return "slow reader", "the application left them unread for too long"
+
+    def skip(self, channel: int, skip: Skip) -> None:
+        """Continue where the publisher says."""
+        stream = self._streams.get((skip.origin, channel))
+        if stream is None or skip.asker != self._origin or channel not in self._subscribed_at:
+            return
+        stream.owed = skip.number
+        self._skip_to(stream, skip.number, *self._reason_for_gap())
+        stream.complete = max(stream.complete, skip.number, skip.gap_end)
+        if skip.gap_end == stream.gap_end:
+            stream.gap_end = 0
+        self._take_in_order(stream)
+
+    def _skip_to(self, stream: Incoming, start: int, reason: str, why: str) -> None:
+        """Stop waiting for the parts before `start`, and count the missing parts that were meant for this node."""
+        if start <= stream.next:
+            return
+        owed = max(stream.next, stream.owed)
+        missing, skipped, stream.next = start - owed, range(stream.next, start), start
+        for number in skipped if len(skipped) < len(stream.early) else sorted(stream.early):
+            if number < start and (part := stream.early.pop(number, None)) and self._has_room():
+                missing -= number >= owed
+                self._take_part(stream, number, *part)
+        if missing > 0:
+            self._context.counters["parts lost"] += missing
+            text = f"messages with QoS 1 from {stream.sender or 'another node'} are lost, because {why}"
+            self._context.lose(reason, text, missing)
+
+    def _take_in_order(self, stream: Incoming) -> None:
+        while stream.next in stream.early and self._has_room():
+            stream.next += 1
+            self._taken_s = self._context.time()
+            self._take_part(stream, stream.next - 1, *stream.early.pop(stream.next - 1))
+
+    def _take_part(self, stream: Incoming, number: int, data: bytes, clock_s: float) -> None:
+        stream.taken = number + 1
+        if self._take((stream.origin, stream.channel, number), data, stream.began_s + clock_s):
+            stream.complete = number + 1
+
+    def request_missing_parts(self) -> None:
+        """Take the parts that the inbox has room for now, and ask for missing parts or give them up."""
+        now = self._context.time()
+        for stream in list(self._streams.values()):
+            self._take_in_order(stream)
+            silent_s = now - stream.heard_s
+            if silent_s > stream.patience_s:
+                self._give_up(stream)
+            elif silent_s < KEEP_S:
+                self._ask(stream)
+            elif stream.next + len(stream.early) < stream.end:
+                text = f"messages with QoS 1 from {stream.sender or 'another node'} are missing, and that node is silent"
+                self._context.warn("backlog", printable(text))
+        self._early_parts = sum(len(stream.early) for stream in self._streams.values())
+
+    def _give_up(self, stream: Incoming) -> None:
+        for number in (*sorted(stream.early), stream.end):
+            if not self._has_room():
+                return
+            self._skip_to(stream, number, "publisher gone", "that node has stopped or has long been silent")
+            self._take_in_order(stream)
+
+    def _ask(self, stream: Incoming, *, always: bool = False) -> None:
+        now = self._context.time()
+        is_lacking = stream.next < stream.end or (stream.gap_end and stream.end)
+        if not (always or (is_lacking and now - stream.asked_s >= ASK_EVERY_S)):
+            return
+        stream.asked_s, is_progressing = now, now - self._taken_s < KEEP_S
+        window = (
+            ASKED_AT_ONCE if is_progressing or self._has_room() else 0
+        )  # a stopped reader causes no repairs
+        numbers = range(stream.next, min(stream.end, stream.next + window))
+        ask = Ask(
+            stream.origin,
+            stream.channel,
+            self._origin,
+            stream.since_s,
+            stream.next,
+            bytes(number not in stream.early for number in numbers),
+            stream.latest_s,
+            is_progressing,
+            stream.taken,
+            stream.gap_end,
+            self.session,
+            self.is_resumed,
+        )
+        self._send(EVERYBODY, ask)
+
+    # --- the session
+
+    def hold(self, position: Position) -> None:
+        """Keep the session's receipts from covering the message at this position until it is settled."""
+        self._streams[position[:2]].unsettled[position[2]] = None
+
+    def settle(self, position: Position) -> None:
+        """Undo `hold`."""
+        if stream := self._streams.get(position[:2]):
+            stream.unsettled.pop(position[2], None)
+
+    def send_receipts(self) -> None:
+        """Send the positions that publishers do not know yet, or else an occasional sign of life."""
+        due = [stream for stream in self._streams.values() if stream.needs_receipt]
+        if due or self._context.time() - self._receipt_s >= HEARTBEAT_S:
+            self._send_receipts(due, list(self._subscribed_at))
+
+    def _send_receipts(self, streams: list[Incoming], channels: list[int]) -> None:
+        if not self.session:
+            return
+        self._receipt_s = self._context.time()
+        for stream in streams:
+            stream.needs_receipt = False
+        positions = [(x.origin, x.channel, x.settled) for x in streams]
+        for k in range(0, max(1, len(positions)), POSITIONS_PER_RECEIPT):
+            receipt = Receipt(
+                self.session, self.is_resumed, channels, positions[k : k + POSITIONS_PER_RECEIPT]
+            )
+            self._send(EVERYBODY, Skip(self._origin, self._origin, 0, receipt=receipt))
+
+    def close(self, ends_session: bool) -> None:
+        """Tell all reachable publishers how far this node has come. An ended session is not awaited any more."""
+        streams = [x for x in self._streams.values() if self._context.time() - x.heard_s < KEEP_S]
+        for stream in streams:
+            self._ask(stream, always=True)
+        self._send_receipts(streams, [] if ends_session else list(self._subscribed_at))
+        if ends_session and self.session:
+            self.session = ""
+            if count := sum(len(x.unsettled) + max(0, x.end - x.next) for x in self._streams.values()):
+                text = "messages with QoS 1 are lost, because the node stops; with a fixed --name it would get them again"
+                self._context.lose("shutdown", text, count)
