@@ -4,10 +4,11 @@ from collections.abc import Mapping
 from hashlib import blake2b
 from typing import Any
 
+from backend.real._versions import introduction
 from backend.real.context import log
 from backend.real.host import IDS, Program, needs_small_ids
 from backend.real.link import Settings
-from engine import ENGINE_VERSION, registry
+from engine import registry
 from engine.core import storage
 from engine.core.declare import ALL_NODES, NONE, Env, Input, ProtocolSpec, Role
 from engine.core.errors import ScenarioError
@@ -87,6 +88,4 @@ def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tupl
     env = Env(
         nodes, node_id(spec, root, nodes) if root else NONE, channels, storage.crowded(spec, par, nodes - 1)
     )
-    source = registry.digest_of(spec.name) or f"Ringcast {ENGINE_VERSION}"
-    settings = {"protocol": spec.name, "source": source, "nodes": nodes, **values}
-    return Program(spec, env, par, channels), {k: str(x) for k, x in settings.items()}
+    return Program(spec, env, par, channels), introduction(spec, env, values)

@@ -1,0 +1,124 @@
+"""Tests in virtual time that bridges lose nothing silently when either end restarts or stops."""
+
+import pytest
+
+from backend.real import _store
+from tests.backend.real.test_topics import publish
+from tests.backend.real.virtual import Mesh, line
+
+pytestmark = pytest.mark.slow
+
+
+def start_bridge(mesh, k, is_resumed=False):
+    station = mesh.start(k)
+    station.topics.keep_session(is_resumed=is_resumed)
+    station.topics.subscribe("#")
+    return station
+
+
+def bridges(count):
+    mesh = Mesh(line(count), "psvr2")
+    for k in range(count):
+        start_bridge(mesh, k)
+    return mesh.run(15)
+
+
+def test_a_killed_subscriber_gets_what_it_had_not_settled_and_what_it_missed():
+    mesh = bridges(3)
+    publish(mesh, 0, b"settled")
+    mesh.run(3)[2].settles = False
+    publish(mesh, 0, b"unsettled" * 500)
+    mesh.run(3).kill(2)
+    publish(mesh, 0, b"missed")
+    publish(mesh, 0, b"in a new stream", "alarm")
+    start_bridge(mesh.run(100), 2)
+    assert sorted(mesh.run(20)[2].payloads) == [b"in a new stream", b"missed", b"unsettled" * 500]
+    assert mesh.total("messages lost") == 0
+
+
+@pytest.mark.parametrize(("is_resumed", "expected"), [(True, [b"earlier"]), (False, [])])
+def test_only_a_resumed_session_gets_the_past_of_a_publisher_that_never_knew_it(is_resumed, expected):
+    mesh = bridges(2)
+    mesh.kill(1)
+    start_bridge(mesh, 0)
+    publish(mesh, 0, b"earlier")
+    start_bridge(mesh.run(20), 1, is_resumed)
+    assert mesh.run(20)[1].payloads == expected
+    start_bridge(mesh, 1, True)
+    assert mesh.run(20)[1].payloads == []
+
+
+def test_a_ticket_settles_when_all_sessions_have_settled_the_message():
+    mesh = bridges(3)
+    mesh[2].settles = False
+    ticket, streams = publish(mesh, 0, b"x"), mesh[0].topics.streams
+    assert (mesh.run(5)[2].payloads, streams.is_settled(ticket)) == ([b"x"], False)
+    mesh[2].topics.settle(mesh[2].deliveries[0])
+    assert mesh.run(1.1)[0].topics.streams.is_settled(ticket)
+
+
+def test_a_stopped_broker_delays_a_ticket_for_a_limited_time():
+    mesh = bridges(3)
+    mesh[2].settles = False
+    ticket = publish(mesh, 0, b"x")
+    assert mesh.run(_store.KEEP_S + 1)[0].topics.streams.is_settled(ticket)
+    assert mesh[0].topics.streams.publisher.unconfirmed() == (1, ["host 2"])
+
+
+def test_a_ticket_stays_open_during_an_outage_and_a_withdrawn_message_is_not_counted():
+    mesh = bridges(2)
+    mesh.cut_link(0, 1)
+    first, second = publish(mesh, 0, b"1"), publish(mesh, 0, b"2")
+    streams = mesh.run(200)[0].topics.streams
+    assert (streams.is_settled(first), streams.publisher.unconfirmed()) == (False, (2, ["host 1"]))
+    streams.withdraw(second)
+    assert streams.publisher.unconfirmed() == (1, ["host 1"])
+
+
+def test_a_ticket_settles_in_a_network_without_other_sessions():
+    mesh = Mesh(line(2), "psvr2")
+    ticket = publish(mesh, 0, b"x")
+    assert [mesh.run(10)[0].topics.streams.is_settled(ticket) for _ in range(2)] == [False, True]
+
+
+def test_the_publisher_counts_what_its_full_store_discards_for_an_absent_session(monkeypatch, caplog):
+    monkeypatch.setattr(_store, "STORE_BYTES", 1000)
+    mesh = bridges(2)
+    mesh.kill(1)
+    for k in range(10):
+        publish(mesh, 0, b"%d" % k)
+    assert not mesh.run(31)[0].topics.must_wait(1)
+    start_bridge(mesh.run(1), 1)
+    assert (mesh[0].counters["lost: store full"], mesh.run(20)[1].payloads) == (6, [b"6", b"7", b"8", b"9"])
+    assert "for host 1 are lost, because the store filled up" in caplog.text
+
+
+def test_a_subscriber_counts_the_gap_that_a_killed_publisher_leaves(caplog):
+    mesh = bridges(2)
+    mesh.cut_link(0, 1)
+    publish(mesh, 0, b"lost")
+    mesh.run(1).cut.clear()
+    mesh[0].topics.streams.publisher.answer = lambda ask: None
+    publish(mesh.run(8), 0, b"after the gap")
+    start_bridge(mesh.run(1), 0)
+    publish(mesh.run(10), 0, b"restarted")
+    assert sorted(mesh.run(10)[1].payloads) == [b"after the gap", b"restarted"]
+    assert mesh[1].counters["lost: publisher gone"] == mesh[1].counters["publisher restarted"] == 1
+    assert "node host 0 has restarted after it was killed" in caplog.text
+
+
+def test_a_session_that_ends_counts_its_unsettled_messages_and_is_not_awaited():
+    mesh = bridges(2)
+    mesh[1].settles = False
+    publish(mesh, 0, b"x")
+    mesh.run(1)[1].topics.streams.close(ends_session=True)
+    assert mesh.run(0.1)[1].counters["lost: shutdown"] == 1
+    assert mesh[0].topics.streams.publisher.unconfirmed()[1] == []
+
+
+def test_a_subscriber_without_a_session_confirms_long_before_the_publisher_stops():
+    mesh = Mesh(line(2), "psvr2")
+    mesh[1].topics.subscribe("news")
+    publish(mesh, 0, b"x")
+    assert not mesh.run(31)[0].topics.streams.close()
+    assert mesh[0].topics.streams.publisher.unconfirmed() == (0, [])

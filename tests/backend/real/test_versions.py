@@ -1,0 +1,48 @@
+"""Tests that nodes of different releases accept each other exactly if their messages are the same.
+
+`message_versions.json` has the default settings and the messages of each protocol, as the release that its `source`
+names has produced them. An entry may change only together with that `source`.
+"""
+
+import json
+from pathlib import Path
+
+import pytest
+from msgspec import structs
+
+from backend.real import _records
+from backend.real.program import configure, obstacle
+from engine.registry import BUILT_IN
+from tests.backend.real.virtual import Mesh, line
+
+PINNED = json.loads(Path(__file__).with_name("message_versions.json").read_text("utf-8"))
+
+
+@pytest.mark.parametrize("name", [name for name in BUILT_IN if not obstacle(BUILT_IN[name])])
+def test_settings_and_messages_of_a_protocol_change_only_with_its_message_version(name):
+    spec = BUILT_IN[name]
+    found = {
+        "settings": " ".join(f"{key}={x}" for key, x in sorted(configure(spec, {}, 64)[1].items())),
+        "messages": " ".join(f"{m.type.__name__}({','.join(m.type._fields)})" for m in spec.messages),
+    }
+    assert found == PINNED.get(name), "see backend/real/_versions.py"
+
+
+@pytest.mark.parametrize(
+    ("record", "count"), [("Whole", 6), ("Plain", 2), ("Part", 5), ("Ask", 9), ("Skip", 3)]
+)
+def test_a_record_requires_only_the_fields_that_version_2_2_sends(record, count):
+    assert sum(field.required for field in structs.fields(getattr(_records, record))) == count
+
+
+def test_a_newer_parameter_is_compared_if_it_differs_from_its_default(caplog):
+    mesh = Mesh(line(3), "psvr")
+    mesh.start(0, params={"early_renewals": 0})
+    mesh.start(2, params={"early_renewals": 3})
+    assert mesh.run(3)[1].host.peers == [mesh[0].v]
+    assert "it has early_renewals = 3, and this node has its default" in caplog.text
+
+
+def test_a_neighbour_limit_that_can_bind_has_a_newer_message_version():
+    sources = [configure(BUILT_IN["psvr2"], {"max_neighbours": most}, 8)[1]["source"] for most in (6, 7)]
+    assert sources == ["Ringcast 2.3.0", "Ringcast 2.2.0"]
