@@ -75,8 +75,16 @@ def _lines(name: str, pairs: set[tuple[int, int]], points: list[Point]) -> str:
 
 
 def fitted(xs: Sequence[float], ys: Sequence[float]) -> list[Point]:
-    """Return the nodes' coordinates, scaled and centred to fit the picture."""
-    left, right, top, bottom = min(xs), max(xs), min(ys), max(ys)
-    scale = min((WIDTH - 2 * MARGIN) / (right - left or 1), (HEIGHT - 2 * MARGIN) / (bottom - top or 1))
-    dx, dy = (WIDTH - scale * (left + right)) / 2, (HEIGHT - scale * (top + bottom)) / 2
-    return [(round(dx + scale * x), round(dy + scale * y)) for x, y in zip(xs, ys, strict=True)]
+    """Return the nodes' coordinates in the SVG picture, in whole pixels."""
+    return [(round(x), round(y)) for x, y in _fit(xs, ys, WIDTH, HEIGHT, MARGIN)]
+
+
+def _fit(
+    xs: Sequence[float], ys: Sequence[float], width: int, height: int, margin: int
+) -> list[tuple[float, float]]:
+    """Return the coordinates, scaled and centred to fit a picture of this size. Link previews use this too."""
+    left, top = min(xs), min(ys)
+    span_x, span_y = max(xs) - left, max(ys) - top
+    scale = min((width - 2 * margin) / (span_x or 1), (height - 2 * margin) / (span_y or 1))
+    dx, dy = (width - scale * span_x) / 2, (height - scale * span_y) / 2
+    return [(dx + scale * (x - left), dy + scale * (y - top)) for x, y in zip(xs, ys, strict=True)]

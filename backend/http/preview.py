@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, TypeVar
 
 from backend.jobs.networks import network_of
 from backend.jobs.schemas import SweepPicture
+from backend.picture import _fit
 from engine.core.errors import ScenarioError
 from engine.registry import protocol
 from engine.scenario.scenario import as_document
@@ -106,7 +107,7 @@ def _draw(network: SweepPicture, colours: dict[int, str]) -> bytes:
 
     image = Image.new("RGB", (SHARPER * WIDTH, SHARPER * HEIGHT), PAPER)
     canvas = ImageDraw.Draw(image)
-    places = _fitted(network)
+    places = _fit(network.x, network.y, SHARPER * WIDTH, SHARPER * HEIGHT, SHARPER * MARGIN)
     for a, b in zip(network.links[::2], network.links[1::2], strict=True):
         canvas.line([places[a], places[b]], LINK, 2 * SHARPER)
     for v, parent in enumerate(network.parent or []):
@@ -122,15 +123,3 @@ def _draw(network: SweepPicture, colours: dict[int, str]) -> bytes:
     small = image.resize((WIDTH, HEIGHT), Image.Resampling.LANCZOS)
     small.quantize(COLOURS).save(out, "PNG", optimize=True)
     return out.getvalue()
-
-
-def _fitted(network: SweepPicture) -> list[tuple[float, float]]:
-    """Return the nodes' pixel coordinates, scaled and centred to fit the picture."""
-    left, top = min(network.x), min(network.y)
-    width, height = max(network.x) - left, max(network.y) - top
-    scale = min((WIDTH - 2 * MARGIN) / (width or 1), (HEIGHT - 2 * MARGIN) / (height or 1))
-    dx, dy = (WIDTH - scale * width) / 2, (HEIGHT - scale * height) / 2
-    return [
-        (SHARPER * (dx + scale * (x - left)), SHARPER * (dy + scale * (y - top)))
-        for x, y in zip(network.x, network.y, strict=True)
-    ]
