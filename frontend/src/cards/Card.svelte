@@ -51,7 +51,7 @@
 
 {#key media.phone}
   <div
-    class={['card', media.phone ? 'bar' : 'floating', hasSecond && kept.length && 'two']}
+    class={['card popup', media.phone ? 'bar' : 'floating', hasSecond && kept.length && 'two']}
     role={media.phone ? 'group' : 'dialog'}
     aria-label={title}
     data-testid="card"
@@ -79,10 +79,6 @@
   .card {
     display: grid;
     gap: 10px;
-    background: var(--panel);
-    border: 1px solid var(--line-2);
-    border-radius: var(--r3);
-    box-shadow: var(--shadow);
     overflow-wrap: anywhere;
   }
   .floating {

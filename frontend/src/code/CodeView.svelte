@@ -110,7 +110,7 @@
 <svelte:window bind:innerWidth={width} bind:innerHeight={height} onkeydowncapture={runByKey} />
 
 <Resizable below={below || upright} focused={reading.pointed === null} {editing}>
-  <div class="bar">
+  <div class="bar flex-row">
     <FileMenu file={shown?.file ?? DRAFT} text={shown?.text ?? ''} {protocols} />
     <span class="keys"><span class="help" id="editor-keys">Esc, then Tab leaves the editor</span></span>
     {#if editing}
@@ -155,9 +155,6 @@
 <style>
   .bar {
     flex: none;
-    display: flex;
-    align-items: center;
-    gap: 8px;
     height: clamp(44px, 6.5dvh, 58px);
     padding: 0 12px 0 4px;
     border-bottom: 1px solid var(--line);

@@ -61,7 +61,10 @@
 >
   {#snippet button()}
     <Icon name="file" /><span class="aloud">File</span>
-    <b>{file || draft.name ? openFile.nameOf(file) : 'Files'}</b><Icon name="chevron" small />
+    <b class="ellipsis">{file || draft.name ? openFile.nameOf(file) : 'Files'}</b><Icon
+      name="chevron"
+      small
+    />
   {/snippet}
   <div class="columns">
     <div>
@@ -125,8 +128,6 @@
 
 <style>
   b {
-    overflow: hidden;
-    text-overflow: ellipsis;
     color: var(--ink);
     font-weight: 600;
   }

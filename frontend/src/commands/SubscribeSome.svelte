@@ -20,8 +20,8 @@
 </script>
 
 <!-- The choice of a channel has a form of its own, and forms cannot be nested. -->
-<div class="line">
-  <form {id} class="line" onsubmit={submit(subscribe)}>
+<div class="line buttons">
+  <form {id} class="line buttons" onsubmit={submit(subscribe)}>
     Subscribe
     <input
       class="input"
@@ -40,9 +40,6 @@
 
 <style>
   .line {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
     align-items: center;
   }
   .input {

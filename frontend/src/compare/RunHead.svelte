@@ -60,9 +60,9 @@
         </button>
       {/if}
     </div>
-    {#if problem}<p class="problem">{problem}</p>{/if}
+    {#if problem}<p class="amber">{problem}</p>{/if}
     {#if news || (!roomy && !problem)}
-      <p class={['news', !roomy && 'brief']} data-testid="news">{news}</p>
+      <p class={['amber', !roomy && 'brief']} data-testid="news">{news}</p>
     {:else if !problem}
       <p class="mute">{of.protocol?.summary ?? ''}</p>
     {/if}
@@ -100,7 +100,6 @@
     min-height: 24px;
   }
   .title .icon {
-    flex: none;
     width: 24px;
     height: 24px;
   }
@@ -114,10 +113,6 @@
   .inspected {
     text-decoration: underline 2px;
     text-underline-offset: 3px;
-  }
-  .problem,
-  .news {
-    color: var(--wrong-ink);
   }
   /* The line is kept while it is empty, so that the maps stay level. */
   .brief {

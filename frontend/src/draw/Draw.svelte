@@ -50,7 +50,7 @@
 <svelte:body onkeydown={key} />
 
 <dialog bind:this={dialog} aria-labelledby="drawing-title" onclose={() => (ui.drawing = null)}>
-  <div class="top">
+  <div class="top top-bar">
     <h2 id="drawing-title" class="heading grow">{current ? 'Edit the network' : 'New network'}</h2>
     <button
       class="icon"
@@ -122,12 +122,8 @@
   }
   .top {
     grid-column: 1 / -1;
-    display: flex;
-    align-items: center;
     gap: 4px;
     padding: 0 10px 0 16px;
-    background: var(--panel);
-    border-bottom: 1px solid var(--line);
   }
   .top [aria-disabled='true'] {
     opacity: 0.45;

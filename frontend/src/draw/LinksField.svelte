@@ -37,7 +37,7 @@
       caret = null
       editor.endStep()
     }}></textarea>
-  <p id="drawing-text-help" class={['help', wrong && 'wrong']} aria-live={wrong ? 'polite' : 'off'}>
+  <p id="drawing-text-help" class={['help', wrong && 'amber']} aria-live={wrong ? 'polite' : 'off'}>
     {#if editor.mistake}
       {editor.mistake.message}
       {#if wrong}<button class="link" onclick={show}>Show where</button>{/if}
@@ -65,8 +65,5 @@
   code {
     font-family: var(--mono);
     white-space: nowrap;
-  }
-  .wrong {
-    color: var(--wrong-ink);
   }
 </style>

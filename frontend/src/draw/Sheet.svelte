@@ -226,7 +226,7 @@
     {/each}
   </svg>
   {#if !shown.nodes.length && !drag?.far}
-    <p class="empty"><b>Click or tap to add a node.</b> Drag from a node to add a link.</p>
+    <p class="empty fill"><b>Click or tap to add a node.</b> Drag from a node to add a link.</p>
   {/if}
   {#if editor.renaming}
     <NameField {editor} at={onScreen(editor.renaming.node)} {width} ondone={() => void focus()} />
@@ -307,8 +307,6 @@
     pointer-events: none;
   }
   .empty {
-    position: absolute;
-    inset: 0;
     display: grid;
     place-content: center;
     text-align: center;

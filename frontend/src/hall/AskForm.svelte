@@ -51,7 +51,7 @@
 </script>
 
 <div
-  class="ask stack scroll"
+  class="ask stack scroll popup"
   role="dialog"
   aria-label="Ask the audience"
   tabindex="-1"
@@ -102,10 +102,6 @@
     max-height: calc(100dvh - 96px);
     padding: 10px 18px 18px;
     font-size: var(--t2);
-    background: var(--panel);
-    border: 1px solid var(--line-2);
-    border-radius: var(--r3);
-    box-shadow: var(--shadow);
     outline: none;
   }
   .offer {

@@ -82,7 +82,7 @@
 </script>
 
 {#snippet row(line: LogLine, text: string)}
-  <time>{clock(line.t, 0)}</time>
+  <time class="help">{clock(line.t, 0)}</time>
   <GlyphIcon name={symbolOf(line, shown.protocol)} size={13} />
   <span title={text}>
     {#if !onlyNode && line.node >= 0 && SPOKEN.has(line.kind)}<b>
@@ -201,10 +201,6 @@
   }
   ol ol .line {
     padding: 2px 0;
-  }
-  time {
-    color: var(--ink-3);
-    font-size: var(--t0);
   }
   b {
     font-weight: 550;

@@ -46,8 +46,8 @@
                 <b>{p.id}</b>
                 <span class="who">{shown.name(p.node)}</span>
                 <span class={['n', p.done && p.final && p.duplicates === 0 && 'ok']}>{reachedText(p)}</span>
-                <span class="cost">{sendsText(p)}{hops(p.delivered)}</span>
-                {#if p.duplicates}<span class="dup">{plural(p.duplicates, 'duplicate')}</span>{/if}
+                <span class="cost help">{sendsText(p)}{hops(p.delivered)}</span>
+                {#if p.duplicates}<span class="dup help">{plural(p.duplicates, 'duplicate')}</span>{/if}
               </button>
             </li>
           {/each}
@@ -148,8 +148,6 @@
   .cost,
   .dup {
     grid-column: 2 / -1;
-    color: var(--ink-3);
-    font-size: var(--t0);
     margin-top: -5px;
   }
   .dup {

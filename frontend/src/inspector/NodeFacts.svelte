@@ -98,7 +98,7 @@
   {const { bytes, air_time_s, energy_j } = $derived(facts.radio_use)}
   <section>
     <details>
-      <summary>
+      <summary class="flex-row">
         <span class="subheading">Radio</span>
         {quantityText(bytes, 'B')} · {quantityText(air_time_s, 's')} · {quantityText(energy_j, 'J')}
         <Icon name="chevron" small />
@@ -157,9 +157,6 @@
     align-items: center;
   }
   summary {
-    display: flex;
-    align-items: center;
-    gap: 8px;
     min-height: 24px;
     margin-block: -3px;
     color: var(--ink-2);

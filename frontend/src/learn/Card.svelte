@@ -37,7 +37,7 @@
           painter={paintThumbnail}
         />{/key}
     </div>
-    {#if card.code}<code class="mono">{card.code}</code>{/if}
+    {#if card.code}<code class="mono ellipsis">{card.code}</code>{/if}
   </div>
   <div class="text">
     <h3>
@@ -98,8 +98,6 @@
     color: var(--ink-2);
     font-size: 0.85em;
     white-space: nowrap;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   .text {
     flex: 1;

@@ -114,7 +114,7 @@
   </p>
   <div role="status">
     {#if result && isSolved}
-      <p class="solved">
+      <p class="solved heading">
         {#if shown}That is one solution: {result.text}.
         {:else if isBetter(result.value, toBeat.value, challenge.less_is_better)}Solved with {result.text}:
           better than {lesson.toBeat ? 'the shared run' : "the lesson's solution"}!
@@ -174,8 +174,6 @@
     grid-area: 1 / 2 / 3;
   }
   .solved {
-    font-size: var(--t2);
-    font-weight: 650;
     color: var(--legit);
   }
   .refused {

@@ -89,7 +89,7 @@
     {/if}
   {/snippet}
   {#if lesson.isChallenge && challenge}{#key lesson.attempts}<Challenge {lesson} {challenge} />{/key}{/if}
-  {#if lesson.left}<p class="left">The lesson is paused while you explore.</p>
+  {#if lesson.left}<p class="amber">The lesson is paused while you explore.</p>
   {:else}
     {#if step.show.includes('messages') && ui.drawer !== 'flight'}
       <button class="outline more" onclick={() => (ui.drawer = 'flight')}>
@@ -151,9 +151,6 @@
   }
   .more {
     justify-self: start;
-  }
-  .left {
-    color: var(--wrong-ink);
   }
   .foot {
     display: flex;

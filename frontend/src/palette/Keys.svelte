@@ -123,7 +123,6 @@
     white-space: nowrap;
   }
   dd {
-    margin: 0;
     color: var(--ink-2);
   }
 </style>

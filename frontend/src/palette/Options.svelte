@@ -48,7 +48,9 @@
             </span>
             <span class="text">
               {command.label}
-              {#if remark}<span class="remark" aria-hidden="true" id="{id}-{i}-remark">{remark}</span>{/if}
+              {#if remark}<span class="remark help" aria-hidden="true" id="{id}-{i}-remark">
+                  {remark}
+                </span>{/if}
             </span>
             {#each command.keys?.[0]?.split('+') ?? [] as key (key)}<kbd aria-hidden="true">{key}</kbd>{/each}
           </div>
@@ -102,8 +104,6 @@
   }
   .remark {
     margin-left: 5px;
-    font-size: var(--t0);
-    color: var(--ink-3);
   }
   kbd {
     min-width: 18px;

@@ -129,6 +129,7 @@
 
 <!-- A press on the backdrop has the dialog as its target, and any press inside has one of its children. -->
 <dialog
+  class="popup"
   bind:this={dialog}
   aria-label="Actions and search"
   oncancel={close}
@@ -204,10 +205,6 @@
     padding: 0;
     overflow: hidden;
     color: var(--ink);
-    background: var(--panel);
-    border: 1px solid var(--line-2);
-    border-radius: var(--r3);
-    box-shadow: var(--shadow);
   }
   dialog[open] {
     display: flex;

@@ -69,10 +69,10 @@
             align={after ? 'left' : 'right'}
             buttonClass="branch"
           >
-            {#snippet button()}<span class="text">{nameOf(branch)}</span>{#if reached(branch)}: {reached(
+            {#snippet button()}<span class="text ellipsis">{nameOf(branch)}</span>{#if reached(branch)}: {reached(
                   branch,
                 )}{/if}{/snippet}
-            <div class="compare">
+            <div class="compare stack">
               {#if session.owner}
                 <label class="field">
                   <span class="label">Name</span><input
@@ -154,12 +154,6 @@
   }
   .text {
     max-width: 240px;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .compare {
-    display: grid;
-    gap: 12px;
   }
   dl {
     display: grid;
@@ -168,9 +162,6 @@
   }
   dt {
     color: var(--ink-3);
-  }
-  dd {
-    margin: 0;
   }
   @media (max-width: 640px) {
     svg {

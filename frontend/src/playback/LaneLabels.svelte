@@ -53,14 +53,14 @@
         <span role={layer.meaning ? 'img' : null} aria-label={layer.meaning} title={layer.meaning}>
           <GlyphIcon name={layer.sign === 'bad' ? 'wrong' : layer.sign} />
         </span>
-        <b title={layer.title}>{layer.title}</b>
-        {#if unjudged[i]}<span class="value">not checked</span>
-        {:else if layer.wrong > 0}<span class="value wrong"><b>{count(layer.wrong)}</b> wrong</span>
+        <b class="ellipsis" title={layer.title}>{layer.title}</b>
+        {#if unjudged[i]}<span class="help">not checked</span>
+        {:else if layer.wrong > 0}<span class="wrong help"><b>{count(layer.wrong)}</b> wrong</span>
         {:else if layer.since !== null}
           <!-- The judges' samples are slightly ahead of the moment shown. -->
           {const since = $derived(Math.min(layer.since, run.summary?.t ?? 0))}
           <span
-            class={['value', layer.sign === 'ok' && 'good']}
+            class={['help', layer.sign === 'ok' && 'good']}
             title={wellSince(i, since)}
             data-testid="stabilised"
           >
@@ -79,18 +79,18 @@
     data-testid="delivery"
   >
     <GlyphIcon name="delivered" />
-    <b>Delivery</b>
+    <b class="ellipsis">Delivery</b>
     {#if typeof run.delivery === 'object'}
       {const { reached, expected } = $derived(run.delivery)}
-      <span class="value share">
+      <span class="share help">
         <b>{expected < 100 ? `${reached} of ${expected}` : percentOf(reached, expected)}</b>{qualifier(
           run.delivery,
         )}
       </span>
-    {:else}<span class="value">{run.delivery}</span>{/if}
+    {:else}<span class="help">{run.delivery}</span>{/if}
   </div>
 {/if}
-{#if geometry.overview}<span class="label whole" style={placed(geometry.overview)}>Whole run</span>{/if}
+{#if geometry.overview}<span class="label whole help" style={placed(geometry.overview)}>Whole run</span>{/if}
 
 <style>
   .label {
@@ -106,13 +106,6 @@
   }
   .label > b {
     flex: 1;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .value,
-  .whole {
-    font-size: var(--t0);
-    color: var(--ink-3);
   }
   .whole {
     justify-content: flex-end;

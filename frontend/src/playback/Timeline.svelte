@@ -120,7 +120,7 @@
       {#if media.phone}{@render children?.()}{/if}
     </div>
     {#if open && !media.phone}
-      <div class="about">
+      <div class="about help">
         {#if moved}<button class="link" onclick={() => trace?.reset()}>Reset the zoom</button>{/if}
         {#if layers + Number(delivery) > 2 && !media.flat}
           <p>{legend}</p>
@@ -217,8 +217,6 @@
     align-content: start;
     justify-items: start;
     gap: 9px;
-    font-size: var(--t0);
-    color: var(--ink-3);
   }
   .about > :first-child {
     margin-top: 6px;

@@ -77,7 +77,6 @@
     border-radius: 2px;
   }
   .icon {
-    flex: none;
     width: 28px;
     height: 28px;
   }

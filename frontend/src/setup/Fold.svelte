@@ -13,7 +13,9 @@
 </script>
 
 <details bind:open>
-  <summary><b>{title}</b> <span class="mute">{note}</span><Icon name="chevron" small /></summary>
+  <summary class="flex-row">
+    <b>{title}</b> <span class="mute">{note}</span><Icon name="chevron" small />
+  </summary>
   <div class="stack">{@render children()}</div>
 </details>
 
@@ -22,9 +24,6 @@
     border-top: 1px solid var(--line);
   }
   summary {
-    display: flex;
-    align-items: center;
-    gap: 8px;
     min-height: 38px;
     cursor: pointer;
     list-style: none;

@@ -48,7 +48,7 @@
       {/if}
     </div>
   </div>
-  <div class="end">
+  <div class="end buttons">
     <div class="repeat">
       {#if repeatable && !verdict?.problem}
         <label class="check">
@@ -109,11 +109,8 @@
     background: var(--sunk);
   }
   .end {
-    display: flex;
-    flex-wrap: wrap;
     align-items: end;
     justify-content: end;
-    gap: 8px;
   }
   .repeat {
     flex: 1 1 260px;

@@ -38,7 +38,7 @@
   <div class="sections scroll" role="group" aria-label="Sections" bind:this={sections}>
     {#each SECTIONS as section (section)}
       <button type="button" aria-pressed={ui.setup === section} onclick={() => (ui.setup = section)}>
-        <span class="title">
+        <span class="title help">
           {TITLES[section]}<span class="aloud">:</span>
           {#if draft[section].isChanged}<span class="changed">changed</span>{/if}
         </span>
@@ -84,8 +84,6 @@
     display: flex;
     flex-wrap: wrap;
     justify-content: space-between;
-    font-size: var(--t0);
-    color: var(--ink-3);
   }
   .changed {
     color: var(--sub);

@@ -23,9 +23,9 @@
 
 <div class="choices">
   {#each Object.entries(PANELS) as [panel, title] (panel)}
-    <label><input type="checkbox" value={panel} bind:group={chosen.panels} />{title}</label>
+    <label class="flex-row"><input type="checkbox" value={panel} bind:group={chosen.panels} />{title}</label>
   {/each}
-  <label><input type="checkbox" bind:checked={chosen.play} />Start automatically</label>
+  <label class="flex-row"><input type="checkbox" bind:checked={chosen.play} />Start automatically</label>
 </div>
 <select class="input" aria-label="Theme" bind:value={chosen.theme}>
   <option value={null}>Light or dark, as the reader prefers</option>
@@ -48,9 +48,6 @@
     grid-template-columns: 1fr 1fr;
   }
   label {
-    display: flex;
-    align-items: center;
-    gap: 8px;
     min-height: 30px;
     accent-color: var(--ink);
   }

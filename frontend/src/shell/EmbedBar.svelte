@@ -11,8 +11,10 @@
   const playing = $derived(run.state?.playing ?? false)
 </script>
 
-<header>
-  <h1><b>{run.protocol?.title ?? 'Ringcast'}</b> <span class="mute">{run.scenario?.name}</span></h1>
+<header class="top-bar">
+  <h1 class="ellipsis">
+    <b>{run.protocol?.title ?? 'Ringcast'}</b> <span class="mute">{run.scenario?.name}</span>
+  </h1>
   {#if !showsPanel('timeline')}
     <button
       class="icon"
@@ -51,13 +53,8 @@
 
 <style>
   header {
-    display: flex;
-    align-items: center;
     gap: 6px;
-    padding: 0 16px;
     white-space: nowrap;
-    background: var(--panel);
-    border-bottom: 1px solid var(--line);
   }
   @media (max-width: 640px) {
     header {
@@ -70,8 +67,6 @@
   }
   h1 {
     flex: 1;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   b {
     margin-right: 6px;

@@ -42,7 +42,7 @@
   </span>
 {:else if verified === false}
   <span
-    class="different"
+    class="amber"
     title="Differs from the shared run: expected digest {session.expected}"
     data-testid="different"
   >
@@ -73,9 +73,6 @@
   }
   .identical {
     color: var(--ink-2);
-  }
-  .different {
-    color: var(--wrong-ink);
   }
   .watching {
     color: var(--sub);

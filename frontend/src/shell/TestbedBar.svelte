@@ -14,9 +14,9 @@
   })
 </script>
 
-<header>
-  <h1><span class="desk">Ringcast testbed:{' '}</span>{run.protocol?.title}</h1>
-  <p class="real" data-testid="real-time">
+<header class="top-bar">
+  <h1 class="ellipsis"><span class="desk">Ringcast testbed:{' '}</span>{run.protocol?.title}</h1>
+  <p class="flex-row" data-testid="real-time">
     <b>Real time</b>
     <span>{plural(processes, 'process', 'processes')}<span class="desk">{' '}connected by UDP</span></span>
   </p>
@@ -43,28 +43,13 @@
 
 <style>
   header {
-    display: flex;
-    align-items: center;
     gap: var(--s4);
     min-width: 0;
-    padding: 0 var(--s4);
     white-space: nowrap;
-    background: var(--panel);
-    border-bottom: 1px solid var(--line);
-  }
-  header :global(p) {
-    margin: 0;
   }
   h1 {
-    overflow: hidden;
     font-size: 16px;
     font-weight: 700;
-    text-overflow: ellipsis;
-  }
-  .real {
-    display: flex;
-    align-items: center;
-    gap: var(--s2);
   }
   b {
     padding: 2px 10px;

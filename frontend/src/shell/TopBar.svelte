@@ -24,7 +24,7 @@
 </script>
 
 <header
-  class={['top', introduces && 'introduces', (!session.owner || opening.watched) && 'in-class']}
+  class={['top top-bar', introduces && 'introduces', (!session.owner || opening.watched) && 'in-class']}
   {@attach fitNames}
 >
   <h1 class="aloud">Ringcast</h1>
@@ -123,12 +123,7 @@
 
 <style>
   .top {
-    display: flex;
-    align-items: center;
     gap: var(--s2);
-    padding: 0 var(--s4);
-    background: var(--panel);
-    border-bottom: 1px solid var(--line);
     position: relative;
     z-index: 8;
   }

@@ -14,7 +14,7 @@
 </script>
 
 {#if failure !== null}
-  <div class="obstacle" data-testid="obstacle">
+  <div class="obstacle cover" data-testid="obstacle">
     <h2>The engine has stopped</h2>
     <p>
       The simulation runs in your browser, and needs a recent Firefox, Chrome, Edge or Safari and enough free
@@ -38,10 +38,10 @@
   {#await import('../code/edit/SharedChange.svelte') then { default: SharedChange }}
     {#key obstacle}<SharedChange fragment={obstacle.fragment} />{/key}
   {:catch}
-    <p class="obstacle" role="alert">This part of the page could not be loaded. Reload the page.</p>
+    <p class="obstacle cover" role="alert">This part of the page could not be loaded. Reload the page.</p>
   {/await}
 {:else if obstacle}
-  <div class="obstacle" data-testid="obstacle">
+  <div class="obstacle cover" data-testid="obstacle">
     {#if obstacle.kind === 'needs-server'}
       <h2>Watching together needs a server</h2>
       <PageInfo />
@@ -87,16 +87,9 @@
 
 <style>
   .obstacle {
-    position: absolute;
-    inset: 0;
-    z-index: 7;
-    background: var(--paper);
-    display: flex;
-    flex-direction: column;
     justify-content: center;
     gap: 8px;
     padding: 26px max(24px, calc(50% - 260px));
-    overflow: auto;
   }
   .obstacle > :global(svg) {
     margin-bottom: 10px;

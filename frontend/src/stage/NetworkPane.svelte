@@ -134,7 +134,7 @@
   onfit={zoomed ? () => view?.fit() : null}
   {hidden}
 >
-  <div class={['host', ui.placing && 'placing']} bind:this={host}></div>
+  <div class={['host fill', ui.placing && 'placing']} bind:this={host}></div>
   <p id="{uid}-text" class="aloud">{text}</p>
   {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}
   {#if view && !hidden}<Annotations {view} />{/if}
@@ -156,10 +156,6 @@
 </PaneFrame>
 
 <style>
-  .host {
-    position: absolute;
-    inset: 0;
-  }
   .host.placing :global(*) {
     cursor: crosshair !important;
   }

@@ -92,7 +92,9 @@
   {#each known as [title, list] (title)}
     <h2>{title}</h2>
     <ul>
-      {#each list as [glyph, label] (glyph)}<li><GlyphIcon name={glyph} size={16} />{label}</li>{/each}
+      {#each list as [glyph, label] (glyph)}<li class="flex-row">
+          <GlyphIcon name={glyph} size={16} />{label}
+        </li>{/each}
     </ul>
   {/each}
   {#if extra.length}
@@ -134,9 +136,6 @@
     gap: 4px 14px;
   }
   li {
-    display: flex;
-    gap: 8px;
-    align-items: center;
     line-height: 1.25;
   }
   .extra {

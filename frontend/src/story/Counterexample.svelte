@@ -81,7 +81,7 @@
 {#if verdict && !run.changed && !dismissed}
   <Note glyph={!isShown ? 'info' : verdict.fails ? 'bad' : 'ok'} data-testid="verdict" ondismiss={dismiss}>
     <b class="should">{verdict.should}</b>
-    {#if isShown}<span class={verdict.fails ? 'fails' : 'good'}>{verdict.happened}</span>{/if}
+    {#if isShown}<span class={verdict.fails ? 'amber' : 'good'}>{verdict.happened}</span>{/if}
     {#snippet actions()}
       {#if session.owner && !run.state?.playing}
         <button class="link offer" onclick={() => show(verdict)}>{isShown ? 'Again' : 'Show me'}</button>
@@ -91,9 +91,6 @@
 {/if}
 
 <style>
-  .fails {
-    color: var(--wrong-ink);
-  }
   .good {
     color: var(--legit);
   }

@@ -85,7 +85,7 @@
   brief={ui.shows('positions') ? size : ''}
   onfit={zoomed ? () => view?.fit() : null}
 >
-  <div class="host" bind:this={host}></div>
+  <div class="fill" bind:this={host}></div>
   {#if overlay === null}<NotLoaded />{/if}
   <p id="{uid}-text" class="aloud">
     {size && `${size}. `}{caption}
@@ -93,10 +93,3 @@
   </p>
   {@render children?.()}
 </PaneFrame>
-
-<style>
-  .host {
-    position: absolute;
-    inset: 0;
-  }
-</style>

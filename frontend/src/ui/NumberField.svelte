@@ -41,7 +41,7 @@
     aria-describedby="{id}-help"
     bind:value
   />
-  <span class={['help', wrong !== null && 'wrong']} id="{id}-help">
+  <span class={['help', wrong !== null && 'amber']} id="{id}-help">
     {#if wrong}{wrong}{:else}{help || rangeOf({ lo, hi })}{/if}
   </span>
 </div>
@@ -49,9 +49,6 @@
 <style>
   .field {
     flex: 1;
-  }
-  .wrong {
-    color: var(--wrong-ink);
   }
   label .mute {
     font-weight: 400;

@@ -76,7 +76,7 @@
           />
         {/if}
       {/if}
-      <span class={['help', wrong !== null && 'wrong']} id="{at}-help">
+      <span class={['help', wrong !== null && 'amber']} id="{at}-help">
         {#if wrong}{wrong}{:else}{field.help}{#if field.kind === 'number' || field.kind === 'range'}{' '}<span
               class="range"
             >
@@ -104,8 +104,5 @@
   }
   .range {
     white-space: nowrap;
-  }
-  .wrong {
-    color: var(--wrong-ink);
   }
 </style>

@@ -79,7 +79,9 @@
       </span>{/each}
   </div>
   <ol>
-    {#each nodes as id (id)}<li class={[litNodes.has(id) && 'on']} title={nameOf(id)}>{nameOf(id)}</li>{/each}
+    {#each nodes as id (id)}<li class={['ellipsis', litNodes.has(id) && 'on']} title={nameOf(id)}>
+        {nameOf(id)}
+      </li>{/each}
   </ol>
   <div class="plot" bind:clientWidth={width}>
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (the keys are above) -->
@@ -142,8 +144,6 @@
     height: 22px;
     line-height: 22px;
     padding-right: 8px;
-    overflow: hidden;
-    text-overflow: ellipsis;
     white-space: nowrap;
     font-size: var(--t0);
     color: var(--ink-2);

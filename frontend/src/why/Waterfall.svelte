@@ -26,7 +26,7 @@
     {#each why.rows as subscriber, k (subscriber.node)}
       {const name = $derived(nameOf(subscriber.node))}
       <li class={[missed(subscriber) && 'missed', k === row && 'on']}>
-        <button class="name" aria-pressed={k === row} title={name} onclick={() => onpick(k)}>
+        <button class="name ellipsis" aria-pressed={k === row} title={name} onclick={() => onpick(k)}>
           {name}
         </button>
         <div class="bars">
@@ -82,8 +82,6 @@
   .name {
     padding: 6px 8px;
     text-align: left;
-    overflow: hidden;
-    text-overflow: ellipsis;
     white-space: nowrap;
   }
   .bars {

@@ -163,7 +163,7 @@
                     onclick={() => pick(k)}
                   >
                     <GlyphIcon name={missed(subscriber) ? 'wrong' : 'pub'} size={18} />
-                    <span><b>{subscriber.title}</b> {subscriber.text}</span>
+                    <span><b class="heading">{subscriber.title}</b> {subscriber.text}</span>
                   </button>
                 </li>
               {/if}
@@ -315,10 +315,6 @@
   }
   .missed .pending[aria-pressed='true'] {
     border-color: var(--pub);
-  }
-  .missed b {
-    font-size: var(--t2);
-    font-weight: 650;
   }
   .hop {
     display: flex;

@@ -36,7 +36,7 @@
   <section aria-label="Check" class={[isStale && !busy && 'stale']} bind:this={panel}>
     <div role="status">
       <p class="help">{busy ? 'Your check' : 'Your last check'}</p>
-      <h3 class={['headline', !busy && (result?.passed ? 'passed' : 'failed')]}>
+      <h3 class={['headline', !busy && (result?.passed ? 'passed' : 'amber')]}>
         {busy ? 'Checking…' : result?.headline}
       </h3>
       {#if result && isStale && !busy}<p>You have changed the code since this check.</p>{/if}
@@ -144,9 +144,6 @@
   }
   h3.passed {
     color: var(--legit);
-  }
-  h3.failed {
-    color: var(--wrong-ink);
   }
   .stale :is(h3, .mark) {
     filter: grayscale(1);

@@ -65,7 +65,7 @@
   <button class="outline" onclick={() => void opening.startExample()}>Start with an example</button>
 {/snippet}
 
-<div class="shared" data-testid="shared-change">
+<div class="shared cover" data-testid="shared-change">
   {#await read(fragment)}
     <p class="mute">Reading the link…</p>
   {:then shared}
@@ -128,15 +128,8 @@
 
 <style>
   .shared {
-    position: absolute;
-    inset: 0;
-    z-index: 7;
-    display: flex;
-    flex-direction: column;
     gap: 10px;
     padding: 20px max(14px, calc(50% - 440px));
-    background: var(--paper);
-    overflow: auto;
   }
   /* There is no run yet for the time line. */
   :global(#app .page:has([data-testid='shared-change']) > :is(footer, nav)) {

@@ -63,7 +63,7 @@
       {/each}
     </div>
   {/if}
-  <p class="more">
+  <p class="more help">
     <span class="when">{row.held ? 'held, ' : ''}{arrivalText(row.due, now)}</span>
     <span class="mono">{fieldsText(row.message)}</span>
   </p>
@@ -111,9 +111,7 @@
   }
   .more {
     grid-column: 1 / -1;
-    font-size: var(--t0);
     font-variant-ligatures: none;
-    color: var(--ink-3);
   }
   .when {
     margin-right: 6px;

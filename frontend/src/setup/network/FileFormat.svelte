@@ -137,7 +137,9 @@
       <details>
         <summary>Say which column is which</summary>
         <div class="columns">
-          <label for="{id}-header">Line of the header<span class="cells">0 if there is none</span></label>
+          <label for="{id}-header">
+            Line of the header<span class="cells ellipsis">0 if there is none</span>
+          </label>
           <input
             id="{id}-header"
             class="input"
@@ -149,7 +151,7 @@
           {#each columns as role, k (k)}
             <label for="{id}-{k}">
               Column {k + 1}
-              <span class="cells">{rows.map((row) => row[k] ?? '').join(' · ')}</span>
+              <span class="cells ellipsis">{rows.map((row) => row[k] ?? '').join(' · ')}</span>
             </label>
             <select
               id="{id}-{k}"
@@ -221,10 +223,8 @@
   }
   .cells {
     display: block;
-    overflow: hidden;
     contain: inline-size;
     white-space: nowrap;
-    text-overflow: ellipsis;
     font: var(--t0) / 1.5 var(--mono);
     color: var(--ink-3);
   }

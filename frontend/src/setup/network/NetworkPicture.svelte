@@ -23,15 +23,11 @@
   })
 </script>
 
-<div bind:clientWidth={width} bind:clientHeight={height}>
+<div class="fill" bind:clientWidth={width} bind:clientHeight={height}>
   <canvas bind:this={canvas} aria-hidden="true"></canvas>
 </div>
 
 <style>
-  div {
-    position: absolute;
-    inset: 0;
-  }
   canvas {
     width: 100%;
     height: 100%;

@@ -81,7 +81,7 @@
         <label class="check" title={on && last ? 'At least one value is needed' : undefined}>
           <input type="checkbox" checked={on} disabled={on && last} onchange={() => toggle(i)} />
           <span>{label}</span>
-          {#if unplayable[label]}<span class="help note problem" title={unplayable[label]}>
+          {#if unplayable[label]}<span class="help note problem ellipsis" title={unplayable[label]}>
               {unplayable[label]}
             </span>
           {:else if note}<span class="help note">{note}</span>{/if}
@@ -168,8 +168,6 @@
     white-space: nowrap;
   }
   .problem {
-    overflow: hidden;
-    text-overflow: ellipsis;
     max-width: 55%;
   }
   .compare {

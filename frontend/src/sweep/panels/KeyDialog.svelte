@@ -16,6 +16,7 @@
 </script>
 
 <dialog
+  class="popup"
   bind:this={dialog}
   aria-labelledby="key-title"
   onclose={() => sweepKey.answer(dialog?.returnValue || null)}
@@ -48,11 +49,8 @@
     width: min(400px, calc(100vw - 32px));
     margin: auto;
     padding: 18px;
-    border: 1px solid var(--line-2);
     border-radius: var(--r2);
     color: inherit;
-    background: var(--panel);
-    box-shadow: var(--shadow);
   }
   dialog::backdrop {
     background: rgb(0 0 0 / 40%);
