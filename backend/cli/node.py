@@ -1,4 +1,4 @@
-"""`ringcast node` and `ringcast key`: one node of a protocol on a real network."""
+"""Defines `ringcast node`, which runs one node on a real network, and `ringcast key`, which creates its key file."""
 
 import argparse
 import asyncio
@@ -25,7 +25,7 @@ PROTOCOL = "psvr2"
 
 
 def add_to(commands: Any) -> None:
-    """Add the two commands."""
+    """Add the commands `node` and `key` to the parser."""
     add = (node := add_command(commands, "node")).add_argument
     add(
         "--listen",
@@ -91,6 +91,7 @@ def add_to(commands: Any) -> None:
 
 
 def _parameter(text: str) -> tuple[str, Any]:
+    """Parse NAME=VALUE. The value is read as JSON if possible, and otherwise as text."""
     name, equals, value = text.partition("=")
     if not equals:
         raise argparse.ArgumentTypeError(f"{text!r} is not NAME=VALUE, such as hello_s=0.5")
@@ -113,6 +114,7 @@ def survive_closed_pipes() -> None:
 
 
 def _node(args: argparse.Namespace) -> int:
+    """Run a node until the user stops it, and then log its counters."""
     logging.basicConfig(format="%(message)s")
     log.setLevel(logging.INFO)
     survive_closed_pipes()
@@ -142,11 +144,13 @@ def _node(args: argparse.Namespace) -> int:
 
 
 async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] | None) -> None:
+    """Connect the node to standard input and output, or to the MQTT broker, until it is stopped."""
     loop, stop = asyncio.get_running_loop(), asyncio.Event()
     if sys.platform != "win32":
         loop.add_signal_handler(signal.SIGTERM, stop.set)
 
     def call(action: Coroutine[Any, Any, T]) -> T:
+        """Run a coroutine on the event loop from another thread, and wait for its result."""
         return asyncio.run_coroutine_threadsafe(action, loop).result()
 
     async def publish(line: bytes) -> None:

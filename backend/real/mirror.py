@@ -1,13 +1,13 @@
-"""An engine that calls no rule: its nodes are processes on loopback, and it mirrors their state and their trace.
+"""Runs each node of a testbed as a process on loopback, and presents their state and trace as a simulator's.
 
-`run(until)` waits until the wall clock has reached that time, and then asks all processes for a report at once. So the
-judges see the state of nearly one moment, and `Run`, the report and the web UI work as for a simulation.
+`run(until)` waits until the wall clock has reached that time, and then asks all processes for a report at once. The
+judges therefore see the state of nearly one moment, and `Run`, the report and the web UI work as for a simulation.
 
-A failed node is killed, and a fresh process takes its place, which waits until the node is restored. A failed link
-drops frames at the receiver. A memory fault is drawn here, from the simulator's random stream, and sent to the node.
+A failed node is killed and replaced by a new process, which waits until the node is restored. A failed link drops
+frames at the receiver. A memory fault is drawn here, from the simulator's random stream, and sent to the node.
 
-Unlike a node of `ringcast node`, a process has a slot for each neighbour of the scenario from its start. So its rows have
-the shape that the judges expect. The object of a node arrives pickled, but only over the socket pair of its own process.
+Unlike a node of `ringcast node`, a process has a slot for each neighbour of the scenario from its start, so its rows
+have the shape that the judges expect. A node's object arrives pickled, but only over the socket pair of its own process.
 """
 
 import marshal
@@ -37,9 +37,9 @@ from engine.core.trace import DEAD_LINK, DEAD_NODE, FILTERED, LOSS, SEND, Record
 FRESH_S = 0.02
 """Reports of this age still count as the present state."""
 ANSWER_S = 120.0
-"""A process that does not answer for so long is taken to hang. A start on a loaded machine is slow."""
+"""A process that does not answer within this time is taken to hang. A start on a loaded machine is slow."""
 TRAVEL_S = 1.0
-"""A publication counts as on its way for so long after it was last sent, which covers the link's retries."""
+"""A publication counts as in transit for this time after it was last sent, which covers the link's retries."""
 MARKS_PER_PROCESS = 1 << 32
 DROP_COUNTERS = {
     "lost by chance": LOSS,
@@ -51,7 +51,7 @@ PACKAGES = Path(__file__).parents[2]
 
 
 class Process:
-    """The process of one node."""
+    """Starts the process of one node, and holds the connection that controls it."""
 
     def __init__(self, briefing: Briefing, sock: socket.socket) -> None:
         self._name = briefing.name
@@ -72,12 +72,12 @@ class Process:
         self.tell(*briefing)
 
     def tell(self, *message: Any) -> None:
-        """Send a message. If the process has ended, its next report says so."""
+        """Send a command to the process. If the process has ended, the next call of `report` raises an error."""
         with suppress(ConnectionError):
             self._connection.send_bytes(plain(message))
 
     def report(self) -> Report:
-        """The answer to the message `report`. Raises ScenarioError."""
+        """Wait for the process's answer to the command `report`. Raise ScenarioError if the process hangs or has ended."""
         problem = f"its process has not answered for {ANSWER_S:g} s"
         try:
             if self._connection.poll(ANSWER_S):
@@ -89,7 +89,7 @@ class Process:
         )
 
     def kill(self) -> None:
-        """End it with SIGKILL."""
+        """End the process with SIGKILL."""
         self.popen.kill()
         self.popen.wait()
         self._connection.close()
@@ -97,7 +97,10 @@ class Process:
 
 
 class Mirror(Simulator):
-    """Call `open` before the first `run`, and `close` in any case."""
+    """A simulator that runs no rule itself, but copies the state of real processes and forwards commands to them.
+
+    Call `open` before the first `run`, and always call `close`.
+    """
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -136,6 +139,7 @@ class Mirror(Simulator):
             sock.close()
 
     def _spawn(self, v: int) -> None:
+        """Start a new process for node v, which waits for `_go`."""
         spec, st, self._spawned = self.spec, self.st, self._spawned + 1
         chosen = {p.name for p in spec.all_params() if p.chooses_nodes}
         declared = zip(storage.columns(spec), self._columns, strict=True)
@@ -164,6 +168,7 @@ class Mirror(Simulator):
                     self.counters["lost at failed nodes"] += 1
 
     def _go(self, v: int) -> None:
+        """Send node v the content tables, link losses and subscriptions, and let its protocol start."""
         self._discard_frames(v)
         if self._content:
             self.processes[v].tell("set_values", "content", marshal.loads(self._content))
@@ -177,7 +182,7 @@ class Mirror(Simulator):
     # --- time
 
     def clock(self) -> float:
-        """The seconds since the nodes started. The first call starts them."""
+        """Return the seconds since the nodes started. The first call starts them."""
         if self._epoch is None:
             self._epoch = time.monotonic()
             for v in range(self.n):
@@ -198,6 +203,7 @@ class Mirror(Simulator):
         return True
 
     def _read_reports(self) -> None:
+        """Ask all running processes for a report, and merge the reports into the state, the trace and the counters."""
         self._reported_s = 0.0 if self._epoch is None else self.clock()
         self._tell_running("report", self.traced)
         for v in range(self.n):
@@ -210,6 +216,7 @@ class Mirror(Simulator):
         self._held.sort(key=lambda record: record[1])
 
     def _take(self, v: int, report: Report) -> None:
+        """Merge the report of node v into the state, the pending trace records and the counters."""
         for k, data in report.rows.items():
             row = marshal.loads(data)
             if self.spec.objects is not None and isinstance(row, str):
@@ -235,13 +242,14 @@ class Mirror(Simulator):
             self.own_counters[name] += amount
 
     def _note_travel(self, t: float, m: Any) -> None:
+        """Record that the publications in message m were in transit at time t."""
         for publication in publications_in(m):
             self.travelling[publication] = t, m
 
     # --- commands
 
     def _start_object(self, v: int) -> None:
-        """Each process starts its own object."""
+        """Do nothing, because each process starts its node's object itself."""
 
     def inject(self, v: int, m: Any, slot: int = NONE) -> None:
         if not self.alive[v]:
@@ -293,6 +301,7 @@ class Mirror(Simulator):
         self._tell_losses(sorted({w for _, w in losses}))
 
     def _tell_losses(self, receivers: Sequence[int]) -> None:
+        """Send each of these nodes the loss rates of its incoming links."""
         for w in receivers if self.processes else ():
             incoming = zip(self.peers[w], self.reverse_slots[w], strict=True)
             losses = {v: self.loss[v][j] if self.works[v][j] else FAILED_LINK for v, j in incoming}
@@ -310,6 +319,7 @@ class Mirror(Simulator):
                 self.processes[v].tell("set_rows", rows)
 
     def _is_object(self, field: Field) -> bool:
+        """Whether the field holds the object of a protocol in ordinary Python."""
         return self.spec.objects is not None and field.name == "node"
 
     def set_parameter(self, name: str, value: int) -> None:

@@ -1,4 +1,4 @@
-"""A run whose nodes are real processes, and its comparison with the simulator."""
+"""Runs a scenario with a real process for each node, and compares its report with the simulator's report."""
 
 import os
 from collections.abc import Collection, Iterator
@@ -25,12 +25,12 @@ COMMANDS = (
 )  # fmt: skip
 """All other commands move or add nodes, or reach into the simulator's queue of events."""
 MOST_FAULTS = 20
-"""Rows of a comparison."""
+"""The largest number of faults that a comparison lists."""
 UNFINISHED = "deliveries still on their way"
 
 
 class RealSimulation(InterpretedSimulation):
-    """What judges and readers see of the processes."""
+    """Presents the testbed's processes to judges and views through the interface of a simulation."""
 
     is_real = True
     sim: Mirror
@@ -47,7 +47,7 @@ class RealSimulation(InterpretedSimulation):
 
 
 def check_command(command: Command, path: str) -> None:
-    """Raises ScenarioError for a command that real processes cannot carry out."""
+    """Raise ScenarioError for a command that real processes cannot carry out."""
     if command.do not in COMMANDS:
         raise ScenarioError(f"{path}.do", command.do, ", ".join(COMMANDS), "not possible in a testbed")
     if command.new_nodes:
@@ -55,7 +55,7 @@ def check_command(command: Command, path: str) -> None:
 
 
 def check(scenario: Scenario) -> None:
-    """Raises ScenarioError for a scenario that only the simulator can run."""
+    """Raise ScenarioError for a scenario that only the simulator can run."""
     if os.name == "nt":
         raise ScenarioError("testbed", "Windows", "Linux, macOS or WSL", "not available on this system")
     real_protocol(scenario.protocol.name)
@@ -72,7 +72,7 @@ def check(scenario: Scenario) -> None:
 
 @contextmanager
 def real_run(scenario: Scenario, *, drawn: bool = False) -> Iterator[Run]:
-    """A run with a process for each node. Its time begins with the first `advance`. Raises ScenarioError."""
+    """Yield a run with a process for each node. Its time begins with the first `advance`. Raises ScenarioError."""
     check(scenario)
     # A real node has no automatic link selection, because it cannot know the whole network.
     run = Run(scenario.without_link_selection(), trace="none", engine=RealSimulation, drawn=drawn)
@@ -85,20 +85,20 @@ def real_run(scenario: Scenario, *, drawn: bool = False) -> Iterator[Run]:
 
 
 def mirror_of(run: Run) -> Mirror:
-    """The engine of a `real_run`."""
+    """Return the engine of a `real_run`."""
     assert isinstance(run.simulation, RealSimulation)
     return run.simulation.sim
 
 
 def real_report(run: Run) -> dict[str, Any]:
-    """The usual report without a digest, because a real run cannot be replayed, and with the nodes' counters."""
+    """Return the run's report with the nodes' counters. It has no digest, because a real run cannot be replayed."""
     mirror = mirror_of(run)
     testbed = {"lag_s": round(mirror.lag_s, 3), "counters": dict(sorted(mirror.counters.items()))}
     return run_report(run) | {"digest": None, "testbed": testbed}
 
 
 def comparison(simulated: dict[str, Any], real: dict[str, Any]) -> list[str]:
-    """The lines of a table that compares two reports of one scenario."""
+    """Return the lines of a table that compares two reports of one scenario."""
     rows = [("", "simulated", "real")]
     rows += [(a, x, y) for (a, x), (_, y) in zip(_results(simulated), _results(real), strict=True)]
     rows = [row for row in rows if row != (UNFINISHED, "0", "0")]
@@ -107,6 +107,7 @@ def comparison(simulated: dict[str, Any], real: dict[str, Any]) -> list[str]:
 
 
 def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield the label and the formatted value of each row of a comparison, for one report."""
     published, delivery = report["publications"], report["delivery"]
     # A latency counts from the first send, because the testbed's command takes a while to reach the publisher.
     arrivals = [
@@ -121,7 +122,7 @@ def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
     yield "messages sent", f"{sum(report['messages'].values()):,}"
     yield from ((f"count.{name}", f"{round(x, 3):,}") for name, x in report.get("counters", {}).items())
     faults = report["stabilisation"]["faults"] if report["legitimacy"] else []
-    # Power-on is left out if commands of the same moment take its place.
+    # Power-on is left out if commands of the same moment replace it.
     faults = [f for f in faults if f["caused_by"] or all(other is f or other["t"] > 0 for other in faults)]
     requests = {"subscribe", "unsubscribe"}
     for fault in [f for f in faults if f["t"] == 0 or f["caused_by"].keys() - requests][:MOST_FAULTS]:

@@ -1,7 +1,7 @@
-"""One process of a testbed: a host and a link as in `ringcast node`, which the testbed controls over a connection.
+"""Runs one node of a testbed: a host and a link as in `ringcast node`, which the testbed controls over a connection.
 
 The testbed first sends a `Briefing`, and then the names and arguments of methods of `Watched`. The process answers only
-`report`, so it never waits for the testbed. It ends with the testbed, even if that was killed while a rule hangs.
+`report`, so it never waits for the testbed. It ends with the testbed, even if the testbed is killed while a rule hangs.
 """
 
 import asyncio
@@ -29,16 +29,16 @@ from engine.core.errors import ProtocolBug
 from engine.core.trace import DELIVER, DROP, FILTERED, RECV, SEND, Record
 
 PAYLOAD = bytes(20)
-"""As long as a payload in the simulator."""
+"""A dummy payload of the size that the simulator assumes."""
 CONTENTS = 1 << 20
 FAILED_LINK = 2.0
 """The loss of a failed link, which is counted apart from a loss of 1."""
 NODE_BITS = 8
-"""The lowest bits of a mark are its sender."""
+"""The lowest bits of a mark, which is a message's trace id, hold the id of the sender."""
 
 
 class Briefing(NamedTuple):
-    """What a process has to know before it starts. `marks`: a number above all marks of the node's earlier processes."""
+    """The configuration of a node's process. `marks` exceeds all trace ids that the node's earlier processes have used."""
 
     protocol: str
     is_plugin: bool
@@ -55,7 +55,7 @@ class Briefing(NamedTuple):
 
 
 class Report(NamedTuple):
-    """What has happened since the previous report. `rows`: the changed fields, by their place in `storage.columns`."""
+    """A node's activity since its previous report. `rows` has the changed fields, by their index in `storage.columns`."""
 
     rows: dict[int, bytes]
     records: list[Record]
@@ -67,12 +67,12 @@ class Report(NamedTuple):
 
 
 def plain(value: Any) -> bytes:
-    """Bytes for the other end of the connection. In this version of the format, equal values give equal bytes."""
+    """Serialise a value for the control connection. In this version of `marshal`'s format, equal values give equal bytes."""
     return marshal.dumps(value, 2)
 
 
 def columns_of(spec: ProtocolSpec, st: Any) -> list[Any]:
-    """The columns of a state, in the order that `Report.rows` refers to."""
+    """Return the columns of a state, in the order that `Report.rows` refers to."""
     layers = {layer.key: getattr(st, layer.key) for layer in spec.layers}
     return [getattr(layers[key], field.name) for key, field in storage.columns(spec)]
 
@@ -100,12 +100,12 @@ class Watched(Host):
     # --- what the testbed calls, besides `request`
 
     def go(self, epoch: float) -> None:
-        """Start the node."""
+        """Start the node. `epoch` is the monotonic time at which the run began."""
         self._datagrams.listen(self._receive_unless_lost)
         self.start(epoch)
 
     def publish_number(self, channel: int, publication: int) -> None:
-        """Publish, as the scenario's application does."""
+        """Publish a dummy payload under the publication number that the scenario has chosen."""
         self.publish(channel, publication, PAYLOAD)
 
     def corrupt_object(self) -> None:
@@ -114,7 +114,7 @@ class Watched(Host):
         self._handle_own(self._spec.objects.at_corruption)
 
     def set_losses(self, losses: dict[int, float]) -> None:
-        """Drop these shares of the frames from these neighbours. The senders are not told."""
+        """Drop this share of the frames from each listed neighbour. The senders do not learn of the loss."""
         self._losses = {self._addresses[w]: share for w, share in losses.items()}
 
     def set_rows(self, rows: dict[int, Any]) -> None:
@@ -152,7 +152,7 @@ class Watched(Host):
         counters.clear()
 
     def _as_data(self, row: Any) -> Any:
-        """The node's object travels as text, which is empty if it cannot be saved."""
+        """Return a row in a form that `plain` accepts. The node's object becomes text, which is empty if it cannot be saved."""
         objects = self._spec.objects
         if objects is None or not isinstance(row, objects.cls):
             return row
@@ -175,6 +175,7 @@ class Watched(Host):
             self._context.counters["lost on failed links" if share == FAILED_LINK else "lost by chance"] += 1
 
     def _mark(self, to: int, m: Any, values: list[Any]) -> int:
+        """Count a sent message. If its kind is traced, record it and return its trace id; otherwise return 0."""
         kind = self._wire_of[type(m)].kind
         self._sent[kind] += 1
         if issubclass(type(m), Packed):
@@ -198,6 +199,7 @@ class Watched(Host):
 
 
 def _protocol(briefing: Briefing) -> ProtocolSpec:
+    """Load the protocol that the briefing names."""
     if briefing.is_plugin:
         from engine.registry import protocol
 
@@ -209,6 +211,7 @@ def _protocol(briefing: Briefing) -> ProtocolSpec:
 
 
 async def _obey(connection: Connection, sock: socket.socket) -> None:
+    """Create the node from the briefing, and execute the testbed's commands until the connection closes."""
     node, loop = (
         Watched(Briefing(*marshal.loads(connection.recv_bytes())), connection, sock),
         asyncio.get_running_loop(),
@@ -228,7 +231,7 @@ async def _obey(connection: Connection, sock: socket.socket) -> None:
 
 
 def main() -> None:
-    """The process. Its arguments are the file descriptors of the connection, the node's UDP socket and the lifeline."""
+    """Run a node's process. The arguments are the file descriptors of the connection, the UDP socket and the lifeline."""
     end_with_parent(Connection(int(sys.argv[3])))
     with suppress(EOFError, ConnectionError):  # the testbed has ended
         asyncio.run(_obey(Connection(int(sys.argv[1])), socket.socket(fileno=int(sys.argv[2]))))
