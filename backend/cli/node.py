@@ -24,6 +24,17 @@ MQTT_PORT = 1883
 PROTOCOL = "psvr2"
 
 
+class _OneInterface(argparse.Action):
+    """Stores the value of `--interface`, and refuses a second value, which would otherwise replace the first."""
+
+    def __call__(self, parser: Any, namespace: Any, value: Any, option: str | None = None) -> None:
+        if namespace.interface is not None:
+            raise argparse.ArgumentError(
+                self, "a node uses only one interface; for several, use --listen 0.0.0.0 and list each --peer"
+            )
+        namespace.interface = value
+
+
 def add_to(commands: Any) -> None:
     """Add the commands `node` and `key` to the parser."""
     add = (node := add_command(commands, "node")).add_argument
@@ -41,6 +52,7 @@ def add_to(commands: Any) -> None:
     )
     add(
         "--interface",
+        action=_OneInterface,
         metavar="NAME",
         help="find the neighbours by link-local multicast on this interface (Linux)",
     )
@@ -177,6 +189,11 @@ async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] |
         loop.call_soon_threadsafe(stop.set)  # nobody reads any more, as after `| head`
 
     async with node:
+        bridge = None
+        if broker is not None:
+            from backend.real.mqtt import Bridge  # other commands start faster without paho
+
+            bridge = Bridge(node, *broker)
         for wanted in args.subscribe or ["#"] * (broker is not None):
             node.subscribe(wanted)
         if args.publish is not None:
@@ -184,13 +201,11 @@ async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] |
             _in_background(publish_lines)
         where = node.address + (f" on {args.interface}" if args.interface else "")
         log.info("node %s runs %s at %s; Ctrl-C stops it", node.name, args.protocol, where)
-        if broker is None:
+        if bridge is None:
             _in_background(print_messages)
             await stop.wait()
         else:
-            from backend.real.mqtt import Bridge
-
-            await Bridge(node, *broker).run(stop)
+            await bridge.run(stop)
 
 
 def _in_background(work: Callable[[], None]) -> None:

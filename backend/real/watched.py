@@ -67,7 +67,7 @@ class Report(NamedTuple):
 
 
 def plain(value: Any) -> bytes:
-    """Serialise a value for the control connection. In this version of `marshal`'s format, equal values give equal bytes."""
+    """Serialise a value for the control connection. In this version of the format, equal values give equal bytes."""
     return marshal.dumps(value, 2)
 
 
@@ -152,7 +152,7 @@ class Watched(Host):
         counters.clear()
 
     def _as_data(self, row: Any) -> Any:
-        """Return a row in a form that `plain` accepts. The node's object becomes text, which is empty if it cannot be saved."""
+        """Prepare a row for `plain`. The node's object becomes text, which is empty if it cannot be saved."""
         objects = self._spec.objects
         if objects is None or not isinstance(row, objects.cls):
             return row

@@ -1,0 +1,50 @@
+"""Decides which of two nodes keeps a broker.
+
+All nodes have the same client id, so each connection of one node ends the connection of the other node. On every
+connection, a node reads a retained claim and replaces it with its own claim. The node that started first names the other
+node as its rival there, and a node that finds itself named as the rival stops. Both nodes run on the broker's machine,
+so their monotonic clocks agree.
+"""
+
+import time
+from contextlib import suppress
+
+from msgspec import DecodeError, Struct, json
+
+from backend.real._mqtt_packets import Publication
+from backend.real.context import printable
+from engine.core.errors import ScenarioError
+
+TOPIC = "$ringcast/node"
+"""The filter # does not match a topic that begins with $, so neither applications nor the network get the claim."""
+
+
+class Claim(Struct):
+    """A node's claim to its broker. `rival_ns` is the start time of a node that has to stop, or 0."""
+
+    name: str
+    started_ns: int
+    rival_ns: int = 0
+
+
+class Claimant:
+    """Keeps this node's claim. `found` is the latest claim that the node has read from the broker."""
+
+    def __init__(self, name: str, broker: str) -> None:
+        self._own, self._broker = Claim(name, time.monotonic_ns()), broker
+        self.found: Claim | None = None
+
+    def read(self, payload: bytes) -> None:
+        """Take note of the broker's retained claim, unless it is unreadable."""
+        with suppress(DecodeError, UnicodeError):
+            self.found = json.decode(payload, type=Claim)
+
+    def renew(self) -> Publication:
+        """Return the claim to publish. Raise ScenarioError if an earlier node still uses the broker."""
+        own, found = self._own, self.found
+        if found and found.rival_ns == own.started_ns:
+            problem = f"the node {printable(found.name[:64])} uses this broker already"
+            raise ScenarioError("--mqtt", self._broker, "one node for each broker", problem)
+        if found and found.started_ns > own.started_ns:
+            own.rival_ns = found.started_ns
+        return Publication(TOPIC, json.encode(own), qos=0, retain=True)

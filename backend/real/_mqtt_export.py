@@ -1,0 +1,176 @@
+"""Passes the messages of the broker's clients into the network.
+
+The bridge takes every message at once into its own queue, because a broker would drop a backlog without telling the
+node. It acknowledges a message with QoS 1 only after the other bridges have confirmed that message. Until then the
+broker's session keeps a copy, which the broker sends again if the node is killed and restarted.
+"""
+
+import asyncio
+from collections import deque
+from dataclasses import dataclass
+from typing import Any
+
+from backend.real._mqtt_client import RECEIVE_MAXIMUM, Connection
+from backend.real._mqtt_packets import OVERHEAD_BYTES, Delivery, Publication
+from backend.real.context import put_bounded
+from backend.real.node import Node
+from backend.real.topics import check
+from engine.core.errors import ScenarioError
+
+MOST_BYTES = 30_000 * OVERHEAD_BYTES
+"""The limit of the queue, and of the unacknowledged messages. The broker thus never reaches `RECEIVE_MAXIMUM`."""
+QOS_0_BYTES = MOST_BYTES // 4
+"""Messages with QoS 0 enter only a queue that is shorter than this, so that they displace no message with QoS 1."""
+BACKLOG_S = 5.0
+
+
+@dataclass(slots=True)
+class Receipt:
+    """The progress of one message from the broker. `ticket` is set once the network has the message."""
+
+    packet_id: int
+    digest: int
+    cost: int
+    is_queued: bool = False
+    ticket: Any = None
+
+
+@dataclass(slots=True)
+class Queued:
+    """A message that waits for the network. `stored` and `again` are arguments of `Topics.publish`."""
+
+    message: Publication
+    receipt: Receipt
+    since_s: float
+    stored: bool
+    again: bool
+
+
+class Exporter:
+    """Queues the broker's messages, publishes them, and acknowledges them in the order of their arrival."""
+
+    def __init__(self, node: Node) -> None:
+        self._node, self._context = node, node.context
+        self._connection: Connection | None = None
+        self._queue: deque[Queued] = deque()
+        self._unacknowledged: deque[Receipt] = deque()
+        self._queued_bytes = self._unacknowledged_bytes = 0
+        self._recent: dict[int, Receipt] = {}  # the session's latest messages, by packet id
+        self._has_work = asyncio.Event()
+
+    def on_connect(self, connection: Connection, has_session: bool) -> None:
+        """Use a new connection, on which a resumed session repeats its unacknowledged messages."""
+        self._connection = connection
+        if not has_session:
+            self._recent.clear()
+
+    def on_disconnect(self) -> None:
+        """Forget the pending acknowledgements, which are valid only on their connection."""
+        self._connection, self._unacknowledged_bytes = None, 0
+        self._unacknowledged.clear()
+
+    def register(self, delivery: Delivery) -> Receipt | None:
+        """Schedule the acknowledgement of a message. Return its receipt, or None if the bridge has the message already."""
+        m, packet_id = delivery.message, delivery.packet_id
+        receipt = new = Receipt(packet_id, hash((m.topic, m.payload)), m.cost)
+        if m.qos:
+            known = self._recent.get(packet_id)
+            if delivery.is_repeated and known and known.digest == new.digest:
+                receipt = known
+            put_bounded(self._recent, packet_id, receipt, RECEIVE_MAXIMUM)
+            self._unacknowledged.append(receipt)
+            self._unacknowledged_bytes += receipt.cost
+        return new if receipt is new else None
+
+    def add(self, m: Publication, receipt: Receipt, *, stored: bool, again: bool) -> bool:
+        """Queue a message, and return whether the network can carry it. Every dropped message is counted."""
+        try:
+            check(m.topic, m.payload, m.qos, m.properties)
+        except ScenarioError as error:
+            self._context.lose("not carried", f"an MQTT message on {m.topic[:80]} is dropped: {error}")
+            return False
+        if m.qos == 0 and self._queued_bytes >= QOS_0_BYTES:
+            self._lose_to_backlog(m)
+            return True
+        self._queue.append(Queued(m, receipt, self._context.time(), stored, again))
+        self._queued_bytes += m.cost
+        receipt.is_queued = True
+        while self._queued_bytes > MOST_BYTES:
+            self._lose_to_backlog(self._pop().message)
+        self._has_work.set()
+        return True
+
+    def _lose_to_backlog(self, m: Publication) -> None:
+        text = f"MQTT messages with QoS {m.qos} are dropped, because they arrive faster than the network carries them"
+        self._context.lose("queue full", text)
+
+    def _pop(self) -> Queued:
+        queued = self._queue.popleft()
+        self._queued_bytes -= queued.message.cost
+        queued.receipt.is_queued = False
+        return queued
+
+    async def run(self) -> None:
+        """Publish the queued messages as fast as the network takes them."""
+        while True:
+            while not self._queue:
+                self._has_work.clear()
+                await self._has_work.wait()
+            await self._node.ready_to_publish(self._queue[0].message.qos)
+            self._publish(self._pop())
+
+    def _publish(self, queued: Queued) -> None:
+        m, now_s = queued.message, self._context.time()
+        if m.has_expired(now_s):
+            self._context.lose(
+                "expired", f"an MQTT message on {m.topic[:80]} has expired in the node's queue"
+            )
+            if not m.retain:
+                return
+            m = Publication(m.topic, b"", m.qos, retain=True)  # the previous retained value must still go
+        queued.receipt.ticket = self._node.topics.publish(
+            m.topic,
+            m.payload,
+            m.qos,
+            m.retain,
+            stored=queued.stored,
+            again=queued.again,
+            properties=m.properties,
+            lifetime_s=None if m.expires_s is None else m.expires_s - now_s,
+        )
+
+    def acknowledge(self) -> None:
+        """Acknowledge the messages that need no copy at the broker any more, and warn about a backlog."""
+        if self._queue and self._context.time() - self._queue[0].since_s > BACKLOG_S:
+            text = (
+                f"MQTT messages wait for more than {BACKLOG_S:g} s, because the network is too slow for them"
+            )
+            self._context.warn("backlog", text)
+        while self._connection and self._unacknowledged:
+            receipt = self._unacknowledged[0]
+            if receipt.is_queued or self._awaits_confirmation(receipt):
+                if self._unacknowledged_bytes <= MOST_BYTES:
+                    return
+                text = (
+                    "too many MQTT messages are unconfirmed; the oldest are lost if this node is killed now"
+                )
+                self._context.warn("acknowledged early", text)
+            self._unacknowledged_bytes -= self._unacknowledged.popleft().cost
+            self._connection.acknowledge(receipt.packet_id)
+
+    def _awaits_confirmation(self, receipt: Receipt) -> bool:
+        return receipt.ticket is not None and not self._node.topics.streams.is_settled(receipt.ticket)
+
+    @property
+    def expects_confirmation(self) -> bool:
+        """Whether the oldest unacknowledged message has left the queue, so that waiting may avoid a duplicate."""
+        return bool(self._unacknowledged) and not self._unacknowledged[0].is_queued
+
+    def close(self) -> None:
+        """Leave the unacknowledged messages to the broker's session, and count the other queued messages as lost."""
+        for receipt in self._unacknowledged:
+            receipt.is_queued = False
+            if receipt.ticket is not None:
+                self._node.topics.streams.withdraw(receipt.ticket)
+        if lost := sum(queued.receipt.is_queued for queued in self._queue):
+            self._context.lose("node stopped", "the node stops with MQTT messages in its queue", lost)

@@ -1,0 +1,105 @@
+"""Tests the bridge's packets, export queue and retained copies without a broker. paho encodes the expected bytes."""
+
+import asyncio
+from types import SimpleNamespace
+
+import pytest
+
+import ringcast
+from backend.cli import main
+from backend.real import _mqtt_export, _mqtt_retained
+from backend.real._mqtt_packets import Delivery, Publication, packed_properties, read_publish
+from tests.backend.real.brokers import properties
+
+
+def test_a_publish_packet_keeps_only_the_properties_that_subscribers_get():
+    forwarded = {
+        "PayloadFormatIndicator": 1,
+        "ResponseTopic": "r" * 200,
+        "UserProperty": [("a", ""), ("a", "b")],
+    }
+    section = properties(
+        **forwarded, MessageExpiryInterval=7, SubscriptionIdentifier=300, TopicAlias=1
+    ).pack()
+    m, packet_id, is_repeated, identifier = read_publish(0x3B, b"\0\1t\1\2" + section + b"data", 100.0)
+    assert (packet_id, is_repeated, identifier) == (258, True, 300)
+    assert m._replace(properties=b"") == Publication("t", b"data", 1, True, b"", 107.0)
+    assert packed_properties(m.properties, None) == properties(**forwarded).pack()
+
+
+def test_the_packet_size_includes_the_header_the_packet_id_and_the_expiry():
+    assert packed_properties(b"", 7) == properties(MessageExpiryInterval=7).pack()
+    assert Publication("é", bytes(122), 0, False).packet_bytes == 2 + 127
+    assert Publication("é", bytes(116), 1, False, b"", 1.0).packet_bytes == 3 + 128
+
+
+def export(messages):
+    """Give messages to an exporter that never publishes. Return the acknowledged packet ids and the counters."""
+
+    async def run():
+        acknowledged = []
+        async with ringcast.Node(listen=0) as node:
+            exporter = _mqtt_export.Exporter(node)
+            exporter.on_connect(SimpleNamespace(acknowledge=acknowledged.append), has_session=False)
+            for packet_id, m in enumerate(messages, 1):
+                exporter.add(
+                    m, exporter.register(Delivery(m, packet_id, False, 0)), stored=False, again=False
+                )
+            exporter.acknowledge()
+            exporter.close()
+        return acknowledged, {k: x for k, x in node.counters.items() if k.startswith("lost: ")}
+
+    return asyncio.run(run())
+
+
+def test_a_full_queue_counts_and_acknowledges_its_oldest_messages(monkeypatch):
+    m = Publication("t", bytes(50_000), 1, False)
+    monkeypatch.setattr(_mqtt_export, "MOST_BYTES", 160_000)
+    assert export([m] * 5) == ([1, 2], {"lost: queue full": 2})
+
+
+def test_qos_0_displaces_no_qos_1_and_is_counted_when_the_node_stops():
+    flood = [Publication("t", bytes(65_536), 0, False)] * 1000
+    acknowledged, lost = export([Publication("t", b"", 1, False), *flood])
+    assert acknowledged == []
+    assert lost["lost: queue full"] + lost["lost: node stopped"] == 1000
+
+
+def test_an_oversized_message_is_dropped_on_arrival():
+    assert export([Publication("t", bytes(1_000_000), 1, False)]) == ([1], {"lost: not carried": 1})
+
+
+@pytest.mark.parametrize(
+    ("is_imported", "has_session", "stored", "is_exported", "is_restored"),
+    [
+        (True, True, b"known", False, False),
+        (True, True, b"other", False, True),
+        (True, False, b"other", True, False),
+        (False, True, b"other", True, False),
+    ],
+)
+def test_a_stored_value_is_new_unless_the_broker_has_loaded_an_outdated_import(
+    is_imported, has_session, stored, is_exported, is_restored
+):
+    copies, m = _mqtt_retained.RetainedCopies(), Publication("t", stored, 1, True)
+    copies.remember(Publication("t", b"known", 1, True), is_imported=is_imported)
+    copies.on_connect(has_session)
+    assert copies.compare(m) == is_exported
+    if is_exported:
+        copies.remember(m, is_imported=False)
+    assert bool(copies.missing(0.0)) == is_restored
+
+
+def test_deleted_expired_and_evicted_retained_messages_are_not_restored(monkeypatch):
+    monkeypatch.setattr(_mqtt_retained, "MOST_BYTES", 4000)
+    copies = _mqtt_retained.RetainedCopies()
+    for topic, payload, expires_s in ("old", b"x", None), ("a", b"", None), ("b", b"x", 5), ("c", b"x", 15):
+        copies.remember(Publication(topic, payload, 1, True, b"", expires_s), is_imported=True)
+    copies.on_connect(has_session=False)
+    assert [copy.message.topic for copy in copies.missing(10.0)] == ["c"]
+
+
+def test_a_second_interface_is_refused(capsys):
+    with pytest.raises(SystemExit, match="2"):
+        main(["node", "--interface", "lo", "--interface", "lo"])
+    assert "a node uses only one interface" in capsys.readouterr().err
