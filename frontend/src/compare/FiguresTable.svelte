@@ -1,6 +1,6 @@
 <!-- What the compared runs cost and achieve, the best value of each row in bold, and the way to a sweep that tests it. -->
 <script lang="ts">
-  import { capitalise } from '../util/format'
+  import { capitalise, secondsText } from '../util/format'
   import { run } from '../run/run.svelte'
   import { draft } from '../sweep/draft.svelte'
   import { withoutBreaks } from '../sweep/measures'
@@ -16,6 +16,8 @@
   const finding = $derived(findingOf(runs))
   const totals = $derived(totalsOf(runs))
   const worth = $derived(worthFrom(runs))
+  const warmup = $derived(runs[0]?.figures.warmup_s ?? 0)
+  const warmingUp = $derived(warmup > 0 && runs.every(({ figures }) => figures.t <= warmup))
   const biased = $derived(rows.some(({ cells }) => cells.some((cell) => cell.biased)))
   const pending = $derived(
     rows.some(({ cells }) => cells.some(({ state, value }) => state === 'pending' && value !== null)),
@@ -33,6 +35,12 @@
 <section class="figures" data-testid="figures" aria-label="Metrics">
   {#if finding}<h2>{withoutBreaks(finding)}</h2>{/if}
   {#if totals}<p class="worth">{totals}</p>{/if}
+  {#if warmup}
+    <p class="help" data-testid="warmup">
+      {#if warmingUp}The warm-up lasts until {secondsText(warmup)}. Deliveries and costs count from then on.
+      {:else}Deliveries and costs leave out the warm-up, which ended at {secondsText(warmup)}.{/if}
+    </p>
+  {/if}
   <div class="scroll">
     <table class={[runs.length > 2 && 'many']} style:--runs={runs.length}>
       <thead>
@@ -68,7 +76,11 @@
     <p class="worth">{text}<b>{rate}</b>.</p>
   {/if}
   {#if !run.edited}
-    <button class="outline" onclick={() => void ask()} disabled={runs.length < 2 || !run.scenario}>
+    <button
+      class="outline"
+      onclick={() => void ask()}
+      disabled={runs.length < 2 || !run.scenario || warmingUp}
+    >
       Is it always so?
     </button>{/if}
 </section>

@@ -68,6 +68,7 @@ export interface Scenario {
   mobility?: Record<string, unknown>
   events?: ScenarioEvent[]
   duration_s?: number
+  warmup_s?: number
   compare?: Variant[]
   [rest: string]: unknown
 }

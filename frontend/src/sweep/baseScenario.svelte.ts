@@ -14,6 +14,7 @@ export class BaseScenario {
   private copied = $state.raw<Scenario | null>(null)
   /** undefined: as usual for the run. */
   private chosenDuration = $state<number | null | undefined>()
+  private chosenWarmup = $state<number | null | undefined>()
   /** Whether automatic traffic was added to a run without any. */
   traffic = $state(false)
   /** Without the events of the run, whose nodes other networks do not have. */
@@ -37,11 +38,12 @@ export class BaseScenario {
 
   readonly document = $derived.by((): Scenario | null => {
     if (!this.source) return null
-    const { compare: _, ...source } = withoutExpectation(this.source)
+    const { compare: _, warmup_s: __, ...source } = withoutExpectation(this.source)
     const events = this.eventless ? [] : (source.events ?? [])
     const topology = (this.keepsNetwork && this.ownNetwork) || source.topology
     const protocol = this.ofThisRun ? withoutDefaults(source.protocol, run.protocol?.params) : source.protocol
-    const document = { ...source, protocol, topology, events, duration_s: this.duration ?? 0 }
+    const times = { duration_s: this.duration ?? 0, ...(this.warmup ? { warmup_s: this.warmup } : {}) }
+    const document = { ...source, protocol, topology, events, ...times }
     return this.traffic ? { ...document, workload: usualTraffic(document.duration_s, run.world.n) } : document
   })
   /** Events that come too late to happen. */
@@ -59,10 +61,19 @@ export class BaseScenario {
     this.chosenDuration = seconds
   }
 
+  /** The virtual seconds at the start of a run that the metrics leave out. */
+  get warmup(): number | null {
+    return this.chosenWarmup === undefined ? (this.source?.warmup_s ?? 0) : this.chosenWarmup
+  }
+
+  set warmup(seconds: number | null) {
+    this.chosenWarmup = seconds
+  }
+
   /** Starts from this scenario; null: from the run on the page. */
   start(copied: Scenario | null): void {
     this.copied = copied
-    this.chosenDuration = undefined
+    this.chosenDuration = this.chosenWarmup = undefined
     this.traffic = this.eventless = this.sameNetwork = false
   }
 }

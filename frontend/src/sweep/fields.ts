@@ -74,7 +74,7 @@ export function fieldsToVary(
     ...fields(
       '',
       'Run',
-      fieldsOf(schema).filter(({ name }) => name === 'duration_s'),
+      fieldsOf(schema).filter(({ name }) => name === 'duration_s' || name === 'warmup_s'),
       base,
     ),
   ]

@@ -12,10 +12,11 @@ const ARRIVAL_S = 5
 const MOST_PUBLISHERS = 4
 
 /** A live run may go on for long after its last event, or have events after its planned end. */
-export function usualDuration({ duration_s = SHORTEST_S, events = [], workload }: Scenario): number {
+export function usualDuration(scenario: Scenario): number {
+  const { duration_s = SHORTEST_S, warmup_s = 0, events = [], workload } = scenario
   const ends = events.map(({ t = 0, duration_s: lasts = 0 }) => t + lasts)
   const last = Math.max(0, ...ends)
-  const needed = Math.max(SHORTEST_S, Math.ceil(last + AFTER_S))
+  const needed = Math.max(SHORTEST_S, Math.ceil(Math.max(last, warmup_s) + AFTER_S))
   // Traffic goes on until the end.
   return workload || last >= duration_s ? Math.max(duration_s, last && needed) : Math.min(duration_s, needed)
 }

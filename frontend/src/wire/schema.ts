@@ -97,6 +97,7 @@ const NAMED: Record<string, { title: string; unit: string }> = {
   mac: { title: 'Medium access', unit: '' },
   cols: { title: 'Columns', unit: '' },
   t: { title: 'Time', unit: 's' },
+  warmup_s: { title: 'Warm-up', unit: 's' },
   zipf: { title: 'Zipf exponent', unit: '' },
 }
 

@@ -129,6 +129,17 @@
             bind:value={draft.scenario.duration}
           />
         {/if}
+        {#if !draft.has('warmup_s')}
+          <NumberField
+            id="sweep-warmup"
+            label="Warm-up"
+            unit="s"
+            lo={0}
+            hi={DURATION.hi}
+            help="The metrics leave out this time at the start of a run."
+            bind:value={draft.scenario.warmup}
+          />
+        {/if}
       </section>
       <button type="button" class="link text" onclick={() => (text = true)}>Edit as JSON</button>
     {/if}
