@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable
+from collections.abc import Hashable, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Literal
 
@@ -71,7 +71,10 @@ class Run:
 
     @cached_property
     def deliveries(self) -> pd.DataFrame:
-        """A row for each publication and each subscriber that got it, also after the end. Unknown hops are NaN."""
+        """A row for each publication and each subscriber that got it, also after the end. Unknown hops are NaN.
+
+        The rows include the publications of the warm-up.
+        """
         import pandas as pd
 
         frame = pd.DataFrame(self._played.deliveries(), columns=list(DELIVERY_COLUMNS))
@@ -79,7 +82,7 @@ class Run:
 
     @cached_property
     def radio_use(self) -> pd.DataFrame:
-        """Bytes, air time and energy: a row for each node, by its label."""
+        """Bytes, air time and energy after the warm-up: a row for each node, by its label."""
         import pandas as pd
 
         nodes = pd.Index(self._played.nodes, name="node", tupleize_cols=False)
@@ -87,11 +90,32 @@ class Run:
 
     @cached_property
     def nodes(self) -> dict[Hashable, Any]:
-        """The protocol object of each node at the end of the run, by the node's label. A failed node has its last object.
+        """The state of each node at the end of the run, by the node's label. A failed node has its last state.
 
-        Raises: ScenarioError unless the protocol is a subclass of `ringcast.Protocol`.
+        For a subclass of `ringcast.Protocol`, the state is the node's object. For a declared protocol, it has the fields by
+        layer, as in `run.nodes[5].tree.parent`. A `NodeId` or a `Slot` is then a label or None, a `Flag` is a bool, and
+        a table with the axis `slot` or `node` is a dict by label.
         """
         return self._played.objects()
+
+    def over_time(self, interval_s: float = 1.0, metrics: Sequence[str] | None = None) -> pd.DataFrame:
+        """Return the metrics of each interval of time, including the warm-up, indexed by the interval's `start_s`.
+
+        An interval excludes its `end_s`, except for the last interval. Metrics of deliveries cover the publications that
+        were made in the interval, and costs cover what was sent in it. `wrong`, `records` and `memory` are states at its
+        end. A metric without a value is NaN.
+
+        metrics: names as in a sweep; by default all except `memory`. Costs, `records` and `memory` need a second
+        simulation of the run.
+        Raises: ScenarioError
+        """
+        import pandas as pd
+
+        return (
+            pd.DataFrame(self._played.over_time(interval_s, metrics))
+            .apply(pd.to_numeric)
+            .set_index("start_s")
+        )
 
     def graph(self, kind: Literal["links", "tree", "ring"] = "links") -> nx.Graph[Hashable]:
         """The working links, or the tree or ring that the nodes have built, at the end of the run.

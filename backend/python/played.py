@@ -11,6 +11,8 @@ from backend._common import PAGE
 from backend._common.switching import EVENTS_PER_SLICE, play_to_end
 from backend._common.unwatched import needs_layout, start_run
 from backend.memory import available_bytes
+from backend.python import _series
+from backend.python._node_state import declared_states
 from backend.python.documents import Request
 from backend.terminal import progress_bar
 from engine.core.errors import ScenarioError
@@ -76,13 +78,17 @@ class Played:
         return network.x, network.y
 
     def objects(self) -> dict[Hashable, Any]:
-        """Return the protocol object of each node that has started, by the node's label. Raises: ScenarioError"""
+        """Return the declared fields of each node, or the protocol object of each node that has started, by label."""
         spec = self.run.protocol
         if spec.objects is None:
-            problem = f"{spec.title} keeps its state in declared fields, so its nodes have no objects"
-            raise ScenarioError("protocol", spec.name, "a subclass of ringcast.Protocol", problem)
+            return declared_states(self.run.simulation, self.nodes)
         pairs = zip(self.nodes, self.run.simulation.state().own.node, strict=True)
         return {label: node for label, node in pairs if isinstance(node, spec.objects.cls)}
+
+    def over_time(self, interval_s: float, metrics: Sequence[str] | None) -> dict[str, list[Any]]:
+        """Return columns of metrics with a row for each interval. Raises: ScenarioError"""
+        with by_memory(self._memory), _QUIET, redirect_stdout(StringIO()):
+            return _series.over_time(self.run, self.books, interval_s, metrics)
 
     def report(self) -> dict[str, Any]:
         """The run report."""

@@ -95,8 +95,6 @@ def test_run_nodes_maps_each_label_to_the_nodes_protocol_object():
     seen = {label: node.seen for label, node in run.nodes.items()}
     assert seen == {(0, 0): {1}, (0, 1): {1}, (1, 0): {1}, (1, 1): set()}
     assert repr(run.nodes[0, 1]) == "<MyFlood at node (0, 1)>"
-    with pytest.raises(ringcast.ScenarioError, match="its nodes have no objects"):
-        _ = ringcast.run(on_a_line(), protocol="flooding").nodes
 
 
 @pytest.mark.parametrize(("relays", "delivered"), [(True, 3), (False, 0), (0, 0)])

@@ -1,0 +1,101 @@
+"""Computes the metrics of a finished run for each interval of time.
+
+A run records its publications and its wrong variables for the timeline, so these metrics need no simulation. It does not
+record its counters or its state over time, because every run would pay for that. For those metrics, the run is simulated
+again and read at the end of each interval.
+"""
+
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+from math import ceil, inf
+from numbers import Real
+from operator import itemgetter
+from typing import Any
+
+from backend._common.unwatched import needs_layout
+from engine.core.errors import ScenarioError
+from engine.documents.wording import one_of
+from engine.registry import PROTOCOLS
+from engine.run._books import Books
+from engine.run._window import COVERS, Window, just_before, made_between
+from engine.run.metrics import Results
+from engine.run.run import Run
+from engine.sweeps.metrics import declaration, metrics_of, with_ratios
+
+MOST_INTERVALS = 10_000
+
+
+def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | None) -> dict[str, list[Any]]:
+    """Return the columns `start_s`, `end_s` and the metrics in `names`, with a row for each interval.
+
+    Raises: ScenarioError
+    """
+    starts, names = _starts(run.now, interval_s), _chosen(run, names)
+    ends = [*starts[1:], inf]  # the last interval includes the last instant of the run
+    needed = {part for name in names for part in (name, *(declaration(name).ratio or ()))}
+    metrics = {declaration(name) for name in needed if declaration(name).name != "wrong"}
+    is_recorded = all(COVERS[metric.name] == "publications" for metric in metrics)
+    measured = (Results(run) for _ in starts) if is_recorded else _replayed(run, starts, ends)
+    rows = []
+    for start_s, end_s, results in zip(starts, ends, measured, strict=True):
+        results._books, results.published = books, made_between(books.publications, start_s, end_s)
+        row = with_ratios(dict(column for metric in metrics for column in metric.columns(results)))
+        rows.append(row | _wrong_before(run, end_s))
+    columns = {name: [row.get(name) for row in rows] for name in names}
+    return {"start_s": starts, "end_s": [*starts[1:], run.now], **columns}
+
+
+def _starts(end_s: float, interval_s: float) -> list[float]:
+    """Return the start of each interval. The times are rounded, so that the fourth interval of 0.1 s starts at 0.3 s."""
+    shortest_s = max(end_s / MOST_INTERVALS, 1e-6)
+    if not isinstance(interval_s, Real) or not shortest_s <= interval_s < inf:
+        allowed = f"a number of at least {shortest_s:g} seconds, for at most {MOST_INTERVALS:,} intervals"
+        raise ScenarioError("interval_s", interval_s, allowed, "not a usable interval")
+    count = max(1, ceil(round(end_s / interval_s, 9)))
+    return [round(k * float(interval_s), 9) for k in range(count)]
+
+
+def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
+    """Return the requested metrics, by default all that are quick to compute. Raises: ScenarioError"""
+    offered = [name for name in metrics_of([run.protocol]) if COVERS[declaration(name).name] != "run"]
+    if names is None:
+        return [name for name in offered if not declaration(name).on_request]
+    names = [names] if isinstance(names, str) else list(names)
+    for k, name in enumerate(names):
+        if name not in offered:
+            problem = "not a metric that this protocol has for an interval of time"
+            raise ScenarioError(f"metrics[{k}]", name, one_of(name, offered, 40), problem)
+    return names
+
+
+def _wrong_before(run: Run, end_s: float) -> dict[str, int]:
+    """Return the wrong variables of each layer at the latest sample before `end_s`, if there is such a sample."""
+    k = bisect_left(run.samples, end_s, key=itemgetter(0))
+    counts = zip(run.layers, run.samples[k - 1][1], strict=True) if k else ()
+    return {f"wrong.{layer}": count for layer, count in counts}
+
+
+def _replayed(run: Run, starts: Sequence[float], ends: Sequence[float]) -> Iterator[Results]:
+    """Simulate the run again, and yield its results at the end of each interval. Raises: ScenarioError"""
+    again, reading = _restarted(run), None
+    for start_s, end_s in zip(starts, ends, strict=True):
+        again.advance(min(just_before(end_s), run.now))
+        results = Results(again)
+        results.window = Window(again, start_s, reading)
+        reading = results.window.last
+        yield results
+    if again.digest != run.digest:
+        allowed = "a protocol whose behaviour depends only on the scenario"
+        raise ScenarioError("protocol", run.protocol.name, allowed, "a second simulation gave another digest")
+
+
+def _restarted(run: Run) -> Run:
+    """Return the run at time 0, with its own protocol even if that name now belongs to another protocol."""
+    name = run.protocol.name
+    registered, PROTOCOLS[name] = PROTOCOLS.get(name, run.protocol), run.protocol
+    try:
+        return Run(
+            run.scenario, trace="none", engine=run.engine, drawn=needs_layout(run.scenario), judged=False
+        )
+    finally:
+        PROTOCOLS[name] = registered

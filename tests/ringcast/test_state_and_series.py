@@ -1,0 +1,119 @@
+"""Tests `Run.nodes` against the network's structure, and `Run.over_time` against the trace and the raw deliveries."""
+
+from collections import Counter
+
+import networkx as nx
+import pytest
+
+import ringcast
+from backend.python import _series
+from engine.core.trace import SEND
+from engine.run.batch import play_one
+from engine.sweeps.metrics import with_ratios
+from tests.engine.run.test_energy import size
+from tests.engine.run.test_warmup import ENGINES, PLAIN, WARM, WARMUP_S, records, traced
+from tests.engine.support import play
+
+pytestmark = pytest.mark.filterwarnings("ignore:.*link_selection")
+GRID = nx.grid_2d_graph(2, 3)
+TREE = {"name": "psvr", "params": {"root": (0, 0)}}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ENGINES)
+def test_declared_fields_name_nodes_by_their_labels(engine):
+    nodes = ringcast.run(GRID, protocol=TREE, duration_s=30, engine=engine).nodes
+    distance = nx.shortest_path_length(GRID, (0, 0))
+    assert {label: node.tree.dist for label, node in nodes.items()} == distance
+    assert nodes[0, 0].tree.parent is None
+    for label, node in nodes.items():
+        assert node.tree.root == (0, 0)
+        assert node.hood.up == dict.fromkeys(GRID[label], True)
+        assert label == (0, 0) or distance[node.tree.parent] == distance[label] - 1
+    assert "parent=(0, 1)" in repr(nodes[0, 2])
+    with pytest.raises(AttributeError, match=r"its fields are .*parent"):
+        _ = nodes[0, 0].tree.father
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.parametrize("protocol", list(ringcast.protocols()))
+def test_every_field_and_every_series_of_every_protocol_can_be_read(protocol):
+    run = ringcast.run(nx.cycle_graph("abcd"), protocol=protocol, duration_s=2, engine="interpreted")
+    for layer in vars(run.nodes["a"]).values():
+        assert all(hasattr(layer, name) for name in dir(layer))
+    assert run.over_time(1)["messages"].sum() == sum(run.report["messages"].values())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ENGINES)
+def test_each_interval_has_its_own_transmissions_and_publications(engine):
+    run, (raw, _) = ringcast.run(WARM, engine=engine), traced()
+    series, sent = run.over_time(5), Counter()
+    assert series["end_s"].to_dict() == {0: 5, 5: 10, 10: 15, 15: 16}
+    for r in records(SEND, 0):
+        sent[r[1] // 5 * 5] += size(raw, r[6], r[7])
+    assert series["bytes"].to_dict() == sent
+    assert series["publications"].tolist() == [0, 2, 3, 1]
+    delays = run.deliveries.groupby(run.deliveries["published_s"] // 5 * 5)["delay_s"]
+    assert series["delay_s"].dropna().to_dict() == pytest.approx(delays.mean().to_dict())
+    assert series["delivered"].loc[5:].to_dict() == delays.size().to_dict()
+    assert series["bytes"].loc[WARMUP_S:].sum() == run.radio_use["bytes"].sum()
+
+
+@pytest.mark.slow
+def test_a_single_interval_has_the_metrics_of_the_whole_run():
+    whole = ringcast.run(PLAIN).over_time(100).iloc[0].dropna().to_dict()
+    row = with_ratios(play_one(PLAIN, {}, "interpreted"))
+    assert whole == {name: row[name] for name in whole}
+    assert {"delivery_ratio", "energy_j", "sent.HELLO", "wrong.neighbourhood"} <= whole.keys()
+
+
+@pytest.mark.slow
+def test_deliveries_and_wrong_variables_need_no_second_simulation(monkeypatch):
+    document = PLAIN | {"events": [*PLAIN["events"], {"t": 8, "do": "fail-link", "link": ["0", "1"]}]}
+    run = ringcast.run(document)
+    monkeypatch.delattr(_series, "_restarted")
+    series = run.over_time(3, ["delivery_ratio", "wrong.neighbourhood"])
+    wrong = [play(document, t - 1e-6).samples[-1][1][0] for t in series["end_s"]]
+    assert series["wrong.neighbourhood"].tolist() == wrong
+    assert wrong[2] > 0
+    assert series["delivery_ratio"][6] == (run.deliveries["published_s"] == 6).sum() / 2
+
+
+def counting(amount):
+    """Return a protocol that counts `amount` for each publication. Its name is always the same."""
+
+    class Tally(ringcast.Protocol):
+        def publish(self, p):
+            self.count("seen", amount)
+
+    return Tally
+
+
+@pytest.mark.slow
+def test_a_series_uses_the_protocol_of_its_run_after_the_class_was_redefined():
+    first, second = (ringcast.run(WARM, protocol=counting(amount)) for amount in (1, 10))
+    registered = ringcast.protocols()
+    assert first.over_time(10, ["count.seen"])["count.seen"].tolist() == [2, 4]
+    assert second.over_time(10, ["count.seen"])["count.seen"].tolist() == [20, 40]
+    assert all(spec is registered[name] for name, spec in ringcast.protocols().items())
+    assert first.report["counters"] == {"seen": 4}
+
+
+def test_intervals_begin_at_round_times():
+    assert _series._starts(0.7, 0.1) == [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6]
+
+
+@pytest.mark.parametrize(
+    ("interval_s", "metrics", "path"),
+    [
+        *((x, None, "interval_s") for x in (0, -1, 1e-5, float("nan"), float("inf"), "1s")),
+        (1, ["healed_s"], "metrics[0]"),
+        (1, ["bytes", "byte"], "metrics[1]"),
+    ],
+)
+def test_an_unusable_interval_or_metric_is_refused(interval_s, metrics, path):
+    with pytest.raises(ringcast.ScenarioError) as refused:
+        ringcast.run(PLAIN).over_time(interval_s, metrics)
+    assert refused.value.path == path
