@@ -16,9 +16,10 @@ from importlib.resources import as_file, files
 from pathlib import Path
 
 from backend.outputs import examine_folder
+from backend.research.bench._harness import add_write_option
 from backend.research.bench.engine_report import LONG_NODES, Measured, Start, markdown, write
 from backend.research.bench.race import Child, OnProgress, Result, race
-from backend.research.bench.report import machine, report_folder
+from backend.research.bench.report import machine
 from backend.research.bench.workload import DEGREE, SEED, network
 from backend.terminal import clear_progress, show_progress
 from engine.run.batch import run_batch
@@ -30,12 +31,7 @@ PSVR = ("psvr compiled", "psvr interpreted", "psvr compiled digest", "psvr inter
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     """Add this benchmark's options to the parser."""
-    parser.add_argument(
-        "--write",
-        type=report_folder,
-        metavar="DIR",
-        help="also write the tables into DIR/performance.md and a plot into DIR/images/performance.svg",
-    )
+    add_write_option(parser, "the tables into DIR/performance.md and a plot into DIR/images/performance.svg")
     parser.add_argument(
         "--quick",
         action="store_true",

@@ -9,7 +9,8 @@ import time
 from statistics import fmean
 from typing import Any, NamedTuple
 
-from backend.research.bench.report import machine, publish, report_folder, table, three_digits
+from backend.research.bench._harness import add_write_option, machine_and_table
+from backend.research.bench.report import publish, three_digits
 from backend.terminal import clear_progress, count, show_progress
 from engine.registry import BUILT_IN
 from engine.run.run import Run
@@ -76,12 +77,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"
     )
-    parser.add_argument(
-        "--write",
-        type=report_folder,
-        metavar="FOLDER",
-        help="also write the table into FOLDER/performance.md",
-    )
+    add_write_option(parser)
 
 
 def measure(args: argparse.Namespace) -> int:
@@ -93,6 +89,6 @@ def measure(args: argparse.Namespace) -> int:
     clear_progress()
     sizes = (f"µs/event, {nodes} nodes" for nodes in (args.nodes, FACTOR * args.nodes))
     head = ("protocol", "× messages", "× events", "× CPU", *sizes)
-    text = f"Machine: {machine()}.\n\n{table(head, rows)}\n"
+    text = machine_and_table(head, rows)
     publish(text, "ringcast bench growth --write docs", args.write)
     return 0

@@ -12,8 +12,9 @@ from statistics import median
 from typing import Any
 
 from backend.research.bench import networkx_analysis, proof
+from backend.research.bench._harness import add_write_option, machine_and_table
 from backend.research.bench.race import OnProgress
-from backend.research.bench.report import machine, publish, report_folder, table, three_digits
+from backend.research.bench.report import publish, three_digits
 from backend.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
 from engine.kernels.studies import WAYS, gains, workload
@@ -109,15 +110,13 @@ def markdown(results: Sequence[Result]) -> str:
         for r in results
     ]
     head = ("mean degree", "contender", "networks/s", "median", "µs/network", "× networkx")
-    return f"Machine: {machine()}.\n\n{table(head, rows)}\n"
+    return machine_and_table(head, rows)
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     """Add this benchmark's options to the parser."""
     parser.add_argument("--quick", action="store_true", help="takes a second, for tests")
-    parser.add_argument(
-        "--write", type=report_folder, metavar="DIR", help="also write the table into DIR/performance.md"
-    )
+    add_write_option(parser)
     parser.add_argument(
         "--prove",
         type=count,

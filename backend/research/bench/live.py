@@ -17,7 +17,8 @@ from backend.live.session import Session
 from backend.live.start import Start
 from backend.live.viewer import Viewer
 from backend.live.why import Answers, Question, who_set
-from backend.research.bench.report import machine, peak_mb, publish, report_folder, table
+from backend.research.bench._harness import add_write_option, machine_and_table
+from backend.research.bench.report import peak_mb, publish
 from backend.research.bench.steps import Sink, without_waiting
 from backend.settings import Settings
 from backend.terminal import clear_progress, count, show_progress
@@ -33,9 +34,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--nodes", type=count, default=10_000, help="approximate number of nodes (default %(default)s)"
     )
-    parser.add_argument(
-        "--write", type=report_folder, metavar="FOLDER", help="also update performance.md in this folder"
-    )
+    add_write_option(parser)
 
 
 def measure(args: argparse.Namespace) -> int:
@@ -53,7 +52,7 @@ def measure(args: argparse.Namespace) -> int:
     build(scenario, Settings.from_env())  # compiles
     rows = without_waiting(lambda clock: Visit(scenario, clock).measure())
     clear_progress()
-    publish(f"Machine: {machine()}.\n\n{table((f'{side**2:,} nodes', 'measured'), rows)}\n", MARK, args.write)
+    publish(machine_and_table((f"{side**2:,} nodes", "measured"), rows), MARK, args.write)
     return 0
 
 

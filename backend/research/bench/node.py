@@ -8,7 +8,6 @@ in use is suspended: its links then fall silent, and no connection is closed.
 import argparse
 import json
 import socket
-import subprocess
 import sys
 import time
 from collections.abc import Iterator, Sequence
@@ -21,7 +20,9 @@ from typing import Any
 
 import psutil
 
-from backend.research.bench.report import machine, peak_mb, publish, report_folder, table, three_digits
+from backend.research._line_process import LineProcess
+from backend.research.bench._harness import add_write_option
+from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
 from backend.terminal import count
 from engine.core.errors import ScenarioError
 
@@ -45,22 +46,17 @@ class Process:
 
     def __init__(self, stack: ExitStack, **me: Any) -> None:
         command = [sys.executable, "-m", "backend.research.bench.node_process", json.dumps(me)]
-        self.popen = subprocess.Popen(
-            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1
-        )
-        stack.enter_context(self.popen)
+        self.popen = stack.enter_context(LineProcess(command))
         stack.callback(self.popen.kill)
 
     def tell(self, line: str) -> None:
         """Give a command, without waiting for its answer."""
-        assert self.popen.stdin is not None
-        self.popen.stdin.write(line + "\n")
+        self.popen.send(line)
 
     def ask(self, line: str) -> Any:
         """Send a command, and return the process's JSON answer."""
-        assert self.popen.stdout is not None
         self.tell(line)
-        return json.loads(self.popen.stdout.readline())
+        return json.loads(self.popen.receive())
 
 
 @contextmanager
@@ -166,12 +162,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--faults", type=count, default=3, help="silent failures to measure (default %(default)s)"
     )
-    parser.add_argument(
-        "--write",
-        type=report_folder,
-        metavar="DIR",
-        help="also write the table into performance.md in this folder",
-    )
+    add_write_option(parser)
 
 
 def measure(args: argparse.Namespace) -> int:

@@ -5,15 +5,13 @@ and writes the report.
 """
 
 import argparse
-import gc
 import time
-from concurrent.futures import ProcessPoolExecutor
 from itertools import product
-from multiprocessing import get_context
 from typing import NamedTuple
 
 from backend.memory import available_bytes
-from backend.research.bench.report import machine, peak_mb, publish, report_folder, table, three_digits
+from backend.research.bench._harness import add_write_option, fresh_processes, machine_and_table
+from backend.research.bench.report import peak_mb, publish, three_digits
 from backend.terminal import clear_progress, count, show_progress
 from engine.documents import limits
 from engine.registry import BUILT_IN
@@ -100,17 +98,13 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"
     )
-    parser.add_argument(
-        "--write", type=report_folder, metavar="FOLDER", help="also update performance.md in this folder"
-    )
+    add_write_option(parser)
 
 
 def measure(args: argparse.Namespace) -> int:
     """Run the benchmark and print the table."""
     costs: dict[tuple[str, int], Cost] = {}
-    with ProcessPoolExecutor(
-        1, get_context("spawn"), gc.set_threshold, gc.get_threshold(), max_tasks_per_child=1
-    ) as pool:
+    with fresh_processes() as pool:
         for wanted, protocol in product(args.nodes, args.protocols):
             nodes = min(wanted, MOST_NODES.get(protocol, wanted))
             if (protocol, nodes) not in costs:
@@ -119,5 +113,5 @@ def measure(args: argparse.Namespace) -> int:
                 costs[protocol, nodes] = pool.submit(cost, protocol, nodes).result()
     clear_progress()
     rows = [row(protocol, nodes, costs) for protocol, nodes in costs]
-    publish(f"Machine: {machine()}.\n\n{table(HEAD, rows)}\n", MARK, args.write)
+    publish(machine_and_table(HEAD, rows), MARK, args.write)
     return 0

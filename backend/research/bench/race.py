@@ -4,13 +4,13 @@ The speed of a shared machine may change twofold within seconds. Short slices of
 same chance of a quiet moment. The best slice shows what the machine can do, not how busy it was.
 """
 
-import subprocess
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from statistics import median
 
+from backend.research._line_process import LineProcess
 from backend.research.bench.report import peak_mb
 
 WARM_UP_S = 20.0  # virtual; then trees and rings are complete and the mix of messages is steady
@@ -52,22 +52,15 @@ class Child:
     ) -> None:
         self.result = Result(name, len(peers))
         code = f"from backend.research.bench.contender import main; main({name!r})"
-        self.process = subprocess.Popen(
-            program or [sys.executable, "-P", "-c", code],
-            stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE,
-            text=True,
-        )
-        rows = "".join(" ".join(map(str, row)) + "\n" for row in peers)
-        self._send(f"{len(peers)}\n{rows}")
+        self.process = LineProcess(program or [sys.executable, "-P", "-c", code])
+        rows = (" ".join(map(str, row)) for row in peers)
+        self._send("\n".join([str(len(peers)), *rows]))
         self.t = self.cpu_s = 0.0
         self.events = 0
 
     def _send(self, text: str) -> None:
-        assert self.process.stdin is not None
         try:
-            self.process.stdin.write(text)
-            self.process.stdin.flush()
+            self.process.send(text)
         except BrokenPipeError:
             raise self._died() from None
 
@@ -78,10 +71,9 @@ class Child:
 
     def play(self, seconds: float) -> tuple[int, float, int]:
         """Simulate this many further virtual seconds. Return their events and CPU seconds, and the state's checksum."""
-        assert self.process.stdout is not None
         self.t += seconds
-        self._send(f"{self.t}\n")
-        answer = self.process.stdout.readline().split()
+        self._send(str(self.t))
+        answer = self.process.receive().split()
         if len(answer) != 3:
             raise self._died()
         events, cpu_s = int(answer[0]), float(answer[1])

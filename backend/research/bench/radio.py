@@ -10,8 +10,9 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from backend.research.bench._harness import add_write_option, machine_and_table
 from backend.research.bench.race import OnProgress
-from backend.research.bench.report import machine, publish, report_folder, table, three_digits
+from backend.research.bench.report import publish, three_digits
 from backend.research.figures.psvr_11 import document
 from backend.terminal import clear_progress, seconds, show_progress
 from engine.run.run import Run
@@ -122,7 +123,7 @@ def markdown(results: Sequence[tuple[Result, Result]]) -> str:
             for r in pair
         ]
     head = ("dBm", "neighbours", "engine", "simulated s", "events", "µs/event", "CPU s", "best")
-    return f"Machine: {machine()}.\n\n{table(head, rows)}\n"
+    return machine_and_table(head, rows)
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
@@ -140,9 +141,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         action="store_true",
         help="the interpreted engine also simulates the whole run, which takes minutes",
     )
-    parser.add_argument(
-        "--write", type=report_folder, metavar="DIR", help="also write the table into DIR/performance.md"
-    )
+    add_write_option(parser)
 
 
 def measure(args: argparse.Namespace) -> int:

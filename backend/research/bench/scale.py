@@ -5,16 +5,14 @@ judges, and writes the report. It stops when all layers are legitimate and one p
 """
 
 import argparse
-import gc
 import json
 import os
 import time
-from concurrent.futures import ProcessPoolExecutor
-from multiprocessing import get_context
 from typing import NamedTuple
 
 from backend.memory import available_bytes
-from backend.research.bench.report import machine, peak_mb, publish, report_folder, table, three_digits
+from backend.research.bench._harness import add_write_option, fresh_processes, machine_and_table
+from backend.research.bench.report import peak_mb, publish, three_digits
 from backend.terminal import clear_progress, count, show_progress
 from engine.compiled.storage import LARGE
 from engine.documents import limits
@@ -96,19 +94,15 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--nodes", type=count, nargs="+", default=SIZES, help="sizes (default 100 … 1,000,000)"
     )
-    parser.add_argument(
-        "--write", type=report_folder, metavar="FOLDER", help="also update performance.md in this folder"
-    )
+    add_write_option(parser)
 
 
 def measure(args: argparse.Namespace) -> int:
     """Run the benchmark and print the table."""
     for nodes in {min(*args.nodes, LARGE + 1), min(max(args.nodes), LARGE + 1)}:
         set_up(nodes)  # compiles: large networks have machine code of their own
-    with ProcessPoolExecutor(
-        1, get_context("spawn"), gc.set_threshold, gc.get_threshold(), max_tasks_per_child=1
-    ) as pool:
+    with fresh_processes() as pool:
         rows = [pool.submit(cost, nodes).result().row() for nodes in args.nodes]
     clear_progress()
-    publish(f"Machine: {machine()}.\n\n{table(HEAD, rows)}\n", MARK, args.write)
+    publish(machine_and_table(HEAD, rows), MARK, args.write)
     return 0

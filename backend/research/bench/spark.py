@@ -11,7 +11,8 @@ from statistics import median
 from typing import Any
 
 from backend.extras import require
-from backend.research.bench.report import machine, publish, report_folder, table, three_digits
+from backend.research.bench._harness import add_write_option, machine_and_table
+from backend.research.bench.report import publish, three_digits
 from backend.terminal import clear_progress, count, show_progress
 
 MARK = "ringcast bench spark --write docs"
@@ -24,9 +25,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--runs", type=count, default=100_000, metavar="N", help="runs of each kind (default: %(default)s)"
     )
     parser.add_argument("--quick", action="store_true", help="400 runs in two slices, for tests")
-    parser.add_argument(
-        "--write", type=report_folder, metavar="DIR", help="also write the table into DIR/performance.md"
-    )
+    add_write_option(parser)
 
 
 def markdown(slices: list[dict[str, Any]]) -> str:
@@ -42,7 +41,7 @@ def markdown(slices: list[dict[str, Any]]) -> str:
         rate = [three_digits(runs / pool), three_digits(runs / spark), share, f"{middle:.0f} %"]
         rows.append((title, f"{runs:,}", three_digits(2e3 * pool / runs), *rate))
     head = ("engine", "runs", "ms/run", "pool, runs/s", "Spark, runs/s", "Spark : pool", "median slice")
-    return f"Machine: {machine()}.\n\n{table(head, rows)}\n"
+    return machine_and_table(head, rows)
 
 
 def measure(args: argparse.Namespace) -> int:

@@ -23,8 +23,9 @@ from typing import Any, NamedTuple
 import psutil
 
 from backend.extras import require
+from backend.research.bench._harness import add_write_option, machine_and_table
 from backend.research.bench.browser import Browser
-from backend.research.bench.report import machine, publish, report_folder, table, three_digits
+from backend.research.bench.report import publish, three_digits
 from backend.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
 
@@ -196,12 +197,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--repeat", type=count, default=1, metavar="N", help="take the fastest of N measurements (default 1)"
     )
-    parser.add_argument(
-        "--write",
-        type=report_folder,
-        metavar="FOLDER",
-        help="also write the table into FOLDER/performance.md",
-    )
+    add_write_option(parser)
 
 
 def cells(own: Took, other: Took | None = None) -> list[str]:
@@ -235,7 +231,5 @@ def measure(args: argparse.Namespace) -> int:
             rows.append([name, *cells(*map(min, zip(*turns, strict=True)))])
     clear_progress()
     head = ("case", "seconds", "CPU seconds", "× other version", "× its CPU time")[: len(rows[0])]
-    publish(
-        f"Machine: {machine()}.\n\n{table(head, rows)}\n", "ringcast bench waits --write docs", args.write
-    )
+    publish(machine_and_table(head, rows), "ringcast bench waits --write docs", args.write)
     return 0

@@ -7,7 +7,6 @@ The results are the same either way.
 """
 
 import json
-import subprocess
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -15,6 +14,7 @@ from contextvars import ContextVar
 from typing import Any, TypeVar
 
 from backend.platforms import spark_problem
+from backend.research._line_process import LineProcess
 from engine.core.errors import ScenarioError
 from engine.run.batch import columns, run_batch
 
@@ -22,7 +22,7 @@ CALLS_PER_REQUEST = 2_000
 """Calls that Spark gets at a time. Progress is reported between requests."""
 T = TypeVar("T")
 
-_spark_process: ContextVar[subprocess.Popen[str] | None] = ContextVar("spark_process", default=None)
+_spark_process: ContextVar[LineProcess | None] = ContextVar("spark_process", default=None)
 
 
 def _ignore_progress(done: int) -> None:
@@ -36,7 +36,7 @@ def on_spark(master: str) -> Iterator[None]:
     if problem := spark_problem():
         raise ScenarioError("--master", address, "the same without --master", f"this {problem}")
     command = [sys.executable, "-P", "-m", "spark_batch", "calls", "--master", master]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+    with LineProcess(command) as process:
         answer = _read_answer(process)
         if "error" in answer:
             raise ScenarioError("--master", address, "see there", answer["error"])
@@ -63,13 +63,11 @@ def map_calls(
             on_progress(len(results))
             results.append(function(**each))
         return results
-    assert process.stdin is not None
     name = f"{function.__module__}:{function.__name__}"
     for k in range(0, len(arguments), CALLS_PER_REQUEST):
         on_progress(k)
         request = {"function": name, "arguments": arguments[k : k + CALLS_PER_REQUEST]}
-        process.stdin.write(json.dumps(request) + "\n")
-        process.stdin.flush()
+        process.send(json.dumps(request))
         answer = _read_answer(process)
         if "error" in answer:
             raise RuntimeError(answer["error"])
@@ -95,9 +93,8 @@ def play_runs(
     return columns({name: values[0] for name, values in batch.items()} for batch in batches)
 
 
-def _read_answer(process: subprocess.Popen[str]) -> dict[str, Any]:
-    assert process.stdout is not None
-    line = process.stdout.readline()
+def _read_answer(process: LineProcess) -> dict[str, Any]:
+    line = process.receive()
     if not line:
         return {"error": f"the batch process ended with {process.wait()}"}
     answer: dict[str, Any] = json.loads(line)

@@ -8,11 +8,12 @@ import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from backend.research.bench._harness import add_write_option
 from backend.research.bench.ns3 import traffic
 from backend.research.bench.ns3.agreement import DELAY_SHARE, DELIVERY_POINTS, Comparison
 from backend.research.bench.ns3.cases import CASES, HIDDEN, SEEDS, Case, Outcome, floods
 from backend.research.bench.ns3.program import Ns3, Ns3Error
-from backend.research.bench.report import machine, publish, report_folder, table, three_digits
+from backend.research.bench.report import machine, publish, table, three_digits
 from backend.terminal import clear_progress, show_progress
 from engine.radios.log_distance import LogDistance
 from engine.radios.radio import Radio
@@ -98,9 +99,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     """Add this benchmark's options to the parser."""
     parser.add_argument("--only", choices=PARTS, help="one of the three tables; growth needs no ns-3")
     parser.add_argument("--quick", action="store_true", help="a few cases and small networks only")
-    parser.add_argument(
-        "--write", type=report_folder, metavar="DIR", help="also write the tables into DIR/performance.md"
-    )
+    add_write_option(parser, "the tables into DIR/performance.md")
 
 
 def measure(args: argparse.Namespace) -> int:

@@ -1,0 +1,26 @@
+"""Provides what the benchmarks share: the option --write, the text of a result, and processes to measure in."""
+
+import gc
+from argparse import ArgumentParser
+from collections.abc import Sequence
+from concurrent.futures import ProcessPoolExecutor
+from multiprocessing import get_context
+
+from backend.research.bench.report import machine, report_folder, table
+
+
+def add_write_option(parser: ArgumentParser, what: str = "the table into DIR/performance.md") -> None:
+    """Add the option --write, whose value is the folder for `report.publish`."""
+    parser.add_argument("--write", type=report_folder, metavar="DIR", help=f"also write {what}")
+
+
+def machine_and_table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
+    """Return a Markdown table below a line that describes this machine."""
+    return f"Machine: {machine()}.\n\n{table(head, rows)}\n"
+
+
+def fresh_processes() -> ProcessPoolExecutor:
+    """Return an executor that makes each call in a new process, so that every call has its own peak memory."""
+    return ProcessPoolExecutor(
+        1, get_context("spawn"), gc.set_threshold, gc.get_threshold(), max_tasks_per_child=1
+    )
