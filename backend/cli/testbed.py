@@ -9,13 +9,14 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 from backend._common.files import open_output
+from backend._common.switching import EVENTS_PER_SLICE
 from backend._common.unwatched import needs_layout, start_run
 from backend.address import add_host_and_port
 from backend.cli.commands import add_command
 from backend.cli.documents import print_notes
 from backend.cli.interruption import Interruption, stop_as_with_ctrl_c
 from backend.cli.node import survive_closed_pipes
-from backend.cli.play import EVENTS_PER_SLICE, read_scenario
+from backend.cli.play import read_scenario
 from backend.outputs import output_file
 from backend.terminal import clear_progress, seconds, show_progress
 from engine.run.report import run_report
