@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from backend import examples
+from backend.http.code_answer import StepTrace
 from engine.core import storage
 from engine.core.errors import ScenarioError
 from engine.core.long_row import LongRows
@@ -54,9 +55,11 @@ def played(document, t):
 
 def traced(run, saved=None):
     """Return the Code view's trace of the run's latest step, replayed from the snapshot `saved` or from the start."""
-    return trace_step(
+    trace = trace_step(
         lambda _: Run(run.scenario, judged=False, saved=saved), Step.latest(run), Files(run.protocol)
     )
+    StepTrace.model_validate(trace, extra="forbid")  # the server would drop an undeclared field
+    return trace
 
 
 def next_call(run):

@@ -2,6 +2,7 @@
 
 import pytest
 
+from backend.http.why_answer import Why
 from engine.run.why.answer import why
 from engine.run.why.plain import as_plain
 from tests.engine.run.test_why import again
@@ -15,7 +16,10 @@ def answers(document, *events):
     """The answers about publications at `TIMES`, all asked for at the end of the run."""
     events = [subscribe("c"), *events, *(publish("a", t) for t in TIMES)]
     run = play(document | {"events": sorted(events, key=lambda event: event["t"]), "duration_s": 50})
-    return [as_plain(why(again(run), p, run.now)) for p in run.publications]
+    found = [as_plain(why(again(run), p, run.now)) for p in run.publications]
+    for answer in found:
+        Why.model_validate(answer, extra="forbid")  # the server would drop an undeclared field
+    return found
 
 
 def links(answer):
