@@ -245,36 +245,51 @@ def central_node(network: Network) -> int:
 
 
 def _nearest_to_all(starts: Sequence[int], adjacency: Sequence[Sequence[int]]) -> int:
-    """The start whose farthest node is nearest, the first of several."""
-    # Breadth-first from all of them at once: bit k of a node says that start k has reached it.
+    """Return the start node whose farthest node is nearest; in a tie, the first such start."""
+    # Search breadth-first from all starts at once: bit k of a node says that start k has reached it.
     reached = [0] * len(adjacency)
-    coming = {v: 1 << k for k, v in enumerate(starts)}
+    frontier = {v: 1 << k for k, v in enumerate(starts)}
     every = (1 << len(starts)) - 1
     while True:
         moving = 0
-        for bits in coming.values():
+        for bits in frontier.values():
             moving |= bits
         if moving != every:
             done = every & ~moving
             return starts[(done & -done).bit_length() - 1]
-        for v, bits in coming.items():
+        for v, bits in frontier.items():
             reached[v] |= bits
-        fresh, coming = coming, {}
-        if 4 * len(fresh) < len(adjacency):
-            for v, bits in fresh.items():
-                for w in adjacency[v]:
-                    if new := bits & ~reached[w]:
-                        coming[w] = coming.get(w, 0) | new
-            continue
-        # The same from the other side, which costs less where many move.
-        last = [fresh.get(v, 0) for v in range(len(adjacency))]
-        for w, row in enumerate(adjacency):
-            if (before := reached[w]) != every:
-                bits = 0
-                for v in row:
-                    bits |= last[v]
-                if new := bits & ~before:
-                    coming[w] = new
+        if 4 * len(frontier) < len(adjacency):
+            frontier = _pushed(frontier, reached, adjacency)
+        else:
+            frontier = _pulled(frontier, reached, adjacency, every)
+
+
+def _pushed(
+    frontier: dict[int, int], reached: list[int], adjacency: Sequence[Sequence[int]]
+) -> dict[int, int]:
+    """Return the next frontier, by passing the bits of each frontier node to its neighbours."""
+    found: dict[int, int] = {}
+    for v, bits in frontier.items():
+        for w in adjacency[v]:
+            if new := bits & ~reached[w]:
+                found[w] = found.get(w, 0) | new
+    return found
+
+
+def _pulled(
+    frontier: dict[int, int], reached: list[int], adjacency: Sequence[Sequence[int]], every: int
+) -> dict[int, int]:
+    """Return the next frontier, by letting each node collect its neighbours' bits. This suits a large frontier."""
+    found, last = {}, [frontier.get(v, 0) for v in range(len(adjacency))]
+    for w, row in enumerate(adjacency):
+        if (before := reached[w]) != every:
+            bits = 0
+            for v in row:
+                bits |= last[v]
+            if new := bits & ~before:
+                found[w] = new
+    return found
 
 
 def linked_within(

@@ -1,7 +1,7 @@
 """Positions for the remaining nodes of a network in which some have positions, which stay."""
 
 import math
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from engine.core.rng import Stream
 from engine.networks.layout import lay_out
@@ -67,39 +67,51 @@ def _join(points: list[Point | None], adjacency: list[list[int]], length: float)
 def _relax(
     points: list[Point | None], given: Sequence[Point | None], adjacency: list[list[int]], length: float
 ) -> None:
-    """Move the free nodes by springs along links and repulsion between close nodes."""
+    """Move the nodes without a given position, by springs along links and repulsion between close nodes."""
     free = [v for v in range(len(points)) if given[v] is None and points[v] is not None]
     rounds = 80 if len(points) <= 2_000 else 8
     near = 1.5 * length
     for r in range(rounds):
         step = 0.3 * (1 - r / rounds)
         buckets: dict[tuple[int, int], list[Point]] = {}
-        for p in points:
-            if p is not None:
-                buckets.setdefault((int(p[0] // near), int(p[1] // near)), []).append(p)
+        for p in filter(None, points):
+            buckets.setdefault((int(p[0] // near), int(p[1] // near)), []).append(p)
         for v in free:
             here = points[v]
             assert here is not None
-            fx = fy = 0.0
-            for w in adjacency[v]:
-                other = points[w]
-                if other is not None:
-                    dx, dy = other[0] - here[0], other[1] - here[1]
-                    apart = math.sqrt(dx * dx + dy * dy) or 1e-9
-                    pull = (apart - length) / apart
-                    fx, fy = fx + dx * pull, fy + dy * pull
-            cx, cy = int(here[0] // near), int(here[1] // near)
-            for bx in (cx - 1, cx, cx + 1):
-                for by in (cy - 1, cy, cy + 1):
-                    for px, py in buckets.get((bx, by), ())[:40]:
-                        dx, dy = here[0] - px, here[1] - py
-                        apart = math.sqrt(dx * dx + dy * dy)
-                        if 0 < apart < near:
-                            push = 0.6 * (near - apart) / apart
-                            fx, fy = fx + dx * push, fy + dy * push
+            pull = _springs(here, filter(None, map(points.__getitem__, adjacency[v])), length)
+            fx, fy = _with_repulsion(pull, here, buckets, near)
             size = math.sqrt(fx * fx + fy * fy)
             most = min(step, length / size if size else step)
             points[v] = (here[0] + fx * most, here[1] + fy * most)
+
+
+def _springs(here: Point, neighbours: Iterable[Point], length: float) -> Point:
+    """Return the force of springs of this length between a node and its neighbours."""
+    fx = fy = 0.0
+    for other in neighbours:
+        dx, dy = other[0] - here[0], other[1] - here[1]
+        apart = math.sqrt(dx * dx + dy * dy) or 1e-9
+        pull = (apart - length) / apart
+        fx, fy = fx + dx * pull, fy + dy * pull
+    return fx, fy
+
+
+def _with_repulsion(
+    force: Point, here: Point, buckets: dict[tuple[int, int], list[Point]], near: float
+) -> Point:
+    """Return the force plus the repulsion of the nodes within `near`, which is also the width of a bucket."""
+    fx, fy = force
+    cx, cy = int(here[0] // near), int(here[1] // near)
+    for bx in (cx - 1, cx, cx + 1):
+        for by in (cy - 1, cy, cy + 1):
+            for px, py in buckets.get((bx, by), ())[:40]:
+                dx, dy = here[0] - px, here[1] - py
+                apart = math.sqrt(dx * dx + dy * dy)
+                if 0 < apart < near:
+                    push = 0.6 * (near - apart) / apart
+                    fx, fy = fx + dx * push, fy + dy * push
+    return fx, fy
 
 
 def _set_aside(points: list[Point | None], links: Pairs, length: float) -> None:
