@@ -7,7 +7,7 @@ Source: Aschenbruck et al.: BonnMotion, a Mobility Scenario Generation and Analy
 """
 
 import re
-from itertools import pairwise
+from itertools import chain, pairwise
 
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.comments import titles_against
@@ -47,20 +47,35 @@ def _sizes(content: Content, lines: list[list[float]]) -> list[int]:
 
 
 def _are_paths(content: Content, lines: list[list[float]], size: int) -> bool:
-    """Time passes on some line, and the lines are no adjacency matrix or list."""
+    """Return whether the lines are paths: the file says so, or time passes and they resemble no other format."""
     if content.extension == ".movements" or _HEADER.search(content.text):
         return True
-    if not any(line[-size] > line[0] for line in lines):
+    time_passes = any(line[-size] > line[0] for line in lines)
+    return time_passes and not _is_adjacency_matrix(lines) and not _are_ids(lines, size)
+
+
+def _is_adjacency_matrix(lines: list[list[float]]) -> bool:
+    """Return whether the lines are a square with zeros on its diagonal, or with only 0 and 1.
+
+    >>> _is_adjacency_matrix([[0, 2, 3], [2, 0, 4], [3, 4, 0]])
+    True
+    """
+    if any(len(line) != len(lines) for line in lines):
         return False
-    is_square = all(len(line) == len(lines) for line in lines)
-    if is_square and (
-        all(line[k] == 0 for k, line in enumerate(lines)) or {v for line in lines for v in line} <= {0, 1}
-    ):
+    return all(line[k] == 0 for k, line in enumerate(lines)) or set(chain(*lines)) <= {0, 1}
+
+
+def _are_ids(lines: list[list[float]], size: int) -> bool:
+    """Return whether the lines are whole numbers that begin like an adjacency list or a table of contacts.
+
+    >>> _are_ids([[1.0, 2.0, 3.0, 4.0, 5.0, 6.0], [2.0, 3.0, 4.0]], FLAT)
+    True
+    """
+    if len(lines) < 2 or not all(v.is_integer() for line in lines for v in line):
         return False
     starts, widths = {line[0] for line in lines}, set(map(len, lines))
     may_be_contacts = min(starts) > 0 and len(widths) == 1 and (len(starts) > 1 or widths == {2 * size})
-    begin_like_ids = len(lines) > 1 and (len(starts) == len(lines) or may_be_contacts)
-    return not (begin_like_ids and all(v.is_integer() for line in lines for v in line))
+    return len(starts) == len(lines) or may_be_contacts
 
 
 def _recognises(content: Content) -> bool:

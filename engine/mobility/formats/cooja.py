@@ -45,27 +45,46 @@ def _is_certain(content: Content) -> bool:
 
 
 def _has_motes(content: Content) -> bool:
-    """Some mote comes again later, and the times do not look like the second ends of links."""
+    """Return whether the lines are motes whose times advance. Whole times need more evidence, as they may be ids.
+
+    >>> _has_motes(content("0 0.0 10 20", "1 0.0 30 40", "0 2.5 15 20"))
+    True
+    """
     lines = [fields for _, fields in lines_of(content)]
-    if not all(
-        len(fields) in FIELDS and fields[0].isdigit() and all(map(is_number, fields)) for fields in lines
-    ):
+    if not all(map(_is_mote_line, lines)):
         return False
-    times: dict[str, list[float]] = {}
-    for mote, t, *_ in lines:
-        times.setdefault(mote, []).append(float(t))
-    steps = [b - a for own in times.values() for a, b in pairwise(own)]
-    if not steps or min(steps) < 0 or min(own[0] for own in times.values()) < 0:
+    starts, steps = _starts_and_steps(lines)
+    if not steps or min(steps + starts) < 0:
         return False
     if not all(t.isdigit() for _, t, *_ in lines):
         return True
-    starts = {own[0] for own in times.values()}
-    start_together = starts == {0} or (len(starts) == 1 and len(times) > 2)
-    return min(steps) > 0 and (start_together or lines[0][:2] == ["0", "0"] or _has_places(lines))
+    return min(steps) > 0 and _begin_like_movements(lines, starts)
 
 
-def _has_places(lines: list[list[str]]) -> bool:
-    """The lines are in the order of time, as the plugin needs them, and x and y are too large for qualities of links."""
+def _is_mote_line(fields: list[str]) -> bool:
+    return len(fields) in FIELDS and fields[0].isdigit() and all(map(is_number, fields))
+
+
+def _starts_and_steps(lines: list[list[str]]) -> tuple[list[float], list[float]]:
+    """Return the first time of each mote, and the intervals between consecutive lines of the same mote."""
+    times: dict[str, list[float]] = {}
+    for mote, t, *_ in lines:
+        times.setdefault(mote, []).append(float(t))
+    return [own[0] for own in times.values()], [b - a for own in times.values() for a, b in pairwise(own)]
+
+
+def _begin_like_movements(lines: list[list[str]], starts: list[float]) -> bool:
+    """Return whether the motes start together, mote 0 starts at time 0, or the lines have plausible positions.
+
+    >>> _has_motes(content("1 0 10 20", "1 5 15 20")), _has_motes(content("1 2 10 20", "1 5 15 20"))
+    (True, False)
+    """
+    start_together = set(starts) == {0} or (len(set(starts)) == 1 and len(starts) > 2)
+    return start_together or lines[0][:2] == ["0", "0"] or _has_positions(lines)
+
+
+def _has_positions(lines: list[list[str]]) -> bool:
+    """Return whether the lines are in time order from 0 on, and x and y are too large to be qualities of links."""
     in_order = all(float(a[1]) <= float(b[1]) for a, b in pairwise(lines))
     is_metres = all(any(abs(float(fields[k])) > 1 for fields in lines) for k in (2, 3))
     return in_order and is_metres and lines[0][1] == "0"

@@ -78,18 +78,33 @@ def _named(name: str) -> Format:
 
 
 def _listed(chosen: Format | None, content: Content) -> list[Reading]:
-    """The readings that fit. If none is certain, also the format that the file resembles: its reader says what is wrong."""
+    """Return the readings that fit, in the chosen format if there is one. Raises UnclearFormat if there are none."""
     if chosen or content.columns:
         form = chosen or TABLE
         return chosen_readings(form.choice, readings_of(form, content) if form.has_columns else [])
     found = [reading for form in FORMATS for reading in readings_of(form, content)]
     named = [form.choice for form in FORMATS if content.extension in form.extensions]
-    if not any(reading.fit >= Fit.BY_VALUES for reading in found):
-        similar = [form.choice for form in FORMATS if form.recognises(content)]
-        similar = [name for name in similar if name in named] or similar
-        found += [Reading(name) for name in similar[:1] if all(r.format != name for r in found)]
+    found += _fallback(content, found, named)
     if not found:
-        allowed = ", ".join(form.title for form in FORMATS) + "; --columns names the columns of a table"
-        start = content.text.strip()[:40]
-        raise UnclearFormat(f"{content.name}, line 1", start, allowed, "no movements recognised")
+        raise _unrecognised(content)
     return by_extension(found, named)
+
+
+def _fallback(content: Content, found: list[Reading], named: list[str]) -> list[Reading]:
+    """If no reading is certain, return the format that the file resembles, so that its reader says what is wrong.
+
+    The formats `named` by the file's extension come first.
+    """
+    if any(reading.fit >= Fit.BY_VALUES for reading in found):
+        return []
+    similar = [form.choice for form in FORMATS if form.recognises(content)]
+    similar.sort(key=lambda name: name not in named)
+    if not similar or any(reading.format == similar[0] for reading in found):
+        return []
+    return [Reading(similar[0])]
+
+
+def _unrecognised(content: Content) -> UnclearFormat:
+    allowed = ", ".join(form.title for form in FORMATS) + "; --columns names the columns of a table"
+    start = content.text.strip()[:40]
+    return UnclearFormat(f"{content.name}, line 1", start, allowed, "no movements recognised")

@@ -8,53 +8,23 @@ and the question shows each candidate with its size and the options that select 
 
 import shlex
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
-from enum import IntEnum
-from functools import cached_property
 from itertools import islice, pairwise
 from math import inf
-from typing import Generic, NamedTuple, Protocol, TypeVar
+from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.networks.explicit import Explicit
-from engine.networks.formats.draft import NetworkFile
+from engine.networks.formats._attempt import Attempt
+from engine.networks.formats._attempt import Fit as Fit
+from engine.networks.formats._attempt import Reading as Reading
+from engine.networks.formats._attempt import Result as Result
+from engine.networks.formats._attempt import T as T
 from engine.networks.formats.format import Content, UnclearFormat
 
 MOST_READINGS = 6
 """How many readings of one sheet are tried, which bounds the work. If more readings fit, the user is always asked."""
 MOST_CANDIDATES = 12
-_WITHOUT_LINKS = ("csv", "movement-table")
-
-
-class Fit(IntEnum):
-    """The evidence for a reading."""
-
-    POSSIBLE = 0
-    """There is no evidence. The reading is only offered, if the user has to be asked anyway."""
-    DOUBTFUL = 1
-    """The evidence is enough to contradict another reading, but not to accept this reading without asking."""
-    BY_VALUES = 2
-    """The values have the shape of this format."""
-    BY_HEADER = 3
-    """The header names the columns. If such a reading fails, no other reading takes its place without a question."""
-
-
-class Reading(NamedTuple):
-    """One way to read a sheet or a text. `doubt` says why the evidence is not enough.
-
-    Empty `columns` and `header` leave these choices to the reader. Without a `format` there is only the doubt.
-    """
-
-    format: str
-    fit: Fit = Fit.BY_VALUES
-    columns: tuple[str, ...] = ()
-    header: int | None = None
-    doubt: ScenarioError | None = None
-
-    def doubted(self, header: int, doubt: ScenarioError) -> "Reading":
-        """The same reading with this header line, where other lines may be the header, too."""
-        return self._replace(fit=min(self.fit, Fit.DOUBTFUL), header=header, doubt=self.doubt or doubt)
 
 
 class Candidate(NamedTuple):
@@ -101,112 +71,62 @@ class SeveralTables(ScenarioError):
         self.lines = lines
 
 
-class Result(Protocol):
-    """What a reader returns."""
-
-    @property
-    def network(self) -> NetworkFile:
-        """The nodes and links."""
-
-    @property
-    def mobility(self) -> object:
-        """How the nodes move, or None."""
-
-
-T = TypeVar("T", bound=Result)
-
-
-@dataclass
-class _Attempt(Generic[T]):
-    """A reading of one sheet, which is carried out when its result is first needed."""
-
-    content: Content
-    reading: Reading
-    place: int  # of the sheet in its workbook
-    read: Callable[[str, Content], T]
-
-    @cached_property
-    def outcome(self) -> T | ScenarioError:
-        try:
-            self.content.sheets.check(self.content.sheet)
-            return self.read(self.reading.format, self.content)
-        except ScenarioError as error:
-            return error
-
-    @property
-    def result(self) -> T | None:
-        return None if isinstance(self.outcome, ScenarioError) else self.outcome
-
-    @cached_property
-    def nodes(self) -> set[str]:
-        return {node.id for node in self.result.network.topology.nodes} if self.result else set()
-
-    @property
-    def links(self) -> int:
-        return len(self.result.network.topology.links) if self.result else 0
-
-    @property
-    def has_links(self) -> bool:
-        if self.result is None:
-            return self.reading.format not in _WITHOUT_LINKS
-        return bool(self.links)
-
-    @cached_property
-    def meaning(self) -> object:
-        """What two readings must share to be the same: nodes and links in any order, and everything else."""
-        if self.result is None:
-            return self.outcome
-        topology = self.result.network.topology
-        nodes = {(node.id, node.x, node.y, node.z) for node in topology.nodes}
-        rest = topology.model_copy(update={"nodes": (), "links": ()})
-        return nodes, set(map(frozenset, topology.links)), rest, self.result.mobility
-
-    def agrees(self, other: "_Attempt[T]") -> bool:
-        """Whether both readings give the same network."""
-        return other is self or other.meaning == self.meaning
-
-    def is_about(self, other: "_Attempt[T]") -> bool:
-        """Whether most of its links, or most of its nodes if it has no links, lie within the other reading."""
-        links = self.result.network.topology.links if self.result else ()
-        items = links or [(node,) for node in self.nodes]
-        return 2 * sum(map(other.nodes.issuperset, items)) > len(items)
-
-
 def settled(
     content: Content, listed: Callable[[Content], list[Reading]], read: Callable[[str, Content], T]
 ) -> tuple[T, list[str]]:
-    """The result on which all fitting readings agree, and notes on the choice.
+    """Return the result on which all fitting readings agree, and notes on the choice.
 
     `listed` gives the readings of one sheet or text, or at least a doubt. `read` reads a sheet in the named format.
 
     Raises: Question if the user has to choose; ScenarioError if there is nothing to choose from.
     """
-    attempts: list[_Attempt[T]] = []
-    doubts: list[ScenarioError] = []
-    for place, sheet in enumerate(content.each_sheet()):
-        readings = _readings(sheet, listed)
-        doubts += [reading.doubt for reading in readings if reading.doubt]
-        attempts += [
-            _Attempt(sheet.chosen(reading.columns, reading.header), reading, place, read)
-            for reading in readings
-            if reading.format
-        ]
-    fitting = [a for a in attempts if a.reading.fit == Fit.BY_HEADER or (a.reading.fit and a.result)]
+    attempts, doubts = _attempts(content, listed, read)
+    fitting = [attempt for attempt in attempts if attempt.fits]
     rivals = [a for a in fitting if not any(_gives_way(a, other) for other in fitting)]
-    if rivals:  # another sheet may link these nodes, or have a larger network below unknown names
-        others = [a for a in attempts if not a.reading.fit and all(a.place != b.place for b in rivals)]
-        if any(a.has_links for a in rivals):
-            rivals += [a for a in others if a.links + 1 >= len(a.nodes) > max(len(b.nodes) for b in rivals)]
-        else:
-            rivals += [a for a in others if a.has_links and any(map(a.is_about, rivals))]
-    best = max(rivals, key=lambda a: a.reading.fit, default=None)
-    if best and best.reading.fit >= Fit.BY_VALUES and best.result and all(map(best.agrees, rivals)):
-        left_out = ", ".join(title for title in content.sheets if title != best.content.sheet)
-        note = f"the sheet {best.content.sheet} was read; sheets left out: {left_out}"
-        if lost := {node for a in fitting if best.is_about(a) for node in a.nodes} - best.nodes:
-            note += f"; nodes that only these sheets list were left out: {len(lost):,}"
-        return best.result, [note] if left_out and not content.has_chosen_sheet else []
+    if rivals:
+        rivals += _rivals_on_other_sheets(rivals, attempts)
+        best = max(rivals, key=lambda attempt: attempt.reading.fit)
+        if best.reading.fit >= Fit.BY_VALUES and best.result and all(map(best.agrees, rivals)):
+            return best.result, _notes_on_sheets(content, best, fitting)
     raise _question(content, rivals, attempts, doubts)
+
+
+def _attempts(
+    content: Content, listed: Callable[[Content], list[Reading]], read: Callable[[str, Content], T]
+) -> tuple[list[Attempt[T]], list[ScenarioError]]:
+    """Return an attempt for each reading of each sheet, and all doubts about the readings."""
+    attempts: list[Attempt[T]] = []
+    doubts: list[ScenarioError] = []
+    for index, sheet in enumerate(content.each_sheet()):
+        for reading in _readings(sheet, listed):
+            if reading.doubt:
+                doubts.append(reading.doubt)
+            if reading.format:
+                attempts.append(Attempt(sheet.chosen(reading.columns, reading.header), reading, index, read))
+    return attempts, doubts
+
+
+def _rivals_on_other_sheets(rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> list[Attempt[T]]:
+    """Return the readings of other sheets that have no evidence, but are too significant to leave out silently.
+
+    Such a sheet may hold a larger network below unknown column names, or the links for a sheet of nodes.
+    """
+    sheets = {rival.sheet_index for rival in rivals}
+    others = [a for a in attempts if not a.reading.fit and a.sheet_index not in sheets]
+    if any(rival.has_links for rival in rivals):
+        return [other for other in others if other.is_larger_than(rivals)]
+    return [other for other in others if other.has_links and any(map(other.is_about, rivals))]
+
+
+def _notes_on_sheets(content: Content, best: Attempt[T], fitting: list[Attempt[T]]) -> list[str]:
+    """Return a note on the sheets that were not read, unless the user chose the sheet."""
+    left_out = ", ".join(title for title in content.sheets if title != best.content.sheet)
+    if not left_out or content.has_chosen_sheet:
+        return []
+    note = f"the sheet {best.content.sheet} was read; sheets left out: {left_out}"
+    if lost := {node for a in fitting if best.is_about(a) for node in a.nodes} - best.nodes:
+        note += f"; nodes that only these sheets list were left out: {len(lost):,}"
+    return [note]
 
 
 def by_extension(readings: list[Reading], formats: Sequence[str]) -> list[Reading]:
@@ -244,36 +164,59 @@ def _readings(sheet: Content, listed: Callable[[Content], list[Reading]]) -> lis
     return readings[:MOST_READINGS]
 
 
-def _gives_way(attempt: _Attempt[T], other: _Attempt[T]) -> bool:
+def _gives_way(attempt: Attempt[T], other: Attempt[T]) -> bool:
     """Whether a sheet without links only accompanies a sheet of links, as a list of their nodes does."""
-    if attempt.place == other.place or attempt.has_links or not other.has_links:
+    if attempt.sheet_index == other.sheet_index or attempt.has_links or not other.has_links:
         return False
     is_lesser = len(attempt.nodes) <= len(other.nodes) or not attempt.nodes.isdisjoint(other.nodes)
     return other.is_about(attempt) or (other.reading.fit == Fit.BY_HEADER and (is_lesser or not other.result))
 
 
 def _question(
-    content: Content, rivals: list[_Attempt[T]], attempts: list[_Attempt[T]], doubts: list[ScenarioError]
+    content: Content, rivals: list[Attempt[T]], attempts: list[Attempt[T]], doubts: list[ScenarioError]
 ) -> ScenarioError:
-    """The question for the user, or the error that keeps the file from being read."""
+    """Return the question for the user, or the error that keeps the file from being read."""
     tried = rivals or [a for a in attempts if a.reading.fit]
     errors = [a.outcome for a in tried if isinstance(a.outcome, ScenarioError)]
-    if errors and len(errors) == len(tried):
+    if 0 < len(errors) == len(tried):
         return next((doubt for doubt in doubts if isinstance(doubt, SeveralTables)), errors[0])
-    places = {a.place for a in rivals or attempts}
-    shown: list[_Attempt[T]] = []
-    for attempt in (*rivals, *(a for a in attempts if a.place in places and not a.reading.fit)):
-        if attempt.result and not any(map(attempt.agrees, shown)):
-            shown.append(attempt)
-    doubt = next((a.reading.doubt for a in (*rivals, *shown) if a.reading.doubt), None)
+    shown = _distinct_results(rivals, attempts)
     if not shown:
         return doubts[0]
+    return _question_about(content, shown, errors, _main_doubt(rivals, shown, doubts))
+
+
+def _distinct_results(rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> list[Attempt[T]]:
+    """Return one attempt for each different network: the rivals first, then the mere offers on the same sheets."""
+    sheets = {a.sheet_index for a in rivals or attempts}
+    offers = [a for a in attempts if a.sheet_index in sheets and not a.reading.fit]
+    shown: list[Attempt[T]] = []
+    for attempt in rivals + offers:
+        if attempt.result and not any(map(attempt.agrees, shown)):
+            shown.append(attempt)
+    return shown
+
+
+def _main_doubt(
+    rivals: list[Attempt[T]], shown: list[Attempt[T]], doubts: list[ScenarioError]
+) -> ScenarioError | None:
+    """Return the doubt that explains the question: that of a rival or a candidate, or any doubt if nothing fits."""
+    for attempt in rivals + shown:
+        if attempt.reading.doubt:
+            return attempt.reading.doubt
+    return doubts[0] if doubts and not rivals else None
+
+
+def _question_about(
+    content: Content, shown: list[Attempt[T]], errors: list[ScenarioError], doubt: ScenarioError | None
+) -> Question:
+    """Return the question that offers the `shown` results. Its reason is the first error, the doubt, or a general one."""
     candidates = [_candidate(a, a.result) for a in shown[:MOST_CANDIDATES] if a.result]
     if errors:
         error = errors[0]
         problem = f"{error.problem}, and the file can also be read in another way"
         return Question(error.path, error.value, problem, candidates, error.allowed)
-    if doubt := doubt or (None if rivals else next(iter(doubts), None)):
+    if doubt:
         return Question(doubt.path, doubt.value, doubt.problem, candidates, doubt.allowed)
     problem = "ambiguous: the file can be read in several ways"
     if len(candidates) == 1:
@@ -300,7 +243,7 @@ def _first_link(topology: Explicit) -> str:
     return ""
 
 
-def _candidate(attempt: _Attempt[T], result: T) -> Candidate:
+def _candidate(attempt: Attempt[T], result: T) -> Candidate:
     content, topology = attempt.content, result.network.topology
     count = len(topology.nodes)
     if result.mobility is not None:

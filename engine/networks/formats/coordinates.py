@@ -2,7 +2,8 @@
 
 import re
 from dataclasses import replace
-from operator import add
+from operator import add, itemgetter
+from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, degrees_in, metres_in, number_in
@@ -67,29 +68,80 @@ def is_in_metres(title: str) -> bool:
 
 
 def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: list[str]) -> dict[str, int]:
-    """The columns, with longitude and latitude for x and y where those are degrees, as maps export them."""
+    """Return the columns, with longitude and latitude instead of x and y if these hold degrees, as maps export them.
+
+    Raises ScenarioError if a table without a header has degrees in an unknown order.
+
+    >>> sites = table("x,y", "11.502,48.101", "11.504,48.103")
+    >>> with_degrees(sites, sites.columns, True, [])
+    {'longitude': 0, 'latitude': 1}
+    """
     x, y = known["x"], known["y"]
     unit = (unit_of_axis(table.title(x)) if is_titled else "") or table.unit
-    rows = [row.cells for row in table.rows if len(row.cells) > max(x, y)]
-    xs, ys = ([v for row in rows if (v := degrees_in(row[column])) is not None] for column in (x, y))
-    if (unit and unit not in ANGLES) or not xs or not ys:
+    area = _area_in_degrees(table, x, y) if unit in ("", *ANGLES) else None
+    if area is None:
         return known
-    far_x, far_y = max(map(abs, xs)), max(map(abs, ys))
-    if max(far_x, far_y) > 180 or min(far_x, far_y) > 90:
-        return known
-    extent = max(max(xs) - min(xs), max(ys) - min(ys))
-    is_marked = unit in ANGLES or any("°" in row[x] for row in rows)
-    # All nodes within a hand's breadth, yet metres from the origin: that is a site on a map.
-    if not is_marked and not (0 < extent < 0.5 and max(far_x, far_y) > max(1.0, 20 * extent)):
-        decimals = 3 if 0 < 3 * extent < max(far_x, far_y) else 4  # towns lie far from the origin
-        is_fine = any(re.search(rf"[.,]\d{{{decimals}}}", row[x]) for row in rows)
-        if is_titled and max(far_x, far_y) > 1 and (is_fine or 0 < 20 * extent < max(far_x, far_y)):
+    if not (unit or area.has_degree_sign or area.is_site_on_map):
+        if is_titled and area.resembles_degrees:
             notes.append("x and y were read as metres; call them longitude and latitude if they are degrees")
         return known
-    if not is_titled and max(far_x, far_y) <= 90:
+    return _as_degrees(table, known, area, is_titled, notes)
+
+
+class _Area(NamedTuple):
+    """The area that two columns cover: their largest absolute values, the longer side, and the cells of x."""
+
+    far_x: float
+    far_y: float
+    extent: float
+    cells: list[str]
+
+    @property
+    def distance(self) -> float:
+        """How far the area reaches from the origin along either axis."""
+        return max(self.far_x, self.far_y)
+
+    @property
+    def has_degree_sign(self) -> bool:
+        return any("°" in cell for cell in self.cells)
+
+    @property
+    def is_site_on_map(self) -> bool:
+        """Whether, in metres, all nodes would lie within half a metre of each other but far from the origin."""
+        return 0 < self.extent < 0.5 and self.distance > max(1.0, 20 * self.extent)
+
+    @property
+    def resembles_degrees(self) -> bool:
+        """Whether many decimals or a small, distant area justify a note that the metres may be degrees.
+
+        >>> _area_in_degrees(table("x,y", "11.5021,48.1", "13.4049,52.5"), 0, 1).resembles_degrees
+        True
+        """
+        decimals = 3 if 0 < 3 * self.extent < self.distance else 4  # towns lie far from the origin
+        is_precise = any(re.search(rf"[.,]\d{{{decimals}}}", cell) for cell in self.cells)
+        return self.distance > 1 and (is_precise or 0 < 20 * self.extent < self.distance)
+
+
+def _area_in_degrees(table: Table, x: int, y: int) -> _Area | None:
+    """Return the area of the two columns, or None if their values cannot be a longitude and a latitude."""
+    rows = [row.cells for row in table.rows if len(row.cells) > max(x, y)]
+    xs, ys = ([v for row in rows if (v := degrees_in(row[column])) is not None] for column in (x, y))
+    if not xs or not ys:
+        return None
+    far_x, far_y = max(map(abs, xs)), max(map(abs, ys))
+    if max(far_x, far_y) > 180 or min(far_x, far_y) > 90:
+        return None
+    return _Area(far_x, far_y, max(max(xs) - min(xs), max(ys) - min(ys)), list(map(itemgetter(x), rows)))
+
+
+def _as_degrees(
+    table: Table, known: dict[str, int], area: _Area, is_titled: bool, notes: list[str]
+) -> dict[str, int]:
+    """Return the columns with x as the longitude, unless y exceeds 90 degrees. Raises ScenarioError."""
+    if not is_titled and area.distance <= 90:
         allowed = "a header or --columns with latitude and longitude, or with x and y for metres"
         raise table.error(table.rows[0], allowed, "degrees without a header")
-    east, north = (y, x) if far_y > 90 else (x, y)
+    east, north = (known["y"], known["x"]) if area.far_y > 90 else (known["x"], known["y"])
     notes.append(f"degrees: {table.title(east)} was read as longitude, {table.title(north)} as latitude")
     others = {name: column for name, column in known.items() if name not in AXES}
     return {"longitude": east, "latitude": north} | others

@@ -144,49 +144,70 @@ class Draft:
     def finish(
         self, kind: str, what: str, *, positions_only: bool = False, range_m: float | None = None
     ) -> NetworkFile:
-        """The topology.
+        """Return the network that was read. `kind` is the format, and `what` is the file's name for errors.
 
-        positions_only: they are in metres, and links follow from a range: `range_m`, or one that the reader offers.
+        positions_only: the positions are in metres, and links follow from `range_m`, or from a range that is offered.
         That is also the case if the file has no links, and most nodes have a position (in a drawing, all nodes).
 
         Raises: ScenarioError when there is no node.
         """
+        self._check_not_empty(kind, what)
+        on_map = bool(self.places) and not self.links
+        self._place_on_map(in_metres=on_map)
+        needs_range = False
+        if positions_only or on_map or self._has_only_positions():
+            self._leave_out_unplaced(what)
+            if range_m is None:
+                needs_range = True
+                range_m, note = offered_range(list(self.nodes.values()))
+                self.notes.append(note)
+            topology = self._topology(range_m, None, self.origin)
+        elif not self.is_drawing and self._count_positions() == len(self.nodes):
+            topology = self._topology(range_m, self.unit, self.origin)
+        else:
+            topology = self._topology(range_m, None, None)
+        self._note_counts()
+        return NetworkFile(topology, kind, tuple(self.notes), needs_range)
+
+    def _check_not_empty(self, kind: str, what: str) -> None:
+        """Raise ScenarioError if there is no node, or if every link lacks an end."""
         if not self.nodes:
             raise ScenarioError(what, "0 nodes", "at least one node", f"no network in this {kind} file")
         if self.without_end and not self.links:
             allowed = 'two ends for each link, "source" and "target"'
             raise ScenarioError(what, f"{self.without_end:,} links", allowed, "no link has two ends")
-        on_map = bool(self.places) and not self.links
-        self._place_on_map(in_metres=on_map)
-        placed = sum(node.x is not None for node in self.nodes.values())
-        is_placed = placed == len(self.nodes) if self.is_drawing else placed > len(self.nodes) / 2
-        lacks_links = not (self.links or self.lists_links) and is_placed and placed > 1
-        positions_only = positions_only or on_map or lacks_links
-        has_unit = not positions_only and not self.is_drawing and placed == len(self.nodes)
-        if positions_only:
-            self._leave_out_unplaced(what)
-        needs_range = positions_only and range_m is None
-        if needs_range:
-            range_m, note = offered_range(list(self.nodes.values()))
-            self.notes.append(note)
+
+    def _count_positions(self) -> int:
+        return sum(node.x is not None for node in self.nodes.values())
+
+    def _has_only_positions(self) -> bool:
+        """Return whether the file says nothing about links, and most nodes (in a drawing, all) have a position."""
+        placed = self._count_positions()
+        if self.links or self.lists_links or placed <= 1:
+            return False
+        return placed == len(self.nodes) if self.is_drawing else placed > len(self.nodes) / 2
+
+    def _note_counts(self) -> None:
+        """Add a note for each kind of node or link that was added, merged or left out."""
         for count, note in (
-            (self.unlisted, f"nodes added that only links name: {self.unlisted:,}"),
-            (self.merged, f"repeated links merged: {self.merged:,}"),
-            (self.to_themselves, f"links from a node to itself left out: {self.to_themselves:,}"),
-            (self.without_end, f"links without two ends left out: {self.without_end:,}"),
+            (self.unlisted, "nodes added that only links name"),
+            (self.merged, "repeated links merged"),
+            (self.to_themselves, "links from a node to itself left out"),
+            (self.without_end, "links without two ends left out"),
         ):
             if count:
-                self.notes.append(note)
-        topology = Explicit.model_construct(
+                self.notes.append(f"{note}: {count:,}")
+
+    def _topology(self, range_m: float | None, unit: Unit | None, origin: GeoOrigin | None) -> Explicit:
+        return Explicit.model_construct(
             kind="explicit",
             nodes=tuple(self.nodes.values()),
             links=tuple(self.links),
             range_m=range_m,
             quality=tuple((q[0], q[1]) for q in self.links.values()) if self.has_quality else None,
-            unit=self.unit if has_unit else None,
-            origin=self.origin if positions_only or has_unit else None,
+            unit=unit,
+            origin=origin,
         )
-        return NetworkFile(topology, kind, tuple(self.notes), needs_range)
 
     def _place_on_map(self, in_metres: bool) -> None:
         """Draw nodes at their latitude and longitude, north at the top, where such a map can be read."""

@@ -97,7 +97,33 @@ def _start_of(data: bytes) -> bytes:
         return b""
 
 
+def _within_limit(data: bytes, name: str, max_size: int) -> bytes:
+    """Return the data, unpacked if it is gzip. Raises ScenarioError if it is too big, either packed or unpacked."""
+    if len(data) > max_size:
+        raise ScenarioError(name, f"{len(data):,} bytes", f"at most {max_size:,} bytes", "too big")
+    if data.startswith(GZIP):
+        data = _unpacked(data, name, max_size)
+        if len(data) > max_size:
+            allowed = f"at most {max_size:,} bytes when unpacked"
+            raise ScenarioError(name, f"more than {max_size:,} bytes", allowed, "too big")
+    return data
+
+
+def _refuse_archive(data: bytes, name: str, has_sheets: bool) -> None:
+    """Raise ScenarioError for an old or damaged workbook, and for data that is still compressed."""
+    if data.startswith(OLD_WORKBOOK):
+        raise ScenarioError(
+            name, "xls", "the sheet saved as CSV or xlsx", "an old or encrypted Excel workbook"
+        )
+    if data.startswith(b"PK\x03\x04") and name.lower().endswith(".xlsx") and not has_sheets:
+        raise ScenarioError(name, "xlsx", "an intact copy of the file", "a damaged Excel workbook")
+    for magic, packer in {**PACKED, GZIP: "gzip in gzip"}.items():
+        if data.startswith(magic):
+            raise ScenarioError(name, packer, "the file inside, unpacked", "a packed file")
+
+
 def _checked(columns: Sequence[str]) -> tuple[str, ...]:
+    """Return the roles from `--columns` in lower case. Raises ScenarioError for an unknown or repeated role."""
     names = tuple(column.strip().lower() for column in columns)
     for k, name in enumerate(names):
         if name not in COLUMNS:
@@ -136,28 +162,14 @@ class Content:
         self.is_k7, self.channel = _is_k7(_start_of(data)), channel
         if self.is_k7 and reads_k7:
             max_size = max_size * MAX_TRACE // MAX_DOCUMENT
-        if len(data) > max_size:
-            raise ScenarioError(name, f"{len(data):,} bytes", f"at most {max_size:,} bytes", "too big")
-        if data.startswith(GZIP):
-            data = _unpacked(data, name, max_size)
-            if len(data) > max_size:
-                allowed = f"at most {max_size:,} bytes when unpacked"
-                raise ScenarioError(name, f"more than {max_size:,} bytes", allowed, "too big")
+        data = _within_limit(data, name, max_size)
         self.sheets = sheets_in(data, name, max_size) if is_workbook(data) else Sheets()
         self.sheet, self.header = self.sheets.title(sheet, name), header
         if self.sheets:
             data = self.sheets[self.sheet].encode()
         if header is not None and header < 0:
             raise ScenarioError("header", header, "the number of a line, or 0 for no header", "no such line")
-        if data.startswith(OLD_WORKBOOK):
-            raise ScenarioError(
-                name, "xls", "the sheet saved as CSV or xlsx", "an old or encrypted Excel workbook"
-            )
-        if data.startswith(b"PK\x03\x04") and name.lower().endswith(".xlsx") and not self.sheets:
-            raise ScenarioError(name, "xlsx", "an intact copy of the file", "a damaged Excel workbook")
-        for magic, packer in {**PACKED, GZIP: "gzip in gzip"}.items():
-            if data.startswith(magic):
-                raise ScenarioError(name, packer, "the file inside, unpacked", "a packed file")
+        _refuse_archive(data, name, has_sheets=bool(self.sheets))
         self.data, self.name, self.max_size = data, name, max_size
         self.columns, self.is_chosen = _checked(columns), is_chosen
         _, dot, extension = name.lower().removesuffix(".gz").rpartition(".")

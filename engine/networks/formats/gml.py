@@ -5,6 +5,7 @@ Nodes are called by their labels when every node has one, all differ and none is
 
 import html
 import re
+from collections.abc import Iterator
 from typing import Any
 
 from engine.core.errors import ScenarioError
@@ -31,23 +32,46 @@ Entry = tuple[str, Any, int]
 
 def _read(content: Content) -> NetworkFile:
     what = content.name
-    top = _parse(content.text, what)
-    graphs = [value for key, value, _ in top if key == "graph" and isinstance(value, list)]
+    graphs = [
+        value for key, value, _ in _parse(content.text, what) if key == "graph" and isinstance(value, list)
+    ]
     graph = graphs[0] if graphs else []
-    unused = Unused(is_directed=any(key == "directed" and value == 1 for key, value, _ in graph))
+    draft, unused = Draft(), Unused(is_directed=1 in _values_of(graph, "directed"))
     if len(graphs) > 1:
         unused.part("all graphs but the first")
-    nodes = [(_fields(v, what, line), line) for k, v, line in graph if k == "node"]
-    edges = [(_fields(v, what, line), line) for k, v, line in graph if k == "edge"]
-    labels = [node.get("label") for node, _ in nodes]
-    by_label = all(isinstance(k, str) and 0 < len(k) <= MAX_ID for k in labels) and len(
-        set(map(str, labels))
-    ) == len(labels)
-    draft = Draft()
-    draft.take_own_unit(next((value for key, value, _ in graph if key == OWN_UNIT), None))
+    nodes, edges = _blocks(graph, "node", what), _blocks(graph, "edge", what)
+    draft.take_own_unit(next(iter(_values_of(graph, OWN_UNIT)), None))
+    ids = _add_nodes(nodes, draft, unused)
+    for edge, where in edges:
+        _add_link(edge, where, ids, draft, unused)
+    draft.notes += unused.notes()
+    return draft.finish("gml", what)
+
+
+def _values_of(entries: list[Entry], name: str) -> list[Any]:
+    return [value for key, value, _ in entries if key == name]
+
+
+def _blocks(graph: list[Entry], name: str, what: str) -> list[tuple[dict[str, Any], str]]:
+    """Return the fields of each `node` or `edge` block, with its location for errors."""
+    return [(_fields(value, what, line), f"{what}, line {line}") for key, value, line in graph if key == name]
+
+
+def _can_be_ids(labels: list[Any]) -> bool:
+    """Return whether every node has a label of its own that is short enough for an id.
+
+    >>> _can_be_ids(["a", "b"]), _can_be_ids(["a", "a"]), _can_be_ids(["a", None])
+    (True, False, False)
+    """
+    are_texts = all(isinstance(label, str) and 0 < len(label) <= MAX_ID for label in labels)
+    return are_texts and len(set(labels)) == len(labels)
+
+
+def _add_nodes(nodes: list[tuple[dict[str, Any], str]], draft: Draft, unused: Unused) -> dict[str, str]:
+    """Add the nodes, and return their ids in the network by their ids in the file. Raises ScenarioError."""
+    by_label = _can_be_ids([node.get("label") for node, _ in nodes])
     ids: dict[str, str] = {}
-    for node, line in nodes:
-        where = f"{what}, line {line}"
+    for node, where in nodes:
         own = draft.id_of(node.get("id"), where)
         if own in ids:
             raise ScenarioError(where, own, "ids that differ", "id given twice")
@@ -56,20 +80,21 @@ def _read(content: Content) -> NetworkFile:
         draft.is_drawing |= used == ("graphics",)
         name = node.get("name") if isinstance(node.get("name"), str) else node.get("label")
         ids[own] = draft.node(node["label"] if by_label else own, where, name, position, place)
-    for edge, line in edges:
-        where = f"{what}, line {line}"
-        ends = []
-        for end in ("source", "target"):
-            own = draft.id_of(edge.get(end), f"{where}, {end}")
-            ends.append(ids[own] if own in ids else draft.end(own, f"{where}, {end}"))
-        tq = [edge.get(k) for k in ("tq", "tqback")]
-        quality = None
-        if all(isinstance(q, int | float) and 0 <= q <= 1 for q in tq):
-            quality = (float(tq[0] or 0), float(tq[1] or 0))
-        draft.link(ends[0], ends[1], where, quality)
-        unused.link(edge, ("source", "target", "id", "key", *(("tq", "tqback") if quality else ())))
-    draft.notes += unused.notes()
-    return draft.finish("gml", what)
+    return ids
+
+
+def _add_link(edge: dict[str, Any], where: str, ids: dict[str, str], draft: Draft, unused: Unused) -> None:
+    """Add the link, with a quality if both `tq` and `tqback` lie between 0 and 1. Raises ScenarioError."""
+    ends = []
+    for end in ("source", "target"):
+        own = draft.id_of(edge.get(end), f"{where}, {end}")
+        ends.append(ids[own] if own in ids else draft.end(own, f"{where}, {end}"))
+    tq = edge.get("tq"), edge.get("tqback")
+    quality = None
+    if all(isinstance(q, int | float) and 0 <= q <= 1 for q in tq):
+        quality = (float(tq[0] or 0), float(tq[1] or 0))
+    draft.link(ends[0], ends[1], where, quality)
+    unused.link(edge, ("source", "target", "id", "key", *(("tq", "tqback") if quality else ())))
 
 
 def _position(node: dict[str, Any]) -> tuple[list[float], tuple[str, ...]]:
@@ -93,54 +118,63 @@ def _fields(value: Any, what: str, line: int) -> dict[str, Any]:
     }
 
 
-def _parse(text: str, what: str) -> list[Entry]:
-    """All entries; one stack, no recursion, so depth is a limit and not a crash."""
-    top: list[Entry] = []
-    stack = [top]
-    key: tuple[str, int] | None = None
+def _tokens(text: str, what: str) -> Iterator[tuple[str, str, int]]:
+    """Yield the kind, the text and the line of each token, without white space and comments. Raises ScenarioError."""
     at, line = 0, 1
     while at < len(text):
         found = _TOKEN.match(text, at)
-        where = f"{what}, line {line}"
         if found is None:
-            raise ScenarioError(
-                where, text[at : at + 30].split("\n")[0], "a key, a number, a text or [ ]", "not GML"
-            )
-        kind, token, start = found.lastgroup, found[0], line
-        at = found.end()
-        line += token.count("\n")
-        if kind == "blank":
-            continue
-        if key is None and kind == "word":
-            key = (token.lower(), start)
-        elif key is None and kind == "close" and len(stack) > 1:
+            start, allowed = text[at : at + 30].split("\n")[0], "a key, a number, a text or [ ]"
+            raise ScenarioError(f"{what}, line {line}", start, allowed, "not GML")
+        if found.lastgroup != "blank":
+            yield found.lastgroup or "", found[0], line
+        at, line = found.end(), line + found[0].count("\n")
+
+
+def _parse(text: str, what: str) -> list[Entry]:
+    """Return the top-level entries. A stack replaces recursion, so that deep nesting gives an error and not a crash."""
+    stack: list[list[Entry]] = [[]]
+    key: tuple[str, int] | None = None
+    for kind, token, line in _tokens(text, what):
+        where = f"{what}, line {line}"
+        if key is not None:
+            _add_entry(stack, key, kind, token, where)
+            key = None
+        elif kind == "word":
+            key = (token.lower(), line)
+        elif kind == "close" and len(stack) > 1:
             stack.pop()
-        elif key is not None and kind == "open":
-            if len(stack) >= MAX_DEPTH:
-                raise ScenarioError(where, "[", f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
-            inner: list[Entry] = []
-            stack[-1].append((key[0], inner, key[1]))
-            stack.append(inner)
-            key = None
-        elif key is not None and kind == "numpy":
-            stack[-1].append((key[0], number_in(found[kind]), key[1]))
-            key = None
-        elif key is not None and kind in ("number", "text", "word"):
-            stack[-1].append((key[0], _value(token, kind, where), key[1]))
-            key = None
         else:
-            expected = "a key" if key is None else f"a value for {key[0][:40]}"
-            raise ScenarioError(where, token[:40], expected, "out of place")
+            raise ScenarioError(where, token[:40], "a key", "out of place")
     if len(stack) > 1 or key is not None:
-        raise ScenarioError(f"{what}, line {line}", "the end of the file", "every [ closed by ]", "cut off")
-    return top
+        last = text.count("\n") + 1
+        raise ScenarioError(f"{what}, line {last}", "the end of the file", "every [ closed by ]", "cut off")
+    return stack[0]
+
+
+def _add_entry(stack: list[list[Entry]], key: tuple[str, int], kind: str, token: str, where: str) -> None:
+    """Add the key with the token as its value to the innermost block. A `[` opens a new block."""
+    name, line = key
+    if kind == "close":
+        raise ScenarioError(where, token, f"a value for {name[:40]}", "out of place")
+    if kind != "open":
+        stack[-1].append((name, _value(token, kind, where), line))
+        return
+    if len(stack) >= MAX_DEPTH:
+        raise ScenarioError(where, "[", f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
+    inner: list[Entry] = []
+    stack[-1].append((name, inner, line))
+    stack.append(inner)
 
 
 def _value(token: str, kind: str, where: str) -> Any:
+    """Return the text or the number that a token stands for. Raises ScenarioError."""
     if kind == "text":
         return html.unescape(token[1:-1])
     if kind == "word":
         return token
+    if kind == "numpy":
+        return number_in(token[:-1].partition("(")[2])
     if len(token) > 40:
         raise ScenarioError(where, token[:40] + "…", "numbers of at most 40 characters", "number too long")
     return float(token) if any(c in token for c in ".eE") else int(token)

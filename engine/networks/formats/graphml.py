@@ -18,70 +18,91 @@ _WITH_DEFAULTS = {"x": "node", "y": "node", "tq": "edge", "tq_back": "edge"}
 
 
 def _read(content: Content) -> NetworkFile:
-    what = content.name
-    draft, unused = Draft(), Unused()
-    keys: dict[str, str] = {}
-    edges: list[tuple[str, dict[str, str]]] = []
-    folders: list[tuple[str, str | None]] = []
-    counts = {"node": 0, "edge": 0}
-    defaults: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
+    reader = _Reader(content.name)
     for tag, element in elements(content, "graphml", "GraphML"):
+        reader.take(tag, element)
+    return reader.finish()
+
+
+class _Reader:
+    """Collects a network from the elements of a file. Links are added last, because an edge may precede its nodes."""
+
+    def __init__(self, name: str) -> None:
+        self.name, self.draft, self.unused = name, Draft(), Unused()
+        self.keys: dict[str, str] = {}  # the name of each attribute, by the id of its key
+        self.defaults: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
+        self.counts = {"node": 0, "edge": 0}
+        self.edges: list[tuple[str, dict[str, str]]] = []
+        self.folders: list[
+            tuple[str, str | None]
+        ] = []  # yEd's groups, which are nodes only if they have links
+
+    def take(self, tag: str, element: Any) -> None:
+        """Read one complete element. Raises ScenarioError."""
         if tag == "key":
-            name = element.get("attr.name", element.get("yfiles.type", element.get("id", ""))).lower()
-            keys[element.get("id", "")] = name
-            owner = _WITH_DEFAULTS.get(name)
-            for part in element:
-                # A key without `for` is for all elements, according to GraphML's schema.
-                if (
-                    owner
-                    and local_name(part.tag) == "default"
-                    and element.get("for", "all") in (owner, "all")
-                ):
-                    defaults[owner][name] = (part.text or "").strip()
-        elif tag == "data" and keys.get(element.get("key", "")) == OWN_UNIT:
-            draft.take_own_unit(element.text)
+            self._take_key(element)
+        elif tag == "data" and self.keys.get(element.get("key", "")) == OWN_UNIT:
+            self.draft.take_own_unit(element.text)
         elif tag == "graph":
-            unused.is_directed |= element.get("edgedefault") == "directed"
+            self.unused.is_directed |= element.get("edgedefault") == "directed"
         elif tag == "hyperedge":
-            unused.part("hyperedges")
+            self.unused.part("hyperedges")
         elif tag == "graphml" and sum(local_name(part.tag) == "graph" for part in element) > 1:
-            draft.notes.append("the graphs of the file were joined into one network")
-        elif tag in counts:
-            counts[tag] += 1
-            where = f"{what}, {tag} {counts[tag]:,}"
-            values = defaults[tag] | {
-                keys.get(d.get("key", ""), d.get("key", "")): (d.text or "").strip()
-                for d in element
-                if local_name(d.tag) == "data"
-            }
-            if tag == "node":
-                if is_folder(element):
-                    folders.append((where, element.get("id")))
-                else:
-                    _read_node(draft, element, values, where, unused)
-            else:
-                ends = {k: element.get(k, "") for k in ("source", "target")}
-                edges.append((where, {**values, **ends}))
-                unused.is_directed |= element.get("directed") == "true"
-                unused.link(values, ("tq", "tq_back", "id", "key", "edgegraphics"))
-            element.clear()
-    linked = {values[end] for _, values in edges for end in ("source", "target")}
-    for where, folder in folders:
-        if folder in linked:
-            draft.node(folder, where)
-    # An edge may stand before its nodes.
-    for where, values in edges:
-        a, b = (draft.end(values[k], f"{where}, {k}") for k in ("source", "target"))
-        quality = None
-        if "tq" in values or "tq_back" in values:
-            quality = tuple(_number(values.get(k) or "0", where, k) for k in ("tq", "tq_back"))
-            if not all(0 <= q <= 1 for q in quality):
-                raise ScenarioError(
-                    where, values.get("tq"), "transmit qualities from 0 to 1", "not a quality"
-                )
-        draft.link(a, b, where, (quality[0], quality[1]) if quality is not None else None)
-    draft.notes += unused.notes()
-    return draft.finish("graphml", what)
+            self.draft.notes.append("the graphs of the file were joined into one network")
+        elif tag in self.counts:
+            self._take_node_or_edge(tag, element)
+
+    def _take_key(self, element: Any) -> None:
+        """Remember the name of an attribute, and its default value if it is a position or a quality."""
+        name = element.get("attr.name", element.get("yfiles.type", element.get("id", ""))).lower()
+        self.keys[element.get("id", "")] = name
+        owner = _WITH_DEFAULTS.get(name)
+        # A key without `for` is for all elements, according to GraphML's schema.
+        if owner is None or element.get("for", "all") not in (owner, "all"):
+            return
+        for part in element:
+            if local_name(part.tag) == "default":
+                self.defaults[owner][name] = (part.text or "").strip()
+
+    def _take_node_or_edge(self, tag: str, element: Any) -> None:
+        self.counts[tag] += 1
+        where = f"{self.name}, {tag} {self.counts[tag]:,}"
+        values = dict(self.defaults[tag])
+        for part in element:
+            if local_name(part.tag) == "data":
+                key = part.get("key", "")
+                values[self.keys.get(key, key)] = (part.text or "").strip()
+        if tag == "edge":
+            self.edges.append((where, values | {end: element.get(end, "") for end in ("source", "target")}))
+            self.unused.is_directed |= element.get("directed") == "true"
+            self.unused.link(values, ("tq", "tq_back", "id", "key", "edgegraphics"))
+        elif is_folder(element):
+            self.folders.append((where, element.get("id")))
+        else:
+            _read_node(self.draft, element, values, where, self.unused)
+        element.clear()
+
+    def finish(self) -> NetworkFile:
+        """Add the links, and return the network. Raises ScenarioError."""
+        linked = {values[end] for _, values in self.edges for end in ("source", "target")}
+        for where, folder in self.folders:
+            if folder in linked:
+                self.draft.node(folder, where)
+        for where, values in self.edges:
+            a, b = (self.draft.end(values[end], f"{where}, {end}") for end in ("source", "target"))
+            self.draft.link(a, b, where, _quality(values, where))
+        self.draft.notes += self.unused.notes()
+        return self.draft.finish("graphml", self.name)
+
+
+def _quality(values: dict[str, str], where: str) -> tuple[float, float] | None:
+    """Return the delivery ratios of an edge in both directions, or None if it has neither. Raises ScenarioError."""
+    if "tq" not in values and "tq_back" not in values:
+        return None
+    there, back = (_number(values.get(key) or "0", where, key) for key in ("tq", "tq_back"))
+    if not (0 <= there <= 1 and 0 <= back <= 1):
+        raise ScenarioError(where, values.get("tq"), "transmit qualities from 0 to 1", "not a quality")
+    return there, back
 
 
 def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unused: Unused) -> None:

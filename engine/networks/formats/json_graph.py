@@ -9,7 +9,7 @@ from engine.networks.formats.attributes import Unused
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.json_nodes import add_nodes, fields_of, plain_id
-from engine.networks.formats.json_shapes import graph_in
+from engine.networks.formats.json_shapes import JsonGraph, graph_in
 
 _SHAPE = (
     'an object with "nodes" and "links" (each link with "source" and "target"), or a scenario or topology'
@@ -26,12 +26,11 @@ def read_graph(
     is_map_data: bool = False,
     is_left_out: Callable[[Any], bool] = lambda _: False,
 ) -> NetworkFile:
-    """The network in the file. Raises ScenarioError.
+    """Return the network in a JSON file. Raises ScenarioError.
 
-    is_map_data: as Freifunk has it. x and y are latitude and longitude, and the routers' statistics get no note.
+    is_map_data: the file is Freifunk's. x and y are latitude and longitude, and the routers' statistics get no note.
     """
-    tree, what = content.json, content.name
-    graph = graph_in(tree)
+    what, graph = content.name, graph_in(content.json)
     if graph is None:
         raise _no_network(content)
     unused = Unused(is_directed=graph.is_directed, parts=dict.fromkeys(graph.others))
@@ -39,13 +38,25 @@ def read_graph(
     has_positions = graph.links is None and any(node.x is not None for node in draft.nodes.values())
     if graph.links is None and not has_positions and not draft.places:
         raise _no_network(content)
+    links = _links_of(graph, what, is_left_out)
+    _unquote_indices(links, draft)
+    by_index = graph.by_index or _are_indices(links, draft, has_ids=has_ids)
+    _add_links(links, draft, unused, by_index)
+    if not is_map_data:
+        draft.notes += _notes(graph, unused, ignores_ids=by_index and has_ids)
+    return draft.finish(kind, what, positions_only=has_positions)
+
+
+def _links_of(
+    graph: JsonGraph, what: str, is_left_out: Callable[[Any], bool]
+) -> list[tuple[str, dict[str, Any]]]:
+    """Return the location and the fields of each link that is not left out. Raises ScenarioError."""
     entries = ((f"{what}, links[{k}]", entry) for k, entry in enumerate(graph.links or ()))
-    links = [(where, _link(entry, where)) for where, entry in entries if not is_left_out(entry)]
-    _unquote_places(links, draft)
-    numbers = {end for _, link in links for end in (link["source"], link["target"]) if type(end) is int}
-    by_index = graph.by_index or _count_places(numbers, draft, has_ids=has_ids)
-    if by_index and has_ids and not graph.by_index and not is_map_data:
-        draft.notes.append("the numbers in links were read as indices into the list of nodes, from 0")
+    return [(where, _link(entry, where)) for where, entry in entries if not is_left_out(entry)]
+
+
+def _add_links(links: list[tuple[str, dict[str, Any]]], draft: Draft, unused: Unused, by_index: bool) -> None:
+    """Add the links, and count those that lack an end. `by_index`: numbers are indices into the list of nodes."""
     indexed = tuple(draft.ids) if by_index else None
     for where, link in links:
         if link["source"] is None or link["target"] is None:
@@ -55,9 +66,13 @@ def read_graph(
         quality = _qualities(link, where)
         draft.link(a, b, where, quality)
         unused.link(link, (*_USED, "tq", "bidirect") if quality else _USED)
-    if not is_map_data:
-        draft.notes += unused.notes()
-    return draft.finish(kind, what, positions_only=has_positions)
+
+
+def _notes(graph: JsonGraph, unused: Unused, ignores_ids: bool) -> list[str]:
+    """Return the notes on unused fields, after a note if links were resolved by index although nodes have ids."""
+    if ignores_ids and not graph.by_index:
+        return ["the numbers in links were read as indices into the list of nodes, from 0", *unused.notes()]
+    return unused.notes()
 
 
 def _no_network(content: Content) -> ScenarioError:
@@ -87,23 +102,28 @@ def _link(entry: Any, where: str) -> dict[str, Any]:
     return fields
 
 
-def _unquote_places(links: list[tuple[str, dict[str, Any]]], draft: Draft) -> None:
-    """Turns "0" into 0 where every end is such a place in the list of nodes, and none is an id."""
-    places = {str(k): k for k in range(len(draft.ids)) if str(k) not in draft.nodes}
+def _unquote_indices(links: list[tuple[str, dict[str, Any]]], draft: Draft) -> None:
+    """Turn "0" into 0 if every end is such an index into the list of nodes, and no end is an id."""
+    indices = {str(k): k for k in range(len(draft.ids)) if str(k) not in draft.nodes}
     ends = [(link, end) for _, link in links for end in ("source", "target")]
-    if all(isinstance(link[end], str) and link[end] in places for link, end in ends):
+    if all(isinstance(link[end], str) and link[end] in indices for link, end in ends):
         for link, end in ends:
-            link[end] = places[link[end]]
+            link[end] = indices[link[end]]
 
 
-def _count_places(numbers: set[int], draft: Draft, *, has_ids: bool) -> bool:
-    """Whether the numbers in links are places in the list of nodes, as in D3, and not ids. That holds for all or none."""
+def _numeric_ends(links: list[tuple[str, dict[str, Any]]]) -> set[int]:
+    return {end for _, link in links for end in (link["source"], link["target"]) if type(end) is int}
+
+
+def _are_indices(links: list[tuple[str, dict[str, Any]]], draft: Draft, *, has_ids: bool) -> bool:
+    """Return whether the numbers in links are indices into the list of nodes, as in D3, instead of ids."""
+    numbers = _numeric_ends(links)
     if not numbers or not draft.ids:
         return False
-    are_places = all(0 <= number < len(draft.ids) for number in numbers)
+    are_in_range = all(0 <= number < len(draft.ids) for number in numbers)
     if all(str(number) in draft.nodes for number in numbers):
-        return are_places and not has_ids
-    return are_places or not any(node.lstrip("-").isdecimal() for node in draft.ids)
+        return are_in_range and not has_ids
+    return are_in_range or not any(node.lstrip("-").isdecimal() for node in draft.ids)
 
 
 def _end(draft: Draft, raw: Any, indexed: tuple[str, ...] | None, where: str) -> str:

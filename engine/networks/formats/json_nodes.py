@@ -1,6 +1,7 @@
 """The nodes of a graph in JSON: their ids, names, positions and places."""
 
 import math
+from itertools import chain
 from typing import Any
 
 from engine.core.errors import ScenarioError
@@ -42,40 +43,65 @@ def _as_tuple(raw: Any) -> Any:
 
 
 def add_nodes(draft: Draft, graph: JsonGraph, what: str, unused: Unused, *, in_degrees: bool) -> bool:
-    """Adds the nodes, and says whether the file gives them ids. Raises ScenarioError.
+    """Add the nodes, and return whether the file gives them ids. Raises ScenarioError.
 
-    Without ids, nodes are called by their names where all differ, else by their places in the list.
     in_degrees: x and y are latitude and longitude.
     """
     nodes = [_fields(entry, f"{what}, nodes[{i}]", in_degrees) for i, entry in enumerate(graph.nodes)]
-    has_ids = any(key in node for node in nodes for key in _IDS)
-    ids = [plain_id(_first(node, _IDS if has_ids else _NAMES)) for node in nodes]
-    if not has_ids:
-        ids = [name.strip() if isinstance(name, str) else name for name in ids]
-    if not has_ids and not _are_ids(ids) and (graph.links or any(nodes)):
-        ids = list(range(len(nodes)))
-    pairs_are_places = in_degrees or _are_in_one_town([node.get("position") for node in nodes])
+    has_ids = not set(_IDS).isdisjoint(chain(*nodes))
+    ids = [plain_id(_first(node, _IDS)) for node in nodes] if has_ids else _substitute_ids(nodes, graph)
+    pairs_are_places = in_degrees or _are_in_one_town(nodes)
     if pairs_are_places and not in_degrees:
         draft.notes.append('"position" was read as latitude and longitude; write "x" and "y" for metres')
     for i, (raw, node) in enumerate(zip(ids, nodes, strict=True)):
         place, source = _place(node, pairs_are_places)
-        keys = [key for key in ("x", "y", *POSITIONS) if key != "position" or not pairs_are_places]
-        position, used = position_in({key: node.get(key) for key in keys})
-        if not position and node.get("x") is not None and node.get("y") is not None:
-            position = [node["x"], node["y"]]  # the draft says what is wrong with them
-        name = next((node[key] for key in _NAMES if isinstance(node.get(key), str)), None)
+        position, used = _position(node, pairs_are_places)
         field = ".id" if isinstance(graph.nodes[i], dict) and not position else ""
-        own = draft.node(raw, f"{what}, nodes[{i}]{field}", name, position, place)
-        if not has_ids and name is not None:  # links may still use a name that cannot be the id
-            draft.addresses.setdefault(name, own)
-        addresses = node.get("local_addresses")
-        for address in addresses if isinstance(addresses, list) else ():
-            if isinstance(address, str):
-                draft.addresses.setdefault(address, own)
-        if "value" in node and str(plain_id(node["value"])) == own:  # Cytoscape data of NetworkX
-            used = (*used, "value")
-        unused.node(node, (*_IDS, *_NAMES, "local_addresses", source, *used), has_place=place is not None)
+        own = draft.node(raw, f"{what}, nodes[{i}]{field}", _name(node), position, place)
+        for address in _addresses(node, has_ids):
+            draft.addresses.setdefault(address, own)
+        known = (*_IDS, *_NAMES, "local_addresses", source, *used, *_copies_of_id(node, own))
+        unused.node(node, known, has_place=place is not None)
     return has_ids
+
+
+def _substitute_ids(nodes: list[dict[str, Any]], graph: JsonGraph) -> list[Any]:
+    """Return ids for nodes that have none: their names if these all differ, and otherwise their indices.
+
+    >>> _substitute_ids([{"name": "a"}, {"name": "a"}], JsonGraph([], []))
+    [0, 1]
+    """
+    names = [plain_id(_first(node, _NAMES)) for node in nodes]
+    names = [name.strip() if isinstance(name, str) else name for name in names]
+    if not _are_ids(names) and (graph.links or any(nodes)):
+        return list(range(len(nodes)))
+    return names
+
+
+def _name(node: dict[str, Any]) -> str | None:
+    return next((node[key] for key in _NAMES if isinstance(node.get(key), str)), None)
+
+
+def _position(node: dict[str, Any], pairs_are_places: bool) -> tuple[list[float], tuple[str, ...]]:
+    """Return the node's position, and the fields that gave it. Invalid x and y are kept, for the draft to report."""
+    keys = [key for key in ("x", "y", *POSITIONS) if key != "position" or not pairs_are_places]
+    position, used = position_in({key: node.get(key) for key in keys})
+    if not position and node.get("x") is not None and node.get("y") is not None:
+        position = [node["x"], node["y"]]
+    return position, used
+
+
+def _addresses(node: dict[str, Any], has_ids: bool) -> list[str]:
+    """Return what links may call the node instead of its id: its name if it has no id, and its local addresses."""
+    found = [] if has_ids else [_name(node)]
+    if isinstance(node.get("local_addresses"), list):
+        found += node["local_addresses"]
+    return [address for address in found if isinstance(address, str)]
+
+
+def _copies_of_id(node: dict[str, Any], own: str) -> tuple[str, ...]:
+    """Return the field `value` if it only repeats the id, as in the Cytoscape data of NetworkX."""
+    return ("value",) if "value" in node and str(plain_id(node["value"])) == own else ()
 
 
 def _fields(entry: Any, where: str, in_degrees: bool) -> dict[str, Any]:
@@ -97,8 +123,13 @@ def _are_ids(names: list[Any]) -> bool:
     return len(texts - {"*"}) == len(names) and all(0 < len(t) <= MAX_ID and is_printable(t) for t in texts)
 
 
-def _are_in_one_town(values: list[Any]) -> bool:
-    places = [_pair_as_place(value) for value in values if value is not None]
+def _are_in_one_town(nodes: list[dict[str, Any]]) -> bool:
+    """Return whether the pairs in `position` lie so close together, and so far from 0, that they must be degrees.
+
+    >>> _are_in_one_town([{"position": [48.10, 11.50]}, {"position": [48.11, 11.52]}])
+    True
+    """
+    places = [_pair_as_place(node["position"]) for node in nodes if node.get("position") is not None]
     if len(set(places)) < 2 or places[0] is None or min(map(abs, places[0])) <= 1:
         return False
     return all(place is not None and math.dist(place, places[0]) < _TOWN for place in places)

@@ -5,20 +5,22 @@ may say that a row is no link, how well or when a link works, or which
 nodes are neighbours. A reading that uses the column is then a rival.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from itertools import pairwise
 
-from engine.networks.formats.cells import FAILURE, FLAGS, MISSING, STATES, listed_in
+from engine.core.errors import ScenarioError
+from engine.networks.formats._switch_columns import FEW_COLUMNS as FEW_COLUMNS
+from engine.networks.formats._switch_columns import Pairs as Pairs
+from engine.networks.formats._switch_columns import switch_columns
+from engine.networks.formats._time_columns import time_columns
+from engine.networks.formats.cells import MISSING, listed_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import (
     Table,
-    are_intervals,
     cells_of,
     has_neighbours,
-    level_in,
     roles_at,
-    series_in,
 )
 from engine.networks.formats.ratios import (
     COUNTS,
@@ -29,25 +31,17 @@ from engine.networks.formats.ratios import (
     with_measures,
     without_odd_ratios,
 )
-from engine.networks.formats.scales import shares_in
 from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.titles import (
-    is_count_of,
-    is_delivery_ratio,
-    is_loss,
     is_neighbour,
-    is_time,
     meaning_of,
     word_and_unit,
 )
 
 MOST_COLUMNS = 20
-FEW_COLUMNS = 4
-"""Among more columns than these, a zero below an unknown name is an attribute like any other."""
 
 Columns = dict[str, int]
-Pairs = Sequence[tuple[str, ...]]
 
 
 def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Reading]:
@@ -139,120 +133,84 @@ def _with_neighbours(table: Table) -> Iterator[Reading]:
 
 
 def with_rivals(table: Table, reading: Reading, used: Columns, measures: Columns) -> list[Reading]:
-    """The reading, which uses these columns, and the readings that also use a column which may change the network."""
-    width = min(MOST_COLUMNS, max([len(table.titles), *(len(row.cells) for row in table.rows)]))
-    meanings = {k: meaning_of(table.titles[k]) if table.titles[k:] else "" for k in range(width)}
-    # A ratio in a single column may be missing, so it has a rival.
-    taken = used if measures.keys().isdisjoint(("back", *COUNTS)) else measures
-    others = {k: meaning for k, meaning in meanings.items() if k not in taken.values()}
-    if not others:
+    """Return the reading, followed by up to four rivals that also use a column which may change the network.
+
+    `used` are the reading's columns, and `measures` are these together with its states and delivery ratios.
+
+    >>> links, used = table("source,target,status", "a,b,up", "b,c,down"), {"source": 0, "target": 1}
+    >>> show(with_rivals(links, Reading("edgelist", Fit.BY_HEADER), used, used))
+    edgelist BY_HEADER
+    edgelist DOUBTFUL source,target,state
+    """
+    meanings = _unused_columns(table, used, measures)
+    if not meanings:
         return [reading]
     pairs = list(zip(cells_of(table, used["source"]), cells_of(table, used["target"]), strict=True))
-    fit, first = min(reading.fit, Fit.DOUBTFUL), None if table.titles else table.rows[0]
-
-    def rival(columns: Columns, problem: str) -> Reading:
-        name = "contact-intervals" if "start" in columns else "contacts" if "time" in columns else "edgelist"
-        return Reading(name, fit, _roles(columns, measures), reading.header, table.error(first, "", problem))
-
-    timed = [used | times for times in _times(table, pairs, others, used)][:2]
-    if "time" in used:
-        timed = [{"start" if role == "time" else role: k for role, k in found.items()} for found in timed]
-    found = [rival(columns, "ambiguous: a column may say when links exist") for columns in timed]
+    timed = _with_times(table, pairs, meanings, used)
+    rivals = [(columns, "a column may say when links exist") for columns in timed]
+    for columns in [used] if len(used) > 2 else [*timed[:1], used]:
+        unused = _without(meanings, columns)
+        rivals = _with_ratios(table, columns, unused) + rivals + _with_switches(table, pairs, columns, unused)
+    found = [_rival(table, reading, columns, measures, problem) for columns, problem in rivals[:4]]
     if timed and reading.format == "edgelist":  # it is doubtful even if the times cannot be read
         allowed = "--columns with time, source and target, if the links change over time"
-        doubt = reading.doubt or table.error(first, allowed, "ambiguous: links with a time")
-        reading = reading._replace(fit=fit, doubt=doubt)
-    for columns in [used] if len(used) > 2 else [*timed[:1], used]:
-        unused = {k: meaning for k, meaning in others.items() if k not in columns.values()}
-        for role, k in _switches(table, pairs if len(columns) > 2 else [], unused):
-            found.append(
-                rival(columns | {role: k}, f"ambiguous: {table.title(k)} may say which rows are links")
-            )
-        for k in (k for k in unused if len(columns) > 2 and has_shares(table, k)):
-            problem = f"ambiguous: {table.title(k)} may be a delivery ratio"
-            found[:0] = [rival(columns | {role: k}, problem) for role in roles_of_share(table.title(k))]
-    return [reading, *found[:4]]
+        doubt = reading.doubt or _doubt(table, allowed, "links with a time")
+        reading = reading._replace(fit=min(reading.fit, Fit.DOUBTFUL), doubt=doubt)
+    return [reading, *found]
 
 
-def _repeats(pairs: Pairs) -> list[tuple[int, int]]:
-    """Each row of a pair that has occurred before, with the previous row of that pair."""
-    latest: dict[tuple[str, ...], int] = {}
-    found = []
-    for row, pair in enumerate(pairs):
-        found += [(latest[pair], row)] if pair in latest else []
-        latest[pair] = row
-    return found
+def _unused_columns(table: Table, used: Columns, measures: Columns) -> dict[int, str]:
+    """Return what the name of each unused column suggests, as `meaning_of` gives it."""
+    width = min(MOST_COLUMNS, max([len(table.titles), *(len(row.cells) for row in table.rows)]))
+    meanings = {k: meaning_of(table.titles[k]) if table.titles[k:] else "" for k in range(width)}
+    # A ratio in a single column may be missing in some rows, so that column still counts as unused.
+    return _without(meanings, used if measures.keys().isdisjoint(("back", *COUNTS)) else measures)
 
 
-def _switches(table: Table, pairs: Pairs, others: dict[int, str]) -> Iterator[tuple[str, int]]:
-    """The columns that would remove some of the links, with their roles. `pairs` is empty for static links."""
-    values = {k: set(cells_of(table, k)) for k in others}
-    flags = [k for k in others if values[k] <= FLAGS.keys()]  # several such columns describe a link
-    repeats = _repeats([tuple(sorted(pair)) for pair in pairs]) if 2 in map(len, values.values()) else []
-    for k, meaning in others.items():
-        if len(values[k]) < 2 or meaning == "property" or table.is_counted(k):
-            continue
-        levels = set(map(level_in, values[k].difference(MISSING)))
-        cells, is_binary = cells_of(table, k), len(values[k]) == 2
-        is_word = not values[k].isdisjoint(STATES)
-        if meaning in ("attribute", "time", "duration") and None not in levels and not is_word:
-            continue
-        is_alone = len(others) <= FEW_COLUMNS and (k not in flags or len(flags) == 1)
-        has_zero = 0 in levels and is_alone and bool(table.titles or is_word or (pairs and is_binary))
-        if None not in levels and meaning == "quality":
-            is_share = has_shares(table, k) or is_delivery_ratio(table.title(k)) or is_loss(table.title(k))
-            roles = [*roles_of_share(table.title(k))] if is_share else ["state"]
-            if not pairs and levels == {0, 1} and is_count_of("received", table.title(k)):
-                roles.insert(0, "pdr")  # each row may be a packet
-        elif (
-            (None not in levels and has_zero)
-            or (meaning in ("", "state") and any(map(FAILURE.fullmatch, values[k])))
-            or ("inf" in values[k] and table.title(k).lower() in ("etx", "cost", "metric"))
-            or (meaning == "state" and (is_binary or is_word))
-            or (is_binary and repeats and all(cells[i] != cells[j] for i, j in repeats))
-        ):
-            is_plain = not values[k].isdisjoint(STATES.keys() - FLAGS.keys())  # `down` has no second meaning
-            roles = ["state", "loss"] if is_binary and not is_plain and levels <= {0, 1, None} else ["state"]
-            roles += roles_of_share(table.title(k)) if has_shares(table, k) else ()
-        else:
-            continue
-        if any(min(s := shares_in(table, role, k)) == 0 < max(s) for role in roles):
-            yield from ((role, k) for role in roles)
+def _without(meanings: dict[int, str], columns: Columns) -> dict[int, str]:
+    return {k: meaning for k, meaning in meanings.items() if k not in columns.values()}
 
 
-def _times(table: Table, pairs: Pairs, others: dict[int, str], used: Columns) -> Iterator[Columns]:
-    """The columns that may hold the times of static links, or the ends or durations of contacts."""
-    if "start" in used:
-        return
-    series = {k: series_in(table, k) for k, meaning in others.items() if meaning in ("", "time", "duration")}
-    series = {k: values for k, values in series.items() if values}
+def _with_times(table: Table, pairs: Pairs, meanings: dict[int, str], used: Columns) -> list[Columns]:
+    """Return up to two sets of columns that add times. Beside an end or a duration, the time becomes the start."""
     if "time" in used:
-        starts = series_in(table, used["time"])
-        for k in (k for k, values in series.items() if others[k] or not set(values) <= {0, 1}):
-            yield from [{"end": k}] if are_intervals(starts, series[k]) else []
-            yield {"duration": k}
-        return
-    again = _repeats([tuple(sorted(pair)) for pair in pairs]) if len(series) > 1 else []
-    for (j, starts), (k, values) in pairwise(series.items()):
-        is_named, are_ends = (
-            bool(others[j] and others[k]),
-            are_intervals(starts, values) and others[k] != "duration",
-        )
-        ends = values if are_ends else [a + b for a, b in zip(starts, values, strict=True)]
-        is_series = all(starts[a] < starts[b] >= ends[a] for a, b in again) and len(set(starts)) > 1
-        are_mingled = len(starts) > 4 and max(starts) > min(values)  # unlike two unrelated quantities
-        is_log = (
-            are_ends and bool(table.titles) and len(set(values)) > 1 and (_goes_on(starts) or are_mingled)
-        )
-        if (is_named and (are_ends or others[k] == "duration")) or (is_series and (again or is_log)):
-            yield {"start": j, "end" if are_ends else "duration": k}
-    again = _repeats(pairs)
-    for k in others:
-        values = [] if others[k] == "duration" else series.get(k, [])
-        grows = bool(values) and len(again) > 3 and all(values[a] < values[b] for a, b in again)
-        if is_time(table.title(k)) or (again and (table.has_times(k) or _goes_on(values) or grows)):
-            yield {"time": k}
+        columns = {"start" if role == "time" else role: k for role, k in used.items()}
+    else:
+        columns = used
+    return [columns | times for times in time_columns(table, pairs, meanings, used)][:2]
 
 
-def _goes_on(times: list[float]) -> bool:
-    return len(times) > 2 and sorted(times) == times != times[::-1]
+def _with_switches(
+    table: Table, pairs: Pairs, columns: Columns, unused: dict[int, str]
+) -> list[tuple[Columns, str]]:
+    """Return the columns and the reason of each rival in which another column says which rows are links."""
+    switches = switch_columns(table, pairs if len(columns) > 2 else [], unused)
+    return [(columns | {role: k}, f"{table.title(k)} may say which rows are links") for role, k in switches]
+
+
+def _with_ratios(table: Table, columns: Columns, unused: dict[int, str]) -> list[tuple[Columns, str]]:
+    """Return the columns and the reason of each rival in which links with times also have delivery ratios."""
+    if len(columns) <= 2:
+        return []
+    return [
+        (columns | {role: k}, f"{table.title(k)} may be a delivery ratio")
+        for k in reversed(unused)
+        if has_shares(table, k)
+        for role in roles_of_share(table.title(k))
+    ]
+
+
+def _rival(table: Table, reading: Reading, columns: Columns, measures: Columns, problem: str) -> Reading:
+    """Return the doubtful reading with these columns, in the format that their roles call for."""
+    name = "edgelist"
+    if "start" in columns:
+        name = "contact-intervals"
+    elif "time" in columns:
+        name = "contacts"
+    fit = min(reading.fit, Fit.DOUBTFUL)
+    return Reading(name, fit, _roles(columns, measures), reading.header, _doubt(table, "", problem))
+
+
+def _doubt(table: Table, allowed: str, problem: str) -> ScenarioError:
+    """Return a doubt that points at the header, or at the first row of a table without a header."""
+    return table.error(None if table.titles else table.rows[0], allowed, f"ambiguous: {problem}")

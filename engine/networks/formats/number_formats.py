@@ -7,6 +7,7 @@ is not applied, and the shown digits matter only where a text cell spells a numb
 import re
 from collections import defaultdict
 from collections.abc import Iterable
+from itertools import takewhile
 from typing import NamedTuple, Self
 
 from engine.networks.formats.titles import columns_of, is_id, is_percent, meaning_of
@@ -87,32 +88,85 @@ def as_shown(rows: dict[int, Row], strings: Iterable[str]) -> None:
 def _with_units(column: list[Row], k: int) -> None:
     """Move a unit into the name of an axis or a time, and write other units and the labels of ids into the cells."""
     numbers = [(row, cell) for row in column if isinstance(cell := row[k], Formatted)]
-    units = {cell.form.unit for _, cell in numbers}
-    if not any(cell.form.before or cell.form.after for _, cell in numbers):
+    forms = {cell.form for _, cell in numbers}
+    if not any(form.before or form.after for form in forms):
         return
-    first = next(n for n, row in enumerate(column) if isinstance(row[k], Formatted))
-    heads = [row for row in column[:first] if isinstance(row[k], str)][-1:]
-    title = str(heads[0][k]) if heads else ""
-    roles = columns_of([title]).keys()
-    is_time = "time" in roles or title.lower().startswith("t_") or meaning_of(title) in ("time", "duration")
-    is_node = is_id(title) or not roles.isdisjoint(("source", "target"))
-    is_measure = bool(title) and not is_node and (is_time or bool(roles))
-    named = (unit_in(title) if is_time else unit_of_axis(title)) if is_measure else ""
-    if is_measure and not named and len(units) == 1 and (named := min(units).lower()):
-        heads[0][k] = f"{title} ({named})"
-    in_percent = _counts_in_percent(column, k) or any(
-        c.form.unit == "%" and not c.form.is_percentage for _, c in numbers
-    )
+    heading = _heading_with_unit(column, k, forms)
+    in_percent = _counts_in_percent(column, k) or any(map(_has_literal_percent_sign, forms))
     for row, cell in numbers:
-        form, unit = cell.form, cell.form.unit.lower()
-        if unit == "%":
-            row[k] = f"{cell.scaled}%" if in_percent else cell.value
-        elif unit and (unit == named or _UNITS.get(unit, 0) == _UNITS.get(named)):
-            row[k] = cell.scaled
-        elif unit and not is_node and (is_measure or _UNITS.get(unit, 1) != 1):
-            row[k] = f"{cell.scaled} {unit}"
-        elif any(map(str.isalpha, form.before)) or (is_node and unit and unit not in _UNITS):
-            row[k] = form.before + cell.spelling + form.after
+        row[k] = _shown(cell, heading, in_percent)
+
+
+def _has_literal_percent_sign(form: NumberFormat) -> bool:
+    """Return whether the format appends `%` as text, which does not multiply the value by 100."""
+    return form.unit == "%" and not form.is_percentage
+
+
+class _Heading(NamedTuple):
+    """What the name of a column says: that it holds ids, or an axis or a time, and in which unit."""
+
+    is_node: bool = False
+    is_measure: bool = False
+    unit: str = ""
+
+    @classmethod
+    def of(cls, name: str) -> Self:
+        """Return what this column name says.
+
+        >>> _Heading.of("x (km)")
+        _Heading(is_node=False, is_measure=True, unit='km')
+        """
+        roles = columns_of([name]).keys()
+        if is_id(name) or not roles.isdisjoint(("source", "target")):
+            return cls(is_node=True)
+        if "time" in roles or name.lower().startswith("t_") or meaning_of(name) in ("time", "duration"):
+            return cls(is_measure=True, unit=unit_in(name))
+        return cls(is_measure=True, unit=unit_of_axis(name)) if roles else cls()
+
+
+def _heading_with_unit(column: list[Row], k: int, forms: set[NumberFormat]) -> _Heading:
+    """Return the heading above the first formatted number. If an axis or a time lacks a unit, add that of its cells."""
+    above = takewhile(lambda row: not isinstance(row[k], Formatted), column)
+    texts = [row for row in above if isinstance(row[k], str)]
+    if not texts:
+        return _Heading()
+    name, units = str(texts[-1][k]), {form.unit for form in forms}
+    heading = _Heading.of(name)
+    if heading.is_measure and not heading.unit and len(units) == 1 and (unit := units.pop().lower()):
+        texts[-1][k] = f"{name} ({unit})"
+        return heading._replace(unit=unit)
+    return heading
+
+
+def _shown(cell: Formatted, heading: _Heading, in_percent: bool) -> object:
+    """Return what the cell means below this heading, or the cell itself if the text of its format does not matter.
+
+    >>> _shown(Formatted(3, NumberFormat.of('"N"0')), _Heading.of("node"), in_percent=False)
+    'N3'
+    """
+    form, unit = cell.form, cell.form.unit.lower()
+    if unit == "%":
+        return f"{cell.scaled}%" if in_percent else cell.value
+    if unit and _is_same_unit(unit, heading.unit):
+        return cell.scaled
+    if unit and _needs_unit(unit, heading):
+        return f"{cell.scaled} {unit}"
+    return form.before + cell.spelling + form.after if _is_label(form, heading) else cell
+
+
+def _is_same_unit(a: str, b: str) -> bool:
+    return a == b or _UNITS.get(a, 0) == _UNITS.get(b)
+
+
+def _needs_unit(unit: str, heading: _Heading) -> bool:
+    """Return whether a cell must keep its unit: it is an axis or a time, or the unit changes the value."""
+    return not heading.is_node and (heading.is_measure or _UNITS.get(unit, 1) != 1)
+
+
+def _is_label(form: NumberFormat, heading: _Heading) -> bool:
+    """Return whether the text of the format is part of a name: letters before the number, or a suffix of an id."""
+    has_suffix = bool(form.unit) and form.unit.lower() not in _UNITS
+    return any(map(str.isalpha, form.before)) or (heading.is_node and has_suffix)
 
 
 def _counts_in_percent(column: list[Row], k: int) -> bool:
@@ -132,16 +186,36 @@ def _with_spellings(rows: list[Row], strings: Iterable[str]) -> None:
     numbers = {cell for row in rows for cell in row.values() if isinstance(cell, Formatted)}
     if not numbers:
         return
-    texts = {*strings, *(cell for row in rows for cell in row.values() if isinstance(cell, str))}
-    spellings = {cell: text for cell in numbers if (text := cell.spelling) != str(cell.value)}
-    forms = {cell.form for cell, text in spellings.items() if text in texts}
-    same: dict[object, object] = {}
-    for cell, text in spellings.items():
-        if "," in text:  # the separator depends on the reader's language, and could pass for a decimal mark
-            same |= {text.replace(",", mark): cell.value for mark in ",. " if "." not in text}
-        elif cell.form in forms:
-            same |= {cell: text} if "." in text else {cell: text, cell.value: text}
+    same = _replacements(numbers, {*strings, *_texts_in(rows)})
     for row in rows:
         for k, held in row.items():
             value = held.value if isinstance(held, Formatted) else held
             row[k] = value if isinstance(held, bool) else same.get(held, same.get(value, value))
+
+
+def _texts_in(rows: list[Row]) -> set[str]:
+    return {cell for row in rows for cell in row.values() if isinstance(cell, str)}
+
+
+def _replacements(numbers: set[Formatted], texts: set[str]) -> dict[object, object]:
+    """Return the value that replaces each cell which has another spelling among the texts.
+
+    >>> _replacements({Formatted(3, NumberFormat.of("000"))}, {"003"})[3]
+    '003'
+    """
+    spellings = {cell: text for cell in numbers if (text := cell.spelling) != str(cell.value)}
+    forms = {cell.form for cell, text in spellings.items() if text in texts}
+    same: dict[object, object] = {}
+    for cell, text in spellings.items():
+        if "," in text:
+            same |= dict.fromkeys(_grouped_spellings(text), cell.value)
+        elif cell.form in forms:
+            same[cell] = text
+            if "." not in text:
+                same[cell.value] = text
+    return same
+
+
+def _grouped_spellings(text: str) -> list[str]:
+    """Return `1,000` with each language's separator. These texts become numbers, so that no decimal mark is seen."""
+    return [] if "." in text else [text.replace(",", mark) for mark in ",. "]

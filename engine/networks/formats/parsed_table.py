@@ -9,15 +9,13 @@ from typing import Any, NamedTuple, TypeVar, cast
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
+from engine.networks.formats._ids import lists_of_nodes, notes_on_similar_ids, placeholders, whole_numbers
 from engine.networks.formats.cells import (
     FAILED,
     MOMENT,
-    SEPARATOR,
     STATES,
     from_cell,
-    listed_in,
     number_in,
-    spelling_of,
 )
 from engine.networks.formats.format import UnclearFormat
 from engine.networks.formats.titles import columns_of, is_neighbour, is_time, may_be_measures
@@ -31,9 +29,6 @@ PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
 _CHANGED = re.compile(
     r"\d[.,]\d{1,5}E\+[1-9]\d|\d{4}-\d\d-\d\d 00:00:00"
 )  # long numbers, and names such as 1-2
-_NO_NODE = re.compile(
-    r"(?i)-[12]|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(0x)?(ff:?){2,}|65535|\[.*\]|[\"”〃]|ditto"
-)
 _ORDERS_OF_DATES = ((0, 1, 2), (2, 1, 0), (2, 0, 1))  # where the year, the month and the day stand
 
 
@@ -168,30 +163,39 @@ class Table:
         return [f"columns left out: {', '.join(map(self.title, others[:20]))}{more}"] if others else []
 
     def ids(self, cells: Iterable[str], notes: list[str] | None = None) -> dict[str, str]:
-        """The id for each cell. `2.0` is 2, unless other ids have fractions. Raises ScenarioError for an error value."""
-        ids, notes = {cell: cell for cell in cells}, [] if notes is None else notes
+        """Return the id for each cell. Raises ScenarioError for a cell that a spreadsheet has damaged.
+
+        >>> table("a,b").ids(["2.0", "'007"])
+        {'2.0': '2', "'007": '007'}
+        """
+        distinct, notes = list(dict.fromkeys(cells)), [] if notes is None else notes
         if self.is_ours:
-            return ids
-        if failed := next(filter(FAILED.__contains__, ids), None):
-            row = next((row for row in self.rows if failed in row.cells), None)
-            raise self.error(row, "the id of a node; correct the cell", f"a cell shows the error {failed}")
-        changed = [cell for cell in ids if _CHANGED.fullmatch(cell) and (self.sheet or "E" in cell)]
-        if changed and (len(changed) < len(ids) or "E" in changed[0]):
-            row = next((row for row in self.rows if changed[0] in row.cells), None)
-            problem = f"a spreadsheet has turned an id into {changed[0]}"
-            raise self.error(
-                row, "the ids typed or imported again, in cells that are formatted as text", problem
-            )
-        floats = {c: n for c in ids if ("." in c or "," in c) and (n := number_in(c)) is not None}
-        ids = {cell: from_cell(cell) for cell in ids}
-        if (cell := min(floats, default="")) and all(abs(n) < 1e15 and n % 1 == 0 for n in floats.values()):
-            ids |= {cell: str(int(n)) for cell, n in floats.items()}
-            notes.append(f"ids such as {cell} were read as {ids[cell]}, unlike in Ringcast 2.0.1")
-        seen: dict[str, str] = {}
-        if alike := [node for node in ids.values() if seen.setdefault(spelling_of(node), node) != node]:
-            first = seen[spelling_of(alike[0])]
-            notes.append(f"ids that look alike are different nodes, such as {first!a} and {alike[0]!a}")
+            return {cell: cell for cell in distinct}
+        self._refuse_failed_formulas(distinct)
+        self._refuse_converted_ids(distinct)
+        ids = {cell: from_cell(cell) for cell in distinct}
+        if whole := whole_numbers(distinct):
+            ids |= whole
+            notes.append(f"ids such as {min(whole)} were read as {ids[min(whole)]}, unlike in Ringcast 2.0.1")
+        notes += notes_on_similar_ids(ids.values())
         return ids
+
+    def _row_with(self, cell: str) -> Row | None:
+        return next((row for row in self.rows if cell in row.cells), None)
+
+    def _refuse_failed_formulas(self, cells: list[str]) -> None:
+        """Raise ScenarioError if a cell shows an error such as `#REF!`."""
+        if failed := next(filter(FAILED.__contains__, cells), None):
+            problem = f"a cell shows the error {failed}"
+            raise self.error(self._row_with(failed), "the id of a node; correct the cell", problem)
+
+    def _refuse_converted_ids(self, cells: list[str]) -> None:
+        """Raise ScenarioError if a spreadsheet has turned ids into numbers such as `1.2E+15`, or some ids into dates."""
+        changed = [cell for cell in cells if _CHANGED.fullmatch(cell) and (self.sheet or "E" in cell)]
+        if changed and (len(changed) < len(cells) or "E" in changed[0]):
+            allowed = "the ids typed or imported again, in cells that are formatted as text"
+            problem = f"a spreadsheet has turned an id into {changed[0]}"
+            raise self.error(self._row_with(changed[0]), allowed, problem)
 
     def note(self, what: str, rows: Sequence[Row]) -> None:
         """Adds a note about these rows, if there are any."""
@@ -221,18 +225,10 @@ def alone(table: Table) -> Table:
 
 
 def notes_on_ends(table: Table, ends: Sequence[Sequence[str]]) -> list[str]:
-    """Notes on cells that are read as nodes, although they may mean something else."""
+    """Return notes on cells that are read as nodes, although they may be missing values, lists or comments."""
     left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
-    nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)
-    odd = {
-        cell
-        for cell in (left ^ right) | {"NULL"} & nodes
-        if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")
-    }
-    odd |= {node for node in nodes if len(ids := listed_in(node)) > 1 and nodes.issuperset(ids)}
-    if not any(map(SEPARATOR.search, left)):
-        odd |= {cell for cell in right if SEPARATOR.search(cell) and number_in(cell) is None}
-    remarks = {node for node in nodes if re.search(r"\s(#|//)\D", node)}
+    odd = placeholders(table.titles, left, right) | lists_of_nodes(left, right)
+    remarks = {node for node in left | right if re.search(r"\s(#|//)\D", node)}
     kinds = {
         "read as nodes, not as missing values or lists": odd,
         "ids that include what may be a comment": remarks,

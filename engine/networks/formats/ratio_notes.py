@@ -108,36 +108,51 @@ def _scale_of(table: Table, role: str, k: int) -> str:
 
 
 def _unused_measures(table: Table, used: Columns) -> list[str]:
-    """A note on counts that could not be used, or on the first column that may hold delivery ratios if none was read."""
+    """Return a note on counts that could not be used, or on a column that may hold ratios if no ratio was read."""
     if lines := sorted(uncounted_lines(table, used)):
         more = f" and {len(lines) - 1:,} more" if lines[1:] else ""
         return [
             f"rows in which nothing was sent, or a count is not a number, give no delivery ratio: line {lines[0]}{more}"
         ]
+    if not MEASURES.isdisjoint(used):
+        return []
     taken = {k for role, k in used.items() if role != "state"}
     source, target = sender_first(table.titles, (used["source"], used["target"]))
     used = used | {"source": source, "target": target}
-    for k, title in enumerate(table.titles[:MOST_COLUMNS] if MEASURES.isdisjoint(used) else ()):
-        is_untitled = not title and any(0 < level < 1 for level in levels_in(table, k))
-        is_named = is_loss(title) or (is_delivery_ratio(title) and any(map(number_in, table.column(k))))
-        if k not in taken and (is_named or is_untitled or has_shares(table, k)):
-            if not all(0 <= share <= 1 for share in shares_in(table, "loss", k)):
-                advice = "add % to its name, and keep its values between 0 and 100"
-                return [f"the links lose nothing; if {table.title(k)} is a percentage of frames, {advice}"]
-            options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(title))
-            start = f"the links lose nothing; if {table.title(k)} is the share of the frames that "
-            return [start + "; if it is the share that ".join(options)]
-        if (
-            k not in taken
-            and k >= table.settled
-            and is_delivery_ratio(title)
-            and not levels_in(table, k, inf)
-        ):
-            return [f"the links lose nothing, because {table.title(k)} has no shares such as 0.9 or 90%"]
-    if MEASURES.isdisjoint(used) and (counts := counts_in(free_titles(table, used))):
+    for k in range(len(table.titles[:MOST_COLUMNS])):
+        if k not in taken and (note := _note_on_unused_column(table, used, k)):
+            return [note]
+    if counts := counts_in(free_titles(table, used)):
         names = " and ".join(map(table.title, counts.values()))
         return [f"the links lose nothing, because the counts {names} are missing or disagree in some rows"]
     return []
+
+
+def _note_on_unused_column(table: Table, used: Columns, k: int) -> str:
+    """Return advice on how to use the column as delivery ratios, or "" if nothing suggests that it holds any."""
+    name = table.title(k)
+    if not _may_hold_ratios(table, k):
+        if k >= table.settled and is_delivery_ratio(table.titles[k]) and not levels_in(table, k, inf):
+            return f"the links lose nothing, because {name} has no shares such as 0.9 or 90%"
+        return ""
+    if not all(0 <= share <= 1 for share in shares_in(table, "loss", k)):
+        advice = "add % to its name, and keep its values between 0 and 100"
+        return f"the links lose nothing; if {name} is a percentage of frames, {advice}"
+    options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(table.titles[k]))
+    start = f"the links lose nothing; if {name} is the share of the frames that "
+    return start + "; if it is the share that ".join(options)
+
+
+def _may_hold_ratios(table: Table, k: int) -> bool:
+    """Return whether the column is named as a loss or a ratio, or holds shares below an unknown or empty name.
+
+    >>> _may_hold_ratios(table("source,target,score", "a,b,0.9"), 2)
+    True
+    """
+    name = table.titles[k]
+    if is_loss(name) or (is_delivery_ratio(name) and any(map(number_in, table.column(k)))):
+        return True
+    return has_shares(table, k) or (not name and any(0 < level < 1 for level in levels_in(table, k)))
 
 
 def _option(used: Columns, role: str, k: int) -> str:

@@ -1,7 +1,7 @@
 """The column of times in a table: numbers in the unit of its title, times of day, or dates as ISO 8601 writes them."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 from itertools import pairwise
 
@@ -55,36 +55,65 @@ def title_with_unit(table: Table, column: int, notes: list[str]) -> str:
 
 
 def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], notes: list[str]) -> list[float]:
-    """The time of each row, in seconds of the run. Dates and times of day count from the earliest.
+    """Return the time of each row in seconds of the run. Dates and times of day count from the earliest.
 
-    `columns`: where time and perhaps date are; `nodes`: the node of each row. Raises ScenarioError.
+    `columns` has the roles `time` and perhaps `date`, and `nodes` has the node of each row. Raises ScenarioError.
+
+    >>> seconds_in(table("time,id,x,y", "14:05:30,a,0,0", "14:06:00,a,5,0"), {"time": 0}, [0, 0], [])
+    [0.0, 30.0]
     """
     cells = [row.cells[columns["time"]] for row in table.rows]
-    parse = (
-        number_in if number_in(cells[0]) is not None else _clock if _CLOCK.fullmatch(cells[0]) else date_in
-    )
-    if all(map(_COMPACT_DATE.fullmatch, cells)) and not unit_in(table.title(columns["time"])):
-        parse = date_in
+    parse = _parser_for(cells, table.title(columns["time"]))
+    times, scale = _parsed(table, cells, parse), 1.0
+    if parse is number_in:
+        scale = _scale_of_numbers(table, columns, times, notes)
+        if min(times) * scale <= MAX_TIME_S:
+            return [t * scale for t in times]
+    elif parse is _clock and "date" not in columns:
+        _check_midnight(table, cells, times, nodes, notes)
+    elif parse is _clock and _has_several_days(table, columns):
+        times = [day + t for day, t in zip(_days(table, columns["date"]), times, strict=True)]
+    return _since_earliest(times, scale, cells, notes)
+
+
+def _parser_for(cells: list[str], name: str) -> Callable[[str], float | None]:
+    """Return the parser for a column of times, by its first cell. `20240301` is a date unless the name has a unit."""
+    if all(map(_COMPACT_DATE.fullmatch, cells)) and not unit_in(name):
+        return date_in
+    if number_in(cells[0]) is not None:
+        return number_in
+    return _clock if _CLOCK.fullmatch(cells[0]) else date_in
+
+
+def _parsed(table: Table, cells: list[str], parse: Callable[[str], float | None]) -> list[float]:
+    """Return the time in each cell. Raises ScenarioError for the first cell that the parser cannot read."""
     times = []
     for row, cell in zip(table.rows, cells, strict=True):
         if (t := parse(cell)) is None:
             allowed = "in all rows seconds such as 12.5, or 14:05:30, or 2024-03-01 14:05:30"
             raise ScenarioError(table.where(row), cell[:60], allowed, "not a time")
         times.append(t)
-    has_days = "date" in columns and len({row.cells[columns["date"]] for row in table.rows}) > 1
-    if parse is _clock and has_days:
-        times = [day + t for day, t in zip(_days(table, columns["date"]), times, strict=True)]
-    elif parse is _clock and "date" not in columns:
-        _check_midnight(table, cells, times, nodes, notes)
-    elif parse is number_in and has_days:
+    return times
+
+
+def _has_several_days(table: Table, columns: dict[str, int]) -> bool:
+    return "date" in columns and len({row.cells[columns["date"]] for row in table.rows}) > 1
+
+
+def _scale_of_numbers(table: Table, columns: dict[str, int], times: list[float], notes: list[str]) -> float:
+    """Return the seconds in one unit of numeric times. Raises ScenarioError if the numbers are ambiguous."""
+    if _has_several_days(table, columns):
         _check_days(table, columns["date"], times)
-    first = min(times)
-    title = title_with_unit(table, columns["time"], notes) if parse is number_in else ""
-    scale = _scale(table, title, first, notes) if parse is number_in else 1.0
-    if parse is number_in and not unit_in(title):
+    title = title_with_unit(table, columns["time"], notes)
+    scale = _scale(table, title, min(times), notes)
+    if not unit_in(title):
         _check_serial_days(table, columns["time"], times, _TICKS_PER_S)
-    if parse is number_in and first * scale <= MAX_TIME_S:
-        return [t * scale for t in times]
+    return scale
+
+
+def _since_earliest(times: list[float], scale: float, cells: list[str], notes: list[str]) -> list[float]:
+    """Return the seconds since the earliest time, and note which time that is."""
+    first = min(times)
     notes.append(f"second 0 is the earliest time, {cells[times.index(first)]}")
     return [round((t - first) * scale, 6) for t in times]
 

@@ -1,4 +1,16 @@
-"""Networks in tables. `table.table_of` reads the rows for all of them, and `readings` lists what fits."""
+"""Reads networks from tables: edge lists, positions, adjacency matrices and adjacency lists.
+
+A table is read in three steps. `rows` divides the text into cells, `table` separates the header and the data from
+other lines, and `readings` lists every format and assignment of columns that fits. `choice`, in the parent package,
+then compares these readings, and asks the user if they differ. The set of rules is closed: a new misreading is answered
+with that question and `--columns`, and not with another rule.
+
+The examples in the docstrings give one line of a file in each argument. `table`, `rows` and `content` parse these lines,
+`ends` takes two of their columns as `Ends`, and `show` prints the format, fit and columns of readings.
+tests/engine/networks/test_rule_examples.py defines these helpers and runs the examples.
+
+In names, `titles` are column names, `divider` is the delimiter, and a `place` is a latitude with a longitude.
+"""
 
 from collections.abc import Callable
 from functools import partial

@@ -15,7 +15,11 @@ _MARKS = ("", ":", "->")
 
 
 def lists_in(table: Table) -> list[Row]:
-    """Each node with its neighbours; `a: b, c` is `a b c`. Below a header, a cell may list several neighbours."""
+    """Return each row as a node followed by its neighbours. Below a header, one cell may list several neighbours.
+
+    >>> [row.cells for row in lists_in(table("a: b, c", "b: c, d"))]
+    [['a', 'b', 'c'], ['b', 'c', 'd']]
+    """
     start = int(table.columns.get("id") == 1 and table.titles[:1] == [""])  # after the index of pandas
     rows, lists = [], lists_among(table.column(start + 1) if table.titles else [], set(table.column(start)))
     for row in table.rows:
@@ -27,23 +31,51 @@ def lists_in(table: Table) -> list[Row]:
 
 
 def are_lists(table: Table) -> bool:
-    """Whether each node has one line, and its neighbours have theirs; or lines of whole numbers differ in length."""
-    rows = [row.cells for row in lists_in(table)] if table.is_key(0) else []
-    nodes, widths = {row[0] for row in rows}, {len(row) for row in rows}
-    has_colons = all(re.search(r":( |$)", " ".join(row.cells[:2])) for row in table.rows)
-    if len(nodes) < len(rows) or len(rows) < 2 or max(widths) < (2 if has_colons else 3):
+    """Return whether the table is an adjacency list: each node has one row, and so has each of its neighbours.
+
+    >>> are_lists(table("a b c", "b c", "c"))
+    True
+    """
+    if not table.is_key(0):
         return False
-    if not all(len(set(row)) == len(row) and all(map(is_name, row[:50])) for row in rows):
+    rows = [row.cells for row in lists_in(table)]
+    nodes = {row[0] for row in rows}
+    if len(nodes) < len(rows) or len(rows) < 2:
         return False
+    has_colons = _has_colons(table)
+    least_width = 2 if has_colons else 3  # otherwise the table is an edge list
+    if max(map(len, rows)) < least_width or not all(map(_are_distinct_names, rows)):
+        return False
+    return all(map(nodes.issuperset, rows)) or _are_ragged_numbers(rows, has_colons)
+
+
+def _has_colons(table: Table) -> bool:
+    """Return whether a colon follows the first id of every row, as in `a: b c`."""
+    return all(re.search(r":( |$)", " ".join(row.cells[:2])) for row in table.rows)
+
+
+def _are_distinct_names(cells: list[str]) -> bool:
+    return len(set(cells)) == len(cells) and all(map(is_name, cells[:50]))
+
+
+def _are_ragged_numbers(rows: list[list[str]], has_colons: bool) -> bool:
+    """Return whether the rows are whole numbers and differ in length. The neighbours then need no rows of their own.
+
+    >>> _are_ragged_numbers([["1", "2", "3"], ["2", "4"]], has_colons=False)
+    True
+    """
+    widths = set(map(len, rows))
     is_ragged = len(widths - {1}) > 1 or (has_colons and max(widths) > 2)
-    return all(map(nodes.issuperset, rows)) or (is_ragged and all("".join(row).isdigit() for row in rows))
+    return is_ragged and all("".join(row).isdigit() for row in rows)
 
 
 def blocks_in(table: Table) -> list[Row] | None:
-    """The same for `a 2`, `b {}`, `c {}`; None where the numbers do not count the lines after them."""
-    rows, k, lines = [], 0, table.rows
-    if table.divider == BLANK and any(row.cells[-1] == DATA for row in lines):  # names may have blanks
-        lines = [Row(line, [BLANK.join(c[:-1]), c[-1]] if c[1:] else c) for line, c, _ in lines]
+    """Return the nodes and neighbours of a multiline adjacency list, or None if its numbers do not count its lines.
+
+    >>> blocks_in(table("a 2", "b {}", "c {}"))[0].cells
+    ['a', 'b', 'c']
+    """
+    rows, k, lines = [], 0, _with_whole_names(table)
     while k < len(lines):
         line, cells, _ = lines[k]
         if len(cells) != 2 or not re.fullmatch(r"[0-9]{1,6}", cells[1]):
@@ -55,6 +87,13 @@ def blocks_in(table: Table) -> list[Row] | None:
         rows.append(Row(line, [cells[0], *(row[0] for row in block)]))
         k += 1 + count
     return rows
+
+
+def _with_whole_names(table: Table) -> list[Row]:
+    """Return the rows, joining the words of names such as `Lab 2` where NetworkX's braces show where a name ends."""
+    if table.divider != BLANK or not any(row.cells[-1] == DATA for row in table.rows):
+        return table.rows
+    return [Row(line, [BLANK.join(c[:-1]), c[-1]] if c[1:] else c) for line, c, _ in table.rows]
 
 
 def read_lists(content: Content) -> NetworkFile:

@@ -17,47 +17,91 @@ from engine.networks.network import Network
 
 
 def read_links(content: Content) -> NetworkFile:
-    """The nodes are the ids that appear, in order of appearance."""
+    """Read an edge list. The nodes are the ids that appear in it, in the order of their appearance."""
     table = without_odd_ratios(on_channel(table_of(content), content.channel))
-    draft, is_named = Draft(notes=list(table.notes)), table.has("source", "target")
-    if content.columns and not is_named:
+    if content.columns and not table.has("source", "target"):
         raise ScenarioError("columns", ",".join(content.columns), "source and target", "no ends of links")
-    start = first_end(table)
-    at = {end: table.columns[end] if is_named else start + k for k, end in enumerate(("source", "target"))}
+    draft, at = Draft(notes=list(table.notes)), _end_columns(table)
     used = with_measures(table, at)
-    ends = [row.cells[start : start + 2] for row in table.rows]
-    if is_named:
-        ends = [[*table.cells(row, at).values()] if row.cells[1:] else row.cells for row in table.rows]
+    cells = _end_cells(table, at)
     draft.notes += table.left_out(used.values())
     if not table.is_ours:
-        if marks := {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}:
-            ends = [["" if cell in marks else cell for cell in cells] for cells in ends]
-            draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
-        draft.notes += notes_on_ends(table, ends)
+        cells = _without_missing_values(cells, draft.notes)
+        draft.notes += notes_on_ends(table, cells)
         if table.rows and not table.titles and content.header is None:
             draft.notes += _first_row_notes(table)
-    ids = table.ids((cell for cells in ends for cell in cells), draft.notes)
-    rows = zip(map(table.where, table.rows), ends, strict=True)
-    ends = [[draft.named(ids[cell], where) for cell in cells if cell] for where, cells in rows]
-    draft.without_end = sum(len(nodes) < 2 and table.has("source") for nodes in ends)
-    alone = sorted(draft.nodes.keys() - {node for pair in ends if pair[1:] for node in pair})
-    if draft.without_end and alone:
-        listed = f"{len(alone):,}, such as {alone[0]}"
-        draft.notes.append(f"nodes that appear only in rows with one end, and have no links: {listed}")
+    ends = _add_nodes(table, cells, draft)
+    if table.has("source"):
+        _count_rows_with_one_end(ends, draft)
     add_links(table, used, ends, draft)
     draft.notes += [*notes_on_measures(table, used), *notes_on_zeros(table, used)]
     return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", used))
 
 
+def _end_columns(table: Table) -> dict[str, int]:
+    """Return the columns of the source and the target: the named columns, or else the first two after any index."""
+    if table.has("source", "target"):
+        return {"source": table.columns["source"], "target": table.columns["target"]}
+    start = first_end(table)
+    return {"source": start, "target": start + 1}
+
+
+def _end_cells(table: Table, at: dict[str, int]) -> list[list[str]]:
+    """Return the source and the target of each row, or its only cell. Raises ScenarioError for a wrong field count."""
+    if table.has("source", "target"):
+        return [[*table.cells(row, at).values()] if row.cells[1:] else row.cells for row in table.rows]
+    return [row.cells[at["source"] : at["target"] + 1] for row in table.rows]
+
+
+def _without_missing_values(ends: list[list[str]], notes: list[str]) -> list[list[str]]:
+    """Return the ends with empty cells instead of marks for a missing value, and note these marks.
+
+    >>> _without_missing_values([["a", "N/A"]], [])
+    [['a', '']]
+    """
+    marks = {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}
+    if not marks:
+        return ends
+    notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
+    return [["" if cell in marks else cell for cell in cells] for cells in ends]
+
+
+def _add_nodes(table: Table, ends: list[list[str]], draft: Draft) -> list[list[str]]:
+    """Add the nodes that the cells name to the draft, and return the ids of each row."""
+    ids = table.ids((cell for cells in ends for cell in cells), draft.notes)
+    rows = zip(map(table.where, table.rows), ends, strict=True)
+    return [[draft.named(ids[cell], where) for cell in cells if cell] for where, cells in rows]
+
+
+def _count_rows_with_one_end(ends: list[list[str]], draft: Draft) -> None:
+    """Count the rows that lack an end, and note the nodes that appear only in such rows."""
+    draft.without_end = sum(len(nodes) < 2 for nodes in ends)
+    alone = sorted(draft.nodes.keys() - {node for pair in ends if pair[1:] for node in pair})
+    if draft.without_end and alone:
+        listed = f"{len(alone):,}, such as {alone[0]}"
+        draft.notes.append(f"nodes that appear only in rows with one end, and have no links: {listed}")
+
+
 def _first_row_notes(table: Table) -> list[str]:
-    """A note on a first row that was read as a link, although it may be none."""
+    """Return a note if the first row was read as a link, although it may be a header or a count."""
     counts = begins_with_counts(table)
-    line = table.rows[counts > 1].line
-    is_apart = table.divider == BLANK and "0" not in table.column(0)[1:] + table.column(1)
-    is_apart = is_apart and len(table.rows) > 2 and "1" not in table.column(0) + table.column(1)[1:]
-    is_pandas = (is_apart or table.divider not in (BLANK, "->")) and counts_columns(table)
-    is_unsure = bool(is_pandas or counts or may_be_header(table))
-    return [f"line {line} was read as ids; if it is a header or a count, add --header {line}"] * is_unsure
+    if not (counts or _may_be_pandas_header(table) or may_be_header(table)):
+        return []
+    line = table.rows[1 if counts > 1 else 0].line
+    return [f"line {line} was read as ids; if it is a header or a count, add --header {line}"]
+
+
+def _may_be_pandas_header(table: Table) -> bool:
+    """Return whether the first row is `0, 1`. If spaces divide the cells, no other row may mention 0 or 1.
+
+    >>> _may_be_pandas_header(table("0,1", "1,2")), _may_be_pandas_header(table("0 1", "1 2"))
+    (True, False)
+    """
+    if table.divider == "->" or not counts_columns(table):
+        return False
+    if table.divider != BLANK:
+        return True
+    return len(table.rows) > 2 and {"0", "1"}.isdisjoint(table.column(0)[1:] + table.column(1)[1:])
 
 
 def write_links(network: Network) -> str:

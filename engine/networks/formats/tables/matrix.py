@@ -1,6 +1,7 @@
 """Adjacency matrices: a row and a column a node, perhaps with names. Every entry other than 0 or a mark is a link."""
 
 import math
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from itertools import chain
 from typing import NamedTuple
@@ -22,118 +23,259 @@ class _Square(NamedTuple):
 
 
 class Matrix(_Square):
-    """A square of numbers. `names` is empty where the file has none."""
+    """A square of numbers, with the evidence that it is an adjacency matrix. `names` is empty if the file has none.
+
+    `totals` are the names of the rows and columns that were left out. If it `is_certain`, no other reading is tried.
+    """
 
     def __init__(self, names: list[str], entries: list[list[float]]) -> None:
-        size, self.totals = len(entries), list[str]()
+        self.totals = list[str]()
         self.is_symmetric = entries == [list(column) for column in zip(*entries, strict=True)]
         self.is_binary = all(value in (0, 1) for row in entries for value in row)
         self.has_empty_diagonal = not any(row[k] for k, row in enumerate(entries))
-        is_regular = self.is_binary or (self.is_symmetric and (size > 3 or self.has_empty_diagonal))
-        may_be_rows = size == 3 and len({row[k] for k, row in enumerate(entries)}) > 1  # symmetric by chance
-        self.is_certain = (bool(names) and not may_be_rows) or (size > 2 and is_regular)
-        is_plausible = size > 2 and (self.is_binary or self.is_symmetric or self.has_empty_diagonal)
-        self.fit = Fit.BY_HEADER if names else Fit.BY_VALUES if is_plausible else Fit.POSSIBLE
+        self.is_certain = self._has_certain_names() or self._has_certain_entries()
+        self.fit = self._fit()
+
+    def _has_certain_names(self) -> bool:
+        """Return whether it has names. Three rows with an uneven diagonal may still be links or positions."""
+        may_be_rows = len(self.entries) == 3 and len({row[k] for k, row in enumerate(self.entries)}) > 1
+        return bool(self.names) and not may_be_rows
+
+    def _has_certain_entries(self) -> bool:
+        """Return whether the entries are only 0 and 1, or are symmetric in a way that is unlikely to be chance.
+
+        >>> Matrix([], [[0, 2, 3], [2, 0, 4], [3, 4, 0]]).is_certain
+        True
+        """
+        size = len(self.entries)
+        return size > 2 and (self.is_binary or (self.is_symmetric and (size > 3 or self.has_empty_diagonal)))
+
+    def _fit(self) -> Fit:
+        if self.names:
+            return Fit.BY_HEADER
+        if len(self.entries) > 2 and (self.is_binary or self.is_symmetric or self.has_empty_diagonal):
+            return Fit.BY_VALUES
+        return Fit.POSSIBLE
 
 
 def matrix_in(table: Table) -> Matrix | None:
-    """The table as a square of numbers, with names above it, at its left, both or none; None where it is none."""
-    rows = [*([table.titles] if table.titles else []), *(row.cells for row in table.rows)]
+    """Return the table as a square of numbers, or None. It may have names above it, at its left, or on both sides.
+
+    >>> matrix_in(table(",a,b", "a,0,1", "b,1,0"))
+    Matrix(names=['a', 'b'], entries=[[0.0, 1.0], [1.0, 0.0]])
+    """
+    rows = [row.cells for row in table.rows]
+    if table.titles:
+        rows.insert(0, table.titles)
     if not rows or len(rows) > 2 * len(rows[-1]) + 1:
         return None
-    top, body = rows[0], rows[1:]
-    left, names = {row[0].casefold(): row for row in body}, top[1 - len(rows[-1]) :]
-    is_entry = names != top and number_in(top[top[0].lower() in (*NO_ENTRY, *NO_VALUE)]) is not None
-    if len(left) == len(body) and not is_entry and (found := _labelled(names, left)):
-        may_be_links = len(names) <= 3 and all(name.isdigit() for name in names)  # pandas counts columns
-        return found if found.has_empty_diagonal or found.is_binary or not may_be_links else None
+    if found := _named_on_both_sides(rows):
+        return None if _may_be_indexed_links(found, _names_above(rows)) else found
     if not table.titles and (found := _square([], rows)):
         return found
-    if len(set(top)) == len(top) > 2 and (found := _square(top, body)):
+    return _named_on_one_side(rows)
+
+
+def _names_above(rows: list[list[str]]) -> list[str]:
+    """Return the cells of the first row without the corner, which some programs leave out."""
+    return rows[0][1 - len(rows[-1]) :]
+
+
+def _named_on_both_sides(rows: list[list[str]]) -> Matrix | None:
+    """Return the matrix with names above it and at its left, unless its corner holds a number."""
+    top, names = rows[0], _names_above(rows)
+    left = {row[0].casefold(): row for row in rows[1:]}
+    if names != top:
+        corner = top[1] if top[0].lower() in (*NO_ENTRY, *NO_VALUE) else top[0]
+        if number_in(corner) is not None:
+            return None
+    return _labelled(names, left) if len(left) == len(rows) - 1 else None
+
+
+def _may_be_indexed_links(matrix: Matrix, names: list[str]) -> bool:
+    """Return whether a small square may be an edge list whose rows and columns pandas has numbered.
+
+    >>> matrix_in(table(",0,1", "0,5,6", "1,6,7")) is None
+    True
+    """
+    are_numbered = len(names) <= 3 and all(name.isdigit() for name in names)
+    return are_numbered and not matrix.has_empty_diagonal and not matrix.is_binary
+
+
+def _named_on_one_side(rows: list[list[str]]) -> Matrix | None:
+    """Return the matrix with names only above it or only at its left. Its entries must then be regular.
+
+    >>> _named_on_one_side([["a", "0", "1", "0"], ["b", "1", "0", "1"], ["c", "0", "1", "0"]]).names
+    ['a', 'b', 'c']
+    """
+    if found := _square_with_distinct_names(rows[0], rows[1:]):
         return found if found.is_symmetric or (found.is_binary and found.has_empty_diagonal) else None
-    names = [row[0] for row in rows]
-    if len(set(names)) == len(names) > 2 and (found := _square(names, [row[1:] for row in rows])):
+    if found := _square_with_distinct_names([row[0] for row in rows], [row[1:] for row in rows]):
         return found if found.is_symmetric and found.has_empty_diagonal else None
     return None
 
 
+def _square_with_distinct_names(names: list[str], rows: list[list[str]]) -> Matrix | None:
+    return _square(names, rows) if len(set(names)) == len(names) > 2 else None
+
+
 def _labelled(names: list[str], left: dict[str, list[str]]) -> Matrix | None:
-    """The entries by the names of their column and row. If these names differ, the matrix is only a possible reading."""
+    """Return the matrix with these column names. `left` holds its rows by their names, in lower case.
+
+    If the rows and the columns have different names, the matrix is only a possible reading.
+
+    >>> matrix_in(table(",a,b,c", "a,0,1,0", "b,1,0,1")).fit.name
+    'POSSIBLE'
+    """
     is_exact = sorted(left) == sorted(map(str.casefold, names))
-    names = [n[1:] if n[:1] in "VX" and n[1:] in left and not is_exact else n for n in names]  # as R has them
-    above, widths = {name.casefold(): k for k, name in enumerate(names, 1)}, set(map(len, left.values()))
-    if 2 * len(left.keys() & above) < max(3, len(left), len(names)) or widths != {len(above) + 1}:
+    if not is_exact:
+        names = [_without_r_prefix(name, left) for name in names]
+    above = {name.casefold(): k for k, name in enumerate(names, 1)}
+    shares_most_names = 2 * len(left.keys() & above) >= max(3, len(left), len(names))
+    if not shares_most_names or set(map(len, left.values())) != {len(above) + 1}:
         return None
-    names += [row[0] for key, row in left.items() if key not in above]
+    names = names + [row[0] for key, row in left.items() if key not in above]
+    found = _square_without_totals(names, above, left, is_exact)
+    if found and not is_exact:
+        found.fit, found.is_certain = Fit.POSSIBLE, False
+    return found
+
+
+def _without_r_prefix(name: str, rows: Collection[str]) -> str:
+    """Return `1` for the column `V1` or `X1` of R, if a row is called `1`."""
+    return name[1:] if name[:1] in "VX" and name[1:] in rows else name
+
+
+def _square_without_totals(
+    names: list[str], above: dict[str, int], left: dict[str, list[str]], is_exact: bool
+) -> Matrix | None:
+    """Return the matrix of these names without its totals. A missing row or column counts as zeros."""
+
+    def entry(a: str, b: str) -> str:
+        return left[a][above[b]] if a in left and b in above else "0"
+
     nodes = {name.casefold(): name for name in names if is_exact or not names_total(name)}
-    entries = [[left[a][above[b]] if a in left and b in above else "0" for b in nodes] for a in nodes]
-    found = _square(list(nodes.values()), entries)
-    if found and len(entries) > 2 and _ends_with_totals(found):
+    found = _square(list(nodes.values()), [[entry(a, b) for b in nodes] for a in nodes])
+    if found is None:
+        return None
+    if len(nodes) > 2 and _ends_with_totals(found):
         found = Matrix(found.names[:-1], [row[:-1] for row in found.entries[:-1]])
-    if found:
-        found.totals = sorted({*names} - {*found.names})
-        found.fit, found.is_certain = (found.fit, found.is_certain) if is_exact else (Fit.POSSIBLE, False)
+    found.totals = sorted({*names} - {*found.names})
     return found
 
 
 def _ends_with_totals(matrix: Matrix) -> bool:
-    """Whether the last row and column hold sums, or are named as totals and end the diagonal unlike its first entry."""
+    """Return whether the last row and column are sums, or are named as totals and break the pattern of the diagonal.
+
+    >>> _ends_with_totals(Matrix(["a", "b", "All"], [[0, 1, 1], [1, 0, 1], [1, 1, 2]]))
+    True
+    """
     rows, is_named = matrix.entries, names_total(matrix.names[-1])
     lines = chain(rows, zip(*rows, strict=True))
     are_sums = all(math.isclose(line[-1], sum(line[:-1]), rel_tol=0.01) for line in lines)
-    are_sums &= is_named or len(rows) > 3  # the entries of three nodes may add up by chance
-    return rows[-1][-1] != 0 and (are_sums or (is_named and rows[-1][-1] != rows[0][0]))
+    if rows[-1][-1] == 0:
+        return False
+    if is_named:
+        return are_sums or rows[-1][-1] != rows[0][0]
+    return are_sums and len(rows) > 3  # the entries of three nodes may add up by chance
 
 
 def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
-    if not rows or len(names) not in (0, len(rows)) or any(len(row) != len(rows) for row in rows):
+    """Return the matrix of these cells, or None if they are not a square of valid entries with valid names."""
+    if len(names) not in (0, len(rows)) or set(map(len, rows)) != {len(rows)}:
         return None
-    found = {cell: entry_in(cell) for cell in set(chain(*rows))}
-    values = {cell: value for cell, value in found.items() if value is not None and math.isfinite(value)}
-    is_named = all(map(is_name, names)) if names else set("xynXYN").isdisjoint(found)
-    return Matrix(names, [[values[c] for c in row] for row in rows]) if is_named and values == found else None
+    cells = set(chain(*rows))
+    values = _finite_entries(cells)
+    if len(values) < len(cells) or not all(map(is_name, names)):
+        return None
+    if not names and not cells.isdisjoint("xynXYN"):  # without names, these letters may be ids
+        return None
+    return Matrix(names, [[values[cell] for cell in row] for row in rows])
+
+
+def _finite_entries(cells: set[str]) -> dict[str, float]:
+    found = {cell: entry_in(cell) for cell in cells}
+    return {cell: value for cell, value in found.items() if value is not None and math.isfinite(value)}
 
 
 def mark_in(entries: list[list[float]]) -> float:
-    """The extreme entry that may mean "no link": -1, or a typical or frequent value if no pair has 0. Otherwise 0."""
+    """Return the extreme entry that may mean "no link", or 0. Other than -1, it counts only if no pair has a 0.
+
+    >>> mark_in([[0, 9999], [5, 0]]), mark_in([[0, 7], [5, 0]])
+    (9999, 0)
+    """
     values = [value for i, row in enumerate(entries) for j, value in enumerate(row) if i != j] or [0]
     low, high = min(values), max(values)
-    if low == -1 or 0 in values:
-        return low if low == -1 else 0
-    if (low <= -99 and low % 1 == 0) or (low < 0 and [*chain(*entries)].count(low) > len(entries)):
+    if low == -1:
+        return low
+    if 0 in values:
+        return 0
+    if _may_mean_no_signal(low, entries):
         return low
     return high if high in (999, 9_999, 65_535, 99_999, 999_999) else 0
 
 
+def _may_mean_no_signal(low: float, entries: list[list[float]]) -> bool:
+    """Return whether the lowest entry is a whole number of -99 or less, or is negative and frequent.
+
+    >>> _may_mean_no_signal(-100, [[0, -100], [-60, 0]])
+    True
+    """
+    return (low <= -99 and low % 1 == 0) or (low < 0 and [*chain(*entries)].count(low) > len(entries))
+
+
 def read_matrix(content: Content, kind: str = "matrix") -> NetworkFile:
-    """Nodes without names count from 0. In a `marked-matrix`, the mark is no link either."""
+    """Read an adjacency matrix. Nodes without names count from 0. In a `marked-matrix`, the mark means no link."""
     table = table_of(content)
     matrix = matrix_in(table)
     if matrix is None:
-        table.ids(cell for row in table.rows for cell in row.cells if cell != "#N/A")  # names an error value
-        size = f"{len(table.rows):,} rows of {max((len(r.cells) for r in table.rows), default=0):,} fields"
-        allowed = "as many rows as columns of numbers, perhaps with the same names above and at the left"
-        raise ScenarioError(content.name, size, allowed, "not an adjacency matrix")
+        raise _not_a_matrix(table, content.name)
     draft = Draft(notes=list(table.notes))
     names = matrix.names or [str(k) for k in range(len(matrix.entries))]
     ids = table.ids(names, draft.notes)
     nodes = [draft.node(ids[name], content.name) for name in names]
     mark = mark_in(matrix.entries)
     gaps = (0, 0 if kind == "matrix" else mark)
-    for i, row in enumerate(matrix.entries):
+    for i, j in _linked_pairs(matrix.entries, gaps):
+        draft.link(nodes[i], nodes[j], content.name)
+    draft.notes += _notes_on(matrix, mark, skips_mark=any(gaps))
+    read_as = _rows_of_nodes(table, matrix).read_as("an adjacency matrix", {})
+    return replace(draft.finish(kind, content.name), read_as=read_as)
+
+
+def _not_a_matrix(table: Table, name: str) -> ScenarioError:
+    """Return the error for a table that is not a matrix. Raises a more precise error if a formula has failed."""
+    table.ids(cell for row in table.rows for cell in row.cells if cell != "#N/A")
+    size = f"{len(table.rows):,} rows of {max((len(r.cells) for r in table.rows), default=0):,} fields"
+    allowed = "as many rows as columns of numbers, perhaps with the same names above and at the left"
+    return ScenarioError(name, size, allowed, "not an adjacency matrix")
+
+
+def _linked_pairs(entries: list[list[float]], gaps: tuple[float, float]) -> Iterator[tuple[int, int]]:
+    """Yield each pair of nodes once that has an entry other than the `gaps` in either direction."""
+    for i, row in enumerate(entries):
         for j, value in enumerate(row):
-            if value not in gaps and (j >= i or matrix.entries[j][i] in gaps):
-                draft.link(nodes[i], nodes[j], content.name)
+            if value not in gaps and (j >= i or entries[j][i] in gaps):
+                yield i, j
+
+
+def _notes_on(matrix: Matrix, mark: float, skips_mark: bool) -> Iterator[str]:
+    """Yield a note on everything in the matrix that the network does not keep."""
     if matrix.totals:
-        draft.notes.append(f"totals left out: {', '.join(matrix.totals)[:100]}")
+        yield f"totals left out: {', '.join(matrix.totals)[:100]}"
+    if not matrix.names:
+        yield "an adjacency matrix without names: its nodes count from 0"
+    if not matrix.is_binary:
+        others = "0"
+        if mark:
+            others = f"0 and {mark:g}" if skips_mark else f"0, even {mark:g},"
+        yield f"weights were left out: every entry other than {others} is a link"
+    if not matrix.is_symmetric:
+        yield "the matrix is not symmetric: an entry in either direction is a link"
+
+
+def _rows_of_nodes(table: Table, matrix: Matrix) -> Table:
+    """Return the table without the matrix's row of names and its totals, so that `read_as` counts the right rows."""
     if matrix.names and not table.titles and matrix.names != table.column(0):
         table = replace(table, header=table.rows[0].line, rows=table.rows[1:])
-    table = replace(table, rows=[row for row in table.rows if row.cells[0] not in matrix.totals])
-    if not matrix.names:
-        draft.notes.append("an adjacency matrix without names: its nodes count from 0")
-    if not matrix.is_binary:
-        others = f"0 and {mark:g}" if any(gaps) else f"0, even {mark:g}," if mark else "0"
-        draft.notes.append(f"weights were left out: every entry other than {others} is a link")
-    if not matrix.is_symmetric:
-        draft.notes.append("the matrix is not symmetric: an entry in either direction is a link")
-    return replace(draft.finish(kind, content.name), read_as=table.read_as("an adjacency matrix", {}))
+    return replace(table, rows=[row for row in table.rows if row.cells[0] not in matrix.totals])

@@ -31,78 +31,142 @@ keep_names(__name__, "engine.networks.formats.coordinates", "is_in_metres")
 
 
 def untitled_columns(table: Table) -> tuple[str, ...] | None:
-    """What the columns are if the rows are positions; None where they cannot be."""
-    first, widths = table.column(0), {len(row.cells) for row in table.rows}
+    """Return the roles that the columns have if the rows are positions, or None if they cannot be positions.
+
+    >>> untitled_columns(table("7 12.5 3.1", "8 14.5 9.2")), untitled_columns(table("12.5 3.1", "14.5 9.2"))
+    (('id', 'x', 'y'), ('x', 'y'))
+    """
+    widths = {len(row.cells) for row in table.rows}
     width = widths.pop() if len(widths) == 1 else 0
     if width not in (2, 3, 4) or any(None in map(degrees_in, row.cells[1:]) for row in table.rows):
         return None
-    are_numbers = None not in map(degrees_in, first)
-    are_ids = not are_numbers or all(map(str.isdigit, first)) or (width == 4 and table.is_counted(0))
-    if width > 2 and are_ids and len(set(first)) == len(first):
+    if width > 2 and _begins_with_ids(table, width):
         return ("id", *AXES[: width - 1])
-    return AXES[:width] if are_numbers and width < 4 else None
+    return AXES[:width] if width < 4 and None not in map(degrees_in, table.column(0)) else None
+
+
+def _begins_with_ids(table: Table, width: int) -> bool:
+    """Return whether the first cells all differ, and are names, whole numbers, or row numbers such as `1.0`.
+
+    >>> _begins_with_ids(table("1.5 2 3", "2.5 4 5"), 3)
+    False
+    """
+    first = table.column(0)
+    if not table.is_key(0):
+        return False
+    return (
+        None in map(degrees_in, first) or all(map(str.isdigit, first)) or (width == 4 and table.is_counted(0))
+    )
 
 
 def position_readings(table: Table, columns: tuple[str, ...]) -> list[Reading]:
-    """The readings of positions whose columns have no known names. Degrees may come in either order."""
+    """Return the readings of positions whose columns have no known names. Degrees may come in either order.
+
+    >>> show(position_readings(table("48.101 11.502", "48.103 11.504"), ("x", "y")))
+    csv DOUBTFUL latitude,longitude
+    csv DOUBTFUL longitude,latitude
+    csv DOUBTFUL x,y
+    """
     before, orders = columns[: columns.index("x")], (tuple(DEGREES), ("longitude", "latitude"), ("x", "y"))
     try:
         known = with_degrees(table, {name: k for k, name in enumerate(columns)}, bool(table.titles), [])
     except ScenarioError as error:
         return [Reading("csv", Fit.DOUBTFUL, before + axes, doubt=error) for axes in orders]
-    offered = [Reading("csv", Fit.POSSIBLE, before + axes) for axes in orders[2 * ("x" in known) :]]
-    return offered if table.titles else [Reading("csv")]
+    if not table.titles:
+        return [Reading("csv")]
+    offered = [("x", "y")] if "x" in known else orders
+    return [Reading("csv", Fit.POSSIBLE, before + axes) for axes in offered]
 
 
 def read_positions(content: Content) -> NetworkFile:
-    """Nodes in metres, and the offer of a range."""
+    """Read a table of positions. Unless a column lists neighbours, the result offers a radio range."""
     table = with_row_of_units(table_of(content))
     draft = Draft(notes=list(table.notes))
     columns = _columns(content, table, draft.notes)
-    rows = [(row, table.cells(row, columns)) for row in table.rows]
-    ids = table.ids((cells["id"] for _, cells in rows if "id" in cells), draft.notes)
-    positions = positions_in(table, columns) if "x" in columns else [[] for _ in rows]
-    places = [None for _ in rows] if "x" in columns else places_in(table, columns)
-    for number, (row, cells) in enumerate(rows):
-        node = ids[cells["id"]] if "id" in cells else str(number)
-        draft.node(node, table.where(row), cells.get("name"), positions[number], places[number])
-    for node, (row, cells) in zip(draft.ids, rows, strict=True):
-        for end in [cell] if (cell := cells.get("target", "")) in ids else listed_in(cell):
-            if (other := ids.get(end, end.removesuffix(".0"))) in draft.nodes:
-                draft.link(node, other, table.where(row))
-            draft.without_end += other not in draft.nodes
+    cells = [table.cells(row, columns) for row in table.rows]
+    ids = table.ids((row["id"] for row in cells if "id" in row), draft.notes)
+    _add_nodes(table, columns, ids, draft)
+    if "target" in columns:
+        _link_neighbours(table, columns["target"], ids, draft)
     degrees = (columns[name] for name in DEGREES if name in columns)
     finer = [*chain(*finer_columns(table, *degrees).values())]
-    draft.notes += [f"added to the degrees: {', '.join(map(table.title, finer))}"] * bool(finer)
+    if finer:
+        draft.notes.append(f"added to the degrees: {', '.join(map(table.title, finer))}")
     draft.notes += table.left_out([*columns.values(), *finer])
     found = draft.finish("csv", content.name, positions_only=not draft.links)
     return replace(found, read_as=table.read_as("positions", columns), lacks_ids="id" not in columns)
 
 
+def _add_nodes(table: Table, columns: dict[str, int], ids: dict[str, str], draft: Draft) -> None:
+    """Add a node for each row. Without a column of ids, a node has the number of its row."""
+    positions = positions_in(table, columns) if "x" in columns else [[] for _ in table.rows]
+    degrees = [None for _ in table.rows] if "x" in columns else places_in(table, columns)
+    for number, row in enumerate(table.rows):
+        node = ids[row.cells[columns["id"]]] if "id" in columns else str(number)
+        name = row.cells[columns["name"]] if "name" in columns else None
+        draft.node(node, table.where(row), name, positions[number], degrees[number])
+
+
+def _link_neighbours(table: Table, column: int, ids: dict[str, str], draft: Draft) -> None:
+    """Link each node to the nodes that its cell in this column lists, and count the ids that are not nodes."""
+    for node, row in zip(draft.ids, table.rows, strict=True):
+        cell = row.cells[column]
+        for end in [cell] if cell in ids else listed_in(cell):
+            other = ids.get(end, end.removesuffix(".0"))
+            if other in draft.nodes:
+                draft.link(node, other, table.where(row))
+            else:
+                draft.without_end += 1
+
+
 def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]:
-    """The columns that are read."""
-    known = dict(table.columns)
-    if not table.is_placed:
-        names = () if content.columns or table.has("source", "target") else untitled_columns(table)
-        if not names:
-            found = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
-            allowed = "x and y, or latitude and longitude, by a header or by --columns; or --format edgelist"
-            raise ScenarioError(content.name, found[:60], allowed, "not a table of positions")
-        known = {name: k for k, name in enumerate(names)}
-    if "x" in known and "y" in known and not content.columns:
+    """Return the columns that are read, by role. Raises ScenarioError if the table has no positions."""
+    known = dict(table.columns) if table.is_placed else _columns_by_values(content, table)
+    if known.keys() >= {"x", "y"} and not content.columns:
         known = with_degrees(table, known, table.is_placed, notes)
-    place = AXES if "x" in known and "y" in known else tuple(DEGREES)
-    roles = ("id", "name", "unit", *place, "target" if content.columns else "")
-    columns = {name: column for name, column in known.items() if name in roles}
+    columns = _needed_columns(known, reads_neighbours=bool(content.columns))
+    if "id" in columns or not table.is_placed:
+        return columns
+    if not content.columns and 0 not in known.values() and _first_column_is_unique(table):
+        columns["id"] = 0
+    elif table.left_out(columns.values()):
+        notes.append(NO_IDS)
+    return columns
+
+
+def _columns_by_values(content: Content, table: Table) -> dict[str, int]:
+    """Return the columns of positions that neither the header nor the user names. Raises ScenarioError."""
+    roles = None if content.columns or table.has("source", "target") else untitled_columns(table)
+    if not roles:
+        found = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
+        allowed = "x and y, or latitude and longitude, by a header or by --columns; or --format edgelist"
+        raise ScenarioError(content.name, found[:60], allowed, "not a table of positions")
+    return {role: k for k, role in enumerate(roles)}
+
+
+def _needed_columns(known: dict[str, int], reads_neighbours: bool) -> dict[str, int]:
+    """Return the columns that describe a node. Metres take precedence over degrees, and a name may serve as the id.
+
+    >>> _needed_columns({"name": 0, "x": 1, "y": 2, "latitude": 3}, reads_neighbours=False)
+    {'x': 1, 'y': 2, 'id': 0}
+    """
+    roles = ["id", "name", "unit", *(AXES if known.keys() >= {"x", "y"} else DEGREES)]
+    if reads_neighbours:
+        roles.append("target")
+    columns = {role: k for role, k in known.items() if role in roles}
     if "id" not in columns and "name" in columns:
         columns["id"] = columns.pop("name")
-    if table.is_placed and "id" not in columns:
-        first = set() if table.has_times(0) else set(table.column(0)) - {""}
-        if 0 not in known.values() and len(first) == len(table.rows) and not content.columns:
-            columns["id"] = 0
-        elif table.left_out(columns.values()):
-            notes.append(NO_IDS)
     return columns
+
+
+def _first_column_is_unique(table: Table) -> bool:
+    """Return whether the first column can serve as the id: each row has its own value there, and it is not a time.
+
+    >>> _first_column_is_unique(table("Mast,x,y", "a,1,2", "b,3,4"))
+    True
+    """
+    values = set() if table.has_times(0) else set(table.column(0)) - {""}
+    return len(values) == len(table.rows)
 
 
 def write_positions(network: Network) -> str:

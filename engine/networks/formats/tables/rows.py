@@ -7,36 +7,30 @@ divide, and an id with blanks stands in double quotes, as in JSON.
 import csv
 import json
 import re
-from itertools import chain
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import FAILED, FOOTER, is_name, number_in
+from engine.networks.formats.cells import FAILED, FOOTER
 from engine.networks.formats.format import SAMPLE, Content
 from engine.networks.formats.parsed_table import DATA, Row
+from engine.networks.formats.tables._arrows import rows_of_arrows
+from engine.networks.formats.tables._delimiters import BLANK as BLANK
+from engine.networks.formats.tables._delimiters import divider_of, has_decimal_commas, is_comment_line
 
 OUR_EDGE_LIST = "# edge list"
 """The beginning of those that we write: every cell is an id, as it stands."""
 
-BLANK = " "
 MAX_LINE = 10_000
 
 _COMMENT = re.compile(r"(?:#+|%+|//)(?=\s|$)|[%]|#[/!-]")
 _SEP = re.compile(r'"?sep=(.)"?[,;\t]*', re.IGNORECASE)
 _DATA = re.compile(r"[\s,;|]\{(?:['\"](?=[^:{]*:)|\}$)")
-_ENCLOSED = re.compile(r'"[^"]*"|\([^()]*\)')
 _PAIR = re.compile(r"[(\[][^()\[\],]*,[^()\[\]]*[)\]],?")
-# A bare hyphen is an arrow only in a line without blanks. In `1-2 3-4`, it belongs to the names.
-_ARROW = re.compile(r"<?[-=]{1,3}>|<-{1,3}|-{2,3}|[→←↔⇒⇔⟶—–]|\s-\s|(?<=^\w)-(?=\w$)|^([^\s-]*\d)-(?=\d+$)")
-_WEIGHT = re.compile(r"([^:]*[^\s:]): ?[\d.]+|(.*[^\s:]):? \d*\.\d+|(\d+) \d+")
-_MEASURED = re.compile(r"=|\d[.:]\d|[(\[\s]-\d|[(\[]\d+ ?[%a-zA-Z]|\d ?(%|dB)")
-_BARS_IN_NAMES = re.compile(r"\w++\|\w++[,;\s]++\w++\|\w++(?:[,;\s].*)?")
 _FAILED = re.compile("|".join(map(re.escape, FAILED)))
 _SPECIAL = re.compile(r'[",;#(]')
 _RULE = re.compile(r"(?=.*[-=_~*─━═]{2})[-=_~*+|:,;\s\u2500-\u257f]+|" + FOOTER)
 _TUPLE = re.compile(r"(?<![^,])\(-?\d+(?:, ?-?\d+)+\)(?![^,])")
 _ARRAY = re.compile(r"\s*\[(?:\[[-+\d.e\s]+\]\s*)+\]\s*")
-_DECIMAL = re.compile(r"[+-]?\d+,\d+°?")
 _FIELD = re.compile(
     r'\s*(?:(?P<quoted>"(?:[^"\\]|\\.)*")|(?P<plain>\([^()"]*\)|[^\s,;"][^\s,;"]*))?\s*(?P<divider>[,;]?)'
 )
@@ -60,109 +54,94 @@ def rows_in(content: Content) -> Rows:
 
 
 def _divided(content: Content) -> tuple[list[Row], str]:
-    lines = content.text.split("\n")
-    if content.text.lstrip().startswith("[("):  # print(graph.edges)
-        lines = re.sub(r"\), *(?=\()", ")\n", content.text.strip()[1:].removesuffix("]")).split("\n")
-    elif _ARRAY.fullmatch(content.text):  # print(array), which wraps long rows
-        lines = [BLANK.join(row.replace("[", "").split()) for row in content.text.split("]")]
-    declared = _SEP.fullmatch(lines[0].rstrip(BLANK))
-    if declared or (content.is_k7 and content.text.lstrip().startswith("{")):
-        lines[next(k for k, line in enumerate(lines) if line.strip())] = ""
-    for number, line in enumerate(lines if len(lines) <= 3 else (), 1):
-        if len(line) > MAX_LINE:  # the rows of a matrix may be long, but one endless line is no table
-            allowed = f"lines of at most {MAX_LINE:,} characters"
-            raise ScenarioError(f"{content.name}, line {number}", line[:30] + "…", allowed, "line too long")
+    """Return the rows of the text and their delimiter, which is `->` for arrows. Raises ScenarioError."""
+    lines, declared = _without_preamble(content, _lines_of(content.text))
+    _check_line_length(content, lines)
     if content.text.startswith(OUR_EDGE_LIST):
         return _by_blanks(content, lines), BLANK
     lines = ["" if _RULE.fullmatch(line) else line for line in lines]
-    said = [line.strip() for line in lines if line.strip() and not _is_comment(line)]
-    if said and not declared and all(map(_PAIR.fullmatch, said)):
-        lines = [line if _is_comment(line) else _unwrapped(line) for line in lines]
-    elif not declared and (drawn := _by_arrows(lines)):
+    if declared:
+        return _split(content, lines, declared)
+    if _are_tuples(lines):
+        lines = list(map(_unwrapped, lines))
+    elif drawn := rows_of_arrows(lines):
         return drawn, "->"
-    said = [line.strip(BLANK) for line in lines if line.strip() and not _is_comment(line)][:SAMPLE]
-    said = [line[: found.end()] if (found := _DATA.search(line)) else line for line in said]
-    divider = declared[1] if declared else _divider(said)
-    if divider in (",", BLANK) and not declared and _has_decimal_commas(said):
+    sample = _sample_of(lines)
+    divider = divider_of(sample)
+    if divider in (",", BLANK) and has_decimal_commas(sample):
         lines, divider = [re.sub(r"(?<=\d),(?=\d)", ".", line) for line in lines], BLANK
-    for k, line in enumerate(map(str.rstrip, lines)):  # NetworkX's attributes become one cell
+    return _split(content, lines, divider)
+
+
+def _lines_of(text: str) -> list[str]:
+    """Return the lines. The output of `print(graph.edges)` or `print(array)` gets one line for each link or row.
+
+    >>> _lines_of("[(1, 2), (2, 3)]")
+    ['(1, 2)', '(2, 3)']
+    """
+    if text.lstrip().startswith("[("):
+        return re.sub(r"\), *(?=\()", ")\n", text.strip()[1:].removesuffix("]")).split("\n")
+    if _ARRAY.fullmatch(text):  # NumPy wraps long rows
+        return [BLANK.join(row.replace("[", "").split()) for row in text.split("]")]
+    return text.split("\n")
+
+
+def _without_preamble(content: Content, lines: list[str]) -> tuple[list[str], str]:
+    """Empty Excel's line `sep=;` or the JSON line of a K7 trace. Return the lines, and the declared delimiter if any."""
+    declared = _SEP.fullmatch(lines[0].rstrip(BLANK))
+    if declared or (content.is_k7 and content.text.lstrip().startswith("{")):
+        lines[next(k for k, line in enumerate(lines) if line.strip())] = ""
+    return lines, declared[1] if declared else ""
+
+
+def _check_line_length(content: Content, lines: list[str]) -> None:
+    """Raise ScenarioError for a text of a few endless lines. The many rows of a matrix may be long."""
+    if len(lines) > 3:
+        return
+    for number, line in enumerate(lines, 1):
+        if len(line) > MAX_LINE:
+            allowed = f"lines of at most {MAX_LINE:,} characters"
+            raise ScenarioError(f"{content.name}, line {number}", line[:30] + "…", allowed, "line too long")
+
+
+def _data_lines(lines: list[str]) -> list[str]:
+    return [line for line in lines if line.strip() and not is_comment_line(line)]
+
+
+def _are_tuples(lines: list[str]) -> bool:
+    """Return whether every line is a tuple or a list, as Python prints it.
+
+    >>> _are_tuples(["('a', 'b'),", "('b', 'c')"])
+    True
+    """
+    data = _data_lines(lines)
+    return bool(data) and all(_PAIR.fullmatch(line.strip()) for line in data)
+
+
+def _sample_of(lines: list[str]) -> list[str]:
+    """Return the first lines of data without NetworkX's attributes, whose commas divide no cells."""
+    sample = [line.strip(BLANK) for line in _data_lines(lines)[:SAMPLE]]
+    return [line[: found.end()] if (found := _DATA.search(line)) else line for line in sample]
+
+
+def _split(content: Content, lines: list[str], divider: str) -> tuple[list[Row], str]:
+    """Return the rows and the delimiter that was used. NetworkX's attributes in braces become the one cell DATA."""
+    if divider == '"':
+        divider = BLANK
+    for k, line in enumerate(map(str.rstrip, lines)):
         if line.endswith("}") and (found := _DATA.search(line)):
-            lines[k] = line[: found.start()].rstrip(" ,") + divider.replace('"', BLANK) + DATA
-    if divider in (BLANK, '"'):
+            lines[k] = line[: found.start()].rstrip(" ,") + divider + DATA
+    if divider == BLANK:
         return _by_blanks(content, lines), BLANK
     return _by_divider(content, lines, divider), divider
 
 
-def _is_comment(line: str) -> bool:
-    return line.lstrip().startswith(("#", "%", "//")) and not line.lstrip().startswith(FAILED)
-
-
 def _unwrapped(line: str) -> str:
-    """`('a', 'b'),` as a line of CSV."""
+    """Return a tuple such as `('a', 'b'),` as a line of CSV. A comment stays as it is."""
+    if is_comment_line(line):
+        return line
     ends, brace, data = line.strip().removesuffix(",")[1:-1].partition("{")
     return re.sub(r"'([^'\"]*)'", r'"\1"', ends) + brace + data
-
-
-def _by_arrows(lines: list[str]) -> list[Row]:
-    """A row a link, if all lines are like `a -> b` or `a -- b -- c`; else none."""
-    rows = []
-    for number, line in enumerate(lines, 1):
-        if not line.strip() or _is_comment(line):
-            continue
-        body = line.partition(" # ")[0].strip().removesuffix(";")
-        ends = [end.strip() for end in _ARROW.sub(r"\1\n", body).split("\n")]
-        if weight := len(ends) > 1 and _WEIGHT.fullmatch(ends[-1][:200]):
-            ends[-1] = weight[1] or weight[2] or weight[3]
-        ends = [end[1:-1] if end.startswith('"') and end.endswith('"') else end for end in ends]
-        names = _next_to_arrow(ends) if len(ends) == 2 and not all(map(is_name, ends)) else ends
-        if not all(map(is_name, names)) or re.search(r'[,\t"]', "".join(ends)):
-            return []
-        if len(ends) == 1:
-            if BLANK in ends[0] or "-" in ends[0][1:-1].lstrip("0123456789")[:1]:
-                return []
-            rows.append(Row(number, ends))
-        rows += [Row(number, [*ends[k : k + 2], *([DATA] if weight else [])]) for k in range(len(ends) - 1)]
-    links = [row.cells for row in rows if row.cells[1:]]
-    words = [_next_to_arrow(cells) for cells in links]
-    whole, single = ({link[0] for link in found} & {link[1] for link in found} for found in (links, words))
-    has_more = any(BLANK in end and (_MEASURED.search(end) or not is_name(end)) for end in chain(*links))
-    if not any(BLANK in name for name in whole) and (has_more or len(single) > len(whole)):
-        for cells, pair in zip(links, words, strict=True):  # further columns, from which the user chooses
-            cells[2:] = [*pair, cells[0].rpartition(BLANK)[0]]
-    return rows if links else []
-
-
-def _next_to_arrow(ends: list[str]) -> list[str]:
-    return [ends[0].rpartition(BLANK)[2], ends[1].partition(BLANK)[0].rstrip(":;")]
-
-
-def _divider(lines: list[str]) -> str:
-    """The first mark that divides most lines; captions above the table do not count."""
-    bare = [_ENCLOSED.sub("q", line).partition(" # ")[0] for line in lines]
-    best, most = BLANK, 0
-    for mark in "\t;|,":
-        has_mark = [mark in (line.removesuffix(";") if line.count(";") == 1 else line) for line in bare]
-        if True not in has_mark[:20] or (mark == "|" and all(map(_BARS_IN_NAMES.fullmatch, bare))):
-            continue
-        start, count = has_mark.index(True), sum(has_mark)
-        cells = {cell.strip() for line in bare if mark in line for cell in line.split(mark)}
-        others = sum(len(s.split()) > 1 and mark not in s and s not in cells for s in bare[start:])
-        if count > max(others, most) and (count > 1 or start == 0):
-            best, most = mark, count
-    # `1<tab>2 0.5`: numbers are divided by whatever is between them.
-    numbers = [line.split() for line in bare if BLANK in line.strip()]
-    if best == "\t" and numbers and all(number_in(cell) is not None for row in numbers for cell in row):
-        return BLANK
-    return best
-
-
-def _has_decimal_commas(lines: list[str]) -> bool:
-    """Whether the lines are like `barn 10,5 20,5`."""
-    return any("," in line for line in lines) and all(
-        all(_DECIMAL.fullmatch(word) for word in words if "," in word)
-        and (len(words) > 2 or (len(words) == 2 and all(number_in(word) is not None for word in words)))
-        for words in (line.split() for line in lines if "," in line)
-    )
 
 
 def _by_divider(content: Content, lines: list[str], divider: str) -> list[Row]:
@@ -187,7 +166,7 @@ def _csv_rows(content: Content, lines: list[str], divider: str, escape: str | No
         for row in reader:
             cells = [BLANK.join(cell.split()) if "\n" in cell else cell.strip() for cell in row]
             if any(cell.strip("-:=") for cell in cells):  # neither empty nor a rule
-                rows.append(Row(number, cells, _is_comment(lines[number - 1])))
+                rows.append(Row(number, cells, is_comment_line(lines[number - 1])))
             number = reader.line_num + 1
     except csv.Error:
         where, allowed = f"{content.name}, line {number}", 'text in double quotes, "" for a quote inside'
@@ -196,16 +175,30 @@ def _csv_rows(content: Content, lines: list[str], divider: str, escape: str | No
 
 
 def _by_blanks(content: Content, lines: list[str]) -> list[Row]:
+    """Return the rows of lines that white space divides. Raises ScenarioError for broken quotes."""
     rows: list[Row] = []
     for number, line in enumerate(lines, 1):
-        body, is_comment = line.strip(), _is_comment(line)
+        body, is_comment = line.strip(), is_comment_line(line)
         is_plain = is_comment or not _SPECIAL.search(_FAILED.sub("", body))
-        if cells := body.split() if is_plain else _fields(body, f"{content.name}, line {number}"):
-            above = rows[-1].cells if rows and not rows[-1].is_comment else []
-            is_indented = len(above) - 1 == len(cells) > 1 and line.startswith(BLANK * (len(above[0]) + 2))
-            is_indented = is_indented and (not above[0] or not lines[rows[-1].line - 1].startswith(BLANK))
-            rows.append(Row(number, [""] * is_indented + cells, is_comment))  # pandas prints an index so
+        cells = body.split() if is_plain else _fields(body, f"{content.name}, line {number}")
+        if not cells:
+            continue
+        if rows and _omits_first_cell(line, cells, rows[-1], lines[rows[-1].line - 1]):
+            cells.insert(0, "")
+        rows.append(Row(number, cells, is_comment))
     return rows
+
+
+def _omits_first_cell(line: str, cells: list[str], above: Row, line_above: str) -> bool:
+    """Return whether the line is indented instead of repeating the first cell, as pandas prints a repeated index.
+
+    >>> rows("a  b  0.9", "   c  0.8")[1].cells
+    ['', 'c', '0.8']
+    """
+    if above.is_comment or not len(above.cells) - 1 == len(cells) > 1:
+        return False
+    first = above.cells[0]
+    return line.startswith(BLANK * (len(first) + 2)) and (not first or not line_above.startswith(BLANK))
 
 
 def _fields(body: str, where: str) -> list[str]:

@@ -3,6 +3,7 @@
 from engine.networks.formats.cells import number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
+from engine.networks.formats.parsed_table import Row, Table
 from engine.networks.formats.tables.table import table_of
 
 
@@ -12,26 +13,39 @@ def is_tossim(cells: list[str]) -> bool:
 
 
 def read_gains(content: Content) -> NetworkFile:
-    """Every pair with a gain is a link, unless the signal is below the receiver's noise floor at 0 dBm."""
+    """Read the gains. A pair with a gain is a link, unless a signal of 0 dBm arrives below the receiver's noise floor."""
     table = table_of(content)
     draft = Draft(notes=list(table.notes))
     for row in table.rows:
         if not is_tossim(row.cells):
             allowed = "gain, two nodes and dB; or noise, a node and two numbers"
             raise table.error(row, allowed, "not a line of TOSSIM")
-    gains, noises = ([r for r in table.rows if r.cells[0].lower() == word] for word in ("gain", "noise"))
-    floors = {row.cells[1]: number_in(row.cells[2]) or 0.0 for row in noises}
-    weak = 0
-    for row in gains:
-        where = table.where(row)
-        sender, receiver = (draft.named(cell, where) for cell in row.cells[1:3])
-        if receiver in floors and (number_in(row.cells[3]) or 0.0) < floors[receiver]:
-            weak += 1
-        elif (receiver, sender) not in draft.links:
-            draft.link(sender, receiver, where)
+    noises = _rows_of(table, "noise")
+    weak = _link_gains(table, {row.cells[1]: number_in(row.cells[2]) or 0.0 for row in noises}, draft)
     for row in noises:
         draft.named(row.cells[1], table.where(row))
     draft.notes.append("gains were left out: a gain in either direction is a link")
     if weak:
         draft.notes.append(f"gains below the receiver's noise floor give no link: {weak:,}")
     return draft.finish("tossim", content.name)
+
+
+def _rows_of(table: Table, keyword: str) -> list[Row]:
+    return [row for row in table.rows if row.cells[0].lower() == keyword]
+
+
+def _link_gains(table: Table, noise_floors: dict[str, float], draft: Draft) -> int:
+    """Add a link for each gain that reaches the receiver's noise floor, and return how many gains do not.
+
+    >>> _link_gains(table("gain 1 2 -60", "gain 2 3 -110"), {"3": -105.0}, Draft())
+    1
+    """
+    weak = 0
+    for row in _rows_of(table, "gain"):
+        where = table.where(row)
+        sender, receiver = (draft.named(cell, where) for cell in row.cells[1:3])
+        if receiver in noise_floors and (number_in(row.cells[3]) or 0.0) < noise_floors[receiver]:
+            weak += 1
+        elif (receiver, sender) not in draft.links:
+            draft.link(sender, receiver, where)
+    return weak

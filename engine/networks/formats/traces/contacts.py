@@ -7,11 +7,10 @@ with weights, so these formats fit only if the values give evidence of times.
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import replace
-from itertools import compress, pairwise
+from itertools import chain, compress, pairwise
 from statistics import fmean
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import FLAGS, STATES, is_name, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
@@ -25,20 +24,21 @@ from engine.networks.formats.ratios import (
     on_channel,
     ratios_in,
     uncounted_lines,
-    with_measures,
 )
-from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.table import table_of
-from engine.networks.formats.times import date_column, durations_in, seconds_in, time_column, title_with_unit
+from engine.networks.formats.times import durations_in, seconds_in, title_with_unit
 from engine.networks.formats.titles import (
-    are_paired,
-    is_time,
     meaning_of,
-    pairs_of,
-    sender_first,
     word_and_unit,
 )
 from engine.networks.formats.traces import k7
+from engine.networks.formats.traces._contact_columns import (
+    INTERVAL,
+    SIGHTING,
+    columns_to_read,
+    fitting_formats,
+    with_states,
+)
 from engine.networks.formats.traces.recording import Contact, Recording
 from engine.networks.formats.unit_names import SECONDS, unit_in
 
@@ -46,117 +46,17 @@ SHORTEST_S = 1.0
 """The length of a contact whose file gives it none."""
 
 Columns = dict[str, int]
-_SIGHTING = {"time": 0, "source": 1, "target": 2}
-_INTERVAL = {"source": 0, "target": 1, "start": 2, "end": 3}
-_LASTING = {"source": 0, "target": 1, "start": 2, "duration": 3}
-_BOUNDS = {
-    role: {
-        spelling
-        for word in words
-        for spelling in (word, f"{word}time", f"time{word}", f"t{word}", f"{word}s")
-    }
-    for role, words in (
-        ("start", ("start", "begin", "onset", "up")),
-        ("end", ("end", "stop", "terminus", "down")),
-        ("duration", ("duration", "dur")),
-    )
-}
+_Change = tuple[float, str, str, float]  # from this time on, the source reaches the target with this ratio
 _OF_K7 = {"datetime", "src", "dst", "meanrssi", "pdr"}  # as a spreadsheet may save them, in any dialect
 _EXTENSIONS = (".csv", ".tsv", ".xlsx")
-
-
-def _named(content: Content, table: Table, roles: Columns) -> Columns | None:
-    """The columns with these roles according to the user or to the header; None if a role is missing."""
-    if content.columns:
-        found = table.columns
-    else:
-        words = [word_and_unit(title)[0] for title in table.titles]
-        bare = [word.removesuffix(unit_in(title)) for word, title in zip(words, table.titles, strict=True)]
-        found = {
-            role: k for role in _BOUNDS for k in range(len(words)) if {words[k], bare[k]} & _BOUNDS[role]
-        }
-        time = next((k for k, title in enumerate(table.titles) if is_time(title)), time_column(table.titles))
-        found |= {} if time is None else {"time": time}
-    if "duration" in roles and "time" in found:
-        found = {"start": found["time"]} | found
-    found = {role: k for role, k in found.items() if role in roles}
-    if content.columns:
-        return found if len(found) == len(roles) else None
-    others = ["" if k in found.values() else title for k, title in enumerate(table.titles)]
-    directed = (sender_first(others, ends) for ends in pairwise(range(len(others))))
-    paired = ((a, b) for a, b in directed if are_paired((others[a], others[b])))
-    found |= dict(
-        zip(("source", "target"), next(iter(pairs_of(others)), None) or next(paired, ()), strict=False)
-    )
-    return found if len(found) == len(roles) else None
-
-
-def _of_intervals(content: Content, table: Table) -> Columns | None:
-    return _named(content, table, _INTERVAL) or _named(content, table, _LASTING)
-
-
-def _are_ends(table: Table, columns: Columns) -> bool:
-    """Whether the two columns of a table without a header name different nodes in every row."""
-    a, b = table.column(columns["source"]), table.column(columns["target"])
-    is_full = len(a) == len(b) == len(table.rows) > 1 and all(map(str.__ne__, a, b))
-    return is_full and all(is_name(cell) and not ("." in cell and number_in(cell)) for cell in {*a, *b})
-
-
-def _overlap(table: Table, j: int, k: int) -> float:
-    """The share of the values of two columns that both have."""
-    a, b = set(table.column(j)), set(table.column(k))
-    return len(a & b) / len(a | b)
-
-
-def _fitting(content: Content) -> dict[str, Columns]:
-    """The formats of contacts that fit, each with its columns."""
-    table = table_of(content)
-    if columns := _of_intervals(content, table):
-        fits = content.columns or all(any(table.column(k)) for k in columns.values())
-        return {"contact-intervals": columns} if fits else {}
-    if columns := _named(content, table, _SIGHTING):
-        # A column `time` after the ends of links that appear once each may be their latency or their age.
-        pairs = list(zip(table.column(columns["source"]), table.column(columns["target"]), strict=False))
-        is_log = columns["time"] < columns["source"] or len(set(pairs)) < len(pairs)
-        fits = content.columns or (is_log and any(table.column(columns["time"])))
-        return {"contacts": columns} if fits else {}
-    if content.columns or table.titles:
-        return {}
-    found = {"contacts": _SIGHTING} if _are_sightings(table) else {}
-    return found | {"contact-intervals": _INTERVAL} if _are_intervals(table) else found
-
-
-def _are_sightings(table: Table) -> bool:
-    times = series_in(table, 0) if _are_ends(table, _SIGHTING) and table.is_numeric(0) else []
-    is_index = table.divider == "," and times[:1] == [0] and first_end(table)  # as pandas writes it
-    is_index = is_index and len({*zip(table.column(1), table.column(2), strict=True)}) == len(times)
-    goes_on = len(set(times)) > 1 and sorted(times) == times and not is_index
-    by_chance = 0.15 if table.is_counted(0) else 0  # the coordinates of numbered nodes share a few values
-    return goes_on and _overlap(table, 1, 2) > max(by_chance, 2 * _overlap(table, 0, 1))
-
-
-def _are_intervals(table: Table) -> bool:
-    lengths = [end - start for start, end in zip(series_in(table, 2), series_in(table, 3), strict=False)]
-    if not lengths or min(lengths) < 0 or max(lengths) == 0 or not _are_ends(table, _INTERVAL):
-        return False
-    return _overlap(table, 0, 1) > 2 * max(_overlap(table, 1, 2), _overlap(table, 1, 3))
-
-
-def _with_states(table: Table, used: Columns) -> Columns:
-    """The columns, together with the delivery ratios, and with a column such as `state` that says `up` and `down`."""
-    for k, title in enumerate(table.titles[:20] if "time" in used else ()):
-        if meaning_of(title) == "state" and k >= table.settled and k not in used.values():
-            levels = {None if cell in FLAGS else STATES.get(cell) for cell in cells_of(table, k)}
-            used = {"state": k} | used if levels == {0, 1} else used
-    return with_measures(table, used)
 
 
 def contact_readings(content: Content) -> list[Reading]:
     """The readings as contacts that fit, each with the rivals that use more of the columns."""
     table, found = table_of(content), []
     fit = Fit.BY_HEADER if table.titles or content.columns else Fit.BY_VALUES
-    for name, used in _fitting(content).items():
-        reading, measures = Reading(name, fit), _with_states(table, used)
+    for name, used in fitting_formats(content).items():
+        reading, measures = Reading(name, fit), with_states(table, used)
         rivals = [] if content.columns else with_rivals(table, reading, used, measures)[1:]
         if measures != used:  # only a further column with two values may still switch the links
             states = ((r, r.columns.index("state")) for r in rivals if "state" in r.columns)
@@ -174,33 +74,28 @@ class _Rows:
 
     def __init__(self, content: Content, roles: Columns) -> None:
         self.table = table = on_channel(table_of(content), content.channel)
-        found = _of_intervals(content, table) if roles is _INTERVAL else _named(content, table, roles)
-        if found is None and (content.columns or table.has("source", "target")):
-            given = ", ".join(content.columns or table.titles)[:60]
-            allowed = f"{', '.join(roles)}, named by a header or by --columns"
-            raise ScenarioError(table.name, given, allowed, "not a table of contacts")
-        self.columns = _with_states(table, found or roles)
-        date = date_column(table.titles)
-        has_clocks = any(":" in cell[:4] for k in self.columns.values() for cell in table.column(k)[:1])
-        if date is not None and date not in self.columns.values() and (has_clocks or not content.columns):
-            self.columns["date"] = date
-        if self.has_ratios and any(len(set(table.column(k)) - {""}) > 1 for k in channel_columns(table)):
+        self.columns = columns_to_read(content, table, roles)
+        if self.has_ratios and _has_several_channels(table):
             allowed = "--channel with the number of a channel"
             raise table.error(None, allowed, "delivery ratios of several channels")
         self.recording = Recording(table.name)
-        draft = self.recording.draft
-        draft.notes += table.notes + notes_on_measures(table, self.columns)
+        self.recording.draft.notes += table.notes + notes_on_measures(table, self.columns)
         if lines := uncounted_lines(table, self.columns):
-            self.table = table = replace(table, rows=[row for row in table.rows if row.line not in lines])
-        self.cells = [table.cells(row, self.columns) for row in table.rows]
-        if not self.cells:
+            self.table = replace(table, rows=[row for row in table.rows if row.line not in lines])
+        self.ends = self._add_nodes()
+
+    def _add_nodes(self) -> list[tuple[str, str]]:
+        """Add the nodes to the recording, and return the source and the target of each row."""
+        table, draft = self.table, self.recording.draft
+        rows = [table.cells(row, self.columns) for row in table.rows]
+        if not rows:
             raise ScenarioError(table.name, "0 rows", "at least one contact", "no contacts")
-        pairs = [[cells["source"], cells["target"]] for cells in self.cells]
+        pairs = [(cells["source"], cells["target"]) for cells in rows]
         draft.notes += notes_on_ends(table, pairs)
-        ids = table.ids((cell for pair in pairs for cell in pair), draft.notes)
-        self.ends = [
-            (draft.named(ids[cells["source"]], where), draft.named(ids[cells["target"]], where))
-            for cells, where in zip(self.cells, map(table.where, table.rows), strict=True)
+        ids = table.ids(chain.from_iterable(pairs), draft.notes)
+        return [
+            (draft.named(ids[a], where), draft.named(ids[b], where))
+            for (a, b), where in zip(pairs, map(table.where, table.rows), strict=True)
         ]
 
     @property
@@ -245,42 +140,75 @@ class _Rows:
         return self.recording.finish(kind, self.table.read_as(what, self.columns))
 
 
+def _has_several_channels(table: Table) -> bool:
+    return any(len(set(table.column(k)) - {""}) > 1 for k in channel_columns(table))
+
+
 def _read_sightings(content: Content) -> NetworkFile:
-    rows = _Rows(content, _SIGHTING)
+    """Read rows of a time and two nodes. A row is a short contact, unless it sets a ratio or a state."""
+    rows = _Rows(content, SIGHTING)
     times = rows.seconds("time")
     if rows.has_ratios or ("state" in rows.columns and _are_switches(rows.table, rows.columns["state"])):
-        measured = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
+        changes = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
         if not content.columns and {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
-            columns = channel_columns(rows.table)
-            channels = rows.table.column(columns[0]) if columns else [""] * len(measured)
-            found = (k7.Measurement(*row, None, bool(x)) for row, x in zip(measured, channels, strict=True))
-            k7.record(sorted(found), rows.recording)
-            return rows.finish("contacts", "the rows of a K7 trace")
-        sent = series_in(rows.table, rows.columns["sent"]) if "sent" in rows.columns else []
-        if _keeps_growing(sent, times, rows.ends):
-            note = "the growing counts were read per interval; if they are totals, use their differences"
-            rows.recording.draft.notes.append(note)
-        moments = defaultdict(list)
-        for t, a, b, ratio in measured:
-            moments[t, a, b].append(ratio)
-        if rows.has_ratios and "state" not in rows.columns and len(moments) < len(measured):
-            measured = [(*moment, round(fmean(ratios), 12)) for moment, ratios in moments.items()]
-            note = "the delivery ratios of several rows for the same direction and time were averaged"
-            rows.recording.draft.notes.append(note)
-        if not rows.has_ratios and not any(
-            (t, b, a) in moments for t, a, b in moments
-        ):  # either end may be first
-            measured = [(t, min(a, b), max(a, b), ratio) for t, a, b, ratio in measured]
-        rows.recording.add_ratios(measured)
-        if "state" in rows.columns:
-            rows.recording.note_first_failures(measured)
-        return rows.finish(
-            "contacts", f"{'delivery ratios' if rows.has_ratios else 'states of links'} over time"
-        )
+            return _as_k7_trace(rows, changes)
+        return _as_changes(rows, times, changes)
     period_s = _period_s(times, rows.ends)
     seen = compress(zip(times, rows.ends, strict=True), rows.ratios())
     rows.recording.add_contacts([Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in seen])
     return rows.finish("contacts", f"contacts of {period_s:g} s each")
+
+
+def _as_k7_trace(rows: _Rows, changes: list[_Change]) -> NetworkFile:
+    """Return the network of a K7 trace that a spreadsheet has saved in another dialect."""
+    columns = channel_columns(rows.table)
+    channels = rows.table.column(columns[0]) if columns else [""] * len(changes)
+    found = (k7.Measurement(*row, None, bool(cell)) for row, cell in zip(changes, channels, strict=True))
+    k7.record(sorted(found), rows.recording)
+    return rows.finish("contacts", "the rows of a K7 trace")
+
+
+def _as_changes(rows: _Rows, times: list[float], changes: list[_Change]) -> NetworkFile:
+    """Return the network in which each row sets the ratio or the state of a link until the link's next row."""
+    notes = rows.recording.draft.notes
+    sent = series_in(rows.table, rows.columns["sent"]) if "sent" in rows.columns else []
+    if _keeps_growing(sent, times, rows.ends):
+        notes.append("the growing counts were read per interval; if they are totals, use their differences")
+    if not rows.has_ratios:
+        changes = _without_direction(changes)
+    elif "state" not in rows.columns:
+        changes = _averaged(changes, notes)
+    rows.recording.add_ratios(changes)
+    if "state" in rows.columns:
+        rows.recording.note_first_failures(changes)
+    return rows.finish("contacts", f"{'delivery ratios' if rows.has_ratios else 'states of links'} over time")
+
+
+def _without_direction(changes: list[_Change]) -> list[_Change]:
+    """Put the ends of each state in the same order, unless some link has rows for both directions at one time.
+
+    >>> _without_direction([(0, "a", "b", 1), (5, "b", "a", 0)])
+    [(0, 'a', 'b', 1), (5, 'a', 'b', 0)]
+    """
+    moments = {(t, a, b) for t, a, b, _ in changes}
+    if any((t, b, a) in moments for t, a, b in moments):
+        return changes
+    return [(t, min(a, b), max(a, b), ratio) for t, a, b, ratio in changes]
+
+
+def _averaged(changes: list[_Change], notes: list[str]) -> list[_Change]:
+    """Return one change with the mean ratio for each direction and time.
+
+    >>> _averaged([(0, "a", "b", 0.5), (0, "a", "b", 1.0)], [])
+    [(0, 'a', 'b', 0.75)]
+    """
+    moments = defaultdict(list)
+    for t, a, b, ratio in changes:
+        moments[t, a, b].append(ratio)
+    if len(moments) == len(changes):
+        return changes
+    notes.append("the delivery ratios of several rows for the same direction and time were averaged")
+    return [(*moment, round(fmean(ratios), 12)) for moment, ratios in moments.items()]
 
 
 def _keeps_growing(counts: list[float], times: list[float], ends: list[tuple[str, str]]) -> bool:
@@ -304,7 +232,7 @@ def _period_s(times: list[float], ends: list[tuple[str, str]]) -> float:
 
 
 def _read_intervals(content: Content) -> NetworkFile:
-    rows = _Rows(content, _INTERVAL)
+    rows = _Rows(content, INTERVAL)
     if "duration" in rows.columns:
         times = rows.seconds("start")
         notes = rows.recording.draft.notes
@@ -324,7 +252,9 @@ def _read_intervals(content: Content) -> NetworkFile:
 
 
 def _format(name: str, title: str, read: Callable[[Content], NetworkFile]) -> Format:
-    return Format(name, title, lambda content: name in _fitting(content), read, None, _EXTENSIONS, True)
+    return Format(
+        name, title, lambda content: name in fitting_formats(content), read, None, _EXTENSIONS, True
+    )
 
 
 CONTACTS = (

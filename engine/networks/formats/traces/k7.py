@@ -12,42 +12,28 @@ channel, or in a burst that nobody heard, therefore affects only its own directi
 """
 
 import csv
-import math
-from collections import defaultdict
 from collections.abc import Iterator
 from functools import cache
-from itertools import groupby, islice
+from itertools import islice
 from operator import attrgetter
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
-from engine.documents.wording import listed
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.times import date_in
+from engine.networks.formats.traces._k7_bursts import BURST_S as BURST_S
+from engine.networks.formats.traces._k7_bursts import DEAF_ROUNDS as DEAF_ROUNDS
+from engine.networks.formats.traces._k7_bursts import Measurement as Measurement
+from engine.networks.formats.traces._k7_bursts import record as record
 from engine.networks.formats.traces.recording import Recording
 
-BURST_S = 60.0
-"""The rows of one burst are at most this far apart. Receivers stamp their rows themselves, some seconds apart."""
-DEAF_ROUNDS = 3
-"""A node that receives nothing for so many of the last rounds has probably stopped reporting."""
 MOST_LINES, MOST_FIELDS, MOST_ROWS = 1_000_000, 10_000_000, 300_000
 """Of a file, and rows of the channel that is read. Short rows cost far more time and memory than their bytes suggest."""
 
 _NEEDED = ("datetime", "src", "dst", "pdr")
-
-
-class Measurement(NamedTuple):
-    """One row. `t` counts seconds from the earliest row of the channel; `rssi` is in dBm, or None if it is not given."""
-
-    t: float
-    source: str
-    target: str
-    ratio: float
-    rssi: float | None
-    has_channel: bool = True
 
 
 class _Row(NamedTuple):
@@ -87,40 +73,63 @@ def _too_many(content: Content, what: str, count: int, most: int) -> ScenarioErr
 
 
 def _rows(content: Content) -> Iterator[_Row]:
+    """Yield the rows of all channels. Raises ScenarioError."""
+    lines = _csv_lines(content)
+    skipped = content.text.count("\n") + 1 - len(lines)
+    reader = csv.reader(lines)
+    try:
+        filled = (cells for cells in reader if "".join(cells).strip())
+        header = _Header(content.name, next(filled, []), skipped + 1)
+        for cells in filled:
+            yield header.row(cells, skipped + reader.line_num)
+    except csv.Error as error:
+        where = f"{content.name}, line {skipped + reader.line_num}"
+        raise ScenarioError(where, str(error)[:60], "fields between commas", "not CSV") from None
+
+
+def _csv_lines(content: Content) -> list[str]:
+    """Return the lines after the line of JSON. Raises ScenarioError if the file is too large or that line is broken."""
     for what, sign, most in (("lines", "\n", MOST_LINES), ("fields", ",", MOST_FIELDS)):
         if (count := content.text.count(sign)) > most:
             raise _too_many(content, what, count, most)
     lines = content.text.lstrip().split("\n")
     if lines[0].startswith("{"):  # nothing in this line is needed, but damage shows that the file is broken
         parse_json(lines.pop(0), content.name)
-    skipped = content.text.count("\n") + 1 - len(lines)
-    reader = csv.reader(lines)
-    channels_of = cache(_channels)
-    try:
-        filled = (cells for cells in reader if "".join(cells).strip())
-        titles = [title.strip().lower() for title in next(filled, [])]
-        if missing := [title for title in _NEEDED if title not in titles]:
-            where, allowed = f"{content.name}, line {skipped + 1}", f"the columns {', '.join(_NEEDED)}"
-            raise ScenarioError(where, ",".join(titles)[:60], allowed, f"no column {missing[0]}")
-        when, source, target, ratio = map(titles.index, _NEEDED)
-        channel = next((k for k, title in enumerate(titles) if title in ("channel", "channels")), None)
-        rssi = titles.index("mean_rssi") if "mean_rssi" in titles else None
-        least = 1 + max(when, source, target, ratio, channel or 0, rssi or 0)
-        for cells in filled:
-            line = skipped + reader.line_num
-            if not least <= len(cells) <= len(titles):
-                allowed = f"{len(titles)} fields: {', '.join(titles)[:200]}"
-                problem = "too few fields" if len(cells) < least else "too many fields"
-                raise ScenarioError(f"{content.name}, line {line}", ",".join(cells)[:60], allowed, problem)
-            channels = () if channel is None else channels_of(cells[channel])
-            if channels is None:
-                where, allowed = f"{content.name}, line {line}", "a whole number such as 26, or nothing"
-                raise ScenarioError(where, cells[channel or 0][:60], allowed, "not a channel")
-            ends = cells[source].strip(), cells[target].strip()
-            yield _Row(line, channels, cells[when], *ends, cells[ratio], "" if rssi is None else cells[rssi])
-    except csv.Error as error:
-        where = f"{content.name}, line {skipped + reader.line_num}"
-        raise ScenarioError(where, str(error)[:60], "fields between commas", "not CSV") from None
+    return lines
+
+
+class _Header:
+    """The columns of a trace, by which its rows are read. Raises ScenarioError if a required column is missing."""
+
+    def __init__(self, file: str, cells: list[str], line: int) -> None:
+        self.file = file
+        self.names = names = [cell.strip().lower() for cell in cells]
+        if missing := [name for name in _NEEDED if name not in names]:
+            allowed = f"the columns {', '.join(_NEEDED)}"
+            raise ScenarioError(
+                f"{file}, line {line}", ",".join(names)[:60], allowed, f"no column {missing[0]}"
+            )
+        self.needed = tuple(map(names.index, _NEEDED))
+        self.channel = next((k for k, name in enumerate(names) if name in ("channel", "channels")), None)
+        self.rssi = names.index("mean_rssi") if "mean_rssi" in names else None
+        self.least_fields = 1 + max(*self.needed, self.channel or 0, self.rssi or 0)
+        self.channels_of = cache(_channels)
+
+    def row(self, cells: list[str], line: int) -> _Row:
+        """Return the cells that are read. Raises ScenarioError for a wrong number of fields or an invalid channel."""
+        if not self.least_fields <= len(cells) <= len(self.names):
+            allowed = f"{len(self.names)} fields: {', '.join(self.names)[:200]}"
+            problem = "too few fields" if len(cells) < self.least_fields else "too many fields"
+            raise ScenarioError(f"{self.file}, line {line}", ",".join(cells)[:60], allowed, problem)
+        channel = "" if self.channel is None else cells[self.channel]
+        if (channels := self.channels_of(channel)) is None:
+            allowed = "a whole number such as 26, or nothing"
+            raise ScenarioError(f"{self.file}, line {line}", channel[:60], allowed, "not a channel")
+        when, source, target, ratio = self.needed
+        rssi = "" if self.rssi is None else cells[self.rssi]
+        return _Row(
+            line, channels, cells[when], cells[source].strip(), cells[target].strip(), cells[ratio], rssi
+        )
 
 
 def _channels(cell: str) -> tuple[int, ...] | None:
@@ -151,99 +160,6 @@ def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
 def _node(cell: str) -> str:
     """pandas writes the id 3 as `3.0` if a column has empty cells."""
     return cell[:-2] if cell.endswith(".0") and cell[:-2].isdigit() else cell
-
-
-def _bursts(measured: list[Measurement]) -> list[list[Measurement]]:
-    """The rows of each burst, in the order of time. A burst ends after `BURST_S`, or when a receiver reports again."""
-    by_sender = defaultdict(list)
-    for m in measured:
-        by_sender[m.source].append(m)
-    bursts: list[list[Measurement]] = []
-    for rows in by_sender.values():
-        start, heard = -math.inf, set[str]()
-        for t, group in groupby(rows, key=attrgetter("t")):
-            now = list(group)
-            receivers = {m.target for m in now}
-            if t - start > BURST_S or heard & receivers:
-                start, heard = t, set()
-                bursts.append([])
-            heard |= receivers
-            bursts[-1] += now
-    return sorted(bursts, key=lambda burst: burst[0].t)
-
-
-def _is_heard(burst: list[Measurement]) -> bool:
-    return any(m.ratio for m in burst)
-
-
-def _second_round_s(bursts: list[list[Measurement]]) -> float:
-    """When a sender is first heard in a second burst, or a direction first has a second row."""
-    senders, directions = set[str](), set[tuple[str, str]]()
-    for burst in bursts:
-        sender = {burst[0].source} if _is_heard(burst) else set()
-        measured = {(m.source, m.target) for m in burst}
-        if sender & senders or measured & directions:
-            return burst[0].t
-        senders |= sender
-        directions |= measured
-    return math.inf
-
-
-def record(measured: list[Measurement], recording: Recording) -> None:
-    """Note the changes that these rows mean. They are in the order of time, and their nodes are in the recording."""
-    has_channels = any(m.has_channel for m in measured)
-    all_bursts = _bursts([m for m in measured if m.has_channel == has_channels])
-    second_round_s = _second_round_s(all_bursts)
-    bursts = list(filter(_is_heard, all_bursts))
-    recording.draft.notes += _deaf_note(bursts, recording.draft.ids)
-    single_rows = [m for m in measured if m.has_channel != has_channels]
-    single_rows += [m for burst in all_bursts if not _is_heard(burst) for m in burst]
-    first_round = {(m.source, m.target): m.t for burst in bursts for m in burst if m.t < second_round_s}
-    end_s = max(first_round.values(), default=0.0)
-
-    def in_run(t: float) -> float:
-        return t if t >= second_round_s else 0.0
-
-    # By sender: the receivers that hear it, and until when a burst without their row does not contradict that.
-    receivers: defaultdict[str, dict[str, float]] = defaultdict(dict)
-    changes = []
-    groups = [([m], False) for m in single_rows] + [(burst, True) for burst in bursts]
-    for rows, is_burst in sorted(groups, key=lambda group: group[0][0].t):
-        first, hearing = rows[0], receivers[rows[0].source]
-        if is_burst:
-            gone = {target for target, until_s in hearing.items() if until_s < first.t}
-            gone -= {m.target for m in rows}
-            changes += [(in_run(first.t), first.source, target, 0.0) for target in sorted(gone)]
-            changes += [(in_run(m.t), m.source, m.target, m.ratio) for m in rows]
-            for target in gone:
-                del hearing[target]
-        else:
-            is_start = first.t <= first_round.get((first.source, first.target), end_s)
-            changes.append((0.0 if is_start else first.t, first.source, first.target, first.ratio))
-        for m in rows:
-            if m.ratio:
-                hearing[m.target] = -math.inf if is_burst else m.t + BURST_S
-            else:
-                hearing.pop(m.target, None)
-    if missing := len(changes) - len(measured):
-        recording.draft.notes.append(
-            f"missing rows that count as a ratio of 0, because other nodes heard the sender: {missing:,}; "
-            "if the file lists only changes, see K7 traces in the manual"
-        )
-    for change in sorted(changes, key=lambda change: change[0]):
-        recording.set_ratio(*change)
-
-
-def _deaf_note(bursts: list[list[Measurement]], nodes: list[str]) -> list[str]:
-    """Names the nodes that are still heard, but no longer report anything. Their links look like one-way links."""
-    last_report = {m.target: burst[0].t for burst in bursts for m in burst}
-    unanswered: dict[str, int] = defaultdict(int)
-    for first, *_ in bursts:
-        unanswered[first.source] += first.t > last_report.get(first.source, math.inf)
-    deaf = [node for node in nodes if unanswered[node] > DEAF_ROUNDS]
-    if not deaf:
-        return []
-    return [f"nodes that stop receiving but are still heard, so their links work one way: {listed(deaf)}"]
 
 
 def _read(content: Content) -> NetworkFile:

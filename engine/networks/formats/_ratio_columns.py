@@ -1,0 +1,174 @@
+"""Finds the columns of a table of links or contacts that hold delivery ratios, losses or counts of frames."""
+
+from math import isnan, nan
+
+from engine.networks.formats.cells import MISSING, number_in
+from engine.networks.formats.parsed_table import Table, cells_of, level_in, once
+from engine.networks.formats.scales import has_percentages, shares_in
+from engine.networks.formats.titles import (
+    is_count_of,
+    is_delivery_ratio,
+    is_inbound,
+    is_loss,
+    is_ratio_back,
+    may_be_ratio,
+    meaning_of,
+)
+
+COUNTS = ("sent", "received", "lost")
+MEASURES = frozenset(("pdr", "loss", *COUNTS))
+"""The roles of the columns that give the quality of one direction of a link."""
+MOST_COLUMNS = 40
+Columns = dict[str, int]
+
+
+def with_measures(table: Table, used: Columns) -> Columns:
+    """The columns, together with those that give the state or the delivery ratio according to the user or the header."""
+    used = used | {role: k for role, k in table.columns.items() if role in ("state", "back", *MEASURES)}
+    if (counts := used.keys() & COUNTS) and not (len(counts) == 2 and counted_shares(table, used)):
+        raise table.error(None, "two of sent, received and lost that agree in each row", "unusable counts")
+    if "back" in used and ("pdr" not in used or has_time(used)):
+        raise table.error(None, "back together with pdr, in a table without times", "an unusable column back")
+    return used | measures_in(table, used)[0] if MEASURES.isdisjoint(used) else used
+
+
+def measures_in(table: Table, used: Columns) -> list[Columns]:
+    """Return each set of columns that may give the delivery ratios. The first applies by default, and may be empty.
+
+    >>> measures_in(table("source,target,sent,received", "a,b,10,9"), {"source": 0, "target": 1})
+    [{'sent': 2, 'received': 3}]
+    """
+    names, is_timed = free_titles(table, used), has_time(used)
+    qualities = [k for k, name in names.items() if may_be_ratio(name) and levels_in(table, k)]
+    if not is_timed and (directed := _in_both_directions(table, names, qualities)):
+        return directed
+    counted = _by_counts(table, names)
+    if named := _by_exact_names(table, names, is_timed):
+        return named + [counts for counts in counted if _differ(table, counts, named[0])]
+    return _by_qualities(table, names, qualities, counted, is_timed)
+
+
+def _in_both_directions(table: Table, names: dict[int, str], qualities: list[int]) -> list[Columns]:
+    """Return each quality together with the column for the reverse direction, or nothing if there is no such column.
+
+    >>> measures_in(table("source,target,pdr_ab,pdr_ba", "a,b,0.9,0.8"), {})
+    [{'pdr': 2, 'back': 3}]
+    """
+    back = [k for k, name in names.items() if is_ratio_back(name) and levels_in(table, k, 100)]
+    if not back:
+        return []
+    return [{"pdr": k, "back": back[0]} for k in qualities if k not in back] or [{}]
+
+
+def _by_counts(table: Table, names: dict[int, str]) -> list[Columns]:
+    """Return the columns that count frames, if there are two of them and they agree in every row."""
+    counts = counts_in(names)
+    return [counts] if counts and counted_shares(table, counts) else []
+
+
+def _by_exact_names(table: Table, names: dict[int, str], is_timed: bool) -> list[Columns]:
+    """Return the columns with names such as `pdr` or `loss`. A static loss above 1 does not count: it may be in dB.
+
+    >>> measures_in(table("source,target,loss", "a,b,0.1"), {}), measures_in(table("source,target,loss", "a,b,70"), {})
+    ([{'loss': 2}], [{}])
+    """
+    return [
+        {role: k}
+        for role, has_name, most in (("pdr", is_delivery_ratio, 100), ("loss", is_loss, 1))
+        for k, name in names.items()
+        if has_name(name) and (is_timed or levels_in(table, k, most))
+    ]
+
+
+def _by_qualities(
+    table: Table, names: dict[int, str], qualities: list[int], counted: list[Columns], is_timed: bool
+) -> list[Columns]:
+    """Return the choices for columns such as `quality`, which may have any scale, and whose 0 may mean "unknown".
+
+    Such a column applies by default only if it is the only choice and has no 0.
+
+    >>> measures_in(table("source,target,quality", "a,b,0.9", "b,c,0"), {})
+    [{}, {'pdr': 2}]
+    """
+    if not any(_has_fractions(table, k) for k in qualities):
+        return counted or [{}]
+    choices = counted + [{"pdr": k} for k in names if k in qualities or has_shares(table, k)]
+    outbound_first = sorted(qualities, key=lambda k: is_inbound(names[k]))
+    if len(qualities) == 2 and not is_timed:
+        choices.append({"pdr": outbound_first[0], "back": outbound_first[1]})
+    is_certain = len(choices) == 1 and 0 not in levels_in(table, outbound_first[0])
+    return choices if is_certain else [{}, *choices]
+
+
+def _has_fractions(table: Table, k: int) -> bool:
+    return any(0 < level < 1 for level in levels_in(table, k))
+
+
+def _differ(table: Table, counts: Columns, named: Columns) -> bool:
+    """Whether the counts and the named column differ by more than rounding to one decimal explains."""
+    shares = zip(counted_shares(table, counts), shares_in(table, *next(iter(named.items()))), strict=True)
+    return any(abs(a - b) > 0.051 for a, b in shares)
+
+
+def free_titles(table: Table, used: Columns) -> dict[int, str]:
+    """The names of the columns that have no role, and that the user has not switched off."""
+    titles = enumerate(table.titles[:MOST_COLUMNS])
+    return {k: title for k, title in titles if k >= table.settled and k not in used.values()}
+
+
+def counts_in(titles: dict[int, str]) -> Columns:
+    """The columns of two of the COUNTS, or nothing."""
+    counts = [
+        *{role: k for role in COUNTS for k, title in titles.items() if is_count_of(role, title)}.items()
+    ]
+    return dict(counts[:2]) if counts[1:] else {}
+
+
+def roles_of_share(title: str) -> tuple[str, ...]:
+    """What a column of shares may be. A name that we do not know may mean the frames that arrive, or the lost frames."""
+    is_ratio = may_be_ratio(title) or is_delivery_ratio(title)
+    return ("loss",) if is_loss(title) else ("pdr",) if is_ratio else ("pdr", "loss")
+
+
+def counted_shares(table: Table, used: Columns) -> list[float]:
+    """The share of frames that arrive in each row, from two of the COUNTS, or NaN where it is unknown.
+
+    The list is empty if the counts contradict each other, or if `sent` or `received` is missing in a row.
+    """
+    return _shares_of(table, *((role, used[role]) for role in COUNTS if role in used))
+
+
+@once
+def _shares_of(table: Table, *counts: tuple[str, int]) -> list[float]:
+    roles, shares = [role for role, _ in counts], []
+    for cells in zip(*(cells_of(table, k) for _, k in counts), strict=True):
+        a, b = (0.0 if cell in MISSING else nan if (n := number_in(cell)) is None else n for cell in cells)
+        sent, received = (a + b, a) if "sent" not in roles else (a, b if "received" in roles else a - b)
+        is_missing = "received" in roles and cells[roles.index("received")] in MISSING
+        if (
+            is_missing
+            or (not sent and any(cell in MISSING for cell in cells))
+            or received < 0
+            or received > sent
+        ):
+            return []
+        shares.append(received / sent if sent else nan)
+    return [] if all(map(isnan, shares)) else shares
+
+
+def has_time(used: Columns) -> bool:
+    return "time" in used or "start" in used
+
+
+def levels_in(table: Table, k: int, most: float = 1) -> list[float]:
+    """The distinct numbers of a column; nothing unless they lie between 0 and `most`, or are marked as percentages."""
+    cells = set(cells_of(table, k)).difference(MISSING)
+    whole = 100 if has_percentages(table, k) or any("%" in cell for cell in cells) else 1
+    levels = [n / whole for n in map(level_in, cells) if n is not None and 0 <= n / whole <= most]
+    return levels if len(levels) == len(cells) else []
+
+
+def has_shares(table: Table, k: int) -> bool:
+    """Whether neither the name nor the values of a column speak against delivery ratios."""
+    is_named = k < len(table.titles) and meaning_of(table.titles[k]) in ("", "quality")
+    return is_named and any(0 < level < 1 for level in levels_in(table, k))

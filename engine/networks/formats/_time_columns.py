@@ -1,0 +1,110 @@
+"""Finds the columns of a table of links that may say when a link exists."""
+
+from collections.abc import Iterator
+from itertools import pairwise
+
+from engine.networks.formats._switch_columns import Pairs, repeated_links, repeated_rows
+from engine.networks.formats.parsed_table import Table, are_intervals, series_in
+from engine.networks.formats.ratios import Columns
+from engine.networks.formats.titles import is_time
+
+_Series = dict[int, list[float]]
+"""The numbers or dates of some columns, by the index of the column."""
+
+
+def time_columns(table: Table, pairs: Pairs, meanings: dict[int, str], used: Columns) -> Iterator[Columns]:
+    """Yield the roles of columns that may hold the times of links, or the ends or durations of contacts.
+
+    `meanings` has the result of `meaning_of` for each unused column.
+    """
+    if "start" in used:
+        return
+    series = {
+        k: series_in(table, k) for k, meaning in meanings.items() if meaning in ("", "time", "duration")
+    }
+    series = {k: values for k, values in series.items() if values}
+    if "time" in used:
+        yield from _ends_of_contacts(series_in(table, used["time"]), series, meanings)
+    else:
+        yield from _intervals(table, pairs, series, meanings)
+        yield from _moments(table, pairs, series, meanings)
+
+
+def _ends_of_contacts(starts: list[float], series: _Series, meanings: dict[int, str]) -> Iterator[Columns]:
+    """Yield the columns that may say how long a contact lasts. An unknown column of 0 and 1 is a flag instead.
+
+    >>> list(_ends_of_contacts([0.0, 10.0], {3: [5.0, 30.0]}, {3: ""}))
+    [{'end': 3}, {'duration': 3}]
+    """
+    for k, values in series.items():
+        if not meanings[k] and set(values) <= {0, 1}:
+            continue
+        if are_intervals(starts, values):
+            yield {"end": k}
+        yield {"duration": k}
+
+
+def _intervals(table: Table, pairs: Pairs, series: _Series, meanings: dict[int, str]) -> Iterator[Columns]:
+    """Yield the pairs of columns that may be a start with an end or a duration, by their names or their values."""
+    repeats = repeated_links(pairs) if len(series) > 1 else []
+    for (j, starts), (k, values) in pairwise(series.items()):
+        are_ends = are_intervals(starts, values) and meanings[k] != "duration"
+        role = "end" if are_ends else "duration"
+        if _are_named_as_period(meanings[j], meanings[k], are_ends) or _form_a_log(
+            table, starts, values, are_ends, repeats
+        ):
+            yield {"start": j, role: k}
+
+
+def _are_named_as_period(first: str, second: str, are_ends: bool) -> bool:
+    """Return whether the meanings of two column names are a time with a duration, or with a later time."""
+    return bool(first and second) and (are_ends or second == "duration")
+
+
+def _form_a_log(
+    table: Table, starts: list[float], values: list[float], are_ends: bool, repeats: list[tuple[int, int]]
+) -> bool:
+    """Return whether the periods of each link follow one another. `values` are their ends or their durations.
+
+    >>> _form_a_log(table("a b 0 5", "a b 10 15"), [0.0, 10.0], [5.0, 15.0], True, [(0, 1)])
+    True
+    """
+    if len(set(starts)) <= 1:
+        return False
+    if not repeats:
+        return are_ends and bool(table.titles) and _look_like_periods(starts, values)
+    ends = values if are_ends else [a + b for a, b in zip(starts, values, strict=True)]
+    return all(starts[a] < starts[b] >= ends[a] for a, b in repeats)
+
+
+def _look_like_periods(starts: list[float], ends: list[float]) -> bool:
+    """Return whether the starts ascend, or the two columns overlap in range, unlike two unrelated quantities.
+
+    >>> _look_like_periods([0, 10, 20], [5, 15, 25])
+    True
+    """
+    ranges_overlap = len(starts) > 4 and max(starts) > min(ends)
+    return len(set(ends)) > 1 and (_ascend(starts) or ranges_overlap)
+
+
+def _moments(table: Table, pairs: Pairs, series: _Series, meanings: dict[int, str]) -> Iterator[Columns]:
+    """Yield the columns that are named as a time or, if links recur, hold dates or ascending numbers.
+
+    >>> pairs = [("a", "b"), ("b", "c"), ("a", "b")]
+    >>> list(_moments(table("a b 10", "b c 20", "a b 30"), pairs, {2: [10, 20, 30]}, {2: ""}))
+    [{'time': 2}]
+    """
+    repeats = repeated_rows(pairs)
+    for k, meaning in meanings.items():
+        values = [] if meaning == "duration" else series.get(k, [])
+        may_be_time = table.has_times(k) or _ascend(values) or _ascend_for_each_link(values, repeats)
+        if is_time(table.title(k)) or (repeats and may_be_time):
+            yield {"time": k}
+
+
+def _ascend(times: list[float]) -> bool:
+    return len(times) > 2 and sorted(times) == times != times[::-1]
+
+
+def _ascend_for_each_link(times: list[float], repeats: list[tuple[int, int]]) -> bool:
+    return bool(times) and len(repeats) > 3 and all(times[a] < times[b] for a, b in repeats)

@@ -1,0 +1,127 @@
+"""Lists the readings of a table whose header names the ends of links or the axes of positions."""
+
+from itertools import chain
+
+from engine.networks.formats.cells import are_alike
+from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats.parsed_table import Table, are_intervals, series_in
+from engine.networks.formats.tables._ends import Ends
+from engine.networks.formats.tables._link_readings import (
+    MOST_COLUMNS,
+    as_links,
+    lists_neighbours,
+    rival_links,
+)
+from engine.networks.formats.titles import pairs_of
+
+
+def by_header(table: Table) -> list[Reading]:
+    """Return a reading for each pair of columns that is named as ends, and for the positions.
+
+    >>> show(by_header(table("source,target", "a,b")))
+    edgelist BY_HEADER source,target
+    """
+    named = _named_ends(table)
+    ids = set(table.column(table.columns["id"])) if table.has("id") else set()
+    evident = _evident_ends(named, has_positions=bool(ids) and table.is_placed)
+    fit = Fit.BY_HEADER if table.rows else Fit.BY_VALUES
+    accepted = evident + [ends for ends in named if _are_ends_by_values(ends, evident, ids)]
+    found = [as_links(ends, fit) for ends in accepted]
+    if evident:
+        found += _rivals_of(evident[0])
+    if _lists_positions(table, evident, ids):
+        found.append(_as_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
+    return found
+
+
+def _named_ends(table: Table) -> list[Ends]:
+    """Return the pairs of columns that are named as ends. The same links by id and by name count once.
+
+    >>> [found.at for found in _named_ends(table("source,target,from,to", "1,2,a,b", "2,3,b,c"))]
+    [(0, 1)]
+    """
+    pairs = [Ends(table, *at) for at in pairs_of(table.titles)[:MOST_COLUMNS]]
+    cells = [list(chain(*ends.pairs)) for ends in pairs]
+    return [ends for k, ends in enumerate(pairs) if not any(are_alike(cells[k], c) for c in cells[:k])]
+
+
+def _evident_ends(named: list[Ends], has_positions: bool) -> list[Ends]:
+    """Return the pairs whose names can only mean ends. If all hold measurements, the first remains as a last resort."""
+    unambiguous = [ends for ends in named if not ends.may_be_measures]
+    if with_ids := [ends for ends in unambiguous if not ends.are_values]:
+        return with_ids
+    return [] if has_positions else unambiguous[:1]
+
+
+def _are_ends_by_values(ends: Ends, evident: list[Ends], ids: set[str]) -> bool:
+    """Return whether columns such as `tx, rx` or `start, end` hold nodes, and not counters or times.
+
+    >>> _are_ends_by_values(ends("tx,rx", "1,2", "2,3"), [], set())
+    True
+    >>> _are_ends_by_values(ends("tx,rx", "100,97", "120,88"), [], set())
+    False
+    """
+    if not ends.may_be_measures or not ends.pairs or ends.are_values:
+        return False
+    known = evident[0].nodes if evident else ids
+    if not ends.are_numbers or ends.nodes <= known:
+        return True
+    if evident or ends.has_loops:
+        return False
+    return ends.is_dense if ids else ends.is_tight
+
+
+def _rivals_of(ends: Ends) -> list[Reading]:
+    """Return the readings that contradict the named ends: links in other columns, or an adjacency list."""
+    table, found = ends.table, []
+    are_times = _is_from_without_dense_ids(ends) and _are_periods(ends)
+    if ends.are_values or are_times or _are_scattered_numbers(ends):
+        found += rival_links(ends, are_times)
+    if len(table.rows) > 1 and len(table.titles) == 2 and table.is_key(0) and lists_neighbours(ends):
+        found.append(Reading("adjlist", Fit.DOUBTFUL))
+    return found
+
+
+def _is_from_without_dense_ids(ends: Ends) -> bool:
+    """Return whether the first column is called `from`, which may mean "since", and does not number the nodes."""
+    return ends.table.title(ends.at[0]).lower() in ("from", "von") and not ends.is_dense
+
+
+def _are_periods(ends: Ends) -> bool:
+    """Return whether the columns may be the starts and ends of periods, while the nodes are in other columns.
+
+    >>> _are_periods(ends("who,whom,from,to", "a,b,10,20", "b,c,15,40", at=(2, 3)))
+    True
+    """
+    if not ends.are_values and ends.at[0] <= 1:
+        return False
+    return are_intervals(series_in(ends.table, ends.at[0]), series_in(ends.table, ends.at[1]))
+
+
+def _are_scattered_numbers(ends: Ends) -> bool:
+    """Return whether `from` and `to` hold too many different numbers to be a connected network.
+
+    >>> _are_scattered_numbers(ends("from,to", "10,20", "30,40"))
+    True
+    """
+    return _is_from_without_dense_ids(ends) and ends.are_numbers and not ends.is_tight
+
+
+def _lists_positions(table: Table, evident: list[Ends], ids: set[str]) -> bool:
+    """Return whether the table has positions, and either no links or links between things other than its rows."""
+    if not table.is_placed:
+        return False
+    return not evident or (len(ids) == len(table.rows) and not evident[0].nodes <= ids)
+
+
+def _as_positions(table: Table, fit: Fit) -> Reading:
+    """Return the reading as positions. It is only offered if rows with times and no ids may be one node's track.
+
+    >>> show([_as_positions(table("time,x,y", "0,1,2", "1,3,4"), Fit.BY_HEADER)])
+    csv POSSIBLE
+    """
+    has_ids = table.has("id") or (table.is_key(0) and not (0 in table.columns.values() or table.has_times(0)))
+    if has_ids or not any(map(table.is_clock, range(len(table.titles)))):
+        return Reading("csv", fit)
+    doubt = table.error(None, "--columns with time and id", "ambiguous: positions with a time")
+    return Reading("csv", Fit.POSSIBLE, doubt=doubt)

@@ -1,0 +1,128 @@
+"""Lists the readings of a table that has no evident header, from the shape of its values."""
+
+from dataclasses import replace
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats.format import Content
+from engine.networks.formats.parsed_table import Table
+from engine.networks.formats.tables._delimiters import BLANK
+from engine.networks.formats.tables._ends import Ends
+from engine.networks.formats.tables._first_row import may_be_header
+from engine.networks.formats.tables._link_readings import as_links, offered_links, possible_ends
+from engine.networks.formats.tables._positions_or_links import places_or_links
+from engine.networks.formats.tables._preambles import begins_with_counts, two_tables
+from engine.networks.formats.tables.adjacency import are_lists
+from engine.networks.formats.tables.evidence import (
+    LINK_EXTENSIONS,
+    NAMES,
+    are_ends_later,
+    are_words,
+    first_end,
+    odd_row,
+)
+from engine.networks.formats.tables.positions import position_readings, untitled_columns
+from engine.networks.formats.titles import are_paired
+
+
+def by_values(content: Content, table: Table) -> list[Reading]:
+    """Return the readings. If the first row may be a header or a count, each reading comes with and without it.
+
+    >>> lines = "here,there", "a,b", "b,c"
+    >>> [reading.header for reading in by_values(content(*lines), table(*lines))]
+    [1, 0]
+    """
+    found, counts = _of_rows(content, table), begins_with_counts(table)
+    if content.header is not None or not (counts or _may_have_header(content, table, found)):
+        return found
+    size = counts or 1
+    doubt = table.error(table.rows[0], "", f"ambiguous: {'counts' if counts else 'a header'} or a link")
+    choices = {table.rows[size - 1].line: _of_rows(content, replace(table, rows=table.rows[size:])), 0: found}
+    return [reading.doubted(line, doubt) for line, readings in choices.items() for reading in readings]
+
+
+def _may_have_header(content: Content, table: Table, found: list[Reading]) -> bool:
+    """Return whether the first row may be a header. In a file named as an edge list, only names like `u v` may be."""
+    if content.extension in LINK_EXTENSIONS and not are_paired(table.rows[0].cells):
+        return False
+    return any(reading.format for reading in found) and may_be_header(table)
+
+
+def _of_rows(content: Content, table: Table) -> list[Reading]:
+    """Return the readings of the rows as an adjacency list, as positions and as links.
+
+    >>> show(_of_rows(content(), table("10 20", "30 40")))
+    edgelist BY_VALUES
+    csv BY_VALUES
+    """
+    start = first_end(table)
+    ends, odd = Ends(table, start, start + 1), odd_row(table, start)
+    found = []
+    if content.extension in LINK_EXTENSIONS:
+        if not odd:
+            return [_plain_links(ends)]
+    elif are_lists(table):
+        found.append(Reading("adjlist"))
+        if len(_widths(table)) > 2:
+            return found
+    columns = untitled_columns(table) or ()
+    are_positions, are_links = places_or_links(table, ends, columns)
+    if are_positions:
+        found += position_readings(table, columns)
+    if odd:
+        return _despite_odd_row(content, ends, odd, found)
+    return _with_links(ends, are_links, found + _later_links(ends))
+
+
+def _widths(table: Table) -> set[int]:
+    return {len(row.cells) for row in table.rows}
+
+
+def _plain_links(ends: Ends) -> Reading:
+    return as_links(ends, Fit.BY_VALUES, two_tables(ends.table, ends))
+
+
+def _unclear_numbers(table: Table) -> ScenarioError:
+    return table.error(table.rows[0], f"{NAMES}; or --columns", "these numbers may mean several things")
+
+
+def _despite_odd_row(content: Content, ends: Ends, odd: ScenarioError, found: list[Reading]) -> list[Reading]:
+    """Return the readings `found` with offers of links, for a table in which some row is not a line of an edge list.
+
+    >>> show(_of_rows(content(), table("a,b,good", "b,c,bad"))[1:])
+    edgelist POSSIBLE
+    """
+    table = ends.table
+    if not found and ends.are_numbers and ends.is_graph:  # such as contacts with their times
+        return offered_links(ends, _unclear_numbers(table), Fit.DOUBTFUL)
+    offers = [as_links(other, Fit.POSSIBLE, odd) for other in filter(_may_be_graph, possible_ends(table)[:3])]
+    is_ragged = len(_widths(table)) > 1 and BLANK not in content.text
+    return [Reading("adjlist" if is_ragged else "", Fit.POSSIBLE, doubt=odd), *found, *offers]
+
+
+def _may_be_graph(ends: Ends) -> bool:
+    return len(ends.pairs) > 1 and (ends.overlap or ends.is_tight)
+
+
+def _later_links(ends: Ends) -> list[Reading]:
+    """Return the rival reading in which the second and third columns are the ends, if the values allow it.
+
+    >>> show(_later_links(ends("100 1 2", "120 2 3")))
+    edgelist DOUBTFUL -,source,target
+    """
+    if ends.at[0] or min(_widths(ends.table)) <= 2:
+        return []
+    later = Ends(ends.table, 1, 2)
+    return [as_links(later, Fit.DOUBTFUL)] if are_ends_later(ends, later) else []
+
+
+def _with_links(ends: Ends, are_links: bool, found: list[Reading]) -> list[Reading]:
+    """Return the readings `found` together with the edge list, which is only offered if the rows may be mere words."""
+    table = ends.table
+    if not are_links:
+        doubt = _unclear_numbers(table)
+        return found or [Reading(name, Fit.POSSIBLE, doubt=doubt) for name in ("edgelist", "csv")]
+    if are_words(table, ends):
+        doubt = table.error(table.rows[0], NAMES, "no network format recognised: words, perhaps not links")
+        return found + offered_links(ends, doubt)
+    return [_plain_links(ends), *found]
