@@ -1,1 +1,1 @@
-"""Mobility models: where nodes are at any time."""
+"""Defines the mobility models, which say where each mobile node is at any time."""

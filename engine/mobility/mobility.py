@@ -1,7 +1,7 @@
-"""The interface of all mobility models: settings in the scenario document, and the ways that nodes take.
+"""Defines the interface of all mobility models: their settings in the scenario, and the paths that nodes follow.
 
-A model is one file with a class derived from `Mobility`, and a name in `engine.mobility.registry`. Work out ways with
-+ − × / and √ only: then a run is the same on every machine.
+A model is one file with a class derived from `Mobility`, and a name in `engine.mobility.registry`. Compute paths with
++ − × / and √ only, so that a run is the same on every machine.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ Point: TypeAlias = tuple[float, float]
 
 
 class Leg(NamedTuple):
-    """Straight on at constant speed: at (x, y) from `begin_s` on, at (to_x, to_y) at `end_s`."""
+    """A straight piece of a path at constant speed, from (x, y) at `begin_s` to (to_x, to_y) at `end_s`."""
 
     begin_s: float
     end_s: float
@@ -38,14 +38,14 @@ class Leg(NamedTuple):
 
     @staticmethod
     def rest(begin_s: float, end_s: float, x: float, y: float) -> Leg:
-        """A stay."""
+        """Return a leg during which the node stays at (x, y)."""
         return Leg(begin_s, end_s, x, y, x, y)
 
 
 class Ways(NamedTuple):
-    """The way of each node that moves, by node: legs from time 0 on, without a gap. Others stay.
+    """The paths of the mobile nodes. `legs` has each node's legs from time 0 on, without a gap; other nodes are static.
 
-    step_s: the radio takes notice of where nodes are this often; corners: two of the area that they stay in.
+    step_s: how often the radio model updates the positions. corners: two opposite corners of the area of all paths.
     """
 
     step_s: float = inf
@@ -62,5 +62,5 @@ class Mobility(Variant):
     kind: str
 
     def ways(self, network: Network, seed: int) -> Ways:
-        """The ways of all nodes. Raises ScenarioError, such as for nodes that the network does not have."""
+        """Return the paths of all mobile nodes. Raises ScenarioError, for example for an unknown node."""
         raise NotImplementedError

@@ -1,4 +1,4 @@
-"""Where moving nodes are at a time."""
+"""Computes the positions of the mobile nodes at a given time."""
 
 from collections.abc import MutableSequence
 from heapq import heapify, heapreplace
@@ -9,19 +9,19 @@ from engine.mobility.mobility import Ways
 
 
 class Places:
-    """Follows the ways of all nodes; time never goes back."""
+    """Follows the paths of all mobile nodes. The times of successive calls must not decrease."""
 
     def __init__(self, ways: Ways) -> None:
         self.nodes = sorted(ways.legs)
         self._ways = [ways.legs[v] for v in self.nodes]
         count = len(self.nodes)
-        # Of the present leg of each: when and where it began, and metres a second in both directions.
+        # For each node's current leg: its start time, its start position, and its speed along both axes.
         self._begin, self._start, self._speed = np.zeros(count), np.zeros((2, count)), np.zeros((2, count))
-        self._ends = [(0.0, i) for i in range(count)]  # of the present legs, a heap
+        self._ends = [(0.0, i) for i in range(count)]  # a heap of the times at which the current legs end
         heapify(self._ends)
 
     def put(self, t: float, x: MutableSequence[float], y: MutableSequence[float]) -> None:
-        """Write where the nodes are at time t into the coordinates of all nodes."""
+        """Write the positions of the mobile nodes at time t into the coordinates of all nodes."""
         while self._ends and self._ends[0][0] <= t:
             self._next_leg(self._ends[0][1])
         at_x, at_y = (self._start + self._speed * (t - self._begin)).tolist()
@@ -29,7 +29,7 @@ class Places:
             x[v], y[v] = a, b
 
     def _next_leg(self, i: int) -> None:
-        """The leg of the i-th node that ends first is over."""
+        """Start the next leg of the i-th mobile node, whose current leg is the first to end."""
         leg = next(self._ways[i])
         heapreplace(self._ends, (leg.end_s, i))
         if leg.end_s > leg.begin_s:

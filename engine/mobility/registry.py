@@ -1,4 +1,4 @@
-"""The mobility models there are. A new one is a file beside this one, and a name here."""
+"""Lists the mobility models. To add a model, write a file beside this one and add its class here."""
 
 from typing import Annotated, TypeAlias
 

@@ -1,4 +1,4 @@
-"""Nothing moves by itself."""
+"""Defines the default mobility model, in which all nodes are static."""
 
 from typing import Literal
 
@@ -17,5 +17,5 @@ class Static(Mobility):
     kind: Literal["static"] = "static"
 
     def ways(self, network: Network, seed: int) -> Ways:
-        """See Mobility."""
+        """Return no paths, because no node is mobile."""
         return Ways()

@@ -1,4 +1,4 @@
-"""Ways that are written down, such as recorded ones."""
+"""Defines the mobility model in which nodes follow given paths, such as recorded movements."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Stop: TypeAlias = tuple[Time, Coordinate, Coordinate]
 
 
 class _Path(FieldType):
-    """Stops in the order of time."""
+    """Checks that a path is a list of waypoints, each with a time, x and y."""
 
     def allowed(self) -> str:
         return "[seconds, x, y] for every waypoint, in the order of time, such as [[0, 12.5, 40], [31.2, 80, 44.1]]"
@@ -48,7 +48,7 @@ class Trace(Mobility):
     )
 
     def ways(self, network: Network, seed: int) -> Ways:
-        """See Mobility."""
+        """Return the given paths. Raises ScenarioError for an unknown node or a step back in time."""
         legs = {}
         for node, stops in self.paths.items():
             v = network.index(node, f"mobility.paths.{node}")
@@ -65,7 +65,7 @@ class Trace(Mobility):
 
 
 def _legs(stops: Sequence[Stop], x: float, y: float, jumps: bool) -> Iterator[Leg]:
-    """From (x, y) to the first stop, and so on."""
+    """Yield the legs from (x, y) through all waypoints, and then an endless rest."""
     t = 0.0
     for there, to_x, to_y in stops:
         yield Leg.rest(t, there, x, y) if jumps else Leg(t, there, x, y, to_x, to_y)

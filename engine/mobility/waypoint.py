@@ -1,4 +1,4 @@
-"""Random waypoint, the mobility model of most papers on ad-hoc networks.
+"""Defines random waypoint, the mobility model of most papers on ad-hoc networks.
 
 Source: Johnson, Maltz: Dynamic Source Routing in Ad Hoc Wireless Networks (1996).
 """
@@ -22,7 +22,7 @@ SPEED = Number(0.01, 100.0, "metres per second")
 
 
 class _Speed(FieldType):
-    """One speed, or the slowest and the fastest."""
+    """Checks that a value is one speed, or a pair of the slowest and the fastest speed."""
 
     def allowed(self) -> str:
         return f"{SPEED.allowed()}, or the slowest and the fastest, such as [1, 3]"
@@ -67,13 +67,13 @@ class Waypoint(Mobility):
 
     @property
     def speeds(self) -> tuple[float, float]:
-        """The slowest and the fastest."""
+        """The slowest and the fastest speed, in metres per second."""
         speed = self.speed_m_per_s
         return speed if isinstance(speed, tuple) else (speed, speed)
 
     @model_validator(mode="after")
     def _slow_enough(self) -> Waypoint:
-        """Refuse a field that is crossed within a step: places would be drawn faster than anybody takes notice."""
+        """Refuse a field that a node crosses within one step, because the radio would miss whole legs."""
         longest, fastest = max(self.width_m, self.height_m), self.speeds[1]
         if fastest * self.step_s > longest:
             allowed = f"a field of at least {fastest * self.step_s:g} m, a lower speed, or a shorter step_s"
@@ -81,12 +81,13 @@ class Waypoint(Mobility):
         return self
 
     def ways(self, network: Network, seed: int) -> Ways:
-        """See Mobility. Every node draws from a stream of its own, so one more leaves the others' ways as they were."""
+        """Return the paths. Each node has its own random stream, so adding a node does not change the other paths."""
         chosen = choose(self.nodes, network, Stream(seed, "walking nodes"), "mobility.nodes")
         legs = {v: self._legs(Stream(seed, "mobility", v), network.x[v], network.y[v]) for v in chosen}
         return Ways(self.step_s, legs, ((0.0, 0.0), (self.width_m, self.height_m)))
 
     def _legs(self, draw: Stream, x: float, y: float) -> Iterator[Leg]:
+        """Yield the endless path of one node that starts at (x, y)."""
         t, (slowest, fastest) = 0.0, self.speeds
         while True:
             to_x, to_y = draw.uniform() * self.width_m, draw.uniform() * self.height_m

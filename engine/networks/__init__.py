@@ -1,1 +1,1 @@
-"""Networks: generators, built-in networks, file formats, and places for nodes that have none."""
+"""Builds networks from generators, built-in data and files, and computes positions for nodes that have none."""

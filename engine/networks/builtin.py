@@ -1,4 +1,4 @@
-"""The networks that ship with the product: a catalogue, and building one by name."""
+"""Lists the built-in networks, and builds each by its name."""
 
 import json
 from dataclasses import dataclass
@@ -41,6 +41,8 @@ class CatalogueEntry(BaseModel):
 
 @dataclass(frozen=True)
 class _Entry:
+    """The description of a built-in network. `origin` is its source and licence."""
+
     title: str
     summary: str
     origin: tuple[str, str]
@@ -96,7 +98,7 @@ class Builtin(Source):
     )
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """See Source; `seed` draws which nodes, where only some are asked for.
+        """Return the network. If `n` is given, the seed determines which nodes are used.
 
         Raises: ScenarioError for an unknown name, a missing range, a range or number of nodes where links are given, or too
             many nodes.
@@ -130,7 +132,7 @@ class Builtin(Source):
 
 @cache
 def catalogue() -> list[CatalogueEntry]:
-    """All built-in networks, smallest first, with facts counted from the networks themselves."""
+    """Return all built-in networks, the smallest first, with the numbers of their nodes, links and components."""
     found = []
     for name, entry in _ENTRIES.items():
         network = Builtin(kind="builtin", name=name, range_m=entry.range_m).build(1)
@@ -157,6 +159,7 @@ def _read(name: str) -> dict[str, Any]:
 
 @cache
 def _linked(name: str) -> Network:
+    """Return a built-in network that has its own links."""
     data = _read(name)
     ids = tuple(data["nodes"])
     quality = tuple((a, b) for a, b in data["quality"]) if "quality" in data else None
@@ -170,6 +173,7 @@ def _positions(name: str) -> dict[str, Any]:
 
 
 def _ranged(name: str, range_m: float, n: int | None, seed: int) -> Network:
+    """Return a built-in network of positions, linked by this range. With `n`, it has that many random nodes."""
     data = _positions(name)
     count = len(data["nodes"])
     chosen = list(range(count))

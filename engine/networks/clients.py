@@ -1,4 +1,4 @@
-"""Clients: nodes without a radio link, each attached to a router."""
+"""Adds clients to a network. Each client is attached to one router."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class Clients(Part):
         return self
 
     def attached(self, network: Network, seed: int) -> Network:
-        """The network with its clients. Raises ScenarioError."""
+        """Return the network with these clients added. Raises ScenarioError."""
         if network.home is not None:
             allowed = "clients either here or in topology"
             raise ScenarioError("clients", self.count, allowed, "this network has clients already")
@@ -50,7 +50,7 @@ class Clients(Part):
 
 
 def attach(network: Network, homes: Sequence[int]) -> Network:
-    """A network of routers with a client at each of `homes`, drawn near it. Raises ScenarioError."""
+    """Return the network with a new client beside each router in `homes`. Raises ScenarioError."""
     ids = tuple(f"c{k}" for k in range(len(homes)))
     if taken := next((node for node in ids if node in network.index_by_id), None):
         allowed = "routers with other ids than c0, c1, …, which clients get"
@@ -76,7 +76,7 @@ def attach(network: Network, homes: Sequence[int]) -> Network:
 
 
 def _link_length(network: Network) -> float:
-    """How long a link is in the drawing, as a rule."""
+    """Return the median length of a link in the drawing."""
     x, y = network.x, network.y
     lengths = [((x[a] - x[b]) ** 2 + (y[a] - y[b]) ** 2) ** 0.5 for a, b in network.links]
     return median_low(lengths) if lengths else regular_layout.STEP

@@ -1,4 +1,4 @@
-"""Whether two positions are within range of each other. Every comparison of a distance with a range is defined here.
+"""Decides whether two positions are within range of each other. Every such comparison is defined here.
 
 Floating-point numbers hold most decimal fractions only approximately, so 3.6 - 2.4 is slightly more than 1.2. This error
 grows with the coordinates, and so does the tolerance: it is 0.1 nm at 1 km from the origin, and 1 µm at the limit of
@@ -12,7 +12,7 @@ TOLERANCE = 1e-13
 
 
 def widened(range_m: float, coordinates: Iterable[float]) -> float:
-    """The longest computed distance that counts as within range, between positions with such coordinates."""
+    """Return the range plus the tolerance for rounding errors in positions with these coordinates."""
     return range_m + TOLERANCE * (range_m + max(map(abs, coordinates), default=0.0))
 
 

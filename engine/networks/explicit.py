@@ -1,4 +1,4 @@
-"""Networks that are written down: nodes without a position get one, and a range makes links where it is given."""
+"""Defines the explicit topology, which lists its nodes, and either its links or a radio range."""
 
 from __future__ import annotations
 
@@ -113,7 +113,7 @@ class Explicit(Source):
         return self
 
     def check(self, at: str) -> None:
-        """Refuse repeated ids, links to unknown nodes and repeated links. See Source."""
+        """Raise ScenarioError for repeated ids, links to unknown nodes and repeated links."""
         index: dict[str, int] = {}
         for i, node in enumerate(self.nodes):
             if node.id == "*":
@@ -144,7 +144,7 @@ class Explicit(Source):
                 )
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """See Source. The network may be disconnected. Not `drawn`: nodes without a position are at 0."""
+        """Return the network, which may be disconnected. Unless it is `drawn`, nodes without a position are at 0."""
         nodes = self.nodes
         ids = tuple(node.id for node in nodes)
         names = tuple(node.name or node.id for node in nodes)
@@ -168,7 +168,7 @@ class Explicit(Source):
 
 
 def _links(topology: Explicit, ids: tuple[str, ...]) -> tuple[Pairs, tuple[tuple[float, float], ...] | None]:
-    """Index pairs in order, each link's qualities turned to match."""
+    """Return the links as sorted pairs of node indices, and their qualities in the matching order and direction."""
     index = {name: i for i, name in enumerate(ids)}
     rows = []
     for k, (a, b) in enumerate(topology.links):
@@ -181,14 +181,14 @@ def _links(topology: Explicit, ids: tuple[str, ...]) -> tuple[Pairs, tuple[tuple
 
 
 def unit_of(network: Network) -> Unit | None:
-    """The unit of its x and y; None if they are only a drawing."""
+    """Return the unit of the network's x and y, or None if they are only a drawing."""
     return next(
         (unit for unit, metres in UNITS_M.items() if network.metric and network.unit_m == metres), None
     )
 
 
 def to_explicit(network: Network) -> Explicit:
-    """A network written down: the topology that builds it again, places included."""
+    """Return the explicit topology that builds this network again, including its positions."""
     metric = network.range_m is not None
     nodes = tuple(
         NodeSpec(

@@ -1,4 +1,4 @@
-"""The geographic origin of a network, which ties its coordinates to latitude and longitude."""
+"""Defines the geographic origin of a network, which ties its coordinates to latitude and longitude."""
 
 import math
 from typing import Annotated, TypeAlias
@@ -26,7 +26,7 @@ class GeoOrigin(Part):
     )
 
     def point(self, place: Place) -> tuple[float, float]:
-        """x and y of a place on the flat map around this origin, in metres (the equirectangular projection)."""
+        """Return x and y in metres for a latitude and a longitude, by the equirectangular projection."""
         east = math.remainder(place[1] - self.longitude, 360)  # the shorter way, perhaps across the date line
         return east * DEGREE_M * math.cos(math.radians(self.latitude)), (self.latitude - place[0]) * DEGREE_M
 

@@ -1,11 +1,11 @@
-"""Positions for nodes that have none, chosen so that the drawing is easy to read. Deterministic.
+"""Computes readable positions for the nodes of a network that has none. The result is deterministic.
 
 Theory of operation. A good drawing of a mesh shows hop distances as distances (stress). Per component:
 
 1. *Pivots.* A few nodes spread over the graph; hop distances from them to everything give a first drawing by
    classical scaling (PivotMDS).
 2. *Stress by gradient steps.* Each term is a pair of nodes with a target distance; visiting the terms with a
-   shrinking step width settles the drawing in some twenty rounds. Small graphs use all pairs; larger ones
+   shrinking step width settles the drawing in some twenty iterations. Small graphs use all pairs; larger ones
    links, pivot pairs and some two-hop pairs, so that the work stays below a million steps at any size.
 3. *Distance.* Nodes closer than a fraction of a link push each other away, so that siblings do not
    coincide.
@@ -30,7 +30,7 @@ from engine.networks.regular_layout import STEP, Coordinates
 ALL_PAIRS = 70_000
 """All pairs of nodes are terms while the size of the component × the size of the network is below this."""
 BIG = 2_000
-"""Beyond this size fewer pivots, fewer pairs and fewer rounds, so that ten thousand nodes take seconds."""
+"""Beyond this size fewer pivots, fewer pairs and fewer iterations, so that ten thousand nodes take seconds."""
 STEPS = 600_000
 """Gradient steps in all, less than half a second."""
 
@@ -61,7 +61,7 @@ def lay_out(n: int, links: Pairs) -> Coordinates:
 
 
 def _draw(adjacency: list[list[int]], network_size: int) -> list[Point]:
-    """One component, with links of length 1; `network_size` limits the effort."""
+    """Return the positions of one component, with links of length about 1. `network_size` limits the effort."""
     n = len(adjacency)
     if n <= 2:
         return [(float(i), 0.0) for i in range(n)]
@@ -78,7 +78,7 @@ def _draw(adjacency: list[list[int]], network_size: int) -> list[Point]:
 
 
 def _pivots(adjacency: list[list[int]], count: int) -> list[tuple[int, dict[int, int]]]:
-    """Nodes far apart, each with its hop distances to all others: always the farthest one so far is next."""
+    """Return nodes that are far apart, with their hop distances to all nodes. Each is the farthest from those before."""
     n = len(adjacency)
     nearest = [n] * n
     pivot = max(range(n), key=lambda v: (len(adjacency[v]), -v))
@@ -96,7 +96,7 @@ def _pivots(adjacency: list[list[int]], count: int) -> list[tuple[int, dict[int,
 
 
 def _first_drawing(n: int, pivots: list[tuple[int, dict[int, int]]], draw: Stream) -> list[Point]:
-    """PivotMDS: double-centred squared distances, projected on their two main directions."""
+    """Return initial positions by PivotMDS: centred squared distances, projected on their two main directions."""
     k = min(len(pivots), 24)
     square = [[float(hops[v]) ** 2 for _, hops in pivots[:k]] for v in range(n)]
     by_row = [sum(r) / k for r in square]
@@ -125,7 +125,7 @@ def _first_drawing(n: int, pivots: list[tuple[int, dict[int, int]]], draw: Strea
 
 
 def _scaled(points: list[Point], square: list[list[float]], draw: Stream) -> list[Point]:
-    """Scaled to fit the hop distances, with a little noise."""
+    """Return the points scaled to fit the hop distances, with a little noise."""
     n = len(points)
     spread = math.sqrt(sum(px * px + py * py for px, py in points) / n) or 1.0
     wished = math.sqrt(sum(sum(r) for r in square) / (2 * n * len(square[0]))) or 1.0
@@ -134,7 +134,7 @@ def _scaled(points: list[Point], square: list[list[float]], draw: Stream) -> lis
 
 
 def _main_direction(matrix: list[list[float]], found: list[list[float]], draw: Stream) -> list[float]:
-    """The eigenvector of the largest eigenvalue that is at right angles to those found; power iteration."""
+    """Return the dominant eigenvector that is orthogonal to those `found`, by power iteration."""
     k = len(matrix)
     v = [draw.uniform() - 0.5 for _ in range(k)]
     for _ in range(60):
@@ -152,7 +152,7 @@ def _main_direction(matrix: list[list[float]], found: list[list[float]], draw: S
 def _terms(
     adjacency: list[list[int]], pivots: list[tuple[int, dict[int, int]]], network_size: int, draw: Stream
 ) -> tuple[list[Term], list[Term]]:
-    """Pairs of nodes with the distances they should have: those that move both, and those that move only i."""
+    """Return pairs of nodes with their target distances: the pairs that move both nodes, and those that move only i."""
     n = len(adjacency)
     if n <= 60 or n * network_size <= ALL_PAIRS:
         return [
@@ -173,7 +173,7 @@ def _terms(
 
 
 def _pivot_terms(n: int, pivots: list[tuple[int, dict[int, int]]]) -> list[Term]:
-    """Terms between nodes and pivots; a pivot stands for the nodes nearest to it that are less than half-way off."""
+    """Return the terms between nodes and pivots, weighted by how many nearby nodes a pivot represents."""
     nearest = [min(range(len(pivots)), key=lambda k: (pivots[k][1][v], k)) for v in range(n)]
     terms = []
     for k, (p, hops) in enumerate(pivots):
@@ -196,7 +196,7 @@ def _shuffle(terms: list[Term], draw: Stream) -> None:
 def _settle(
     x: list[float], y: list[float], mutual: Sequence[Term], drawn: Sequence[Term], rounds: int
 ) -> None:
-    """Stress by gradient steps, the step width shrinking geometrically."""
+    """Move the nodes by gradient steps that reduce the stress. The step size shrinks geometrically."""
     least = min(w for terms in (mutual, drawn) for _, _, _, w in terms)
     first, last = 1.0 / least, 0.1
     shrink = (last / first) ** (1.0 / max(rounds - 1, 1))

@@ -1,4 +1,4 @@
-"""Links that change over time: the delivery ratios that a trace has recorded for each link of an explicit network."""
+"""Defines link traces: the delivery ratios over time of each link of an explicit network."""
 
 from collections.abc import Sequence
 from operator import attrgetter
@@ -16,7 +16,7 @@ Ratios: TypeAlias = tuple[TraceTime, Fraction, Fraction]
 
 
 class _History(FieldType):
-    """The ratios of one link, in the order of time."""
+    """Checks that the changes of one link are rows of three values, in the order of time."""
 
     def allowed(self) -> str:
         return "[seconds, there, back] for each change, in the order of time, such as [[0, 0.9, 0.7], [60, 0, 0]]"
@@ -56,7 +56,7 @@ class LinkTrace(Part):
         return self
 
     def changes(self, links: Sequence[tuple[str, str]], ids: Sequence[str]) -> tuple[LinkChange, ...]:
-        """The changes in the time of the run. `links` and `ids` are those of the document."""
+        """Return the changes, with their times converted to seconds of the run. `links` and `ids` are the topology's."""
         found, index = [], {node: v for v, node in enumerate(ids)}
         for (first, second), history in zip(links, self.ratios, strict=True):
             a, b = index[first], index[second]
@@ -72,7 +72,7 @@ class LinkTrace(Part):
 
 
 def trace_of(network: Network) -> LinkTrace | None:
-    """The trace that gives the links of a network their changes again; None if the network has none."""
+    """Return the trace that reproduces the changes of a network's links, or None if they never change."""
     if not network.changes:
         return None
     ratios: dict[tuple[int, int], list[tuple[float, float, float]]] = {link: [] for link in network.links}

@@ -1,4 +1,4 @@
-"""The network that a run starts on: nodes in order, their positions, and the links."""
+"""Defines the network that a run starts on (nodes, positions and links), and basic graph searches."""
 
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
@@ -15,7 +15,7 @@ from engine.networks.geo_origin import GeoOrigin
 
 Pairs = tuple[tuple[int, int], ...]
 Position = tuple[float, float, float]
-"""x, y and height, in metres where the network is."""
+"""x, y and height, in metres if the network is `metric`."""
 
 
 class LinkChange(NamedTuple):
@@ -37,9 +37,9 @@ class Network:
     quality: per link, transmit quality i → j and j → i, 0…1, 0 where not reported.
     range_m: set where links follow from positions, so that moving a node changes them.
     z: heights in metres, which count towards the range.
-    home: per node, the router that it is attached to: a router itself; None: there are no clients.
+    home: the router of each node, which for a router is the node itself; None if there are no clients.
     access_links: whether clients and their routers are linked by radio.
-    columns: of the lattice, where routers are one and come row by row; else 0.
+    columns: the number of columns if the routers form a lattice, listed row by row; otherwise 0.
     origin: where x = 0, y = 0 is on the Earth, if that is known.
     changes: what a trace says about the links, in the order of time. `links` has every link that exists at some time.
     """
@@ -62,12 +62,12 @@ class Network:
 
     @property
     def n(self) -> int:
-        """How many nodes."""
+        """The number of nodes."""
         return len(self.ids)
 
     @property
     def positions(self) -> list[Position]:
-        """Where the nodes are."""
+        """The x, y and z of each node."""
         return list(zip(self.x, self.y, self.z or (0.0,) * self.n, strict=True))
 
     def in_metres(self) -> Self:
@@ -108,11 +108,11 @@ class Network:
         return [self.ids[v] for v, router in enumerate(self.home or ()) if v != router]
 
     def served(self) -> Sequence[str]:
-        """The nodes whose applications a workload stands for: the clients; where there are none, all."""
+        """Return the nodes that a workload uses: the clients, or all nodes if there are no clients."""
         return self.clients() or self.ids
 
     def without_access_links(self) -> Self:
-        """The same with links between routers only."""
+        """Return the network without the links between clients and their routers."""
         if self.home is None:
             return self
         home, quality = self.home, self.quality
@@ -151,7 +151,7 @@ class Network:
         return found
 
     def unknown(self, node: str, path: str) -> ScenarioError:
-        """The error for an id this network does not have; a display name is recognised."""
+        """Return the error for an unknown id. If the id is a display name, the error gives that node's id."""
         if node in self.names:
             named = self.ids[self.names.index(node)]
             return ScenarioError(
@@ -164,12 +164,12 @@ class Network:
         return self.adjacency[i]
 
     def components(self) -> list[list[int]]:
-        """The connected parts, each sorted; largest first, equal sizes by their first node."""
+        """Return the sorted nodes of each connected component, the largest first, and ties by their first node."""
         return components(self.n, self.adjacency)
 
 
 def components(n: int, adjacency: Sequence[Sequence[int]]) -> list[list[int]]:
-    """The connected parts of a graph, each sorted; largest first, equal sizes by their first node."""
+    """Return the sorted nodes of each connected component, the largest first, and ties by their first node."""
     seen = bytearray(n)
     parts = []
     for start in range(n):
@@ -205,7 +205,7 @@ def hops_from(start: int, adjacency: Sequence[Sequence[int]]) -> dict[int, int]:
 
 
 def depths(adjacency: Sequence[Sequence[int]], roots: Sequence[int]) -> list[int]:
-    """Per node: the hops from the first of `roots` in its connected part, or else from the smallest node there."""
+    """Return each node's hop distance from the first of `roots` in its component, or else from its smallest node."""
     hops = [-1] * len(adjacency)
     for root in (*roots, *range(len(adjacency))):
         if hops[root] < 0:
@@ -219,7 +219,7 @@ def depths(adjacency: Sequence[Sequence[int]], roots: Sequence[int]) -> list[int
 
 
 def levels(start: int, adjacency: Sequence[Sequence[int]]) -> Iterator[set[int]]:
-    """The nodes 0, 1, 2 … hops away."""
+    """Yield the sets of nodes that are 0, 1, 2, … hops away from the start."""
     level, seen = {start}, {start}
     while level:
         yield level
@@ -228,10 +228,10 @@ def levels(start: int, adjacency: Sequence[Sequence[int]]) -> Iterator[set[int]]
 
 
 def central_node(network: Network) -> int:
-    """An approximate centre of the largest component; ties by node order.
+    """Return an approximate centre of the largest component. Node order breaks ties.
 
-    Two breadth-first sweeps find a longest-looking path; of the nodes half-way along any such path the one
-    whose farthest node is nearest wins (at most 32 are tried).
+    Two breadth-first searches find a long path. Of the nodes half-way along any such path, at most 32 are tried, and
+    the node whose farthest node is nearest wins.
     """
     adjacency = network.adjacency
     *_, farthest = levels(network.components()[0][0], adjacency)
@@ -299,7 +299,7 @@ def linked_within(
     z: Sequence[float] | None = None,
     most: int | None = None,
 ) -> Pairs:
-    """All pairs at most `range_m` apart, (i, j) with i < j, sorted; buckets about as wide as the range.
+    """Return the sorted pairs (i, j) with i < j that are at most `range_m` apart, using a grid of buckets.
 
     Raises: ScenarioError when there are more than `most`.
     """

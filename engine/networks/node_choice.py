@@ -1,4 +1,4 @@
-"""Which nodes a document means: so many, a share of all, those in a list, or those whose ids begin alike."""
+"""Selects nodes as a document specifies them: by a count, a share, a list of ids or an id prefix."""
 
 from collections.abc import Sequence
 from typing import Annotated
@@ -13,7 +13,7 @@ from engine.documents.wording import listed
 from engine.networks.network import Network
 
 REST = "*"
-"""Stands for the rest of an id."""
+"""The wildcard at the end of an id prefix."""
 
 
 SHARE = Number(0, 1, open_low=True)
@@ -25,12 +25,12 @@ class ShareOfNodes(Part):
     share: Annotated[float, SHARE] = Field(description="1 means all of them")
 
     def count(self, nodes: int) -> int:
-        """How many of so many nodes are meant."""
+        """Return how many nodes this share is of the given number of nodes."""
         return max(1, int(self.share * nodes + 0.5))
 
 
 class NodeChoiceType(FieldType):
-    """Refuses what is neither a number, nor a share, nor a list of nodes, nor the beginning of ids."""
+    """Checks that a value is a count, a share, a list of ids or an id prefix."""
 
     def allowed(self) -> str:
         return 'a count, {"share": 0.2}, a list of node ids, or an id prefix such as "s*"'
@@ -65,10 +65,10 @@ def choose(
     path: str,
     among: Sequence[str] | None = None,
 ) -> list[int]:
-    """The nodes that are meant, in the order they were drawn or listed.
+    """Return the indices of the selected nodes, in the order in which they were drawn or listed.
 
-    path: where the document says so.
-    among: the nodes to choose from, by default the clients, or all where there are none.
+    path: the location of the choice in the document, for errors.
+    among: the nodes to choose from; by default the clients, or all nodes if there are no clients.
     Raises: ScenarioError
     """
     if isinstance(choice, tuple):
@@ -85,7 +85,7 @@ def choose(
 def draw(
     choice: int | str | ShareOfNodes, among: Sequence[str], stream: Stream, path: str, what: str = "nodes"
 ) -> list[str]:
-    """Those `among` all that are meant, where they are not listed. Raises ScenarioError."""
+    """Return the ids that a prefix matches, or a random sample for a count or a share. Raises ScenarioError."""
     order = list(among)
     if isinstance(choice, str):
         if nodes := [node for node in order if node.startswith(choice.removesuffix(REST))]:

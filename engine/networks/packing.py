@@ -1,4 +1,4 @@
-"""The last steps of a layout: distance between nodes, rotation, components side by side."""
+"""Finishes a layout: separates close nodes, rotates each component, and puts the components side by side."""
 
 import math
 from collections.abc import Sequence
@@ -12,9 +12,9 @@ Point = tuple[float, float]
 
 
 def push_apart(x: list[float], y: list[float], rounds: int, most: float = 0.42) -> list[Point]:
-    """Push apart nodes that are too close, by a part of the overlap each round. Buckets keep it linear.
+    """Return the positions after pushing close nodes apart, by a part of their overlap in each iteration.
 
-    Too close is `most`, or less where the nodes stand so dense that there is no such room for all.
+    Nodes are too close below the distance `most`, or below a smaller distance if there is not enough room for all nodes.
     """
     room = min(most, 0.6 * math.sqrt(_extent(x) * _extent(y) / len(x)))
     for _ in range(rounds):
@@ -53,7 +53,7 @@ def _extent(values: list[float]) -> float:
 
 
 def turn_flat(points: Sequence[Point]) -> list[Point]:
-    """Turned so that the longest direction is horizontal, and centred."""
+    """Return the points centred, and rotated so that their longest direction is horizontal."""
     n = len(points)
     mx, my = sum(p[0] for p in points) / n, sum(p[1] for p in points) / n
     moved = [(px - mx, py - my) for px, py in points]
@@ -81,14 +81,14 @@ def pack(parts: Sequence[Sequence[Point]]) -> list[Point]:
     widest = max(w for _, _, w, _ in boxes)
     usual = math.sqrt(sum(w * h for _, _, w, h in boxes) * ASPECT)
     tries = [_rows(boxes, max(widest, usual * (0.8 + 0.1 * k))) for k in range(8)]
-    # The smallest stage of the wished shape that holds everything; equal ones by order.
+    # Take the arrangement that fits the smallest picture of the desired aspect ratio.
     return min(tries, key=lambda t: max(t[1], t[2] * ASPECT))[0]
 
 
 def _rows(
     boxes: Sequence[tuple[float, float, float, float]], wished: float
 ) -> tuple[list[Point], float, float]:
-    """Offsets, width and height with rows about `wished` wide; low boxes stack within a row."""
+    """Arrange the boxes in rows about `wished` wide, stacking low boxes. Return the offsets, the width and the height."""
     out: list[Point] = []
     top_of_row = height = column = width = y = farthest = 0.0
     for left, top, w, h in boxes:

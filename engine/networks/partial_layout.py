@@ -1,4 +1,4 @@
-"""Positions for the remaining nodes of a network in which some have positions, which stay."""
+"""Computes positions for the remaining nodes of a network in which only some nodes have positions."""
 
 import math
 from collections.abc import Iterable, Sequence
@@ -12,7 +12,7 @@ Point = tuple[float, float]
 
 
 def lay_out_rest(given: Sequence[Point | None], links: Pairs) -> Coordinates:
-    """Coordinates of all nodes; given ones are kept exactly."""
+    """Return the coordinates of all nodes. The given positions are kept exactly."""
     n = len(given)
     if all(p is None for p in given):
         return lay_out(n, links)
@@ -46,7 +46,7 @@ def _link_length(given: Sequence[Point | None], links: Pairs) -> float:
 
 
 def _join(points: list[Point | None], adjacency: list[list[int]], length: float) -> None:
-    """Outwards from the nodes with positions: each next node goes beside the mean of its neighbours."""
+    """Position each node beside the mean of its neighbours, working outwards from the nodes that have positions."""
     draw = Stream(len(points), "placing")
     wave = [v for v, p in enumerate(points) if p is not None]
     while wave:

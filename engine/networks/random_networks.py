@@ -1,4 +1,4 @@
-"""Generators of random networks. They draw from streams of the scenario's seed: equal seeds, equal networks everywhere."""
+"""Generates random networks. The same seed gives the same network on every machine."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ Degree = Annotated[float, Number(0, 1_000, "links per node on average", open_low
 
 
 class _GroupName(FieldType):
-    """The beginning of ids that a number follows: without a digit at its end, so that all ids differ."""
+    """Checks an id prefix. It must not end in a digit, so that the ids of different groups differ."""
 
     def allowed(self) -> str:
         return "up to 50 printable characters, the last of them no digit, such as b"
@@ -84,7 +84,7 @@ class Geometric(Source):
 
     @property
     def count(self) -> int:
-        """How many nodes."""
+        """The number of nodes."""
         return sum(self.groups.values()) if self.groups is not None else self.n or 0
 
     @model_validator(mode="after")
@@ -102,14 +102,14 @@ class Geometric(Source):
         return self
 
     def for_moving_nodes(self) -> Geometric:
-        """See Source. Raises ScenarioError if there are weak links."""
+        """Return these settings without the need to be connected. Raises ScenarioError if there are weak links."""
         if self.weak_links is not None:
             allowed = "static nodes, or no weak_links; the radio log-distance gives mobile nodes weak links"
             raise ScenarioError("topology.weak_links", self.weak_links, allowed, "the nodes are mobile")
         return self.model_copy(update={"allow_disconnected": True})
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """See Source."""
+        """Return the network for this seed. Raises ScenarioError if no attempt is connected."""
         n, side = self.count, self.side_m
         if self.range_m is not None:
             field, given, reach = "topology.range_m", self.range_m, self.range_m
@@ -164,7 +164,7 @@ class Gnp(Source):
         return self
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """See Source. Not `drawn`: all nodes at one place."""
+        """Return the network for this seed. Unless it is `drawn`, all nodes are at the same position."""
         n = self.n
         p = min(1.0, self.mean_degree / max(n - 1, 1))
 
@@ -176,6 +176,7 @@ class Gnp(Source):
 
 
 def _check_degree(n: int, mean_degree: float) -> None:
+    """Raise a validation error if the mean degree is impossible for n nodes, or gives too many links."""
     if mean_degree > max(n - 1, 1):
         raise invalid(
             f"mean_degree {mean_degree:g} with {n:,} nodes", f"mean_degree of at most n - 1 = {n - 1:,}"
@@ -206,13 +207,13 @@ def range_for_degree(n: int, mean_degree: float) -> float:
 
 
 def _far_range(target: float) -> float:
-    """Beyond r = 1 nearly all pairs are linked: 0.975 there, 1 at √2; a straight line is close enough."""
+    """Return the range above 1 for this probability of a link, interpolated between 0.975 at 1 and 1 at √2."""
     at_one = math.pi - 8 / 3 + 0.5
     return 1 + (math.sqrt(2) - 1) * (target - at_one) / (1 - at_one)
 
 
 def _random_pairs(n: int, p: float, draw: Stream) -> Pairs:
-    """G(n, p) in time proportional to its links: skip lengths are geometric.
+    """Return the links of G(n, p), in time proportional to their number, by skipping geometric numbers of pairs.
 
     Source: Batagelj, Brandes: Efficient generation of large random networks (2005).
     """
@@ -236,7 +237,7 @@ def _random_pairs(n: int, p: float, draw: Stream) -> Pairs:
 def _connected(
     attempt: Callable[[int], Pairs], n: int, allow_disconnected: bool, field: str, given: float
 ) -> Pairs:
-    """The first connected attempt, or the very first one where disconnected is fine."""
+    """Return the links of the first connected attempt, or of the first attempt if it may be disconnected."""
     # An attempt costs time in proportion to n: about two seconds in all, whatever the size.
     tries = 1 if allow_disconnected else max(5, min(ATTEMPTS, 200_000 // n))
     for k in range(tries):
@@ -253,7 +254,7 @@ def _connected(
 
 
 def is_connected(n: int, links: Pairs) -> bool:
-    """Whether the links join all n nodes (union by halving paths)."""
+    """Return whether the links connect all n nodes, by union-find with path halving."""
     up = list(range(n))
     parts = n
     for i, j in links:

@@ -1,4 +1,4 @@
-"""Where the nodes of regular networks are drawn: rows, circles, lattices. Neighbours are about 100 apart."""
+"""Computes the positions of regular networks, such as rows, circles and lattices. Neighbours are about 100 apart."""
 
 import math
 from collections import Counter
@@ -17,7 +17,7 @@ def _rounded(pairs: Sequence[tuple[float, float]]) -> Coordinates:
 
 
 def row(n: int) -> Coordinates:
-    """A straight row; a long one goes back and forth so that it stays readable."""
+    """Return positions in a straight row. A long row winds back and forth, so that it stays readable."""
     if n <= 24:
         return _rounded([(i * STEP, 0.0) for i in range(n)])
     cols = max(2, round(math.sqrt(n * ASPECT)))
@@ -29,13 +29,13 @@ def row(n: int) -> Coordinates:
 
 
 def circle(n: int) -> Coordinates:
-    """A circle, the first node on top, clockwise."""
+    """Return positions on a circle, clockwise from the top."""
     radius = STEP / (2 * math.sin(math.pi / n)) if n > 2 else STEP / 2
     return _rounded([_polar(radius, 2 * math.pi * i / n) for i in range(n)])
 
 
 def around(n: int) -> Coordinates:
-    """A centre, then n points around it: one circle, or a disc of evenly spread points where there are many."""
+    """Return a centre and n positions around it: on a circle, or spread over a disc if there are many."""
     if n <= 40:
         radius = max(2 * STEP, 0.5 * STEP * n / math.pi)
         return _rounded([(0.0, 0.0), *(_polar(radius, 2 * math.pi * i / n) for i in range(n))])
@@ -45,12 +45,12 @@ def around(n: int) -> Coordinates:
 
 
 def lattice(n: int, cols: int) -> Coordinates:
-    """Rows of `cols` points."""
+    """Return n positions in rows of `cols` positions."""
     return _rounded([(i % cols * STEP, i // cols * STEP) for i in range(n)])
 
 
 def around_homes(x: Sequence[float], y: Sequence[float], homes: Sequence[int], step: float) -> Coordinates:
-    """Clients, each near its router, where routers are about `step` apart."""
+    """Return a position for each client near its router in `homes`. The routers are about `step` apart."""
     crowd, placed = Counter(homes), Counter[int]()
     out = []
     for home in homes:
@@ -65,5 +65,5 @@ def around_homes(x: Sequence[float], y: Sequence[float], homes: Sequence[int], s
 
 
 def _polar(radius: float, angle: float) -> tuple[float, float]:
-    """Clockwise from the top."""
+    """Return x and y for a radius and an angle that runs clockwise from the top."""
     return radius * math.sin(angle), -radius * math.cos(angle)

@@ -1,4 +1,4 @@
-"""Generators of regular networks: rows, circles, lattices. Nodes are called "0" … "n-1"; zones name theirs by place."""
+"""Generates regular networks. Nodes are called "0" … "n-1", except that zones name their routers by column and row."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class Line(Source):
     n: NodeCount = Field(description="how many nodes")
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """See Source."""
+        """Return the line. The seed is not used."""
         return numbered(tuple((i, i + 1) for i in range(self.n - 1)), regular_layout.row(self.n))
 
 
@@ -42,7 +42,7 @@ class Ring(Source):
     n: Annotated[int, NetworkSize(3)] = Field(description="how many nodes")
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """See Source."""
+        """Return the circle. The seed is not used."""
         links = sorted_links((i, (i + 1) % self.n) for i in range(self.n))
         return numbered(links, regular_layout.circle(self.n))
 
@@ -57,7 +57,7 @@ class Star(Source):
     n: Annotated[int, NetworkSize(2)] = Field(description="how many nodes, with the centre")
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """See Source."""
+        """Return the star. The seed is not used."""
         return numbered(tuple((0, i) for i in range(1, self.n)), regular_layout.around(self.n - 1))
 
 
@@ -93,7 +93,7 @@ class Grid(Source):
         return self
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """See Source. With n the last row may be shorter."""
+        """Return the grid. If `n` is given, the last row may be shorter."""
         cols = self.cols or math.isqrt((self.n or 1) - 1) + 1
         n = self.n or (self.rows or 1) * cols
         right = [(i, i + 1) for i in range(n - 1) if (i + 1) % cols]
@@ -132,7 +132,7 @@ class Zones(Source):
         return self
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """See Source. Routers are called r0-0 (column, row) … in rows, then clients c0 …, each in a random zone."""
+        """Return the routers, called r0-0 (column, row) and so on, and the clients c0, c1, … in random zones."""
         side, routers = self.Z, self.Z**2
         draw = Stream(seed, "zones")
         homes = [draw.below(routers) for _ in range(self.clients)]

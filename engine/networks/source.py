@@ -1,4 +1,4 @@
-"""The interface of everything that a network can come from: a generator, a built-in network, a list of nodes and links.
+"""Defines the interface of every source of a network: a generator, a built-in network, or lists of nodes and links.
 
 A new generator is a class derived from `Source` and a name in `engine.networks.topology`.
 """
@@ -10,31 +10,31 @@ from engine.networks.network import Network
 
 
 class Source(Variant):
-    """The topology of a scenario document. The page offers the presets of generators."""
+    """The topology of a scenario document. The web UI offers the presets of the generators."""
 
     kind: str
     metric: ClassVar[bool] = False
-    """Whether a generator places its nodes in metres."""
+    """Whether a generator gives its nodes positions in metres."""
     random: ClassVar[bool] = False
     """Whether another seed gives another network."""
 
     def check(self, at: str) -> None:
-        """What the types of the fields cannot say; `at` is the path in the document. Raises ScenarioError."""
+        """Raise ScenarioError for errors that the field types cannot express. `at` is the path in the document."""
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
-        """The network: equal settings and seed, equal network.
+        """Return the network. The same settings and seed always give the same network.
 
-        `drawn`: whether nodes without a position get one, which takes longer than all the rest and only pictures need.
+        `drawn`: whether nodes without a position get one. This takes most of the time, and only pictures need it.
 
-        Raises: ScenarioError when a random network does not get connected, or a built-in one is unknown.
+        Raises: ScenarioError if a random network never gets connected, or a built-in network is unknown.
         """
         raise NotImplementedError
 
     def for_moving_nodes(self) -> Self:
-        """The same where nodes move: whether they are connected at the start does not matter."""
+        """Return the settings to use with mobile nodes, which need not be connected at the start."""
         return self
 
     @classmethod
     def hints(cls) -> dict[str, Any]:
-        """See Variant."""
+        """Return the variant's hints for the web UI, with `metric` and `random` added."""
         return {**super().hints(), "metric": cls.metric, "random": cls.random}

@@ -1,4 +1,4 @@
-"""What a run's network can come from: the topology part of a scenario document. A new generator is a name here."""
+"""Lists the kinds of topology that a scenario can have. Add the class of a new generator here."""
 
 from typing import Annotated, Any
 
@@ -13,11 +13,11 @@ from engine.networks.regular_networks import Grid, Line, Ring, Star, Zones
 Topology = Annotated[
     Explicit | Geometric | Gnp | Grid | Zones | Line | Ring | Star | Builtin, Field(discriminator="kind")
 ]
-"""In the order in which the page offers generators."""
+"""In the order in which the web UI offers generators."""
 
 
 def load_topology(data: dict[str, Any]) -> Topology:
-    """One checked topology.
+    """Validate the topology part of a scenario, and return it.
 
     Raises: ScenarioError
     """

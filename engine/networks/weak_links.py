@@ -1,4 +1,4 @@
-"""Weak, asymmetric links between nodes that are just beyond each other's range.
+"""Adds weak, asymmetric links between nodes that are just beyond each other's range.
 
 Beyond the range lies a ring in which the signal fades out. The log-odds that a frame arrives fall linearly with the area
 that a pair's distance covers, from +EDGE at the inner edge of the ring to −EDGE at its outer edge. Each direction adds its
@@ -39,6 +39,6 @@ def with_weak_links(network: Network, ring: float, seed: int) -> Network:
 
 
 def _delivery_ratio(depth: float, draw: Stream) -> float:
-    """In whole per cent, as in the trace. `depth` runs from 0 at the inner edge of the ring to 1 at its outer edge."""
+    """Draw a ratio in whole per cent. `depth` runs from 0 at the inner edge of the ring to 1 at its outer edge."""
     log_odds = EDGE * (1 - 2 * depth) + OFFSET * (draw.uniform() + draw.uniform() - 1)
     return round(1 / (1 + exp(-log_odds)), 2)

@@ -1,1 +1,1 @@
-"""Files of recorded movements."""
+"""Reads files of recorded movements, with one module for each format."""

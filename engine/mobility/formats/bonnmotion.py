@@ -1,7 +1,7 @@
-"""BonnMotion's `.movements`: a line a node, with time, x and y of every place, and a height in three dimensions.
+"""Reads BonnMotion's `.movements` files: one line for each node, with the time, x, y and perhaps z of every waypoint.
 
 BonnMotion begins a file of three dimensions with #3D. Files for OMNeT++ lack that line, so the times must tell how many
-numbers a place has. Where they do not, the user chooses.
+numbers a waypoint has. Where they do not, the user chooses.
 
 Source: Aschenbruck et al.: BonnMotion, a Mobility Scenario Generation and Analysis Tool (2010).
 """
@@ -17,13 +17,13 @@ from engine.networks.formats.cells import is_number
 from engine.networks.formats.format import Content, UnclearFormat
 
 FLAT, HIGH = 3, 4
-"""Numbers a place."""
+"""The numbers in one waypoint, without and with a height."""
 ORDER = ("time", "x", "y")
 _HEADER = re.compile(r"^[ \t]*#[ \t]*3D[ \t\r]*$", re.MULTILINE | re.IGNORECASE)
 
 
 def _numbers(content: Content) -> list[list[float]]:
-    """The lines; none if one has anything but numbers."""
+    """Return the numbers of each line, or no lines if the file has anything other than numbers."""
     lines = [fields for _, fields in lines_of(content)]
     if not all(is_number(cell) for fields in lines for cell in fields):
         return []
@@ -31,7 +31,7 @@ def _numbers(content: Content) -> list[list[float]]:
 
 
 def _fit(lines: list[list[float]], size: int) -> int:
-    """How well the lines divide into places of this size: 0 not at all, 1 with jumps, 2 as BonnMotion writes them."""
+    """Return how well the lines divide into waypoints of this size: 0 not at all, 1 with jumps, 2 without jumps."""
     if not lines or any(len(line) % size or line[0] < 0 for line in lines):
         return 0
     shortest = min((b - a for line in lines for a, b in pairwise(line[::size])), default=1)
@@ -39,7 +39,7 @@ def _fit(lines: list[list[float]], size: int) -> int:
 
 
 def _sizes(content: Content, lines: list[list[float]]) -> list[int]:
-    """The sizes of a place that fit best."""
+    """Return the numbers per waypoint (3, 4 or both) that fit the lines best."""
     if _HEADER.search(content.text):
         return [HIGH] if _fit(lines, HIGH) else []
     fits = {size: _fit(lines, size) for size in (FLAT, HIGH)}
@@ -85,7 +85,7 @@ def _recognises(content: Content) -> bool:
 
 
 def _is_certain(content: Content) -> bool:
-    """Raises UnclearFormat if both sizes fit equally well: the nodes begin at the same places, but move differently."""
+    """Return whether the file is BonnMotion's. Raises UnclearFormat if it fits both with and without heights."""
     lines = [] if titles_against(content, ORDER) else _numbers(content)
     sizes = [size for size in _sizes(content, lines) if _are_paths(content, lines, size)]
     if len(sizes) == 2:
@@ -97,6 +97,7 @@ def _is_certain(content: Content) -> bool:
 
 
 def _only_by_choice(content: Content) -> bool:
+    """Recognise no file, so that the format is used only if the user names it."""
     return False
 
 
@@ -117,6 +118,7 @@ def _read_with_heights(content: Content, draft: Draft) -> None:
 
 
 def _read_places(content: Content, draft: Draft, size: int) -> None:
+    """Add the waypoints of all lines to the draft. Each waypoint has `size` numbers."""
     for k, (where, fields) in enumerate(lines_of(content)):
         node = draft.node(str(k), where)
         if len(fields) % size:

@@ -1,4 +1,4 @@
-"""Titles in a comment above lines of numbers. They count for more than the order that a format expects."""
+"""Finds column names in a comment above lines of numbers. They take precedence over the order that a format expects."""
 
 from collections.abc import Sequence
 
@@ -11,7 +11,7 @@ from engine.networks.formats.titles import columns_of
 
 
 def titles_against(content: Content, order: Sequence[str]) -> list[str]:
-    """The titles above the first line, if they deny that its columns have this order, in seconds and metres."""
+    """Return the column names in the leading comments if they contradict this order in seconds and metres."""
     comments: list[list[str]] = []
     for line in content.text.split("\n", SAMPLE)[:SAMPLE]:
         fields, _, comment = line.partition("#")
@@ -24,6 +24,7 @@ def titles_against(content: Content, order: Sequence[str]) -> list[str]:
 
 
 def _deny(titles: list[str], order: Sequence[str]) -> bool:
+    """Return whether the column names state another order of the columns, or units other than seconds and metres."""
     columns = columns_of(titles)
     if (time := time_column(titles)) is not None:
         columns["time"] = time

@@ -1,4 +1,4 @@
-"""Movement files of Cooja's plugin Mobility: a line a place, with the mote's number from 0 on, time, x and y.
+"""Reads the files of Cooja's Mobility plugin: each line has a mote's number (from 0 on), a time, x and y.
 
 A mote stays where it is until the time of its next line, and then jumps. The motes themselves are in the simulation file,
 `.csc`, which is a network file.
@@ -28,7 +28,7 @@ def _recognises(content: Content) -> bool:
 
 
 def _is_certain(content: Content) -> bool:
-    """Titles that say otherwise make the file a table. Raises UnclearFormat if they do not stand where a table has them."""
+    """Return whether the file is Cooja's. Raises UnclearFormat if a distant comment names other columns."""
     if not _has_motes(content):
         return False
     titles = titles_against(content, ORDER)

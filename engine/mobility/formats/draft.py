@@ -1,4 +1,4 @@
-"""The paths of nodes while a file is being read. All formats add stops here, where they are checked.
+"""Collects the paths of nodes while a movement file is being read, and checks every waypoint.
 
 Movement files number their nodes. In a given network number k is its k-th node; without one the numbers become the ids of
 a network of their own.
@@ -23,7 +23,7 @@ from engine.networks.geo_origin import GeoOrigin, Place
 
 
 class Stop(NamedTuple):
-    """At (x, y) at this time."""
+    """A waypoint: the node is at (x, y) at time t."""
 
     t: float
     x: float
@@ -32,7 +32,7 @@ class Stop(NamedTuple):
 
 @dataclass(frozen=True)
 class MovementFile:
-    """Movements that were read, and the network that they imply: all nodes at their first places, linked by a range.
+    """The movements of a file, and the network that they imply: the nodes at their first positions, linked by a range.
 
     notes: those of the network's notes that are about the movements.
     """
@@ -43,7 +43,7 @@ class MovementFile:
 
 
 class Draft:
-    """Stops so far; `where` in its methods is the place in the file, for errors. All methods raise ScenarioError.
+    """The waypoints read so far. `where` is the location in the file, for errors. All methods raise ScenarioError.
 
     nodes, origin: the ids and the geographic origin of a given network.
     """
@@ -58,7 +58,7 @@ class Draft:
         self.names: dict[int, str] = {}  # of a file that names its nodes, without a given network
 
     def node(self, cell: str, where: str) -> int:
-        """The number of a node."""
+        """Return the node number in a cell, after checking that the given network has such a node."""
         if not cell.isascii() or not cell.isdigit() or len(cell) > 9:
             raise ScenarioError(where, cell[:60], "the number of a node: 0, 1, 2 …", "not a node")
         number = int(cell)
@@ -68,13 +68,13 @@ class Draft:
         return number
 
     def named(self, ids: Sequence[str], wheres: Sequence[str]) -> list[int]:
-        """The number for each id. They are the ids of the given network, else its numbers."""
+        """Return the node number for each id. Ids that the given network lacks may be its node numbers instead."""
         if self.nodes is None:
             self.names = dict(enumerate(dict.fromkeys(ids)))
         numbers = {node: k for k, node in enumerate(self.nodes or self.names.values())}
         if all(node in numbers for node in ids):
             return [numbers[node] for node in ids]
-        # Some ids of the network beside unknown ones are a mistake, unless the file counts from 0.
+        # A mixture of known and unknown ids is an error, unless the file counts from 0.
         if all(node.isdigit() for node in ids) and ("0" in ids or not any(node in numbers for node in ids)):
             self.notes.append(
                 "the file's ids are not the network's ids, so 0 was read as the first node, 1 as the second, and so on"
@@ -84,7 +84,7 @@ class Draft:
         raise ScenarioError(where, node[:60], one_of(node, list(numbers)), "unknown node")
 
     def on_map(self, places: Sequence[Place], where: str) -> list[tuple[float, float]]:
-        """x and y in metres for latitudes and longitudes: on the network's map if it has one, else on a new map."""
+        """Return x and y in metres for latitudes and longitudes, on the network's map or else on a new map."""
         self.in_degrees = True
         if self.origin is not None and self.origin.globe:
             allowed = "a network that spans at most 45 degrees of latitude and longitude"
@@ -101,7 +101,7 @@ class Draft:
         return flat(places)
 
     def stop(self, node: int, stop: Stop, where: str) -> None:
-        """The node's next place."""
+        """Append a waypoint to the node's path."""
         stops = self.stops[node]
         if len(self.stops) > MAX_NODES:
             raise ScenarioError(
@@ -119,7 +119,7 @@ class Draft:
         stops.append(stop)
 
     def finish(self, kind: str, name: str) -> MovementFile:
-        """The trace and its network; `name`: what errors call the file."""
+        """Return the movements and their network. `kind` is the format, and `name` is the file's name for errors."""
         ids = {
             k: self.names.get(k, str(k)) if self.nodes is None else self.nodes[k] for k in sorted(self.stops)
         }
@@ -138,7 +138,7 @@ class Draft:
 
 
 def number(cell: str, where: str) -> float:
-    """A number in a file. Raises ScenarioError."""
+    """Return the number in a cell. Raises ScenarioError."""
     if not is_number(cell):
         raise ScenarioError(where, cell[:60], "a number, such as 12.5", "not a number")
     return float(cell)

@@ -1,4 +1,4 @@
-"""The interface of all formats of movement files: one file with a `Format`, and one line in the registry beside it."""
+"""Defines the interface of movement formats. Each format is one file with a `Format`, and one entry in `registry`."""
 
 from collections.abc import Callable
 from typing import NamedTuple
@@ -8,11 +8,11 @@ from engine.networks.formats.format import Content
 
 
 class Format(NamedTuple):
-    """A format of movement files. `name`: for programs, `title`: for people. `read` raises ScenarioError.
+    """A format of movement files. `name` is for programs, and `title` is for people. `read` raises ScenarioError.
 
-    recognises: among movement files; is_certain: also where the file might be a network, by its first lines. It raises
-    UnclearFormat if the file has two meanings in this format.
-    extensions: the usual ones, such as ".dat"; has_columns: a table, whose columns a user may name.
+    recognises: whether a file that is known to hold movements has this format.
+    is_certain: whether the first lines rule out that the file is a network. It raises UnclearFormat if they are ambiguous.
+    extensions: the usual file extensions, such as ".dat". has_columns: the format is a table, so `--columns` applies.
     """
 
     name: str
@@ -26,12 +26,12 @@ class Format(NamedTuple):
 
     @property
     def choice(self) -> str:
-        """What `--format` calls it: the alias where a network format has the same name."""
+        """The name for `--format`, which is the alias if a network format has the same name."""
         return self.alias or self.name
 
 
 def lines_of(content: Content) -> list[tuple[str, list[str]]]:
-    """(place, fields) of every line that has some; comments begin with #."""
+    """Return the location and the fields of every line that has fields. Comments begin with #."""
     lines = enumerate(content.text.splitlines(), 1)
     found = [(f"{content.name}, line {number}", line.partition("#")[0].split()) for number, line in lines]
     return [(where, fields) for where, fields in found if fields]

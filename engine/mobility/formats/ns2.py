@@ -1,11 +1,11 @@
-"""Movements for ns-2, as its tool `setdest` and many generators write them: where nodes start, and who goes where how fast.
+"""Reads the movement scripts of ns-2, as its tool `setdest` and many generators write them.
 
     $node_(3) set X_ 8.0
     $ns_ at 2.0 "$node_(3) setdest 90.0 44.0 1.5"
     $ns_ at 9.0 "$node_(3) set X_ 400.0"
 
-The script runs before the simulation does: start places count wherever they stand, and timed commands in the order of their
-times. Whoever is sent elsewhere on the way turns round there and then. A timed `set` is a jump, which ends a walk.
+The script runs before the simulation, so initial positions count wherever they are written, and timed commands apply in
+the order of their times. A node that gets a new destination turns at once. A timed `set` is a jump, which ends a movement.
 
 Source: ns-3's Ns2MobilityHelper, which reads the same three commands.
 """
@@ -31,7 +31,7 @@ _SCRIPT = re.compile(r"^[^#\n]*?\$node_?\([^()\n]*\)[ \t]+set(?:dest|[ \t]+[XYZ]
 
 
 class _Command(NamedTuple):
-    """A jump along one axis, or a walk if it has a speed. Without a time it gives a start place."""
+    """A jump along one axis, or a movement if it has a speed. Without a time, it sets the initial position."""
 
     where: str
     t: float | None
@@ -76,7 +76,7 @@ def _read(content: Content, draft: Draft) -> None:
 
 
 def _commands_in(line: str) -> Iterator[tuple[str | None, str]]:
-    """(time, command) for each command of a line, up to a comment. Semicolons divide commands."""
+    """Yield the time (or None) and the text of each command in a line, up to a comment. Semicolons divide commands."""
     for found in _COMMAND.finditer(line):
         if line[found.start() - 1 : found.start()] == "#" or line.startswith("#"):
             return
@@ -86,10 +86,10 @@ def _commands_in(line: str) -> Iterator[tuple[str | None, str]]:
 
 
 def _follow(node: int, commands: list[_Command], draft: Draft) -> None:
-    """Add the stops of one node."""
+    """Add the waypoints that result from the commands of one node. Raises ScenarioError."""
     start = {axis: value for command in commands if command.t is None for axis, value in command.to.items()}
     timed = sorted(((c.t, c) for c in commands if c.t is not None), key=lambda pair: pair[0])
-    # Jumps give the start place too: at second 0, or where nothing else does.
+    # A jump also sets the initial position if it happens at second 0, or if no other command does.
     while timed and timed[0][1].speed is None and (timed[0][0] == 0 or len(start) < 2):
         start |= timed.pop(0)[1].to
     if len(start) < 2:
@@ -112,7 +112,7 @@ def _follow(node: int, commands: list[_Command], draft: Draft) -> None:
 
 
 def _turn(stops: list[Stop], t: float) -> Stop:
-    """Where the node is at time t; it does not go on to its last stop if that is later."""
+    """Return the node's position at time t. If the node has not reached its last waypoint by then, remove that waypoint."""
     last = stops[-1]
     if t >= last.t or len(stops) == 1:
         return Stop(t, last.x, last.y)

@@ -1,4 +1,4 @@
-"""The formats of movement files. A new one is a file beside this one, and a name here."""
+"""Lists the formats of movement files, and reads a file in the format that fits. Add a new format to `FORMATS`."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -32,9 +32,9 @@ def read_movements(
     header: int | None = None,
     origin: GeoOrigin | None = None,
 ) -> MovementFile:
-    """The movements in a file; `nodes`: the ids of the network that moves. `format` and `columns` say what the file is.
+    """Return the movements in a file. `nodes` are the ids of the network whose nodes move.
 
-    `origin`: that of the network, around which latitudes and longitudes are projected.
+    `origin` is the network's geographic origin. `format`, `columns`, `sheet` and `header` are the user's options.
 
     Raises: ScenarioError naming the line, the value and the remedy; UnclearFormat if no format fits, or several do.
     """
@@ -56,20 +56,21 @@ def read_movements(
 
 
 def readings_of(form: Format, content: Content) -> list[Reading]:
-    """The readings in this format that fit, also where the file might be a network. Raises ScenarioError."""
+    """Return the readings in this format that fit, even if the file could be a network. Raises ScenarioError."""
     if form is TABLE:
         return table_readings(content)
     return [Reading(form.choice)] if form.is_certain(content.sample) else []
 
 
 def read_with(form: Format, content: Content, draft: Draft) -> MovementFile:
-    """The movements in this format. Raises ScenarioError."""
+    """Read the file in this format, and return its movements. Raises ScenarioError."""
     form.read(content, draft)
     found = draft.finish(form.name, content.name)
     return replace(found, network=replace(found.network, read_as=draft.read_as, sheet=content.sheet))
 
 
 def _named(name: str) -> Format:
+    """Return the format with this name. Raises ScenarioError."""
     for form in FORMATS:
         if name.lower() in (form.name, form.choice):
             return form

@@ -1,6 +1,6 @@
-"""Tables with a row for each place of a node: time, id, and x and y or latitude and longitude.
+"""Reads tables of movements: each row has a time, an id, and either x and y or a latitude and a longitude.
 
-Nodes wait at their first place, and then go straight from one to the next. The rows may come in any order.
+A node waits at its first position, and then moves straight from each position to the next. The rows may be in any order.
 """
 
 from collections import Counter
@@ -201,7 +201,7 @@ def _add_waypoints(
 def _positions(
     content: Content, table: Table, columns: dict[str, int], draft: Draft
 ) -> dict[int, tuple[float, float]]:
-    """x and y in metres by the index of the row, for all rows that have a place."""
+    """Return x and y in metres by the index of the row, for all rows that have a position."""
     if "x" in columns and not content.columns:
         columns = with_degrees(table, columns, bool(table.titles), draft.notes)
     if "x" in columns:

@@ -1,4 +1,4 @@
-"""The former place of `engine.networks.formats.times`, which contact traces use too."""
+"""Keeps the released names that have moved to `engine.networks.formats.times`."""
 
 from engine.networks.formats.times import DAY_S as DAY_S
 from engine.networks.formats.times import date_column as date_column

@@ -1,1 +1,1 @@
-"""The built-in networks as JSON; `bake` writes them, `docs/data.md` says whose they are."""
+"""Holds the built-in networks as JSON. `bake` writes the files, and `docs/data.md` credits their sources."""

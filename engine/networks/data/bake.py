@@ -23,7 +23,7 @@ SCALE = 40.0
 
 
 def freifunk(source: Path) -> dict[str, Any]:
-    """A city: ids, names, drawing, links with transmit qualities.
+    """Return the ids, names, drawing and links of a Freifunk city network, with the links' transmit qualities.
 
     Many routers stand in private homes and are named after the address, so their names and coordinates are left out.
     `ic-0`, which meshnet-lab adds to join separate segments, is not a router and is left out.
@@ -54,6 +54,7 @@ def freifunk(source: Path) -> dict[str, Any]:
 def _draw_city(
     n: int, links: list[tuple[int, int]], where: list[tuple[float, float] | None]
 ) -> tuple[list[float], list[float]]:
+    """Return x and y of all nodes, with the components side by side. `where` has longitudes and latitudes."""
     adjacency: list[list[int]] = [[] for _ in range(n)]
     for i, j in links:
         adjacency[i].append(j)
@@ -87,7 +88,7 @@ def mesh17(source: Path) -> dict[str, Any]:
 
 
 def iotlab(source: Path) -> dict[str, Any]:
-    """A testbed, in metres. Motes above one another are drawn 0.3 m apart so that both can be clicked."""
+    """Return a testbed's positions in metres. Stacked motes are drawn 0.3 m apart, so that both can be clicked."""
     with source.open(encoding="utf-8") as lines:
         rows = list(csv.DictReader(lines))
     taken: dict[tuple[float, float], int] = {}
@@ -116,7 +117,7 @@ def main(sources: Path) -> None:
 
 
 def _write(name: str, data: dict[str, Any]) -> None:
-    """One column a line: compact, and a change shows which column changed."""
+    """Write a network with one field on each line, so that a diff shows which field has changed."""
     columns = [
         f"{json.dumps(k)}:{json.dumps(v, ensure_ascii=False, separators=(',', ':'))}" for k, v in data.items()
     ]

@@ -1,11 +1,11 @@
-"""Drawing a real mesh: geography pulled apart by force until downtown and hubs can be read.
+"""Draws a real mesh network by spreading its geography out until the city centre and the hubs are readable.
 
-Theory of operation. On a true map a city mesh is one black blot with a few far outliers. So each connected
-part is drawn by itself: ranks of latitude and longitude, mixed with the distances themselves squeezed, spread
-the nodes over the sheet while north stays up (a node's anchor). Springs along links, repulsion among near
-nodes and a weak pull to the anchors then settle it; hubs get the room that their leaves need.
+On a true map, a city mesh is one dense blot with a few distant outliers. Each component is therefore drawn by itself.
+Every node gets an anchor from the ranks of its latitude and longitude, mixed with its compressed distance from the
+centre, so north stays at the top. Springs along links, repulsion among close nodes and a weak pull towards the anchors
+then settle the drawing. Hubs get the room that their leaves need.
 
-Slow (minutes for the biggest network), so it runs when the data is baked, never in the product.
+This takes minutes for the largest network, so it runs only when the built-in data is generated.
 """
 
 import math
@@ -21,11 +21,11 @@ Point = tuple[float, float]
 def draw_mapped(
     adjacency: Sequence[Sequence[int]], where: Sequence[Point | None], rounds: int = 300
 ) -> list[Point]:
-    """One connected part, about 1 × 1 of room a node. where: (longitude, latitude) scaled alike, or None."""
+    """Return positions for one component, with about 1 × 1 of room for each node. `where` has map coordinates or None."""
     n = len(adjacency)
     if n == 1:
         return [(0.0, 0.0)]
-    # The anchors lie wider than the stage: repulsion alone would make a disc.
+    # The anchors lie wider than the picture, because repulsion alone would make a disc.
     width = math.sqrt(n * ASPECT * 1.6)
     height = n / width
     anchors = _anchors(adjacency, where, width, height)
@@ -55,7 +55,7 @@ def draw_mapped(
 
 
 def _repulsion(x: list[float], y: list[float], degree: Sequence[int]) -> tuple[list[float], list[float]]:
-    """Inverse distance up to five units, through buckets; hubs push harder."""
+    """Return the forces by which nodes up to five units apart repel each other. Hubs push harder."""
     reach = 5.0
     n = len(x)
     fx, fy = [0.0] * n, [0.0] * n
@@ -81,7 +81,7 @@ def _repulsion(x: list[float], y: list[float], degree: Sequence[int]) -> tuple[l
 def _anchors(
     adjacency: Sequence[Sequence[int]], where: Sequence[Point | None], width: float, height: float
 ) -> list[Point]:
-    """Where each node is drawn towards, within width × height around the origin, y downwards."""
+    """Return the point towards which each node is pulled, within width × height around the origin, y downwards."""
     known = [v for v, p in enumerate(where) if p is not None]
     points: list[Point | None] = [None] * len(where)
     if known:
@@ -103,7 +103,7 @@ def _anchors(
 
 
 def _spread(values: list[float], length: float) -> list[float]:
-    """Half by rank, half by squeezed distance from the median, together about `length` long."""
+    """Spread the values over about `length`, partly by rank and partly by compressed distance from the median."""
     n = len(values)
     order = sorted(range(n), key=lambda i: (values[i], i))
     rank = [0.0] * n

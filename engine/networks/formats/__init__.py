@@ -1,1 +1,1 @@
-"""Network files: one format a module."""
+"""Reads and writes network files, with one module for each format."""

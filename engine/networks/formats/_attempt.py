@@ -69,6 +69,7 @@ class Attempt(Generic[T]):
 
     @cached_property
     def outcome(self) -> T | ScenarioError:
+        """The result of reading the sheet, or the error that the reader raised."""
         try:
             self.content.sheets.check(self.content.sheet)
             return self.read(self.reading.format, self.content)
@@ -85,17 +86,19 @@ class Attempt(Generic[T]):
 
     @property
     def links(self) -> int:
+        """The number of links."""
         return len(self.result.network.topology.links) if self.result else 0
 
     @property
     def has_links(self) -> bool:
+        """Whether the result has links or, after an error, whether the format would have given links."""
         if self.result is None:
             return self.reading.format not in _WITHOUT_LINKS
         return bool(self.links)
 
     @cached_property
     def meaning(self) -> object:
-        """What two readings must share to be the same: nodes and links in any order, and everything else."""
+        """The value by which two results are compared. The order of nodes and links does not matter."""
         if self.result is None:
             return self.outcome
         topology = self.result.network.topology

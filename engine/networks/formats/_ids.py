@@ -13,7 +13,7 @@ _NO_NODE = re.compile(
 def whole_numbers(cells: list[str]) -> dict[str, str]:
     """Return `2` for each cell such as `2.0`, or nothing if any such cell has a fraction.
 
-    >>> whole_numbers(["2.0", "a"]), _whole_numbers(["2.0", "2.1"])
+    >>> whole_numbers(["2.0", "a"]), whole_numbers(["2.0", "2.1"])
     ({'2.0': '2'}, {})
     """
     numbers = {c: n for c in cells if ("." in c or "," in c) and (n := number_in(c)) is not None}

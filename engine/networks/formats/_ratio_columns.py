@@ -140,6 +140,7 @@ def counted_shares(table: Table, used: Columns) -> list[float]:
 
 @once
 def _shares_of(table: Table, *counts: tuple[str, int]) -> list[float]:
+    """Compute `counted_shares` for these pairs of a role and a column."""
     roles, shares = [role for role, _ in counts], []
     for cells in zip(*(cells_of(table, k) for _, k in counts), strict=True):
         a, b = (0.0 if cell in MISSING else nan if (n := number_in(cell)) is None else n for cell in cells)
@@ -157,6 +158,7 @@ def _shares_of(table: Table, *counts: tuple[str, int]) -> list[float]:
 
 
 def has_time(used: Columns) -> bool:
+    """Return whether the roles include a time, so that the links are a trace."""
     return "time" in used or "start" in used
 
 

@@ -10,7 +10,7 @@ from engine.networks.formats.scales import shares_in
 from engine.networks.formats.titles import is_count_of, is_delivery_ratio, is_loss
 
 FEW_COLUMNS = 4
-"""Among more columns than these, a zero below an unknown name is an attribute like any other."""
+"""Among more columns than these, a zero in a column with an unknown name is an ordinary value."""
 Pairs = Sequence[tuple[str, ...]]
 
 

@@ -1,4 +1,4 @@
-"""Attributes of nodes and links in graph files: a position in its many spellings, and notes on what is not used."""
+"""Reads the attributes of nodes and links in graph files: finds positions, and notes the attributes that are not used."""
 
 import re
 from collections.abc import Collection, Mapping
@@ -17,7 +17,7 @@ _WEIGHTS = ("weight", "cost", "value")
 
 
 def number_in(value: object) -> float | None:
-    """The number that a value is or spells; None: it is none."""
+    """Return the number that a value is or spells, or None."""
     if isinstance(value, str):
         return float(value) if _NUMBER.fullmatch(value.strip()) else None
     return value if isinstance(value, int | float) and not isinstance(value, bool) else None
@@ -47,7 +47,7 @@ def position_in(fields: Mapping[str, Any]) -> tuple[list[float], tuple[str, ...]
 
 @dataclass
 class Unused:
-    """What a file says and a network cannot hold. A reader collects it here, and adds `notes()` to its own."""
+    """Collects the attributes and sections of a file that a network cannot hold. A reader adds `notes()` to its notes."""
 
     of_nodes: dict[str, None] = field(default_factory=dict)
     of_links: dict[str, None] = field(default_factory=dict)
@@ -55,22 +55,22 @@ class Unused:
     is_directed: bool = False
 
     def node(self, fields: Mapping[str, Any], used: Collection[str], *, has_place: bool = False) -> None:
-        """Keeps the names of a node's attributes that are not among `used`."""
+        """Record the names of a node's attributes that are not among `used`."""
         known = (*used, *LATITUDE, *LONGITUDE) if has_place else used
         self.of_nodes.update((key, None) for key in fields if key.lower() not in known)
 
     def link(self, fields: Mapping[str, Any], used: Collection[str] = ()) -> None:
-        """The same for a link. A weight of 1 says nothing: programs write it where there is none."""
+        """Record a link's unused attributes. A weight of 1 does not count, because programs write it by default."""
         for key, value in fields.items():
             if key not in used and not (key in _WEIGHTS and number_in(value) == 1):
                 self.of_links[key] = None
 
     def part(self, name: str) -> None:
-        """A section or element that is not read."""
+        """Record a section or an element of the file that is not read."""
         self.parts[name] = None
 
     def notes(self) -> list[str]:
-        """One note for each kind."""
+        """Return one note each on directions, node attributes, link attributes and sections, if any were left out."""
         kinds = {
             "attributes of nodes": self.of_nodes,
             "attributes of links": self.of_links,

@@ -1,4 +1,4 @@
-"""One cell of a table: numbers as people write them, names, and ids that stay text in a spreadsheet."""
+"""Interprets single cells of a table: numbers as people write them, names, and ids that must stay text in a spreadsheet."""
 
 import json
 import re
@@ -83,12 +83,12 @@ _SYNTAX = re.compile(
 
 
 def is_number(cell: str) -> bool:
-    """Whether it is a number as programs write it."""
+    """Return whether the cell is a number as programs write it, without a decimal comma or groups of digits."""
     return _NUMBER.fullmatch(cell) is not None
 
 
 def number_in(cell: str) -> float | None:
-    """The number, also with a decimal comma or groups of digits; None where there is none."""
+    """Return the number in the cell, which may have a decimal comma or groups of digits, or None."""
     if len(cell) > 60:
         return None
     if _NUMBER.fullmatch(cell):  # the usual case, without the cost of translating
@@ -134,14 +134,14 @@ def degrees_in(cell: str) -> float | None:
 
 
 def is_name(cell: str) -> bool:
-    """Whether it looks like the name of a node, not like a piece of a sentence, a program or a log."""
+    """Return whether the cell looks like the name of a node, and not like part of a sentence, a program or a log."""
     if cell.isalnum() or _TUPLE.fullmatch(cell) or _IPV6_PREFIX.fullmatch(cell):
         return True
     return 0 < len(cell) <= 200 and cell.count(" ") < 5 and _SYNTAX.search(cell) is None
 
 
 def names_total(cell: str) -> bool:
-    """Whether it may be the label of a total, as a cell beside an empty id or at the edge of a matrix."""
+    """Return whether the cell may be the label of a total, if it is beside an empty id or at the edge of a matrix."""
     return cell == "All" or TOTAL.fullmatch(cell) is not None  # pandas calls its margins All
 
 
@@ -185,12 +185,13 @@ def spelling_of(name: str) -> str:
 
 
 def are_alike(these: Sequence[str], those: Sequence[str]) -> bool:
-    """Whether two columns are two names for the same nodes."""
+    """Return whether two columns correspond one to one, as the ids and the names of the same nodes do."""
     pairs = set(zip(these, those, strict=False))
     return len(these) == len(those) and len(pairs) == len(set(these)) == len(set(those))
 
 
 def _is_changed_by_spreadsheets(text: str) -> bool:
+    """Return whether the text would be read as a formula, a number in another spelling, or a total."""
     bare = text.lstrip("'")
     if _INTEGER.fullmatch(bare):
         return False
@@ -200,7 +201,7 @@ def _is_changed_by_spreadsheets(text: str) -> bool:
 
 
 def as_cell(text: str) -> str:
-    """An id in a CSV file. An apostrophe keeps a spreadsheet from taking it for a formula or a number."""
+    """Return an id as a CSV cell. An apostrophe keeps a spreadsheet from taking it for a formula or a number."""
     text = "'" + text if _is_changed_by_spreadsheets(text) else text
     return text if _is_plain(text) and not text.startswith("//") else '"' + text.replace('"', '""') + '"'
 
@@ -213,7 +214,7 @@ def from_cell(cell: str) -> str:
 
 
 def as_field(text: str) -> str:
-    """An id in an edge list: plain, or a JSON string in which nothing begins as a formula does."""
+    """Return an id as a field of an edge list: plain, or as a JSON string in which nothing begins like a formula."""
     if _INTEGER.fullmatch(text) or (_is_plain(text) and text[0] not in "-@/"):
         return text
     quoted = json.dumps(text, ensure_ascii=False)
@@ -221,4 +222,5 @@ def as_field(text: str) -> str:
 
 
 def _is_plain(text: str) -> bool:
+    """Return whether the text can be written without quotes."""
     return text.isascii() and all(c.isalnum() or c in "._-:/@" for c in text)

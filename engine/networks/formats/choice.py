@@ -1,4 +1,4 @@
-"""The rule that chooses between the ways to read a file: list every reading that fits, and compare the results.
+"""Chooses between the readings of a file, by comparing the networks that all fitting readings give.
 
 A reading is a set of options that a user could give: a format, a sheet, a header line and the meaning of the columns.
 The formats only list readings, each with the strength of its evidence; they never choose. This module reads the file
@@ -52,7 +52,7 @@ class Candidate(NamedTuple):
 
 
 class Question(UnclearFormat):
-    """The user has to choose one of `readings`."""
+    """The error that asks the user to choose one of `readings`."""
 
     def __init__(
         self, path: str, value: object, problem: str, readings: Sequence[Candidate], more: str
@@ -64,7 +64,7 @@ class Question(UnclearFormat):
 
 
 class SeveralTables(ScenarioError):
-    """A sheet or a text has a header in each of `lines`."""
+    """The error for a sheet or a text that has several tables. `lines` are the lines of their headers."""
 
     def __init__(self, path: str, header: Sequence[str], lines: Sequence[int]) -> None:
         super().__init__(path, ", ".join(header)[:60], "one table per file", "a second table")
@@ -165,7 +165,7 @@ def _readings(sheet: Content, listed: Callable[[Content], list[Reading]]) -> lis
 
 
 def _gives_way(attempt: Attempt[T], other: Attempt[T]) -> bool:
-    """Whether a sheet without links only accompanies a sheet of links, as a list of their nodes does."""
+    """Return whether a sheet without links only accompanies the other sheet's links, as a list of their nodes does."""
     if attempt.sheet_index == other.sheet_index or attempt.has_links or not other.has_links:
         return False
     is_lesser = len(attempt.nodes) <= len(other.nodes) or not attempt.nodes.isdisjoint(other.nodes)
@@ -231,7 +231,7 @@ def _percent(share: float) -> str:
 
 
 def _first_link(topology: Explicit) -> str:
-    """When and how well the first link works, which tells candidates with the same links apart."""
+    """Describe when and how well the first link works, which tells candidates with the same links apart."""
     if topology.trace is None:
         shares = dict.fromkeys(_percent(q) for pair in (topology.quality or ())[:1] for q in pair if q)
         return f" delivers {' and back '.join(shares)}" if shares else ""
@@ -244,6 +244,7 @@ def _first_link(topology: Explicit) -> str:
 
 
 def _candidate(attempt: Attempt[T], result: T) -> Candidate:
+    """Describe the result of an attempt for the user: its options, its size, and its first links or nodes."""
     content, topology = attempt.content, result.network.topology
     count = len(topology.nodes)
     if result.mobility is not None:

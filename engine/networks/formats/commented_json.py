@@ -1,4 +1,4 @@
-"""Any of the graph formats in JSON, below lines of comment: `// …`, `# …` or `/* … */`."""
+"""Reads any of the JSON graph formats below lines of comment: `// …`, `# …` or `/* … */`."""
 
 import re
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Simulations of Cooja, `.csc`: motes with their ids and positions.
+"""Reads Cooja's simulation files (`.csc`), which give the ids and positions of motes.
 
 Links follow from the range of a unit disk, or are listed with the share of frames that each direction delivers.
 """
@@ -40,11 +40,12 @@ def _read(content: Content) -> NetworkFile:
 
 
 def _texts(element: Any) -> dict[str, str]:
+    """Return the text of each element inside this element, by its tag."""
     return {local_name(part.tag): (part.text or "").strip() for part in element.iter()}
 
 
 def _position(mote: Any, texts: dict[str, str], where: str) -> list[float]:
-    """From <pos x="1" y="2"/>, or as older versions write it, <x>1</x><y>2</y><z>0</z>; empty if there is none."""
+    """Return x, y and z from <pos x="1" y="2"/>, or from the <x>, <y> and <z> of older versions, or nothing."""
     attributes = next((part.attrib for part in mote.iter() if local_name(part.tag) == "pos"), texts)
     if not attributes.get("x") and not attributes.get("y"):
         return []

@@ -1,4 +1,4 @@
-"""The coordinates in a table of positions or movements, in metres or degrees, whatever unit the table states."""
+"""Reads the coordinates in a table of positions or movements, and converts them to metres or degrees."""
 
 import re
 from dataclasses import replace
@@ -27,7 +27,7 @@ _STATED = re.compile(  # `coordinates are in cm`, `unit: km`, `x and y [ft]`, `#
 
 
 def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
-    """For each row x, y and perhaps z in metres; nothing where it has no place. Raises ScenarioError."""
+    """Return x, y and perhaps z in metres for each row; an empty list if it has no position. Raises ScenarioError."""
     scales = _scales(table, {axis: columns[axis] for axis in AXES if axis in columns}, LENGTHS)
     _check_decimal_marks(table, [(row, row.cells[columns[axis]]) for row in table.rows for axis in scales])
     positions = []
@@ -39,7 +39,7 @@ def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
 
 
 def places_in(table: Table, columns: dict[str, int]) -> list[Place | None]:
-    """For each row latitude and longitude in degrees; None where it has no place. Raises ScenarioError."""
+    """Return the latitude and longitude of each row in degrees; None if it has no position. Raises ScenarioError."""
     scales = _scales(table, {name: columns[name] for name in DEGREES}, ANGLES)
     return [_place(table, row, columns, scales) for row in table.rows]
 
@@ -63,7 +63,7 @@ def with_row_of_units(table: Table) -> Table:
 
 
 def is_in_metres(title: str) -> bool:
-    """Whether the title of an axis names no other unit."""
+    """Return whether the name of an axis states metres or no unit."""
     return LENGTHS.get(unit_of_axis(title) or "m") == 1
 
 
@@ -204,6 +204,7 @@ def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
 
 
 def _metres(table: Table, row: Row, column: int, scale: float) -> float:
+    """Return the length in a cell in metres. Raises ScenarioError."""
     metres = metres_in(row.cells[column], scale)
     if metres is None:
         where = f"{table.where(row)}, {table.title(column)}"
@@ -212,7 +213,7 @@ def _metres(table: Table, row: Row, column: int, scale: float) -> float:
 
 
 def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, float]) -> Place | None:
-    """None where the row gives none. Many programs write 0, 0 for unknown."""
+    """Return the row's latitude and longitude, or None if they are missing or 0, 0. Raises ScenarioError."""
     angles = []
     for name, (least, most) in DEGREES.items():
         cell = row.cells[columns[name]]

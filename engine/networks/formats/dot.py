@@ -1,4 +1,4 @@
-"""Graphviz, `.dot` and `.gv`: `graph { a -- b }` or `digraph { a -> b }`, with subgraphs, `label` and `pos`."""
+"""Reads Graphviz files (`.dot`, `.gv`): graphs and digraphs, with subgraphs and the attributes `label` and `pos`."""
 
 import html
 import re

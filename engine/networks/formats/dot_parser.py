@@ -1,7 +1,7 @@
-"""The DOT language of Graphviz, from text to nodes and edges.
+"""Parses the DOT language of Graphviz into nodes and edges.
 
-Own code, since pydot builds on a backtracking parser and PyGraphviz on a C library: this one reads each token once,
-and runs in a browser.
+This is our own code, because pydot builds on a backtracking parser and PyGraphviz on a C library. This parser reads each
+token once, and also runs in a browser.
 """
 
 import re
@@ -48,7 +48,7 @@ class DotGraph:
 
 
 def parse_dot(text: str, what: str) -> DotGraph:
-    """Raises ScenarioError with the line."""
+    """Return the first graph in the text. `what` is the file's name. Raises ScenarioError with the line."""
     return _Parser(text, what).parse()
 
 
@@ -72,7 +72,7 @@ def _tokens(text: str, what: str) -> Iterator[_Token]:
 
 
 def _end_of_html(text: str, start: int) -> int:
-    """Where the `>` that closes the `<` at `start` ends; 0: there is none."""
+    """Return the offset after the `>` that closes the `<` at `start`, or 0 if there is none."""
     depth = 0
     for angle in _ANGLE.finditer(text, start):
         depth += 1 if angle[0] == "<" else -1
@@ -82,7 +82,7 @@ def _end_of_html(text: str, start: int) -> int:
 
 
 class _Parser:
-    """Recursive descent; each method reads the part of the grammar that it is named after."""
+    """A recursive descent parser. Each method reads the part of the grammar that it is named after."""
 
     def __init__(self, text: str, what: str) -> None:
         self.what = what
@@ -185,12 +185,14 @@ class _Parser:
         return "".join(parts)
 
     def _take(self, kind: str) -> bool:
+        """Consume the next token if it is of this kind, and return whether it was."""
         if self.next.kind != kind:
             return False
         self.next = next(self.tokens)
         return True
 
     def _expect(self, kind: str) -> str:
+        """Consume the next token and return its text. Raises ScenarioError if it is of another kind."""
         text = self.next.text
         if not self._take(kind):
             raise self._error("a name" if kind == "id" else kind)

@@ -1,4 +1,4 @@
-"""A network while a file is being read. All formats add nodes and links here, where they are checked."""
+"""Collects the nodes and links of a network while a file is being read, and checks them for all formats."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -26,7 +26,7 @@ def own_unit(network: Network) -> str:
 
 @dataclass(frozen=True)
 class NetworkFile:
-    """A network that was read: a topology, the format it came in, and what a reader should know about it.
+    """A network that was read: its topology, the file's format, and notes for the user.
 
     needs_range: the file has positions only; `topology.range_m` is an offer that can be changed.
     read_as: for a table, one line that says which sheet, header, columns and rows were read.
@@ -45,7 +45,7 @@ class NetworkFile:
 
 @dataclass
 class Draft:
-    """Nodes and links so far; `where` in its methods is the place in the file, for errors."""
+    """The nodes and links read so far. In all methods, `where` is the location in the file, for errors."""
 
     nodes: dict[str, NodeSpec] = field(default_factory=dict)
     ids: list[str] = field(default_factory=list)  # in the order of the file
@@ -64,7 +64,7 @@ class Draft:
     origin: GeoOrigin | None = None
 
     def take_own_unit(self, value: object) -> None:
-        """Follow the attribute OWN_UNIT of a file that Ringcast wrote; None: the file does not have it."""
+        """Apply the attribute OWN_UNIT of a file that Ringcast wrote. The value is None for other files."""
         if value is not None:
             self.lists_links = True
             self.unit = "km" if value == "km" else "m"
@@ -78,7 +78,7 @@ class Draft:
         position: Sequence[object] = (),
         place: Place | None = None,
     ) -> str:
-        """A new node; position: (x, y) or (x, y, z) where known; place: latitude and longitude.
+        """Add a node and return its id. `position` is (x, y) or (x, y, z), and `place` is a latitude and a longitude.
 
         Raises: ScenarioError for an id that is taken or cannot be one.
         """
@@ -101,14 +101,14 @@ class Draft:
         return node
 
     def named(self, node: str, where: str) -> str:
-        """A node in a file that has no list of nodes: the first mention adds it.
+        """Return the id, and add the node at its first mention. This is for files without a list of nodes.
 
         Raises: ScenarioError for what cannot be an id.
         """
         return node if node in self.nodes else self.node(node, where)
 
     def end(self, raw: object, where: str) -> str:
-        """The id of a link's end. Many files name nodes in links only, so these are added.
+        """Return the id of a link's end. If the file has not listed that node, add it and count it for a note.
 
         Raises: ScenarioError for what cannot be an id.
         """
@@ -121,7 +121,7 @@ class Draft:
         return node
 
     def link(self, a: str, b: str, where: str, quality: tuple[float, float] | None = None) -> None:
-        """A link between known nodes; one that is already there (perhaps the other way round) is merged.
+        """Add a link between known nodes. A repetition in either direction is merged, and a self-loop is counted.
 
         Raises: ScenarioError for too many links.
         """
@@ -210,7 +210,7 @@ class Draft:
         )
 
     def _place_on_map(self, in_metres: bool) -> None:
-        """Draw nodes at their latitude and longitude, north at the top, where such a map can be read."""
+        """Project the nodes' latitudes and longitudes onto a map, unless the map would be unreadable."""
         if not self.places:
             return
         places = list(self.places.values())
@@ -241,7 +241,7 @@ class Draft:
             self.nodes[node] = self.nodes[node].model_copy(update={"x": x / unit, "y": y / unit})
 
     def _leave_out_unplaced(self, what: str) -> None:
-        """A range says nothing about a node without a position."""
+        """Remove the nodes without a position, which no range can link. Raises ScenarioError if none remains."""
         unplaced = [node for node, spec in self.nodes.items() if spec.x is None]
         if len(unplaced) == len(self.nodes):
             raise ScenarioError(
@@ -253,7 +253,7 @@ class Draft:
                 del self.nodes[node]
 
     def id_of(self, raw: object, where: str) -> str:
-        """An id as text.
+        """Check a value from the file, and return it as an id.
 
         Raises: ScenarioError for what cannot be an id.
         """
@@ -272,7 +272,7 @@ class Draft:
 
 
 def _coordinate(value: object, where: str) -> float | None:
-    """A coordinate, or None where none is given."""
+    """Return the value as a coordinate, or None if it is missing. Raises ScenarioError."""
     if value is None:
         return None
     if isinstance(value, bool) or not isinstance(value, int | float) or not abs(value) <= MAX_COORDINATE:

@@ -1,7 +1,7 @@
-"""The interface of all formats of network files.
+"""Defines the interface of network formats, and `Content`, the unpacked file that every format examines.
 
 A format is one file with a `Format`, and one line in `engine.networks.formats.registry`. Reading, writing, error messages,
-the command line and the page's list follow from there.
+the command line and the web UI's list of formats follow from there.
 """
 
 import re
@@ -50,14 +50,14 @@ _ROOT = re.compile(rb"<(?:[A-Za-z_][\w.-]*:)?([A-Za-z_][\w.-]*)")
 
 
 def shown_name(filename: str) -> str:
-    """A file's name fit for a message: no folders, nothing unprintable, not long."""
+    """Return a file's name for messages: without folders or unprintable characters, and shortened if it is long."""
     name = re.split(r"[\\/]", filename)[-1]
     name = name if len(name) <= 60 else f"{name[:43]}…{name[-16:]}"  # the extension stays
     return "".join(c if c.isprintable() else "?" for c in name) or "file"
 
 
 class UnclearFormat(ScenarioError):
-    """No format fits a file, or several do. `candidates`: the names of those to choose from, perhaps none."""
+    """The error if no format fits a file, or several do. `candidates` are the formats to choose from, if any."""
 
     def __init__(
         self, path: str, value: object, allowed: str, problem: str = "", candidates: Sequence[str] = ()
@@ -67,7 +67,7 @@ class UnclearFormat(ScenarioError):
 
 
 def _unpacked(data: bytes, name: str, max_size: int) -> bytes:
-    """What gzip packed. Unpacks no more than one byte beyond the limit, whatever the file would grow to."""
+    """Unpack gzip data, but no more than one byte beyond the limit. Raises ScenarioError."""
     unpacker = zlib.decompressobj(wbits=31)
     try:
         found = unpacker.decompress(data, max_size + 1)
@@ -134,7 +134,7 @@ def _checked(columns: Sequence[str]) -> tuple[str, ...]:
 
 
 class Content:
-    """What is in a file, unpacked if it was gzip; `name` is what errors call it.
+    """The bytes of a file, unpacked if it was gzip, with the user's options. `name` is the file's name for errors.
 
     `extension`: of the name, in lower case, such as ".csv"; empty where there is none. `columns`: what the user says each
     column of a table is, from COLUMNS. `is_chosen`: the user named the format, so its reader need not doubt it.
@@ -212,6 +212,7 @@ class Content:
 
     @cached_property
     def _decoded(self) -> tuple[str, str]:
+        """The text, and a note on its encoding, which may be empty."""
         text, note = decoded(self.data, self.name, self.max_size)
         refuse_python(text, self.name)
         return text, note
@@ -223,7 +224,7 @@ class Content:
 
     @property
     def notes(self) -> tuple[str, ...]:
-        """What a reader should know about the decoding. XML names its own encoding. Raises ScenarioError."""
+        """The notes for the user on the encoding. XML has none, as it names its own. Raises ScenarioError."""
         return () if self.is_xml or not self._decoded[1] else (self._decoded[1],)
 
     @cached_property
@@ -244,13 +245,14 @@ class Content:
 
     @cached_property
     def json(self) -> Any:
-        """The JSON data; None where it is none. Raises ScenarioError for broken JSON."""
+        """The JSON data, or None if the file is not JSON. Raises ScenarioError for broken JSON."""
         if self.is_xml or self.is_k7 or self.extension in _BEGIN_LIKE_JSON or not _JSON.match(self.text):
             return None
         return parse_json(self.text, self.name, self.max_size, finite=False)
 
     @property
     def _start(self) -> bytes:
+        """The first bytes, without a byte order mark, white space and the zero bytes of UTF-16."""
         return self.data[:200].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xfe\xff \t\r\n")
 
 

@@ -1,4 +1,4 @@
-"""Map data of Freifunk communities: JSON with transmit qualities at the links, or `nodes.json` with places only.
+"""Reads the map data of Freifunk communities: JSON with the links' transmit qualities, or `nodes.json` with positions.
 
 `ic-0`, `ic-1` … are nodes that meshnet-lab made up to join separate segments: they are in no node list, and are left out.
 """
@@ -30,6 +30,7 @@ def _recognises(content: Content) -> bool:
 
 
 def _has(entries: Any, field: str) -> bool:
+    """Return whether `entries` is a list in which some object has this field."""
     return isinstance(entries, list) and any(isinstance(entry, dict) and field in entry for entry in entries)
 
 

@@ -1,4 +1,4 @@
-"""Latitude and longitude in network files: where they stand, and how they become a flat drawing."""
+"""Finds latitudes and longitudes among the attributes of nodes, and projects them onto a flat map or a globe."""
 
 import math
 import re
@@ -15,16 +15,16 @@ LONGITUDE = ("longitude", "lon", "lng", "long")
 WIDEST = 45
 """Degrees of latitude or longitude that a flat map may span. A wider map distorts distances too much."""
 POLAR = 75
-"""Degrees of latitude beyond which places around a pole are drawn as seen from above it."""
+"""Degrees of latitude beyond which nodes around a pole are drawn as seen from above it."""
 CELLS_PER_NODE = 4
 LEAST_SHARE = 0.25
-"""Of the places, those with a cell of their own where a true map can be read."""
+"""A true map is readable if the occupied grid cells are at least this share of the distinct positions."""
 
 _DEGREES = re.compile(r"\s*+([+-]?[\d.,]{1,40}+(?:e[+-]?\d{1,3})?)\s*+°?\s*+([NESW]?)\s*+", re.IGNORECASE)
 
 
 def place_in(fields: Mapping[str, Any]) -> Place | None:
-    """The place in these fields, whatever they call it; None: none that is one. Many programs write 0, 0 for unknown."""
+    """Return the latitude and longitude in these fields, or None if they are missing, invalid or 0, 0 (unknown)."""
     found = {key.lower(): value for key, value in fields.items()}
     latitude = next((found[key] for key in LATITUDE if key in found), None)
     longitude = next((found[key] for key in LONGITUDE if key in found), None)
@@ -36,7 +36,7 @@ def place_in(fields: Mapping[str, Any]) -> Place | None:
 
 
 def _degrees(value: object, sides: str) -> float | None:
-    """A number, or text such as `48.1`, `48,1°` or `16.8 S`; `sides`: the letters for plus and minus."""
+    """Return the degrees in a number or a text such as `48,1°` or `16.8 S`. `sides` are the letters for + and −."""
     if isinstance(value, str):
         found = _DEGREES.fullmatch(value)
         if found is None or found[2].upper() not in sides:
@@ -52,7 +52,7 @@ def _degrees(value: object, sides: str) -> float | None:
 
 
 def origin_of(places: Sequence[Place]) -> GeoOrigin:
-    """The origin of `flat` for these places, or that of `on_globe` if they are too far apart for a flat map."""
+    """Return the origin that `flat` uses for these coordinates, or that of `on_globe` if they are too far apart."""
     latitudes = [latitude for latitude, _ in places]
     longitudes = _without_date_line([longitude for _, longitude in places])
     if max(max(latitudes) - min(latitudes), max(longitudes) - min(longitudes)) > WIDEST:
@@ -66,14 +66,14 @@ def _middle(latitudes: list[float], longitudes: list[float]) -> GeoOrigin:
 
 
 def around(origin: GeoOrigin, places: Sequence[Place]) -> list[tuple[float, float]]:
-    """Metres from an origin, to the east and to the south."""
+    """Return each latitude and longitude as metres to the east and to the south of the origin."""
     return [(round(x, 1), round(y, 1)) for x, y in map(origin.point, places)]
 
 
 def flat(places: Sequence[Place]) -> list[tuple[float, float]]:
-    """Metres from the middle of the places, to the east and to the south.
+    """Return each latitude and longitude as metres to the east and to the south of their centre.
 
-    Places that span more than half the globe are drawn smaller, to fit into the limit of coordinates.
+    Coordinates that span more than half the globe are scaled down, to stay within the limit for coordinates.
     """
     latitudes = [latitude for latitude, _ in places]
     longitudes = _without_date_line([longitude for _, longitude in places])
@@ -85,7 +85,7 @@ def flat(places: Sequence[Place]) -> list[tuple[float, float]]:
 
 
 def on_globe(places: Sequence[Place]) -> list[tuple[float, float, float]] | None:
-    """Metres from the centre of the Earth: east, south and up at the first place; None: a flat map is true enough.
+    """Return metres east, south and up from the Earth's centre, or None if a flat map is accurate enough.
 
     No flat map keeps the distances between neighbours on several continents; straight lines in space do.
     """
@@ -104,7 +104,7 @@ def on_globe(places: Sequence[Place]) -> list[tuple[float, float, float]] | None
 
 
 def _without_date_line(longitudes: list[float]) -> list[float]:
-    """Counts on past 180 where the places lie closer together across the date line than across Greenwich."""
+    """Continue the longitudes past 180 if they lie closer together across the date line than across Greenwich."""
     ordered = sorted(longitudes)
     gap, west = max(((b - a, b) for a, b in pairwise(ordered)), default=(0.0, 0.0))
     if gap <= 180:
@@ -119,7 +119,7 @@ def _from_pole(place: Place) -> tuple[float, float]:
 
 
 def is_legible(points: Sequence[tuple[float, float]]) -> bool:
-    """Whether the nodes stand far enough apart on a true map. A city is a blot with a few far outliers."""
+    """Return whether the nodes are far enough apart on a true map. In a city, most nodes would overlap."""
     places = set(points)
     left, top = min(x for x, _ in places), min(y for _, y in places)
     extent = max(max(x for x, _ in places) - left, max(y for _, y in places) - top)

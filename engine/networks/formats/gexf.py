@@ -1,4 +1,4 @@
-"""GEXF, as Gephi writes it: nodes with labels, and places in the element `viz:position` or in attributes."""
+"""Reads GEXF as Gephi writes it: nodes with labels, and positions in the element `viz:position` or in attributes."""
 
 from typing import Any
 
@@ -44,7 +44,7 @@ def _child(element: Any, tag: str) -> Any:
 
 
 def _values(element: Any, titles: dict[str, str]) -> dict[str, str]:
-    """The attributes of a node or edge, by their titles."""
+    """Return the attribute values of a node or an edge, by the attributes' names."""
     values: dict[str, str] = {}
     for part in element.iter():
         if local_name(part.tag) == "attvalue":

@@ -1,4 +1,4 @@
-"""GML: `graph [ node [ id 1 label "a" ] edge [ source 1 target 2 ] ]`.
+"""Reads and writes GML, such as `graph [ node [ id 1 label "a" ] edge [ source 1 target 2 ] ]`.
 
 Nodes are called by their labels when every node has one, all differ and none is too long, else by their ids.
 """
@@ -98,7 +98,7 @@ def _add_link(edge: dict[str, Any], where: str, ids: dict[str, str], draft: Draf
 
 
 def _position(node: dict[str, Any]) -> tuple[list[float], tuple[str, ...]]:
-    """In the node itself or in its graphics; with the attributes that gave it."""
+    """Return the position in the node or in its `graphics` block, and the attributes that gave it."""
     position, used = position_in(node)
     if position or not isinstance(node.get("graphics"), dict):
         return position, used
@@ -107,7 +107,7 @@ def _position(node: dict[str, Any]) -> tuple[list[float], tuple[str, ...]]:
 
 
 def _fields(value: Any, what: str, line: int) -> dict[str, Any]:
-    """A block as a dictionary. NetworkX writes a position as `pos 1 pos 2`."""
+    """Return a block as a dictionary. Repeated keys of a position, as in NetworkX's `pos 1 pos 2`, give a list."""
     if not isinstance(value, list):
         raise ScenarioError(f"{what}, line {line}", value, "a [ … ] block", "not a block")
     found: dict[str, list[Any]] = {}
@@ -194,12 +194,13 @@ def _write(network: Network) -> str:
 
 
 def _gml_text(text: str) -> str:
-    """GML is ASCII; the rest goes as character references."""
+    """Return the text in quotes, with character references for everything that is not ASCII."""
     plain = text.replace("&", "&amp;").replace('"', "&quot;")
     return '"' + plain.encode("ascii", "xmlcharrefreplace").decode() + '"'
 
 
 def _gml_number(value: float) -> str:
+    """Return the number with a decimal point, which GML requires even before an exponent."""
     text = repr(float(value))
     return text if "e" not in text or "." in text else text.replace("e", ".0e")
 

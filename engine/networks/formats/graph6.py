@@ -1,6 +1,6 @@
-"""graph6 and sparse6, as nauty and NetworkX write them: a graph in one line. Of several graphs the first is read.
+"""Reads graph6 and sparse6, which encode a graph in one line. Only the first graph of a file is read.
 
-NetworkX reads them, so the page without a server cannot.
+NetworkX decodes the line, so the standalone HTML file cannot read these formats.
 """
 
 import re
@@ -21,7 +21,7 @@ _ZERO = ord("?")
 
 
 def _recognises(content: Content) -> bool:
-    """Without a header or an extension, only a long line of the right length that is no word."""
+    """Return whether the file has the header or the extension, or is one long, valid line that is not a word."""
     text = content.text.strip()
     if text.startswith(_HEADERS):
         return True
@@ -35,18 +35,19 @@ def _recognises(content: Content) -> bool:
 
 
 def _count(line: re.Match[str]) -> int:
+    """Return the number of nodes that the line declares."""
     digits = line["count"][{1: 0, 4: 1, 8: 2}[len(line["count"])] :]
     return sum((ord(digit) - _ZERO) << 6 * k for k, digit in enumerate(reversed(digits)))
 
 
 def _has_its_length(line: re.Match[str]) -> bool:
-    """graph6 has a bit for each pair of nodes."""
+    """Return whether a graph6 line has one bit for each pair of nodes. A sparse6 line may have any length."""
     count = _count(line)
     return bool(line["sparse"]) or len(line["bits"]) == (count * (count - 1) // 2 + 5) // 6
 
 
 def _check_size(line: re.Match[str], where: str) -> None:
-    """Before NetworkX builds the graph: eight characters can declare billions of nodes."""
+    """Raise ScenarioError for too many nodes or links, because eight characters can declare billions of nodes."""
     count, bits = _count(line), line["bits"]
     if count > MAX_NODES:
         raise ScenarioError(where, f"{count:,}", f"at most {MAX_NODES:,} nodes", "too many nodes")

@@ -1,4 +1,4 @@
-"""GraphML: nodes and edges, with names, positions, places and qualities where keys say so; also as yEd writes it."""
+"""Reads and writes GraphML with names, positions, latitudes, longitudes and link qualities, including yEd's dialect."""
 
 from typing import Any
 from xml.sax.saxutils import escape, quoteattr
@@ -154,7 +154,7 @@ def _write(network: Network) -> str:
 
 
 def _recognises(content: Content) -> bool:
-    """XML that no other format claims; the reader refuses any root but <graphml>, and names it."""
+    """Accept any XML that no other format claims. The reader names any root other than <graphml> in its error."""
     return content.is_xml and content.root not in ("gexf", "simconf")
 
 

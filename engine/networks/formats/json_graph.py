@@ -1,4 +1,4 @@
-"""JSON with nodes and links: what its formats have in common."""
+"""Reads the nodes and links of a graph in JSON, for all JSON formats."""
 
 from collections.abc import Callable
 from typing import Any
@@ -127,6 +127,7 @@ def _are_indices(links: list[tuple[str, dict[str, Any]]], draft: Draft, *, has_i
 
 
 def _end(draft: Draft, raw: Any, indexed: tuple[str, ...] | None, where: str) -> str:
+    """Return the id of a link's end. With `indexed`, a number is an index into these ids. Raises ScenarioError."""
     if indexed is None or type(raw) is not int:
         return draft.end(raw, where)
     if not 0 <= raw < len(indexed):
@@ -136,7 +137,7 @@ def _end(draft: Draft, raw: Any, indexed: tuple[str, ...] | None, where: str) ->
 
 
 def _qualities(fields: dict[str, Any], where: str) -> tuple[float, float] | None:
-    """Transmit qualities there and back; `tq` is how often a frame is sent until it arrives."""
+    """Return the link's quality in both directions, or None. Freifunk's `tq` is the number of attempts per frame."""
     if "source_tq" in fields or "target_tq" in fields:
         there, back = (_quality(fields.get(key), f"{where}.{key}") for key in ("source_tq", "target_tq"))
         return there, back

@@ -1,4 +1,4 @@
-"""The nodes of a graph in JSON: their ids, names, positions and places."""
+"""Reads the nodes of a graph in JSON: their ids, names, positions, latitudes and longitudes."""
 
 import math
 from itertools import chain
@@ -32,7 +32,7 @@ def fields_of(entry: dict[str, Any]) -> dict[str, Any]:
 
 
 def plain_id(raw: Any) -> Any:
-    """NetworkX has nodes of any type: 2.0 is the node 2, and [0, 1] is "(0, 1)" as in its other formats."""
+    """Normalise an id of NetworkX: 2.0 becomes 2, and [0, 1] becomes "(0, 1)", as in its other formats."""
     if isinstance(raw, float) and math.isfinite(raw):
         return int(raw) if raw.is_integer() else str(raw)
     return str(_as_tuple(raw)) if isinstance(raw, list) and raw else raw
@@ -105,6 +105,7 @@ def _copies_of_id(node: dict[str, Any], own: str) -> tuple[str, ...]:
 
 
 def _fields(entry: Any, where: str, in_degrees: bool) -> dict[str, Any]:
+    """Return the fields of a node, which may be an object or only an id. Raises ScenarioError."""
     if isinstance(entry, str | int) and not isinstance(entry, bool):
         return {"id": entry}
     if not isinstance(entry, dict):
@@ -115,10 +116,12 @@ def _fields(entry: Any, where: str, in_degrees: bool) -> dict[str, Any]:
 
 
 def _first(node: dict[str, Any], keys: tuple[str, ...]) -> Any:
+    """Return the value of the first of these keys that the node has, or None."""
     return next((node[key] for key in keys if key in node), None)
 
 
 def _are_ids(names: list[Any]) -> bool:
+    """Return whether the names all differ and are valid ids."""
     texts = {str(name) for name in names if isinstance(name, str | int) and not isinstance(name, bool)}
     return len(texts - {"*"}) == len(names) and all(0 < len(t) <= MAX_ID and is_printable(t) for t in texts)
 
@@ -136,12 +139,13 @@ def _are_in_one_town(nodes: list[dict[str, Any]]) -> bool:
 
 
 def _pair_as_place(value: Any) -> Place | None:
+    """Return a list of two numbers as a latitude and a longitude, or None."""
     pair = point_in(value) if isinstance(value, list) else []
     return place_in({"lat": pair[0], "lon": pair[1]}) if len(pair) == 2 else None
 
 
 def _place(node: dict[str, Any], pairs_are_places: bool) -> tuple[Place | None, str]:
-    """Latitude and longitude, and the field that holds both, if one does."""
+    """Return the node's latitude and longitude, and the name of the field that holds both, if there is such a field."""
     for key in _PLACES:
         inner = node.get(key)
         if isinstance(inner, dict) and (place := place_in(inner)):

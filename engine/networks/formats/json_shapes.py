@@ -1,4 +1,4 @@
-"""The shapes in which JSON holds a graph, each turned into the plainest: a list of nodes and a list of links."""
+"""Converts the many shapes in which JSON holds a graph to a list of nodes and a list of links."""
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
@@ -11,7 +11,7 @@ _WRAPPERS = ("batadv", "graph", "elements", "data", "network")
 
 
 class JsonGraph(NamedTuple):
-    """`links` is None where the file has only nodes. `by_index`: links count places in the list of nodes.
+    """The nodes and links as JSON values. `links` is None if there are none; `by_index` says that ends are indices.
 
     `others`: the names of further lists in the file.
     """
@@ -24,7 +24,7 @@ class JsonGraph(NamedTuple):
 
 
 def graph_in(tree: Any) -> JsonGraph | None:
-    """The graph in JSON data; None: it has none of these shapes."""
+    """Return the graph in JSON data, or None if the data has none of the known shapes."""
     if isinstance(tree, list):
         return _from_list(tree)
     if not isinstance(tree, dict):
@@ -51,17 +51,19 @@ def _from_lists(tree: dict[str, Any]) -> JsonGraph | None:
 
 
 def _with_id(node: str, fields: Any) -> dict[str, Any]:
+    """Return a node from an entry of an object whose keys are the ids."""
     if isinstance(fields, dict):
         return {"id": node, **fields}
     return {"id": node, "name" if isinstance(fields, str) else "pos" if point_in(fields) else "value": fields}
 
 
 def _from_wrapper(tree: dict[str, Any]) -> JsonGraph | None:
+    """Return the graph inside a field such as `graph` or `elements`."""
     return next((graph for key in _WRAPPERS if (graph := graph_in(tree.get(key))) is not None), None)
 
 
 def _from_list(entries: list[Any]) -> JsonGraph | None:
-    """Links alone, or the elements of Cytoscape, among which a link is one with two ends."""
+    """Return the graph in a list of links, or in Cytoscape's mixed list of nodes and links."""
     links = [entry for entry in entries if _is_link(entry)]
     nodes = [entry for entry in entries if not _is_link(entry)]
     are_elements = all(isinstance(node, dict) and isinstance(node.get("data"), dict) for node in nodes)

@@ -1,8 +1,7 @@
-"""The rival readings of a table of links, contacts or positions, which follow from the columns that a reading leaves out.
+"""Lists the rival readings of a table that use a column which the first reading leaves out.
 
-A column may be left out without a question only if it could not change the network. It could change the network if it
-may say that a row is no link, how well or when a link works, or which
-nodes are neighbours. A reading that uses the column is then a rival.
+A column may be left out without a question only if it could not change the network. It could do so if it may say that a
+row is not a link, how well or when a link works, or which nodes are neighbours.
 """
 
 from collections.abc import Iterator
@@ -107,14 +106,14 @@ def _next_hops(table: Table, reading: Reading, used: Columns) -> Iterator[Readin
 
 
 def _roles(columns: Columns, measures: Columns) -> tuple[str, ...]:
-    """The value of `--columns` for these columns. It names the measures that a `-` would switch off."""
+    """Return the value of `--columns` for these columns, naming any ratios or states that a `-` would switch off."""
     kept = {role: k for role, k in measures.items() if role == "state" or MEASURES.isdisjoint(columns)}
     kept = {role: k for role, k in kept.items() if role in ("state", "back", *MEASURES)}
     return roles_at(**kept | columns if any(k < max(columns.values()) for k in kept.values()) else columns)
 
 
 def _with_neighbours(table: Table) -> Iterator[Reading]:
-    """Positions with the links that another column lists. Plain numbers may be ids by chance, so they need a name."""
+    """Yield readings of positions with the links that another column lists. Plain numbers need a name like `parent`."""
     place = ("x", "y", "z") if table.has("x", "y") else ("latitude", "longitude")
     used = {"id": 0} | {role: k for role, k in table.columns.items() if role in ("id", "name", *place)}
     ids = cells_of(table, used["id"])

@@ -1,6 +1,6 @@
-"""NetJSON NetworkGraph, and other graphs in JSON: NetworkX (node-link, adjacency, tree), D3 and Cytoscape.
+"""Reads and writes NetJSON, and reads the JSON of NetworkX (node-link, adjacency, tree), D3 and Cytoscape.
 
-Links name their ends by id, or by the place in the list of nodes. A position is `x` and `y`, `pos` or `position`.
+Links name their ends by id, or by the index in the list of nodes. A position is `x` and `y`, `pos` or `position`.
 """
 
 import json
@@ -15,7 +15,7 @@ from engine.networks.network import Network
 
 
 def _recognises(content: Content) -> bool:
-    """JSON that no other format claims; the reader says so if it holds no graph."""
+    """Accept any JSON that no other format claims. The reader reports an error if it holds no graph."""
     others = (TOPOLOGY_JSON, FREIFUNK, ZIGBEE2MQTT)
     return content.json is not None and not any(form.recognises(content) for form in others)
 

@@ -1,4 +1,4 @@
-"""What the number format of a cell adds to its stored value (ECMA-376, part 1, section 18.8.31).
+"""Applies the number format of a workbook's cell to its stored value (ECMA-376, part 1, section 18.8.31).
 
 A reader sees `1.5 km`, `95%`, `N3` or `003` where the workbook stores 1.5, 0.95 or 3. Units and labels are kept. Rounding
 is not applied, and the shown digits matter only where a text cell spells a number in the same way.

@@ -1,4 +1,4 @@
-"""Topologies of OTNS, the OpenThread Network Simulator, in YAML: nodes with `pos: [x, y, z]`, and perhaps a `radio-range`.
+"""Reads the YAML topologies of OTNS, the OpenThread Network Simulator: nodes with `pos`, and perhaps `radio-range`.
 
 OTNS counts in units of 0.1 m. Where nodes have ranges of their own, two are linked if each reaches the other.
 """
@@ -62,7 +62,7 @@ def _read(content: Content) -> NetworkFile:
 
 
 def _link(draft: Draft, ranges: dict[str, float | None], what: str) -> None:
-    """Links by the range of each node."""
+    """Link each pair of nodes that are within each other's range."""
     nodes, draft.lists_links = [draft.nodes[node] for node in ranges], True
     reach = [DEFAULT_RANGE_M if own is None else own for own in ranges.values()]
     points = [(node.x or 0.0, node.y or 0.0, node.z or 0.0) for node in nodes]
@@ -77,7 +77,7 @@ def _link(draft: Draft, ranges: dict[str, float | None], what: str) -> None:
 
 
 def _range(fields: dict[Any, Any], where: str) -> float | None:
-    """In metres."""
+    """Return the `radio-range` in metres, or None if it is missing or 0. Raises ScenarioError."""
     given = fields.get("radio-range")
     if given is None or given == 0:
         return None
@@ -88,6 +88,7 @@ def _range(fields: dict[Any, Any], where: str) -> float | None:
 
 
 def _position(pos: Any, where: str) -> list[float]:
+    """Return the `pos` in metres, or an empty list if it is missing. Raises ScenarioError."""
     if pos is None:
         return []
     numbers = [number_in(value) for value in pos] if isinstance(pos, list) else []

@@ -1,7 +1,7 @@
-"""Pajek, `.net` and `.paj`: `*Vertices`, then `*Edges`, `*Arcs`, `*Edgeslist`, `*Arcslist` or `*Matrix`.
+"""Reads Pajek files (`.net`, `.paj`): `*Vertices`, then `*Edges`, `*Arcs`, `*Edgeslist`, `*Arcslist` or `*Matrix`.
 
 A vertex has a number, which is its id, and perhaps a label, x and y; it need not be listed. All relations of a network
-become links. Of a project the first network is read.
+become links. Only the first network of a project is read.
 """
 
 import re
@@ -61,7 +61,7 @@ def _read(content: Content) -> NetworkFile:
 
 
 def _counts(vertices: Section) -> tuple[int, int]:
-    """How many vertices there are, and how many of them are in the first of two modes; 0 where it is not said."""
+    """Return the number of vertices, and the number in the first of two modes. A missing number is 0."""
     found = re.match(r"[\s,;:]*(?:(\d{1,18})(?:[\s,;]+(\d{1,18}))?\b|$)", vertices.rest, re.ASCII)
     if found is None:
         raise ScenarioError(vertices.where, vertices.rest[:40], "the number of vertices", "not a number")
@@ -84,14 +84,14 @@ def _add_vertices(draft: Draft, vertices: Section, unused: Unused) -> None:
 
 
 def _vertex(text: str, unused: Unused) -> tuple[str, str, list[float]]:
-    """Number, label and position."""
+    """Return the number, the label and the position in the line of a vertex."""
     found = _VERTEX.match(text)
-    assert found is not None  # no line begins with a blank or a separator
+    assert found is not None  # no line begins with a space or a separator
     number, quote, quoted, word, rest = found.groups("")
     words = _before_comment(rest.split())
     label = quoted if quote else word
     if not quote and all(part.isalpha() and part.istitle() for part in words):
-        return number, " ".join([label, *words]), []  # blanks in a label without quotes
+        return number, " ".join([label, *words]), []  # spaces in a label without quotes
     numbers = [number_in(part.strip(",;").replace(",", ".")) for part in words[:3]]
     position = point_in(numbers[:2])
     more = words[(3 if len(point_in(numbers)) == 3 else 2) if position else 0 :]
@@ -107,20 +107,20 @@ def _before_comment(words: list[str]) -> list[str]:
 
 
 def _plain(number: str) -> str:
-    """`007` and `7.0` are the vertex 7."""
+    """Return the number of a vertex in its plain spelling: `007` and `7.0` are the vertex 7."""
     found = re.fullmatch(r"(\d++)(?:\.0*+)?", number)
     return found[1].lstrip("0") or "0" if found else number.strip('"')
 
 
 def _numbers(draft: Draft, count: int) -> list[str]:
-    """The vertices so far, and as many unused numbers as are missing; by their numbers. Some programs count from 0."""
+    """Return the known vertex numbers and enough unused numbers to reach `count`, sorted. Some programs count from 0."""
     free = (str(k) for k in range(1, count + 1) if str(k) not in draft.nodes)
     missing = [number for number, _ in zip(free, range(count - len(draft.nodes)), strict=False)]
     return sorted([*draft.nodes, *missing], key=lambda number: (len(number), number))
 
 
 def _end(draft: Draft, word: str, count: int, where: str) -> str:
-    """A vertex by its number or, as some programs write it, by its label."""
+    """Return the id of the vertex that a number or a label names. Raises ScenarioError."""
     number = _plain(word)
     if number in draft.nodes:
         return number
@@ -132,7 +132,7 @@ def _end(draft: Draft, word: str, count: int, where: str) -> str:
 
 
 def _pairs(section: Section, unused: Unused) -> Iterator[list[str]]:
-    """[place, a vertex, the vertices that it is linked to] for each line."""
+    """Yield a list for each line: its location, a vertex, and the vertices that this vertex is linked to."""
     for where, text in section.lines:
         words = _before_comment(_FIELD.findall(text))
         if words and words[0].endswith(":"):
@@ -151,7 +151,7 @@ def _pairs(section: Section, unused: Unused) -> Iterator[list[str]]:
 
 
 def _matrix(section: Section, numbers: list[str], first_mode: int, unused: Unused) -> Iterator[list[str]]:
-    """The same for each cell that is not 0. A row may go on in the next line."""
+    """Yield the location and the two vertices of each entry that is not 0. A row may continue in the next line."""
     cells = [(where, word) for where, text in section.lines for word in _before_comment(_FIELD.findall(text))]
     is_square = not first_mode or len(cells) == len(numbers) ** 2
     rows, columns = (numbers, numbers) if is_square else (numbers[:first_mode], numbers[first_mode:])

@@ -1,4 +1,4 @@
-"""A Pajek file as its sections: headings that begin with `*`, and the lines below them."""
+"""Divides a Pajek file into its sections: headings that begin with `*`, and the lines below them."""
 
 import re
 from collections.abc import Iterator
@@ -18,7 +18,7 @@ _HEADING = re.compile(r'"?\*\s*+([A-Za-z]++)(.*)')
 
 @dataclass
 class Section:
-    """A heading such as `*Arcs :2 "likes"`, and the lines below it, each with its place in the file."""
+    """A heading such as `*Arcs :2 "likes"`, and the lines below it, each with its location in the file."""
 
     name: str
     rest: str
@@ -27,7 +27,7 @@ class Section:
 
 
 def _lines(content: Content) -> Iterator[tuple[str, str]]:
-    """(place, text) of each line that is no comment."""
+    """Yield the location and the text of each line that is not a comment."""
     for number, line in enumerate(content.text.splitlines(), 1):
         text = " ".join(line.split()).strip(" ,;\x1a")  # DOS ends a file with 0x1a
         if text and not text.startswith(("%", "#", "//", "/*")):
@@ -42,7 +42,7 @@ def starts_with_heading(content: Content) -> bool:
 
 
 def _sections(content: Content) -> list[Section]:
-    """The first one has no name, and holds what stands above all headings."""
+    """Return all sections. The first has no name, and holds the lines above all headings. Raises ScenarioError."""
     sections = [Section("", "", content.name)]
     for where, text in _lines(content):
         heading = _HEADING.match(text)
@@ -57,7 +57,7 @@ def _sections(content: Content) -> list[Section]:
 
 
 def first_network(content: Content, unused: Unused) -> list[Section]:
-    """Its `*Vertices`, then its sections of links. Raises ScenarioError."""
+    """Return the `*Vertices` section of the first network, followed by its sections of links. Raises ScenarioError."""
     networks: list[list[Section]] = []
     is_other_data = False
     for section in _sections(content):

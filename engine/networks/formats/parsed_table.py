@@ -1,4 +1,4 @@
-"""A table after parsing, which all readers of tables share: its rows, its columns, and what their cells state."""
+"""Defines the parsed table that all readers of tables share, with its rows, its columns and questions about its cells."""
 
 import re
 from collections.abc import Callable, Iterable, Sequence
@@ -33,7 +33,7 @@ _ORDERS_OF_DATES = ((0, 1, 2), (2, 1, 0), (2, 0, 1))  # where the year, the mont
 
 
 class Row(NamedTuple):
-    """The cells of a line. `is_comment`: it begins as comments do, though it may be titles or a node such as #1."""
+    """The cells of a line. `is_comment`: the line begins like a comment, though it may be a header or a node such as #1."""
 
     line: int
     cells: list[str]
@@ -45,7 +45,7 @@ class Row(NamedTuple):
 
 
 def once(derive: _Derive) -> _Derive:
-    """Keeps the results of a function of a table in that table, whose rows must be final by then."""
+    """Cache the results of a function of a table in that table, whose rows must not change afterwards."""
 
     @wraps(derive)
     def kept(table: "Table", *args: object) -> object:
@@ -58,10 +58,10 @@ def once(derive: _Derive) -> _Derive:
 
 @dataclass
 class Table:
-    """Rows below their header, if there is one: `titles` are its cells, and `header` is its line.
+    """The data rows of a table. `titles` are its column names, and `header` is their line, or 0 if there is no header.
 
-    `columns`: where id, name, x, y, z, latitude, longitude, source, target and time are, by the header or by the user's
-    word. `notes`: what was left out. `is_ours`: an edge list that Ringcast wrote.
+    `columns` gives the index of the column with each role, such as id, x or source, by the header or by `--columns`.
+    `divider` is the delimiter, `notes` say what was left out, and `is_ours` marks an edge list that Ringcast wrote.
     """
 
     name: str
@@ -79,12 +79,12 @@ class Table:
     _derived: dict[object, Any] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def has(self, *names: str) -> bool:
-        """Whether it has all these columns."""
+        """Return whether the table has a column for each of these roles."""
         return all(name in self.columns for name in names)
 
     @property
     def is_placed(self) -> bool:
-        """Whether it has the columns of a position."""
+        """Whether the table has the columns x and y, or latitude and longitude."""
         return self.has("x", "y") or self.has("latitude", "longitude")
 
     @once
@@ -93,7 +93,7 @@ class Table:
         return [row.cells[k] for row in self.rows if len(row.cells) > k]
 
     def is_key(self, k: int) -> bool:
-        """Whether each row has a value of its own in the column."""
+        """Return whether each row has a different value in the column."""
         return len(set(self.column(k))) == len(self.rows)
 
     def is_numeric(self, k: int) -> bool:
@@ -122,16 +122,16 @@ class Table:
         return any(sorted(days) in (days, days[::-1]) for days in orders)
 
     def where(self, row: Row) -> str:
-        """The place of a row, for errors."""
+        """Return the file and line of a row, for errors."""
         return f"{self.name}, line {row.line}"
 
     def error(self, row: Row | None, allowed: str, problem: str) -> ScenarioError:
-        """An error in this row, or in the header."""
+        """Return an error that points at this row, or at the header if the row is None."""
         where, cells = (self.where(row), row.cells) if row else (self.name, self.titles)
         return UnclearFormat(where, ", ".join(cells)[:60], allowed, problem)
 
     def title(self, column: int) -> str:
-        """What messages call a column."""
+        """Return the name of a column for messages, such as `pdr` or `column 3`."""
         return (self.titles[column][:40] if column < len(self.titles) else "") or f"column {column + 1}"
 
     def read_as(self, what: str, columns: dict[str, int]) -> str:
@@ -142,7 +142,7 @@ class Table:
         return f"read as {what}: {', '.join(parts)}, {plural(len(self.rows), 'row')}"
 
     def cells(self, row: Row, columns: dict[str, int] | None = None) -> dict[str, str]:
-        """What a row says in each known column. Raises ScenarioError for too few or too many fields."""
+        """Return the row's cell for each role. Raises ScenarioError for too few or too many fields."""
         columns = self.columns if columns is None else columns
         needed = max(columns.values(), default=0) + 1
         count = max(needed, len(self.titles))
@@ -157,7 +157,7 @@ class Table:
         return {name: row.cells[column] for name, column in columns.items()}
 
     def left_out(self, used: Iterable[int]) -> list[str]:
-        """The note that names all columns but these, if there are any."""
+        """Return a note that names the columns with data that are not `used`, if there are any."""
         others = sorted({k for row in self.rows for k, cell in enumerate(row.cells) if cell} - set(used))
         more = f" and {len(others) - 20:,} more" if len(others) > 20 else ""
         return [f"columns left out: {', '.join(map(self.title, others[:20]))}{more}"] if others else []
@@ -198,7 +198,7 @@ class Table:
             raise self.error(self._row_with(changed[0]), allowed, problem)
 
     def note(self, what: str, rows: Sequence[Row]) -> None:
-        """Adds a note about these rows, if there are any."""
+        """Add a note that quotes the first of these rows and counts the others, if there are any rows."""
         if rows:
             text = "".join(c for c in " ".join(filter(None, rows[0].cells))[:40] if c.isprintable())
             more = f" and {len(rows) - 1:,} more" if len(rows) > 1 else ""
@@ -207,7 +207,7 @@ class Table:
 
 @once
 def alone(table: Table) -> Table:
-    """The table, unless its header names the ends or axes of a second table beside it. Raises ScenarioError."""
+    """Return the table unchanged. Raises ScenarioError if its header also names a second table beside it."""
     titles = [title.lower() for title in table.titles[:200]]
     pair = next((pair for pair in PAIRS if table.has(*pair)), ())
     at = [table.columns[role] for role in pair] or [k for k, title in enumerate(titles) if title][:2]
@@ -263,7 +263,7 @@ def has_neighbours(table: Table, k: int) -> bool:
 
 
 def cells_of(table: Table, k: int) -> list[str]:
-    """The cell of each row in lower case, which is empty if the row is too short."""
+    """Return the column's cell of each row in lower case. It is empty if the row is too short."""
     if len(cells := table.column(k)) == len(table.rows):
         return list(map(str.lower, cells))
     return [row.at(k).lower() for row in table.rows]

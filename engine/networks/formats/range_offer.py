@@ -1,4 +1,4 @@
-"""A range for files that have positions only: a fifth more than the shortest that joins all nodes."""
+"""Suggests a radio range for a file that has only positions: a fifth more than the shortest range that connects them."""
 
 import math
 from collections.abc import Sequence
@@ -14,7 +14,7 @@ OFFER = "positions only: links follow from a range"
 
 
 def offered_range(nodes: Sequence[NodeSpec]) -> tuple[float, str]:
-    """A range in metres for these positions, and what a reader should know about it."""
+    """Return the suggested range in metres for these nodes, and a note that explains it."""
     offer, joined = _shortest(
         [node.x or 0.0 for node in nodes],
         [node.y or 0.0 for node in nodes],
@@ -31,17 +31,17 @@ def offered_range(nodes: Sequence[NodeSpec]) -> tuple[float, str]:
 
 
 def _shortest(x: list[float], y: list[float], z: list[float]) -> tuple[float, bool]:
-    """A range in metres, two digits, and whether it joins all nodes."""
+    """Return the suggested range, rounded to two digits, and whether it connects all nodes."""
     n = len(x)
     extent = max(max(x) - min(x), max(y) - min(y), max(z) - min(z))
     if n == 1 or extent == 0:
         return 1.0, True
 
-    # Eighty links a node are no mesh any more.
+    # A network with more than 80 neighbours per node is no longer a mesh.
     most = min(MAX_LINKS, max(2_000, 40 * n))
 
     def joins(reach: float) -> bool | None:
-        """None: too many links."""
+        """Return whether this range connects all nodes, or None if it gives too many links."""
         try:
             return is_connected(n, linked_within(x, y, reach, z, most=most))
         except ScenarioError:

@@ -1,4 +1,4 @@
-"""The notes and doubts about link qualities that were left out, or that may have another meaning."""
+"""Writes the notes and doubts about delivery ratios that were left out, or that may have another meaning."""
 
 import re
 from collections import Counter
@@ -94,7 +94,7 @@ def notes_on_measures(table: Table, used: Columns) -> list[str]:
 
 
 def _scale_of(table: Table, role: str, k: int) -> str:
-    """How a column without % in its name was read, unless its values leave no doubt."""
+    """Return a phrase that says whether a column without % in its name was read in percent, or "" if that is obvious."""
     if has_percentages(table, k):
         return "in percent, as the table says"
     cells = dict.fromkeys(cells_of(table, k))
@@ -156,5 +156,6 @@ def _may_hold_ratios(table: Table, k: int) -> bool:
 
 
 def _option(used: Columns, role: str, k: int) -> str:
+    """Return the `--columns` option that gives column k this role."""
     chosen = {name: column for name, column in used.items() if name != "date"} | {role: k}
     return "--columns=" + ",".join(roles_at(**chosen))

@@ -1,4 +1,4 @@
-"""The delivery ratios in a table of links or contacts: which columns hold them, and what they say about each row."""
+"""Reads the delivery ratio of each row in a table of links or contacts, and turns the rows into links."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

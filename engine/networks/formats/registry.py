@@ -1,4 +1,4 @@
-"""The formats of network files. A new one is a file beside this one, and a name here."""
+"""Lists the formats of network files. To add a format, write a file beside this one and add its name here."""
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of

@@ -1,4 +1,4 @@
-"""The scale of a column: the unit that the text around a table states, and whether shares are percentages."""
+"""Finds the scale of a column: the unit that the text around a table states, and whether shares are percentages."""
 
 import re
 from collections.abc import Collection, Iterable

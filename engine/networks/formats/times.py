@@ -1,4 +1,4 @@
-"""The column of times in a table: numbers in the unit of its title, times of day, or dates as ISO 8601 writes them."""
+"""Reads a table's column of times: numbers in the unit that its name states, times of day, or ISO 8601 dates."""
 
 import re
 from collections.abc import Callable, Sequence
@@ -27,7 +27,7 @@ _CLOCK = re.compile(r"(?:(\d{1,5}) days?,? )?(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]
 
 
 def time_column(titles: Sequence[str]) -> int | None:
-    """Where the times are, also under titles such as `Zeit` and `time_min`."""
+    """Return the index of the column of times, which may also have a name such as `Zeit` or `time_min`, or None."""
     words = ["_".join(re.findall(r"[^\W_]+", re.split(r"[(\[]", title[:100].lower())[0])) for title in titles]
     return columns_of(titles).get(
         "time", next((k for k, word in enumerate(words) if _TIME.fullmatch(word)), None)
@@ -35,12 +35,12 @@ def time_column(titles: Sequence[str]) -> int | None:
 
 
 def date_column(titles: Sequence[str]) -> int | None:
-    """Where the days are, if they have a column of their own."""
+    """Return the index of a separate column of dates, or None."""
     return next((k for k, title in enumerate(titles) if word_and_unit(title)[0] in _DATES), None)
 
 
 def is_in_seconds(title: str) -> bool:
-    """Whether the title of the times names no other unit."""
+    """Return whether the name of a column of times states seconds or no unit."""
     return SECONDS.get(unit_in(title) or "s") == 1
 
 
@@ -159,6 +159,7 @@ def _check_serial_days(table: Table, column: int, times: list[float], ticks_per_
     """
 
     def are_whole(factor: int) -> bool:
+        """Return whether every time is a multiple of 1 / factor."""
         return all(abs(t * factor - round(t * factor)) < 1e-9 * factor for t in times)
 
     cells = table.column(column)
@@ -174,7 +175,7 @@ def _check_serial_days(table: Table, column: int, times: list[float], ticks_per_
 
 
 def _check_days(table: Table, column: int, times: list[float]) -> None:
-    """Raises ScenarioError where the numbers begin anew each day."""
+    """Raise ScenarioError if numeric times start again on each day."""
     dates = [row.cells[column] for row in table.rows]
     days = [date_in(cell) or number_in(cell) or 0.0 for cell in dates]
     for a, b in pairwise(sorted(range(len(times)), key=lambda k: (times[k], days[k]))):
@@ -188,7 +189,7 @@ def _check_days(table: Table, column: int, times: list[float]) -> None:
 def _check_midnight(
     table: Table, cells: list[str], times: list[float], nodes: Sequence[int], notes: list[str]
 ) -> None:
-    """Rows may come in any order, so a clock that goes far back may show the same day or the next. Raises ScenarioError."""
+    """Raise ScenarioError if a node's time of day goes back by over 12 hours, as that may mean the next day."""
     latest: dict[int, float] = {}
     goes_back = False
     for row, cell, t, node in zip(table.rows, cells, times, nodes, strict=True):
@@ -210,7 +211,7 @@ def _seconds_per(table: Table, title: str, unit: str) -> float:
 
 
 def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
-    """The seconds in the unit that the title names. Without one, the size tells how a time since 1970 is counted."""
+    """Return the seconds in the column's unit. Without a unit, the size of the first time tells how it counts from 1970."""
     if unit := unit_in(title):
         return _seconds_per(table, title, unit)
     if first < 1e10:
@@ -226,6 +227,7 @@ def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
 
 
 def _clock(cell: str) -> float | None:
+    """Return the seconds in a time such as `14:05:30` or `2 days 03:00:00`, or None."""
     found = _CLOCK.fullmatch(cell)
     if not found:
         return None
@@ -238,7 +240,7 @@ def _clock(cell: str) -> float | None:
 
 
 def date_in(cell: str) -> float | None:
-    """The seconds since 1970."""
+    """Return an ISO 8601 date, or a date such as `01.03.2024`, as seconds since 1970, or None."""
     try:
         moment = datetime.fromisoformat(_DOTTED.sub(r"\3-\2-\1\4", cell) if _DOTTED.match(cell) else cell)
     except ValueError:

@@ -1,4 +1,4 @@
-"""What the titles of columns mean, in the many words that programs and people have for the same thing."""
+"""Recognises the meaning of column names, in the many words that programs and people use for the same thing."""
 
 import re
 from collections import Counter
@@ -113,7 +113,7 @@ _BRACKETS = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
 
 
 def word_and_unit(title: str) -> tuple[str, str]:
-    """`Pos X (km)` and `pos_x_km` as ("posx", "km"); the unit is empty where the title names none."""
+    """Split a column name such as `Pos X (km)` or `pos_x_km` into ("posx", "km"). The unit may be empty."""
     return _word_and_unit(title[:100].lower())
 
 
@@ -133,7 +133,7 @@ def _word_and_unit(title: str) -> tuple[str, str]:
 
 
 def columns_of(titles: Sequence[str]) -> dict[str, int]:
-    """Where id, name, x, y, z, latitude, longitude, source, target and time are."""
+    """Return the index of the column named as each role: id, name, x, y, z, latitude, longitude, source, target, time."""
     words = [word_and_unit(title)[0] for title in titles[:200]]
     columns = dict(zip(("source", "target"), next(iter(pairs_of(titles)), ()), strict=False))
     for column, word in enumerate(words):
@@ -153,6 +153,7 @@ def pairs_of(titles: Sequence[str]) -> list[tuple[int, int]]:
     measures = {k for k, end in ends.items() if end and _MEASURE.fullmatch(words[k])}
 
     def unlikeliness(pair: tuple[int, int]) -> tuple[bool, bool, bool]:
+        """Rank a pair lower if its names do not match, may be measurements, or are not the commonest names."""
         a, b = words[pair[0]], words[pair[1]]
         belong = (a, b) in _PAIRED or (pair[0] in numbered and a[:-1] == b[:-1])
         return not belong, not measures.isdisjoint(pair), (a, b) not in _ENDS[:3]
@@ -188,42 +189,42 @@ def sender_first(titles: Sequence[str], ends: tuple[int, int]) -> tuple[int, int
 
 
 def moves_ends(titles: Sequence[str], is_sentence: bool) -> bool:
-    """Whether the names say that the table is no plain edge list. In a sentence, a time counts only as the first word."""
+    """Return whether the names show a time or ends in later columns. In a sentence, a time must be the first word."""
     is_later = any(are_paired(titles[k : k + 2]) for k in range(1, len(titles[:20])))
     is_timed = any(map(is_time, titles[: 1 if is_sentence else 20]))
     return len(titles) > 2 and not any(map(str.isdigit, titles)) and (is_later or is_timed)
 
 
 def is_time(title: str) -> bool:
-    """Whether it is the name of a column of times."""
+    """Return whether the column name means a time."""
     word = word_and_unit(title)[0]
     return _WORDS.get(word) == "time" or word in ("datetime", "zeit", "zeitstempel", "unixtime", "ts")
 
 
 def is_id(title: str) -> bool:
-    """Whether it is the name of a column that tells nodes apart, such as `device`, `uid` or `vehicle`."""
+    """Return whether the column name means the id of a node, as `device`, `uid` or `vehicle` do."""
     word = word_and_unit(title)[0]
     return word in _IDS or _MOVER.fullmatch(word) is not None
 
 
 def is_delivery_ratio(title: str) -> bool:
-    """Whether it is the name of the share of frames that arrive."""
+    """Return whether the column name means the share of frames that arrive."""
     return _RATIO.fullmatch(word_and_unit(title)[0]) is not None or _is_percentage_of("received", title)
 
 
 def is_loss(title: str) -> bool:
-    """Whether it is the name of the share of frames that are lost."""
+    """Return whether the column name means the share of frames that are lost."""
     word, unit = word_and_unit(title)
     return (_LOSS.fullmatch(word) is not None and "db" not in unit) or _is_percentage_of("lost", title)
 
 
 def may_be_ratio(title: str) -> bool:
-    """Whether it is the name of a quality, which is a delivery ratio if its values are shares."""
+    """Return whether the column name means a quality, which is a delivery ratio if its values are shares."""
     return _SHARE.search(word_and_unit(title)[0]) is not None
 
 
 def is_ratio_back(title: str) -> bool:
-    """Whether it is the name of the delivery ratio from the target to the source, such as `pdr_ba`."""
+    """Return whether the column name means the delivery ratio from the target to the source, as `pdr_ba` does."""
     word = word_and_unit(title)[0]
     return (
         may_be_ratio(title)
@@ -237,7 +238,7 @@ def is_inbound(title: str) -> bool:
 
 
 def is_count_of(what: str, title: str) -> bool:
-    """Whether it is the name of the number of frames that were `sent`, `received` or `lost`."""
+    """Return whether the column name means the number of frames that were `sent`, `received` or `lost`."""
     return _COUNTS[what].fullmatch(word_and_unit(title)[0]) is not None and not is_percent(title)
 
 
@@ -247,7 +248,7 @@ def _is_percentage_of(what: str, title: str) -> bool:
 
 
 def is_neighbour(title: str) -> bool:
-    """Whether it is the name of a column with the parent or the neighbours of a node."""
+    """Return whether the column name means the parent or the neighbours of a node."""
     return _NEIGHBOUR.fullmatch(word_and_unit(title)[0]) is not None
 
 
@@ -269,6 +270,6 @@ def meaning_of(title: str) -> str:
 
 
 def stem_of(title: str) -> str:
-    """`node` for `Node 1`, which may be a title or a node; empty for other titles."""
+    """Return `node` for a numbered name such as `Node 1`, which may be a column name or an id; otherwise ""."""
     found = _NUMBERED_END.fullmatch(word_and_unit(title)[0])
     return found[1] if found else ""

@@ -1,4 +1,4 @@
-"""The topology part of a scenario document, as a file of its own. Keeps a range, so moving nodes still changes links."""
+"""Reads and writes the topology part of a scenario as a file of its own. Only this format keeps a radio range."""
 
 import json
 
@@ -20,7 +20,7 @@ def _read(content: Content) -> NetworkFile:
 
 
 def _write(network: Network) -> str:
-    """A node and a link a line, so that versions can be compared."""
+    """Return JSON with one node or link on each line, so that versions of the file can be compared."""
     topology = to_explicit(network).model_dump(mode="json", exclude_none=True)
     parts = [
         f' "{key}": {json.dumps(value)}' for key, value in topology.items() if not isinstance(value, list)

@@ -1,4 +1,4 @@
-"""The names of the units of length, angle and time, and the unit that the name of a column states."""
+"""Lists the units of length, angle and time, and finds the unit that a column name states."""
 
 import math
 import re
@@ -22,7 +22,7 @@ ANGLES = {
 _REMARKS = re.compile(
     r"\b(?:decimal|dec|wgs ?84|gps|utm(?: ?\d\d?[a-z]?)?|local|north|east|up|asl|[nexyz])\b"
 )
-"""What titles say in brackets beside a unit, and what changes no number."""
+"""Words that column names have in brackets beside a unit, and that do not change the values."""
 SECONDS = {
     **dict.fromkeys(("s", "sec", "secs", "second", "seconds"), 1.0),
     **dict.fromkeys(("ms", "msec", "millis", "milliseconds"), 1e-3),
@@ -35,7 +35,7 @@ SECONDS = {
 
 
 def unit_of_axis(title: str) -> str:
-    """`yd` for `x (yd)` and `x_yd`; empty where the title names no unit."""
+    """Return the unit in the name of an axis, such as `yd` for `x (yd)` and `x_yd`, or ""."""
     if unit := word_and_unit(title)[1]:
         return _REMARKS.sub("", unit.replace("_", " ")).strip(" ,;.")
     *before, last = re.split(r"[\s_./-]+", title.lower())
@@ -43,6 +43,6 @@ def unit_of_axis(title: str) -> str:
 
 
 def unit_in(title: str) -> str:
-    """`ms` for `time (ms)`, `time_ms`, `timeMs` and R's `time..ms.`; empty where the title names no unit."""
+    """Return the unit in the name of a time, such as `ms` for `time (ms)`, `timeMs` and R's `time..ms.`, or ""."""
     last = re.split(r"[\W_]|(?<=[a-z])(?=[A-Z])", title.rstrip("._"))[-1].lower()
     return word_and_unit(title)[1] or (last if last in SECONDS else "")

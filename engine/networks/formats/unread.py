@@ -1,4 +1,4 @@
-"""Formats that are not read, so that the answer can name them."""
+"""Recognises formats that Ringcast does not read, so that the error can name them."""
 
 import re
 
@@ -43,7 +43,7 @@ _LINES = {
     "a network description of OMNeT++ (NED)": r"(?m)^[ \t]*+network\s++\w++(?:\s++extends\s++\S++)?\s*+\{",
     "a script for ns-2": r"\[\s*+new Simulator\s*+\]",
 }
-"""What stands somewhere near the beginning."""
+"""Patterns that identify a format anywhere near the beginning of the file."""
 _YAML = re.compile(_COMMENTS + r"(?:%YAML|(?:---\s++)?(?:- )?[A-Za-z_][\w.-]*+:\s)")
 _YAML_BLOCK = re.compile(r"(?m)^(?:[\w.-]++:[ \t]*+\n(?: *+- | ++[\w.-]++:\s)|- [\w.-]++:\s)")
 _TGF_DIVIDER = re.compile(r"(?m)^#[ \t]*+$")
@@ -51,13 +51,14 @@ _SAMPLE = 20_000
 
 
 def refuse_unread(content: Content, allowed: str) -> None:
-    """Raises ScenarioError that names the format, if it is one of these."""
+    """Raise a ScenarioError that names the format, if the file is in a known format that is not read."""
     name = _name(content)
     if name is not None:
         raise ScenarioError(content.name, name, allowed, f"this is {name}, which is not read")
 
 
 def _name(content: Content) -> str | None:
+    """Return the name of the unsupported format that the file has, or None."""
     if content.is_xml:
         return _ROOTS.get(content.root.lower())
     start = content.text[:_SAMPLE]
@@ -80,7 +81,7 @@ def _name(content: Content) -> str | None:
 
 
 def _is_other_yaml(content: Content, start: str) -> bool:
-    """Lines such as `a: b c` alone may be an adjacency list, so it takes the extension or a nested block."""
+    """Return whether the file is YAML but not OTNS. It needs the extension or a block, as `a: b` may be a link."""
     if not _YAML.match(start) or OTNS.recognises(content):
         return False
     return content.extension in OTNS.extensions or _YAML_BLOCK.search(start) is not None
@@ -93,7 +94,7 @@ def _share_ids(content: Content) -> bool:
 
 
 def _is_lgl(content: Content, start: str) -> bool:
-    """Each node stands after a `#`, and its neighbours follow in lines of their own, perhaps with weights."""
+    """Return whether the file is LGL: each node follows a `#`, and its neighbours follow on separate lines."""
     lines = [line.split() for line in start.splitlines()[:200] if line.strip()]
     nodes = [line[1] for line in lines if line[0] == "#" and len(line) == 2]
     if not nodes or lines[0][0] != "#" or any(len(line) > 2 for line in lines):
@@ -102,7 +103,7 @@ def _is_lgl(content: Content, start: str) -> bool:
 
 
 def _is_tgf(content: Content) -> bool:
-    """Nodes, each once; a line with only `#`; then links between those nodes."""
+    """Return whether the file is TGF: distinct nodes, a line with only `#`, and then links between those nodes."""
     above, *below = _TGF_DIVIDER.split(content.text, maxsplit=1)
     if not below:
         return content.extension == ".tgf"

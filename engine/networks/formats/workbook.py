@@ -1,4 +1,4 @@
-"""Excel workbooks (.xlsx): each sheet becomes text with tabs, which the reader for tables takes from there."""
+"""Converts each sheet of an Excel workbook (.xlsx) to tab-separated text, which the reader for tables then parses."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def sheets_in(data: bytes, name: str, max_size: int) -> Sheets:
     Raises: ScenarioError for a workbook that is damaged, empty or too big inside, and where openpyxl is missing.
     """
     try:
-        # openpyxl is slow to import, and the page without a server lacks it.
+        # openpyxl is slow to import, and the standalone HTML file lacks it.
         import openpyxl  # noqa: F401
 
         from engine.networks.formats.workbook_cells import Workbook
@@ -87,6 +87,7 @@ def sheets_in(data: bytes, name: str, max_size: int) -> Sheets:
 
 
 def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
+    """Return the text of each visible sheet. Raises ScenarioError for too much text or a formula without a value."""
     if len(book.sheets) > MOST_SHEETS:
         allowed = f"at most {MOST_SHEETS} sheets; or {WAY_OUT}"
         raise ScenarioError(name, f"{len(book.sheets):,} sheets", allowed, "too many sheets")
@@ -110,7 +111,7 @@ def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
                 _check_size(size, name, max_size)
                 cells.append(" ".join(text.split()))
             if any(cells):
-                rows[number - 1] = [*cells, ""]  # a tab in every row: blanks divide nothing
+                rows[number - 1] = [*cells, ""]  # a tab in every row: spaces then divide nothing
         where = f"{name}, sheet {_title(sheet)}"
         if error := _unusable_cell(rows, where, frozenset([NO_VALUE])):
             raise error
@@ -133,7 +134,7 @@ def _title(sheet: Sheet) -> str:
 
 
 def _rows(cells: Cells) -> Iterator[tuple[int, list[object]]]:
-    """The numbered rows as a person sees them: a merged cell counts in each of its rows that says something else."""
+    """Yield the number and the values of each row. A merged cell repeats in each of its rows that has other content."""
     merged: dict[int, tuple[int, object]] = {}  # by column: the last row and the value
     for number in sorted(number for number in cells.rows if number > 0):
         values = cells.rows[number]

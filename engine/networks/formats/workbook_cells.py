@@ -1,4 +1,4 @@
-"""The sheets of an Excel workbook and the values of their cells (ECMA-376, part 1, section 18).
+"""Reads the sheets of an Excel workbook and the values of their cells (ECMA-376, part 1, section 18).
 
 `openpyxl.load_workbook` also parses fonts, charts, names and much else, in a time that no limit on the file's size bounds.
 So only the parts that hold values are read here, and openpyxl interprets references, number formats and dates.
@@ -35,7 +35,7 @@ class Sheet:
 
 @dataclass
 class Cells:
-    """Rows count from 1, columns from 0.
+    """The cells of a sheet. Rows count from 1, and columns from 0.
 
     rows: the values by row and column. merges: by row, the first column and last row of the ranges that begin there.
     """
@@ -45,7 +45,7 @@ class Cells:
 
 
 class Workbook:
-    """Raises ScenarioError for a workbook that is too big, and other errors for a damaged one."""
+    """The sheets of a workbook. Raises ScenarioError if it is too big, and other errors if it is damaged."""
 
     def __init__(self, parts: Parts) -> None:
         self._parts, self._epoch = parts, WINDOWS_EPOCH
@@ -97,7 +97,7 @@ class Workbook:
                 pieces.clear()
 
     def _read_styles(self) -> None:
-        """Only its style tells a date from a number."""
+        """Read the number format of each style, because only the format tells a date from a number."""
         for parent, tag, attributes, _ in self._parts.elements(STYLES):
             if (parent, tag) == ("cellXfs", "xf"):
                 self._styles.append(int(attributes.get("numFmtId", 0)))
@@ -105,7 +105,7 @@ class Workbook:
                 self._formats[int(attributes["numFmtId"])] = attributes["formatCode"][:LONGEST_FORMAT]
 
     def cells(self, sheet: Sheet, no_value: object) -> Cells:
-        """What a sheet holds. `no_value` stands for a formula whose value was not stored."""
+        """Return the cells of a sheet. `no_value` stands for a formula whose value was not stored."""
         found, number, column = Cells(), 0, -1
         row: dict[int, object] = {}
         inside: list[Element] = []  # of the cell that has not ended yet
@@ -134,6 +134,7 @@ class Workbook:
         return found
 
     def _value(self, attributes: dict[str, str], inside: list[Element], no_value: object) -> object:
+        """Return the value of one cell from its attributes and the elements inside it."""
         kind, texts = attributes.get("t", "n"), {tag: text for _, tag, _, text in inside}
         stored = texts.get("v")
         if "f" in texts and not (stored or "is" in texts or (stored == "" and kind == "str")):
@@ -154,6 +155,7 @@ class Workbook:
         return stored
 
     def _number(self, text: str, style: int) -> object:
+        """Return a stored number as a number, a date or a `Formatted`, according to its style."""
         number = float(text) if "." in text or "e" in text.lower() else int(text)
         id = self._styles[style] if 0 <= style < len(self._styles) else 0
         is_date, is_duration, form = self._kind_of(id)

@@ -1,4 +1,4 @@
-"""The XML files (parts) inside an Excel workbook, read within limits that hold for all of them together.
+"""Reads the XML files (parts) inside an Excel workbook, within limits that hold for all of them together.
 
 A small zip file can unpack to millions of elements, and can name the same part many times. So every reading of a part
 counts, and most limits are checked on the bytes before they are parsed.
@@ -15,13 +15,13 @@ from engine.documents.limits import MAX_DEPTH
 
 MOST_PARTS = 1_000
 XML_PER_BYTE = 8
-"""A sheet's XML is about so much longer than its text."""
+"""The approximate factor by which a sheet's XML is longer than its text."""
 MOST_ELEMENTS = 3_000_000
 """A sheet of 40 MB, as Excel writes it, has about 2.7 million."""
 MOST_OTHER_ELEMENTS = 500_000
 """The elements that hold no cell data, such as styles, names and merged ranges."""
 MOST_ROWS = 2**20
-"""Of a sheet, as in Excel. The table of shared strings may have as many."""
+"""The most rows of a sheet, as in Excel. The same limit applies to the shared strings."""
 LONGEST_TAG = 1_000_000
 """Bytes of a tag and the text after it. Excel allows 32,767 characters in a cell."""
 CHUNK_BYTES = 500_000
@@ -84,6 +84,7 @@ class Parts:
             found.clear()
 
     def _read(self, path: str) -> bytes:
+        """Return the unpacked bytes of a part, after checking the limits that need no parsing."""
         part = self._archive.getinfo(path)
         if part.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
             raise ValueError("zipfile would unpack this method of compression without limit")
@@ -99,6 +100,7 @@ class Parts:
         return xml
 
     def _check(self, path: str, count: int, most: int, what: str) -> None:
+        """Raise ScenarioError if the count exceeds its limit."""
         if count > most:
             where = f"{self.name}, part {ascii(path)[1:-1][:60]}"
             raise ScenarioError(

@@ -1,6 +1,6 @@
-"""XML, element by element: what its formats have in common.
+"""Parses XML element by element, for all XML formats.
 
-Parsed with defusedxml: entities, external ones above all, are refused; no bomb grows and no file is fetched.
+defusedxml refuses entities, so that no file can expand without limit or fetch another file.
 """
 
 import io
@@ -20,7 +20,7 @@ _OWN_ENCODING = re.compile(rb"""<\?xml[^>]{0,60}encoding=["'](?!utf|us-ascii|asc
 
 
 def elements(content: Content, root: str, title: str) -> Iterator[tuple[str, Any]]:
-    """(local tag, element) at each end tag, after the root was recognised; `title`: what files with this root are called.
+    """Yield the local tag and the element at each end tag. The root must be `root`; `title` names the format in errors.
 
     Raises: ScenarioError
     """
@@ -62,6 +62,7 @@ def elements(content: Content, root: str, title: str) -> Iterator[tuple[str, Any
 
 
 def _line(data: bytes | str, line: int, column: int) -> str:
+    """Return the text around a line and a column, for errors."""
     lines = (data.encode() if isinstance(data, str) else data).splitlines()
     text = lines[line - 1].decode("utf-8", "replace") if line <= len(lines) else ""
     return text[max(0, column - 20) : column + 20].strip()

@@ -1,4 +1,4 @@
-"""From YAML to plain data, by PyYAML, within the limits of all documents.
+"""Parses YAML into plain data with PyYAML, within the limits of all documents.
 
 A few lines of aliases can stand for billions of values, and PyYAML recurses into nested ones. So a first pass over the
 parser's events measures the document, and only then is it built.
@@ -29,7 +29,7 @@ _PLAIN_VALUES = {
 
 @dataclass
 class _Value:
-    """The size of a value with all that is in it; `keys`: those so far, where it is a mapping."""
+    """The size of a value with everything in it. For a mapping, `keys` are the keys that have been read so far."""
 
     anchor: str | None = None
     keys: set[str] | None = None
@@ -39,7 +39,7 @@ class _Value:
 
 
 def parse_yaml(text: str, what: str) -> Any:
-    """Plain data. Raises ScenarioError with the line."""
+    """Return the text as plain data. `what` is the file's name. Raises ScenarioError with the line."""
     try:
         _check(text, what)
         return yaml.load(text, _loader())
@@ -55,7 +55,7 @@ def parse_yaml(text: str, what: str) -> Any:
 
 @cache
 def _loader() -> type[yaml.SafeLoader]:
-    """The compiled one, where there is one."""
+    """Return PyYAML's safe loader, in C if available, restricted to the plain values above."""
     resolvers = [
         (f"tag:yaml.org,2002:{tag}", re.compile(rf"(?:{form})\Z")) for tag, form in _PLAIN_VALUES.items()
     ]
@@ -64,7 +64,7 @@ def _loader() -> type[yaml.SafeLoader]:
 
 
 def _check(text: str, what: str) -> None:
-    """Refuses what is too deep or too big, tags, and keys that are given twice."""
+    """Raise ScenarioError for a document that is too deep or too big, or has tags or repeated keys."""
     anchors: dict[str, _Value] = {}
     around = [_Value()]
     total = 0
@@ -90,6 +90,7 @@ def _check(text: str, what: str) -> None:
 
 
 def _value_of(event: yaml.NodeEvent, anchors: dict[str, _Value], where: str) -> _Value:
+    """Return the size record for a new value, or for the value that an alias refers to. Raises ScenarioError."""
     if isinstance(event, yaml.AliasEvent):
         if event.anchor not in anchors:
             allowed = "an alias of a value that ends above it"
@@ -102,6 +103,7 @@ def _value_of(event: yaml.NodeEvent, anchors: dict[str, _Value], where: str) -> 
 
 
 def _check_key(event: yaml.NodeEvent, parent: _Value, where: str) -> None:
+    """Record the event if it is a key of its parent mapping. Raises ScenarioError for a repeated key."""
     if parent.keys is None or parent.children % 2 or not isinstance(event, yaml.ScalarEvent):
         return
     if event.value in parent.keys and event.value != "<<":
@@ -110,6 +112,7 @@ def _check_key(event: yaml.NodeEvent, parent: _Value, where: str) -> None:
 
 
 def _add(value: _Value, parent: _Value, anchors: dict[str, _Value]) -> None:
+    """Add the size of a complete value to its parent, and remember the value if it has an anchor."""
     parent.children += 1
     parent.count += value.count
     parent.height = max(parent.height, value.height + 1)

@@ -1,4 +1,4 @@
-"""What yEd and yFiles add to GraphML: labels and places of nodes, in elements of their own."""
+"""Reads the labels and positions of nodes that yEd and yFiles add to GraphML in their own elements."""
 
 from typing import Any
 
@@ -27,5 +27,5 @@ def label_and_middle(node: Any) -> tuple[str | None, list[float]]:
 
 
 def is_folder(node: Any) -> bool:
-    """Whether the node is only a frame around others."""
+    """Return whether the node is a group that only contains other nodes."""
     return node.get("yfiles.foldertype") in ("group", "folder")

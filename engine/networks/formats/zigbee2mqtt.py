@@ -1,6 +1,6 @@
-"""The raw network map of Zigbee2MQTT, alone or as the answer on `zigbee2mqtt/bridge/response/networkmap`.
+"""Reads the raw network map of Zigbee2MQTT, alone or as the response on `zigbee2mqtt/bridge/response/networkmap`.
 
-A device is called by its IEEE address, and has its friendly name.
+The id of a device is its IEEE address, and its display name is its friendly name.
 """
 
 import re
@@ -15,6 +15,7 @@ _NO_ADDRESS = re.compile(r"0x(?:0{16}|f{16})", re.IGNORECASE)
 
 
 def _map_in(tree: Any) -> dict[str, Any] | None:
+    """Return the map in JSON data, which may be wrapped in a response, or None."""
     for key in ("payload", "data", "value", "attributes"):
         if isinstance(tree, dict) and "nodes" not in tree and key in tree:
             tree = tree[key]
@@ -51,6 +52,7 @@ def _read(content: Content) -> NetworkFile:
 
 
 def _address(link: dict[str, Any], end: str) -> Any:
+    """Return the IEEE address of a link's end, or None if it is unknown."""
     device = link.get(end, link.get(f"{end}IeeeAddr"))
     address = device.get("ieeeAddr") if isinstance(device, dict) else device
     return None if isinstance(address, str) and _NO_ADDRESS.fullmatch(address) else address

@@ -1,4 +1,4 @@
-"""Mobility models: where nodes are at a time, and documents that ask for what cannot be."""
+"""Tests the mobility models: the positions of nodes over time, and the errors for invalid settings."""
 
 from itertools import pairwise
 from math import hypot
@@ -23,7 +23,7 @@ def scenario(mobility: dict[str, Any], **topology: Any) -> Scenario:
 
 
 def places(given: Scenario, times: list[float]) -> list[dict[str, tuple[float, float]]]:
-    """Where every node is at these times."""
+    """Return the position of every node at each of these times."""
     network = given.network()
     x, y = list(network.x), list(network.y)
     moving, found = Places(given.mobility.ways(network, given.seed)), []
@@ -33,7 +33,7 @@ def places(given: Scenario, times: list[float]) -> list[dict[str, tuple[float, f
     return found
 
 
-def test_a_trace_leads_straight_from_place_to_place() -> None:
+def test_a_node_moves_straight_between_the_waypoints_of_its_trace() -> None:
     given = scenario({"kind": "trace", "paths": PATHS})
     (start,) = places(scenario({"kind": "trace", "paths": {"p1": [[99, 0, 0]]}}), [0.0])
     found = places(given, [0.0, 2.5, 15.0, 30.0, 99.0])
@@ -49,7 +49,7 @@ def test_a_trace_leads_straight_from_place_to_place() -> None:
     assert {at["s3"] for at in found} == {start["s3"]}
 
 
-def test_nodes_walk_at_their_speed_and_stay_in_the_field() -> None:
+def test_waypoint_nodes_move_at_their_speed_and_stay_in_the_field() -> None:
     every_tenth = [k / 10 for k in range(3000)]
     found = places(scenario(WAYPOINT), every_tenth)
     for node in found[0]:
@@ -62,7 +62,7 @@ def test_nodes_walk_at_their_speed_and_stay_in_the_field() -> None:
         assert max(at[node][0] for at in found) > 90
 
 
-def test_a_range_of_speeds_and_pauses() -> None:
+def test_waypoint_nodes_keep_to_their_speed_range_and_pause() -> None:
     every_tenth = [k / 10 for k in range(5000)]
     found = places(scenario(WAYPOINT | {"speed_m_per_s": [1, 3], "pause_s": 10}), every_tenth)
     steps = [hypot(b["p1"][0] - a["p1"][0], b["p1"][1] - a["p1"][1]) for a, b in pairwise(found)]
@@ -71,7 +71,7 @@ def test_a_range_of_speeds_and_pauses() -> None:
     assert len(steps) - len(walking) >= 400
 
 
-def test_who_walks() -> None:
+def test_the_field_nodes_selects_the_mobile_nodes() -> None:
     def walkers(nodes: Any) -> list[str]:
         before, after = places(scenario(WAYPOINT | {"nodes": nodes}), [0.0, 9.0])
         return [node for node in before if before[node] != after[node]]
@@ -82,12 +82,12 @@ def test_who_walks() -> None:
     assert len(walkers(2)) == len(walkers({"share": 0.5})) == 2
 
 
-def test_another_node_leaves_the_ways_of_the_others_as_they_were() -> None:
+def test_making_more_nodes_mobile_does_not_change_the_path_of_a_node() -> None:
     few, many = scenario(WAYPOINT | {"nodes": ["s1"]}), scenario(WAYPOINT)
     assert places(few, [50.0])[0]["s1"] == places(many, [50.0])[0]["s1"]
 
 
-def test_where_nodes_move_they_need_no_connected_start() -> None:
+def test_a_mobile_network_may_be_disconnected_at_the_start() -> None:
     far_apart = {"side_m": 10_000, "range_m": 1}
     assert scenario(WAYPOINT, **far_apart).network().links == ()
     with pytest.raises(ScenarioError, match="no connected network"):
@@ -118,7 +118,9 @@ def test_a_share_link_keeps_the_order_of_groups_and_paths() -> None:
         ({"kind": "trace", "paths": {"s9": [[0, 1, 1]]}}, "mobility.paths.s9", "s1, s2, s3, p1"),
     ],
 )
-def test_a_mistake_is_named_by_place_and_remedy(mobility: dict[str, Any], path: str, says: str) -> None:
+def test_invalid_mobility_settings_give_an_error_with_field_and_remedy(
+    mobility: dict[str, Any], path: str, says: str
+) -> None:
     with pytest.raises(ScenarioError) as refused:
         places(scenario(mobility), [0.0])
     assert refused.value.path == path

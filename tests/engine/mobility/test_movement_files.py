@@ -1,4 +1,4 @@
-"""Movement files: what each format says, and answers to broken ones."""
+"""Tests the readers of movement files, and their errors for broken files."""
 
 import random
 
@@ -55,14 +55,14 @@ def test_a_cooja_mote_stays_in_the_network_until_its_first_line():
     assert places("1 40 400 7\n", 0, 39.9, 40) == [(20, 0), (20, 0), (400, 7)]
 
 
-def test_cooja_movements_with_whole_seconds_are_no_links():
+def test_cooja_movements_with_whole_seconds_are_not_read_as_links():
     opened = open_file(b"0 0 10.5 10\n1 0 50.5 10\n0 5 20.5 10\n1 5 50.5 30\n", "whole-seconds.dat")
     assert opened.mobility.paths == {"0": ((0, 10.5, 10), (5, 20.5, 10)), "1": ((0, 50.5, 10), (5, 50.5, 30))}
     assert opened.mobility.jumps
     assert any("Cooja starts the file again" in note for note in opened.network.notes)
 
 
-def test_paths_without_jumps_are_written_as_before():
+def test_a_trace_without_jumps_is_serialised_without_the_field_jumps():
     assert set(read_movements(b"0 1 2 5 3 4").mobility.model_dump()) == {"kind", "paths", "step_s"}
 
 
@@ -77,16 +77,16 @@ START = "$node_(1) set X_ 20\n$node_(1) set Y_ 0\n"
         '$ns_ at 40 "\\$node_(1) set X_ 400";$ns_ at 40 "$node_(1) set Y_ 7";\n',
     ],
 )
-def test_a_timed_set_of_ns2_is_a_jump_wherever_the_start_places_stand(jump):
+def test_a_timed_ns2_set_is_a_jump_even_above_the_initial_positions(jump):
     assert places(START + jump, 39.9, 40) == places(jump + START, 39.9, 40) == [(20, 0), (400, 7)]
 
 
-def test_ns2_commands_count_in_the_order_of_time_and_a_jump_ends_a_walk():
+def test_ns2_commands_apply_in_time_order_and_a_jump_ends_a_movement():
     script = START + '$ns_ at 20 "$node_(1) set Y_ 50"\n$ns_ at 10 "$node_(1) setdest 120 0 1"\n'
     assert places(script, 15, 20, 60) == [(25, 0), (30, 50), (30, 50)]
 
 
-def test_ns2_names_what_it_leaves_out():
+def test_the_ns2_reader_notes_ignored_heights_nodes_and_commands():
     assert read_movements((NS2 + "$node_(1) set Z_ 3\n$node_(2) set X_ 1\n").encode()).notes == (
         "heights were left out",
         "nodes without both X_ and Y_ left out: 1",
@@ -112,7 +112,7 @@ def test_bonnmotion_that_fits_with_and_without_heights_is_ambiguous():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [3, 4])
-def test_random_bonnmotion_files_come_back_equal_or_are_called_ambiguous(size):
+def test_random_bonnmotion_files_are_read_exactly_or_reported_as_ambiguous(size):
     draw, ambiguous = random.Random(size), 0
     for _ in range(200):
         stops = draw.choice([2, 3, 4, 6, 12])
@@ -143,11 +143,11 @@ def test_random_bonnmotion_files_come_back_equal_or_are_called_ambiguous(size):
         "The script has $node_(0) in it.\n",
     ],
 )
-def test_matrices_lists_links_and_prose_are_no_movements(text):
+def test_matrices_lists_links_and_prose_are_not_recognised_as_movements(text):
     assert [form.name for form in FORMATS if form.is_certain(Content(text.encode(), "file"))] == []
 
 
-def test_bonnmotion_has_a_line_a_node() -> None:
+def test_each_bonnmotion_line_is_the_path_of_one_node() -> None:
     found = read_movements(b"0.0 1 2 10.5 3 4\n\n0.0 5 6\n", "walk.movements")
     assert found.mobility.paths == {"0": ((0, 1, 2), (10.5, 3, 4)), "1": ((0, 5, 6),)}
     assert [(node.id, node.x, node.y) for node in found.network.topology.nodes] == [("0", 1, 2), ("1", 5, 6)]
@@ -158,7 +158,7 @@ def test_bonnmotion_has_a_line_a_node() -> None:
     assert "heights were left out" in high.network.notes
 
 
-def test_ns2_nodes_turn_round_where_they_are() -> None:
+def test_an_ns2_node_turns_at_once_when_it_gets_a_new_destination() -> None:
     paths = read_movements(NS2.encode()).mobility.paths
     assert paths["0"][:3] == ((0, 10, 0), (2, 10, 0), (7, 20, 0))
     assert paths["0"][3:] == ((17, 20, 30), (30, 20, 30))
@@ -203,7 +203,9 @@ def test_a_cooja_simulation_without_a_unit_disk_offers_a_range() -> None:
         ("", "x", "content"),
     ],
 )
-def test_a_broken_file_is_answered_with_line_and_remedy(text: str, place: str, remedy: str) -> None:
+def test_a_broken_movement_file_gives_an_error_with_line_and_remedy(
+    text: str, place: str, remedy: str
+) -> None:
     with pytest.raises(ScenarioError) as caught:
         read_movements(text.encode(), "/some/where/x", ["a", "b", "c"])
     assert caught.value.path == place
@@ -211,7 +213,7 @@ def test_a_broken_file_is_answered_with_line_and_remedy(text: str, place: str, r
     assert caught.value.problem
 
 
-def test_a_broken_simulation_names_the_mote() -> None:
+def test_the_error_for_a_broken_cooja_simulation_names_the_mote() -> None:
     with pytest.raises(ScenarioError, match="not a number") as caught:
         read_network_file(CSC.replace('y="2"', 'y="two"').encode(), "x")
     assert caught.value.path == "x, mote 2, y"
@@ -239,13 +241,13 @@ WALK = {"b": ((0, 20, 0), (10, 20, 0), (20, 40.5, 8)), "a": ((0, 0, 0), (20, 1, 
         ("a 7 0 0 0\nb 7 10 20 0\na 7 20 1 2\nb 7 20 40.5 8\n", ("id", "-", "time", "x", "y")),
     ],
 )
-def test_a_table_of_movements_in_many_dialects(text, columns):
+def test_a_movement_table_gives_the_same_paths_in_every_dialect(text, columns):
     assert read_movements(text.encode(), columns=columns).mobility.paths == WALK
     assert read_movements(text.encode(), "walk.csv", ["b", "c", "a"], columns=columns).mobility.paths == WALK
     assert open_file(text.encode(), "walk.csv", columns=columns).mobility.paths == WALK
 
 
-def test_a_table_names_nodes_by_id_or_counts_them():
+def test_a_movement_table_refers_to_nodes_by_id_or_by_index():
     data = b"time,id,x,y,speed\n0,1,5,5,0\n9,1.0,6,6,1\n0,0,7,7,0\n9,0,,,\n"
     assert set(read_movements(data, "x", ["2", "1", "0"]).mobility.paths) == {"0", "1"}
     found = read_movements(data, "x", ["a", "b"])
@@ -256,7 +258,7 @@ def test_a_table_names_nodes_by_id_or_counts_them():
         read_movements(b"time,id,x,y\n0,barn,1,1\n5,barm,2,2\n", "x", ["barn", "well"])
 
 
-def test_the_only_other_column_holds_the_ids():
+def test_a_single_column_beside_time_x_and_y_is_read_as_the_id():
     assert set(read_movements(b"time,bus,x,y\n0,M4,1,1\n5,M4,2,2\n").mobility.paths) == {"M4"}
 
 
@@ -275,13 +277,13 @@ def test_a_table_in_degrees_becomes_metres():
     assert (to_x - x, to_y - y) == pytest.approx((0, -111.2), abs=0.3)
 
 
-def test_titles_in_a_comment_leave_a_cooja_file_what_it_is():
+def test_a_cooja_file_with_column_names_in_a_comment_is_still_read_as_cooja():
     data = b"#node time(s) x y\n0 0.0 1 1\n1 0.0 5 5\n0 2.5 3 3\n"
     assert read_movements(data).mobility.jumps
     assert open_file(data).mobility.jumps
 
 
-def test_time_first_or_mote_first_is_settled_by_the_extension_or_asked():
+def test_the_extension_or_the_user_decides_whether_time_or_mote_comes_first():
     data = b"0 0 10 10\n0 1 50 10\n5 0 20 10\n5 1 50 30\n"
     with pytest.raises(UnclearFormat) as caught:
         read_movements(data, "walk.txt")

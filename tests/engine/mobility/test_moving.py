@@ -1,4 +1,4 @@
-"""Nodes that move: who is in reach when, what commands mean then, and that both engines and snapshots agree."""
+"""Tests runs with mobile nodes: their links, the effect of commands, snapshots, and the agreement of both engines."""
 
 import json
 from typing import Any
@@ -44,7 +44,7 @@ def delivered(run: Run) -> list[bool]:
 
 
 @pytest.mark.slow
-def test_nodes_that_are_always_in_reach_play_like_a_complete_network_that_stands() -> None:
+def test_mobile_nodes_that_stay_in_range_give_the_digest_of_a_static_network() -> None:
     near = {"kind": "geometric", "n": 12, "side_m": 50, "range_m": 200}
     work = {"publishers": 2, "subscribers": 4, "rate_per_s": 1, "start_s": 2}
     small = WALK | {"width_m": 50, "height_m": 50}
@@ -56,14 +56,14 @@ def test_nodes_that_are_always_in_reach_play_like_a_complete_network_that_stands
     assert runs[0].network.x != runs[1].network.x
 
 
-def test_a_node_out_of_reach_gets_nothing_and_counts_as_no_loss() -> None:
+def test_a_subscriber_out_of_range_receives_nothing_and_is_not_counted_as_a_loss() -> None:
     run = play(line([publish("a", t) for t in (5, 15, 25)]))
     assert delivered(run) == [True, False, True]
     assert sum(run.simulation.sim.dropped) == 0
     assert [p["expected"] for p in run_report(run)["publications"]] == [["c"], [], ["c"]]
 
 
-def test_links_out_of_reach_are_told_from_failed_ones() -> None:
+def test_link_states_distinguish_out_of_range_from_failed() -> None:
     run = play(line([{"t": 15, "do": "fail-link", "link": ["b", "c"]}]), 16.0)
     works, away = 0b11, 0b10000
     pairs = dict(
@@ -85,7 +85,7 @@ def test_a_unicast_to_a_node_out_of_reach_is_lost() -> None:
 @pytest.mark.parametrize(
     "radio", [{"kind": "ideal"}, {"kind": "unit-disk"}, {"kind": "log-distance", "tx_dbm": -6}]
 )
-def test_a_run_goes_on_from_its_snapshot(radio: dict[str, Any]) -> None:
+def test_a_mobile_run_resumed_from_a_snapshot_has_the_same_digest(radio: dict[str, Any]) -> None:
     events = [
         {"t": 5, "do": "partition", "nodes": ["b1", "b2", "s1"]},
         {"t": 9.5, "do": "add-node", "id": "new", "x": 50, "y": 50},
@@ -100,7 +100,7 @@ def test_a_run_goes_on_from_its_snapshot(radio: dict[str, Any]) -> None:
         assert resumed.digest == straight.digest
 
 
-def test_single_events_lead_to_the_same_state() -> None:
+def test_stepping_event_by_event_gives_the_same_digest_and_positions() -> None:
     straight, stepped = play(line([publish("a", 15.05)]), 16.0), play(line([publish("a", 15.05)]), 14.0)
     while stepped.now < 15.5:
         assert stepped.step_event()
@@ -110,14 +110,14 @@ def test_single_events_lead_to_the_same_state() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "log-distance", "tx_dbm": -6}])
-def test_both_engines_play_alike(radio: dict[str, Any]) -> None:
+def test_both_engines_give_the_same_report_for_mobile_nodes(radio: dict[str, Any]) -> None:
     runs = [play(document(WALK, radio=radio), engine=engine) for engine in ("interpreted", "compiled")]
     reports = [run_report(run) for run in runs]
     assert reports[0] == reports[1]
     assert runs[0].samples == runs[1].samples
 
 
-def test_a_tree_may_become_as_deep_as_the_area_is_wide() -> None:
+def test_the_maximum_tree_depth_follows_from_the_size_of_the_mobility_area() -> None:
     together = LINE | {"nodes": [{"id": node, "x": 0, "y": 0} for node in "abc"]}
     run = Run(load_scenario(document(WALK, topology=together, protocol={"name": "psvr"}, workload=None)))
     assert run.params["max_depth"] == 2 * 13 + 8  # 156 m across, 12 m a hop
@@ -134,7 +134,7 @@ def test_a_failed_link_stays_failed_when_its_nodes_meet_again() -> None:
 
 
 @pytest.mark.slow
-def test_a_partition_outlives_meetings() -> None:
+def test_a_partition_persists_when_its_nodes_come_back_into_range() -> None:
     run = play(line([{"t": 15, "do": "partition", "nodes": ["c"]}, publish("a", 25)]))
     assert delivered(run) == [False]
     run.command({"do": "restore-all"})
@@ -144,13 +144,13 @@ def test_a_partition_outlives_meetings() -> None:
     assert delivered(run) == [False, True]
 
 
-def test_a_loss_burst_also_meets_those_who_come() -> None:
+def test_a_loss_burst_also_affects_links_that_form_during_it() -> None:
     burst = {"t": 15, "do": "loss-burst", "loss": 1, "duration_s": 12, "nodes": ["c"]}
     assert delivered(play(line([burst, publish("a", 25), publish("a", 33)]), 34.0)) == [False, True]
 
 
 @pytest.mark.slow
-def test_everybody_stops_and_walks_on() -> None:
+def test_halt_stops_all_mobile_nodes_and_go_resumes_their_paths() -> None:
     stops = [{"t": 7.05, "do": "halt"}, {"t": 19.05, "do": "go"}]
     walking = play(document(WALK), 18.0)
     standing = play(document(WALK, events=stops), 7.1)
@@ -162,7 +162,7 @@ def test_everybody_stops_and_walks_on() -> None:
 
 
 @pytest.mark.slow
-def test_a_stop_is_part_of_a_snapshot_and_of_both_engines() -> None:
+def test_halt_gives_the_same_digest_after_a_snapshot_and_in_both_engines() -> None:
     stops = [{"t": 7.05, "do": "halt"}, {"t": 19.05, "do": "go"}]
     straight = play(document(WALK, events=stops), engine="compiled")
     for t in (6.0, 12.0, 25.0):
@@ -171,13 +171,13 @@ def test_a_stop_is_part_of_a_snapshot_and_of_both_engines() -> None:
         assert (resumed.digest, resumed.network.x) == (straight.digest, straight.network.x)
 
 
-def test_where_nobody_moves_nobody_can_be_stopped() -> None:
+def test_halt_is_refused_in_a_static_network() -> None:
     with pytest.raises(ScenarioError, match="a scenario with mobility"):
         play(document({"kind": "static"}, events=[{"t": 1, "do": "halt"}]))
 
 
 @pytest.mark.slow
-def test_a_node_that_joins_stands_and_can_be_moved() -> None:
+def test_an_added_node_is_static_and_accepts_move_node() -> None:
     bridge = {"t": 12, "do": "add-node", "id": "d", "x": 50, "y": 0}
     run = play(line([bridge, publish("a", 15)], topology=LINE | {"range_m": 41}))
     assert delivered(run) == [True]
@@ -187,7 +187,7 @@ def test_a_node_that_joins_stands_and_can_be_moved() -> None:
     assert delivered(run) == [False]
 
 
-def test_a_node_that_moves_by_itself_cannot_be_moved() -> None:
+def test_move_node_is_refused_for_a_mobile_node() -> None:
     with pytest.raises(ScenarioError, match="this node is mobile"):
         play(line([{"t": 5, "do": "move-node", "node": "c", "x": 1, "y": 1}]))
     run = play(line([]), 5.0)
@@ -202,12 +202,14 @@ def test_a_node_that_moves_by_itself_cannot_be_moved() -> None:
         ({"kind": "line", "n": 4}, "no positions in metres"),
     ],
 )
-def test_networks_in_which_nobody_can_move_are_refused(topology: dict[str, Any], says: str) -> None:
+def test_mobility_is_refused_for_a_network_without_positions_in_metres(
+    topology: dict[str, Any], says: str
+) -> None:
     with pytest.raises(ScenarioError, match=says):
         Run(load_scenario(document(WALK, topology=topology, workload=None)))
 
 
-def test_too_many_nodes_cannot_join() -> None:
+def test_add_node_is_refused_at_the_size_limit_of_mobile_networks() -> None:
     full = document(WALK, topology={"kind": "geometric", "n": 200, "range_m": 20}, workload=None)
     run = Run(load_scenario(full))
     with pytest.raises(ScenarioError, match="at most 200 nodes"):
@@ -225,7 +227,7 @@ def test_too_many_nodes_cannot_join() -> None:
     ],
     ids=lambda radio: radio.kind,
 )
-def test_moving_nodes_have_the_links_that_standing_ones_have_there(radio: Radio) -> None:
+def test_mobile_and_static_nodes_at_the_same_positions_have_the_same_links(radio: Radio) -> None:
     topology = {"kind": "geometric", "n": 60, "side_m": 200, "range_m": 45, "allow_disconnected": True}
     given = load_scenario(document({"kind": "static"}, topology=topology, workload=None))
     network = radio.linked(given.topology.build(7), 7)
@@ -243,7 +245,7 @@ def test_moving_nodes_have_the_links_that_standing_ones_have_there(radio: Radio)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", [UnitDisk(kind="unit-disk"), LogDistance(kind="log-distance")])
-def test_both_engines_hear_the_same(radio: Radio) -> None:
+def test_both_engines_compute_identical_signal_strengths_and_links(radio: Radio) -> None:
     pairs = Pairs.of(90)
     for seed in range(5):
         positions = np.random.default_rng(seed).uniform(-300, 900, (3, 90)) * [[1], [1], [seed % 2]]
@@ -253,7 +255,7 @@ def test_both_engines_hear_the_same(radio: Radio) -> None:
         assert [column.tobytes() for column in found] == [column.tobytes() for column in expected]
 
 
-def test_shadowing_of_moving_nodes_has_its_spread_and_no_direction() -> None:
+def test_shadowing_of_mobile_nodes_has_the_set_deviation_and_is_symmetric() -> None:
     positions, pairs = np.random.default_rng(1).uniform(0, 400, (3, 80)) * [[1], [1], [0]], Pairs.of(80)
     powers = [
         hear(

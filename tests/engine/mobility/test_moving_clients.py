@@ -1,4 +1,4 @@
-"""Clients that move: each is attached to the nearest router in reach."""
+"""Tests mobile clients, each of which is attached to the nearest router in range."""
 
 import json
 from typing import Any
@@ -22,12 +22,12 @@ WALK = {"kind": "waypoint", "speed_m_per_s": 20, "width_m": 200, "height_m": 40}
 
 
 def document(protocol: str, mobility: dict[str, Any] = ALONG, **more: Any) -> dict[str, Any]:
-    """Five routers in a row, with a client at the first and one that walks along."""
+    """Return a scenario with five routers in a row, a static client at the first, and a client that moves along the row."""
     clients = {"at": ["r0"], "count": 2}
     return document_of(protocol, ROUTERS, [], 40, seed=3, clients=clients, mobility=mobility) | more
 
 
-def test_a_client_is_with_the_nearest_router_in_reach() -> None:
+def test_a_mobile_client_attaches_to_the_nearest_router_in_range() -> None:
     run = play(document("hash"), 0.0)
     walker, found = run.network.index("c1"), []
     for t in (10, 16, 20.5, 26, 30, 39):
@@ -40,7 +40,7 @@ def test_a_client_is_with_the_nearest_router_in_reach() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["hash", "rb", "spine", "phoenix", "mft"])
-def test_publications_follow_a_client(protocol: str) -> None:
+def test_a_mobile_client_receives_all_publications_in_both_engines(protocol: str) -> None:
     """In both engines alike, also from a snapshot on the way."""
     events = [subscribe("c1"), *(publish("c0", t) for t in (9, 18, 28, 35))]
     runs = [play(document(protocol, events=events), engine=engine) for engine in ("interpreted", "compiled")]
@@ -76,12 +76,12 @@ def test_a_run_warns_of_a_link_beyond_the_range(protocol: str, radio: str, warns
     assert ("out of range" in (results(run)["warnings"] or "")) == warns
 
 
-def test_simple_routing_loses_a_client_that_walks() -> None:
+def test_simple_routing_stops_delivering_to_a_client_that_changes_its_router() -> None:
     run = play(document("simple-routing", events=[subscribe("c1"), publish("c0", 9), publish("c0", 28)]))
     assert [len(p.delivered) for p in run.publications] == [1, 0]
 
 
-def test_all_clients_walk_by_default_and_no_router() -> None:
+def test_by_default_all_clients_are_mobile_and_all_routers_are_static() -> None:
     run = play(document("hash", WALK, clients={"at": "*"}), 0.0)
     before = list(run.network.x)
     run.advance(10.0)
@@ -97,6 +97,8 @@ def test_all_clients_walk_by_default_and_no_router() -> None:
         ({"events": [{"t": 1, "do": "fail-link", "link": ["r0", "r3"]}]}, "no such link"),
     ],
 )
-def test_what_cannot_be_is_refused(more: dict[str, Any], says: str) -> None:
+def test_settings_and_commands_that_conflict_with_mobile_clients_are_refused(
+    more: dict[str, Any], says: str
+) -> None:
     with pytest.raises(ScenarioError, match=says):
         Run(load_scenario(document("hash") | more))

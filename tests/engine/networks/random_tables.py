@@ -1,4 +1,4 @@
-"""Random tables whose network is known: with extra columns, unknown column names, captions and several sheets."""
+"""Generates random tables whose network is known, with extra columns, unknown column names, captions and sheets."""
 
 import csv
 import io
@@ -47,6 +47,7 @@ class Truth(NamedTuple):
 
 
 def truth_of(opened):
+    """Return the nodes with the links, positions or waypoints of an opened file, for comparison with a `Truth`."""
     topology = opened.network.topology
     nodes = {node.id for node in topology.nodes}
     if opened.mobility:

@@ -1,4 +1,4 @@
-"""Clients of any network: where they are attached, and that protocols of both kinds serve them."""
+"""Tests how clients are attached to the routers of any network, and that they receive publications."""
 
 from typing import Any
 
@@ -23,7 +23,7 @@ def homes(*args: Any, **more: Any) -> list[str]:
     return [network.ids[network.home[network.index(client)]] for client in network.clients()]
 
 
-def test_clients_are_where_the_document_says() -> None:
+def test_clients_are_attached_to_the_routers_that_the_scenario_selects() -> None:
     assert homes({"at": "*"}) == [str(v) for v in range(12)]
     assert homes({"at": ["7", "2"]}) == ["7", "2"]
     assert homes({"at": ["7", "2"], "count": 5}) == ["7", "2", "7", "2", "7"]
@@ -58,7 +58,7 @@ def test_impossible_clients_are_refused(
     assert words in str(refused.value)
 
 
-def test_their_links_do_not_follow_from_power() -> None:
+def test_links_to_clients_are_lossless_whatever_the_radio_model() -> None:
     scenario = load_scenario(document({"count": 9}, radio={"kind": "log-distance"}))
     network, routers = scenario.network(), scenario.model_copy(update={"clients": None}).network()
     assert network.home is not None
@@ -72,7 +72,7 @@ def test_their_links_do_not_follow_from_power() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["single-tree", "hash", "spine"])
-def test_they_get_publications_also_when_they_and_their_routers_have_moved(protocol: str) -> None:
+def test_clients_receive_publications_after_they_and_their_routers_have_moved(protocol: str) -> None:
     events = [
         {"t": 30, "do": "attach", "node": "c1", "to": "5"},
         {"t": 31, "do": "move-node", "node": "5", "x": 500, "y": 500},

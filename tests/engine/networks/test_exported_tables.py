@@ -1,4 +1,4 @@
-"""Tables as pandas, R, databases and spreadsheets write them, with the networks that they mean."""
+"""Tests that tables exported by pandas, R, databases and spreadsheets give the networks that they mean."""
 
 import io
 from datetime import date
@@ -37,6 +37,7 @@ def workbook(rows, **formats):
 
 
 def places(data):
+    """Return the position of each node in a file, by its id."""
     return {node.id: (node.x, node.y) for node in opened(data).network.topology.nodes}
 
 
@@ -69,13 +70,13 @@ def test_aggregated_delivery_ratios_need_no_option(frame):
         'src,dst,pdr\n="a",="b",0.8\n="a",="c",0.5\n',
     ],
 )
-def test_units_types_and_missing_values_are_no_nodes(text):
+def test_units_type_names_and_missing_values_do_not_become_nodes(text):
     file = opened(text, format="edgelist")
     assert (ids(file), ratios(file)) == (["a", "b", "c"], MEANS)
 
 
 @pytest.mark.parametrize("names", [[("x", "km"), ("y", "km")], [("km", "x"), ("km", "y")]])
-def test_a_level_of_the_header_gives_the_unit(names):
+def test_a_second_header_row_gives_the_unit_of_the_positions(names):
     frame = pd.DataFrame(
         [[-1, -2], [1.5, 0]], pd.Index(["a", "b"], name="mote"), pd.MultiIndex.from_tuples(names)
     )
@@ -93,7 +94,7 @@ def test_a_level_of_the_header_gives_the_unit(names):
         "src,dst\na,\"{'b', 'c'}\"\nb,{'d'}\n",
     ],
 )
-def test_grouped_rows_are_a_question_with_the_right_answer(text):
+def test_grouped_rows_raise_a_question_that_offers_the_right_links(text):
     assert "a~b a~c b~d" in map(links, answers(text).values())
 
 
@@ -112,7 +113,7 @@ def test_grouped_rows_are_a_question_with_the_right_answer(text):
     ],
     ids=lambda data: data[:12] if isinstance(data, str) else "workbook",
 )
-def test_an_export_that_may_mean_something_else_is_not_read(data):
+def test_an_ambiguous_or_damaged_export_is_refused(data):
     with pytest.raises(ScenarioError):
         opened(data)
 
@@ -138,7 +139,7 @@ def test_the_unit_in_a_number_format_applies_without_rounding(code, metres):
     assert places(data)["b"] == pytest.approx((1.25 * metres, -2 * metres))
 
 
-def test_times_and_percentages_count_as_they_are_shown():
+def test_workbook_times_and_percentages_use_the_unit_of_their_number_format():
     rows = [["time", "id", "x", "y"], [0, "a", 0, 0], [2, "a", 5, 5]]
     in_seconds = opened("time,id,x,y\n0,a,0,0\n120,a,5,5\n")
     assert opened(workbook(rows, A='0 "min"')).mobility == in_seconds.mobility
@@ -202,7 +203,7 @@ def test_a_percentage_does_not_rescale_the_other_cells_of_its_column():
 
 @pytest.mark.parametrize("odd", ["-1", "999", "<0.01", "timeout", "#DIV/0!"])
 @pytest.mark.parametrize(("title", "cells"), [("pdr", ("0.9", "0")), ("loss (%)", ("10", "100"))])
-def test_an_odd_cell_does_not_discard_the_other_ratios(title, cells, odd):
+def test_an_invalid_ratio_does_not_discard_the_other_ratios(title, cells, odd):
     file = opened(f"src,dst,{title}\na,b,{cells[0]}\nb,c,{cells[1]}\nc,d,{odd}\n")
     assert (links(file), ratios(file)["a", "b"]) == ("a~b c~d", 0.9)
     assert any("give no delivery ratio: line 4" in note for note in file.network.notes)
@@ -221,14 +222,14 @@ def test_the_valid_ratio_of_a_link_is_kept(data, expected):
 
 
 @pytest.mark.parametrize(("title", "cells"), [("loss", "0 1 500 1000"), ("prr", "990 80 0 1000")])
-def test_a_column_on_another_scale_has_no_odd_cells(title, cells):
+def test_a_ratio_column_on_an_unknown_scale_removes_no_links(title, cells):
     rows = "".join(f"n{k},n{k + 1},{cell}\n" for k, cell in enumerate(cells.split()))
     assert links(opened(f"src,dst,{title}\n{rows}")) == "n0~n1 n1~n2 n2~n3 n3~n4"
 
 
 @pytest.mark.parametrize("title", ["uptime_min", "admin", "interval (min)", "min"])
 @pytest.mark.parametrize("east", ["11", "11.5°"])
-def test_other_columns_are_no_minutes_of_degrees(title, east):
+def test_unrelated_columns_after_the_longitude_are_not_read_as_arc_minutes(title, east):
     found = places(f"id,lat,lon,{title}\na,48,{east},30\nb,49,{east},15\n")
     assert found["a"][0] == pytest.approx(found["b"][0])
 
@@ -243,7 +244,7 @@ def test_ratios_with_deviations_are_read_in_both_directions():
     ("labels", "nodes"),
     [("mean std", ""), ("Average SD Min Max", ""), ("min max", ""), ("Max", "Max"), ("SD Total", "SD")],
 )
-def test_statistics_below_a_table_are_no_nodes_unless_they_may_be_names(labels, nodes):
+def test_rows_of_statistics_are_left_out_unless_their_labels_may_be_names(labels, nodes):
     values = {"min": "0,0", "max": "10,0"}
     footer = "".join(f"{label},{values.get(label.lower(), '5,7')}\n" for label in labels.split())
     assert [*places("id,x,y\na,0,0\nb,10,0\n" + footer)] == ["a", "b", *nodes.split()]
@@ -265,6 +266,7 @@ def test_columns_of_minutes_and_seconds_refine_whole_degrees(header, a, b):
 
 
 def timeline(data):
+    """Return the link trace of a file."""
     return opened(data).network.topology.trace
 
 
@@ -276,7 +278,7 @@ def timeline(data):
         ("time,src,dst\n20240229,a,b\n20240301,b,c\n", "time,src,dst\n0,a,b\n86400,b,c\n"),
     ],
 )
-def test_times_in_the_spellings_of_other_programs_keep_their_length(data, same):
+def test_time_units_written_by_r_and_compact_dates_convert_to_seconds(data, same):
     assert timeline(data) == timeline(same) is not None
 
 
@@ -294,7 +296,7 @@ def test_durations_that_pandas_writes_into_a_workbook_need_their_unit():
     assert found == timeline("src,dst,start,end\na,b,0,300\nb,c,10,610\n")
 
 
-def test_the_contact_log_of_one_device_is_no_movement_file():
+def test_the_contact_log_of_one_device_is_not_read_as_movements():
     with pytest.raises(ScenarioError, match="--format contact-intervals"):
         opened("1\t2\t616\t616\t1\t0\n1\t2\t8853\t9093\t2\t8237\n1\t3\t16950\t17190\t1\t0\n")
 
@@ -302,12 +304,12 @@ def test_the_contact_log_of_one_device_is_no_movement_file():
 @pytest.mark.parametrize(
     "names", ["dst_mac,src_mac", "rxMote,txMote", "wpan.dst16,wpan.src16", "listener,talker"]
 )
-def test_the_receiver_may_come_first(names):
+def test_ratios_keep_their_direction_if_the_receiver_column_comes_first(names):
     found = ratios(opened(f"{names},pdr\nb,a,0.9\na,b,0.2\nc,b,0.8\nb,c,0.5\n"))
     assert (found["a", "b"], found["b", "a"]) == (0.9, 0.2)
 
 
-def test_the_receiver_may_come_first_in_a_table_with_times():
+def test_timed_ratios_keep_their_direction_if_the_receiver_column_comes_first():
     found = ratios(opened("time,dst_mac,src_mac,pdr\n0,b,a,0.9\n0,a,b,0.2\n5,b,a,0.8\n"))
     assert found == {("a", "b"): 0.9, ("b", "a"): 0.2}
 
@@ -323,16 +325,16 @@ def test_min_and_max_are_names_unless_they_have_the_extreme_values():
     assert len(places("id,lat,lon\nAnn,48.10,11.50\nBo,48.11,11.52\nMin,48.12,11.51\nMax,48.11,11.53\n")) == 4
 
 
-def test_the_advice_on_a_loss_keeps_the_direction():
+def test_the_suggested_columns_for_a_loss_keep_sender_and_receiver():
     notes = opened("dst_mac,src_mac,loss\nb,a,10\na,b,80\nc,b,5\n").network.notes
     assert any("--columns=target,source,loss" in note for note in notes)
 
 
-def test_rising_ids_before_two_attributes_are_no_times():
+def test_ascending_ids_in_from_and_to_are_not_read_as_times():
     assert links(opened("from,to,type,owner\n1,11,fiber,acme\n2,22,radio,bt\n")) == "1~11 2~22"
 
 
-def test_a_link_without_its_time_is_no_header():
+def test_a_first_row_with_a_missing_time_is_not_taken_for_a_header():
     with pytest.raises(ScenarioError, match="line 1"):
         opened("gw,s1,unknown\ns2,s3,10:00:00\ns3,s4,11:00:00\n")
 
@@ -344,7 +346,7 @@ def test_ratios_on_an_unknown_scale_get_advice_that_works():
 
 
 @pytest.mark.parametrize("rate", [4, 15, 25, 30, 60])
-def test_the_frames_of_a_video_are_no_fractions_of_days(rate):
+def test_times_at_video_frame_rates_are_read_as_seconds_and_not_as_days(rate):
     found = opened(workbook([["time", "id", "x", "y"], *([k / rate, "a", k * k, 0] for k in range(4))]))
     assert found.mobility.paths["a"][-1] == pytest.approx((3 / rate, 9, 0))
 
@@ -357,26 +359,26 @@ def test_hours_that_pandas_writes_as_days_are_never_read_as_seconds(hours):
 
 
 @pytest.mark.parametrize("second", ["10 70 80 25 90 80", "10 70 80 25 90 80 40 90 5"])
-def test_paths_of_whole_numbers_may_begin_late(second):
+def test_bonnmotion_paths_of_whole_numbers_may_begin_after_second_0(second):
     found = opened(f"10 50 60 20 55 60 30 55 90\n{second}\n", "walk.txt")
     assert found.mobility.paths["0"][-1] == (30, 55, 90)
 
 
-def test_coordinates_that_are_equal_by_chance_are_no_contacts():
+def test_positions_that_share_a_value_by_chance_are_not_read_as_contacts():
     assert places("1,318,253\n2,210,119\n3,304,330\n4,417,299\n5,264,417\n")["5"] == (264, 417)
 
 
-def test_a_first_link_from_0_to_1_that_stands_apart_gets_a_note():
+def test_an_isolated_first_link_0_1_gets_a_note_that_it_may_be_a_header():
     assert any("--header 1" in note for note in opened("0 1\n10 11\n11 12\n12 10\n").network.notes)
 
 
-def test_counts_that_contradict_a_loss_are_a_question():
+def test_frame_counts_that_contradict_a_loss_column_raise_a_question():
     with pytest.raises(ScenarioError, match="sent,received"):
         opened("src,dst,sent,received,loss\na,b,100,99,1\nb,c,100,100,0\n")
     assert ratios(opened("src,dst,sent,received,pdr\na,b,3,1,0.3\nb,c,3,3,1\n"))["a", "b"] == 0.3
 
 
-def test_a_row_without_frames_leaves_the_other_ratios():
+def test_a_row_with_no_sent_frames_does_not_discard_the_other_ratios():
     assert ratios(opened("src,dst,sent,received\na,b,10,9\nb,c,0,0\nc,d,10,5\n"))["a", "b"] == 0.9
 
 
@@ -396,12 +398,12 @@ def test_a_matrix_of_losses_is_not_read_as_its_inverse(label, best, worst):
 
 
 @pytest.mark.parametrize(("label", "gap"), [("loss", ""), ("path loss", "0"), ("loss (dB)", "0")])
-def test_losses_that_keep_the_meaning_of_a_matrix_need_no_option(label, gap):
+def test_a_matrix_of_path_losses_or_with_empty_gaps_needs_no_option(label, gap):
     found = opened(f"{label},a,b,c\na,0,60,{gap}\nb,60,0,70\nc,{gap},70,0\n")
     assert found.network.topology.links == (("a", "b"), ("b", "c"))
 
 
-def test_the_caption_of_a_repeated_header_is_no_node():
+def test_the_caption_of_a_repeated_header_does_not_become_a_node():
     book = workbook([["Run 1"], ["From", "To"], [*"ab"], [], ["Run 2"], ["From", "To"], [*"bc"]])
     assert sorted(ids(opened(book))) == [*"abc"]
     assert sorted(ids(opened("My network\nFrom,To\na,b\nd,\nFrom,To\nb,c\n"))) == [*"abcd"]
@@ -449,13 +451,13 @@ def test_a_column_of_unreadable_ratios_gets_a_note():
 
 
 @pytest.mark.parametrize("text", ["a -> b, c\nb -> d\n", "a -> b, c\nb -> d, a\n"])
-def test_an_arrow_in_an_adjacency_list_is_no_node(text):
+def test_an_arrow_in_an_adjacency_list_does_not_become_a_node(text):
     assert sorted(ids(opened(text, format="adjlist"))) == [*"abcd"]
 
 
 @pytest.mark.parametrize("mark", [",", ", ", ";", " ", "|"])
 @pytest.mark.parametrize("names", ["abcde", "12345"])
-def test_a_list_of_leaves_is_divided_like_the_other_lists(mark, names):
+def test_a_neighbour_list_is_split_even_if_its_nodes_have_no_rows(mark, names):
     a, b, c, d, e = names
     text = f'node,neighbors\n{a},"{b}{mark}{c}"\n{b},"{d}{mark}{e}"\n'
     assert links(opened(text, format="adjlist")) == f"{a}~{b} {a}~{c} {b}~{d} {b}~{e}"
@@ -477,7 +479,7 @@ def test_a_node_named_point_is_not_taken_for_wkt():
     assert set(ids(opened("source,target\ngw,Point (A)\n"))) == {"gw", "Point (A)"}
 
 
-def test_a_bold_name_gets_a_note():
+def test_ids_that_differ_only_in_markdown_emphasis_get_a_note():
     assert "look alike" in str(opened("| From | To |\n|--|--|\n| **gw** | a |\n| a | gw |\n").network.notes)
 
 
@@ -490,15 +492,15 @@ def test_a_bold_name_gets_a_note():
         "%% loss %%\nsrc,dst,loss\na,b,0.1\n",
     ],
 )
-def test_a_percent_sign_with_another_meaning_leaves_the_ratios(text):
+def test_an_unrelated_percent_sign_does_not_rescale_the_ratios(text):
     assert ratios(opened(text))["a", "b"] == 0.9
 
 
-def test_an_unrelated_comment_leaves_the_scale():
+def test_an_unrelated_comment_does_not_override_a_unit_column():
     assert ratios(opened("# site A\nsrc,dst,pdr,unit\na,b,0.9,%\n"))["a", "b"] == 0.009
 
 
-def test_a_caption_gives_both_directions_their_scale():
+def test_a_caption_that_says_percent_applies_to_both_directions():
     assert ratios(opened("# pdr in %\nsrc,dst,pdr,pdr_ba\na,b,90,1\n"))["b", "a"] == 0.01
 
 
@@ -535,7 +537,7 @@ def test_a_refusal_names_what_the_table_seems_to_be(text, problem):
 
 @pytest.mark.parametrize("good", ["OK", "success", "reply", "no timeout"])
 @pytest.mark.parametrize("bad", ["FAIL", "failed", "error", "timed out", "Request timed out.", "unreachable"])
-def test_failed_probes_are_not_silently_links(good, bad):
+def test_rows_of_failed_probes_raise_a_question_instead_of_becoming_links(good, bad):
     text = f"src,dst,result\na,c,{bad}\na,b,{good}\nb,c,{good}\nc,d,timeout\nb,d,error\na,d,refused\n"
     with pytest.raises(ScenarioError, match="source,target,state for 4 nodes and 2 links"):
         opened(text)

@@ -1,4 +1,4 @@
-"""Files as other programs write them: small ones of the same shape as real ones."""
+"""Tests the readers with small files that have the same shape as real files of other programs."""
 
 import gzip
 import json
@@ -27,7 +27,7 @@ GEXF = """<?xml version='1.0'?><!-- <graphml> --><gexf xmlns="http://www.gexf.ne
 </graph></gexf>"""
 
 
-def test_gexf_has_labels_and_places() -> None:
+def test_gexf_labels_positions_and_degrees_are_read() -> None:
     found = read(GEXF)
     assert (found.format, found.topology.links) == ("gexf", (("a", "b"), ("b", "d")))
     assert found.topology.nodes[0] == NodeSpec(id="a", name="Anna", x=1, y=-2)
@@ -44,7 +44,7 @@ def test_gexf_has_labels_and_places() -> None:
     assert x[1] - x[0] == pytest.approx(71.5, abs=0.1)  # km a degree, at 50° north
 
 
-def test_yed_has_labels_and_places_in_elements_of_its_own() -> None:
+def test_yed_labels_positions_and_groups_are_read() -> None:
     def node(key: str, x: int, label: str, inner: str = "") -> str:
         return f"""<node id="{key}"><data key="d6"><y:ShapeNode><y:Geometry height="40" width="20" x="{x}" y="5"/>
             <y:NodeLabel>{label}<y:LabelModel/></y:NodeLabel><y:NodeLabel>second</y:NodeLabel></y:ShapeNode></data>{inner}</node>"""
@@ -80,7 +80,7 @@ def test_latitude_and_longitude_make_a_map_with_north_at_the_top() -> None:
     assert found.notes == ()
 
 
-def test_a_city_is_no_readable_map() -> None:
+def test_degrees_are_ignored_if_most_nodes_would_overlap_on_the_map() -> None:
     nodes = [{"id": k, "location": {"lat": 51 + k % 7 / 1e4, "lng": 12 + k / 1e4}} for k in range(40)]
     nodes.append({"id": 40, "location": {"lat": 59, "lng": 18}})
     links = [{"source": k, "target": k + 1} for k in range(40)]
@@ -89,7 +89,7 @@ def test_a_city_is_no_readable_map() -> None:
     assert "would lie on one another" in found.notes[0]
 
 
-def test_freifunk_nodes_without_links_stand_in_metres() -> None:
+def test_freifunk_nodes_without_links_get_positions_in_metres() -> None:
     def node(key: str, latitude: float) -> dict[str, object]:
         return {
             "nodeinfo": {
@@ -111,7 +111,7 @@ def test_freifunk_nodes_without_links_stand_in_metres() -> None:
         assert found.notes[0] == "nodes without a position left out: 1"
 
 
-def test_freifunk_graphs_count_how_often_a_frame_is_sent() -> None:
+def test_freifunk_tq_values_are_inverted_to_give_link_qualities() -> None:
     links = [{"source": 0, "target": 1, "tq": 1.25, "bidirect": True}, {"source": 1, "target": 2, "tq": 2}]
     found = read(json.dumps({"batadv": {"nodes": [{"id": "a"}, {"id": "b"}, {"id": "c"}], "links": links}}))
     assert (found.format, found.topology.quality) == ("freifunk", ((0.8, 0.8), (0.5, 0.0)))
@@ -129,7 +129,7 @@ MOTE = """<mote><interface_config>org.contikios.cooja.interfaces.Position{}</int
     <interface_config>org.contikios.cooja.contikimote.interfaces.ContikiMoteID<id>{}</id></interface_config></mote>"""
 
 
-def test_cooja_names_motes_in_its_windows_too() -> None:
+def test_cooja_motes_and_edges_are_read_and_plugin_motes_are_ignored() -> None:
     motes = (
         MOTE.format("<x>1.5</x><y>2</y><z>0</z>", 1)
         + MOTE.format("<x>9</x><y>2</y><z>0</z>", 2)
@@ -166,7 +166,7 @@ nodes:
 """
 
 
-def test_otns_counts_in_tenths_of_a_metre() -> None:
+def test_otns_positions_and_ranges_are_read_as_tenths_of_a_metre() -> None:
     found = read(OTNS, "office.yaml")
     assert placed(found) == [("1", 41.2, 8.5), ("2", 44.6, 8.5), ("3", 50, 9)]
     assert (found.format, found.topology.range_m, found.topology.nodes[2].z) == ("otns", 8, 2.7)
@@ -188,7 +188,9 @@ def test_otns_counts_in_tenths_of_a_metre() -> None:
         ("name,lat,lon\na,50,9\nb,50.001,9\n", [("a", 0, 55.6), ("b", 0, -55.6)]),
     ],
 )
-def test_tables_of_positions(text: str, nodes: list[tuple[str, float, float]]) -> None:
+def test_tables_of_positions_are_read_with_and_without_a_header(
+    text: str, nodes: list[tuple[str, float, float]]
+) -> None:
     found = read(text)
     assert placed(found) == nodes
     assert found.needs_range
@@ -208,7 +210,9 @@ def test_tables_of_positions(text: str, nodes: list[tuple[str, float, float]]) -
         ("x y\ny z\n", (("x", "y"), ("y", "z"))),
     ],
 )
-def test_edge_lists_that_look_like_positions(text: str, links: tuple[tuple[str, str], ...]) -> None:
+def test_edge_lists_that_resemble_positions_are_read_as_links(
+    text: str, links: tuple[tuple[str, str], ...]
+) -> None:
     found = read(text)
     assert (found.format, found.topology.links) == ("edgelist", links)
 
@@ -241,14 +245,14 @@ def test_movement_files_are_recognised_where_a_network_is_expected() -> None:
         ("Id,Label\n1,Anna\n2,Ben\n", "without links or positions"),
     ],
 )
-def test_a_format_that_is_not_read_is_named(text: str, name: str) -> None:
+def test_the_error_names_an_unsupported_format(text: str, name: str) -> None:
     with pytest.raises(ScenarioError) as caught:
         read(text)
     assert name in caught.value.problem
 
 
 @pytest.mark.slow
-def test_gzip_is_unpacked_as_far_as_the_limit_goes() -> None:
+def test_gzip_is_unpacked_unless_it_is_too_big_or_damaged() -> None:
     pack: Callable[[bytes], bytes] = gzip.compress
     assert read_network_file(pack(b"a b\n"), "net.txt.gz").topology.links == (("a", "b"),)
     for data, problem in (

@@ -1,4 +1,4 @@
-"""Network files: round trips through every format, real files' quirks, and everything hostile."""
+"""Tests network files: round trips through every format, the quirks of real files, and broken or malicious input."""
 
 import json
 import math
@@ -48,7 +48,7 @@ def networks(draw: st.DrawFn) -> Network:
 @pytest.mark.slow
 @settings(max_examples=120, deadline=None)
 @given(networks(), st.sampled_from(WITH_LINKS))
-def test_a_network_survives_every_format(network: Network, form: str) -> None:
+def test_a_random_network_round_trips_through_every_format(network: Network, form: str) -> None:
     text = write_network(network, form)
     found = read_network_file(text.encode(), "net." + form)
     assert found.format == form
@@ -63,7 +63,7 @@ def test_a_network_survives_every_format(network: Network, form: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("form", WRITTEN)
-def test_a_testbed_survives_every_format_and_its_range_where_the_format_can(form: str) -> None:
+def test_a_testbed_round_trips_through_every_format_and_json_keeps_its_range(form: str) -> None:
     network = Builtin(kind="builtin", name="iotlab-lille", range_m=2).build()
     found = read_network_file(write_network(network, form).encode())
     if form == "csv":
@@ -76,7 +76,7 @@ def test_a_testbed_survives_every_format_and_its_range_where_the_format_can(form
         assert found.topology.build().links == network.links
 
 
-def test_an_unknown_format_and_positions_without_a_range_are_refused() -> None:
+def test_writing_refuses_an_unknown_format_and_csv_without_a_range() -> None:
     network = Builtin(kind="builtin", name="mesh-17").build()
     with pytest.raises(ScenarioError, match="did you mean 'graphml'"):
         write_network(network, "grafml")
@@ -84,7 +84,7 @@ def test_an_unknown_format_and_positions_without_a_range_are_refused() -> None:
         write_network(network, "csv")
 
 
-def test_other_programs_read_what_is_written_and_the_other_way_round(tmp_path: Any) -> None:
+def test_networkx_and_ringcast_read_each_others_files(tmp_path: Any) -> None:
     network = Builtin(kind="builtin", name="mesh-17").build()
     graph: Any = nx.Graph((network.ids[a], network.ids[b]) for a, b in network.links)
     for v, node in enumerate(network.ids):
@@ -126,7 +126,7 @@ def test_freifunk_maps_are_read_with_names_and_qualities() -> None:
     assert read_network_file(json.dumps(bare).encode()).format == "freifunk"
 
 
-def test_freifunk_maps_name_their_nodes_in_two_ways() -> None:
+def test_freifunk_links_refer_to_nodes_by_node_id_or_by_index() -> None:
     """`meshviewer.json` has a node_id; in `graph.json` links count the nodes."""
     viewer = {
         "nodes": [{"node_id": "5cc2", "hostname": "roof"}, {"node_id": "34d5"}],
@@ -140,7 +140,7 @@ def test_freifunk_maps_name_their_nodes_in_two_ways() -> None:
     assert read_network_file(json.dumps(graph).encode()).topology.links == (("60:e3", "da:ff"),)
 
 
-def test_what_other_tools_write_without_care_is_read_with_a_note() -> None:
+def test_self_loops_unlisted_nodes_and_long_labels_are_tolerated() -> None:
     found = read_network_file(b"a b\nb b\n")
     assert (found.topology.links, found.notes) == (
         (("a", "b"),),
@@ -156,7 +156,7 @@ def test_what_other_tools_write_without_care_is_read_with_a_note() -> None:
     assert (island.id, island.name) == ("0", long)
 
 
-def test_pajek() -> None:
+def test_pajek_vertices_arcs_and_edge_lists_are_read() -> None:
     text = b"""*Vertices 3
 1 "Beak" 0.1 0.2 0.5
 2 "Fish Hook"
@@ -177,7 +177,7 @@ def test_pajek() -> None:
     assert found.topology.links == (("1", "2"), ("3", "1"), ("3", "2"))
 
 
-def test_netjson_and_gephi_quirks() -> None:
+def test_directed_netjson_graphml_and_gml_files_are_read_with_their_labels() -> None:
     netjson = {
         "type": "NetworkGraph",
         "protocol": "OLSR",
@@ -208,7 +208,7 @@ def test_netjson_and_gephi_quirks() -> None:
     assert [(node.id, node.x, node.y) for node in topology.nodes] == [("Mühle", 1.5, -2), ("b", None, None)]
 
 
-def test_edge_lists_with_comments_weights_quotes_and_lonely_nodes() -> None:
+def test_edge_lists_may_have_comments_weights_quotes_and_isolated_nodes() -> None:
     text = b"# a comment\na b 0.5\n\"b x\";c # another\n\nlonely\nd\te {'weight': 2}\n"
     found = read_network_file(text)
     assert [node.id for node in found.topology.nodes] == ["a", "b", "b x", "c", "lonely", "d", "e"]
@@ -224,7 +224,7 @@ def test_an_edge_list_is_read_in_the_encodings_of_windows(encoding: str) -> None
     assert found.topology.links == (("a", "ä"), ("ä", "ö"))
 
 
-def test_positions_come_with_the_offer_of_a_range_that_joins_them() -> None:
+def test_a_table_of_positions_gets_a_suggested_range_that_connects_all_nodes() -> None:
     rows = [f"m{k};{k * 4.0};{(k % 2) * 3.0}" for k in range(9)]
     found = read_network_file("\n".join(["id;x_m;y_m", *rows]).encode(), "motes.csv")
     assert (found.format, found.needs_range) == ("csv", True)
@@ -237,7 +237,7 @@ def test_positions_come_with_the_offer_of_a_range_that_joins_them() -> None:
 
 
 @pytest.mark.slow
-def test_where_no_sensible_range_joins_all_the_offer_says_so() -> None:
+def test_a_note_says_so_if_a_connecting_range_would_give_too_many_links() -> None:
     heap = [(k % 5, k // 500 * 10**6) for k in range(1000)]
     for spots in (heap, [(k // 100 * 0.001, k // 500 * 10**6) for k in range(1000)]):
         text = b"id,x,y\n" + b"".join(b"%d,%g,%g\n" % (k, *spot) for k, spot in enumerate(spots))
@@ -327,7 +327,7 @@ HOSTILE: list[tuple[bytes, str, str]] = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("data", "place", "remedy"), HOSTILE, ids=[f"{h[0][:24]!r}" for h in HOSTILE])
-def test_a_hostile_or_broken_file_is_answered_with_place_and_remedy(
+def test_a_hostile_or_broken_file_gives_an_error_with_location_and_remedy(
     data: bytes, place: str, remedy: str
 ) -> None:
     with pytest.raises(ScenarioError) as caught:
@@ -340,7 +340,7 @@ def test_a_hostile_or_broken_file_is_answered_with_place_and_remedy(
 
 
 def told(answer: dict[str, Any]) -> None:
-    """A refusal names the place and the remedy."""
+    """Assert that an error names its location and a remedy."""
     assert answer["path"]
     assert answer["allowed"]
 

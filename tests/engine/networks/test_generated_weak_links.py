@@ -1,4 +1,4 @@
-"""The field `weak_links` of random geometric networks."""
+"""Tests the field `weak_links` of random geometric networks."""
 
 from math import dist
 from statistics import fmean
@@ -19,7 +19,7 @@ def scenario(ring=None, **fields):
 
 
 @pytest.mark.parametrize("ring", [0, 0.45, 3])
-def test_the_links_within_the_range_stay_perfect_and_the_others_lie_in_the_ring(ring):
+def test_links_within_range_stay_lossless_and_weak_links_lie_just_beyond_it(ring):
     plain, network = scenario().network(), scenario(ring).network()
     quality = dict(zip(network.links, network.quality, strict=True))
     assert [quality.pop(link) for link in plain.links] == [(1, 1)] * len(plain.links)
@@ -38,17 +38,17 @@ def test_longer_links_are_weaker_and_some_work_in_one_direction_only():
     assert any(loss > 0.999 and losses[b, a] < 0.9 for (a, b), loss in losses.items())
 
 
-def test_a_network_that_is_written_down_keeps_its_weak_links():
+def test_an_explicit_copy_of_a_network_keeps_its_weak_links():
     network = scenario(0.45).network()
     again = to_explicit(network).build()
     assert (again.links, again.quality) == (network.links, network.quality)
 
 
-def test_a_document_without_the_field_is_written_without_it():
+def test_a_scenario_without_weak_links_is_serialised_without_that_field():
     assert "weak_links" not in as_document(scenario())["topology"]
 
 
-def test_mobile_nodes_are_refused():
+def test_weak_links_are_refused_with_mobile_nodes():
     mobility = {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 100, "height_m": 100}
     with pytest.raises(ScenarioError, match=r"topology\.weak_links.*mobile"):
         scenario(0.45, mobility=mobility).network()

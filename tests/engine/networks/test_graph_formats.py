@@ -1,4 +1,4 @@
-"""Pajek, DOT, JSON and YAML as people and programs write them, and formats that are refused by their name."""
+"""Tests the readers of Pajek, DOT, JSON and YAML, and the errors that name unsupported formats."""
 
 import json
 import math
@@ -61,20 +61,20 @@ PATH = ("1 2 3", "1-2 2-3")
         ("*Vertices 2\n*Edges\n1 2\n2 3\n", "declares 2 nodes"),
     ],
 )
-def test_pajek_in_its_spellings(text, note):
+def test_every_pajek_dialect_gives_the_same_network(text, note):
     found = read(text)
     assert (found.format, shape(found)) == ("pajek", PATH)
     assert note in " ".join(found.notes) if note else found.notes == ()
 
 
-def test_pajek_has_the_vertices_that_it_declares():
+def test_pajek_adds_the_vertices_that_are_declared_but_not_listed():
     assert shape(read("*Vertices 5\n*Edges\n1 2\n2 3\n")) == ("1 2 3 4 5", "1-2 2-3")
     assert shape(read('*Vertices 4\n3 "c"\n*Edges\n1 2\n')) == ("1 2 3 4", "1-2")
     assert shape(read("*Vertices 4\n*Edges\n0 1\n")) == ("0 1 2 3", "0-1")
     assert shape(read("*Vertices 5 2\n*Matrix\n1 0 1\n0 1 0\n")) == ("1 2 3 4 5", "1-3 1-5 2-4")
 
 
-def test_pajek_labels_and_positions():
+def test_pajek_labels_and_positions_are_read():
     text = """*Vertices 4
         1 "No. 5, the #barn" 0.1 0.2 0.5 box ic Red
         2 'old gate' 0,3 0,4
@@ -103,12 +103,12 @@ def test_pajek_labels_and_positions():
         "graph { 1 -- 2 -- 3 } graph { 4 }",
     ],
 )
-def test_dot_in_its_spellings(text):
+def test_every_dot_syntax_gives_the_same_network(text):
     found = read(text)
     assert (found.format, shape(found)) == ("dot", PATH)
 
 
-def test_dot_has_labels_and_positions_and_names_the_rest():
+def test_dot_labels_and_positions_are_read_and_other_attributes_are_noted():
     found = read('digraph { a [label="the\\nbarn", pos="1.5,2!", color=red]; Küche; a -> b [weight=2] }')
     assert [(node.id, node.name, node.x, node.y) for node in found.topology.nodes] == [
         ("a", "the barn", 1.5, -2),
@@ -150,11 +150,11 @@ def links(*pairs):
         ("// farm\n/* 2024 */\n# v2\n" + json.dumps({"nodes": NAMED, "links": links((0, 1), (1, 2))}), BARN),
     ],
 )
-def test_graphs_in_json(data, expected):
+def test_graphs_are_read_from_every_supported_json_shape(data, expected):
     assert shape(read(data)) == expected
 
 
-def test_a_position_in_json_is_x_and_y_unless_all_lie_in_one_town():
+def test_json_positions_are_metres_unless_they_look_like_nearby_degrees():
     nodes = [{"id": "a", "position": [10, 20]}, {"id": "b", "position": {"x": 30, "y": 20}}]
     for data in ({"nodes": nodes, "links": links("ab")}, {"nodes": nodes}):
         assert [(node.x, node.y) for node in read(data).topology.nodes] == [(10, 20), (30, 20)]
@@ -163,7 +163,7 @@ def test_a_position_in_json_is_x_and_y_unless_all_lie_in_one_town():
     assert "latitude and longitude" in found.notes[0]
 
 
-def test_zigbee2mqtt_raw_map():
+def test_a_raw_zigbee2mqtt_map_is_read_alone_or_inside_a_response():
     a, b, unknown = "0x00124b0000000001", "0x00158d0000000002", "0x0000000000000000"
     raw = {
         "nodes": [{"ieeeAddr": a, "friendlyName": "Coordinator"}, {"ieeeAddr": b, "failed": ["lqi"]}],
@@ -184,14 +184,14 @@ def otns(*nodes, common="100"):
     return f"network:\n  radio-range: {common}\nnodes:\n" + "".join(rows)
 
 
-def test_otns_nodes_have_their_own_ranges():
+def test_otns_nodes_with_different_ranges_are_linked_if_each_reaches_the_other():
     assert read(otns((0, 400), (300, 400))).topology.range_m == 40
     found = read(otns((0, 400), (300, 400), (390, "null"), (600, 900)))
     assert shape(found) == ("1 2 3 4", "1-2 2-3 2-4")
     assert any("each reaches the other" in note for note in found.notes)
 
 
-def test_yaml_has_aliases_and_plain_values():
+def test_yaml_aliases_are_resolved_and_ambiguous_scalars_stay_text():
     text = (
         "a: &r {type: router}\nb: {<<: *r, id: 010}\nname: no\nplace: barn, north\nat: [1:30, -2, 1e3, ~]\n"
     )
@@ -226,7 +226,7 @@ def aliases(levels, width):
     ],
     ids=lambda value: value[:20],
 )
-def test_the_limits_hold_inside_yaml(text, problem):
+def test_oversized_or_invalid_yaml_is_refused_with_its_line(text, problem):
     error = refusal(otns((0, 1)) + text)
     assert (error.problem, error.path[:8]) == (problem, "x, line ")
 
@@ -254,7 +254,7 @@ def test_the_limits_hold_inside_yaml(text, problem):
     ],
     ids=lambda value: str(value)[:20],
 )
-def test_a_broken_file_is_refused_with_its_place(text, path, problem):
+def test_a_broken_graph_file_is_refused_with_its_location(text, path, problem):
     error = refusal(text)
     assert error.path == path
     assert problem in error.problem
@@ -276,11 +276,11 @@ def test_a_broken_file_is_refused_with_its_place(text, path, problem):
         ("<gxl><graph/></gxl>", "GXL"),
     ],
 )
-def test_a_format_that_is_not_read_is_named(text, name):
+def test_the_error_names_an_unsupported_format(text, name):
     assert name in refusal(text).problem
 
 
-def test_graph6_without_networkx_names_the_way_out(monkeypatch):
+def test_graph6_without_networkx_gives_an_error_that_suggests_graphml(monkeypatch):
     monkeypatch.setitem(sys.modules, "networkx", None)
     error = refusal(">>graph6<<Bw\n")
     assert "graph6" in error.problem
@@ -288,25 +288,25 @@ def test_graph6_without_networkx_names_the_way_out(monkeypatch):
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp1252"])
-def test_xml_that_an_editor_saved_in_another_encoding(encoding):
+def test_xml_is_read_even_if_its_encoding_differs_from_its_declaration(encoding):
     text = '<?xml version="1.0" encoding="UTF-8"?><graphml><graph><node id="Küche"/></graph></graphml>'
     assert shape(read_network_file(text.encode(encoding))) == ("Küche", "")
 
 
-def test_distances_across_the_date_line_and_a_pole():
+def test_the_projection_keeps_distances_across_the_date_line_and_a_pole():
     assert math.dist(*flat([(-16.8, 179.999), (-16.8, -179.999)])) == pytest.approx(213, abs=0.5)
     assert math.dist(*flat([(89.999, 0), (89.999, 180)])) == pytest.approx(222.4, abs=0.5)
     assert place_in({"lat": "16,8° S", "lon": 180.5}) == (-16.8, -179.5)
 
 
-def test_places_anywhere_on_earth_fit_into_a_document():
+def test_projected_coordinates_anywhere_on_earth_stay_within_the_limit():
     for seed in range(50):
         rng = random.Random(seed)
         places = [(rng.uniform(-90, 90), rng.uniform(-180, 180)) for _ in range(rng.randint(1, 20))]
         assert max(abs(value) for point in flat(places) for value in point) <= MAX_COORDINATE
 
 
-def test_neighbours_keep_their_distance_among_places_on_all_continents():
+def test_neighbours_keep_their_distance_in_a_network_that_spans_continents():
     found = read("id,lat,lon\na,60,10\nb,60,10.002\nc,-33,151\nd,40,-74\ne,-34,-58\n")
     a, b, *_ = ((node.x, node.y, node.z) for node in found.topology.nodes)
     assert math.dist(a, b) == pytest.approx(111.2, abs=0.3)

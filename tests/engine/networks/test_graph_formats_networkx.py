@@ -1,4 +1,4 @@
-"""A random graph that NetworkX writes comes back equal, in each format that is no table."""
+"""Tests that random graphs which NetworkX writes are read back unchanged, in each format that is not a table."""
 
 import json
 import random
@@ -22,7 +22,7 @@ NAMINGS = {
 
 
 def random_graph(seed):
-    """Of any class, with nodes in any order, some without links; half of them with weights."""
+    """Return a random graph of any NetworkX class, and positions for its nodes. Odd seeds give weights."""
     rng = random.Random(seed)
     name = list(NAMINGS.values())[seed % len(NAMINGS)]
     nodes = [name(k) for k in range(rng.randint(2, 30))]
@@ -100,7 +100,7 @@ def assert_equal(found, graph, called=lambda node: node.id):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("writer", WRITERS)
-def test_nodes_links_and_positions_come_back(writer):
+def test_nodes_links_and_positions_written_by_networkx_are_read_unchanged(writer):
     for seed in SEEDS:
         graph, pos = random_graph(seed)
         found = read(WRITERS[writer](graph, pos))
@@ -114,7 +114,7 @@ def test_nodes_links_and_positions_come_back(writer):
 
 
 @pytest.mark.parametrize("is_placed", [False, True])
-def test_pajek_has_the_nodes_as_labels(is_placed):
+def test_pajek_from_networkx_gives_the_node_names_as_labels(is_placed):
     for seed in SEEDS:
         graph, pos = random_graph(seed)
         found = read(PAJEK(with_axes(graph, pos) if is_placed else graph))
@@ -123,7 +123,7 @@ def test_pajek_has_the_nodes_as_labels(is_placed):
         assert [(node.x, node.y) for node in found.topology.nodes] == expected
 
 
-def test_trees_come_back():
+def test_json_trees_written_by_networkx_are_read_unchanged():
     for seed in SEEDS:
         rng = random.Random(seed)
         tree = nx.DiGraph((rng.randrange(k), k) for k in range(1, rng.randint(2, 40)))
@@ -132,7 +132,7 @@ def test_trees_come_back():
 
 
 @pytest.mark.parametrize("convert", [nx.to_dict_of_lists, nx.to_dict_of_dicts])
-def test_dictionaries_of_neighbours_come_back(convert):
+def test_json_neighbour_dictionaries_are_read_unchanged(convert):
     for seed in SEEDS:
         graph = as_text(nx.Graph(random_graph(seed)[0]))
         assert_equal(read(json.dumps(convert(graph))), graph)
@@ -140,7 +140,7 @@ def test_dictionaries_of_neighbours_come_back(convert):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("write", "name"), [(nx.to_graph6_bytes, "x.g6"), (nx.to_sparse6_bytes, "x.s6")])
-def test_graph6_and_sparse6_come_back(write, name):
+def test_graph6_and_sparse6_written_by_networkx_are_read_unchanged(write, name):
     for count in (*range(1, 34), *range(58, 66)):
         graph = nx.gnp_random_graph(count, 0.2, seed=count)
         assert_equal(read_network_file(write(graph), "x"), graph)

@@ -1,4 +1,4 @@
-"""Tables of measured links: their delivery ratios, their channels and their sampling periods."""
+"""Tests tables of measured links: their delivery ratios, their channels and their sampling periods."""
 
 from random import Random
 
@@ -86,11 +86,11 @@ def test_a_percentage_of_lost_frames_is_not_a_count():
     assert ratios(found) == {("a", "b"): 0.9, ("b", "a"): 0.9}
 
 
-def test_unicast_is_not_a_negation():
+def test_the_column_unicast_pdr_is_read_as_a_delivery_ratio():
     assert ratios(opened("src,dst,unicast_pdr\na,b,0.9\n"))["a", "b"] == 0.9
 
 
-def test_the_role_pdr_names_any_column():
+def test_the_role_pdr_makes_any_column_the_delivery_ratio():
     text = "src,dst,Rate\na,b,0.9\nb,a,0.4\n"
     assert "--columns=source,target,pdr" in opened(text).network.notes[-2]
     assert ratios(opened(text, columns=["source", "target", "pdr"])) == {("a", "b"): 0.9, ("b", "a"): 0.4}
@@ -104,11 +104,11 @@ def test_the_role_pdr_names_any_column():
 @pytest.mark.parametrize(
     "column", ["weight,0.5", "loss,70", "loss (dB),0.5", "quality,200", "delivery,Monday"]
 )
-def test_other_values_are_no_delivery_ratios(column):
+def test_weights_decibels_and_words_are_not_read_as_delivery_ratios(column):
     assert opened("source,target,{}\na,b,{}\n".format(*column.split(","))).network.topology.quality is None
 
 
-def test_a_channel_selects_the_rows():
+def test_the_channel_option_selects_the_rows_of_one_radio_channel():
     static = "src,dst,channel,pdr\na,b,11,0.1\na,b,26,0.9\n"
     timed = "time,src,dst,channel,pdr\n0,a,b,11,0.1\n0,a,b,26,0.9\n"
     assert ratios(opened(static))["a", "b"] == 0.5
@@ -135,12 +135,12 @@ def test_times_may_be_written_as_pandas_and_spreadsheets_write_them(times):
     ]
 
 
-def test_the_role_duration_needs_no_format():
+def test_the_role_duration_selects_contact_intervals_without_a_format():
     file = opened("0,a,b,7\n20,b,c,3\n", columns=["time", "source", "target", "duration"])
     assert changes(file)[frozenset("ab")] == [(0, 1, 1), (7, 0, 0)]
 
 
-def test_a_time_in_a_commented_header_is_no_node():
+def test_a_time_column_named_in_a_commented_header_is_not_read_as_nodes():
     assert links(opened("# timestamp,user_a,user_b,rssi\n0,1,2,-80\n0,3,2,-90\n300,1,2,-70\n")) == "1~2 2~3"
 
 
@@ -153,18 +153,18 @@ def test_positions_keep_the_links_that_a_column_lists():
     )
 
 
-def test_degrees_are_offered_below_unknown_names():
+def test_unknown_columns_are_offered_as_latitude_and_longitude():
     found = answers("nodo,latitud,longitud\n1,48.1,11.5\n2,48.101,11.5\n")
     south, north = found["--format csv --columns id,latitude,longitude"].network.topology.nodes
     assert south.y - north.y == pytest.approx(111.2, abs=0.2)
 
 
-def test_a_second_column_may_have_the_ratio_back():
+def test_a_second_column_may_give_the_ratio_of_the_reverse_direction():
     found = ratios(opened("src,dst,pdr_ba,pdr_ab\na,b,0.1,0.9\nb,c,0.4,0\na,c,0,0\n"))
     assert found == {("a", "b"): 0.9, ("b", "a"): 0.1, ("b", "c"): 0, ("c", "b"): 0.4}
 
 
-def test_a_state_beside_a_ratio_is_asked_about():
+def test_a_state_column_beside_a_ratio_raises_a_question():
     found = answers("time,src,dst,loss,connected\n0,a,b,20,1\n5,a,b,80,0\n")
     assert [changes(file)[frozenset("ab")][1] for file in [*found.values()][:2]] == [(5, 0.2, 0.2), (5, 0, 0)]
 
@@ -175,7 +175,7 @@ def as_csv(*rows):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("measure", MEASURES)
-def test_only_the_user_can_switch_a_measure_off(measure):
+def test_a_ratio_column_is_used_unless_the_columns_option_ignores_it(measure):
     cells, ignored = MEASURES[measure](40), ["-"] * len(measure.split(","))
     text = as_csv([measure, "src,dst"], [*cells, "a,b"])
     assert ratios(opened(text))["a", "b"] == ratios(opened(text, format="edgelist"))["a", "b"] == 0.4
@@ -232,7 +232,7 @@ def test_the_names_above_a_matrix_are_its_header(corner):
     assert links(file) == "All~a All~b a~b"
 
 
-def test_parents_lists_and_row_names():
+def test_parent_columns_neighbour_lists_and_r_row_names_are_read():
     assert links(opened("node,parent\n1,\n2,1\n3,1\n")) == "1~2 1~3"
     assert "1~2 1~3" in map(links, results(',node,neighbors\n0,1,"[2, 3]"\n1,2,[1]\n2,3,[1]\n'))
     assert ids(opened("x\ty\nn0\t0.0\t0\nn1\t10.5\t1\n")) == ["n0", "n1"]
@@ -244,7 +244,7 @@ def test_parents_lists_and_row_names():
 @pytest.mark.parametrize("time", [str, lambda t: f"09:{t // 60:02}:{t % 60:02}"])
 @pytest.mark.parametrize("pairs", ["t1,r1 t2,r1 t1,r2", "p,q q,r r,p", "p,q r,s t,u", "1,11 2,11 1,12"])
 @pytest.mark.parametrize("periods", [[(0, 300), (120, 600), (900, 990)], [(0, 60), (60, 120), (120, 180)]])
-def test_times_below_from_and_to_are_offered_as_contacts(time, pairs, periods):
+def test_times_in_columns_named_from_and_to_are_offered_as_contacts(time, pairs, periods):
     rows = list(zip(pairs.split(), periods, strict=True))
     text = "tag,reader,from,to\n" + "".join(f"{pair},{time(a)},{time(b)}\n" for pair, (a, b) in rows)
     truth = {
@@ -267,7 +267,7 @@ def test_a_row_that_is_switched_off_does_not_lower_the_mean_ratio():
 @pytest.mark.parametrize(
     "text", ["time,a,b\n10:59:40,p,q\n11:00:00,p,q\n", "time,src,dst,action\n0,p,q,add\n40,p,q,remove\n"]
 )
-def test_logs_of_contacts_that_need_no_option(text):
+def test_contact_logs_with_a_named_time_column_need_no_option(text):
     assert changes(opened(text)) == {frozenset("pq"): [(0, 1, 1), (40, 0, 0)]}
 
 
@@ -305,7 +305,7 @@ def test_candidates_with_the_same_links_show_how_they_differ(text, samples):
         ("src,dst,direction,pdr\na,b,forward,0.9\na,b,reverse,0.1\n", "direction was not applied"),
     ],
 )
-def test_a_note_names_what_may_have_another_meaning(text, note):
+def test_ambiguous_values_in_a_measured_table_get_a_note(text, note):
     assert note in "\n".join(opened(text).network.notes)
 
 

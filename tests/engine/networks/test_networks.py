@@ -1,4 +1,4 @@
-"""Networks: generators, layouts, helpers, and the ones that ship with the product."""
+"""Tests the network generators, the layouts, the graph searches and the built-in networks."""
 
 import itertools
 import json
@@ -54,7 +54,7 @@ SMALL: list[tuple[dict[str, Any], int, int]] = [
 
 
 @pytest.mark.parametrize(("topology", "nodes", "links"), SMALL)
-def test_generators_have_the_right_size_are_connected_and_draw_no_two_nodes_together(
+def test_generated_networks_have_the_right_size_and_distinct_positions(
     topology: dict[str, Any], nodes: int, links: int
 ) -> None:
     network = built(topology)
@@ -67,7 +67,7 @@ def test_generators_have_the_right_size_are_connected_and_draw_no_two_nodes_toge
 
 
 def refused_with_reason(error: ScenarioError, loose: Network) -> None:
-    """The remedy is named, and the first draw indeed falls apart."""
+    """Assert that the error names the remedy, and that the first random network is indeed disconnected."""
     assert error.path == "topology.mean_degree"
     assert "larger mean_degree" in error.allowed
     assert len(loose.components()) > 1
@@ -105,7 +105,7 @@ def test_the_mean_degree_is_what_was_asked_for() -> None:
         assert mean == pytest.approx(8, abs=0.45), kind
 
 
-def test_the_range_for_a_degree_covers_the_whole_square_at_last() -> None:
+def test_the_range_grows_with_the_degree_up_to_the_diagonal_of_the_square() -> None:
     ranges = [range_for_degree(101, degree) for degree in (1, 5, 20, 60, 97, 98, 99.9, 100)]
     assert ranges == sorted(ranges)
     assert ranges[-1] == pytest.approx(math.sqrt(2))
@@ -126,7 +126,9 @@ def test_geometric_links_are_exactly_the_pairs_within_range() -> None:
     st.floats(0.5, 60),
 )
 @example([(-1e-300, 0.0, 0.0), (7.0, 0.0, 0.0)], 7.0)
-def test_buckets_find_the_same_pairs_as_looking_at_all(spots: list[tuple[float, ...]], reach: float) -> None:
+def test_linked_within_finds_the_same_pairs_as_brute_force(
+    spots: list[tuple[float, ...]], reach: float
+) -> None:
     x, y, z = zip(*spots, strict=True)
     slow = []
     for i, j in itertools.combinations(range(len(spots)), 2):
@@ -173,7 +175,7 @@ def test_an_impossible_network_is_refused(topology: dict[str, Any], path: str, s
     assert says in caught.value.allowed
 
 
-def test_a_disconnected_network_is_fine_where_it_was_asked_for_or_written_down() -> None:
+def test_a_network_may_be_disconnected_if_that_is_allowed_or_it_is_explicit() -> None:
     loose = built({"kind": "gnp", "n": 100, "mean_degree": 1, "allow_disconnected": True})
     parts = loose.components()
     assert len(parts) > 1
@@ -197,7 +199,7 @@ def test_zones_are_linked_where_they_share_a_side_and_clients_to_their_router() 
         assert here < 50
 
 
-def test_given_places_are_kept_and_the_rest_joins_them() -> None:
+def test_given_positions_are_kept_and_the_other_nodes_are_laid_out() -> None:
     nodes: list[dict[str, Any]] = [
         {"id": "r", "x": 0, "y": 0},
         {"id": "s", "x": 80, "y": 10.5},
@@ -212,7 +214,7 @@ def test_given_places_are_kept_and_the_rest_joins_them() -> None:
     assert network == built(to_explicit(network).model_dump(exclude_none=True))
 
 
-def test_qualities_follow_their_links_whichever_way_they_were_written() -> None:
+def test_link_qualities_keep_their_direction_when_links_are_sorted() -> None:
     nodes = [{"id": i} for i in "abc"]
     made = built(
         {
@@ -226,7 +228,7 @@ def test_qualities_follow_their_links_whichever_way_they_were_written() -> None:
     assert made.quality == ((0.3, 0.4), (0.2, 0.1))
 
 
-def test_an_unknown_node_is_answered_with_the_nearest() -> None:
+def test_the_error_for_an_unknown_node_suggests_the_most_similar_id() -> None:
     network = built({"kind": "zones", "Z": 2})
     assert network.index("r1-1") == 3
     with pytest.raises(ScenarioError, match=r"root: unknown node .*did you mean 'r0-1'"):
@@ -245,14 +247,14 @@ def test_the_central_node_is_close_to_a_real_centre(n: int, seed: int) -> None:
     assert depth[chosen] <= min(depth.values()) + 1
 
 
-def test_the_centre_of_a_line_and_of_a_star() -> None:
+def test_the_central_node_is_the_middle_of_a_line_and_the_hub_of_a_star() -> None:
     assert central_node(built({"kind": "line", "n": 9})) == 4
     assert central_node(built({"kind": "line", "n": 10})) == 4
     assert central_node(built({"kind": "star", "n": 9})) == 0
 
 
 @pytest.mark.slow
-def test_a_drawing_is_the_same_every_time_and_shows_distance() -> None:
+def test_a_layout_is_deterministic_and_has_links_of_similar_length() -> None:
     draw = Stream(5, "test")
     tree = sorted_links((draw.below(k), k) for k in range(1, 90))
     x, y = lay_out(90, tree)
@@ -263,7 +265,7 @@ def test_a_drawing_is_the_same_every_time_and_shows_distance() -> None:
     assert spread(x, y) > 15
 
 
-def test_parts_of_a_drawing_do_not_overlap() -> None:
+def test_components_of_a_layout_do_not_overlap() -> None:
     links = sorted_links(
         [(i, (i + 1) % 20) for i in range(20)] + [(20 + i, 20 + (i + 1) % 12) for i in range(12)]
     )
@@ -297,7 +299,7 @@ FACTS = {
 }
 
 
-def test_the_catalogue_states_the_facts() -> None:
+def test_the_catalogue_gives_the_size_source_and_licence_of_each_network() -> None:
     assert {c.name: (c.nodes, c.links, c.components) for c in catalogue()} == FACTS
     assert [c.name for c in catalogue() if c.range_m is not None] == ["iotlab-lille", "iotlab-grenoble"]
     for entry in catalogue():
@@ -308,7 +310,7 @@ def test_the_catalogue_states_the_facts() -> None:
 
 
 @pytest.mark.parametrize("entry", catalogue(), ids=lambda c: c.name)
-def test_built_in_networks_are_whole_and_readable(entry: Any) -> None:
+def test_built_in_networks_are_consistent_and_their_nodes_do_not_overlap(entry: Any) -> None:
     topology = {"kind": "builtin", "name": entry.name, "range_m": entry.range_m}
     network = built(topology)
     assert len(set(network.ids)) == network.n == len(network.names) == len(network.x) == len(network.y)
@@ -346,11 +348,11 @@ def ring_of(network: Network) -> list[str]:
     return [network.ids[v] for v in walk[:-1]]
 
 
-def test_the_ring_of_figure_5_comes_out_as_printed() -> None:
+def test_psvr_fig5_gives_the_virtual_ring_of_the_paper() -> None:
     assert ring_of(built({"kind": "builtin", "name": "psvr-fig5"})) == list("recacedbde")
 
 
-def test_the_ring_of_figure_4_comes_out_as_printed() -> None:
+def test_psvr_fig4_gives_the_virtual_ring_of_the_paper() -> None:
     printed = {
         "X": [0, 8, 12, 14], "a": [1, 3, 7], "n2": [2], "n4": [4, 6], "n5": [5], "n9": [9, 11], "n10": [10],
         "n13": [13], "b": [15, 19], "n16": [16, 18], "n17": [17],
@@ -371,7 +373,7 @@ def test_the_17_node_mesh_has_the_links_of_its_drawing() -> None:
     }
 
 
-def test_some_nodes_of_a_testbed_are_drawn_by_the_seed() -> None:
+def test_the_seed_determines_the_random_subset_of_a_testbed() -> None:
     some = [load_topology(lille(n=40)).build(seed) for seed in (1, 1, 2)]
     assert some[0].ids == some[1].ids != some[2].ids
     whole = load_topology(lille()).build(1)
@@ -388,7 +390,9 @@ def test_some_nodes_of_a_testbed_are_drawn_by_the_seed() -> None:
         ({"kind": "builtin", "name": "leipzig", "n": 10}, "comes whole"),
     ],
 )
-def test_a_number_of_nodes_that_a_network_cannot_give(topology: dict[str, Any], says: str) -> None:
+def test_an_impossible_node_count_for_a_built_in_network_is_refused(
+    topology: dict[str, Any], says: str
+) -> None:
     with pytest.raises(ScenarioError) as caught:
         load_topology(topology).build(1)
     assert caught.value.path == "topology.n"

@@ -1,4 +1,4 @@
-"""Positions keep their meaning: the tolerance of distances, the unit, and the geographic origin."""
+"""Tests that positions keep their meaning: the tolerance of distances, the unit, and the geographic origin."""
 
 import io
 import json
@@ -76,7 +76,7 @@ def test_the_testbeds_have_the_links_of_exact_arithmetic(name, range_m, count):
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
 @pytest.mark.parametrize("start", ["0", "5334567.1"])
-def test_commands_and_movements_use_the_same_tolerance(start, engine):
+def test_commands_and_mobility_also_link_nodes_that_are_exactly_in_range(start, engine):
     topology = line(start=start)
     nodes = topology["nodes"]
     moves = [{"t": 1, "do": "move-node", "node": v["id"], "x": v["x"], "y": 0} for v in nodes]
@@ -116,7 +116,7 @@ def sites_file(places, form):
 @pytest.mark.slow
 @pytest.mark.parametrize("form", ["csv", "graphml", "gml", "json", "linked graphml", "linked json"])
 @pytest.mark.parametrize(("north", "east"), [(48.1, 11.5), (-33.9, -70.6), (-16.8, 179.999), (78.2, 15.6)])
-def test_sites_and_a_track_in_degrees_lie_on_one_map(north, east, form):
+def test_a_network_and_movements_in_degrees_are_projected_onto_the_same_map(north, east, form):
     def place(up, right):
         return round(north + up, 6), round(math.remainder(east + right, 360), 6)
 
@@ -132,7 +132,7 @@ def test_sites_and_a_track_in_degrees_lie_on_one_map(north, east, form):
             assert math.dist(point, (x, y)) == pytest.approx(haversine(fix, site), abs=0.2)
 
 
-def test_a_track_says_so_if_it_cannot_lie_on_the_map_of_the_network():
+def test_movements_that_cannot_share_the_networks_map_give_a_note_or_an_error():
     track = b"time,id,lat,lon\n0,a,48.1,11.5\n9,a,48.101,11.5\n"
     assert any("no geographic origin" in note for note in read_movements(track, "", ["a"]).notes)
     origin = open_file(track, "track.csv").network.topology.origin
@@ -161,7 +161,7 @@ def test_a_radio_makes_the_same_links_whatever_the_unit(mac):
         simulated(linked(None, 62.5), radio=radio)
 
 
-def test_documents_without_a_unit_and_an_origin_are_written_as_before():
+def test_unit_and_origin_are_serialised_only_if_they_are_set():
     plain = scenario(linked(None, 1))
     assert list(as_document(plain)["topology"]) == ["kind", "nodes", "links"]
     assert not {"unit", "origin"} & plain.topology.model_dump().keys()
@@ -213,7 +213,7 @@ def test_positions_without_links_get_a_range_in_every_format(write):
     assert found.topology.build().links == ((0, 1), (1, 2))
 
 
-def test_a_drawing_of_graphviz_is_upright_has_no_unit_and_shows_its_labels_as_graphviz_does():
+def test_a_graphviz_drawing_is_upright_has_no_unit_and_has_decoded_labels():
     text = 'digraph { r [pos="27,90", label="A &amp; B &#228;&copy"]; "x&lt;y" [pos="27,0"]; r -> "x&lt;y" }'
     topology = read_network_file(text.encode()).topology
     assert [(v.id, v.name, v.y) for v in topology.nodes] == [("r", "A & B ä&copy", -90), ("x&lt;y", "x<y", 0)]

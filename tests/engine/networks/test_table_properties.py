@@ -1,4 +1,4 @@
-"""Random graphs, written by NetworkX and pandas, come back equal or are called unclear. Other text is never a network."""
+"""Tests that tables written by NetworkX and pandas are never misread, and that other text is never read as a network."""
 
 import cProfile
 import inspect
@@ -68,7 +68,7 @@ WRITERS = {
 
 @pytest.mark.parametrize("divider", [" ", ",", ";", "\t"])
 @pytest.mark.parametrize("writer", WRITERS)
-def test_a_graph_comes_back_equal_or_is_called_unclear(writer, divider):
+def test_an_exported_graph_is_read_unchanged_or_reported_as_ambiguous(writer, divider):
     unclear = 0
     for seed in SEEDS:
         graph = random_graph(seed, blanks=divider != " ")
@@ -86,7 +86,7 @@ def test_a_graph_comes_back_equal_or_is_called_unclear(writer, divider):
 
 
 @pytest.mark.parametrize("options", [{}, {"sep": ";", "decimal": ","}, {"sep": "\t", "index": False}])
-def test_positions_come_back_equal(options):
+def test_positions_exported_by_pandas_are_read_unchanged(options):
     for seed in SEEDS:
         r = Random(seed)
         name, digits = r.choice(NAMES), r.randint(0, 4)
@@ -151,7 +151,7 @@ def test_logs_and_settings_are_never_a_network(line):
         lambda n: "".join(f"n{k} n{(k + 1) % n} n{(k + 2) % n}\n" for k in range(n)),
     ],
 )
-def test_ten_times_the_table_takes_ten_times_the_calls(text):
+def test_the_number_of_function_calls_grows_linearly_with_the_table(text):
     def calls(n):
         with cProfile.Profile() as profile:
             open_file(text(n).encode())

@@ -1,4 +1,4 @@
-"""The rule for tables: all readings that fit are compared, and the user is asked if they give different networks."""
+"""Tests that all fitting readings of a table are compared, and that the user is asked if they give different networks."""
 
 import io
 import shlex
@@ -117,18 +117,18 @@ def test_a_grid_of_attributes_does_not_make_nodes_mobile(header, row):
 @pytest.mark.parametrize(
     "title", ["wireless_quality", "wireless_lqi", "bidirectional_lqi", "vpn_connected", "wireless_up"]
 )
-def test_a_name_that_only_contains_a_property_may_say_that_there_is_no_link(title):
+def test_zeros_in_a_column_such_as_wireless_lqi_raise_a_question(title):
     assert "a~b" in map(links, answers(f"src,dst,{title}\na,b,1\nb,c,0\n").values())
 
 
-def test_two_bare_columns_may_begin_with_the_only_link_of_node_0():
+def test_a_first_row_0_1_is_read_as_a_link_with_a_note():
     found = opened("0,1\n1,2\n2,4\n4,1\n")
     assert links(found) == "0~1 1~2 1~4 2~4"
     assert "add --header 1" in found.network.notes[0]
 
 
 @pytest.mark.parametrize("rows", ["1,2\n2,3\n", "0,2\n1,2\n2,3\n"])
-def test_the_header_of_pandas_has_a_note_where_it_equals_a_plain_link(rows):
+def test_the_pandas_header_0_1_gets_a_note_that_names_the_header_option(rows):
     assert "add --header 1" in opened("0,1\n" + rows).network.notes[0]
     assert "0~1" not in links(opened("0,1\n" + rows, header=1, columns=ENDS))
 
@@ -140,7 +140,7 @@ def test_the_header_of_pandas_needs_no_question_if_another_row_has_that_link():
 
 
 @pytest.mark.parametrize("names", ["sample,who", "k,Fahrzeug"])
-def test_a_log_after_the_position_is_not_read_as_static_nodes(names):
+def test_time_and_id_columns_after_x_and_y_are_offered_as_movements(names):
     rows = (f"{k + 1},{7 * k},{k},{k // 2},{'ab'[k % 2]}" for k in range(6))
     found = answers("\n".join([f"id,x,y,{names}", *rows]))
     assert set(found["--format movement-table --columns=-,x,y,time,id"].mobility.paths) == {"a", "b"}
@@ -157,14 +157,14 @@ def test_dates_of_any_form_make_a_track_only_if_they_are_in_order(day):
         opened(table("seen", (14, 1), (12, 2), (13, 3)))
 
 
-def test_a_single_weak_gain_is_not_a_mark():
+def test_a_single_low_matrix_entry_is_not_taken_to_mean_no_link():
     assert links(opened(",a,b,c\na,0,-103.2,-50\nb,-103.2,0,-60\nc,-50,-60,0\n")) == "a~b a~c b~c"
     assert "-103.2" not in " ".join(
         opened(",a,b,c\na,0,-103.2,-50\nb,-70,0,-60\nc,-55,-61,0\n").network.notes
     )
 
 
-def test_the_title_of_a_marked_matrix_fits_every_mark():
+def test_the_title_of_the_marked_matrix_format_names_no_specific_value():
     assert {form.name: form.title for form in FORMATS}["marked-matrix"].endswith("with a mark for no link")
 
 
@@ -204,6 +204,7 @@ def test_dates_in_no_order_do_not_make_positions_without_ids_a_track():
 
 
 def changes(file):
+    """Return the time and the two delivery ratios of each change, by link."""
     topology = file.network.topology
     histories = zip(topology.links, topology.trace.ratios if topology.trace else (), strict=False)
     return {frozenset(link): [(t, there, back) for t, there, back in history] for link, history in histories}
@@ -247,7 +248,7 @@ def test_random_contacts_are_read_correctly_or_have_the_right_candidate():
         "# positions in cm\ntime,id,x,y\n0,bus,0,0\n100,bus,10000,0\n",
     ],
 )
-def test_a_unit_comes_from_what_the_table_states(text):
+def test_units_of_movements_come_from_a_caption_a_column_or_the_magnitude(text):
     assert opened(text).mobility.paths == {"bus": ((0, 0, 0), (100, 100, 0))}
 
 
@@ -303,11 +304,11 @@ def test_names_with_spaces_stay_whole_around_arrows():
     assert links(opened("02:11:22:0a -> 02:11:22:03\n")) == "02:11:22:03~02:11:22:0a"
 
 
-def test_a_time_reveals_a_header_whose_other_names_are_nodes():
+def test_a_row_with_the_word_time_is_a_header_even_if_its_other_cells_are_ids():
     assert changes(opened("time,a,b\n0,a,b\n20,b,c\n"))[frozenset("ab")] == [(0, 1, 1), (20, 0, 0)]
 
 
-def test_links_are_not_read_as_positions_because_the_file_is_csv():
+def test_format_csv_on_an_edge_list_gives_an_error_that_suggests_edgelist():
     with pytest.raises(ScenarioError, match="--format edgelist"):
         opened("source,target\n1,2\n2,3\n", format="csv")
 
@@ -326,7 +327,7 @@ def test_a_row_of_a_sheet_may_be_longer_than_its_header():
         [["id", "x", "y"], ["a", 0, 0], ["b", 5, 0], ["c", 9, 0], ["d", 9, 9]],
     ],
 )
-def test_an_example_sheet_does_not_win_over_the_data(rows):
+def test_a_small_example_sheet_is_not_silently_preferred_to_the_data_sheet(rows):
     found = answers(as_workbook(Example=[["source", "target"], ["foo", "bar"]], Data=rows))
     assert {("Example", 2), ("Data", 4)} <= {(file.network.sheet, len(ids(file))) for file in found.values()}
 
@@ -339,7 +340,7 @@ def test_a_random_workbook_is_read_correctly_or_asked_about():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", ["source,target", "id,x,y", "two bare columns"])
-def test_the_common_shapes_need_no_option(shape):
+def test_plain_edge_lists_and_tables_of_positions_need_no_option(shape):
     for seed in range(150):
         r = Random(seed)
         rows, truth = random_tables.position_rows(r) if shape == "id,x,y" else random_tables.link_rows(r)
@@ -442,12 +443,12 @@ def test_rival_columns_are_asked_about_even_with_a_format():
         ("source,target\na,b\nb,c\nNew York,Boston\n", "Boston~New York a~b b~c"),
     ],
 )  # fmt: skip
-def test_one_reading_needs_no_question(text, expected):
+def test_a_table_with_one_fitting_reading_is_read_without_a_question(text, expected):
     assert links(opened(text)) == expected
 
 
 @pytest.mark.parametrize("rivals", ["tx,rx", "start,end"])
-def test_counters_do_not_beat_positions(rivals):
+def test_counter_columns_beside_positions_are_not_read_as_links(rivals):
     found = opened(f"id,x,y,{rivals}\n1,0,0,120,98\n2,10,0,87,101\n3,20,0,64,77\n")
     assert truth_of(found).positions == {"1": (0, 0), "2": (10, 0), "3": (20, 0)}
 
@@ -471,7 +472,7 @@ def test_counters_do_not_beat_positions(rivals):
         ("source,target\nCaf\u00e9,Yard\nCafe\u0301,Yard\n", "look alike", "Cafe\u0301~Yard Caf\u00e9~Yard"),
     ],
 )
-def test_a_note_names_what_could_be_meant_otherwise(text, note, expected):
+def test_ambiguous_rows_ids_and_zeros_get_a_note(text, note, expected):
     found = opened(text)
     assert links(found) == expected
     assert note in "\n".join(found.network.notes)
@@ -483,7 +484,7 @@ def test_dates_in_no_order_do_not_make_named_nodes_mobile():
     assert (ids(found), found.mobility) == (list("012345"), None)
 
 
-def test_a_header_without_rows_is_not_blamed_on_an_option():
+def test_a_header_without_rows_gives_the_error_for_an_empty_network():
     with pytest.raises(ScenarioError, match="at least one node"):
         opened("source,target\n")
 
@@ -504,7 +505,7 @@ def test_a_wide_header_does_not_multiply_the_work(header, extra, row, monkeypatc
     assert 0 < len(scans) < 200
 
 
-def test_columns_leave_a_doubtful_first_row_to_the_header_option():
+def test_with_columns_a_possible_header_is_read_as_a_link_and_noted():
     text = "here,there\nmill,barn\nbarn,well\nwell,mill\n"
     assert "add --header 1" in opened(text, columns=ENDS).network.notes[0]
     found = opened(text, columns=ENDS, header=1)
@@ -545,7 +546,7 @@ def test_columns_leave_a_doubtful_first_row_to_the_header_option():
         ("time,id,x,y\n45356.4166667,a,0,0\n45356.4173611,a,100,0\n", "day numbers of a spreadsheet"),
     ],
 )  # fmt: skip
-def test_what_would_be_misread_is_refused(text, problem):
+def test_tables_that_could_be_misread_are_refused_with_the_reason(text, problem):
     with pytest.raises(ScenarioError, match=problem):
         opened(text)
 
@@ -605,7 +606,7 @@ SETTINGS = [["Range", 30], ["Nodes", 4], ["Seed", 4]]
 
 
 @pytest.mark.parametrize("other", [NODES, SETTINGS])
-def test_a_sheet_of_links_may_have_companions(other):
+def test_a_sheet_of_links_is_preferred_to_sheets_of_nodes_or_settings(other):
     for data in (as_workbook(Other=other, Links=LINKS), as_workbook(Links=LINKS, Other=other)):
         assert links(opened(data)) == "AS~EU EU~NA"
 
@@ -631,7 +632,7 @@ def test_positions_do_not_replace_links_below_unknown_names():
     assert links(found["--format edgelist --columns source,target --sheet Cables"]) == "AS~EU EU~NA"
 
 
-def test_a_header_of_numbered_ends_may_stand_below_captions():
+def test_a_header_such_as_node_a_node_z_is_found_below_a_caption():
     rows = [["", "", "east"], ["Node A", "Node Z", "km", "type", "loss"], ["EU", "NA", 7], ["EU", "AS", 9]]
     assert links(opened(as_workbook(Nodes=NODES, Links=rows))) == "AS~EU EU~NA"
     rows[1][:2] = "here", "there"
@@ -716,7 +717,7 @@ def test_a_table_that_may_mean_two_things_is_not_read_without_an_option(text):
 
 @pytest.mark.parametrize("weight", ["", ",0.5"])
 @pytest.mark.parametrize("last", ["2,5", "5,6"])
-def test_an_index_that_the_sources_follow_is_a_question(last, weight):
+def test_a_first_column_that_may_be_a_row_index_raises_a_question(last, weight):
     rows = (f"{k},{ends}{weight}\n" for k, ends in enumerate(["1,2", "2,3", "3,4", "4,5", last]))
     found = answers("".join(rows))
     (file,) = [
@@ -727,11 +728,11 @@ def test_an_index_that_the_sources_follow_is_a_question(last, weight):
 
 
 @pytest.mark.parametrize("title", ["txpower", "x_source", "target_y", "ch"])
-def test_zeros_of_powers_positions_and_channels_are_links(title):
+def test_rows_with_a_zero_power_position_or_channel_remain_links(title):
     assert links(opened(f"src,dst,{title}\na,b,0\nb,c,10\n")) == "a~b b~c"
 
 
-def test_a_column_ch_is_a_channel():
+def test_a_column_named_ch_is_the_radio_channel():
     assert links(opened("src,dst,ch\na,b,11\nb,c,26\n", channel=26)) == "b~c"
 
 
@@ -742,7 +743,7 @@ def test_a_column_ch_is_a_channel():
         ("from,to\n2,100000\n1e+05,4\n", "different nodes, such as '100000' and '1e+05'"),
     ],
 )
-def test_a_note_names_untitled_ratios_and_ids_with_exponents(text, note):
+def test_unnamed_ratio_columns_and_ids_with_exponents_get_a_note(text, note):
     assert note in "".join(opened(text).network.notes)
 
 
@@ -802,13 +803,13 @@ def test_the_footer_of_a_query_is_left_out(rows, footer):
     assert ids(opened(f"{rows}\n{footer}\n", "x.txt")) == ["a", "b", "c"]
 
 
-def test_notes_on_a_ditto_mark_and_on_percentages_without_a_sign():
+def test_a_ditto_mark_and_percentages_without_a_sign_get_a_note():
     assert 'missing values or lists: "' in str(opened('From,To\ngw,a\n"""",b\n').network.notes)
     text = "src,dst,packet_loss\na,b,0\nb,c,1.5\n"
     assert "add % to its name" in str(opened(text).network.notes)
     assert opened(text.replace("loss", "loss %")).network.topology.quality[1][0] == 0.985
 
 
-def test_the_footer_of_a_query_hides_no_header():
+def test_the_footer_of_an_sql_query_does_not_change_the_candidates():
     text = "| id | node_id | peer_id |\n| 1 | 10 | 11 |\n| 2 | 11 | 12 |\n| 3 | 12 | 13 |\n"
     assert question(text + "3 rows in set (0.00 sec)\n").readings == question(text).readings

@@ -1,4 +1,4 @@
-"""Tables as people and programs write them: read rightly, or refused with the reason."""
+"""Tests that tables as people and programs write them are read correctly, or refused with the reason."""
 
 import csv
 import io
@@ -75,7 +75,7 @@ PATH = [
 
 
 @pytest.mark.parametrize("text", PATH)
-def test_the_same_path_in_many_spellings(text):
+def test_every_table_dialect_gives_the_same_path_of_three_nodes(text):
     found = read(text)
     assert (links(found), sorted(node.id for node in found.topology.nodes)) == ("1~2 2~3", ["1", "2", "3"])
 
@@ -109,7 +109,7 @@ def test_the_same_path_in_many_spellings(text):
         ("0 1 3\n1 2 4\n2 5\n3 4\n4 5\n5\n", "0~1 0~3 1~2 1~4 2~5 3~4 4~5"),
     ],
 )
-def test_links(text, expected):
+def test_tables_with_unusual_ids_or_layouts_give_the_expected_links(text, expected):
     assert links(read(text)) == expected
 
 
@@ -130,7 +130,7 @@ def test_links(text, expected):
         "#,X,Y\n1,10.5,0\n2,20,5\n",
     ],
 )
-def test_the_same_positions_in_many_spellings(text):
+def test_every_table_dialect_gives_the_same_positions(text):
     assert placed(read(text)) == [("1", pytest.approx(10.5), 0), ("2", 20, 5)]
 
 
@@ -143,7 +143,7 @@ def test_the_same_positions_in_many_spellings(text):
         "name;lat;lon\nbarn;48°6′4.32″N;11°30′7.56″E\ngate;48°6'9\"N;11°30'15.48\"E\n",
     ],
 )
-def test_degrees(text):
+def test_every_notation_of_degrees_gives_the_same_distances(text):
     (barn, x1, y1), (gate, x2, y2) = placed(read(text))
     assert (barn, gate) == ("barn", "gate")
     assert (x2 - x1, y1 - y2) == (pytest.approx(163.4, abs=0.3), pytest.approx(144.6, abs=0.3))
@@ -216,7 +216,7 @@ def test_below_a_header_a_doubtful_name_is_a_node_with_a_note(text, node):
     assert f"read as nodes, not as missing values or lists: {node}" in found.notes
 
 
-def test_the_format_the_columns_or_the_extension_settle_it():
+def test_format_columns_or_the_extension_resolve_an_ambiguous_table():
     text = "0 1 3\n1 2 4\n2 5\n"
     assert links(read(text, format="edgelist")) == links(read(text, "x.edges")) == "0~1 1~2 2~5"
     assert links(read(text, format="adjlist")) == links(read(text, "x.ADJLIST")) == "0~1 0~3 1~2 1~4 2~5"
@@ -245,7 +245,7 @@ def test_the_format_the_columns_or_the_extension_settle_it():
         ('source,target,note\na,b,"open\nb,c,x\n', {}, "broken quotes"),
     ],
 )
-def test_refusals(text, options, problem):
+def test_invalid_tables_and_options_are_refused_with_the_problem(text, options, problem):
     with pytest.raises(ScenarioError) as caught:
         read(text, **options)
     assert caught.value.problem == problem
@@ -293,13 +293,13 @@ def workbook(**sheets):
 LINKS = [["The farm"], [], [None, "Source", "Target"], [None, 1, 2.0], [None, 2, "main\nhall"]]
 
 
-def test_a_workbook_gives_its_sheet_of_links():
+def test_the_sheet_of_links_is_read_from_a_workbook():
     assert links(read(workbook(links=LINKS))) == "1~2 2~main hall"
     found = read(workbook(about=[["Read me"]], places=[["x", "y"], [1, 2]], links=LINKS))
     assert found.notes[0] == "the sheet links was read; sheets left out: about, places"
 
 
-def test_the_limits_hold_inside_a_workbook():
+def test_an_oversized_or_damaged_workbook_is_refused():
     with pytest.raises(ScenarioError, match="characters in all sheets"):
         read(workbook(links=[["a" * 5_000, "b"]] * 5), max_size=20_000)
     with pytest.raises(ScenarioError, match="characters in all sheets"):
@@ -313,20 +313,20 @@ def test_the_limits_hold_inside_a_workbook():
         read(workbook(links=LINKS)[:-30])
 
 
-def test_without_openpyxl_a_workbook_is_named(monkeypatch):
+def test_a_workbook_without_openpyxl_gives_an_error_that_suggests_csv(monkeypatch):
     data = workbook(links=LINKS)
     monkeypatch.setitem(sys.modules, "openpyxl", None)
     with pytest.raises(ScenarioError, match=r"Excel workbook.*saved as CSV"):
         read(data)
 
 
-def test_the_manual_has_every_format_under_a_name_of_its_own():
+def test_format_names_are_unique_and_the_manual_lists_them_all():
     manual = (Path(__file__).parents[3] / "docs/data.md").read_text("utf-8")
     names = [form.name for form in all_formats()]
     assert len(set(names)) == len(names)
     assert [name for name in names if f"\n| `{name}` |" not in manual] == []
 
 
-def test_a_first_link_from_0_to_1_with_a_weight_is_no_row_of_pandas_titles():
+def test_a_weighted_first_link_from_0_to_1_is_not_taken_for_a_pandas_header():
     file = open_file(b"0,1,1\n2,4,1\n2,6,1\n3,4,1\n3,6,1\n", "links.csv")
     assert ("0", "1") in file.network.topology.links

@@ -1,4 +1,4 @@
-"""Readers of traces. The expected ratios come from the matrices and intervals from which the tests write their files."""
+"""Tests the readers of link traces. The expected ratios come from the data from which the tests write their files."""
 
 import gzip
 import json
@@ -81,7 +81,7 @@ def test_a_k7_trace_has_the_ratios_of_each_round_on_the_chosen_channel(seed):
             assert ratios_at(file, k * ROUND_S + 100) == ratios == ratios_at(file, (k + 1) * ROUND_S - 10)
 
 
-def test_without_a_choice_the_highest_channel_is_read_and_a_note_says_so():
+def test_the_highest_k7_channel_is_read_by_default_with_a_note():
     text, _ = measured_testbed(1)
     file = read(text)
     assert file.topology == read(text, channel=26).topology != read(text, channel=11).topology
@@ -89,20 +89,20 @@ def test_without_a_choice_the_highest_channel_is_read_and_a_note_says_so():
     assert proposed_scenario(file.topology).radio.kind == "measured"
 
 
-def test_a_sender_without_rows_keeps_its_links_and_a_receiver_without_a_row_hears_nothing():
+def test_a_missing_k7_row_means_ratio_0_only_if_others_heard_the_sender():
     rows = [row(0, 0, 1, 26, 0.9), row(0, 0, 2, 26, 0.5), row(5, 1, 0, 26, 0.8), row(10, 0, 1, 26, 0.7)]
     file = read(HEADER + TITLES + "".join(rows))
     assert ratios_at(file, 0) == {("0", "1"): 0.9, ("0", "2"): 0.5, ("1", "0"): 0.8}
     assert ratios_at(file, 10) == {("0", "1"): 0.7, ("1", "0"): 0.8}
 
 
-def test_a_pair_that_never_delivers_is_no_link():
+def test_a_pair_whose_ratios_are_always_0_gets_no_link():
     file = read(HEADER + TITLES + row(0, 0, 1, 26, 1.0) + row(0, 0, 2, 26, 0.0) + row(0, 2, 0, 26, 0))
     assert [node.id for node in file.topology.nodes] == ["0", "1", "2"]
     assert file.topology.links == (("0", "1"),)
 
 
-def test_rows_of_an_unknown_channel_count_for_all_and_rows_without_ends_for_none():
+def test_k7_rows_without_a_channel_are_used_and_rows_without_nodes_are_ignored():
     rows = [
         row(0, 0, 1, 11, 0.5),
         row(0, 1, 0, "", 0.25),
@@ -116,7 +116,7 @@ def test_rows_of_an_unknown_channel_count_for_all_and_rows_without_ends_for_none
 
 @pytest.mark.parametrize("separator", [",", ";"])
 @pytest.mark.parametrize("filled_in", ["", 26])
-def test_rows_that_were_filled_in_affect_only_their_own_direction(filled_in, separator):
+def test_k7_filler_rows_do_not_reset_the_other_links_of_their_sender(filled_in, separator):
     """They are stamped with the time of the round on channel 11, long before the bursts on channel 26."""
     rows, line = [], [(0, 1), (1, 0), (1, 2), (2, 1)]
     for k, ratio in enumerate((0.9, 0.8, 0.7)):
@@ -154,7 +154,7 @@ def test_a_node_that_stops_reporting_is_named():
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_a_k7_trace_from_windows_is_the_same(encoding):
+def test_a_k7_trace_gives_the_same_network_in_windows_encodings(encoding):
     text, _ = measured_testbed(2)
     assert read(text.replace("\n", "\r\n").encode(encoding)).topology == read(text).topology
 
@@ -184,7 +184,7 @@ def test_the_rows_of_a_k7_trace_are_read_without_its_first_line():
     assert read(text.removeprefix(HEADER), "x.csv").topology == read(text).topology
 
 
-def test_only_a_k7_trace_has_channels():
+def test_the_channel_option_is_refused_for_a_file_without_channels():
     with pytest.raises(ScenarioError, match="has no channels"):
         read("a b\nb c\n", channel=26)
 
@@ -225,7 +225,7 @@ def assert_has_contacts(file, contacts):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
-def test_events_of_the_one_link_hosts_from_up_to_down(seed):
+def test_the_one_simulator_events_link_hosts_between_up_and_down(seed):
     contacts = random_contacts(seed)
     lines = ["# contacts", "15 C M1 p1 p2 100"]
     for interface, (start, end, a, b) in enumerate(contacts):
@@ -235,7 +235,7 @@ def test_events_of_the_one_link_hosts_from_up_to_down(seed):
     assert_has_contacts(file, contacts)
 
 
-def test_the_one_ignores_a_repeated_up_and_a_down_without_an_up():
+def test_the_one_simulator_reader_ignores_a_repeated_up_and_an_unmatched_down():
     file = read("0 CONN 1 3 down\n1 CONN 1 2 up\n2 CONN 2 1 up\n3 CONN 1 2 down\n4 CONN 2 3 up\n")
     assert [pairs_at(file, t) for t in (0, 1, 2, 3, 4, 1e6)] == [set(), {"12"}, {"12"}, set(), {"23"}, {"23"}]
 
@@ -243,7 +243,7 @@ def test_the_one_ignores_a_repeated_up_and_a_down_without_an_up():
 @pytest.mark.parametrize(
     "line", ["5 CONN 1 2 sideways", "5 CONN 1 2", "-5 CONN 1 2 up", "1e999 CONN 1 2 up", "5 X 1 2 up"]
 )
-def test_a_broken_event_of_the_one_is_refused_with_its_line(line):
+def test_a_broken_event_of_the_one_simulator_is_refused_with_its_line(line):
     with pytest.raises(ScenarioError, match="x, line 2"):
         read(f"0 CONN 1 2 up\n{line}\n")
 
@@ -314,7 +314,7 @@ def test_contacts_without_a_header_are_read_or_offered(text, name, nodes, links)
 
 
 @pytest.mark.parametrize("text", ["1 2 5\n1 3 7\n2 3 5\n3 4 9\n", "source,target,start\na,b,5\nb,c,7\n"])
-def test_links_with_weights_are_no_contacts(text):
+def test_links_with_weights_are_not_read_as_contacts(text):
     assert read(text).topology.trace is None
 
 
@@ -332,7 +332,7 @@ def test_dates_count_from_the_earliest_and_a_contact_without_a_length_lasts_a_se
     assert [pairs_at(file, t) for t in (0, 59, 60, 90, 91)] == [{"bc"}, {"bc"}, set(), {"ab"}, set()]
 
 
-def test_a_table_with_delivery_ratios_sets_each_direction_and_zero_is_nothing():
+def test_timed_delivery_ratios_apply_per_direction_and_0_switches_it_off():
     file = read("time,src,dst,pdr\n0,a,b,0.9\n0,b,a,0.5\n0,b,c,0.7\n0,a,c,0\n60,b,a,0\n")
     assert len(file.topology.links) == 2
     assert ratios_at(file, 59) == {("a", "b"): 0.9, ("b", "a"): 0.5, ("b", "c"): 0.7, ("c", "b"): 0.7}
@@ -389,7 +389,7 @@ def test_each_direction_has_the_highest_ratio_of_its_intervals(seed):
         assert ratios_at(file, t) == {(a, b): ratio for ratio, a, b in now}
 
 
-def test_the_one_ignores_leading_zeros_and_refuses_a_long_name_of_zeros():
+def test_the_one_simulator_reader_drops_leading_zeros_and_refuses_long_ids():
     assert pairs_at(read("1 CONN p007 00 up\n"), 1) == {"07"}
     with pytest.raises(ScenarioError, match="id too long"):
         read(f"1 CONN {'0' * 1_000_000}x 2 up\n")  # a pattern that backtracks would need hours

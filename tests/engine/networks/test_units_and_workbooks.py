@@ -1,4 +1,4 @@
-"""Units, times and titles of tables, and what a workbook shows: read rightly, or refused with the way out."""
+"""Tests units, times and column names in tables, and merged cells, hidden sheets and formulas in workbooks."""
 
 import io
 import zipfile
@@ -12,6 +12,7 @@ from engine.scenario.read_file import open_file
 
 
 def apart(text, **options):
+    """Return the distance between the two nodes of a table."""
     a, b = open_file(text.encode(), "x.csv", **options).network.topology.nodes
     return abs(complex(a.x - b.x, a.y - b.y))
 
@@ -28,7 +29,7 @@ def apart(text, **options):
         ("id,lat,lon\na,0,359.999\nb,0,0.001\n", 222.4),
     ],
 )
-def test_units_are_converted(text, metres):
+def test_units_in_column_names_are_converted_to_metres(text, metres):
     assert apart(text) == pytest.approx(metres, abs=0.2)
 
 
@@ -40,11 +41,11 @@ def test_an_unknown_unit_is_refused(titles):
         read_movements(f"time,id,{titles}\n0,a,1,1\n5,a,20,30\n".encode())
 
 
-def test_a_unit_counts_in_columns_that_the_user_names():
+def test_a_unit_in_a_column_name_also_applies_with_the_columns_option():
     assert apart("id,x_yd,y_yd\na,0,0\nb,100,0\n", columns=("id", "x", "y")) == pytest.approx(91.44)
 
 
-def test_german_titles_of_movements():
+def test_a_movement_table_may_have_german_column_names():
     found = read_movements(b"Zeit;Knoten;X;Y\n0;a;0;0\n1,5;a;5,5;5\n")
     assert found.mobility.paths == {"a": ((0, 0, 0), (1.5, 5.5, 5))}
 
@@ -53,13 +54,13 @@ SNAPSHOTS = "0 0 0 0\n0 1 20 0\n1 0 5 5\n1 1 25 0\n2 0 6 6\n2 1 30 0\n"
 
 
 @pytest.mark.parametrize("titles", ["# time id x y", "# t(s) node x(m) y(m)"])
-def test_titles_count_for_more_than_coojas_order(titles):
+def test_column_names_in_a_comment_override_the_column_order_of_cooja(titles):
     data = f"{titles}\n{SNAPSHOTS}".encode()
     for found in (read_movements(data, "walk.dat"), open_file(data, "walk.dat")):
         assert found.mobility.paths["1"] == ((0, 20, 0), (1, 25, 0), (2, 30, 0))
 
 
-def test_titles_far_above_coojas_numbers_are_ambiguous():
+def test_conflicting_column_names_in_an_earlier_comment_make_cooja_ambiguous():
     data = f"# columns: time id x y\n# seed 7\n{SNAPSHOTS}".encode()
     for read in (read_movements, open_file):
         with pytest.raises(ScenarioError, match=r"ambiguous.*--columns"):
@@ -78,7 +79,7 @@ def test_titles_far_above_coojas_numbers_are_ambiguous():
         ("time_min,id", "0", "2", 120),
     ],
 )
-def test_times_go_forwards(titles, start, end, seconds):
+def test_dates_times_of_day_and_timestamps_convert_to_elapsed_seconds(titles, start, end, seconds):
     data = f"{titles},x,y\n{start},a,0,0\n{end},a,5,5\n".encode()
     for found in (read_movements(data, "x.csv"), open_file(data, "x.csv")):
         assert found.mobility.paths == {"a": ((0, 0, 0), (seconds, 5, 5))}
@@ -112,6 +113,7 @@ def workbook(rows, merged="", hidden=()):
 
 
 def changed(data, old, new):
+    """Return the workbook with a text replaced in all of its XML parts."""
     out = io.BytesIO()
     with (
         zipfile.ZipFile(io.BytesIO(data)) as before,
@@ -131,13 +133,13 @@ def links(data, **options):
 ENDS = ["source", "target"]
 
 
-def test_a_merged_cell_counts_in_each_of_its_rows():
+def test_a_merged_cell_applies_to_each_of_its_rows():
     rows = [ENDS, ["hub", "a"], [None, "b"], [None, "c"], ["c", "d"]]
     assert links(workbook(rows, "A2:A4")) == ["a~hub", "b~hub", "c~d", "c~hub"]
     assert links(workbook([["The farm"], [], ENDS, ["a", "b"]], "A1:B2")) == ["a~b"]
 
 
-def test_the_limits_hold_for_merged_cells():
+def test_merged_cells_count_towards_the_size_limit():
     assert links(workbook([ENDS, ["a", "b"]], "C3:XFD1048576")) == ["a~b"]
     with pytest.raises(ScenarioError, match="characters in all sheets"):
         links(workbook([ENDS, ["a" * 5_000, "b"], *[[None, "c"]] * 9], "A2:A1048576"), max_size=20_000)
@@ -154,17 +156,17 @@ def test_a_hidden_sheet_is_left_out_and_named():
 @pytest.mark.parametrize(
     "rows", [[["id", "x", "y"], ["a", 0, 0], ["b", "=B2+10", 0]], [ENDS, ["a", "b"], ["=B2", "c"]]]
 )
-def test_a_formula_without_a_value_is_named(rows):
+def test_a_formula_without_a_stored_value_is_refused_with_its_row(rows):
     with pytest.raises(ScenarioError, match="row 3: a formula without a stored value"):
         links(workbook(rows))
 
 
 @pytest.mark.parametrize("rows", [[["a", "b"], ["=B1", "c"]], [["left", "right"], [1, 2], ["=B2", 3]]])
-def test_a_formula_without_a_value_is_no_node(rows):
+def test_a_formula_without_a_stored_value_never_becomes_a_node(rows):
     with pytest.raises(ScenarioError):
         links(workbook(rows))
 
 
-def test_formulas_that_are_not_needed_do_no_harm():
+def test_formulas_in_unused_columns_and_totals_are_ignored():
     rows = [[*ENDS, "cost"], ["a", "b", "=1+1"], ["Total", "=COUNTA(B2)", "=SUM(C2)"]]
     assert links(workbook(rows)) == ["a~b"]

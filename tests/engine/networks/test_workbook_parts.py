@@ -1,4 +1,4 @@
-"""Workbooks: cells are read as openpyxl reads them, and the limits hold for every part."""
+"""Tests that the cells of workbooks are read as openpyxl reads them, and that the limits hold for every XML part."""
 
 import datetime
 import io
@@ -75,7 +75,7 @@ def test_cells_that_other_programs_write_are_read_as_by_openpyxl(cell):
     assert_as_openpyxl(changed(PLAIN, "</sheetData>", CELL.format(cell)))
 
 
-def test_shared_strings_are_read_with_any_prefix():
+def test_shared_strings_are_read_with_any_xml_namespace_prefix():
     strings = "<x:si><x:r><x:t>c</x:t></x:r><x:r><x:t>d</x:t></x:r><x:rPh><x:t>no</x:t></x:rPh></x:si>"
     data = with_part(PLAIN, "xl/sharedStrings.xml", f"<x:sst>{strings * 4}</x:sst>")
     data = changed(data, "</sheetData>", CELL.format('t="s"><v>1</v>'))
@@ -96,7 +96,7 @@ def test_shared_strings_are_read_with_any_prefix():
         ("</worksheet>", "<col/>"),
     ],
 )
-def test_the_elements_of_every_part_count(monkeypatch, end, element):
+def test_the_xml_elements_of_every_workbook_part_count_towards_the_limit(monkeypatch, end, element):
     data = changed(PLAIN, end, element * 2_000 + end)
     assert links(data) == ["a~b"]
     limit = "MOST_ELEMENTS" if element in ("<row/>", "<c/>") else "MOST_OTHER_ELEMENTS"
@@ -114,7 +114,7 @@ def test_millions_of_elements_are_refused_unparsed(path):
 
 
 @pytest.mark.parametrize("path", ["docProps/core.xml", "docProps/custom.xml", "[Content_Types].xml"])
-def test_parts_without_values_are_not_parsed(path):
+def test_workbook_parts_without_cell_values_are_not_parsed(path):
     assert links(with_part(PLAIN, path, "not even XML")) == ["a~b"]
 
 
@@ -132,17 +132,17 @@ def test_parts_without_values_are_not_parsed(path):
     ],
     ids=["deep", "long", "entities", "strings", "rows", "cut", "empty"],
 )
-def test_unusual_xml_is_refused(content, problem):
+def test_oversized_or_damaged_xml_in_a_workbook_is_refused(content, problem):
     with pytest.raises(ScenarioError, match=problem):
         links(with_part(PLAIN, "xl/styles.xml", content))
 
 
-def test_a_row_ends_with_the_last_column():
+def test_a_row_with_more_cells_than_a_sheet_has_columns_is_refused():
     with pytest.raises(ScenarioError, match="damaged"):
         links(changed(PLAIN, "</row>", "<c/>" * 20_000 + "</row>"))
 
 
-def test_a_part_counts_each_time_that_it_is_read():
+def test_a_workbook_part_counts_towards_the_size_limit_each_time_it_is_read():
     sheets = "".join(f'<sheet name="{k}" r:id="rId3"/>' for k in range(15))
     data = changed(workbook([ENDS, ["a", "b"]]), "</sheetData>", "</sheetData>" + " " * 20_000)
     assert links(data, max_size=20_000) == ["a~b"]
@@ -153,7 +153,7 @@ def test_a_part_counts_each_time_that_it_is_read():
 @pytest.mark.parametrize(
     "row", ['<row r="2000000000"><c/></row>', '<row><c t="s"><v>0</v></c></row>' * 20], ids=["far", "blank"]
 )
-def test_empty_rows_and_blank_strings_count_as_text(row):
+def test_empty_rows_and_blank_strings_count_towards_the_character_limit(row):
     data = with_part(workbook([]), "xl/sharedStrings.xml", f"<sst><si><t>{' ' * 500_000}</t></si></sst>")
     with pytest.raises(ScenarioError, match="characters in all sheets"):
         links(changed(data, "</sheetData>", f"{row}</sheetData>"))
@@ -205,7 +205,7 @@ def with_sheets(*sheets):
 
 @pytest.mark.parametrize("other", [[["Read me"]], [["id", "x", "y"], ["a", 1, "#DIV/0!"], ["b", 2, 3]]])
 @pytest.mark.parametrize("step", [1, -1])
-def test_an_error_value_counts_only_in_the_sheet_that_is_read(other, step):
+def test_a_formula_error_is_refused_only_in_the_sheet_that_is_read(other, step):
     assert links(with_sheets(*[other, [ENDS, ["a", "b"]]][::step])) == links(PLAIN)
     with pytest.raises(ScenarioError, match="row 3: the cell shows the error #REF!"):
         links(with_sheets(*[other, [ENDS, ["a", "b"], ["b", "#REF!"]]][::step]))

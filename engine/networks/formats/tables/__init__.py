@@ -30,6 +30,7 @@ _marked = partial(read_matrix, kind="marked-matrix")
 
 
 def _fits(name: str) -> Callable[[Content], bool]:
+    """Return a function that says whether a file fits the table format with this name."""
     return lambda content: any(reading.format == name and reading.fit for reading in readings_of(content))
 
 

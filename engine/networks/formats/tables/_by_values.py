@@ -79,6 +79,7 @@ def _widths(table: Table) -> set[int]:
 
 
 def _plain_links(ends: Ends) -> Reading:
+    """Return the reading as an edge list, with a doubt if the table also seems to list nodes."""
     return as_links(ends, Fit.BY_VALUES, two_tables(ends.table, ends))
 
 
@@ -101,6 +102,7 @@ def _despite_odd_row(content: Content, ends: Ends, odd: ScenarioError, found: li
 
 
 def _may_be_graph(ends: Ends) -> bool:
+    """Return whether the columns have several links that share nodes or could connect all nodes."""
     return len(ends.pairs) > 1 and (ends.overlap or ends.is_tight)
 
 

@@ -51,6 +51,7 @@ def rival_links(ends: Ends, are_times: bool = False) -> list[Reading]:
 
 
 def _may_be_connected(ends: Ends) -> bool:
+    """Return whether the links could connect all nodes, and the columns share ids or have matching names."""
     return ends.is_tight and (ends.overlap or ends.are_paired)
 
 

@@ -1,4 +1,4 @@
-"""Adjacency lists: a node and its neighbours in a line, or NetworkX's multiline form with a line a neighbour."""
+"""Reads adjacency lists: a node and its neighbours on each line, or NetworkX's form with a line for each neighbour."""
 
 import re
 from dataclasses import replace
@@ -97,12 +97,12 @@ def _with_whole_names(table: Table) -> list[Row]:
 
 
 def read_lists(content: Content) -> NetworkFile:
-    """A line a node."""
+    """Read an adjacency list that has one line for each node."""
     return _network(table_of(content), lists_in(table_of(content)), "adjlist", [])
 
 
 def read_blocks(content: Content) -> NetworkFile:
-    """A line a node with its degree, then a line a neighbour."""
+    """Read a multiline adjacency list: a line with a node and its degree, then a line for each neighbour."""
     table = table_of(content)
     rows = blocks_in(table)
     if rows is None:
@@ -113,6 +113,7 @@ def read_blocks(content: Content) -> NetworkFile:
 
 
 def _network(table: Table, rows: list[Row], kind: str, notes: list[str]) -> NetworkFile:
+    """Return the network of rows that each hold a node followed by its neighbours."""
     draft = Draft(notes=[*table.notes, *notes])
     ids = table.ids((cell for row in rows for cell in row.cells), draft.notes)
     for row in rows:

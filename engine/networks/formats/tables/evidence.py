@@ -1,4 +1,4 @@
-"""What the values of a table say where no header does: whether two columns hold nodes, and the reasons for doubt."""
+"""Holds the rules that judge, from the values of a table without a header, whether its rows are links."""
 
 import re
 from collections import Counter

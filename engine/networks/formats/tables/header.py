@@ -1,4 +1,4 @@
-"""Whether a row of a table is a header, a caption, or data."""
+"""Finds the header of a table, and the headers of any further tables in the same file."""
 
 import re
 from collections import Counter
@@ -146,6 +146,7 @@ def _label_positions(labels: list[str], names: list[str]) -> bool:
 
 
 def _uncommented(row: Row, data: Row) -> Row:
+    """Return the row without its comment mark. A comment that spaces divide is split into its words."""
     cells = [row.cells[0].lstrip("#%/ "), *row.cells[1:]] if row.is_comment else row.cells
     is_spaced = row.is_comment and (len(cells) == 1 or (not cells[0] and len(cells) > len(data.cells)))
     return Row(row.line, " ".join(cells).split() if is_spaced else cells)
@@ -182,5 +183,5 @@ def _begins_a_table(cells: list[str], has_gap: bool, follows_positions: bool) ->
 
 
 def with_units(cells: list[str], divider: str) -> list[str]:
-    """Blanks do not part `x` from `(m)`."""
+    """Rejoin a column name and its unit, such as `x` and `(m)`, if spaces divide the cells."""
     return _UNIT.sub(BLANK, "\n".join(cells)).split("\n") if divider == BLANK else cells

@@ -1,4 +1,4 @@
-"""Edge lists: each row has two node ids, and perhaps a delivery ratio. A single id is a node without links."""
+"""Reads and writes edge lists. Each row has two node ids and perhaps a delivery ratio, or the id of an isolated node."""
 
 from dataclasses import replace
 
@@ -105,7 +105,7 @@ def _may_be_pandas_header(table: Table) -> bool:
 
 
 def write_links(network: Network) -> str:
-    """Two ids a line; one id alone where a node has no link, or would lose its place in the order."""
+    """Return an edge list. A node gets a line of its own if it has no link, or if that keeps the order of the nodes."""
     cells = [as_field(node) for node in network.ids]
     lines = [f"{OUR_EDGE_LIST}: two node ids a line"]
     seen = 0

@@ -1,4 +1,4 @@
-"""Adjacency matrices: a row and a column a node, perhaps with names. Every entry other than 0 or a mark is a link."""
+"""Reads adjacency matrices, with or without node names. Every entry other than 0 or a mark for "no link" is a link."""
 
 import math
 from collections.abc import Collection, Iterator

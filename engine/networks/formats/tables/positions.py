@@ -1,7 +1,7 @@
-"""Tables of positions: id, x and y in metres and perhaps z, or latitude and longitude.
+"""Reads and writes tables of positions: id, x, y and perhaps z in metres, or latitude and longitude.
 
-Without titles the numbers say what a column is: `12.5 3.1` is a place, as ns-3 writes it, and `7 12.5 3.1` a node and its
-place. There are no links, so the reader offers a range.
+Without a header, `12.5 3.1` is a position, as ns-3 writes it, and `7 12.5 3.1` is a node with its position.
+Such a table has no links, so the reader suggests a radio range.
 """
 
 from dataclasses import replace
@@ -170,7 +170,7 @@ def _first_column_is_unique(table: Table) -> bool:
 
 
 def write_positions(network: Network) -> str:
-    """A row a node. Raises ScenarioError where the links follow from no range."""
+    """Return CSV with one row for each node. Raises ScenarioError if the links do not follow from a range."""
     if network.range_m is None:
         allowed = "another format; CSV keeps positions only"
         raise ScenarioError("format", "csv", allowed, "these links follow from no range")

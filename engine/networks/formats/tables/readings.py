@@ -1,4 +1,4 @@
-"""Every reading of a table that fits: by its header if that names the columns, and otherwise by its values.
+"""Lists every reading of a table that fits: by its header if that names the columns, and otherwise by its values.
 
 Nothing is chosen here. `engine.networks.formats.choice` compares the readings, and asks the user if they differ.
 """

@@ -1,7 +1,7 @@
-"""From text to rows of cells: what divides the cells, quotes, comments, and links drawn with arrows.
+"""Divides the text of a table into rows of cells, taking account of quotes, comments and arrows.
 
-Where tabs, semicolons, bars or commas divide most lines, `csv` reads them and blanks belong to the cells. Otherwise blanks
-divide, and an id with blanks stands in double quotes, as in JSON.
+If tabs, semicolons, bars or commas divide most lines, `csv` reads them, and spaces belong to the cells. Otherwise white
+space divides the cells, and an id with spaces needs double quotes, as in JSON.
 """
 
 import csv
@@ -18,7 +18,7 @@ from engine.networks.formats.tables._delimiters import BLANK as BLANK
 from engine.networks.formats.tables._delimiters import divider_of, has_decimal_commas, is_comment_line
 
 OUR_EDGE_LIST = "# edge list"
-"""The beginning of those that we write: every cell is an id, as it stands."""
+"""The beginning of the edge lists that Ringcast writes. In these, every cell is read literally as an id."""
 
 MAX_LINE = 10_000
 
@@ -37,7 +37,7 @@ _FIELD = re.compile(
 
 
 class Rows(NamedTuple):
-    """All rows that say something, and what divides their cells."""
+    """The rows that are not empty, and their delimiter."""
 
     rows: list[Row]
     divider: str
@@ -145,6 +145,7 @@ def _unwrapped(line: str) -> str:
 
 
 def _by_divider(content: Content, lines: list[str], divider: str) -> list[Row]:
+    """Return the rows of lines with a delimiter, after adapting the dialects of NetworkX and R to `csv`."""
     # A quote in a comment opens nothing.
     lines = [line.replace('"', "") if _COMMENT.match(line.lstrip()) else line for line in lines]
     if divider == ",":  # NetworkX writes the node (0, 1) without quotes
@@ -159,6 +160,7 @@ def _by_divider(content: Content, lines: list[str], divider: str) -> list[Row]:
 
 
 def _csv_rows(content: Content, lines: list[str], divider: str, escape: str | None) -> list[Row]:
+    """Parse the lines with `csv`, and leave out empty rows and ruler lines. Raises ScenarioError."""
     ended = (line + "\n" for line in lines)
     reader = csv.reader(ended, delimiter=divider, skipinitialspace=True, strict=True, escapechar=escape)
     rows, number = [], 1
@@ -202,7 +204,7 @@ def _omits_first_cell(line: str, cells: list[str], above: Row, line_above: str) 
 
 
 def _fields(body: str, where: str) -> list[str]:
-    """The fields of one line, up to a comment. `gateway #1` has none."""
+    """Return the fields of a line with quotes, up to a comment. `#1` after the first field is an id, not a comment."""
     cells: list[str] = []
     at = 0
     while at < len(body) and (body[at] != "#" or (len(cells) == 1 and body[at + 1 : at + 2].isdigit())):

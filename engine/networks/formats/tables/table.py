@@ -1,4 +1,4 @@
-"""The one reader for tables: it tells captions, the header, rows and totals apart, and notes what it leaves out."""
+"""Parses a table for all formats: separates captions, the header, data and totals, and notes what it leaves out."""
 
 import re
 from dataclasses import replace

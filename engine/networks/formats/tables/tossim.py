@@ -1,4 +1,4 @@
-"""Topologies of TOSSIM, the simulator of TinyOS: `gain 1 2 -60.5` for a link in dB, `noise 1 -105.0 4.0` for a node."""
+"""Reads topologies of TinyOS's simulator TOSSIM: `gain 1 2 -60.5` for a link in dB, `noise 1 -105.0 4.0` for a node."""
 
 from engine.networks.formats.cells import number_in
 from engine.networks.formats.draft import Draft, NetworkFile
@@ -8,7 +8,7 @@ from engine.networks.formats.tables.table import table_of
 
 
 def is_tossim(cells: list[str]) -> bool:
-    """Whether this is a line of such a file."""
+    """Return whether the cells are a `gain` or a `noise` line."""
     return len(cells) == 4 and cells[0].lower() in ("gain", "noise") and None not in map(number_in, cells[1:])
 
 

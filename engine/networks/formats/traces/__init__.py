@@ -1,1 +1,1 @@
-"""Traces of links that change over time. Each reader notes its changes in a `recording.Recording`."""
+"""Reads traces of links that change over time. Each reader collects its changes in a `recording.Recording`."""

@@ -74,6 +74,7 @@ def _named_ends(names: list[str], times: Columns) -> Columns:
 
 
 def _of_intervals(content: Content, table: Table) -> Columns | None:
+    """Return the named columns of two nodes with a start and an end, or with a start and a duration."""
     return _named(content, table, INTERVAL) or _named(content, table, _LASTING)
 
 
@@ -109,6 +110,7 @@ def fitting_formats(content: Content) -> dict[str, Columns]:
 
 
 def _are_sightings(table: Table) -> bool:
+    """Return whether a table without a header is `time a b`: ascending numbers, then two columns that share ids."""
     times = series_in(table, 0) if _are_ends(table, SIGHTING) and table.is_numeric(0) else []
     is_index = table.divider == "," and times[:1] == [0] and first_end(table)  # as pandas writes it
     is_index = is_index and len({*zip(table.column(1), table.column(2), strict=True)}) == len(times)
@@ -118,6 +120,7 @@ def _are_sightings(table: Table) -> bool:
 
 
 def _are_intervals(table: Table) -> bool:
+    """Return whether a table without a header is `a b start end`: two columns that share ids, then periods."""
     lengths = [end - start for start, end in zip(series_in(table, 2), series_in(table, 3), strict=False)]
     if not lengths or min(lengths) < 0 or max(lengths) == 0 or not _are_ends(table, INTERVAL):
         return False

@@ -46,11 +46,12 @@ def _bursts(measured: list[Measurement]) -> list[list[Measurement]]:
 
 
 def _is_heard(burst: list[Measurement]) -> bool:
+    """Return whether any node received a frame of the burst."""
     return any(m.ratio for m in burst)
 
 
 def _second_round_s(bursts: list[list[Measurement]]) -> float:
-    """When a sender is first heard in a second burst, or a direction first has a second row."""
+    """Return the time when a sender is first heard in a second burst, or a direction first has a second row."""
     senders, directions = set[str](), set[tuple[str, str]]()
     for burst in bursts:
         sender = {burst[0].source} if _is_heard(burst) else set()
@@ -126,6 +127,7 @@ class _Replay:
         return t if t >= self.second_round_s else 0.0
 
     def _add(self, t: float, m: Measurement, until_s: float) -> None:
+        """Record the row's ratio from time t on, and update whether its receiver hears its sender."""
         self.changes.append((t, m.source, m.target, m.ratio))
         if m.ratio:
             self.receivers[m.source][m.target] = until_s
@@ -134,7 +136,7 @@ class _Replay:
 
 
 def _deaf_note(bursts: list[list[Measurement]], nodes: list[str]) -> list[str]:
-    """Names the nodes that are still heard, but no longer report anything. Their links look like one-way links."""
+    """Return a note on nodes that are still heard but no longer report, so that their links seem to be one-way."""
     last_report = {m.target: burst[0].t for burst in bursts for m in burst}
     unanswered: dict[str, int] = defaultdict(int)
     for first, *_ in bursts:

@@ -1,4 +1,4 @@
-"""Contact traces as tables: a row for each sighting (`time a b`), or for each contact (`a b start end`).
+"""Reads contact traces from tables, with a row for each sighting (`time a b`) or each contact (`a b start end`).
 
 SocioPatterns publishes the first shape, and the Haggle project the second. Without a header, both look like an edge list
 with weights, so these formats fit only if the values give evidence of times.
@@ -212,13 +212,14 @@ def _averaged(changes: list[_Change], notes: list[str]) -> list[_Change]:
 
 
 def _keeps_growing(counts: list[float], times: list[float], ends: list[tuple[str, str]]) -> bool:
+    """Return whether the counts of each pair never fall and mostly rise, as running totals do."""
     rows = sorted(zip(ends, times, counts, strict=False))
     steps = [b - a for (pair, _, a), (other, _, b) in pairwise(rows) if pair == other]
     return sum(step > 0 for step in steps) > max(1, len(steps) / 2) and min(steps) >= 0
 
 
 def _are_switches(table: Table, k: int) -> bool:
-    """A quality such as a signal strength only says whether a sighting counts, and not that the link stays up."""
+    """Return whether the column switches links on and off. A signal strength only says whether a sighting counts."""
     return meaning_of(table.title(k)) == "state" or {*map(level_in, {*cells_of(table, k)})} <= {0, 1, None}
 
 
@@ -232,6 +233,7 @@ def _period_s(times: list[float], ends: list[tuple[str, str]]) -> float:
 
 
 def _read_intervals(content: Content) -> NetworkFile:
+    """Read rows of two nodes with a start, and with an end or a duration."""
     rows = _Rows(content, INTERVAL)
     if "duration" in rows.columns:
         times = rows.seconds("start")

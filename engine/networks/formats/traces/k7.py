@@ -1,4 +1,4 @@
-"""K7 connectivity traces, which the 6TiSCH Simulator and TSCH-Sim replay. Source: github.com/keomabrun/k7.
+"""Reads K7 connectivity traces, which the 6TiSCH Simulator and TSCH-Sim replay. Source: github.com/keomabrun/k7.
 
 A line of JSON describes the experiment. CSV rows follow, each with the delivery ratio of one direction on one channel.
 
@@ -31,7 +31,7 @@ from engine.networks.formats.traces._k7_bursts import record as record
 from engine.networks.formats.traces.recording import Recording
 
 MOST_LINES, MOST_FIELDS, MOST_ROWS = 1_000_000, 10_000_000, 300_000
-"""Of a file, and rows of the channel that is read. Short rows cost far more time and memory than their bytes suggest."""
+"""Limits for a file's lines and fields, and for the rows of one channel. Short rows cost more than their bytes suggest."""
 
 _NEEDED = ("datetime", "src", "dst", "pdr")
 
@@ -59,11 +59,12 @@ def measurements(content: Content, channel: int | None) -> list[Measurement]:
 
 
 def _is_on(row: _Row, channel: int | None) -> bool:
+    """Return whether the row belongs to this channel, or has no channel."""
     return not row.channels or channel in row.channels
 
 
 def _has_ends(row: _Row) -> bool:
-    """A row without a sender or a receiver sums up several links."""
+    """Return whether the row has two different nodes. A row without a sender or a receiver sums up several links."""
     return bool(row.source and row.target) and row.source != row.target
 
 
@@ -133,7 +134,7 @@ class _Header:
 
 
 def _channels(cell: str) -> tuple[int, ...] | None:
-    """Early versions of the format write `[11]` or `[11;12]`, and pandas writes `11.0`. None: these are no channels."""
+    """Return the channels in a cell such as `11`, `11.0` or `[11;12]`, or None if the cell is invalid."""
     words = [
         word.removesuffix(".0") for word in cell.strip(" []").replace(";", " ").replace(",", " ").split()
     ]
@@ -142,6 +143,7 @@ def _channels(cell: str) -> tuple[int, ...] | None:
 
 
 def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
+    """Parse the rows, and sort them by their time since the earliest row. Raises ScenarioError."""
     found = []
     for row in rows:
         where, ratio, rssi = f"{content.name}, line {row.line}", row.ratio.strip(), row.rssi.strip()
@@ -158,7 +160,7 @@ def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
 
 
 def _node(cell: str) -> str:
-    """pandas writes the id 3 as `3.0` if a column has empty cells."""
+    """Return the id in a cell. pandas writes the id 3 as `3.0` if a column has empty cells."""
     return cell[:-2] if cell.endswith(".0") and cell[:-2].isdigit() else cell
 
 

@@ -1,4 +1,4 @@
-"""Connection events of the simulator The ONE, such as `12.5 CONN 3 7 up`.
+"""Reads the connection events of the simulator The ONE, such as `12.5 CONN 3 7 up`.
 
 Source: `StandardEventsReader` in github.com/akeranen/the-one. Its `ConnectivityONEReport` writes the same lines.
 """
@@ -22,7 +22,7 @@ def _recognises(content: Content) -> bool:
 
 
 def _host(word: str) -> str:
-    """The ONE ignores the letters before the address of a host, so `p3` and `3` are the same host."""
+    """Return the address of a host. The ONE ignores letters before it, so `p3` and `3` are the same host."""
     found = _HOST.fullmatch(word)
     return found[1].lstrip("0") or "0" if found else word
 

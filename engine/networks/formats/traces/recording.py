@@ -1,4 +1,4 @@
-"""A network whose links change, while its trace is being read."""
+"""Collects the nodes and the changes of links while a trace is being read."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
