@@ -19,6 +19,7 @@ from engine.mobility.formats.format import Format as MovementFormat
 from engine.mobility.formats.table import table_readings
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit, to_explicit
+from engine.networks.formats._guessed_roles import offering_columns
 from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_readings, settled
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format, UnclearFormat, shown_name
@@ -115,7 +116,8 @@ def _of_networks(form: Format) -> FileFormat:
     """Wrap a network format as a FileFormat."""
 
     def read(content: Content) -> OpenedFile:
-        return OpenedFile(form.read(content))
+        with offering_columns(content, form.has_columns):
+            return OpenedFile(form.read(content))
 
     return FileFormat(form.name, form.title, form.extensions, form.has_columns, form.recognises, read)
 

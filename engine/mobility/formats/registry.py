@@ -13,6 +13,7 @@ from engine.mobility.formats.draft import Draft, MovementFile
 from engine.mobility.formats.format import Format
 from engine.mobility.formats.ns2 import NS2
 from engine.mobility.formats.table import TABLE, table_readings
+from engine.networks.formats._guessed_roles import offering_columns
 from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_readings, settled
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
 from engine.networks.geo_origin import GeoOrigin
@@ -64,8 +65,9 @@ def readings_of(form: Format, content: Content) -> list[Reading]:
 
 def read_with(form: Format, content: Content, draft: Draft) -> MovementFile:
     """Read the file in this format, and return its movements. Raises ScenarioError."""
-    form.read(content, draft)
-    found = draft.finish(form.name, content.name)
+    with offering_columns(content, form.has_columns):
+        form.read(content, draft)
+        found = draft.finish(form.name, content.name)
     return replace(found, network=replace(found.network, read_as=draft.read_as, sheet=content.sheet))
 
 

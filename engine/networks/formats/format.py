@@ -174,7 +174,7 @@ class Content:
         self.columns, self.is_chosen = _checked(columns), is_chosen
         _, dot, extension = name.lower().removesuffix(".gz").rpartition(".")
         self.extension = dot + extension if dot else ""
-        self.has_chosen_sheet = bool(sheet)
+        self.has_chosen_sheet, self.has_chosen_columns = bool(sheet), bool(columns)
         self.tables: dict[int | None, Any] = {}  # by the line of the header; `table_of` fills it
 
     def each_sheet(self) -> list[Self]:
