@@ -37,6 +37,7 @@ nav:
       - command-line.md
       - Scenario and report: reference.md
       - data.md
+      - tables.md
       - traces.md
       - traffic.md
       - faults.md
@@ -91,6 +92,7 @@ extra:
     comparison.md#everybody-walks: comparison.md#all-nodes-mobile
     comparison.md#play-it-again: comparison.md#reproduce-the-results
     comparison.md#what-is-played: comparison.md#the-simulated-settings
+    data.md#which-readings-fit-a-table: tables.md#which-readings-fit-a-table
     embedding.md: share.md#embed-a-run
     embedding.md#a-run-in-your-slides-or-course-page: share.md#embed-a-run
     engine.md#moving-nodes: engine.md#mobile-nodes
