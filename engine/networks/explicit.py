@@ -22,7 +22,7 @@ UNITS_M: dict[Unit, float] = {"m": 1.0, "km": 1000.0}
 
 
 class NodeSpec(Part):
-    """One node of an explicit network; without x and y it is given a place."""
+    """One node of an explicit network; without x and y, Ringcast computes its position."""
 
     id: NodeId = Field(description='how links and commands name the node; unique, and not "*"')
     name: Annotated[str, Id(200, printable=True)] | None = Field(

@@ -25,7 +25,7 @@ SCALE = 40.0
 def freifunk(source: Path) -> dict[str, Any]:
     """Return the ids, names, drawing and links of a Freifunk city network, with the links' transmit qualities.
 
-    Many routers stand in private homes and are named after the address, so their names and coordinates are left out.
+    Many routers are in private homes and are named after the address, so their names and coordinates are left out.
     `ic-0`, which meshnet-lab adds to join separate segments, is not a router and is left out.
     """
     data = json.loads(source.read_text("utf-8"))

@@ -120,7 +120,7 @@ class Attempt(Generic[T]):
         return other is self or other.meaning == self.meaning
 
     def is_about(self, other: "Attempt[T]") -> bool:
-        """Whether most of its links, or most of its nodes if it has no links, lie within the other reading."""
+        """Return whether the other reading has the nodes of most of these links, or most of these nodes if unlinked."""
         links = self.result.network.topology.links if self.result else ()
         items = links or [(node,) for node in self.nodes]
         return 2 * sum(map(other.nodes.issuperset, items)) > len(items)

@@ -21,7 +21,7 @@ TOTAL = re.compile(
 """What the first cell of a row of totals says."""
 
 NO_VALUE = ("n/a", "#n/a", "n.a.", "-", "--", "–", "—", "?", "(none)", "(null)", "<na>", "\\n")
-"""What stands in a cell that has no value and is nobody's name, in lower case."""
+"""The marks for a missing value that can never be the name of a node, in lower case."""
 
 NO_ENTRY = ("-", "inf", "+inf", "-inf", "infinity", "∞", "nan")
 """What a matrix has where there is no link, besides 0."""
@@ -30,7 +30,7 @@ ERRORS = ("#REF!", "#NAME?", "#VALUE!", "#DIV/0!", "#NUM!", "#NULL!", "#SPILL!",
 """What a spreadsheet shows for a formula that has failed."""
 
 UNCOMPUTED = "=formula without a stored value"
-"""The text that stands for such a cell of a workbook. Programs other than spreadsheets write formulas so."""
+"""The text for a workbook cell whose formula has no stored value, as programs other than spreadsheets write it."""
 
 FAILED = (*ERRORS, "#N/A", UNCOMPUTED)
 """What is never the id of a node. Where a cell may be empty, `#N/A` counts as empty."""
@@ -56,7 +56,7 @@ FAILURE = re.compile(
 """What a log says about a probe that did not arrive, in lower case."""
 
 MISSING = ("", "na", "nan", "null", "none", *NO_VALUE)
-"""What stands for a missing number, in lower case."""
+"""The marks for a missing number, in lower case."""
 
 MOMENT = re.compile(r"\d{4}-\d\d-\d\d(?:[T ].*)?|\d\d?([./])\d\d?\1\d{4}(?: .*)?|\d\d?:\d\d:\d\d(?:[.,]\d+)?")
 """A date or a time of day."""

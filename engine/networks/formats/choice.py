@@ -239,7 +239,7 @@ def _first_link(topology: Explicit) -> str:
     for (start, *ratios), (end, _, _) in pairwise([*history, (inf, 0, 0)]):
         if share := ratios[0] or ratios[1]:
             period = f" from {start:g} s" + (f" to {end:g} s" if end < inf else " onwards")
-            return f" delivers {_percent(share)}" * (share < 1) + period
+            return f" delivers {_percent(share)}{period}" if share < 1 else period
     return ""
 
 

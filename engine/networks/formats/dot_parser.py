@@ -160,6 +160,7 @@ class _Parser:
         return self._block({})
 
     def _node(self, name: str) -> str:
+        """Register a node in the graph and in all open subgraphs, skip its port, and return its name."""
         if name not in self.graph.nodes and len(self.graph.nodes) >= MAX_NODES:
             raise self._error(f"at most {MAX_NODES:,} nodes", "too many nodes")
         self.graph.nodes.setdefault(name, (self.next.line, {}))

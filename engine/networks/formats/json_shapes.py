@@ -37,7 +37,7 @@ def graph_in(tree: Any) -> JsonGraph | None:
 
 
 def _from_lists(tree: dict[str, Any]) -> JsonGraph | None:
-    """Node-link data of NetworkX, D3, NetJSON and many others."""
+    """Return the graph in the node-link data of NetworkX, D3, NetJSON and many other programs."""
     key = next((key for key in LINK_LISTS if tree.get(key)), next((k for k in LINK_LISTS if k in tree), ""))
     nodes, links = tree.get("nodes"), tree.get(key) if key else None
     if isinstance(nodes, dict):
@@ -78,7 +78,7 @@ def _is_link(entry: Any) -> bool:
 
 
 def _from_adjacency(tree: dict[str, Any]) -> JsonGraph | None:
-    """`adjacency_data` of NetworkX: for each node the list of its neighbours."""
+    """Return the graph in NetworkX's `adjacency_data`, which has a list of neighbours for each node."""
     nodes, adjacency = tree.get("nodes"), tree.get("adjacency")
     if not isinstance(nodes, list) or not isinstance(adjacency, list) or len(nodes) != len(adjacency):
         return None
@@ -96,7 +96,7 @@ def _from_adjacency(tree: dict[str, Any]) -> JsonGraph | None:
 
 
 def _from_neighbours(tree: dict[str, Any]) -> JsonGraph | None:
-    """`{"a": ["b"], "b": ["a"]}`, also with objects in place of the lists. Every neighbour is a field itself."""
+    """Return the graph in `{"a": ["b"], "b": ["a"]}`, or with objects for the lists. Every neighbour must be a key."""
     if "nodes" in tree or not all(isinstance(row, list | dict) for row in tree.values()):
         return None
     links = []
@@ -114,7 +114,7 @@ def _from_neighbours(tree: dict[str, Any]) -> JsonGraph | None:
 
 
 def _from_tree(tree: dict[str, Any]) -> JsonGraph | None:
-    """`tree_data` of NetworkX and the hierarchies of D3: each node has its `children`."""
+    """Return the graph in NetworkX's `tree_data` or a hierarchy of D3, where each node has its `children`."""
     if not isinstance(tree.get("children"), list) or not ("id" in tree or "name" in tree):
         return None
     nodes: list[Any] = []

@@ -50,7 +50,8 @@ class NumberFormat(NamedTuple):
     @property
     def unit(self) -> str:
         """The text after the number, or a known unit before it."""
-        return self.after.strip() or self.before.strip() * (self.before.strip().lower() in _UNITS)
+        prefix = self.before.strip()
+        return self.after.strip() or (prefix if prefix.lower() in _UNITS else "")
 
 
 class Formatted(NamedTuple):
@@ -69,7 +70,7 @@ class Formatted(NamedTuple):
     def spelling(self) -> str:
         """The number with the zeros and separators that are shown, unless these digits would round it."""
         whole, _, fraction = self.form.digits.partition(".")
-        places, mark = fraction.count("0"), "," * ("," in whole.rstrip(","))
+        places, mark = fraction.count("0"), "," if "," in whole.rstrip(",") else ""
         text = f"{self.value:0{whole.count('0') + places + bool(places)}{mark}.{places}f}"
         return text if float(text.replace(",", "")) == self.value else str(self.value)
 

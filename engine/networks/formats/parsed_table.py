@@ -149,10 +149,8 @@ class Table:
         is_long = self.titles and not self.sheet and any(cell not in ("", DATA) for cell in row.cells[count:])
         if len(row.cells) < needed or is_long:
             allowed = f"{count} fields: {', '.join(map(self.title, range(count)))[:200]}"
-            allowed += (
-                "; quotes around a field with a comma or a blank; --columns=-,… after row names"
-                * bool(is_long)
-            )
+            if is_long:
+                allowed += "; quotes around a field with a comma or a blank; --columns=-,… after row names"
             raise self.error(row, allowed, "too many fields" if is_long else "too few fields")
         return {name: row.cells[column] for name, column in columns.items()}
 

@@ -88,7 +88,7 @@ def _is_other_yaml(content: Content, start: str) -> bool:
 
 
 def _share_ids(content: Content) -> bool:
-    """Whether an id stands in both of the first two columns."""
+    """Return whether an id occurs in both of the first two columns."""
     rows = [line.split() for line in content.text.splitlines() if not line.startswith("%")]
     return not {row[0] for row in rows if row}.isdisjoint(row[1] for row in rows if row[1:])
 

@@ -34,7 +34,7 @@ def document(mobility: dict[str, Any], **more: Any) -> dict[str, Any]:
 
 
 def line(events: list[dict[str, Any]], **more: Any) -> dict[str, Any]:
-    """Three nodes in a row, of which the last goes out of reach from 11 to 20 s."""
+    """Return a scenario with three nodes in a row, the last of which is out of range from 11 to 20 s."""
     return document(AWAY_AND_BACK, topology=LINE, events=[subscribe("c"), *events], workload=None) | more
 
 

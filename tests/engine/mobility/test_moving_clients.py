@@ -41,7 +41,7 @@ def test_a_mobile_client_attaches_to_the_nearest_router_in_range() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["hash", "rb", "spine", "phoenix", "mft"])
 def test_a_mobile_client_receives_all_publications_in_both_engines(protocol: str) -> None:
-    """In both engines alike, also from a snapshot on the way."""
+    """A run that is resumed from a snapshot half-way has the same digest, too."""
     events = [subscribe("c1"), *(publish("c0", t) for t in (9, 18, 28, 35))]
     runs = [play(document(protocol, events=events), engine=engine) for engine in ("interpreted", "compiled")]
     assert run_report(runs[0]) == run_report(runs[1])

@@ -25,6 +25,7 @@ def begins_with_counts(table: Table) -> int:
 
 
 def _may_be_counts(cells: list[str]) -> bool:
+    """Return whether the cells are at most three whole numbers."""
     return len(cells) <= 3 and all(re.fullmatch(r"[0-9]{1,9}", cell) for cell in cells)
 
 

@@ -165,6 +165,7 @@ def _node(cell: str) -> str:
 
 
 def _read(content: Content) -> NetworkFile:
+    """Read the chosen channel of a K7 trace, by default the highest. Raises ScenarioError."""
     channels = channels_in(content)
     channel = max(channels, default=None) if content.channel is None else content.channel
     if channels and channel not in channels:
