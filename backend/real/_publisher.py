@@ -14,6 +14,8 @@ IDLE_PERIOD_S = 5.0
 """The time between the announcements of a stream that has had no message for `KEEP_S`."""
 POLL_AFTER_S = 15.0
 """The age of an unconfirmed part at which the publisher asks all subscribers for their positions."""
+POLL_EVERY_S = 600.0
+"""The longest time between two such polls, which also reveal the subscribers that run Ringcast 2.2.0."""
 DISCOVERY_S = 15.0
 """The time after the start by which a node has heard of the sessions that it can reach."""
 FORGET_SESSION_S = 86_400.0
@@ -103,7 +105,12 @@ class Publisher:
             return True
         now = self._context.time()
         is_overdue = out.delivered < out.goal and now - out.published_s(out.delivered) > POLL_AFTER_S
-        return is_overdue and now - out.polled_s >= IDLE_PERIOD_S
+        return now - out.polled_s >= (IDLE_PERIOD_S if is_overdue else POLL_EVERY_S)
+
+    def channels_with_old_subscribers(self) -> list[int]:
+        """Return the channels on which a node of Ringcast 2.2.0 has answered one of the latest polls."""
+        recently = self._context.time() - 2.5 * POLL_EVERY_S
+        return [channel for channel, out in self._streams.items() if out.old_subscriber_s > recently]
 
     def _count_discarded(self, channel: int, out: Outgoing) -> None:
         """Count the discarded parts that a session has not confirmed, because that session may never return."""
@@ -121,11 +128,13 @@ class Publisher:
         """Tell a subscriber where to start, and send the parts that it lacks."""
         if ask.origin != self._origin or (out := self._streams.get(ask.channel)) is None:
             return
+        if ask.gap_end is None:
+            out.old_subscriber_s = self._context.time()
         start = self._start_for(ask, out)
         self._note_progress(ask, out, start)
         skipped = start if start > out.first else 0  # discarded parts are lost, not skipped
         if ask.first < skipped or ask.gap_end:
-            self._send(ask.channel, Skip(self._origin, ask.asker, skipped, ask.gap_end))
+            self._send(ask.channel, Skip(self._origin, ask.asker, skipped, ask.gap_end or 0))
             self.on_skip(ask.channel, start)
         for number, lacks in enumerate(ask.lacks, ask.first):
             if lacks and start <= number < out.end and out.kept[number - out.first].sent_s < ask.latest_s:
@@ -141,7 +150,7 @@ class Publisher:
         session = self._session(ask.session, ask.asker, ask.is_resumed)
         session.channels.add(ask.channel)
         if session.is_resumed:
-            return max(out.first, session.positions.get(ask.channel, 0))
+            return max(out.first, session.positions.setdefault(ask.channel, 0))
         start = out.first_since(ask.since_s)
         if start > out.first or ask.channel not in session.positions:
             session.advance(ask.channel, start)

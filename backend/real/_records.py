@@ -78,9 +78,7 @@ class Ask(Struct, tag=2, array_like=True):
     is_progressing: bool
     taken: Number  # follows the last part that the asker has taken and not skipped
     # Since 2.3.0.
-    gap_end: Number = (
-        0  # the asker has missed parts before this number, which may have held retained messages
-    )
+    gap_end: Number | None = None  # the asker has missed the parts before it, and their retained messages
     session: Name = ""
     is_resumed: bool = False
 

@@ -1,4 +1,4 @@
-"""The bytes of a frame, and the shared key.
+"""Defines the layout and the encryption of a frame, and reads and writes the shared key.
 
     version (1) | sender (4) | boot (8) | counter (8) | ChaCha20-Poly1305(body), which authenticates the header too
 
@@ -55,12 +55,12 @@ class Cipher:
         self._aead = ChaCha20Poly1305(own)
 
     def seal(self, counter: int, body: bytes) -> bytes:
-        """The frame with this body. Each counter may be used only once."""
+        """Return the encrypted frame with this body. Each counter may be used only once."""
         header = HEADER.pack(VERSION, self.sender, self.boot, counter)
         return header + self._aead.encrypt(header[-12:], body, header)
 
     def open(self, frame: bytes) -> bytes:
-        """The body of a frame. Raises InvalidTag."""
+        """Return the decrypted body of a frame. Raises InvalidTag."""
         header = frame[: HEADER.size]
         return self._aead.decrypt(header[-12:], frame[HEADER.size :], header)
 
@@ -77,7 +77,7 @@ def write_key(path: str | os.PathLike[str]) -> None:
 
 
 def read_key(path: str | os.PathLike[str]) -> bytes:
-    """The key in a file of `write_key`. Raises ScenarioError."""
+    """Return the key from a file that `write_key` has created. Raises ScenarioError."""
     allowed = "a file that `ringcast key FILE` has created"
     if not isinstance(path, str | os.PathLike):
         raise ScenarioError("key file", repr(path), allowed, "not the name of a file")

@@ -37,7 +37,7 @@ Besides these, it keeps up to so many older payloads whose publications the node
 SPARE_BROADCASTS = 4
 """A node may broadcast a publication once for each neighbour, and so many times more."""
 AT_ONCE = 1000
-"""Messages of the node to itself that are handled before frames and timers have their turn."""
+"""The number of messages from the node to itself that are handled before frames and timers have their turn."""
 CHECK_TABLES_S = 5.0
 UNREADABLE = ValueError, DecodeError, IndexError, RecursionError
 """What `Host._unpack` raises for an item that does not fit the declaration of its message."""
@@ -66,13 +66,13 @@ class Wire(NamedTuple):
 
 
 def needs_small_ids(spec: ProtocolSpec) -> bool:
-    """Whether node ids index a table, so that they must be below `env.n`."""
+    """Return whether node ids index a table, so that they must be below `env.n`."""
     axes = {axis for _, field in storage.columns(spec) for axis in field.axes}
     return "node" in axes
 
 
 def wire_bounds(program: Program, field: Field) -> tuple[int, int]:
-    """The values that a neighbour may send in a field of a message.
+    """Return the lowest and the highest value that a neighbour may send in a field of a message.
 
     The declared range cannot serve as the limit, because it describes only what a memory fault writes. Correct nodes
     send larger hop counts and publication numbers. A value is therefore limited only where a rule uses it as an index.
@@ -88,7 +88,7 @@ def wire_bounds(program: Program, field: Field) -> tuple[int, int]:
 
 
 class Host:
-    """Node v. It is `net` for the rules, and the upper layer of its link.
+    """Holds the state and the timers of node v. It is `net` for the rules, and the upper layer of its link.
 
     `inputs` are the values of input fields by name. `peers`: the neighbours of all nodes, if these are known in advance.
     """
@@ -145,11 +145,13 @@ class Host:
         self._context.every(CHECK_TABLES_S, self._check_tables)
 
     def _tick(self, rule: Callable[..., None], period_s: float) -> None:
+        """Run a periodic rule, and schedule its next run with jitter."""
         jitter = self._context.random.uniform(1 - JITTER, 1 + JITTER)
         self._context.later(period_s * jitter, self._tick, rule, period_s)
         self._act(0, rule)
 
     def _check_tables(self) -> None:
+        """Warn about each table of the protocol that has overflowed."""
         for f, column in self._inputs:
             if isinstance(f.kind, Overflows) and column[self.v]:
                 self._context.warn("table full", f"a table was full; raise the parameter {f.kind.parameter}")
@@ -167,7 +169,7 @@ class Host:
             self._context.later(0.0, self._handle_own, self._to_itself.popleft())
 
     def _guarded(self, rule: Callable[..., None], *args: Any) -> None:
-        """An exception costs only the rest of this rule, and the protocol repairs the state as after a memory fault."""
+        """Run a rule, and only warn if it raises. The protocol then repairs the state as after a memory fault."""
         st, v = self.st, self.v
         try:
             rule(st, self, v, *args)
@@ -177,6 +179,7 @@ class Host:
             )
 
     def _handle_own(self, m: Any) -> None:
+        """Run the rule for a message that the node has sent to itself."""
         self._act(0, self._rules[type(m)], NONE, m)
 
     # --- for the application
@@ -191,11 +194,13 @@ class Host:
         self.request("publish", channel, publication)
 
     def _keep(self, publication: int, payload: bytes) -> None:
+        """Store the payload of a publication, and discard old payloads as `PAYLOADS` describes."""
         if len(self._payloads) >= PAYLOADS:
             self._payloads, self._older_payloads = {}, self._still_held() | self._payloads
         self._payloads[publication] = payload
 
     def _still_held(self) -> dict[int, bytes]:
+        """Return the older payloads whose publications the node's Python object still refers to."""
         if self._spec.objects is None:
             return {}
         held = set(self._spec.objects.publications(self.st, self.v))
@@ -205,6 +210,7 @@ class Host:
         return self._payloads.get(publication) or self._older_payloads.get(publication)
 
     def _needed_payload(self, publication: int) -> bytes | None:
+        """Return the payload of a publication; for a protocol in ordinary Python, warn if it is missing."""
         payload = self._payload(publication)
         if payload is None and self._spec.objects is not None:
             text = "a publication has no payload, because the payload was lost on the way or is too old"
@@ -232,6 +238,7 @@ class Host:
             self._fill_neighbours()
 
     def _fill_neighbours(self) -> None:
+        """Write the present neighbours into the protocol's input fields `peer` and `degree`."""
         for f, column in self._inputs:
             if (f.name, f.axes) == ("peer", ("slot",)):
                 column[self.v] = list(self.peers)
@@ -269,7 +276,7 @@ class Host:
             self._act(mark, self._spec.handler(returned), self.peers.index(w), m)
 
     def _unpack(self, item: Raw) -> tuple[int, Any, int]:
-        """The kind, the message and the mark of an item. Its payload is kept. If that is all, the message is None."""
+        """Store an item's payload, and return its kind, message and mark. The message is None for a bare payload."""
         kind, values, payload, mark = _decode_item(item)
         if kind == len(self._wires) and payload and self._spec.objects is not None:
             self._keep(_decode_number(values), payload)
@@ -298,8 +305,9 @@ class Host:
                 self._link.broadcast(item)
 
     def _is_storm(self, m: Any) -> bool:
-        """A scenario sizes the protocol's memory of publications, but a real burst may exceed it and echo without end.
+        """Count a broadcast, and return whether its publications have been broadcast too often (a message storm).
 
+        A scenario sizes the protocol's memory of publications, but a real burst may exceed it and echo without end.
         The timers of a protocol in ordinary Python may repeat a publication as often as they like. So may those of a
         protocol that declares a queue of publications, such as MPL.
         """
@@ -372,7 +380,7 @@ class Host:
     # --- only for `engine.plain`
 
     def node_name(self, w: int) -> str:
-        """A node knows only its own name and those of its neighbours."""
+        """Return the name of this node or of a neighbour, and the id of any other node."""
         neighbour = self._link.neighbours.get(w)
         return self._link.name if w == self.v else str(w) if neighbour is None else neighbour.name
 
@@ -396,7 +404,7 @@ class Host:
 
 
 def _explained(error: Exception, spec: ProtocolSpec) -> str:
-    """An exception of a rule; for a plug-in with the file, the line and a remedy, as in the simulator."""
+    """Describe an exception of a rule; for a plug-in with the file, the line and a remedy, as in the simulator."""
     if spec.origin is not None:
         from engine.plugins.blame import (
             in_any,
@@ -408,7 +416,7 @@ def _explained(error: Exception, spec: ProtocolSpec) -> str:
 
 
 def _wires(program: Program, rows: Mapping[str, dict[int, Any]]) -> list[Wire]:
-    """The wire of each kind of message. A layer's messages pass the gate of the nearest lower layer that has a gate."""
+    """Return a `Wire` for each kind of message. A layer's messages pass the nearest gate of a lower layer."""
     layers = program.spec.layers
     gates: dict[type, dict[int, Any] | None] = {}
     for height, layer in enumerate(layers):
@@ -422,7 +430,7 @@ def _wires(program: Program, rows: Mapping[str, dict[int, Any]]) -> list[Wire]:
 
 
 def _decoder(program: Program, message: Any) -> Callable[[Raw], Any]:
-    """Reads the fields of a message, and raises DecodeError for any that is outside its `wire_bounds`."""
+    """Return a decoder for the fields of a message. It raises DecodeError for a value outside its `wire_bounds`."""
     if issubclass(message, Packed):
         return packed.decoder(message, program.env.channels, IDS)
     if program.spec.objects is not None and message in program.spec.layers[-1].on:
@@ -440,7 +448,7 @@ def _refuse(values: Raw) -> None:
 
 
 def _channels_as_content(env: Env) -> Content:
-    """Lets a content-based protocol carry channels: each channel is an event, and a filter for that event alone."""
+    """Return content in which each channel is an event and a filter for that event, for content-based protocols."""
     count = env.channels
     identity = [[0] * c + [1] + [0] * (count - 1 - c) for c in range(count)]
 

@@ -1,4 +1,4 @@
-"""Limits for the messages of a protocol in ordinary Python, whose words can encode values of any size and shape."""
+"""Limits and validates the messages of a protocol in ordinary Python, whose words can encode values of any size."""
 
 from collections.abc import Callable
 from typing import Annotated, Any
@@ -6,18 +6,18 @@ from typing import Annotated, Any
 from msgspec import Meta, Raw, msgpack
 
 MOST_WORDS, MOST_BYTES = 16_384, 60_000
-"""Of one message, which must fit into a datagram."""
+"""The limits of one message, which must fit into a datagram."""
 _Word = Annotated[int, Meta(ge=-(1 << 62), le=(1 << 63) - 1)]
 _Words = Annotated[tuple[_Word, ...], Meta(max_length=MOST_WORDS)]
 
 
 def is_too_long(values: list[Any]) -> bool:
-    """Whether the fields of a message, of which the last has its words, exceed a limit."""
+    """Return whether the fields of a message, of which the last holds its words, exceed a limit."""
     return len(values[-1]) > MOST_WORDS or len(msgpack.encode(values)) > MOST_BYTES
 
 
 def decoder(message: Any, channels: int, ids: int) -> Callable[[Raw], Any]:
-    """Reads a message of this type. It raises DecodeError or ValueError unless a correct node could have sent it."""
+    """Return a decoder for this type of message. It raises DecodeError or ValueError for what no correct node sends."""
     sequence: Any = tuple
     decode = msgpack.Decoder(sequence[(*[_Word] * (len(message._fields) - 1), _Words)]).decode
 

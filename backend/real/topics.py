@@ -27,6 +27,8 @@ from engine.documents import topic_filters
 
 MOST_PAYLOAD, MOST_PROPERTIES, LONGEST_TOPIC = 65_536, 65_536, 1024
 MOST_SEEN = 16_384
+OLD_REPEAT_S = 10.0
+"""Ringcast 2.2.0 does not request retained messages, and expects their repetition with this period."""
 _NONCHARACTERS = "".join(chr(plane << 16 | low) for plane in range(17) for low in (0xFFFE, 0xFFFF))
 _FORBIDDEN = re.compile(f"[\0-\x1f\x7f-\x9f\ud800-\udfff\ufdd0-\ufdef{_NONCHARACTERS}]")
 """Characters for which a broker may close the connection (MQTT 5.0, section 1.5.4)."""
@@ -60,6 +62,7 @@ class Topics:
         self._publisher.on_skip = self._retained.repeat_before
         host.on_deliver, host.has_application_data = self._receive, has_application_data
         self._update_channels()
+        context.every(OLD_REPEAT_S, self._repeat_for_old_subscribers)
 
     # --- subscribing
 
@@ -174,6 +177,10 @@ class Topics:
         return self._publisher.publish(
             self._channel(whole.topic), self._split(whole), is_repetition=True
         ).first
+
+    def _repeat_for_old_subscribers(self) -> None:
+        for channel in self._publisher.channels_with_old_subscribers():
+            self._retained.repeat_before(channel, self._publisher.store.streams[channel].end)
 
     def _split(self, whole: Whole) -> list[bytes]:
         self._serial += 1
