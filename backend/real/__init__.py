@@ -1,4 +1,4 @@
-"""Protocols on a real network: the unchanged rules of one node, with a real clock, over UDP. See docs/real-network.md.
+"""Runs the unchanged rules of a protocol as a real node, with a real clock and over UDP. See docs/real-network.md.
 
 From the bottom up:
 

@@ -1,4 +1,4 @@
-"""Protocols in ordinary Python on real nodes: in virtual time, on loopback, and in a testbed."""
+"""Tests protocols in ordinary Python on real nodes: in virtual time, on loopback, and in a testbed."""
 
 import asyncio
 from random import Random
@@ -45,7 +45,7 @@ def test_every_publication_of_a_burst_arrives_with_its_payload(cls):
     assert mesh.total("payload missing") == mesh.total("rule failed") == mesh.total("malformed") == 0
 
 
-def test_hooks_tell_of_neighbours_and_a_kept_publication_keeps_its_payload(monkeypatch):
+def test_hooks_report_neighbours_and_a_stored_publication_keeps_its_payload(monkeypatch):
     monkeypatch.setattr(host_module, "PAYLOADS", 4)
     mesh = mesh_of(Handover)
     mesh.kill(1)

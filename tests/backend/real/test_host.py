@@ -1,4 +1,4 @@
-"""Unchanged protocols on hosts and links, in virtual time."""
+"""Tests unchanged protocols on the host and link of a real node, in virtual time."""
 
 from random import Random
 
@@ -132,13 +132,13 @@ def test_random_messages_of_a_neighbour_are_refused_or_handled(protocol, caplog)
     "item", [None, [], [99, [], None, 0], [-1, [], None, 0], [0, [1], None, 0], [0, [0, 0, 0, 8, 1, 1], None, 0],
              [0, [0, 0, 0, 0, 1, 0.5], None, 0], [1, [2, [1]], None, 0], [1, [1, 1], None, 0]]
 )  # fmt: skip
-def test_an_item_that_is_no_message_is_counted(item):
+def test_an_undecodable_item_is_counted_as_malformed(item):
     mesh = Mesh(line(2), "psvr2").run(3)
     mesh[0].host.receive(mesh[1].v, Raw(encode(item)))
     assert mesh[0].counters["malformed"] == 1
 
 
-def test_a_node_with_other_settings_is_named_and_ignored(caplog):
+def test_a_node_with_other_settings_is_ignored_with_a_warning(caplog):
     mesh = Mesh(line(3), "psvr2")
     mesh.start(0, "flooding")
     mesh.start(2, params={"hello_s": 0.5})
@@ -198,7 +198,7 @@ def test_an_error_in_a_plugin_has_its_file_and_line(mistake, problem, tmp_path, 
     )
 
 
-def test_a_named_root_leads():
+def test_the_node_that_the_parameter_root_names_becomes_the_root():
     mesh = Mesh(line(4), "psvr2", {"root": "host 2"}).run(10)
     assert {s.host.st.tree.root[s.v] for s in mesh.stations.values()} == {mesh[2].v}
 
@@ -232,6 +232,6 @@ def test_a_returned_message_with_a_list_of_the_wrong_size_is_reported(caplog):
 @pytest.mark.parametrize(
     ("protocol", "warns"), [("phoenix", True), ("simple-routing", True), ("psvr2", False)]
 )
-def test_a_protocol_that_may_not_survive_a_restart_is_named(protocol, warns, caplog):
+def test_a_node_warns_if_its_protocol_may_not_recover_from_a_restart(protocol, warns, caplog):
     Mesh(line(2), protocol)
     assert ("is not self-stabilising" in caplog.text) == warns

@@ -65,7 +65,7 @@ def test_unicasts_come_back_after_four_tries():
     assert mesh[0].link.is_idle
 
 
-def test_a_node_that_lists_nobody_answers_the_node_that_lists_it():
+def test_a_node_without_listed_peers_broadcasts_to_a_node_that_lists_it():
     mesh = Mesh(line(2))
     mesh.links = []
     mesh.start(1)
@@ -155,7 +155,7 @@ def test_no_authentic_body_raises_or_stops_the_link(bodies, as_neighbour):
     assert mesh.run(1)[1].upper.got[-1] == encode("still works")
 
 
-def test_strangers_take_bounded_memory():
+def test_the_table_of_unknown_senders_is_bounded():
     mesh, random = pair(), Random(1)
     for w in range(10, 2000):
         mesh.hand_over(0, Cipher(KEY, w, random.getrandbits(64)).seal(1, encode((0, -1, 0, []))), 1)
@@ -181,7 +181,7 @@ def test_another_key_and_a_second_use_of_a_name_are_reported_once(caplog):
     ]
 
 
-def test_only_peers_that_never_answer_are_named(caplog):
+def test_a_node_warns_only_about_peers_that_have_never_answered(caplog):
     mesh = Mesh([(0, k) for k in range(6)])  # station 0 lists itself too
     mesh.kill(0)
     mesh.kill(2)
@@ -269,7 +269,7 @@ def test_a_flood_of_one_kind_of_warning_hides_no_other_kind(caplog):
     assert "latecomer" in caplog.messages[-1]
 
 
-def test_a_node_between_two_namesakes_warns_but_not_about_restarts(caplog):
+def test_two_neighbours_with_one_name_cause_a_warning_but_a_restart_does_not(caplog):
     mesh = Mesh(line(3))
     for _ in range(3):
         mesh.run(5).start(0)

@@ -1,10 +1,12 @@
 """Tests in virtual time that bridges lose nothing silently when either end restarts or stops."""
 
+from random import Random
+
 import pytest
 
 from backend.real import _store
 from tests.backend.real.test_topics import publish
-from tests.backend.real.virtual import Mesh, line
+from tests.backend.real.virtual import Mesh, line, ring
 
 pytestmark = pytest.mark.slow
 
@@ -122,3 +124,40 @@ def test_a_subscriber_without_a_session_confirms_long_before_the_publisher_stops
     publish(mesh, 0, b"x")
     assert not mesh.run(31)[0].topics.streams.close()
     assert mesh[0].topics.streams.publisher.unconfirmed() == (0, [])
+
+
+@pytest.mark.parametrize("seed", [0, *(pytest.param(k, marks=pytest.mark.long) for k in range(1, 12))])
+def test_every_message_reaches_every_bridge_through_random_kills_cuts_and_loss(seed):
+    """Each station's `queued` stands for its broker's session, which sends unsettled messages again after a restart."""
+    mesh, random = Mesh(ring(4), "psvr2", seed=seed), Random(seed)
+    stations = {k: [start_bridge(mesh, k)] for k in range(4)}
+    queued, sent = {k: {} for k in range(4)}, {k: set() for k in range(4)}
+    mesh.run(15).loss = 0.05
+    for step in range(120):
+        k = random.randrange(4)
+        if step % 16 == 0:  # one fault at a time, for 8 s
+            mesh.kill(k) if random.random() < 0.6 else mesh.cut_link(k, (k + 1) % 4)
+        elif step % 16 == 8:
+            mesh.cut.clear()
+            for dead in stations.keys() - mesh.stations.keys():
+                stations[dead].append(start_bridge(mesh, dead, True))
+                queued[dead] = dict.fromkeys(queued[dead])
+        payload = b"%d " % step * random.choice([1, 800])
+        sent[k].add(payload)
+        queued[k][payload] = None
+        for w, station in mesh.stations.items():
+            tickets = {x: ticket or publish(mesh, w, x) for x, ticket in queued[w].items()}
+            queued[w] = {
+                x: ticket for x, ticket in tickets.items() if not station.topics.streams.is_settled(ticket)
+            }
+        mesh.run(1)
+    for dead in stations.keys() - mesh.stations.keys():
+        stations[dead].append(start_bridge(mesh, dead, True))
+    mesh.cut.clear()
+    for k in stations:
+        for payload in queued[k]:
+            publish(mesh, k, payload)
+    mesh.run(30)
+    for k, lives in stations.items():
+        expected = set().union(*(sent[w] for w in sent if w != k))
+        assert {payload for station in lives for payload in station.payloads} == expected

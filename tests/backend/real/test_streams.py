@@ -58,7 +58,7 @@ def test_a_slow_reader_that_is_the_only_subscriber_slows_the_publisher_and_loses
 
 @pytest.mark.slow
 @pytest.mark.parametrize("publisher_stops", [False, True])
-def test_a_slow_reader_gets_the_stream_that_waits_behind_another(publisher_stops):
+def test_a_slow_reader_loses_nothing_when_two_streams_compete_for_its_inbox(publisher_stops):
     mesh, read = settled(line(2), 1), []
     mesh[1].room = 5
     for topic in ["news"] * 300 + ["alarm"] * 100:
@@ -201,7 +201,7 @@ def test_a_subscriber_that_lacks_a_part_withholds_the_confirmation():
 
 
 @pytest.mark.parametrize("publishes_again", [False, True])
-def test_a_subscriber_that_stops_first_confirms_what_it_has(publishes_again):
+def test_a_subscriber_that_stops_first_confirms_the_parts_it_has_received(publishes_again):
     mesh = settled(line(3), 2)
     publish(mesh, 0, b"read")
     mesh.run(1)[2].topics.streams.close()

@@ -1,4 +1,4 @@
-"""On real nodes, a layer above SUBSCRIPTIONS gets each subscription once, also after a restart."""
+"""Tests that on real nodes, a layer above SUBSCRIPTIONS gets each subscription once, also after a restart."""
 
 import pytest
 

@@ -216,7 +216,7 @@ def test_a_retained_message_that_changed_while_the_bridge_was_away_arrives(
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("again", "winner"), [(False, b"live"), (True, b"stored")])
-def test_a_stored_message_beats_a_running_publisher_only_if_it_is_known_to_be_later(again, winner):
+def test_a_value_found_on_a_broker_replaces_a_live_value_only_if_known_to_be_later(again, winner):
     mesh = settled(line(3), 2)
     mesh[0].topics.subscribe("#")
     publish(mesh, 1, b"live", retain=True)
@@ -226,7 +226,7 @@ def test_a_stored_message_beats_a_running_publisher_only_if_it_is_known_to_be_la
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("version", "malformed"), [(2**62 - 1, 0), (2**62, 1), (2**64 - 1, 1), (-1, 1)])
-def test_no_version_stops_a_publisher(version, malformed):
+def test_an_extreme_version_of_a_retained_message_does_not_block_later_messages(version, malformed):
     mesh = settled(line(2), 1)
     mesh[0].topics.subscribe("#")
     whole = encode(Whole("news", b"odd", "host 0", 0, version, False))
@@ -261,7 +261,7 @@ _RECORDS = st.one_of(
 
 @pytest.mark.slow
 @given(st.lists(_RECORDS.map(encode) | st.binary(max_size=20), max_size=12))
-def test_no_payload_raises_or_stops_the_topics(payloads):
+def test_arbitrary_records_neither_raise_nor_block_later_messages(payloads):
     mesh = Mesh(line(2), "flooding")
     mesh[1].topics.streams.publisher._origin = mesh[1].topics.streams.subscriber._origin = 7
     mesh[1].topics.subscribe("#")

@@ -1,4 +1,4 @@
-"""Hosts and links in virtual time, on a network in memory."""
+"""Runs the hosts and links of real nodes in virtual time, on a network in memory."""
 
 import heapq
 from itertools import count
