@@ -13,6 +13,7 @@ from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import is_printable
 from engine.documents.limits import MAX_ID
+from engine.networks.formats.attributes import Unused, _link_advice
 from engine.run import views
 from engine.run.simulation import Simulation
 
@@ -50,6 +51,14 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
     links = [[ids[a], ids[b]] for a, b in _links(graph, path)]
     unit = {"unit": "m"} if all("x" in node for node in nodes) else {}
     return {"kind": "explicit", "nodes": nodes, "links": links, **unit}
+
+
+def ignored_link_properties(graph: nx.Graph[Any]) -> list[str]:
+    """Return notes on the edge attributes that look like properties of links, because `as_topology` ignores them."""
+    unused = Unused()
+    for *_, data in graph.edges(data=True):
+        unused.link({str(name): builtin(value) for name, value in data.items()})
+    return _link_advice(unused.of_links, "networkx.to_pandas_edgelist(graph) with a column pdr or loss")
 
 
 def _coordinates(position: Any, path: str) -> dict[str, float]:

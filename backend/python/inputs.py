@@ -10,7 +10,7 @@ from backend._common.input_options import OPTIONS, Given, by_file
 from backend._common.inputs import Input, Loaded, load_movements, load_network, with_range
 from backend.errors import Refusal
 from backend.python import frames
-from backend.python.graphs import is_graph
+from backend.python.graphs import ignored_link_properties, is_graph
 from backend.python.labels import Labels, builtin
 from backend.python.messages import errors_with_keywords, warn, with_keywords
 from engine.core.errors import ScenarioError
@@ -81,6 +81,8 @@ class Inputs:
         """Convert a topology value to the field `topology`, and also to `mobility` if its file contains movements."""
         if not is_file(value):
             plain = self._convert(value, "topology")
+            for note in ignored_link_properties(value) if is_graph(value) else ():
+                self._warn(f"graph: {note}")
             if "range_m" in options:
                 topology = load_topology(plain)
                 assert isinstance(topology, Explicit)

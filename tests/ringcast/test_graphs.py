@@ -24,7 +24,7 @@ def edges(graph):
 @pytest.mark.parametrize(
     "graph",
     [
-        nx.karate_club_graph(),
+        nx.Graph(nx.karate_club_graph().edges),
         nx.grid_2d_graph(3, 4),
         nx.florentine_families_graph(),
         nx.path_graph([np.int64(7), "x", (np.int64(1), "a"), 2.5, frozenset({"b", "a"})]),
@@ -154,3 +154,32 @@ def test_a_graph_with_unsupported_edges_labels_or_positions_is_refused(graph, sa
 def test_asking_for_the_tree_of_a_protocol_without_a_tree_is_an_error():
     with pytest.raises(ringcast.ScenarioError, match=r"no such graph.*allowed: links$"):
         play(nx.path_graph(2), duration_s=1).graph("tree")
+
+
+@pytest.mark.parametrize(
+    ("attributes", "advice"),
+    [
+        ({"loss": 0.2, "pdr": 0.8}, r"loss, pdr will not be simulated: .*to_pandas_edgelist.*\"measured\""),
+        ({"delay_s": 0.5, "colour": "red"}, "links' delay_s will not be simulated: .*radio.delay_s"),
+        ({"weight": np.float64(2)}, "links' weight will not be simulated: each link counts as one hop"),
+    ],
+)
+def test_ignored_edge_attributes_that_look_like_link_properties_give_a_warning(attributes, advice):
+    graph = nx.path_graph(3)
+    graph.edges[1, 2].update(attributes)
+    with pytest.warns(UserWarning, match=advice) as caught:
+        run = play(graph, duration_s=1)
+    assert [warning.filename for warning in caught] == [__file__]
+    assert run.digest == play(nx.path_graph(3), duration_s=1).digest
+
+
+def test_other_edge_attributes_and_weights_of_1_give_no_warning():
+    graph = nx.Graph([(0, 1, {"weight": 1, "colour": "red", 7: object()})])
+    assert edges(play(graph, duration_s=1).graph()) == edges(graph)
+
+
+def test_the_advice_on_ignored_losses_gives_a_network_with_these_losses():
+    graph = nx.Graph([(0, 1, {"loss": 0.25}), (1, 2, {"loss": 0.5})])
+    with pytest.warns(UserWarning, match='only the radio "measured" applies'):
+        run = play(nx.to_pandas_edgelist(graph), radio={"kind": "measured"}, duration_s=1)
+    assert run.report["scenario"]["topology"]["quality"] == [[0.75, 0.75], [0.5, 0.5]]

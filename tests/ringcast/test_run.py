@@ -42,7 +42,8 @@ def command(*words, document):
 
 @pytest.fixture(scope="module")
 def karate():
-    return ringcast.run(topology=nx.karate_club_graph(), protocol="psvr", duration_s=90, events=EVENTS)
+    with pytest.warns(UserWarning, match="the links' weight will not be simulated"):
+        return ringcast.run(topology=nx.karate_club_graph(), protocol="psvr", duration_s=90, events=EVENTS)
 
 
 @pytest.mark.slow

@@ -7,6 +7,7 @@ from typing import Any
 
 from engine.documents.wording import listed
 from engine.networks.formats.geography import LATITUDE, LONGITUDE
+from engine.networks.formats.titles import is_delivery_ratio, is_loss, may_be_ratio
 
 POSITIONS = ("pos", "position", "coords", "coordinates", "xy")
 """Attributes that hold all coordinates of a node."""
@@ -14,6 +15,10 @@ POSITIONS = ("pos", "position", "coords", "coordinates", "xy")
 _NUMBER = re.compile(r"[+-]?(?:\d++\.?\d*+|\.\d++)(?:[eE][+-]?\d{1,3})?", re.ASCII)
 _WRAPPING = re.compile(r"np\.(?:float|int)\d\d|array|[\[\](),;!]", re.IGNORECASE)
 _WEIGHTS = ("weight", "cost", "value")
+_DELAY = re.compile(r"delay|latency|(?<![a-z])rtt", re.IGNORECASE)
+_COST = re.compile(
+    r"weight|cost|distance|length|bandwidth|capacity|bitrate|(?<![a-z])(etx|rssi|snr|lqi)", re.IGNORECASE
+)
 
 
 def number_in(value: object) -> float | None:
@@ -81,7 +86,31 @@ class Unused:
             for kind, names in kinds.items()
             if names
         ]
+        notes += _link_advice(self.of_links)
         return ["directions left out: every link works both ways", *notes] if self.is_directed else notes
+
+
+def _link_advice(
+    names: Collection[str], table: str = "a table with the columns source, target, and pdr or loss"
+) -> list[str]:
+    """Return notes that say what to do instead of ignored link attributes that look like losses, delays or costs.
+
+    `table` says how the user can give the links as a table.
+    """
+    lossy = f'give the links as {table}, and choose the radio "measured"'
+    losses = [x for x in names if is_loss(x) or is_delivery_ratio(x) or may_be_ratio(x)]
+    delays = [x for x in names if _DELAY.search(x) and x not in losses]
+    costs = [x for x in names if _COST.search(x) and x not in (*losses, *delays)]
+    advice = (
+        (losses, f"to simulate the losses, {lossy}"),
+        (delays, "a link cannot have its own delay, but radio.delay_s sets the delay of all links"),
+        (costs, f"each link counts as one hop; to make some links worse, {lossy}"),
+    )
+    return [
+        f"the links' {listed([_printable(name) for name in found], limit=20)} will not be simulated: {remedy}"
+        for found, remedy in advice
+        if found
+    ]
 
 
 def _printable(name: str) -> str:

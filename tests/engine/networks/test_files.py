@@ -190,7 +190,13 @@ def test_directed_netjson_graphml_and_gml_files_are_read_with_their_labels() -> 
     found = read_network_file(json.dumps(netjson).encode())
     assert (found.format, found.notes) == (
         "netjson",
-        ("attributes of links left out: cost", "repeated links merged: 1"),
+        (
+            "attributes of links left out: cost",
+            "the links' cost will not be simulated: each link counts as one hop; "
+            "to make some links worse, give the links as "
+            'a table with the columns source, target, and pdr or loss, and choose the radio "measured"',
+            "repeated links merged: 1",
+        ),
     )
     assert (found.topology.nodes[0].name, found.topology.nodes[0].x) == ("gw", 1)
     graphml = b"""<?xml version="1.0" encoding="ISO-8859-1"?>

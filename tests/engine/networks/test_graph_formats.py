@@ -119,6 +119,8 @@ def test_dot_labels_and_positions_are_read_and_other_attributes_are_noted():
         "directions left out: every link works both ways",
         "attributes of nodes left out: color",
         "attributes of links left out: weight",
+        "the links' weight will not be simulated: each link counts as one hop; to make some links worse, give the links as "
+        'a table with the columns source, target, and pdr or loss, and choose the radio "measured"',
     )
 
 
