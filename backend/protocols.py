@@ -72,6 +72,13 @@ class DeclaredMessage(Declared):
     fields: list[str]
 
 
+class OwnMetric(Declared):
+    """A metric that the protocol defines."""
+
+    title: str = Field(description="empty if the author has given none")
+    unit: str
+
+
 class Protocol(Declared):
     """A protocol's declaration."""
 
@@ -96,6 +103,12 @@ class Protocol(Declared):
     timers: list[str] = Field(description="the periodic timers, by the names that `set-timer` takes")
     by_content: bool = Field(
         description="whether subscriptions and publications may name attributes in place of a channel"
+    )
+    metrics: dict[str, OwnMetric] | None = Field(
+        default=None,
+        exclude_if=lambda metrics: metrics is None,
+        json_schema_extra={"x-optional": True},
+        description="the protocol's own metrics, if it has any, by column name, such as count.retries or mean.queue",
     )
     layers: list[DeclaredLayer] = Field(description="bottom up")
     messages: list[DeclaredMessage]

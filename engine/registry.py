@@ -316,6 +316,7 @@ def families() -> dict[Family, list[ProtocolSpec]]:
 def describe(spec: ProtocolSpec) -> dict[str, Any]:
     """The protocol's declaration as a document: parameters, layers with their state, messages, overlays."""
     profile = profile_of(spec)
+    metrics = {x.column(name): {"title": x.label, "unit": x.unit} for name, x in spec.own_metrics}
     return {
         "name": spec.name,
         "title": spec.title,
@@ -333,6 +334,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
         "has_table": any(layer.table is not None for layer in spec.layers),
         "timers": timer_names(spec),
         "by_content": spec.by_content,
+        **({"metrics": metrics} if metrics else {}),
         "params": [_param(p, "") for p in spec.params]
         + [_param(p, layer.name) for layer in spec.layers for p in layer.params],
         "layers": [

@@ -4,9 +4,11 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Annotated, NamedTuple
 
+from engine.core._own_metrics import observe
 from engine.core.declare import (
     NONE,
     Column,
+    Count,
     Cube,
     Flag,
     Handler,
@@ -16,6 +18,7 @@ from engine.core.declare import (
     Ints,
     Judge,
     Layer,
+    Mean,
     Message,
     Net,
     NodeId,
@@ -49,11 +52,11 @@ from engine.protocols import psvr
 
 __all__ = [
     "CHANNELS", "NEIGHBOURHOOD", "NONE", "REQUESTS", "ROOT", "SPANNING_TREE", "SUBSCRIPTIONS", "Annotated",
-    "Assumption", "Column", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message",
-    "NamedTuple", "Net", "NodeId", "Overflows", "Param", "Period", "Position", "Profile", "Promise", "Promises",
-    "ProtocolSpec", "PsvrPub", "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Sparse", "Stopwatch", "Subscribe",
-    "Table", "TooSmall", "Unsubscribe", "Voids", "closest", "in_open", "is_subscribed", "is_tree", "on_the_ring", "own",
-    "psvr_with", "slots", "where", "where_not",
+    "Assumption", "Column", "Count", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer",
+    "Mean", "Message", "NamedTuple", "Net", "NodeId", "Overflows", "Param", "Period", "Position", "Profile",
+    "Promise", "Promises", "ProtocolSpec", "PsvrPub", "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Sparse",
+    "Stopwatch", "Subscribe", "Table", "TooSmall", "Unsubscribe", "Voids", "closest", "in_open", "is_subscribed",
+    "is_tree", "observe", "on_the_ring", "own", "psvr_with", "slots", "where", "where_not",
 ]  # fmt: skip
 
 

@@ -24,6 +24,14 @@ class HealingFigures(BaseModel):
     delivered: int = Field(description="how many of these receivers got the publication, also later")
 
 
+class OwnMetricFigure(BaseModel):
+    """The value of a metric that the protocol defines."""
+
+    title: str = Field(description="empty if the author has given none")
+    unit: str
+    value: float | None = Field(description="null for a mean without observations")
+
+
 class Figures(BaseModel):
     """The metrics by which a run is compared with others. Messages are counted at every hop."""
 
@@ -56,6 +64,10 @@ class Figures(BaseModel):
     last_delivery_s: float | None = Field(
         description="from publishing to the last subscriber, on average over all publications that reached one"
     )
+    delay_p95_s: float | None = Field(
+        default=None,
+        description="the 95th percentile of the time until delivery, over the final publications",
+    )
     duplicates: int = Field(description="deliveries beyond the first of a node")
     subscription_upkeep_per_s: float | None = Field(
         default=None, description="the part of `upkeep_per_s` about subscriptions"
@@ -67,11 +79,11 @@ class Figures(BaseModel):
     most_bytes: int = Field(description="the most bytes that one node has sent")
     air_time_s: float = Field(description="the total transmission time of all nodes")
     energy_j: float = Field(description="the energy that all nodes have used to send and receive")
-    counters: dict[str, float] | None = Field(
+    own_metrics: dict[str, OwnMetricFigure] | None = Field(
         default=None,
-        exclude_if=lambda counters: counters is None,
+        exclude_if=lambda metrics: metrics is None,
         json_schema_extra={"x-optional": True},
-        description="the sums of `self.count` over all nodes, by name; only for protocols that count",
+        description="the protocol's own metrics, if it has any, by column name, such as count.retries",
     )
     healings: list[HealingFigures] = Field(
         description="after power-on and each of the latest faults, in order"

@@ -220,6 +220,23 @@ class ReportedRadioUse(Part):
     nodes: ReportedRadios = Field(description="each node")
 
 
+class ReportedDelay(Part):
+    """Seconds from publication to each subscriber's first delivery; null without deliveries.
+
+    Percentiles interpolate linearly between ranks, as `numpy.percentile` does.
+    """
+
+    deliveries: int = Field(
+        description="the number of these deliveries, including subscribers that were out of reach"
+    )
+    mean: float | None = Field(description="the mean")
+    p50: float | None = Field(description="the median")
+    p90: float | None = Field(description="the 90th percentile")
+    p95: float | None = Field(description="the 95th percentile")
+    p99: float | None = Field(description="the 99th percentile")
+    max: float | None = Field(description="the longest delay")
+
+
 class ReportedWarmup(Part):
     """What happened during the warm-up, and is therefore missing from the other counts."""
 
@@ -248,8 +265,8 @@ class Report(Part):
     warmup: ReportedWarmup | None = Field(
         default=None,
         exclude_if=lambda warmup: warmup is None,
-        description="only with a warm-up, which `messages`, `travel`, `counters`, `dropped`, `radio_use`, `delivery` "
-        "and `ignored_requests` then leave out",
+        description="only with a warm-up, which `messages`, `travel`, `counters`, `means`, `dropped`, `radio_use`, "
+        "`delivery`, `delay_s` and `ignored_requests` then leave out",
     )
     digest: str = Digest
     events: int = Field(description="the number of engine events processed")
@@ -259,10 +276,15 @@ class Report(Part):
         exclude_if=lambda travel: travel is None,
         description="the same messages in three categories; only for protocols with content-based subscriptions",
     )
-    counters: dict[str, int | float] | None = Field(
+    counters: dict[str, int | float | None] | None = Field(
         default=None,
         exclude_if=lambda counters: counters is None,
-        description="the sums of `self.count` over all nodes, by name; only for protocols in ordinary Python",
+        description="the protocol's own counts by name, summed over all nodes; only if it has any",
+    )
+    means: dict[str, float | None] | None = Field(
+        default=None,
+        exclude_if=lambda means: means is None,
+        description="the means of the values that the protocol observes, by name; only if it has any; null: no values",
     )
     dropped: dict[str, int] = Field(description="receivers that a message did not reach, by reason")
     overflows: dict[str, int] = Field(
@@ -270,6 +292,7 @@ class Report(Part):
     )
     radio_use: ReportedRadioUse = Field(description="bytes, air time and energy")
     delivery: ReportedCounts = Field(description="how many deliveries took place")
+    delay_s: ReportedDelay = Field(description="the time from publication to delivery")
     ignored_requests: int = Field(
         description="the commands `publish`, `subscribe`, `unsubscribe` and `leave` to failed nodes"
     )

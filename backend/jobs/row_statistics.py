@@ -11,6 +11,7 @@ from typing import Any, TypeAlias
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.run._percentiles import percentile
 from engine.sweeps import Folder, Plan
 from engine.sweeps.folder import MAX_POINTS, MIN_FOR_QUANTILES
 from engine.sweeps.metrics import declaration, null_is_unhealed
@@ -134,16 +135,10 @@ def _spread(runs: Sequence[int], column: Sequence[float | None]) -> dict[str, An
     by_run = {run: float(x) for run, x in zip(runs, column, strict=True) if x is not None}
     if not (values := sorted(by_run.values())):
         return _mean(values) | dict.fromkeys(("min", "max", "q", "median_run"))
-    median, has_quantiles = _percentile(values, 50), len(values) >= MIN_FOR_QUANTILES
+    median, has_quantiles = percentile(values, 50), len(values) >= MIN_FOR_QUANTILES
     return _mean(values) | {
         "min": values[0],
         "max": values[-1],
-        "q": [float(f"{_percentile(values, k):.6g}") for k in range(101)] if has_quantiles else None,
+        "q": [float(f"{percentile(values, k):.6g}") for k in range(101)] if has_quantiles else None,
         "median_run": min(by_run, key=lambda run: (abs(by_run[run] - median), run)),
     }
-
-
-def _percentile(ordered: Sequence[float], percent: int) -> float:
-    """Return a percentile of sorted values, interpolated linearly as in Spark."""
-    k, rest = divmod((len(ordered) - 1) * percent, 100)
-    return ordered[k] * (1 - rest / 100) + ordered[k + 1] * (rest / 100) if rest else ordered[k]

@@ -17,6 +17,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.registry import PROTOCOLS
 from engine.run._books import Books
+from engine.run._percentiles import delay_percentiles, is_percentile
 from engine.run._window import COVERS, Window, just_before, made_between
 from engine.run.metrics import Results
 from engine.run.run import Run
@@ -40,7 +41,7 @@ def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | 
     for start_s, end_s, results in zip(starts, ends, measured, strict=True):
         results._books, results.published = books, made_between(books.publications, start_s, end_s)
         row = with_ratios(dict(column for metric in metrics for column in metric.columns(results)))
-        rows.append(row | _wrong_before(run, end_s))
+        rows.append(row | delay_percentiles(results.delays_s, names) | _wrong_before(run, end_s))
     columns = {name: [row.get(name) for row in rows] for name in names}
     return {"start_s": starts, "end_s": [*starts[1:], run.now], **columns}
 
@@ -62,7 +63,7 @@ def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
         return [name for name in offered if not declaration(name).on_request]
     names = [names] if isinstance(names, str) else list(names)
     for k, name in enumerate(names):
-        if name not in offered:
+        if name not in offered and not is_percentile(str(name)):
             problem = "not a metric that this protocol has for an interval of time"
             raise ScenarioError(f"metrics[{k}]", name, one_of(name, offered, 40), problem)
     return names

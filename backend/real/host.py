@@ -21,10 +21,10 @@ from backend.real.context import Context, put_bounded
 from backend.real.frames import encode
 from backend.real.link import Link
 from engine.core import storage
+from engine.core._own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import NONE, Content, Env, Field, Input, Overflows, ProtocolSpec, fields, has_list
 from engine.core.errors import ProtocolBug
-from engine.core.port import add_to_counter
 from engine.core.simulator import JITTER
 
 IDS = 1 << 31
@@ -99,7 +99,7 @@ class Host:
         program: Program,
         v: int,
         link: Link,
-        inputs: Mapping[str, int],
+        inputs: Mapping[str, Any],
         peers: list[list[int]] | None = None,
     ) -> None:
         spec, env, par, _ = program
@@ -110,10 +110,10 @@ class Host:
         self._network: storage.Peers = peers or unknown
         self._has_fixed_slots, self._ids = peers is not None, env.n if needs_small_ids(spec) else IDS
         declared = list(storage.columns(spec))
-        rows: dict[str, dict[int, Any]] = {
-            f"{key}.{f.name}": {v: inputs.get(f.name, storage.make(f, v, self._network, env, par))}
-            for key, f in declared
-        }
+        rows: dict[str, dict[int, Any]] = {}
+        for key, f in declared:  # `inputs` names a field with or without the key of its layer
+            start = inputs.get(f.name, storage.make(f, v, self._network, env, par))
+            rows[f"{key}.{f.name}"] = {v: inputs.get(f"{key}.{f.name}", start)}
         self.st = storage.create(spec, env, par, self._network, content=_channels_as_content(env), given=rows)
         self._inputs = [(f, rows[f"{key}.{f.name}"]) for key, f in declared if isinstance(f.kind, Input)]
         self._fill_neighbours()
@@ -127,7 +127,7 @@ class Host:
         self._to_itself: deque[Any] = deque()
         self._epoch, self._now, self._cause = context.time(), 0.0, 0
         self._is_receiving = False
-        self.counters: dict[str, float] = dict.fromkeys(spec.counters, 0)  # the protocol's own metrics
+        self.counters = new_totals(spec)  # behind the metrics of a protocol's class
         self.on_deliver: Callable[[int, int, bytes], None] = lambda channel, publication, payload: None
         self.has_application_data: Callable[[bytes], bool] = lambda payload: False
         link.upper = self
@@ -143,6 +143,11 @@ class Host:
                 period_s = getattr(self.st.par, name)
                 self._context.later(period_s * self.uniform(self.v), self._tick, rule, period_s)
         self._context.every(CHECK_TABLES_S, self._check_tables)
+
+    def own_metrics(self) -> dict[str, float]:
+        """Return this node's values of the protocol's own metrics, by column name. A metric without a value is left out."""
+        totals = self.counters | totals_in_state(self._spec, self.st, [self.v])
+        return {name: x for name, x in own_columns(self._spec, totals).items() if x is not None}
 
     def _tick(self, rule: Callable[..., None], period_s: float) -> None:
         """Run a periodic rule, and schedule its next run with jitter."""
@@ -399,8 +404,8 @@ class Host:
     def repeat(self, v: int, period_s: float, m: Any) -> None:
         self.after(v, period_s, m)
 
-    def add_to_counter(self, name: str, amount: float) -> None:
-        add_to_counter(self.counters, name, amount)
+    def add_to_counter(self, part: str, name: str, amount: float) -> None:
+        add_to_total(self.counters, part, name, amount)
 
 
 def _explained(error: Exception, spec: ProtocolSpec) -> str:

@@ -28,7 +28,7 @@ from backend.real.frames import KEY_BYTES
 from backend.real.watched import FAILED_LINK, Briefing, Report, columns_of, plain
 from engine.core import storage
 from engine.core.contents import publications_in
-from engine.core.declare import NONE, Content, Field
+from engine.core.declare import NONE, Content, Count, Field, Mean, Overflows
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.core.simulator import Simulator
@@ -142,7 +142,12 @@ class Mirror(Simulator):
         """Start a new process for node v, which waits for `_go`."""
         spec, st, self._spawned = self.spec, self.st, self._spawned + 1
         chosen = {p.name for p in spec.all_params() if p.chooses_nodes}
-        declared = zip(storage.columns(spec), self._columns, strict=True)
+        # A new process takes over the totals of the node's previous process, because a crash does not reset them.
+        inputs = {
+            f"{key}.{f.name}": column[v]
+            for (key, f), column in zip(storage.columns(spec), self._columns, strict=True)
+            if f.name in chosen or isinstance(f.kind, Count | Mean | Overflows)
+        }
         briefing = Briefing(
             spec.name,
             spec.origin is not None,
@@ -150,7 +155,7 @@ class Mirror(Simulator):
             {name: getattr(st.par, name) for name in st.par._fields},
             v,
             self.names[v],
-            {f.name: column[v] for (_, f), column in declared if f.name in chosen},
+            inputs,
             self.peers,
             [sock.getsockname() for sock in self._sockets],
             self._key,

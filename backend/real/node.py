@@ -174,9 +174,8 @@ class Node:
 
     @property
     def counters(self) -> dict[str, float]:
-        """How many frames were sent, how many frames and messages were dropped by reason, and each `count.NAME`."""
-        own = {f"count.{name}": amount for name, amount in self._host.counters.items()}
-        return dict(sorted({**self.context.counters, **own}.items()))
+        """The numbers of sent frames and of dropped frames and messages by reason, and the protocol's own metrics."""
+        return dict(sorted({**self.context.counters, **self._host.own_metrics()}.items()))
 
     def subscribe(self, topic_filter: str) -> None:
         """Receive other nodes' messages on these topics; + and # are wildcards as in MQTT. Raises ScenarioError."""

@@ -120,7 +120,9 @@ def _results(report: dict[str, Any]) -> Iterator[tuple[str, str]]:
         yield "first delivery", f"{min(arrivals)[0]:.1f} s" if arrivals else "none"
         yield "median latency", f"{1000 * median(x for _, x in arrivals):.1f} ms" if arrivals else "none"
     yield "messages sent", f"{sum(report['messages'].values()):,}"
-    yield from ((f"count.{name}", f"{round(x, 3):,}") for name, x in report.get("counters", {}).items())
+    for prefix, part in (("count", "counters"), ("mean", "means")):
+        for name, x in report.get(part, {}).items():
+            yield f"{prefix}.{name}", "none" if x is None else f"{round(x, 3):,}"
     faults = report["stabilisation"]["faults"] if report["legitimacy"] else []
     # Power-on is left out if commands of the same moment replace it.
     faults = [f for f in faults if f["caused_by"] or all(other is f or other["t"] > 0 for other in faults)]

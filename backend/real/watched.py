@@ -46,7 +46,7 @@ class Briefing(NamedTuple):
     par: dict[str, Any]
     v: int
     name: str
-    inputs: dict[str, int]
+    inputs: dict[str, Any]
     peers: list[list[int]]
     addresses: list[Address]
     key: bytes

@@ -4,7 +4,19 @@ from collections.abc import Iterator
 from numbers import Integral, Real
 from typing import Any
 
-from engine.core.declare import NONE, Field, Input, Kind, ProtocolSpec, Seconds, Slot, Stopwatch, fields
+from engine.core.declare import (
+    NONE,
+    Count,
+    Field,
+    Input,
+    Kind,
+    Mean,
+    ProtocolSpec,
+    Seconds,
+    Slot,
+    Stopwatch,
+    fields,
+)
 from engine.core.long_row import LongRow, LongRows
 from engine.core.simulator import Simulator
 from engine.core.source import names
@@ -30,6 +42,8 @@ def spared(spec: ProtocolSpec) -> str:
     statistics -= {name for f in own_functions(spec) for name in names(f.__code__)}
     for key, f in own_fields(spec):
         name = f"{key}.{f.name}"
+        if isinstance(f.kind, Count | Mean):
+            return f"st.{name} is a metric, which no fault corrupts. Remove it for this exercise."
         if isinstance(f.kind, Input):
             if (name != wants and f.name not in statistics) or f.axes:
                 return f"st.{name} is an Input, which no fault corrupts. Declare it as ordinary state."

@@ -113,7 +113,7 @@ class NodeObjects(Protocol):
     """The interface to a protocol in ordinary Python, whose state is one object per node in the layer's field `node`.
 
     `cls` is the author's class. `functions` and `classes` are all code of the author that the layer's rules can run.
-    `counters` are the names that this code passes to `net.add_to_counter`.
+    `metrics` has the name and the `Count` or `Mean` of each metric that this code defines.
     `at_start` is the message that a node gets when it is switched on, and `at_corruption` is the message for a memory
     fault, or None if the layer cannot be corrupted. `timer_type` is the type of the message for an expired timer.
     """
@@ -125,7 +125,7 @@ class NodeObjects(Protocol):
     @property
     def classes(self) -> Sequence[type]: ...
     @property
-    def counters(self) -> tuple[str, ...]: ...
+    def metrics(self) -> Sequence[tuple[str, Any]]: ...
     @property
     def at_start(self) -> Any: ...
     @property

@@ -246,6 +246,32 @@ class TooSmall(Overflows):
     hi: int | str = 1
 
 
+@dataclass(frozen=True)
+class _OwnMetric(Input):
+    """A metric that a protocol defines. `label` is its title in charts, and `unit` is its unit.
+
+    It is the kind of a state field, or a value in the dictionary `metrics` of a protocol's class. The name of the field,
+    or the key in the dictionary, is the name of the metric. See `engine.core._own_metrics`.
+    """
+
+    def column(self, name: str) -> str:
+        """Return the metric's column in a sweep."""
+        return f"{'mean' if isinstance(self, Mean) else 'count'}.{name}"
+
+
+@dataclass(frozen=True)
+class Count(_OwnMetric):
+    """The metric `count.NAME`, which is a sum over all nodes. Rules add to a `Column` of this kind."""
+
+
+@dataclass(frozen=True)
+class Mean(_OwnMetric):
+    """The metric `mean.NAME`, which is the mean of the values that all nodes have observed.
+
+    Rules pass a node's row of a `Table[float]` of this kind to `observe`. The row holds a sum and a number of values.
+    """
+
+
 class Role(StrEnum):
     """The meaning of a parameter to the engine and the tools, independent of the name that a protocol gives it."""
 
@@ -610,10 +636,17 @@ class ProtocolSpec:
         """The nodes' objects, if the protocol is written in ordinary Python."""
         return self.layers[-1].objects if self.layers else None
 
-    @property
-    def counters(self) -> tuple[str, ...]:
-        """The names of the protocol's own metrics."""
-        return () if self.objects is None else self.objects.counters
+    @cached_property
+    def own_metrics(self) -> tuple[tuple[str, _OwnMetric], ...]:
+        """The name and the declaration of each metric that the protocol defines."""
+        if self.objects is not None:
+            return tuple(self.objects.metrics)
+        declared = (f for layer in self.layers for f in fields(layer.state))
+        return tuple((f.name, f.kind) for f in declared if isinstance(f.kind, _OwnMetric))
+
+    def own_names(self, kind: type) -> list[str]:
+        """Return the names of the protocol's own metrics of the kind `Count` or `Mean`."""
+        return [name for name, metric in self.own_metrics if isinstance(metric, kind)]
 
     @property
     def has_far_messages(self) -> bool:
@@ -678,10 +711,22 @@ def fields(declared: type) -> tuple[Field, ...]:
         kind = axes.pop() if has_kind else _kind_of(declared, name, holds)
         if name in defaults and get_origin(holds) is list:  # Python itself applies the defaults of a message
             kind = _starting_at(defaults[name], f"{declared.__name__}.{name}", holds, kind, has_kind)
+        if isinstance(kind, _OwnMetric):
+            axes, kind = _as_metric(f"{declared.__name__}.{name}", holds, axes, kind)
         if axes[:1] == [_SPARSE]:
             axes, kind = axes[1:], replace(kind, sparse=True)
         found.append(Field(name, tuple(axes), kind))
     return tuple(found)
+
+
+def _as_metric(name: str, holds: Any, axes: list[Any], kind: Kind) -> tuple[list[Any], Kind]:
+    """Return the axes and the kind with which a metric's field is stored. Raises ProtocolBug for a wrong annotation."""
+    is_mean = isinstance(kind, Mean)
+    if axes or kind.start or holds not in ((Table[float],) if is_mean else (Column[int], Column[float])):
+        example = 'Table[float], Mean("its title")' if is_mean else 'Column[int], Count("its title")'
+        remedy = f"Write Annotated[{example}], without axes or a default"
+        raise ProtocolBug(f"{name} cannot hold a {type(kind).__name__}", remedy=remedy)
+    return ["2"] if is_mean else [], replace(kind, start=0 if holds == Column[int] else 0.0)
 
 
 def _kind_of(declared: type, name: str, holds: Any) -> Kind:

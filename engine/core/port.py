@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from engine.core._own_metrics import add_to_total
 from engine.core.errors import ProtocolBug
 from engine.core.meter import count_access
 from engine.core.rng import P_PROTOCOL
@@ -159,16 +160,6 @@ class Port:
         sim.event_queue.push((sim.now + period_s, sim.seq, v, LOCAL, sim.kinds[type(m)], m))
         sim.seq += 1
 
-    def add_to_counter(self, name: str, amount: float) -> None:
-        """Add to one of the protocol's own metrics. Raises ProtocolBug."""
-        add_to_counter(self._sim.own_counters, name, amount)
-
-
-def add_to_counter(counters: dict[str, float], name: object, amount: object) -> None:
-    """Add `amount` to `counters[name]`. Raises ProtocolBug for an unknown name, or if the amount is not a finite number."""
-    if not (isinstance(name, str) and name in counters):
-        remedy = 'Write the name in quotes, as in self.count("retries"), or list it in the class: counters = ("retries",)'
-        raise ProtocolBug(f"{name!r:.60} is not among the names that the class counts", remedy=remedy)
-    if not (isinstance(amount, int | float) and abs(amount) < 1e300):
-        raise ProtocolBug(f"{amount!r:.60} cannot be added to {name}", remedy="Give a finite number")
-    counters[name] += amount
+    def add_to_counter(self, part: str, name: str, amount: float) -> None:
+        """Add to a total of the protocol's own metrics (see `engine.core._own_metrics`). Raises ProtocolBug."""
+        add_to_total(self._sim.own_counters, part, name, amount)

@@ -8,6 +8,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from engine.core._own_metrics import new_totals
 from engine.core.contents import Packed
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.event_queue import Event, EventQueue
@@ -59,7 +60,7 @@ class SimulatorState:
         self.cause = NONE
         self.digest = Digest()
         self.counts = [0] * len(spec.messages)
-        self.own_counters: dict[str, float] = dict.fromkeys(spec.counters, 0)  # the protocol's metrics
+        self.own_counters = new_totals(spec)  # behind the metrics of a protocol's class
         # By node and publication: the hops of a delivered copy that has counted them, until the trace is read.
         self.delivered_hops: dict[tuple[int, int], int] = {}
         self.sent_by = [0] * self.n

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.contents import Call
-from engine.core.declare import NONE, Column, Handler, Input, Layer, Message
+from engine.core.declare import NONE, Column, Count, Handler, Input, Layer, Mean, Message
 from engine.core.errors import ProtocolBug
 from engine.core.value_text import text_of
 from engine.layers import neighbourhood
@@ -46,7 +46,7 @@ class Objects:
         self, cls: type[Protocol], signatures: Sequence[Signature], own: OwnCode, parameters: Parameters
     ) -> None:
         self.cls, self.functions, self.classes = cls, own.functions, own.classes
-        self.counters = tuple(sorted({*own.counted_names(), *getattr(cls, "counters", ())}))
+        self.metrics = _metrics_of(cls, own)
         self.at_start, self.at_corruption = Start(), Corrupt() if hasattr(cls, "corrupt") else None
         self.timer_type, self._parameters = Fire, parameters
         self._arguments = {x.method.__name__: x.names for x in signatures}
@@ -125,6 +125,17 @@ class Objects:
     def facts(self, st: Any, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
         """The attributes of node v, for the inspector."""
         return [(f"self.{key}", text_of(value, 100), "") for key, value in self.variables(st, v).items()]
+
+
+def _metrics_of(cls: type[Protocol], own: OwnCode) -> list[tuple[str, Count | Mean]]:
+    """Return the metrics that the class uses in its code or declares in `metrics`: counts first, each sorted by name."""
+    found: list[tuple[str, Count | Mean]] = []
+    for kind, method in ((Count, "count"), (Mean, "observe")):
+        declared = {name: x for name, x in getattr(cls, "metrics", {}).items() if isinstance(x, kind)}
+        found += [
+            (name, declared.get(name, kind())) for name in sorted({*own.metric_names(method), *declared})
+        ]
+    return found
 
 
 def layers_of(

@@ -96,15 +96,15 @@ class OwnCode:
                     is_taken |= step.opname == "STORE_ATTR"
         return is_read and not is_taken
 
-    def counted_names(self) -> list[str]:
-        """Return the counter names: the string literals in calls of `self.count` or `node.count`, found in bytecode."""
+    def metric_names(self, method: str) -> list[str]:
+        """Return the string literals in the calls of a method of `self` or `node`, such as `count`, found in bytecode."""
         found = set()
         for code in self.codes:
             steps = list(dis.get_instructions(code))
             for k, step in enumerate(steps):
                 if (
                     step.opname in ("LOAD_ATTR", "LOAD_METHOD")
-                    and step.argval == "count"
+                    and step.argval == method
                     and _loaded_name(steps[k - 1]) in ("self", "node")
                 ):
                     found.update(_strings_of_call(steps[k + 1 :], step))

@@ -7,7 +7,7 @@ from engine.core.declare import Param
 from engine.core.errors import ProtocolBug
 from engine.plain.protocol import Protocol
 
-SETTINGS = ("name", "title", "stabilises", "promises", "profile", "counters")
+SETTINGS = ("name", "title", "stabilises", "promises", "profile", "metrics")
 """Class attributes that describe the protocol, and are no parameters even with an annotation."""
 LARGEST = 1e9
 _UNITS = {"_s": "s", "_m": "m"}

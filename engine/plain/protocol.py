@@ -213,7 +213,12 @@ class Protocol:
 
     def count(self, name: str, amount: float = 1) -> None:
         """Add to the metric `count.NAME`, which sums over all nodes."""
-        self._ringcast_net.add_to_counter(name, amount)
+        self._ringcast_net.add_to_counter("count", name, amount)
+
+    def observe(self, name: str, value: float) -> None:
+        """Add a value to the metric `mean.NAME`, which is the mean of the values of all nodes."""
+        self._ringcast_net.add_to_counter("sum", name, value)
+        self._ringcast_net.add_to_counter("observations", name, 1)
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} at node {self.id}>"

@@ -9,6 +9,7 @@ from difflib import get_close_matches
 from types import FunctionType
 from typing import Any
 
+from engine.core.declare import Count, Mean
 from engine.core.profile import Profile
 from engine.core.promises import Promises
 from engine.plain.own_code import OwnCode, nested_codes
@@ -32,7 +33,7 @@ _SETTINGS: dict[str, tuple[Any, str]] = {
     "stabilises": (bool, "True"),
     "promises": (Promises | None, 'Promises({Promise.BURST: "the reason"})'),
     "profile": (Profile | None, 'Profile(full_name="My flood")'),
-    "counters": (tuple | list | set | frozenset, '("retries",)'),
+    "metrics": (dict, '{"retries": Count("retries"), "queue": Mean("queue length", unit="packets")}'),
 }
 """The type and an example of each setting."""
 _HOOK_MEANT = {"init": "start", "setup": "start", "initialize": "start", "initialise": "start"}
@@ -54,7 +55,7 @@ def mistakes_in(cls: type, own: dict[str, Any]) -> Iterator[Mistake]:
             yield from _of_method(cls, name, member)
         elif name in HOOKS:
             yield name, f"{name} is not a plain method", f"Write def {name}({_ARGUMENTS[name]})"
-        if name in _SETTINGS and not isinstance(member, _SETTINGS[name][0]):
+        if name in _SETTINGS and not _is_setting(name, member):
             remedy = f"Write {name} = {_SETTINGS[name][1]}, or choose another name"
             yield name, f"Ringcast reads {name} as a setting of the protocol, but it has another type", remedy
         # An empty container is there to be filled. `engine.plugins.determinism` finds the changes of other containers.
@@ -69,6 +70,13 @@ def mistakes_in(cls: type, own: dict[str, Any]) -> Iterator[Mistake]:
             f"{cls.__name__} has no method publish",
             "Add def publish(self, p), and send p to other nodes there",
         )
+
+
+def _is_setting(name: str, value: Any) -> bool:
+    """Whether the value has the type that the setting `name` requires."""
+    if name == "metrics" and isinstance(value, dict):
+        return all(isinstance(key, str) and isinstance(x, Count | Mean) for key, x in value.items())
+    return isinstance(value, _SETTINGS[name][0])
 
 
 def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mistake]:

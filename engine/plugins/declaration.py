@@ -35,7 +35,7 @@ class Mistake(NamedTuple):
 
 def check_declaration(spec: ProtocolSpec, origin: Origin) -> None:
     """Raise PluginError for the first error in the declaration. Each group of checks relies on the groups before it."""
-    checks = (_structure, _promises, _names, _parameters, _types, _rules)
+    checks = (_structure, _promises, _names, _parameters, _types, _metrics, _rules)
     try:
         mistake = next((found for check in checks for found in check(spec)), None)
     except Exception as error:  # a declaration may hold any object
@@ -186,6 +186,18 @@ def _types(spec: ProtocolSpec) -> Iterator[Mistake]:
             if hint is not int and not (hint == Ints and name == list(hints)[-1] and "size" in hints):
                 remedy = "Declare it as int. Only the last field may be a list: Ints, after a field `size`"
                 yield Mistake(f"{m.type.__name__}.{name} is not a whole number", remedy, m.type, name)
+
+
+def _metrics(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the protocol's own metrics: a name that two layers use, and a title or unit that is not text."""
+    columns = Counter(metric.column(name) for name, metric in spec.own_metrics)
+    for name, metric in spec.own_metrics:
+        at = name if spec.objects is None else "metrics"
+        if columns[metric.column(name)] > 1:
+            yield Mistake(f"two layers have the metric {metric.column(name)}", "Rename one of the fields", at)
+        if not (isinstance(metric.label, str) and isinstance(metric.unit, str) and metric.lo == 0):
+            remedy = f'Write {type(metric).__name__}("its title", unit="its unit")'
+            yield Mistake(f"the metric {name} has wrong arguments", remedy, at)
 
 
 def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:

@@ -13,6 +13,7 @@ from math import inf, nextafter
 from operator import attrgetter
 from typing import Any, Literal
 
+from engine.core._own_metrics import totals_in_state
 from engine.core.simulator import Simulator
 from engine.run import energy, views
 from engine.run.deliveries import Publication
@@ -32,7 +33,7 @@ _METRICS: dict[Coverage, tuple[str, ...]] = {
     ),
     "time": (
         "messages_per_publication", "messages", "sent_by", "upkeep", "bytes", "bytes_for", "air_time_s", "energy_j",
-        "listening_j", "most_bytes", "most_air_time_s", "most_energy_j", "sent", "count", "travel", "dropped",
+        "listening_j", "most_bytes", "most_air_time_s", "most_energy_j", "sent", "count", "mean", "travel", "dropped",
     ),
     "state": ("memory", "records", "wrong"),
     "run": ("overflows", "events", "end_s", "healed_s", "stabilised_s", "stabilised_rounds", "legitimate_s"),
@@ -52,8 +53,10 @@ def just_before(t: float) -> float:
 
 
 def counters(simulation: Simulation) -> dict[str, float]:
-    """The sums of `self.count` over all nodes, by name."""
-    sim = simulation.sim
+    """Return the totals behind the protocol's own metrics, summed over all nodes (see `engine.core._own_metrics`)."""
+    sim, spec = simulation.sim, simulation.spec
+    if spec.own_metrics and spec.objects is None:
+        return totals_in_state(spec, sim.st, range(sim.n))
     return dict(sim.own_counters) if isinstance(sim, Simulator) else {}
 
 

@@ -16,6 +16,7 @@ from typing import Any
 
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.run._books import books_of
+from engine.run._percentiles import delay_percentiles
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import missed
 from engine.run.metrics import METRICS, Results
@@ -39,6 +40,7 @@ def run_batch(
     engine: str = "auto",
     judged: bool = True,
     on_progress: Callable[[int], None] | None = None,
+    metrics: Collection[str] = (),
 ) -> dict[str, list[Any]]:
     """Simulate the scenario `base` once for each entry of `runs`, and return columns with one row per run, in order.
 
@@ -49,7 +51,7 @@ def run_batch(
     - `method` (the engine that ran it), `digest`, `events`, `end_s`, and `error`: None, or why this run could not be
       simulated (its results are None then);
     - `travel.NAME.PART`: messages in the overlay, the underlay and over access links, for subscriptions by content;
-    - `count.NAME`: what the protocol counts with `self.count`;
+    - `count.NAME`, `mean.NAME`: the protocol's own metrics;
     - `records.mean`, `records.most`: subscriptions that a node keeps for others;
     - `sent.NAME`, `dropped.REASON`: messages, and receivers that one did not reach;
     - `publications`, `expected` and `delivered` (receivers), `duplicates`, `transmissions`, `hops` (to first deliveries);
@@ -62,7 +64,7 @@ def run_batch(
     - `bytes`, `bytes_for.PART`, `air_time_s`, `energy_j`, `listening_j`: of all radios (`engine.run.energy`);
       `most_bytes`, `most_air_time_s`, `most_energy_j`: the most of one node;
     - `delay_s`, `last_delivery_s` and `most_hops`: from publication to a subscriber and to the last one, on average, and
-      the longest route;
+      the longest route; percentiles such as `delay_s.p95`, and `memory.PURPOSE`, only if `metrics` names them;
     - `healed_s`: from the last fault until all layers were legitimate;
     - `wrong.LAYER`: variables wrong at the latest sample; `legitimate_s.LAYER`: since when none is (s; None: some are);
     - `stabilised_s.LAYER` and `stabilised_rounds.LAYER`: how long after the last fault that was
@@ -73,7 +75,7 @@ def run_batch(
 
     def play(parameters: Mapping[str, Any]) -> Row:
         """Simulate one run, report the progress, and return the run's row."""
-        row = play_one(base, parameters, engine, judged=judged, runs=len(runs))
+        row = play_one(base, parameters, engine, judged=judged, metrics=metrics, runs=len(runs))
         if on_progress is not None:
             with reporting:  # otherwise another thread could report a higher count first
                 on_progress(next(done))
@@ -174,6 +176,7 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
         "method": run.engine,
         "digest": run.digest,
         **{name: value for metric in wanted for name, value in metric.columns(measured)},
+        **delay_percentiles(measured.delays_s, metrics),
         "worst_s": worst_s,
         "worst_why": worst_why,
         "warnings": " ".join(warnings) or None,

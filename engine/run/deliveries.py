@@ -48,6 +48,11 @@ class Publication:
         return [first for v, first in self.delivered.items() if v in self.expected or v in self.out_of_reach]
 
 
+def _delays_s(publications: Iterable[Publication]) -> list[float]:
+    """Return the seconds from publication to delivery, for each first delivery of these publications to a subscriber."""
+    return [t - p.t for p in publications for t, _ in p.arrivals()]
+
+
 def tally(publications: Sequence[Publication]) -> dict[str, int]:
     """Return the totals of deliveries, duplicates, transmissions and hops over these publications so far.
 

@@ -9,10 +9,12 @@ from typing import Any
 
 from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.core._own_metrics import own_columns
 from engine.documents.field_types import Part
+from engine.run._percentiles import percentile
 from engine.run._untraced import why_untraced
 from engine.run._window import made_between
-from engine.run.deliveries import Publication
+from engine.run.deliveries import Publication, _delays_s
 from engine.run.delivery_states import DeliveryState, awaited, is_at_rest, states
 from engine.run.metrics import Results
 from engine.run.outlook import outlook
@@ -51,6 +53,7 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
     final = [p for p in published if (p.t, p.node) not in pending]
     waiting = [p for p in published if (p.t, p.node) in pending]
     took = [max(t for t, _ in found) - p.t for p in final if (found := p.arrivals())]
+    delays_s = sorted(_delays_s(final))
     is_traced = not why_untraced(run.protocol, logged)
     subscribed_s, upkeep = subscription_seconds(run), sent["subscription"] + sent["structure"]
     return {
@@ -68,6 +71,7 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
         if subscribed_s and results.knows_purposes
         else None,
         "last_delivery_s": fmean(took) if took else None,
+        "delay_p95_s": percentile(delays_s, 95) if delays_s else None,
         "duplicates": sum(p.duplicates for p in final),
         "upkeep_per_s": upkeep / window.seconds if window.seconds and is_traced else None,
         "subscription_upkeep_per_s": sent["subscription"] / window.seconds
@@ -77,8 +81,18 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
         "most_bytes": max(results.radio_use.bytes),
         "air_time_s": fsum(results.radio_use.air_time_s),
         "energy_j": fsum(results.radio_use.energy_j),
-        **({"counters": window.counters} if run.protocol.counters else {}),
+        **({"own_metrics": _own_metrics(results)} if run.protocol.own_metrics else {}),
         "healings": list(_healings(run, logged, [p for p in logged if (p.t, p.node) in pending])),
+    }
+
+
+def _own_metrics(results: Results) -> dict[str, dict[str, Any]]:
+    """Return the title, unit and value of each metric that the protocol defines, by column name."""
+    spec = results.run.protocol
+    values = own_columns(spec, results.window.counters)
+    return {
+        x.column(name): {"title": x.label, "unit": x.unit, "value": values[x.column(name)]}
+        for name, x in spec.own_metrics
     }
 
 

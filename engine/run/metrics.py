@@ -6,12 +6,13 @@ from math import fsum
 from statistics import fmean
 from typing import Any, Literal, NamedTuple
 
-from engine.core.declare import NONE, ProtocolSpec, Role, fields
+from engine.core._own_metrics import own_values
+from engine.core.declare import NONE, Count, Mean, ProtocolSpec, Role, fields
 from engine.core.trace import REASONS
 from engine.layers.records import end_of_records
 from engine.run._books import Books, books_of
 from engine.run._window import Window, after_warmup
-from engine.run.deliveries import DeliveryLog, Publication
+from engine.run.deliveries import DeliveryLog, Publication, _delays_s
 from engine.run.delivery_states import finished
 from engine.run.energy import RadioUse
 from engine.run.memory import values_in_use
@@ -63,7 +64,7 @@ class Results:
     @cached_property
     def delays_s(self) -> list[float]:
         """The seconds from publication to delivery, for each first delivery to a subscriber."""
-        return [t - p.t for p in self.published for t, _ in p.arrivals()]
+        return _delays_s(self.published)
 
     @cached_property
     def stabilised_s(self) -> dict[str, float | None]:
@@ -117,7 +118,17 @@ class Metric(NamedTuple):
     value: Callable[[Results], Any] | None = None
     ratio: tuple[str, str] | None = None
     family: Literal[
-        "", "layer", "message", "reason", "cost", "nodes", "purpose", "senders", "traffic", "counter"
+        "",
+        "layer",
+        "message",
+        "reason",
+        "cost",
+        "nodes",
+        "purpose",
+        "senders",
+        "traffic",
+        "counter",
+        "observed",
     ] = ""
     unit: str = ""
     counted: bool = True
@@ -140,7 +151,8 @@ class Metric(NamedTuple):
         members = {
             "layer": [layer.name for layer in spec.judged],
             "message": sent,
-            "counter": list(spec.counters),
+            "counter": spec.own_names(Count),
+            "observed": spec.own_names(Mean),
             "reason": list(REASONS),
             "cost": [f"{name}.{part}" for name in sent for part in PARTS] if spec.by_content else [],
             "nodes": ["mean", "most"] if spec.name_of(Role.RECORDS) else [],
@@ -169,6 +181,11 @@ class Metric(NamedTuple):
 def _tally(name: str) -> Callable[[Results], int | None]:
     """Return a metric function that reads the total `name` from `Results.tallies`."""
     return lambda results: results.tallies[name]
+
+
+def _own(kind: type) -> Callable[[Results], Mapping[str, float | None]]:
+    """Return a metric function that computes the protocol's own metrics of the kind `Count` or `Mean`."""
+    return lambda results: own_values(results.run.protocol, results.window.counters, kind)
 
 
 def _wrong(results: Results) -> Mapping[str, int]:
@@ -409,8 +426,12 @@ METRICS = (
         help="Subscriptions stored for other nodes, at the end of the run.",
     ),
     Metric(
-        "count", "count of {}", "Cost", "", lambda r: r.window.counters, family="counter", counted=False,
-        help="What the protocol counts with self.count, summed over all nodes.",
+        "count", "count of {}", "Cost", "", _own(Count), family="counter", counted=False,
+        help="What the protocol itself counts, summed over all nodes.",
+    ),
+    Metric(
+        "mean", "mean of {}", "Cost", "", _own(Mean), family="observed", counted=False,
+        help="The mean of the values that the protocol itself observes, at all nodes.",
     ),
     Metric("travel", "{} messages", "Messages", "less", _costs, family="cost"),
     Metric(

@@ -5,10 +5,12 @@ from collections.abc import Callable
 from typing import Any
 
 from engine import ENGINE_VERSION
-from engine.core.declare import NONE
+from engine.core._own_metrics import own_values
+from engine.core.declare import NONE, Count, Mean, ProtocolSpec
 from engine.run._books import Books, books_of
+from engine.run._percentiles import delay_summary
 from engine.run._window import Window, after_warmup, made_between
-from engine.run.deliveries import Publication, tally
+from engine.run.deliveries import Publication, _delays_s, tally
 from engine.run.delivery_states import DeliveryState, pending
 from engine.run.energy import RadioUse, radio_use
 from engine.run.recoveries import Recoveries, rounds
@@ -39,11 +41,12 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
         "events": run.events,
         "messages": window.counts,
         **({"travel": window.travel} if run.protocol.by_content else {}),
-        **({"counters": window.counters} if run.protocol.objects is not None else {}),
+        **_own_metrics(run.protocol, window),
         "dropped": window.dropped,
         "overflows": run.overflows(),
         "radio_use": radios(simulation, split=not books.untraced, use=window.radio_use),
         "delivery": books.counts(),
+        "delay_s": delay_summary(_delays_s(books.measured)),
         "ignored_requests": window.ignored_requests,
         "publications": [publication(simulation, p) | _pending(run, p) | unknown for p in published],
         "legitimacy": {
@@ -61,6 +64,14 @@ def run_report(run: RunState, *, most_events: int | None = None) -> dict[str, An
         "parts": parts(simulation, trees, judged=bool(run.layers)),
         "warnings": run.warnings() + books.warnings(),
         "ring": ring(simulation, trees),
+    }
+
+
+def _own_metrics(spec: ProtocolSpec, window: Window) -> dict[str, Any]:
+    """Return the report's `counters` and `means`, each only if the protocol defines such metrics."""
+    parts = {"counters": Count, "means": Mean}
+    return {
+        part: values for part, kind in parts.items() if (values := own_values(spec, window.counters, kind))
     }
 
 

@@ -6,6 +6,7 @@ from typing import Any
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
+from engine.run._percentiles import NAME_RULE, USUAL, is_percentile
 from engine.run.metrics import METRICS, Metric
 
 MOST_METRICS, LONGEST_NAME = 100, 100
@@ -39,27 +40,37 @@ def null_is_unhealed(name: str, spec: ProtocolSpec) -> bool:
 
 
 def metrics_of(specs: Iterable[ProtocolSpec]) -> list[str]:
-    """Return the names of all metrics that at least one of these protocols has, the common metrics first."""
-    return list(dict.fromkeys(name for metric in METRICS for spec in specs for name in metric.names(spec)))
+    """Return the names of all metrics that at least one of these protocols has, the common metrics first.
+
+    Of the percentiles of the delay, the list has only the usual percentiles.
+    """
+    names = list(dict.fromkeys(name for metric in METRICS for spec in specs for name in metric.names(spec)))
+    if "delay_s" in names:
+        after = names.index("delay_s") + 1
+        names[after:after] = [f"delay_s.{p}" for p in USUAL]
+    return names
 
 
 def default_metrics(specs: Sequence[ProtocolSpec], *, routes: bool) -> list[str]:
-    """Return the metrics for a sweep that lists none: delivery (if a protocol publishes), stabilisation and counters."""
+    """Return the metrics for a sweep that lists none: delivery (if a protocol publishes), stabilisation and own metrics."""
     names = ["delivery_ratio", "hops_per_delivery", "transmissions_per_delivery", "duplicates"]
     if not any("publish" in spec.services for spec in specs):
         names = []
     if routes:
         return names
     layers = dict.fromkeys(layer.name for spec in specs for layer in spec.judged)
-    counters = dict.fromkeys(f"count.{name}" for spec in specs for name in spec.counters)
-    return [*names, *(f"stabilised_s.{layer}" for layer in layers), "messages", *counters]
+    own = dict.fromkeys(metric.column(name) for spec in specs for name, metric in spec.own_metrics)
+    return [*names, *(f"stabilised_s.{layer}" for layer in layers), "messages", *own]
 
 
 def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool) -> None:
     """Raise ScenarioError if a metric is unknown to these protocols, is repeated, or cannot be a column name."""
     names = list(ROUTE_METRICS) if routes else metrics_of(specs)
     for k, name in enumerate(metrics):
-        if name not in names:
+        if name.startswith("delay_s.") and not routes:
+            if not is_percentile(name):
+                raise ScenarioError(f"metrics[{k}]", name, NAME_RULE, "not a percentile")
+        elif name not in names:
             where = "a metric of method routes" if routes else "a metric of these protocols"
             raise ScenarioError(f"metrics[{k}]", name, one_of(name, names, 40), f"not {where}")
         if name in metrics[:k]:
@@ -68,21 +79,21 @@ def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool
 
 
 def _check_columns(metrics: Sequence[str]) -> None:
-    """Raise ScenarioError if there are too many metrics, or a protocol's counter has a name that Spark cannot use."""
+    """Raise ScenarioError if there are too many metrics, or a protocol's own metric has a name that Spark cannot use."""
     if len(metrics) > MOST_METRICS:
         allowed = f"a list of at most {MOST_METRICS} metrics"
         raise ScenarioError(
-            "metrics", len(metrics), allowed, "the protocols have too many counters to record all"
+            "metrics", len(metrics), allowed, "the protocols have too many metrics of their own"
         )
-    counters = [name for name in metrics if name.startswith("count.")]
-    for k, name in enumerate(counters):
-        is_repeated = name.lower() in map(str.lower, counters[:k])
+    own = [name for name in metrics if name.startswith(("count.", "mean."))]
+    for k, name in enumerate(own):
+        is_repeated = name.lower() in map(str.lower, own[:k])
         if is_repeated or "`" in name or not name.isprintable() or len(name) > LONGEST_NAME:
             allowed = (
                 f"a printable name of at most {LONGEST_NAME} characters, without a backtick, that differs from the other "
-                "names in more than letter case; rename the counter, or list the metrics without it"
+                "names in more than letter case; rename the metric, or list the metrics without it"
             )
-            raise ScenarioError("metrics", name, allowed, "this counter cannot be a column")
+            raise ScenarioError("metrics", name, allowed, "this metric of the protocol cannot be a column")
 
 
 def need_judges(metrics: Iterable[str]) -> bool:

@@ -11,6 +11,7 @@ from spark_batch import shipping
 from spark_batch.job import Job
 from tests.engine.plain.classes_for_runs import MyFlood, on_a_line
 from tests.engine.plugins.support import DELIVER, GRID, written
+from tests.engine.run import measuring
 from tests.ringcast.test_classes import CELL, run_cell
 from tests.spark_batch.support import folder, plain_loop, rows
 
@@ -78,3 +79,22 @@ def test_workers_run_a_protocol_class_from_a_notebook_and_pick_up_its_redefiniti
         ]
         ratios.append([row["delivery_ratio"] for row in found])
     assert ratios == [[1, 1], [0, 1]]
+
+
+@pytest.mark.slow
+def test_own_metrics_and_percentiles_on_spark_equal_those_of_single_runs(session, tmp_path):
+    names = []
+    for k, source in enumerate((measuring.CLASS, measuring.DECLARED.replace('"measuring"', '"declared"'))):
+        (tmp_path / f"measuring{k}.py").write_text(source, "utf-8")
+        ringcast.register(tmp_path / f"measuring{k}.py")
+        names.append("declared" if k else "measuring")
+    base, metrics = on_a_line(protocol="measuring"), ["count.copies", "mean.place", "delay_s.p12.5"]
+    axes = [{"path": "protocol.name", "values": names}]
+    runs = ringcast.sweep(
+        base=base, axes=axes, metrics=metrics, method="interpreted", spark=session.spark, out=tmp_path / "out"
+    )
+    for name, row in zip(names, runs.orderBy("run").collect(), strict=True):
+        run = ringcast.run(base | {"protocol": name, "seed": row["seed"]})
+        delay_s = run.deliveries["delay_s"].quantile(0.125)
+        expected = [run.report["counters"]["copies"], run.report["means"]["place"], delay_s]
+        assert [row[metric] for metric in metrics] == pytest.approx(expected)

@@ -22,6 +22,7 @@ from engine.commands.set_timer import timer_names
 from engine.core import scheduling, storage
 from engine.core.checked_port import CheckedPort
 from engine.core.contents import publications_in
+from engine.core.declare import Count, Mean
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.event_queue import Event as EngineEvent
 from engine.core.message_copy import MessageCopy
@@ -113,7 +114,9 @@ class Bench:
         self._guard = None if spec.origin is None else Guard(sim)
         columns = storage.plain(sim.st)
         self._nodes = [] if self._objects is None else columns.pop(f"{spec.layers[-1].key}.node")
-        self.columns = list(columns.values())
+        # States that differ only in the protocol's own metrics have the same future, so the metrics are not saved.
+        metrics = {f"{key}.{f.name}" for key, f in storage.columns(spec) if isinstance(f.kind, Count | Mean)}
+        self.columns = [column for name, column in columns.items() if name not in metrics]
         self.round_s, self.hop_s = self._run.round_s, sim.delay_s
         self.timer_names = timer_names(spec)
         self._carriers = [k for k, m in enumerate(spec.messages) if "publication" in m.type.__annotations__]

@@ -19,6 +19,7 @@ const FIGURES = {
   messages_per_subscription: 213,
   subscription_upkeep_per_s: 50,
   last_delivery_s: 1.44,
+  delay_p95_s: 1.32,
   duplicates: 0,
   upkeep_per_s: 1801,
   bytes: 7_400_000,
@@ -61,6 +62,7 @@ const flooding: ComparedFigures = {
     messages_per_publication: 209,
     subscription_upkeep_per_s: 0,
     last_delivery_s: 1.2,
+    delay_p95_s: 1.1,
     upkeep_per_s: 209,
     bytes: 820_000,
     most_bytes: 4_100,
@@ -84,6 +86,7 @@ describe('the table', () => {
     const runs = [psvr, flooding]
     expect(row(runs, 'publication')).toEqual(['38 best', '209'])
     expect(row(runs, 'last')).toEqual(['1.44 s', '1.20 s best'])
+    expect(row(runs, 'p95')).toEqual(['1.32 s', '1.10 s best'])
     expect(row(runs, 'duplicates')).toEqual(['0', '0'])
     expect(row(runs, 'upkeep')).toEqual(['1,801', '209 best'])
     expect(row(runs, 'bytes')).toEqual(['7.4 MB', '820 kB best'])
@@ -290,18 +293,22 @@ describe('is it always so?', () => {
   })
 })
 
-test('counters have a row only if a protocol counts, and no best value', () => {
-  const counting = (counters: Record<string, number>): ComparedFigures => ({
+test('own metrics have a row only if a protocol defines them, and no best value', () => {
+  const mine = (grafts: number, queue: number | null): ComparedFigures => ({
     title: 'Mine',
-    figures: { ...FIGURES, counters },
+    figures: {
+      ...FIGURES,
+      own_metrics: {
+        'count.grafts': { title: '', unit: '', value: grafts },
+        'mean.queue': { title: 'queue length', unit: 'packets', value: queue },
+      },
+    },
   })
-  const counted = (runs: ComparedFigures[]) => rowsOf(runs).filter(({ key }) => key.startsWith('count '))
-  expect(counted([psvr, flooding])).toEqual([])
-  const [grafts, ...others] = counted([counting({ grafts: 3 }), counting({ grafts: 12 }), psvr])
-  expect([grafts?.label, others]).toEqual(['Count of grafts', []])
-  expect(grafts?.cells.map(({ text, best }) => [text, best])).toEqual([
-    ['3', false],
-    ['12', false],
-    ['–', false],
-  ])
+  const labels = (runs: ComparedFigures[]) =>
+    rowsOf(runs).flatMap(({ key, label }) => (/^(count|mean)\./.test(key) ? [label] : []))
+  expect(labels([psvr, flooding])).toEqual([])
+  const runs = [mine(3, 2.5), mine(12, null), psvr]
+  expect(labels(runs)).toEqual(['Count of grafts', 'Queue length'])
+  expect(row(runs, 'count.grafts')).toEqual(['3', '12', '–'])
+  expect(row(runs, 'mean.queue')).toEqual(['2.50 packets', '–', '–'])
 })

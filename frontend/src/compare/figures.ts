@@ -1,8 +1,9 @@
 /** The table that compares runs: its rows, which value is the best, and what follows from them in words. */
 import { minBy } from '../util/lists'
-import { andList, count, durationText, momentText, percentOf, plural } from '../util/format'
+import { andList, capitalise, count, durationText, momentText, percentOf, plural } from '../util/format'
 import { eventTitle } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
+import { formatMeasure, measureOf } from '../sweep/measures'
 import { quantityText } from '../util/units'
 import type { Figures, HealingFigures } from '../wire/messages.gen'
 
@@ -88,6 +89,14 @@ const MEASURED: readonly Measured[] = [
     ofReached: true,
   },
   {
+    key: 'p95',
+    label: '95 % of deliveries within',
+    help: 'The 95th percentile of the time until delivery, over all deliveries of this run.',
+    value: (f) => f.delay_p95_s ?? null,
+    text: seconds,
+    ofReached: true,
+  },
+  {
     key: 'duplicates',
     label: 'Delivered twice',
     help: 'Deliveries to a subscriber that already had the publication.',
@@ -97,7 +106,7 @@ const MEASURED: readonly Measured[] = [
   {
     key: 'upkeep',
     label: 'Control overhead per second',
-    help: 'All messages except publications, from all nodes, since the start.',
+    help: 'All messages except publications, from all nodes.',
     value: (f) => f.upkeep_per_s,
   },
   {
@@ -109,7 +118,7 @@ const MEASURED: readonly Measured[] = [
   {
     key: 'bytes',
     label: 'Total bytes',
-    help: 'Publications and control messages that all nodes have sent since the start.',
+    help: 'Publications and control messages that all nodes have sent.',
     value: (f) => f.bytes,
     text: (x) => quantityText(x, 'B'),
     ofReached: true,
@@ -222,22 +231,27 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
   return rows.filter(({ key, cells }) => key.startsWith('healed') || cells.some(({ text }) => text !== '–'))
 }
 
-/** What the protocols count themselves. Only their authors know whether more is better, so no value is the best. */
-function counterRows(runs: readonly ComparedFigures[]): Row[] {
-  const counted = ({ counters }: Figures): Map<string, number> => new Map(Object.entries(counters ?? {}))
-  const names = new Set(runs.flatMap(({ figures }) => [...counted(figures).keys()]))
-  return [...names].map((name) =>
-    rowOf(
+/** The metrics that the protocols define. Only their authors know whether more is better, so no value is the best. */
+function ownRows(runs: readonly ComparedFigures[]): Row[] {
+  const declared = runs.flatMap(({ figures }) => Object.entries(figures.own_metrics ?? {}))
+  return [...new Set(declared.map(([name]) => name))].map((name) => {
+    const title = declared.find(([other, metric]) => other === name && metric.title)?.[1].title
+    const measure = measureOf(name)
+    return rowOf(
       {
-        key: `count ${name}`,
-        label: `Count of ${name}`,
-        help: 'What the protocol counts with self.count, summed over all nodes since the start.',
-        value: (f) => counted(f).get(name) ?? null,
+        key: name,
+        label: capitalise(title ?? measure.title),
+        help: measure.help,
+        value: (f) => f.own_metrics?.[name]?.value ?? null,
+        text: (value, f) => {
+          const unit = f.own_metrics?.[name]?.unit ?? ''
+          return !unit && Number.isInteger(value) ? count(value) : formatMeasure(value, { unit })
+        },
         state: () => 'not comparable',
       },
       runs,
-    ),
-  )
+    )
+  })
 }
 
 /** All rows: first what holds for the whole run, then each fault, the latest first. */
@@ -245,7 +259,7 @@ export function rowsOf(runs: readonly ComparedFigures[], name: (id: string) => s
   const times = new Set(runs.flatMap(({ figures }) => figures.healings.map(({ t }) => t)))
   return [
     ...MEASURED.map((measured) => rowOf(measured, runs)),
-    ...counterRows(runs),
+    ...ownRows(runs),
     ...[...times].toSorted((a, b) => b - a).flatMap((t) => healingRows(t, runs, name)),
   ]
 }

@@ -1,9 +1,10 @@
 /** Titles, units and directions of what a sweep measures, and number formats. */
-import { capitalise } from '../util/format'
+import { capitalise, ordinal } from '../util/format'
 import { unitFor, type Unit } from '../util/units'
 import type { Protocol } from '../wire/messages.gen'
 import { METRICS } from '../wire/metrics.gen'
-import { formatNumber } from './document'
+import { formatNumber, plainAxes } from './document'
+import type { SweepDocument } from './document'
 
 export interface Measure {
   name: string
@@ -33,21 +34,52 @@ const UNKNOWN: Declared = {
 }
 
 /** The measures of a protocol. `names`: those the server offers, once known. */
-export function measuresOf(protocol: Protocol | null, names: readonly string[] = []): Measure[] {
+export function measuresOf(
+  protocol: Protocol | null,
+  names: readonly string[] = [],
+  others: readonly Protocol[] = [],
+): Measure[] {
   const serves = protocol?.services.includes('publish') ?? true
   const declared = serves
     ? Object.keys(DECLARED).filter((name) => !DECLARED[name]?.family)
     : ['messages', 'events']
   return (names.length ? names : declared)
     .filter((name) => name !== 'end_s')
-    .map((name) => measureOf(name, protocol))
+    .map((name) => measureOf(name, protocol, others))
 }
 
-/** The measure of a column, by its name: "messages", or "wrong.tree", a member of the family "wrong". */
-export function measureOf(name: string, protocol: Protocol | null = null): Measure {
+/**
+ * The measure of a column, by its name: "messages", "wrong.tree" (a member of the family "wrong"), or "delay_s.p95"
+ * (a percentile). A protocol's own metric takes its title and unit from `protocol`, or else from the `others`.
+ */
+export function measureOf(
+  name: string,
+  protocol: Protocol | null = null,
+  others: readonly Protocol[] = [],
+): Measure {
   const [family = '', member = ''] = name.split(/\.(.*)/s)
   const { family: members, title, ...rest } = DECLARED[family] ?? UNKNOWN
-  return { ...rest, name, title: title.replace('{}', memberTitle(members, member || name, protocol)) }
+  if (!members && member) return { ...rest, name, ...percentileWords(Number(member.slice(1)), title) }
+  const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)
+  const usual = title.replace('{}', () => memberTitle(members, member || name, protocol))
+  return { ...rest, name, title: own?.title || usual, unit: own?.unit ?? rest.unit }
+}
+
+function percentileWords(percent: number, title: string): Pick<Measure, 'title' | 'help'> {
+  const rank = !Number.isInteger(percent) ? `${percent}th` : percent === 50 ? '' : ordinal(percent)
+  return {
+    title: rank ? `${rank} percentile of the ${title}` : `median ${title}`,
+    help: `${percent} % of a run's deliveries take at most this long.`,
+  }
+}
+
+/** The protocols that the axes of a sweep name. */
+export function protocolsOnAxes(axes: SweepDocument['axes'], all: readonly Protocol[]): Protocol[] {
+  const names = axes
+    .flatMap(plainAxes)
+    .flatMap((axis) => (/^protocol(\.name)?$/.test(axis.path) && 'values' in axis ? axis.values : []))
+    .map((value) => (typeof value === 'object' ? value['name'] : value))
+  return all.filter(({ name }) => names.includes(name))
 }
 
 function memberTitle(family: string, member: string, protocol: Protocol | null): string {

@@ -19,7 +19,8 @@ import type { SweepDocument } from './document'
 import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
 import { sweepPage } from '../state/sweepPage.svelte'
-import { measureOf, defaultMeasures, importantFirst } from './measures'
+import { measureOf, defaultMeasures, importantFirst, protocolsOnAxes } from './measures'
+import type { Measure } from './measures'
 import { dimensionsOf } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, rolesOf } from './results'
 import type { View } from './results'
@@ -81,7 +82,8 @@ export class Result {
     const wanted = this.document?.metrics.length ? this.document.metrics : defaultMeasures(this.protocol)
     return importantFirst(wanted, there)
   })
-  readonly measure = $derived(measureOf(this.view?.metric ?? '', this.protocol))
+  private readonly compared = $derived(protocolsOnAxes(this.document?.axes ?? [], this.protocols))
+  readonly measure = $derived(this.measureOf(this.view?.metric ?? ''))
   /** The server's summary, or one of the first runs. */
   readonly shownSummary = $derived.by(() => {
     if (this.summary?.points.length || !this.dots?.run.length) return this.summary
@@ -114,6 +116,11 @@ export class Result {
 
   constructor(readonly id: string) {
     void this.load()
+  }
+
+  /** The title and the unit of a column, which may be a metric that one of the sweep's protocols defines. */
+  measureOf(name: string): Measure {
+    return measureOf(name, this.protocol, this.compared)
   }
 
   /** The dimension of this path. */

@@ -552,6 +552,8 @@ export interface Figures {
   messages_per_subscription: number | null;
   /** from publishing to the last subscriber, on average over all publications that reached one */
   last_delivery_s: number | null;
+  /** the 95th percentile of the time until delivery, over the final publications */
+  delay_p95_s: number | null;
   /** deliveries beyond the first of a node */
   duplicates: number;
   /** the part of `upkeep_per_s` about subscriptions */
@@ -566,8 +568,8 @@ export interface Figures {
   air_time_s: number;
   /** the energy that all nodes have used to send and receive */
   energy_j: number;
-  /** the sums of `self.count` over all nodes, by name; only for protocols that count */
-  counters?: Record<string, number> | null;
+  /** the protocol's own metrics, if it has any, by column name, such as count.retries */
+  own_metrics?: Record<string, OwnMetricFigure> | null;
   /** after power-on and each of the latest faults, in order */
   healings: HealingFigures[];
 }
@@ -1198,6 +1200,22 @@ export interface Output {
   printed: Printed[];
 }
 
+/** A metric that the protocol defines. */
+export interface OwnMetric {
+  /** empty if the author has given none */
+  title: string;
+  unit: string;
+}
+
+/** The value of a metric that the protocol defines. */
+export interface OwnMetricFigure {
+  /** empty if the author has given none */
+  title: string;
+  unit: string;
+  /** null for a mean without observations */
+  value: number | null;
+}
+
 /** One parameter of a protocol, with everything that an input form needs. */
 export interface Param {
   name: string;
@@ -1387,6 +1405,8 @@ export interface Protocol {
   timers: string[];
   /** whether subscriptions and publications may name attributes in place of a channel */
   by_content: boolean;
+  /** the protocol's own metrics, if it has any, by column name, such as count.retries or mean.queue */
+  metrics?: Record<string, OwnMetric> | null;
   /** bottom up */
   layers: DeclaredLayer[];
   messages: DeclaredMessage[];

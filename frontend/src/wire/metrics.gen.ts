@@ -468,8 +468,18 @@ export const METRICS = {
     "better": "",
     "unit": "",
     "counted": false,
-    "help": "What the protocol counts with self.count, summed over all nodes.",
+    "help": "What the protocol itself counts, summed over all nodes.",
     "family": "counter",
+    "of_delivered": false
+  },
+  "mean": {
+    "title": "mean of {}",
+    "group": "Cost",
+    "better": "",
+    "unit": "",
+    "counted": false,
+    "help": "The mean of the values that the protocol itself observes, at all nodes.",
+    "family": "observed",
     "of_delivered": false
   },
   "travel": {

@@ -102,7 +102,7 @@ export const SHAPES = {
 
   FieldValue: {"name": "string", "value": "string"},
 
-  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "counters": {"any": ["undefined", {"any": [{"map": "number"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
+  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
 
   FileCandidate: {"format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "size": "string", "read_as": "string", "sample": "string"},
 
@@ -210,6 +210,10 @@ export const SHAPES = {
 
   Output: {"mistake": {"any": ["Mistake", "null"]}, "printed": {"list": "Printed"}},
 
+  OwnMetric: {"title": "string", "unit": "string"},
+
+  OwnMetricFigure: {"title": "string", "unit": "string", "value": {"any": ["number", "null"]}},
+
   Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}},
 
   PassedSearch: {"family": "string", "title": "string", "complete": "boolean", "bounds": "string", "cases": "number", "states": "number"},
@@ -244,7 +248,7 @@ export const SHAPES = {
 
   Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "selected": {"map": {"any": ["number", "string"]}}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
 
-  Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "compiled": "boolean", "corruptible": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "timers": {"list": "string"}, "by_content": "boolean", "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
+  Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "compiled": "boolean", "corruptible": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "timers": {"list": "string"}, "by_content": "boolean", "metrics": {"any": ["undefined", {"any": [{"map": "OwnMetric"}, "null"]}]}, "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
 
   ProtocolAsked: {"params": {"map": "unknown"}},
 

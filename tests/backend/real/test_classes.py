@@ -109,7 +109,7 @@ def test_timers_may_repeat_a_publication_but_an_echo_ends():
 
     mesh = mesh_of(Echo)
     mesh[0].host.publish(1, 7, b"x")
-    assert mesh.run(2.002)[1].host.counters == {"echoed": 6, "repeated": 20}
+    assert mesh.run(2.002)[1].host.counters == {"count.echoed": 6, "count.repeated": 20}
 
 
 def nested(depth):
@@ -231,7 +231,8 @@ def test_a_testbed_counts_what_the_simulator_counts(name, sent):
         until(
             run,
             lambda: (
-                mirror.own_counters == expected["counters"] and run.counts[sent] == expected["messages"][sent]
+                mirror.own_counters == {f"count.{k}": x for k, x in expected["counters"].items()}
+                and run.counts[sent] == expected["messages"][sent]
             ),
         )
         until(run, lambda: all(p.delivered and p.messages == 3 for p in run.publications))
@@ -253,7 +254,7 @@ def test_a_testbed_restarts_and_corrupts_objects():
         nodes = mirror.st.own.node
         until(run, lambda: nodes[0] and "1" in nodes[0].met)
         run.command({"do": "corrupt", "node": "*", "layer": "handover"})
-        until(run, lambda: mirror.own_counters["corrupted"] == 2)
+        until(run, lambda: mirror.own_counters["count.corrupted"] == 2)
         run.command({"do": "fail-node", "node": "1"})
         until(run, lambda: not nodes[0].neighbours)
         before = len(nodes[0].met)

@@ -187,7 +187,7 @@ def test_the_bench_restores_objects_and_timers_but_ignores_counters():
         assert bench.serves(0, [2], [2])  # with the same number, which a node that was not restored has seen
         keys.append(bench.save().key())
     assert keys[0] == keys[1] != before.key()
-    assert bench.sim.own_counters == {"got": 6}
+    assert bench.sim.own_counters == {"count.got": 6}
 
 
 def test_the_scenario_of_each_searched_state_gives_the_nodes_the_same_attributes():

@@ -52,7 +52,7 @@ def test_plumtree_floods_once_and_then_uses_a_tree_of_shortest_paths():
         "IHAVE": 2 * outside_the_tree,
         "GRAFT": 0,
     }
-    assert run.simulation.sim.own_counters == {"redundant": outside_the_tree}
+    assert run.simulation.sim.own_counters == {"count.redundant": outside_the_tree}
     distances = {v: hops for v, hops in nx.shortest_path_length(GRAPH, 0).items() if v != 0}
     assert [{v: hops for v, (_, hops) in found.items()} for found in arrivals(run)] == [distances] * 3
 

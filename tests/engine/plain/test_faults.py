@@ -59,11 +59,11 @@ def test_a_fault_that_a_protocol_class_cannot_support_is_refused_with_the_reason
 
 @pytest.mark.parametrize(("layer", "hits"), [("*", 2), ("my-flood", 2), ("neighbourhood", 0)])
 def test_the_corrupt_command_calls_the_corrupt_method_once_at_each_node(layer, hits):
-    assert finished(WITH, corrupt(layer)).simulation.sim.own_counters == {"hits": hits}
+    assert finished(WITH, corrupt(layer)).simulation.sim.own_counters == {"count.hits": hits}
 
 
 def test_a_fault_storm_calls_the_corrupt_method():
-    assert finished(WITH, STORM).simulation.sim.own_counters["hits"] > 0
+    assert finished(WITH, STORM).simulation.sim.own_counters["count.hits"] > 0
 
 
 def test_the_neighbourhood_layer_and_messages_can_be_corrupted_without_a_corrupt_method():

@@ -9,6 +9,7 @@ import pytest
 
 import ringcast
 from backend.cli import main
+from ringcast.declare import Count
 
 GUIDE = (Path(__file__).parents[3] / "docs" / "your-own-protocol.md").read_text("utf-8")
 FIRST, SECOND = re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL)
@@ -42,4 +43,4 @@ def test_a_class_without_source_code_gives_a_warning_and_keeps_its_counters():
     source = SECOND.replace("self.known = {}", "self.known = {}; 'a'.count('b')")
     with pytest.warns(UserWarning, match="has not kept the source"):
         exec(source, {})
-    assert ringcast.protocols()["repairing"].counters == ("repairs",)
+    assert ringcast.protocols()["repairing"].own_names(Count) == ["repairs"]

@@ -182,7 +182,7 @@ def test_a_class_that_sends_no_publication_has_empty_counters_and_no_warning():
             pass
 
     report = run_report(simulate(Silent, [subscribe("1"), publish("0", 1)]))
-    assert (report["counters"], report["warnings"], report["delivery"]["missed"]) == ({}, [], 1)
+    assert ("counters" in report, report["warnings"], report["delivery"]["missed"]) == (False, [], 1)
 
 
 def test_passing_a_protocol_instance_instead_of_its_class_is_refused():

@@ -18,6 +18,7 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from engine.sweeps.metrics import metrics_of
 from ringcast import Protocol, Publication, message
+from ringcast.declare import Count
 from spark_batch.play import Player
 from tests.engine.plain.classes_for_runs import Batcher, MyFlood, on_a_line
 
@@ -48,10 +49,11 @@ def test_reports_and_comparisons_list_counters_only_for_protocols_that_have_them
     run = finished(document(MyFlood))
     report = run_report(run)
     # On a line of three, each of three publications is received four times, and is new twice.
-    assert report["counters"] == figures(run)["counters"] == {"redundant": 3 * 2}
+    assert report["counters"] == {"redundant": 3 * 2}
+    assert figures(run)["own_metrics"] == {"count.redundant": {"title": "", "unit": "", "value": 6}}
     assert Report.model_validate_json(json.dumps(report)).counters == {"redundant": 6}
     other = finished(on_a_line(protocol={"name": "flooding"}))
-    assert "counters" not in run_report(other) | figures(other)
+    assert {"counters", "means", "own_metrics"}.isdisjoint(run_report(other) | figures(other))
 
 
 @pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "unit-disk"}], ids=str)
@@ -163,9 +165,9 @@ def test_a_sweep_records_the_counters_of_each_protocol():
 @pytest.mark.parametrize("names", [("a`b",), ("Lost", "lost"), ("x" * 100,), tuple(map(str, range(100)))])
 def test_a_sweep_refuses_counter_names_that_cannot_be_column_names(names):
     class Counting(MyFlood):
-        counters = names
+        metrics = dict.fromkeys(names, Count())
 
-    with pytest.raises(ScenarioError, match="counter"):
+    with pytest.raises(ScenarioError, match=r"cannot be a column|too many metrics"):
         sweep_of(Counting)
     assert sweep_of(Counting, metrics=["messages"]).metrics == ("messages",)
 

@@ -172,7 +172,7 @@ def test_counter_names_exclude_dictionary_keys_and_class_parameters_are_listed_f
             self.count("one" if self.mode == "push" else "other", self.sizes["key"] + len(self.neighbours))
 
     (spec,) = ringcast.register(Counting)
-    assert (spec.counters, spec.all_params()[0].name) == (("one", "other"), "limit")
+    assert (list(dict(spec.own_metrics)), spec.all_params()[0].name) == (["one", "other"], "limit")
 
 
 @pytest.mark.slow

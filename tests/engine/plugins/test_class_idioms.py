@@ -171,7 +171,7 @@ RICH = source(
     "self.all.ask(Entry(LIMIT + COST['a'] + twice(1) + self.STEP)); self.mode = Mode.IDLE in KINDS",
     top=f"{ENTRY}\n{ENUM}\nimport functools\nLIMIT = 10\nCOST = {{'a': 20}}\nKINDS = {{'x', 'y', 'z'}}\nseen = 70\n"
     "@functools.cache\ndef twice(x):\n    return 2 * x",
-    members="ttl: int = 30\nSTEP = 40\nstabilises = False\ntitle = 'Mine'\ncounters = ('a',)\n"
+    members="ttl: int = 30\nSTEP = 40\nstabilises = False\ntitle = 'Mine'\nmetrics = {}\n"
     + ASK.format(": Entry"),
 )
 CHANGES = [

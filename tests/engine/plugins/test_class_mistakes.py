@@ -126,7 +126,8 @@ BEFORE_THE_RUN = [
     ),
     (source(members="name = 'my flood'  # here"), "cannot be the name"),
     (source(members="title = 3  # here"), 'title = "My flood"'),
-    (source(members="counters = ('retries')  # here"), '("retries",)'),
+    (source(members="metrics = ('retries',)  # here"), '{"retries": Count("retries")'),
+    (source(members="metrics = {'retries': 'my retries'}  # here"), '{"retries": Count("retries")'),
     (source(members="channels: int = 3  # here"), "'channels' is taken"),
     (
         source(top="from typing import Annotated", members="ttl: Annotated[int, (1, 4)] = 9  # here"),

@@ -3,6 +3,7 @@
   import { plural, capitalise } from '../../util/format'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import type { Problem } from '../../wire/messages.gen'
+  import { averaging } from '../averaging'
   import { specOf } from '../charts/spec'
   import { caption, coverage, findingOf } from '../finding'
   import { withoutBreaks } from '../measures'
@@ -33,14 +34,20 @@
     const size = typeof n === 'number' && !varied('topology', 'topology.n') ? plural(n, 'node') : ''
     const name = varied('protocol') || !result.protocol ? '' : `protocol ${result.protocol.title}`
     const network = varied('topology') || !scenario.name ? '' : `based on the run “${scenario.name}”`
-    return [network, size, name].filter(Boolean).join(', ')
+    const warmup = scenario.warmup_s && !varied('warmup_s') ? `after a warm-up of ${scenario.warmup_s} s` : ''
+    return [network, size, name, warmup].filter(Boolean).join(', ')
   })
-  const under = $derived(spec && view ? caption(base, view, result.dims, cells, spec) : '')
   const drawn = $derived(view?.dots ? dots : null)
+  const seeds = $derived(progress.state === 'final' ? (result.document?.repetitions ?? null) : null)
+  const averaged = $derived(averaging(measure, cells, seeds))
+  const under = $derived(
+    spec && view ? `${caption(base, view, result.dims, cells, spec)} ${averaged}`.trim() : '',
+  )
   const thinned = $derived.by(() => {
     if (!drawn || drawn.run.length >= drawn.of) return ''
     if (drawn.run.length >= MOST_DOTS)
       return ` ${plural(drawn.run.length, 'dot')} of ${plural(drawn.of, 'run')}.`
+    if (averaged && seeds) return '' // `averaged` counts these runs
     return ` ${plural(drawn.of - drawn.run.length, 'run')} without a value.`
   })
   let adding = $state(false)

@@ -3,13 +3,16 @@
   import { groupsOf } from '../../util/lists'
   import Icon from '../../ui/Icon.svelte'
   import { draft } from '../draft.svelte'
-  import { measureOf, measuresOf } from '../measures'
+  import { measureOf, measuresOf, protocolsOnAxes } from '../measures'
 
   let open = $state(false)
-  const groups = $derived(groupsOf(measuresOf(draft.protocol, draft.measurable), ({ group }) => group))
+  const compared = $derived(protocolsOnAxes(draft.axes, draft.protocols))
+  const groups = $derived(
+    groupsOf(measuresOf(draft.protocol, draft.measurable, compared), ({ group }) => group),
+  )
   const glance = $derived.by(() => {
     const [first, ...others] = draft.measured
-    const title = measureOf(first ?? '', draft.protocol).title
+    const title = measureOf(first ?? '', draft.protocol, compared).title
     return others.length ? `${title}, ${others.length} more` : title
   })
 </script>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { clock, count, capitalise } from '../../util/format'
   import { opening } from '../../state/open.svelte'
-  import { titleWithUnit, measureOf, formatMeasure, withoutBreaks } from '../measures'
+  import { titleWithUnit, formatMeasure, withoutBreaks } from '../measures'
   import { openRunNumber, openRun } from '../openRun'
   import { pointName } from '../dimensions'
   import { rankOf } from '../results'
@@ -39,7 +39,7 @@
   const figures = $derived(
     Object.entries(run?.metrics ?? {})
       .filter(([name]) => name !== metric)
-      .map(([name, v]) => [measureOf(name, result.protocol), v] as const),
+      .map(([name, v]) => [result.measureOf(name), v] as const),
   )
 </script>
 

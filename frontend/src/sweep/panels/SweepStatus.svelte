@@ -10,7 +10,6 @@
   import { isZip, pathsOf, plainAxes } from '../document'
   import type { Axis } from '../document'
   import { draft } from '../draft.svelte'
-  import { measureOf } from '../measures'
   import { paceText } from '../pace'
   import { sweepPage } from '../../state/sweepPage.svelte'
   import type { Result } from '../result.svelte'
@@ -81,7 +80,7 @@
         onchange={(e) => result.setView({ metric: e.currentTarget.value })}
       >
         {#each result.metrics as name (name)}<option value={name}>
-            {capitalise(measureOf(name, result.protocol).title)}
+            {capitalise(result.measureOf(name).title)}
           </option>{/each}
       </select><Icon name="chevron" small />
     </div>

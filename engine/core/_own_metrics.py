@@ -1,0 +1,91 @@
+"""Keeps the running totals behind a protocol's own metrics, and computes the metrics from these totals.
+
+A `Count` has the total `count.NAME`. A `Mean` has two totals, `sum.NAME` and `observations.NAME`. All totals only
+accumulate, so the difference between two readings gives the metrics of the time between them.
+
+A declared protocol keeps its totals in state fields, which both engines can store. A class keeps them in a dictionary
+of the simulator or the real node. No total enters the digest.
+"""
+
+from collections.abc import Iterable, Mapping
+from math import fsum, isfinite
+from typing import Any
+
+from engine.core.declare import Count, Mean, ProtocolSpec, fields
+from engine.core.errors import ProtocolBug
+
+
+def observe(entry: Any, value: float) -> None:
+    """Add a value to a metric of the kind `Mean`, as in `observe(st.mine.queue[v], length)`."""
+    entry[0] += value
+    entry[1] += 1.0
+
+
+def new_totals(spec: ProtocolSpec) -> dict[str, float]:
+    """Return the totals of a protocol's class at power-on. The result is empty for a declared protocol."""
+    totals: dict[str, float] = {}
+    if spec.objects is not None:
+        totals |= {f"count.{name}": 0 for name in spec.own_names(Count)}
+        totals |= {f"{part}.{name}": 0 for name in spec.own_names(Mean) for part in ("sum", "observations")}
+    return totals
+
+
+def add_to_total(totals: dict[str, float], part: str, name: object, amount: object) -> None:
+    """Add `amount` to the total `part.name`. Raises ProtocolBug for an unknown name, or an amount that is not finite."""
+    if not (isinstance(name, str) and (key := f"{part}.{name}") in totals):
+        call, kind = ("count", "Count") if part == "count" else ("observe", "Mean")
+        remedy = (
+            f'Write the name in quotes, as in self.{call}("retries", 1), '
+            f'or declare it in the class: metrics = {{"retries": {kind}()}}'
+        )
+        raise ProtocolBug(f"{name!r:.60} is not among the names that the class {call}s", remedy=remedy)
+    if not (isinstance(amount, int | float) and abs(amount) < 1e300):
+        raise ProtocolBug(f"{amount!r:.60} cannot be added to {name}", remedy="Give a finite number")
+    totals[key] += amount
+
+
+def totals_in_state(spec: ProtocolSpec, st: Any, nodes: Iterable[int]) -> dict[str, float]:
+    """Return the totals of a declared protocol, summed over these nodes."""
+    totals: dict[str, float] = {}
+    nodes = list(nodes)
+    for layer in spec.layers:
+        for field in fields(layer.state):
+            column = getattr(getattr(st, layer.key), field.name)
+            if isinstance(field.kind, Count):
+                totals[f"count.{field.name}"] = _sum([column[v] for v in nodes])
+            elif isinstance(field.kind, Mean):
+                totals[f"sum.{field.name}"] = _sum([column[v][0] for v in nodes])
+                totals[f"observations.{field.name}"] = _sum([column[v][1] for v in nodes])
+    return totals
+
+
+def _sum(values: list[Any]) -> float:
+    """Return the sum as an int if all values are whole. The engines then agree even if their types of entries differ."""
+    if not all(map(isfinite, values)):
+        return float("nan")
+    return sum(map(int, values)) if all(x == int(x) for x in values) else fsum(values)
+
+
+def own_values(spec: ProtocolSpec, totals: Mapping[str, float], kind: type) -> dict[str, float | None]:
+    """Return the protocol's metrics of the kind `Count` or `Mean` by name.
+
+    A mean without observations is None. So is a metric to which a declared protocol has added infinity or NaN.
+    """
+    values: dict[str, float | None] = {}
+    for name in spec.own_names(kind):
+        if kind is Count:
+            value = totals[f"count.{name}"]
+        else:
+            observations = totals[f"observations.{name}"]
+            value = totals[f"sum.{name}"] / observations if observations else float("nan")
+        values[name] = value if isfinite(value) else None
+    return values
+
+
+def own_columns(spec: ProtocolSpec, totals: Mapping[str, float]) -> dict[str, float | None]:
+    """Return all of the protocol's own metrics by column name, such as `count.retries`."""
+    return {
+        kind().column(name): value
+        for kind in (Count, Mean)
+        for name, value in own_values(spec, totals, kind).items()
+    }

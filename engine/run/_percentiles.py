@@ -1,0 +1,49 @@
+"""Computes percentiles, and defines the metrics such as `delay_s.p95` that hold percentiles of the delay."""
+
+import re
+from collections.abc import Iterable, Sequence
+from statistics import fmean
+
+USUAL = ("p50", "p90", "p95", "p99")
+"""The percentiles that reports list and that the web UI offers. A sweep can ask for any other percentile by name."""
+NAME_RULE = (
+    "delay_s.p and a number from 0 to 100 with at most three decimals, such as delay_s.p95 or delay_s.p99.9"
+)
+_NAME = re.compile(r"delay_s\.p(100|[1-9]?[0-9](\.[0-9]{0,2}[1-9])?)")
+
+
+def percentile(ordered: Sequence[float], percent: float) -> float:
+    """Return a percentile of sorted values, by linear interpolation between the two nearest ranks.
+
+    This is definition 7 of Hyndman and Fan (1996), which is also the default of NumPy, pandas, R and Spark.
+    """
+    rank, rest = divmod((len(ordered) - 1) * percent, 100)
+    k = int(rank)
+    if not rest or ordered[k] == ordered[k + 1]:
+        return ordered[k]
+    return ordered[k] * (1 - rest / 100) + ordered[k + 1] * (rest / 100)
+
+
+def is_percentile(name: str) -> bool:
+    """Return whether a metric is a percentile of the delay. Each percentile has only one valid spelling."""
+    return _NAME.fullmatch(name) is not None
+
+
+def delay_percentiles(delays_s: Iterable[float], metrics: Iterable[str]) -> dict[str, float | None]:
+    """Return the values of the `metrics` that are percentiles of the delay. They are None if there are no delays."""
+    percents = {name: float(found[1]) for name in metrics if (found := _NAME.fullmatch(name))}
+    ordered = sorted(delays_s) if percents else []
+    return {name: percentile(ordered, percent) if ordered else None for name, percent in percents.items()}
+
+
+def delay_summary(delays_s: Iterable[float]) -> dict[str, float | None]:
+    """Return the report's `delay_s`: the number of deliveries, and the mean, percentiles and maximum of their delays."""
+    ordered = sorted(delays_s)
+    if not ordered:
+        return {"deliveries": 0, **dict.fromkeys(("mean", *USUAL, "max"))}
+    values = {
+        "mean": fmean(ordered),
+        **{p: percentile(ordered, float(p[1:])) for p in USUAL},
+        "max": ordered[-1],
+    }
+    return {"deliveries": len(ordered), **{name: round(value, 9) for name, value in values.items()}}

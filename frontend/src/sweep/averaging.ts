@@ -1,0 +1,29 @@
+/** Explains under a chart how the values of single deliveries or observations become one value for a point. */
+import { count, plural } from '../util/format'
+import type { Measure } from './measures'
+import type { Cell } from './results'
+
+/** What each run computes its value from, by the first part of the metric's name. */
+const COMPUTED_FROM: ReadonlyMap<string, string> = new Map([
+  ['delay_s', 'deliveries'],
+  ['last_delivery_s', 'deliveries'],
+  ['mean', 'observations'],
+])
+
+/**
+ * Says that the values are not pooled, and counts the runs without a value. It is empty for other metrics.
+ * `seeds` is the number of runs at each point, or null while runs are still missing.
+ */
+export function averaging(
+  { name }: Pick<Measure, 'name'>,
+  cells: readonly Cell[],
+  seeds: number | null,
+): string {
+  const source = COMPUTED_FROM.get(name.split('.')[0] ?? '')
+  if (!source) return ''
+  const how = `Each run gives one value from its own ${source}, and means are taken over the runs.`
+  const runs = cells.length * (seeds ?? 0)
+  const missing = cells.reduce((left, { spread }) => left - spread.n, runs)
+  if (missing <= 0) return how
+  return `${how} Left out, because they had no ${source} or failed: ${count(missing)} of ${plural(runs, 'run')}.`
+}
