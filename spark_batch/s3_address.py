@@ -49,7 +49,7 @@ def is_s3(text: str) -> bool:
     return text.strip().lower().startswith("s3://")
 
 
-def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:
+def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:  # noqa: C901
     """Parse an S3 address. Its options override the environment variables in `env`. Raises: ScenarioError"""
 
     def refused(problem: str, allowed: str) -> ScenarioError:

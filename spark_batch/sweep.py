@@ -59,7 +59,7 @@ def run(args: Namespace) -> int:
         return _play(sweep, folder, args)
 
 
-def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
+def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:  # noqa: C901
     """Start Spark, run or resume the sweep in the claimed folder, print the outcome, and return the exit code."""
     if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder, sweep):
         advice = "To run it with this engine, give --out a new folder."

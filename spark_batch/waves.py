@@ -63,7 +63,7 @@ class Waves:
     def __exit__(self, *_: object) -> None:
         self._sent.close()
 
-    def play(self, numbers: Iterable[int], store: Store, poll: Callable[[], None] = lambda: None) -> None:
+    def play(self, numbers: Iterable[int], store: Store, poll: Callable[[], None] = lambda: None) -> None:  # noqa: C901
         """Simulate the chunks with these numbers, in about this order. After an error, the other waves are cancelled.
 
         `store` is called from the threads of the waves. `poll` is called here, after each wave and every POLL_S.

@@ -51,7 +51,7 @@ class WorkerError(ScenarioError):
         return f"{self.problem}. {self.allowed}."
 
 
-def check_workers(
+def check_workers(  # noqa: C901
     session: Session, tag: str, report: Callable[[str], None], is_cancelled: Callable[[], bool]
 ) -> None:
     """Wait without a time limit until workers accept tasks, and check their Python. `report` gets each new status.

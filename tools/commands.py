@@ -35,7 +35,7 @@ DOCS = "Build the documentation in build/docs, and the standalone HTML file that
 PAGE = "Build the standalone HTML file build/ringcast.html, and build/page for a static host."
 
 
-def main(argv: Sequence[str]) -> int:
+def main(argv: Sequence[str]) -> int:  # noqa: C901
     """Run one of the commands and return its exit code: 2 for what the user can mend, 1 for what we must."""
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # end what was started, as Ctrl-C does
     try:

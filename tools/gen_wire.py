@@ -70,7 +70,7 @@ def models() -> list[type[BaseModel]]:
     return [*client, *server, protocols.Protocol, CatalogueEntry, *api]
 
 
-def ts_type(schema: dict[str, Any]) -> str:
+def ts_type(schema: dict[str, Any]) -> str:  # noqa: C901
     """A JSON schema as a TypeScript type."""
     if "$ref" in schema:
         return str(schema["$ref"]).rsplit("/", 1)[1]

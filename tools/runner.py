@@ -25,7 +25,7 @@ from tools.summary import Summary
 _ORDER = ["ruff", "oxlint", "compiled", "python", "research", "check", "server", "spark", "released", "quick"]
 
 
-def run(
+def run(  # noqa: C901
     suites: Sequence[Suite], extra: Sequence[str] = (), *, again: bool = False, only_failed: bool = False
 ) -> int:
     """Run suites, print the failures and one closing line, and return 0 if everything passed.

@@ -205,7 +205,7 @@ def _print(report: CheckReport, file: Path) -> None:
         print(f"{goal.state:<13} {goal.title} {goal.sentence}".rstrip())
 
 
-def _print_result(report: CheckReport, file: Path) -> None:
+def _print_result(report: CheckReport, file: Path) -> None:  # noqa: C901
     """Print the failure and write its counterexample to `file`, or else print what was tested for each promise."""
     if (failure := report.failure) is not None:
         number = sum(promise.cases for promise in report.promises) + 1

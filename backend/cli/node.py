@@ -155,7 +155,7 @@ def _node(args: argparse.Namespace) -> int:
     return 0
 
 
-async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] | None) -> None:
+async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] | None) -> None:  # noqa: C901
     """Connect the node to standard input and output, or to the MQTT broker, until it is stopped."""
     loop, stop = asyncio.get_running_loop(), asyncio.Event()
     if sys.platform != "win32":

@@ -101,7 +101,7 @@ def add_to(commands: Any) -> None:
     link.set_defaults(run=_link)
 
 
-def _run(args: argparse.Namespace) -> int:
+def _run(args: argparse.Namespace) -> int:  # noqa: C901
     """Run `ringcast run`: simulate a scenario, and write its report and, if requested, its trace."""
     if lists_formats(args.options):
         list_formats()

@@ -55,7 +55,7 @@ class Guard:
         self.settings = settings = state.settings
         self.hosts = {host_name(host) for host in settings.allowed_hosts | own_names(state.host)}
 
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:  # noqa: C901
         if scope["type"] not in ("http", "websocket"):
             await self.app(scope, receive, send)
             return

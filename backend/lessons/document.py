@@ -228,7 +228,7 @@ class LessonFile:
         self._at += 1
         return lines
 
-    def _key(self, key: str, value: Text, line: str) -> None:
+    def _key(self, key: str, value: Text, line: str) -> None:  # noqa: C901
         step = self.steps[-1]
         keys = _KEYS_BY_FORMAT[self.format]
         match key:

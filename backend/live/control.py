@@ -63,7 +63,7 @@ def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
     session.post(lambda: handle(session, track, viewer, message))
 
 
-async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
+async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -> None:  # noqa: C901
     """Carry out a viewer's request, or send the viewer an error message. Call this in the session's task."""
     ref = getattr(message, "ref", None)
 

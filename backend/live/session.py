@@ -260,7 +260,7 @@ class Session(Actor):
 
     # --- time
 
-    def play_slice(self) -> bool:
+    def play_slice(self) -> bool:  # noqa: C901
         """Simulate one slice of the main track towards its target time. Return True if another slice is due at once."""
         playback, run = self.playback, self.run
         limit = self._hurry_limit()

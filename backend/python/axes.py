@@ -77,7 +77,7 @@ def _own_fields(base: Mapping[str, Any], varied: Mapping[str, Any]) -> dict[str,
     return fields
 
 
-def _read_inputs(
+def _read_inputs(  # noqa: C901
     base: Mapping[str, Any], converted: dict[str, Any], varied: Mapping[str, Any], converter: Converter
 ) -> None:
     """Convert the values of the axes `topology` and `mobility` in place, and add the topology to the `converted` base.

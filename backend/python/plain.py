@@ -52,7 +52,7 @@ class Converter:
                 document[name] = self.value(value, str(name))
         return document
 
-    def value(self, value: Any, path: str) -> Any:
+    def value(self, value: Any, path: str) -> Any:  # noqa: C901
         """Convert the value of the field at this path to JSON data. Raises: ScenarioError"""
         if path.count(".") > MAX_DEPTH:
             raise ScenarioError(path[:80], "…", f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")

@@ -288,7 +288,7 @@ class Link:
         if self._waiting or self._broadcasts:
             self._flush()
 
-    def _take(self, frame: bytes, address: Address) -> str | None:
+    def _take(self, frame: bytes, address: Address) -> str | None:  # noqa: C901
         """Handle a frame. Return the reason for dropping it, or None if it was accepted."""
         if len(frame) < OVERHEAD:
             return "not authentic"

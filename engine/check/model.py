@@ -188,7 +188,7 @@ class Model:
         elif event["do"] == "unsubscribe" and same:
             same[0].end = t
 
-    def _change_network(self, event: Event) -> None:
+    def _change_network(self, event: Event) -> None:  # noqa: C901
         match event["do"]:
             case "fail-node":
                 self.failed.add(event["node"])

@@ -68,7 +68,7 @@ class Interim(NamedTuple):
     is_worth: Callable[[Observed], bool]
 
 
-def play(
+def play(  # noqa: C901
     document: dict[str, Any],
     *,
     guarded: bool,
@@ -149,7 +149,7 @@ def _with_verdicts(seen: Observed, run: Run) -> Observed:
     return seen
 
 
-def _advance(
+def _advance(  # noqa: C901
     run: Run,
     seen: Observed,
     interim: Interim | None,

@@ -51,7 +51,7 @@ def brief_cases(
         yield story.publish_after_faults(fault, earlier, may_fail=Promise.NODE_FAILS in faults)
 
 
-def settled_cases(
+def settled_cases(  # noqa: C901
     spec: ProtocolSpec,
     promises: Sequence[Promise],
     seed: int,

@@ -121,7 +121,7 @@ def _in_general(expect: Expectation) -> str:
     }[expect.what]
 
 
-def _verdicts(
+def _verdicts(  # noqa: C901
     expect: Expectation, run: Run, seen: Observed, check_time: Callable[[], None]
 ) -> Iterator[Verdict]:
     if expect.what == "correct":

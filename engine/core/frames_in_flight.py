@@ -254,7 +254,7 @@ class FramesInFlight:
         self._hand_over(t, seq, v, kind, m, reached)
         return len(slots)
 
-    def _receivers(
+    def _receivers(  # noqa: C901
         self, x: int, t: float, slots: Sequence[int], clear: bool
     ) -> tuple[list[tuple[int, int]], int]:
         """Return the (node, slot) pairs that receive frame x, and 1 if a unicast frame is to be acknowledged, else 0.

@@ -155,7 +155,7 @@ class Simulator(SimulatorState):
 
     # --- running
 
-    def run(self, until: float, budget: int | None = None) -> bool:
+    def run(self, until: float, budget: int | None = None) -> bool:  # noqa: C901
         """Simulate all events up to and including time `until`. Return False if it stopped after `budget` events."""
         until = float(until)  # the digest treats times and numbers differently
         if self.pending_receivers is not None:
@@ -273,7 +273,7 @@ class Simulator(SimulatorState):
                 self.record_drop(t, seq, v, kind, w, FILTERED)
         return reached
 
-    def _receivers_of(self, t: float, seq: int, v: int, j: int, kind: int, m: Any) -> list[tuple[int, int]]:
+    def _receivers_of(self, t: float, seq: int, v: int, j: int, kind: int, m: Any) -> list[tuple[int, int]]:  # noqa: C901
         """Return the (node, slot) pairs that receive a frame, in slot order, and record the drops.
 
         This is determined before the first handler runs. Handlers cannot change it: they do not change links, and handlers

@@ -268,7 +268,7 @@ def _shifted(pointers: Any, j: int, by: int = 1) -> Any:
     return pointers + by if pointers >= j else pointers
 
 
-def corrupt(
+def corrupt(  # noqa: C901
     spec: ProtocolSpec,
     st: Any,
     stream: Stream,

@@ -80,7 +80,7 @@ def _structure(spec: ProtocolSpec) -> Iterator[Mistake]:
             yield Mistake(f"`{name}` is not a tuple of {kind.__name__}", remedy, at)
 
 
-def _promises(spec: ProtocolSpec) -> Iterator[Mistake]:
+def _promises(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
     """Yield errors in the fields of the protocol's `Promises`."""
 
     def mistake(field: str, expected: str, remedy: str) -> Mistake:
@@ -160,7 +160,7 @@ def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
             yield Mistake(problem, remedy, p.name)
 
 
-def _types(spec: ProtocolSpec) -> Iterator[Mistake]:
+def _types(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
     """Yield errors in the state and message classes: their fields, axes, gates and shapes."""
     sizes = [p.name for p in (*spec.all_params(), *LIMITS) if p.kind == "int"]
     for layer in spec.layers:
@@ -247,7 +247,7 @@ def _depth(hint: Any) -> int:
     return 1 + _depth(get_args(hint)[0]) if get_origin(hint) is list else 0
 
 
-def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:
+def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
     """Yield errors in the rules: wrong arguments, invalid periods, and messages without exactly one handler."""
     periods = [p.name for p in spec.all_params() if p.kind in ("int", "float") and p.lo > 0]
     handled = Counter(m for layer in spec.layers for m in layer.on)

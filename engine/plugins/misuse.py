@@ -141,7 +141,7 @@ class _Function:
             return "NONE"
         return self._meaning(x) or (NUMBER if self._is_no_node(x) else "")
 
-    def mistakes(self, *, shrinks: bool) -> Iterator[Mistake]:
+    def mistakes(self, *, shrinks: bool) -> Iterator[Mistake]:  # noqa: C901
         """Yield (line, problem, remedy) for each misuse in the function.
 
         `shrinks` means that the file may drop an entry of a row for each new entry, so that the row keeps its size.

@@ -116,7 +116,7 @@ def words_for(table: tuple[tuple[str, str, str], ...], text: str) -> Words | Non
     return next((Words(*words) for pattern, *words in table if re.search(pattern, text)), None)
 
 
-def _at_run_time(error: BaseException, at: TracebackType) -> Words:
+def _at_run_time(error: BaseException, at: TracebackType) -> Words:  # noqa: C901
     """Explain an exception that running code has raised, according to its type."""
     frame, text = at.tb_frame, str(error)
     quoted = next(iter(re.findall(r"'([\w.]+)'", text)), "")

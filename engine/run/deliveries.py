@@ -153,7 +153,7 @@ class DeliveryLog:
         """Record the first delivery of a publication to node v."""
         entry.delivered[v] = (t, hops if self._all_carry and hops < UNTRACED else None)
 
-    def feed(self, record: Record, delivered_hops: Mapping[tuple[int, int], int] | None = None) -> None:
+    def feed(self, record: Record, delivered_hops: Mapping[tuple[int, int], int] | None = None) -> None:  # noqa: C901
         """Update the log with one SEND, RECV, DELIVER or ROUTE record of the trace. Other records are ignored.
 
         Hops that a copy has counted itself, in its message or in `delivered_hops`, replace those that the trace suggests.

@@ -111,7 +111,7 @@ class Run(DeprecatedMembers):
     # --- time
 
     @blames_plugin
-    def advance(self, until: float, budget: int | None = None) -> bool:
+    def advance(self, until: float, budget: int | None = None) -> bool:  # noqa: C901
         """Simulate until virtual time `until`. Return False if it stopped earlier, after about `budget` engine events.
 
         It always completes the current instant, so that a run is always in the same state at the same time.

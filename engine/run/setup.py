@@ -133,7 +133,7 @@ class Setup:
             return False
         return True
 
-    def simulate(
+    def simulate(  # noqa: C901
         self,
         engine: str | Callable[[Model], Simulation],
         compiling: Callable[[str], None] | None,

@@ -29,7 +29,7 @@ SUPPORTED_ROLES = (Role.ROOT, Role.SHORTCUTS, Role.CHANNELS)
 """Parameters with these roles may differ from their defaults, and so may periods and leases, which do not matter here."""
 
 
-def check_routes(scenario: Scenario) -> None:
+def check_routes(scenario: Scenario) -> None:  # noqa: C901
     """Raise ScenarioError if the scenario uses anything that the static kernels do not support."""
     name, radio = scenario.protocol.name, scenario.radio
     if name not in WAYS:

@@ -66,7 +66,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
     return parts
 
 
-def _faults(promise: Promise, case: Case) -> Iterator[Fault]:
+def _faults(promise: Promise, case: Case) -> Iterator[Fault]:  # noqa: C901
     """All single faults of one kind in a network."""
 
     def event(do: str, t: float = 0, **fields: object) -> Event:

@@ -28,7 +28,7 @@ def subscribed(case: Case, nodes: Sequence[str], wanted: Event = CHANNELS[0]) ->
     return extended(case, (request(0, "subscribe", node, wanted) for node in nodes))
 
 
-def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
+def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:  # noqa: C901
     """A job for each script."""
     pair, line = setting.network(PAIR), setting.network(LINE)
     shapes = [line] if setting.task.trees else [line, setting.network(TRIANGLE)]

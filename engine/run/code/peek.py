@@ -87,7 +87,7 @@ def _attributes(value: Any) -> dict[str, Any]:
     return found
 
 
-def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, depth: int = 0) -> str:
+def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, depth: int = 0) -> str:  # noqa: C901
     """The value in about `room` letters. `number` gives the text of an integer, also within a list."""
 
     def inner(entry: Any, free: int = room) -> str:

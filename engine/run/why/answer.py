@@ -247,7 +247,7 @@ def _can_be_saved(hop: Hop) -> bool:
     return hop.outcome in CAN_BE_SAVED or (hop.outcome == "dead-node" and hop.is_routed)
 
 
-def _with_lost_messages(
+def _with_lost_messages(  # noqa: C901
     run: Run, publication: Publication, story: Story, until: float, *, further: bool = False
 ) -> dict[int, int]:
     """Who gets the publication if its lost messages arrive after all: each node with the last of these on its way.

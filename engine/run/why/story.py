@@ -66,7 +66,7 @@ class Story:
         return any(hop.end is None for hop in self.hops)
 
 
-def read(records: Iterable[Record], kinds: Collection[int], number: int | None) -> Story:
+def read(records: Iterable[Record], kinds: Collection[int], number: int | None) -> Story:  # noqa: C901
     """The story of a publication, or of all messages of these kinds.
 
     `kinds`, whose records must all be there, are then those of messages that carry a publication.
