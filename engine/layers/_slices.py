@@ -1,4 +1,4 @@
-"""Operations on a part of a row, for tables with hundreds of entries. Rules and judges of both engines may call them.
+"""Compares and moves ranges of entries in long rows. Rules and judges of both engines may call these functions.
 
 Slices make them many times faster than loops in Python. Compiled code has no slices, so it runs the equivalent loops in
 `engine.compiled.slices` instead. All indices must lie within their rows.
@@ -20,7 +20,7 @@ def is_ascending(row: list[int], begin: int, end: int) -> bool:
 
 
 def end_of_run(row: list[int], begin: int, end: int) -> int:
-    """The first index after `begin` that holds another value, or `end` if there is none before it."""
+    """Return the first index after `begin` whose value differs from `row[begin]`, or `end` if there is none before it."""
     value, k = row[begin], begin + 1
     if k < end and row[k] == value:
         guess = bisect_right(row, value, k, end)  # correct if the row is sorted

@@ -1,4 +1,4 @@
-"""Advertisements on the spanning tree: a broker knows behind which link somebody publishes what.
+"""Spreads advertisements over the spanning tree, so that a broker knows which link leads to which publishers.
 
 An advertisement is a set of attribute hashes, as 31 bits. It may cover more than its publisher publishes, never less. A
 filter overlaps it if the filter's key is in the set. A node's entry for itself is its own advertisement, with the time at
@@ -37,19 +37,19 @@ ADVERTISEMENTS = Param(
 
 
 class Adv(NamedTuple):
-    """Node `who` publishes events with these keys."""
+    """Announces that node `who` publishes events with these keys."""
 
     who: Annotated[int, NodeId("publisher")]
     keys: Annotated[int, Int("keys", 0, (1 << BITS) - 1)]
 
 
 def overlaps(st: Any, keys: int, f: int) -> bool:
-    """Whether a filter can match an event with these keys."""
+    """Whether filter f can match an event with these keys, which are given as bits."""
     return key_of(st, f) != NONE and keys >> key_of(st, f) % BITS & 1 == 1
 
 
 def is_advertised_behind(st: Any, v: int, j: int, f: int) -> bool:
-    """Whether a publisher behind slot j may have events for a filter."""
+    """Whether a publisher behind slot j of node v has advertised events that may match filter f."""
     for who in range(st.env.n):
         if (
             who != v
@@ -61,7 +61,7 @@ def is_advertised_behind(st: Any, v: int, j: int, f: int) -> bool:
 
 
 def advertise(st: Any, net: Net, v: int, event: int) -> bool:
-    """Add an event to the own advertisement; returns whether its keys are established."""
+    """Add the keys of an event to v's advertisement, and return whether all of them are already established."""
     table, keys = st.filters, 0
     for i in range(len(st.content.keys[event])):
         if st.content.keys[event][i] != NONE:
@@ -74,14 +74,14 @@ def advertise(st: Any, net: Net, v: int, event: int) -> bool:
 
 
 def spread_advertisement(st: Any, net: Net, v: int, back: int, who: int) -> None:
-    """Send what v knows of a publisher over every link of the tree, but not back."""
+    """Send v's copy of the advertisement of node `who` over every tree link except slot `back`."""
     for j in slots(st, v):
         if j != back and is_tree(st, v, j) and st.filters.advertised[v][who] != 0:
             net.unicast(v, j, Adv(who, st.filters.advertised[v][who]))
 
 
 def take_advertisement(st: Any, net: Net, v: int, j: int, m: Adv) -> int:
-    """Keep an advertisement and pass it on; returns its keys that are new behind slot j.
+    """Store and forward an advertisement, and return those of its keys that are new behind slot j, as bits.
 
     Within half a lease an entry only grows, so that no ADV goes round a cycle while the tree is being repaired.
     """
@@ -98,7 +98,10 @@ def take_advertisement(st: Any, net: Net, v: int, j: int, m: Adv) -> int:
 
 
 def age_advertisements(st: Any, v: int, now: float) -> None:
-    """Forget those that were not renewed, or in the future, which only a fault can have written. Establish the own."""
+    """Delete expired advertisements, and mark v's own keys as established if they have not grown for one lease.
+
+    An advertisement with a time in the future is deleted too, because only a memory fault can have written it.
+    """
     for who in range(st.env.n):
         age = now - st.filters.advertised_s[v][who]
         if age < 0.0 or (who != v and age > st.par.forget_s):
@@ -108,7 +111,11 @@ def age_advertisements(st: Any, v: int, now: float) -> None:
 
 
 def count_wrong_advertisements(st: Any, truth: Truth, wrong: Any) -> None:
-    """Every node knows the established keys in its part, behind the right link, and none that are not advertised."""
+    """Add each node's incorrect advertisements to `wrong`.
+
+    For each publisher in its partition, a node must know all established keys, no keys that are not advertised, and the
+    link towards the publisher.
+    """
     table = st.filters
     for node in range(st.env.n):
         for who in range(st.env.n if truth.alive[node] else 0):

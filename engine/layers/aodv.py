@@ -1,12 +1,12 @@
-"""AODV: routes to single nodes, which are looked for when they are needed. Other layers send through it.
+"""The AODV layer finds routes to single nodes on demand. Higher layers send their events through it.
 
 Source: RFC 3561. A layer above sends its node a `Send`, and the other node's layer gets an `Arrived`.
 
-  RREQ   who knows a way to `target`? It floods the network, at first only a few hops, and leaves ways back
-  RREP   the answer, by that way back
-  RERR   the sender no longer has a way to these nodes
-  HELLO  every period, from nodes that carry events; a next hop that is silent for two periods is gone
-  ECHO   to a neighbour that did not acknowledge a message, and back: does the link work both ways again?
+    RREQ   asks for a route to `target`; it floods the network, at first only a few hops, and leaves reverse routes
+    RREP   the reply, which follows the reverse route
+    RERR   the sender no longer has a route to these nodes
+    HELLO  every period, from nodes that carry events; a next hop that is silent for two periods counts as lost
+    ECHO   to a neighbour that did not acknowledge a message, and back; it tests whether the link works both ways again
 
 This module forwards events. `aodv_discovery` finds routes, and `aodv_routes` keeps them. Stabilises: no. The deviations
 from the RFC are listed in engine/protocols/aodv.py.
@@ -84,14 +84,17 @@ __all__ = ["AODV_LAYER", "AodvState", "Arrived", "Send"]
 __all__ += ["BUSY_S", "NODE_TRAVERSAL_S", "NUMBER", "PATH_DISCOVERY_S", "RREQ_RETRIES"]
 __all__ += ["TTL_INCREMENT", "TTL_START", "TTL_THRESHOLD", "raised"]
 
-MOST_STORED = 1 << 20  # in the whole network: automatic stores do not grow beyond that
-DETOURS = 1.25  # times the longest route at the start; repeated requests and the routes back allow for more
+MOST_STORED = 1 << 20  # events in the whole network; automatically sized stores do not grow beyond this
+DETOURS = 1.25  # the factor by which a route may exceed the longest route at the start; repeated requests allow for more
 
 # --- neighbours
 
 
 def hello(st: AodvState, net: Net, v: int) -> None:
-    """Every period: give up silent next hops. On an active route send a HELLO, unless a request did that job (§6.9)."""
+    """Every period: break the links to silent next hops, and send a HELLO if v is on an active route (§6.9).
+
+    No HELLO is needed if v has broadcast a route request in this period.
+    """
     a = st.aodv
     clean(st, net, v)
     for j in range(len(a.heard[v])):
@@ -108,7 +111,7 @@ def on_hello(st: AodvState, net: Net, v: int, j: int, m: Hello) -> None:
 
 
 def clean(st: AodvState, net: Net, v: int) -> None:
-    """Drop expired routes, and what only a memory fault writes: times too far ahead, and waits without a timeout."""
+    """Delete expired routes, and repair what only a memory fault writes: times too far ahead, and endless waits."""
     a, now = st.aodv, net.now()
     horizon = now + delete_s(st)
     if a.reboot_s[v] > now:
@@ -146,7 +149,7 @@ def on_send(st: AodvState, net: Net, v: int, j: int, m: Send) -> None:
 
 
 def pass_on(st: AodvState, net: Net, v: int, m: Data) -> None:
-    """Send an event to the next hop. Without a route it waits, in the place of the oldest (§6.3, §6.12)."""
+    """Send an event to the next hop. Without a route, store the event and start a route discovery (§6.3, §6.12)."""
     a, w, j = st.aodv, m.target, st.aodv.next[v][m.target]
     if j != NONE and is_silent(st, net, v, j):
         break_link(st, net, v, j)
@@ -167,6 +170,7 @@ def pass_on(st: AodvState, net: Net, v: int, m: Data) -> None:
 
 
 def on_data(st: AodvState, net: Net, v: int, j: int, m: Data) -> None:
+    """Renew the routes that the event has used, and hand it to the layer above or relay it."""
     a, w = st.aodv, m.target
     a.heard[v][j], a.active_s[v] = net.now(), net.now()
     renew(st, net, v, j, a.peer[v][j])
@@ -179,12 +183,12 @@ def on_data(st: AodvState, net: Net, v: int, j: int, m: Data) -> None:
 
 
 def relay(st: AodvState, net: Net, v: int, m: Data) -> None:
-    """Pass on the event of another node. Without a route tell the neighbours, once for each search (§6.11 (ii))."""
+    """Forward the event of another node. Without a route, broadcast a RERR, once for each search (§6.11 (ii))."""
     a, w, rebooting = st.aodv, m.target, is_rebooting(st, net, v)
     a.used_s[v][w] = net.now()
     remember(st, net, v, w)
     if m.ttl <= 1 and has_route(st, net, v, w):
-        give_up(st, net, v, w, 0)  # it is too long, or a loop
+        give_up(st, net, v, w, 0)  # the route is too long, or has a loop
     if rebooting:
         a.reboot_s[v] = net.now()  # §6.13
     if rebooting or (not has_route(st, net, v, w) and a.radius[v][w] == 0):
@@ -197,7 +201,7 @@ def relay(st: AodvState, net: Net, v: int, m: Data) -> None:
 
 
 def on_data_back(st: AodvState, net: Net, v: int, j: int, m: Data) -> None:
-    """§6.10: the next hop did not acknowledge an event. It takes another route."""
+    """Handle an event that the next hop did not acknowledge: break the link, and try another route (§6.10)."""
     st.aodv.failed_s[v][j] = net.now()
     break_link(st, net, v, j)
     if m.target not in (v, NONE):
@@ -205,12 +209,15 @@ def on_data_back(st: AodvState, net: Net, v: int, j: int, m: Data) -> None:
 
 
 def diameter_needed(demand: Demand) -> int:
-    """No route passes a node twice. In a large network, routes are much shorter than that."""
+    """Return the automatic value of `diameter`, in hops.
+
+    No route passes a node twice, and in a large network routes are much shorter than that bound.
+    """
     return min(demand.nodes + demand.joins - 1, max(MOST_HOPS, 2 * demand.longest_route))
 
 
 def factor_needed(demand: Demand) -> int:
-    """NET_TRAVERSAL_TIME of §10 from the diameter and the radio, as a multiple of the RFC's default.
+    """Return the automatic `timeout_factor`: the NET_TRAVERSAL_TIME (§10) needed, as a multiple of the RFC's default.
 
     The default suffices for twice its 2.8 s, because the first repetition of a request renews the routes back.
     """
@@ -219,18 +226,18 @@ def factor_needed(demand: Demand) -> int:
 
 
 def events_waiting(demand: Demand) -> int:
-    """The most events that wait at a node: one for each subscriber of all that is published while it looks for them."""
+    """Return the automatic size of the store: an entry for each subscriber and each event published during a search."""
     subscribers = min(demand.subscriptions, demand.nodes + demand.joins)
     factor = max(demand.params["timeout_factor"], factor_needed(demand))
     wait_s = SEARCH_S * factor + subscribers * SEARCH_REQUESTS / RREQ_RATELIMIT
     return min(demand.publications_within(wait_s) * subscribers, MOST_STORED // demand.nodes)
 
 
-# --- for readers
+# --- the inspector
 
 
 def facts(st: AodvState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     a = st.aodv
     known = [name(w) for w in range(st.env.n) if a.next[v][w] != NONE]
     sought = [name(w) for w in range(st.env.n) if a.radius[v][w] > 0]
@@ -241,7 +248,7 @@ def facts(st: AodvState, v: int, name: Callable[[int], str]) -> list[tuple[str, 
 
 
 def table(st: AodvState, v: int, channel: int, now: float) -> dict[str, Any]:
-    """The routes of node v, and how many events wait for one."""
+    """Return the inspector's table of node v's routes, with the number of events that wait for each route."""
     a = st.aodv
     owed = Counter(a.owed[v])
     rows: list[tuple[int, int, tuple[Any, ...]]] = []

@@ -1,4 +1,4 @@
-"""AODV's route discovery: searches in expanding rings, requests and replies. Sections are of RFC 3561."""
+"""Implements AODV's route discovery with expanding rings of requests. Section numbers refer to RFC 3561."""
 
 from engine.core.declare import NONE, Net
 from engine.core.search import where
@@ -41,7 +41,7 @@ from engine.layers.event_store import LARGEST
 
 
 def start_search(st: AodvState, net: Net, v: int, w: int) -> None:
-    """§6.4: begin a little beyond the last known distance."""
+    """Start a route discovery for node w, with a radius slightly above the last known distance (§6.4)."""
     a = st.aodv
     radius = TTL_START if known_number(st, net, v, w) == NONE else a.hops[v][w] + TTL_INCREMENT
     a.radius[v][w], a.retries[v][w], a.due_s[v][w] = min(radius, st.par.diameter), 0, net.now()
@@ -49,7 +49,7 @@ def start_search(st: AodvState, net: Net, v: int, w: int) -> None:
 
 
 def abandon_search(st: AodvState, v: int, w: int) -> None:
-    """§6.3: drop the events that wait for w."""
+    """End the route discovery for node w, and drop the events that wait for it (§6.3)."""
     st.aodv.radius[v][w], st.aodv.waiting[v][w] = 0, 0
     owed = st.aodv.owed[v]
     for k in where(owed, w):
@@ -62,7 +62,7 @@ def is_due(st: AodvState, net: Net, v: int, w: int, radius: int) -> bool:
 
 
 def on_search(st: AodvState, net: Net, v: int, j: int, m: Search) -> None:
-    """§6.3: send a request, or wait if there were too many in this second."""
+    """Broadcast a route request, or postpone it if v is rebooting or has reached its rate limit (§6.3)."""
     a, w, now = st.aodv, m.target, net.now()
     if not is_due(st, net, v, w, m.radius):
         return
@@ -80,13 +80,13 @@ def on_search(st: AodvState, net: Net, v: int, j: int, m: Search) -> None:
 
 
 def ring_traversal_s(st: AodvState, radius: int) -> float:
-    """RING_TRAVERSAL_TIME of §10. The time of a hop follows from the network's traversal time and its diameter."""
+    """Return RING_TRAVERSAL_TIME (§10). The time of a hop follows from the network's traversal time and diameter."""
     hop_factor = max(1.0, stretch(st) * NET_DIAMETER / max(NET_DIAMETER, st.par.diameter))
     return float(min(hop_factor * traversal_s(radius + 2), stretch(st) * traversal_s(NET_DIAMETER)))
 
 
 def on_wait(st: AodvState, net: Net, v: int, j: int, m: Wait) -> None:
-    """No answer so far: ask farther away, at last everywhere and some more times. Then drop what waits."""
+    """Handle a request that got no reply: widen the search, then repeat it network-wide, and finally abandon it."""
     a, w = st.aodv, m.target
     if not is_due(st, net, v, w, m.radius):
         return
@@ -101,11 +101,14 @@ def on_wait(st: AodvState, net: Net, v: int, j: int, m: Wait) -> None:
     net.after(v, 0.0, Search(w, a.radius[v][w]))
 
 
-# --- the others
+# --- the nodes that receive requests and replies
 
 
 def is_new_request(st: AodvState, net: Net, v: int, origin: int, request: int) -> bool:
-    """§6.5: whether v sees a request for the first time. Bit k of the window stands for the k-th before the latest."""
+    """Record a route request, and return whether v sees it for the first time (§6.5).
+
+    Bit k of `window` stands for the k-th request before the latest request of that origin.
+    """
     a, latest = st.aodv, st.aodv.seen[v][origin]
     if not is_within(net, a.seen_s[v][origin], PATH_DISCOVERY_S * stretch(st)):
         a.seen[v][origin], a.window[v][origin] = request, 0
@@ -121,7 +124,7 @@ def is_new_request(st: AodvState, net: Net, v: int, origin: int, request: int) -
 
 
 def on_rreq(st: AodvState, net: Net, v: int, j: int, m: Rreq) -> None:
-    """§6.5, §6.6: note the way back, and answer or pass the request on."""
+    """Store the reverse route, and then answer or forward the request (§6.5, §6.6)."""
     a, w = st.aodv, m.target
     if not admit(st, net, v, j) or NONE in (m.origin, w) or m.origin == v:
         return
@@ -148,18 +151,18 @@ def on_rreq(st: AodvState, net: Net, v: int, j: int, m: Rreq) -> None:
 
 
 def my_route_ms(st: AodvState) -> int:
-    """MY_ROUTE_TIMEOUT of §10."""
+    """Return MY_ROUTE_TIMEOUT (§10), the lifetime of a route in its destination's reply."""
     return int(MY_ROUTE_MS * stretch(st))
 
 
 def can_offer(st: AodvState, net: Net, v: int, w: int, origin: int) -> bool:
-    """Whether v lies between two nodes: it has routes to both, through different neighbours."""
+    """Whether v can offer `origin` a route to w: it has routes to both nodes, through different neighbours."""
     has_both = has_route(st, net, v, w) and has_route(st, net, v, origin)
     return has_both and st.aodv.next[v][w] != st.aodv.next[v][origin]
 
 
 def offer(st: AodvState, net: Net, v: int, w: int, origin: int) -> None:
-    """§6.6.2, §6.7: send v's route to w towards `origin`, with the lifetime that remains."""
+    """Send a RREP with v's route to w and its remaining lifetime towards `origin` (§6.6.2, §6.7)."""
     a, back = st.aodv, st.aodv.next[v][origin]
     lifetime_ms = min(int(1000.0 * (a.until[v][w] - net.now()) + 0.5), my_route_ms(st))
     a.used_s[v][w], a.answered[v][w] = net.now(), origin
@@ -168,7 +171,7 @@ def offer(st: AodvState, net: Net, v: int, w: int, origin: int) -> None:
 
 
 def on_rrep(st: AodvState, net: Net, v: int, j: int, m: Rrep) -> None:
-    """§6.7: take the route, and pass it on if it is new to v or to the origin."""
+    """Store the route of a reply, and forward the reply if the route is new to v or to the origin (§6.7)."""
     a, w = st.aodv, m.target
     a.heard[v][j], a.failed_s[v][j] = net.now(), NEVER  # a neighbour that answers has heard v
     is_better = learn(st, net, v, j, w, m.number, m.hops + 1, m.lifetime_ms / 1000.0)
@@ -187,6 +190,6 @@ def is_late(st: AodvState, net: Net, v: int, origin: int) -> bool:
 
 
 def on_rrep_back(st: AodvState, net: Net, v: int, j: int, m: Rrep) -> None:
-    """§6.8: the link may work in one direction only. The next request must come another way."""
+    """Blacklist a neighbour that did not acknowledge a RREP, because the link may work in one direction only (§6.8)."""
     st.aodv.failed_s[v][j] = net.now()
     break_link(st, net, v, j)

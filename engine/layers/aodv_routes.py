@@ -1,4 +1,4 @@
-"""AODV's routing table: which routes a node takes, how long they last, and how they break. Sections are of RFC 3561.
+"""Maintains AODV's routing table, in which routes are stored, expire and break. Section numbers refer to RFC 3561.
 
 A route is active until it expires or breaks. Then it is invalid, and its sequence number counts as one higher. So no node
 that still routes through this one can offer it a route, which would be a loop. After the delete period it is forgotten.
@@ -25,22 +25,22 @@ from engine.layers.event_store import LARGEST, oldest_for
 
 
 def is_within(net: Net, since: float, seconds: float) -> bool:
-    """Whether a moment is at most so long ago."""
+    """Whether the time `since` lies within the last `seconds` seconds."""
     return 0.0 <= net.now() - since <= seconds
 
 
 def traversal_s(hops: int) -> float:
-    """The time for so many hops, there and back."""
+    """Return the time in seconds for a round trip over this number of hops."""
     return 2.0 * NODE_TRAVERSAL_S * hops
 
 
 def stretch(st: AodvState) -> float:
-    """The factor for the times of §10 that must outlast a round trip through the network."""
+    """Return the factor for those times of §10 that must outlast a round trip through the network."""
     return float(st.par.timeout_factor)
 
 
 def delete_s(st: AodvState) -> float:
-    """DELETE_PERIOD of §10."""
+    """Return DELETE_PERIOD (§10), the time in seconds for which a node remembers an invalid route."""
     return float(5.0 * max(ACTIVE_ROUTE_S * stretch(st), st.par.hello_s))
 
 
@@ -57,16 +57,17 @@ def is_rebooting(st: AodvState, net: Net, v: int) -> bool:
 
 
 def raised(number: int) -> int:
+    """Return the next sequence number, which rolls over to 0."""
     return (number + 1) & LARGEST
 
 
 def is_newer(number: int, other: int) -> bool:
-    """Whether a number is ahead of another. Each is ahead of NONE."""
+    """Whether the sequence number `number` is newer than `other`. Every number is newer than NONE."""
     return number != NONE and (other == NONE or 0 < (number - other) & LARGEST <= LARGEST // 2)
 
 
 def known_number(st: AodvState, net: Net, v: int, w: int) -> int:
-    """The oldest sequence number that v accepts for a route to w; NONE: any."""
+    """Return the oldest sequence number that v accepts for a route to w, or NONE if it accepts any."""
     if has_route(st, net, v, w):
         return st.aodv.number[v][w]
     return raised(st.aodv.number[v][w]) if net.now() < st.aodv.until[v][w] + delete_s(st) else NONE
@@ -89,9 +90,9 @@ def learn(
     hops: int,
     lifetime_s: float = ACTIVE_ROUTE_S,
 ) -> bool:
-    """Slot j leads to w. Take that way if it is newer, or as new and shorter (§6.2, §6.7); returns whether it was.
+    """Offer v a route to w through slot j. Store it if it is newer, or as new and shorter, and return whether it was.
 
-    What w says of itself is never stale (§6.9).
+    See §6.2 and §6.7. A route of one hop comes from w itself, so it is never stale (§6.9).
     """
     a = st.aodv
     if w in (v, NONE) or lifetime_s <= 0.0:
@@ -113,19 +114,19 @@ def learn(
 
 
 def renew(st: AodvState, net: Net, v: int, j: int, w: int) -> None:
-    """§6.2: the route to w stays active if it leads through slot j, which is in use."""
+    """Extend the lifetime of v's route to w, if that route is active and leads through slot j (§6.2)."""
     if w != NONE and st.aodv.next[v][w] == j and has_route(st, net, v, w):
         st.aodv.until[v][w] = max(st.aodv.until[v][w], net.now() + ACTIVE_ROUTE_S)
 
 
 def remember(st: AodvState, net: Net, v: int, w: int) -> None:
-    """§6.11: a neighbour may still route to w through v, so the delete period of an invalid route begins anew."""
+    """Restart the delete period of an invalid route to w, because a neighbour may still route through v (§6.11)."""
     if w != NONE and known_number(st, net, v, w) != NONE:
         st.aodv.until[v][w] = max(st.aodv.until[v][w], net.now())
 
 
 def send_waiting(st: AodvState, net: Net, v: int, w: int) -> None:
-    """There is a route to w: send the oldest event that waits for it. The others follow one by one."""
+    """Send the oldest event that was waiting for a route to w. Each event that is sent triggers the next event."""
     a = st.aodv
     k = oldest_for(a, v, w) if a.waiting[v][w] == 1 else NONE
     if k == NONE:
@@ -150,7 +151,7 @@ def is_silent(st: AodvState, net: Net, v: int, j: int) -> bool:
 
 
 def admit(st: AodvState, net: Net, v: int, j: int) -> bool:
-    """§6.8: whether a broadcast from slot j counts. A neighbour on the blacklist gets an echo request instead (§6.10)."""
+    """Return whether v accepts a broadcast from slot j (§6.8). A blacklisted neighbour gets an ECHO instead (§6.10)."""
     a = st.aodv
     a.heard[v][j] = net.now()
     if not is_within(net, a.failed_s[v][j], SEARCH_S * stretch(st)):
@@ -162,14 +163,14 @@ def admit(st: AodvState, net: Net, v: int, j: int) -> bool:
 
 
 def on_echo(st: AodvState, net: Net, v: int, j: int, m: Echo) -> None:
-    """Only a neighbour that has just heard v sends either kind, so the link works both ways."""
+    """Take the sender off the blacklist, and answer a request. Only a neighbour that has just heard v sends an ECHO."""
     st.aodv.heard[v][j], st.aodv.failed_s[v][j] = net.now(), NEVER
     if m.reply == 0:
         net.unicast(v, j, Echo(1))
 
 
 def break_link(st: AodvState, net: Net, v: int, j: int) -> None:
-    """§6.11 (i): give up all routes through slot j."""
+    """Invalidate all routes through slot j, and broadcast a RERR if other nodes use them (§6.11 (i))."""
     a, size = st.aodv, 0
     for w in where(a.next[v], j):
         if has_route(st, net, v, w):
@@ -179,7 +180,7 @@ def break_link(st: AodvState, net: Net, v: int, j: int) -> None:
 
 
 def give_up(st: AodvState, net: Net, v: int, w: int, size: int) -> int:
-    """Invalidate the route to w, and note w for the next RERR if it has precursors; returns the number of nodes noted."""
+    """Invalidate the route to w, and list w for the next RERR if the route has precursors. Return the list's new size."""
     a = st.aodv
     a.next[v][w], a.until[v][w] = NONE, net.now()
     if is_within(net, a.used_s[v][w], ACTIVE_ROUTE_S):
@@ -189,6 +190,7 @@ def give_up(st: AodvState, net: Net, v: int, w: int, size: int) -> int:
 
 
 def on_rerr(st: AodvState, net: Net, v: int, j: int, m: Rerr) -> None:
+    """Invalidate the listed routes that lead through the sender, and report them to their precursors."""
     st.aodv.heard[v][j] = net.now()
     size = 0
     for i in range(m.size):

@@ -1,4 +1,4 @@
-"""The state, the messages and the constants (RFC 3561 §10) of AODV: see engine.layers.aodv."""
+"""Declares the state, the messages and the constants (RFC 3561 §10) of `engine.layers.aodv`."""
 
 from typing import Annotated, NamedTuple, Protocol
 
@@ -27,9 +27,11 @@ MY_ROUTE_MS = 6000
 SEARCH_S, SEARCH_REQUESTS = 22.0, 7  # of a search that finds nothing; the blacklist lasts as long (§6.8)
 ECHO_S = 0.2  # between two echo requests to a neighbour
 HELLO_LOSS = 2.2  # periods: two, which jitter makes up to a tenth longer
-BUSY_S = 0.1  # between two looks whether another request is allowed
+BUSY_S = 0.1  # between two checks whether the rate limit allows another request
 TTL_START, TTL_INCREMENT, TTL_THRESHOLD, NET_DIAMETER = 1, 2, 7, 35
-MOST_HOPS = 255  # that a fault writes, and of an automatic diameter unless routes are longer
+MOST_HOPS = (
+    255  # the largest hop count that a fault writes, and the automatic diameter unless routes are longer
+)
 RREQ_RETRIES, RREQ_RATELIMIT = 2, 10
 WINDOW = 31  # requests of one origin that a node tells apart
 NUMBER = Int("sequence number", 0, LARGEST)
@@ -38,7 +40,7 @@ CUT_SHORT = Overflows("route requests or events reached the hop limit", paramete
 
 
 class Aodv(NamedTuple):
-    """A node's route to every other, its searches, and what waits for a route."""
+    """A node's routes to all other nodes, its route discoveries, and the events that wait for a route."""
 
     peer: Annotated[Table[int], "slot", Input("neighbour", 0, "node")]
     heard: Annotated[Table[float], "slot", Seconds("Last heard", start=NEVER)]
@@ -93,14 +95,14 @@ class Arrived(NamedTuple):
 
 
 class Search(NamedTuple):
-    """To oneself: send a request for this node."""
+    """A timer message that makes the node send a route request for `target`."""
 
     target: Annotated[int, NodeId("to")]
     radius: Annotated[int, Int("hops", 0, MOST_HOPS)]
 
 
 class Wait(NamedTuple):
-    """To oneself: there was time enough for an answer."""
+    """A timer message: the wait for a route reply has timed out."""
 
     target: Annotated[int, NodeId("to")]
     radius: Annotated[int, Int("hops", 0, MOST_HOPS)]
@@ -152,7 +154,7 @@ class Hello(NamedTuple):
 
 
 class Echo(NamedTuple):
-    """Does the neighbour hear the sender? Or the reply: it does."""
+    """Tests whether a neighbour hears the sender, or confirms it if `reply` is set."""
 
     reply: Annotated[int, Flag("reply")]
 

@@ -1,4 +1,4 @@
-"""What an application asks of its node, the same in every publish/subscribe protocol: subscribe, unsubscribe, publish."""
+"""Declares the requests with which an application subscribes, unsubscribes and publishes on channels."""
 
 from collections.abc import Mapping
 from typing import Annotated, Any, NamedTuple
@@ -61,7 +61,7 @@ LEASES = (
 
 
 def basis_changed(wants: Column[int], truth: Any) -> bool:
-    """For judges: whether the tree has changed, or subscriptions differ from `truth.pubsub.wants`, which then follows."""
+    """Return whether the tree or the subscriptions have changed, and copy `wants` to `truth.pubsub.wants`. For judges."""
     known, changed = truth.pubsub.wants, bool(truth.changed[0])
     for v in range(len(wants)):
         if known[v] != wants[v]:
@@ -70,7 +70,7 @@ def basis_changed(wants: Column[int], truth: Any) -> bool:
 
 
 def check_leases(par: Mapping[str, Any]) -> list[str]:
-    """Returns warnings. Raises ScenarioError if entries would be forgotten before they are renewed."""
+    """Return warnings about the lease parameters. Raise ScenarioError if entries would expire between renewals."""
     lease, forget, clean = par["lease_s"], par["forget_s"], par["clean_s"]
     if forget <= 2 * lease:
         problem = "live subscribers would be forgotten between two renewals"
@@ -84,7 +84,7 @@ def check_leases(par: Mapping[str, Any]) -> list[str]:
 
 
 def renewed(age: float, lease: float) -> str:
-    """How long ago an entry was renewed (s), for a table."""
+    """Format the age of an entry in seconds for the inspector, and mark it as stale if it exceeds the lease."""
     return f"{max(0.0, age):.1f} s ago" + (", stale" if age > lease else "")
 
 

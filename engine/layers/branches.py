@@ -1,4 +1,4 @@
-"""The judge of protocols that keep, for each neighbour in the tree, the channels wanted behind it.
+"""Judges protocols that store, for each tree neighbour, the channels that have subscribers behind it.
 
 Their layer has the key `pubsub`, with the subscriptions in `wants` and these sets of channels in `behind`.
 """
@@ -23,7 +23,7 @@ class Sides(NamedTuple):
 
 
 def update(st: Any, truth: Any) -> bool:
-    """Follow the tree and the subscriptions."""
+    """Recompute the correct channel sets if the tree or the subscriptions have changed, and return whether they have."""
     right, order, parent = truth.pubsub, truth.order, truth.parent
     wants, inside, outside, once, twice = right.wants, right.inside, right.outside, right.once, right.twice
     if not basis_changed(st.pubsub.wants, truth):
@@ -49,7 +49,7 @@ def update(st: Any, truth: Any) -> bool:
 
 
 def behind(truth: Any, v: int, j: int) -> int:
-    """The channels wanted behind slot j of v; 0 where the tree has no link."""
+    """Return the channels that have subscribers behind slot j of v, as bits, or 0 if that link is not in the tree."""
     w = truth.peer[v][j]
     if truth.parent[w] == v:
         return int(truth.pubsub.inside[w])
@@ -57,7 +57,7 @@ def behind(truth: Any, v: int, j: int) -> int:
 
 
 def wrong(st: Any, truth: Any, v: int) -> int:
-    """Sets of channels, over the neighbours that v has in the tree."""
+    """Count the tree neighbours for which node v stores an incorrect set of channels."""
     held, peer, parent, count = st.pubsub.behind[v], truth.peer[v], truth.parent, 0
     for j in slots(st, v):
         if parent[peer[j]] == v or j == truth.slot[v]:
@@ -66,7 +66,7 @@ def wrong(st: Any, truth: Any, v: int) -> int:
 
 
 def entry(st: Any, truth: Any, v: int, c: int, j: int) -> bool:
-    """Whether it is wrong what v knows of channel c behind slot j."""
+    """Whether v's entry for channel c and slot j is incorrect."""
     return bool((st.pubsub.behind[v][j] ^ behind(truth, v, j)) >> c & 1)
 
 

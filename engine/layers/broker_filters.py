@@ -1,7 +1,7 @@
-"""The filters that a broker knows of each subscriber: the pairs (s, f) of the routing table R_i (MFT §3.2).
+"""Stores the filters that a broker knows of each subscriber: the pairs (s, f) of the routing table R_i (MFT §3.2).
 
-They are sorted, so those of a subscriber lie together. A layer that uses this declares these fields, and adds
-`records.RECORDS` to its parameters:
+The pairs are sorted, so the pairs of a subscriber are adjacent. A layer that uses this module declares these fields, and
+adds `records.RECORDS` to its parameters:
 
     held: Annotated[Column[int], HELD]
     who: Annotated[Table[int], "records", WHO]
@@ -25,7 +25,7 @@ FULL = TooSmall(parameter="records")
 
 
 def place_of(table: Any, v: int, s: int, f: int) -> int:
-    """Where the pair (s, f) is, or belongs."""
+    """Return the index at which the pair (s, f) is or belongs in v's sorted table, by binary search."""
     who, low, high = table.who[v], 0, end_of_records(table, v)
     while low < high:
         k = (low + high) // 2
@@ -37,7 +37,7 @@ def place_of(table: Any, v: int, s: int, f: int) -> int:
 
 
 def places_of(table: Any, v: int, s: int) -> range:
-    """Where the filters of subscriber s are."""
+    """Return the indices of the pairs of subscriber s in v's table."""
     return range(place_of(table, v, s, 0), place_of(table, v, s + 1, 0))
 
 
@@ -48,7 +48,7 @@ def has_filter(table: Any, v: int, s: int, f: int) -> bool:
 
 
 def has_same_records(table: Any, v: int, w: int) -> bool:
-    """For judges: whether two brokers have the same pairs in the same places."""
+    """Whether brokers v and w have the same pairs at the same indices. For judges."""
     end = end_of_records(table, v)
     return (
         end == end_of_records(table, w)
@@ -68,7 +68,7 @@ def is_sorted(table: Any, v: int) -> bool:
 
 
 def own_in_order(table: Any, v: int, s: int) -> int:
-    """How many of v's first pairs of subscriber s are the first filters that s wants, in the same ascending order.
+    """Count how many of v's first pairs of subscriber s equal the first filters of s, in the same ascending order.
 
     Filters are numbered at first use, so this often covers all of them, and saves a binary search for each.
     """
@@ -86,7 +86,7 @@ def own_in_order(table: Any, v: int, s: int) -> int:
 
 
 def set_filter(table: Any, v: int, s: int, f: int, on: int) -> bool:
-    """Subscriber s wants filter f, or no longer. Returns whether the table has changed."""
+    """Add the pair (s, f) to v's table if `on` is 1, or remove it if `on` is 0. Return whether the table has changed."""
     if has_filter(table, v, s, f) == (on == 1):
         return False
     who, filters, k, end = table.who[v], table.filters[v], place_of(table, v, s, f), end_of_records(table, v)
@@ -103,12 +103,12 @@ def set_filter(table: Any, v: int, s: int, f: int, on: int) -> bool:
 
 
 def clear_filters(table: Any, v: int, s: int) -> None:
-    """Subscriber s wants nothing."""
+    """Remove all filters of subscriber s from v's table."""
     remove_places(table, v, place_of(table, v, s, 0), len(places_of(table, v, s)))
 
 
 def remove_places(table: Any, v: int, first: int, count: int) -> None:
-    """Remove so many pairs, and close the gap."""
+    """Remove `count` pairs from index `first` on, and close the gap."""
     who, filters, end = table.who[v], table.filters[v], end_of_records(table, v) - count
     move_entries(who, first + count, first, end - first)
     move_entries(filters, first + count, first, end - first)

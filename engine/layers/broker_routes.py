@@ -1,4 +1,4 @@
-"""Routes to subscribers over the brokers' tree: what Simple Routing, Phoenix and MFT-PubSub have in common.
+"""Routes events to subscribers over the brokers' tree. Simple Routing, Phoenix and MFT-PubSub share this module.
 
 A broker knows the filters of every subscriber, and the next hop to it. An event goes to each of these next hops once.
 
@@ -12,7 +12,7 @@ parameters:
     next: Annotated[Sparse[int], "node", NEXT]
     told: Annotated[Table[int], "slot", TOLD]         so that several subscribers behind a slot share an event
 
-It also sets `counts_routed`, for these brokers tell whom they know.
+It also sets `counts_routed`, because these brokers report the subscribers that they know to `net.count_routed`.
 """
 
 from collections.abc import Callable
@@ -46,12 +46,12 @@ CHANNELS = application.CHANNELS._replace(
 
 
 def events_under_way(demand: Demand) -> int:
-    """The most publications while nodes notice that a link is lost, and find another."""
+    """Return the largest number of publications in the time that nodes need to notice a lost link and find another."""
     return demand.publications_within(2.0 * demand.params["silence_s"])
 
 
 def events_to_remember(demand: Demand) -> int:
-    """A stored copy of an event can arrive at any later time, so nodes with a store remember all events."""
+    """Return the automatic size of `memory`. Nodes with a store remember all events, because stored copies can be late."""
     if "store" not in demand.params or demand.has_memory_faults:
         return events_under_way(demand)
     every = min(demand.publications_within(inf), MOST_KEPT // (demand.nodes + demand.joins))
@@ -87,20 +87,20 @@ class RoutesState(OverlayState, Protocol):
 
 
 def is_open(st: RoutesState, v: int, s: int) -> bool:
-    """Whether broker v can send to subscriber s now: directly, or by way of a broker next to it in the tree."""
+    """Whether broker v can send to subscriber s now, either directly or through a neighbouring broker in the tree."""
     j = st.routes.next[v][s]
     return bool(s == v or (j != NONE and (in_tree(st, v, j) or st.overlay.peer[v][j] == s)))
 
 
 def tell_brokers(st: RoutesState, net: Net, v: int, but: int, m: Any) -> None:
-    """Send to the brokers next to v in the tree, except the one at slot `but`."""
+    """Send m to all of v's neighbouring brokers in the tree, except the broker at slot `but`."""
     for j in range(len(st.overlay.peer[v])):
         if j != but and in_tree(st, v, j):
             net.unicast(v, j, m)
 
 
 def is_new(st: RoutesState, v: int, publication: int) -> bool:
-    """Whether v sees this event for the first time; from now on it has seen it."""
+    """Record a publication in v's memory, and return whether v sees it for the first time."""
     seen = st.routes.seen[v]
     k = publication % len(seen)
     known = seen[k] == publication
@@ -110,7 +110,10 @@ def is_new(st: RoutesState, v: int, publication: int) -> bool:
 
 
 def publish(st: RoutesState, net: Net, v: int, m: Publish) -> bool:
-    """A client leaves its event to its broker, and without one it is lost. True: v is a broker and has to route it."""
+    """Handle a new publication, and return whether v is a broker and has to route it.
+
+    A client sends the event to its broker. If it has no broker, the event is lost.
+    """
     is_new(st, v, m.publication)
     if not is_broker(st, v) and st.overlay.parent[v] != NONE:
         net.unicast(v, st.overlay.parent[v], Pub(m.event, m.publication))
@@ -118,7 +121,7 @@ def publish(st: RoutesState, net: Net, v: int, m: Publish) -> bool:
 
 
 def receive(st: RoutesState, net: Net, v: int, m: Pub) -> bool:
-    """Deliver an event that is new to v, if v wants it. True: v is a broker and has to route it."""
+    """Deliver a new event if v subscribes to it. Return whether the event is new and v has to route it as a broker."""
     if not is_new(st, v, m.publication):
         return False
     if is_wanted(st, st.routes, v, m.channel):
@@ -128,18 +131,18 @@ def receive(st: RoutesState, net: Net, v: int, m: Pub) -> bool:
 
 
 def matched_subscriber(st: RoutesState, v: int, k: int, event: int) -> int:
-    """The subscriber of v's k-th record, if that is another node and its filter matches the event; else NONE."""
+    """Return the subscriber of v's k-th record if it is another node and its filter matches the event, or else NONE."""
     s = int(st.routes.who[v][k])
     return s if s != v and matches(st, st.routes.filters[v][k], event) else NONE
 
 
 def next_match(st: RoutesState, v: int, begin: int, event: int) -> int:
-    """The first of v's records from `begin` on whose filter matches the event, or NONE."""
+    """Return the index of v's first record from `begin` on whose filter matches the event, or NONE."""
     return first_match(st, st.routes.filters[v], begin, end_of_records(st.routes, v), event)
 
 
 def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> bool:
-    """One copy to each next hop, but not back to slot j, where the event came from. False: a subscriber has none."""
+    """Send an event once to each next hop of its subscribers, except slot j. Return whether all of them have a route."""
     routes, reaches_all = st.routes, True
     k = next_match(st, v, 0, m.channel)
     while k != NONE:
@@ -156,11 +159,11 @@ def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> bool:
     return reaches_all
 
 
-# --- what is right, and what readers see
+# --- the judge and the inspector
 
 
 def judge(st: RoutesState, truth: Any, wrong: Any) -> None:
-    """For every node, the subscribers in its part that its events would miss, and those that it only believes in."""
+    """Add to `wrong` the reachable subscribers that each node's events would miss, and those that have unsubscribed."""
     routes = st.routes
     find_equal_tables(st, truth)
     for s in range(st.env.n):
@@ -175,7 +178,7 @@ def judge(st: RoutesState, truth: Any, wrong: Any) -> None:
 
 
 def find_equal_tables(st: RoutesState, truth: Any) -> None:
-    """Set `truth.spare[n + x]` to a broker that has the same records as broker x. As a rule all have the same."""
+    """Set `truth.spare[n + x]` to a broker with the same records as broker x. Usually all brokers have the same records."""
     routes, first = st.routes, NONE
     for x in range(st.env.n):
         if st.overlay.brokers[x] == 1:
@@ -185,7 +188,10 @@ def find_equal_tables(st: RoutesState, truth: Any) -> None:
 
 
 def count_misses(st: RoutesState, truth: Any, s: int, wrong: Any) -> None:
-    """`is_cut_off` or `is_wrong` at all nodes. Ways that join are followed once, and equal tables are searched once."""
+    """Add 1 to `wrong` for each node whose events would miss subscriber s.
+
+    The result is that of `is_cut_off` or `is_wrong`, but shared routes and equal tables are examined only once.
+    """
     n, leader, spare, home = st.env.n, truth.overlay.leader, truth.spare, broker_of(st, truth, s)
     for x in range(n):
         spare[x] = next_hop(st, truth, x, s)
@@ -200,7 +206,7 @@ def count_misses(st: RoutesState, truth: Any, s: int, wrong: Any) -> None:
 
 
 def is_cut_off(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
-    """Whether links connect node x with subscriber s, but brokers do not. Clients pass nothing on."""
+    """Whether links connect node x with subscriber s, but no chain of brokers does. `home` is the broker of s."""
     if x == s or truth.alive[s] == 0 or truth.part[x] != truth.part[s]:
         return False
     first, leader = broker_of(st, truth, x), truth.overlay.leader
@@ -208,7 +214,7 @@ def is_cut_off(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
 
 
 def is_wrong(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
-    """Whether broker x does not know what subscriber s wants, or has no way to it; s is attached to broker `home`."""
+    """Whether broker x has incorrect filters of subscriber s, or no route to it. `home` is the broker of s."""
     leader, routes = truth.overlay.leader, st.routes
     if home == NONE or st.overlay.brokers[x] == 0 or leader[x] != leader[home] or truth.alive[s] == 0:
         return False
@@ -218,7 +224,7 @@ def is_wrong(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
 
 
 def knows_filters(routes: Any, x: int, s: int) -> bool:
-    """Whether broker x has the filters that subscriber s wants, and no others of it."""
+    """Whether broker x stores exactly the filters that s subscribes to."""
     if len(places_of(routes, x, s)) != routes.owned[s]:
         return False
     if own_in_order(routes, x, s) < routes.owned[s]:
@@ -229,7 +235,7 @@ def knows_filters(routes: Any, x: int, s: int) -> bool:
 
 
 def next_hop(st: RoutesState, truth: Any, x: int, s: int) -> int:
-    """The node that an event for subscriber s gets to from node x; x: it stays there."""
+    """Return the node to which x forwards an event for subscriber s, or x itself if the event gets no further."""
     j = st.routes.next[x][s]
     if x == s or st.overlay.brokers[x] == 0 or not is_open(st, x, s) or truth.up[x][j] == 0:
         return x
@@ -246,7 +252,7 @@ def leads_to(st: RoutesState, truth: Any, x: int, s: int) -> bool:
 
 
 def entry(st: RoutesState, truth: Any, x: int, channel: int, s: int) -> bool:
-    """Whether what broker x knows of subscriber s is wrong."""
+    """Whether broker x's entry for subscriber s is incorrect."""
     return is_wrong(st, truth, x, s, broker_of(st, truth, s))
 
 
@@ -254,7 +260,7 @@ JUDGE = Judge(everywhere=judge, entry=entry, cached=True)
 
 
 def known_filters(st: RoutesState, v: int) -> dict[int, list[int]]:
-    """The filters that v knows as a broker, by subscriber."""
+    """Return the filters that v stores, by subscriber. The result is empty for a client."""
     found: dict[int, list[int]] = {}
     for k in in_use(st.routes, v) if is_broker(st, v) else ():
         found.setdefault(st.routes.who[v][k], []).append(st.routes.filters[v][k])
@@ -262,7 +268,7 @@ def known_filters(st: RoutesState, v: int) -> dict[int, list[int]]:
 
 
 def facts(st: RoutesState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     known = known_filters(st, v)
     if not is_broker(st, v):
         return [("Subscribers", "none", "a client leaves them to its broker")]
@@ -270,7 +276,10 @@ def facts(st: RoutesState, v: int, name: Callable[[int], str]) -> list[tuple[str
 
 
 def subscriber_table(st: RoutesState, v: int, *more: tuple[str, str, Callable[[int], Any]]) -> dict[str, Any]:
-    """What broker v knows of each subscriber; `more` are further columns: name, kind, and the cell of a subscriber."""
+    """Return the inspector's table of the subscribers that broker v knows.
+
+    Each item of `more` adds a column: its name, its kind, and a function that returns the cell of a subscriber.
+    """
     rows = []
     for s, filters in known_filters(st, v).items():
         j = st.routes.next[v][s]

@@ -1,10 +1,10 @@
-"""A tree of brokers under an elected leader; clients attach to a broker that they hear.
+"""This layer builds a tree of brokers under an elected leader. Clients attach to a broker that they hear.
 
-Source: MFT §4, which leaves the rules open. Here the smallest broker of a part leads. It begins a round every period, and
-each broker passes each round on once. Its parent is whoever it hears a round from first. It keeps the parent that it has
-while it hears that one, at most one hop farther from the leader: without this bound brokers might follow each other in a
-circle. A broker that hears no round for `silence_s` leads itself, until it hears of a smaller leader. Clients only listen,
-and keep a broker as long as they hear it.
+Source: MFT §4, which leaves the rules open. Here the smallest broker of a partition leads. It begins a round every period,
+and each broker forwards each round once. A broker takes the neighbour from which it first hears a round as its parent. It
+keeps its parent while it hears that parent, unless the parent is over one hop farther from the leader than that neighbour:
+without this bound, parents might form a cycle. A broker that hears no round for `silence_s` becomes a leader, until it
+hears of a smaller leader. Clients only listen, and keep a broker as long as they hear it.
 
 Stabilises: yes. Wrong leaders, rounds and parents last until `silence_s` has passed.
 """
@@ -57,7 +57,7 @@ class Overlay(NamedTuple):
 
 
 class Heartbeat(NamedTuple):
-    """The leader is alive: its round, and the sender's place in the tree."""
+    """Announces that the leader is alive, with its round and the sender's position in the tree."""
 
     leader: Annotated[int, NodeId("leader")]
     round: Annotated[int, Int("round", 0, ROUNDS - 1)]
@@ -88,11 +88,12 @@ def in_tree(st: OverlayState, v: int, j: int) -> bool:
 
 
 def is_recent(st: OverlayState, net: Net, t: float) -> bool:
+    """Whether time t lies within the last `silence_s` seconds."""
     return 0.0 <= net.now() - t <= float(st.par.silence_s)
 
 
 def pulse(st: OverlayState, net: Net, v: int) -> None:
-    """Every period: forget who is silent. The leader begins a round."""
+    """Every period: drop silent children and brokers. A leader, or a broker that has lost its leader, begins a round."""
     o = st.overlay
     for j in range(len(o.peer[v])):
         if not is_recent(st, net, o.heard[v][j]):
@@ -107,7 +108,7 @@ def pulse(st: OverlayState, net: Net, v: int) -> None:
 
 
 def follow(st: OverlayState, net: Net, v: int, j: int) -> None:
-    """Take the broker at slot j as the parent."""
+    """Make the broker at slot j the parent of v, and notify the layer above if that is a change."""
     before = st.overlay.parent[v]
     if j != before:
         st.overlay.parent[v] = j
@@ -115,6 +116,7 @@ def follow(st: OverlayState, net: Net, v: int, j: int) -> None:
 
 
 def on_heartbeat(st: OverlayState, net: Net, v: int, j: int, m: Heartbeat) -> None:
+    """Record the sender's state, and choose the parent. A broker also forwards each new round of the smallest leader."""
     o = st.overlay
     o.heard[v][j], o.child[v][j] = net.now(), 1 if m.parent == v else 0
     o.its_leader[v][j], o.distance[v][j] = m.leader, m.hops
@@ -139,17 +141,17 @@ def on_heartbeat(st: OverlayState, net: Net, v: int, j: int, m: Heartbeat) -> No
     net.broadcast(v, Heartbeat(m.leader, m.round, o.hops[v], o.peer[v][o.parent[v]]))
 
 
-# --- what is right
+# --- the judge and the inspector
 
 
 class Leaders(NamedTuple):
-    """The smallest broker of each part of the brokers' network."""
+    """The correct leader of each broker: the smallest broker that it can reach through other brokers."""
 
     leader: Annotated[Column[int], NodeId("leader")]
 
 
 def find_leaders(st: OverlayState, truth: Any) -> bool:
-    """Work out the leaders where that has not been done; whether anything was new."""
+    """Compute the correct leader of each live broker that has none in `truth` yet. Return whether there was any."""
     leader, waiting, brokers, found = truth.overlay.leader, truth.spare, st.overlay.brokers, False
     for top in range(st.env.n):
         if brokers[top] == 1 and truth.alive[top] and leader[top] == NONE:
@@ -166,7 +168,7 @@ def find_leaders(st: OverlayState, truth: Any) -> bool:
 
 
 def broker_of(st: OverlayState, truth: Any, x: int) -> int:
-    """The broker that node x is attached to, itself if it is one; NONE: it is attached to none."""
+    """Return the broker that node x is attached to over a working link, x itself if it is a broker, or else NONE."""
     if st.overlay.brokers[x] == 1:
         return x
     j = st.overlay.parent[x]
@@ -176,7 +178,10 @@ def broker_of(st: OverlayState, truth: Any, x: int) -> int:
 
 
 def judge(st: OverlayState, truth: Any, wrong: Any) -> None:
-    """Leaders, parents that do not lead to them, and what brokers know of their children."""
+    """Add each node's errors to `wrong`: its leader, parents that do not lead to the leader, and its child flags.
+
+    A client is wrong if it has no broker although a broker is in range.
+    """
     o, leader, peer, above = st.overlay, truth.overlay.leader, truth.peer, truth.spare
     for x in range(st.env.n):
         j = o.parent[x]
@@ -196,7 +201,7 @@ def judge(st: OverlayState, truth: Any, wrong: Any) -> None:
 
 
 def facts(st: OverlayState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     o, parent = st.overlay, st.overlay.parent[v]
     above = name(o.peer[v][parent]) if parent != NONE else "none"
     if not is_broker(st, v):
@@ -210,7 +215,7 @@ def facts(st: OverlayState, v: int, name: Callable[[int], str]) -> list[tuple[st
 
 
 def check(par: Any) -> list[str]:
-    """Raises ScenarioError if brokers would be given up between two rounds."""
+    """Raise ScenarioError if brokers would time out between two rounds. There are no warnings to return."""
     if par["silence_s"] <= 1.2 * par["heartbeat_s"]:
         allowed = f"more than 1.2·heartbeat_s = {1.2 * par['heartbeat_s']:g} s"
         problem = "brokers would time out between two heartbeats"

@@ -1,4 +1,4 @@
-"""What an application asks of its node where subscriptions are filters by content, and what a node works out of them.
+"""Declares an application's requests in content-based protocols, and matches filters against events.
 
 Filters and events are numbers; `st.content` says which match. Protocols with `requests=by_content.REQUESTS` have it.
 """
@@ -44,13 +44,13 @@ class ContentState(Protocol):
 
 
 def matches(st: Any, f: int, event: int) -> bool:
-    """Whether a filter matches an event; numbers that a fault made up match nothing."""
+    """Whether filter f matches an event. Invalid numbers, which a memory fault may write, match nothing."""
     table = st.content.matches
     return 0 <= f < len(table) and 0 <= event < len(st.content.keys) and table[f][event] == 1
 
 
 def first_match(st: Any, filters: Any, begin: int, end: int, event: int) -> int:
-    """The first place from `begin` on and before `end` whose filter `matches` the event, or NONE."""
+    """Return the first index of `filters` from `begin` on and before `end` whose filter matches the event, or NONE."""
     table, count = st.content.matches, len(st.content.matches)
     if 0 <= event < len(st.content.keys):
         for k in range(begin, end):
@@ -61,7 +61,7 @@ def first_match(st: Any, filters: Any, begin: int, end: int, event: int) -> int:
 
 
 def covers(st: Any, f: int, other: int) -> bool:
-    """Whether filter f matches whatever the other filter matches; numbers that a fault made up cover nothing."""
+    """Whether filter f matches every event that the filter `other` matches. Invalid numbers cover nothing."""
     if 0 <= other < len(st.content.covered_by):
         wider = st.content.covered_by[other]
         for k in range(len(wider)):
@@ -71,7 +71,7 @@ def covers(st: Any, f: int, other: int) -> bool:
 
 
 def key_of(st: Any, f: int) -> int:
-    """The hash under which a filter is filed; NONE: there is no such filter."""
+    """Return the key of filter f, which is the hash under which it is stored, or NONE if there is no such filter."""
     if 0 <= f < len(st.content.filter_keys):
         key: int = st.content.filter_keys[f][0]
         return key

@@ -1,12 +1,12 @@
-"""For judges: where chains of next hops end, for all nodes in little more than one step each."""
+"""Finds the ends of chains of next hops for judges, in little more than one step per node."""
 
 from typing import Any
 
 
 def end_of(step: Any, x: int) -> int:
-    """The node at which the chain from x ends; for a chain that runs in a circle, some node of the circle.
+    """Return the node at which the chain of next hops from x ends. If the chain has a cycle, return a node of the cycle.
 
-    `step[x]` is the next node, or x at an end. The chain is shortened on the way, as in union-find (path halving).
+    `step[x]` is the next node, or x at an end. The call shortens the chain in `step`, as in union-find (path halving).
     """
     while step[x] != x:
         step[x] = step[step[x]]

@@ -1,23 +1,23 @@
-"""Chord: all nodes form a circle, and each knows some that are far ahead. Stabilises: yes, see below.
+"""The Chord layer arranges all nodes in a circle, with shortcuts called fingers. Stabilises: yes, see below.
 
 Source: Stoica et al.: Chord: A Scalable Peer-to-Peer Lookup Protocol for Internet Applications (2003), Fig. 5 and 6. The
-place of a peer on the circle, its id, is the hash of its number. Its k-th finger is the first peer from id + 2^k on, and
+position of a peer on the circle, its id, is the hash of its number. Its k-th finger is the first peer from id + 2^k on, and
 finger 0 is its successor. A message for an id goes to the finger that is closest before it, and in the end to the first
 peer from there on. With N peers that takes about ½ log N + 1 messages.
 
-  JOIN    towards the id of a peer, starting at any node: who comes after it?
-  NOTIFY  to the successor: I am before you.
-  HERE    the answer to both: I am here, and this is my predecessor.
-  FIND    towards id + 2^k: who is the first from there on?
-  FOUND   the answer.
+  JOIN    asks for the successor of a peer; it starts at any node, and travels towards the peer's id.
+  NOTIFY  tells the successor that the sender precedes it.
+  HERE    answers both: the sender is alive, and names its predecessor.
+  FIND    asks for the first peer from id + 2^k on, and travels towards that id.
+  FOUND   answers a FIND.
 
-Why it stabilises: a peer takes only those as neighbours that have sent it a message, and drops them when they are silent.
-So neighbours only get closer, until they are the right ones. A message for an id up to 2^k ahead uses only fingers below k,
-so the fingers become right one after the other.
+Why it stabilises: a peer takes another peer as a neighbour only after a message from it, and drops it when it is silent.
+So neighbours only get closer, until they are correct. A message for an id up to 2^k ahead uses only fingers below k,
+so the fingers become correct one after the other.
 
-Deviations: clients and routers all take part, because all may subscribe and publish. Peers never stop to send JOIN, which
-unites circles that do not know of each other. There is no list of successors: the next finger takes the place of a silent
-one, and predecessors lead from there to the right one.
+Deviations: clients and routers all take part, because all may subscribe and publish. Peers never stop sending JOIN, which
+unites circles that do not know of each other. There is no list of successors: the next finger replaces a silent successor,
+and predecessors lead from there to the correct successor.
 """
 
 from collections.abc import Callable
@@ -45,9 +45,8 @@ from engine.layers.truth import Truth
 
 BITS = 32
 SIZE = 1 << BITS
-LONGEST = (
-    BITS + 1
-)  # each message but the last halves the distance; one that is sent on more often goes in circles
+# Each hop but the last halves the distance, so a message that is forwarded more often than this goes in circles.
+LONGEST = BITS + 1
 
 
 class Chord(NamedTuple):
@@ -62,7 +61,7 @@ class Chord(NamedTuple):
 
 
 class Join(NamedTuple):
-    """`peer` asks who comes after it."""
+    """Asks for the successor of `peer`."""
 
     to: Annotated[int, NodeId("to")]
     peer: Annotated[int, NodeId("peer")]
@@ -70,14 +69,14 @@ class Join(NamedTuple):
 
 
 class Notify(NamedTuple):
-    """The sender is before you."""
+    """Tells the receiver that the sender takes it as its successor."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
 
 
 class Here(NamedTuple):
-    """The sender is there, and so is its predecessor."""
+    """Confirms that the sender is alive, and names its predecessor."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
@@ -94,7 +93,7 @@ class Find(NamedTuple):
 
 
 class Found(NamedTuple):
-    """The sender is that finger."""
+    """Answers a FIND: the sender is the requested finger."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
@@ -112,7 +111,7 @@ class ChordState(StackState, Protocol):
 
 
 def id_of(v: int) -> int:
-    """Where node v is on the circle. No two nodes are at the same place, because every step can be undone."""
+    """Return the position of node v on the circle. Each step of the hash is invertible, so no two nodes collide."""
     x = v + 1
     x = (x ^ (x >> 16)) * 0x45D9F3B % SIZE
     x = (x ^ (x >> 16)) * 0x45D9F3B % SIZE
@@ -120,7 +119,7 @@ def id_of(v: int) -> int:
 
 
 def ahead(a: int, b: int) -> int:
-    """How far it is from id a to id b, 1 … SIZE: back to the same id it is once around the circle."""
+    """Return the distance along the circle from id a to id b, from 1 to SIZE. From an id to itself it is SIZE."""
     return (b - a - 1) % SIZE + 1
 
 
@@ -130,7 +129,7 @@ def is_other(v: int, w: int) -> bool:
 
 
 def next_peer(st: ChordState, v: int, goal: int) -> int:
-    """The next peer on the way to the first one from id `goal` on; v: it is that one itself."""
+    """Return v's next hop towards the first peer at or after the id `goal`, or v if it is that peer itself."""
     c, here, before = st.chord, id_of(v), id_of(st.chord.predecessor[v])
     if ahead(before, goal) <= ahead(before, here):
         return v
@@ -145,12 +144,12 @@ def next_peer(st: ChordState, v: int, goal: int) -> int:
 
 
 def is_silent(st: ChordState, heard: float, now: float) -> bool:
-    """Whether the last message is too old, or from the future, which only a fault can have written."""
+    """Whether the time `heard` is older than `silent_s`, or in the future, which only a fault can have written."""
     return not now - st.par.silent_s <= heard <= now
 
 
 def meet(st: ChordState, v: int, w: int, now: float) -> None:
-    """Peer w has sent a message: it becomes a neighbour if it is closer than the present one, or that one is silent."""
+    """Make peer w, which has sent a message, v's successor or predecessor if the present one is farther or silent."""
     c, here, there = st.chord, id_of(v), id_of(w)
     if ahead(here, there) <= ahead(here, id_of(c.finger[v][0])) or is_silent(st, c.heard_after[v], now):
         c.finger[v][0], c.heard_after[v] = w, now
@@ -159,7 +158,7 @@ def meet(st: ChordState, v: int, w: int, now: float) -> None:
 
 
 def stabilise(st: ChordState, net: RoutedNet, v: int) -> None:
-    """Notify the successor. If it is silent, the next other finger takes its place, everywhere."""
+    """Every period: notify the successor. If it is silent, first replace it in all fingers with the next other finger."""
     c, now, finger = st.chord, net.now(), st.chord.finger[v]
     if is_silent(st, c.heard_after[v], now):
         silent, follower = finger[0], v
@@ -182,7 +181,7 @@ def on_notify(st: ChordState, net: RoutedNet, v: int, j: int, m: Notify) -> None
 
 
 def on_here(st: ChordState, net: RoutedNet, v: int, j: int, m: Here) -> None:
-    """If the sender's predecessor is closer than the successor, notify it: it will answer if it works."""
+    """Record the sender. If its predecessor would be a closer successor, notify that peer, which answers if it is alive."""
     if is_other(v, m.sender):
         meet(st, v, m.sender, net.now())
         here = id_of(v)
@@ -192,7 +191,7 @@ def on_here(st: ChordState, net: RoutedNet, v: int, j: int, m: Here) -> None:
 
 
 def search(st: ChordState, net: RoutedNet, v: int) -> None:
-    """Ask any node who comes after v."""
+    """Every period: ask a random node for v's successor. A peer that stays alone asks all nodes (see `lone_peers`)."""
     w = int(net.uniform(v) * st.env.n)
     if w != v:
         net.send(v, Join(w, v, 0))
@@ -217,11 +216,12 @@ def on_join(st: ChordState, net: RoutedNet, v: int, j: int, m: Join) -> None:
 
 
 def fix_fingers(st: ChordState, net: RoutedNet, v: int) -> None:
+    """Every period: start to refresh the fingers, from the successor on."""
     set_fingers(st, net, v, 0, st.chord.finger[v][0])
 
 
 def set_fingers(st: ChordState, net: RoutedNet, v: int, k: int, w: int) -> None:
-    """Peer w is the k-th finger, and all further ones up to its id. Ask for the one after these."""
+    """Set the k-th finger to peer w, and the following fingers up to w's id too. Then send a FIND for the next finger."""
     here = id_of(v)
     while k < BITS:
         if ahead(here, id_of(w)) < 1 << k:
@@ -247,7 +247,7 @@ def on_found(st: ChordState, net: RoutedNet, v: int, j: int, m: Found) -> None:
         set_fingers(st, net, v, m.finger, m.sender)
 
 
-# --- for readers
+# --- the judge and the inspector
 
 
 class RightCircle(NamedTuple):
@@ -261,7 +261,7 @@ class RightCircle(NamedTuple):
 
 
 def works(st: ChordState, truth: Truth, w: int) -> bool:
-    """Whether node w and its router work."""
+    """Whether node w and its router are both alive."""
     return truth.alive[w] == 1 and truth.alive[st.chord.home[w]] == 1
 
 
@@ -272,7 +272,10 @@ def are_connected(st: ChordState, truth: Truth, a: int, b: int) -> bool:
 
 
 def update(st: ChordState, truth: Any) -> bool:
-    """Work out the right predecessors when a peer is in another part of the network. Who is alone is its own."""
+    """Recompute the correct predecessors if a peer's partition has changed, and return whether it has.
+
+    A peer that is alone is its own predecessor.
+    """
     right, changed = truth.chord, False
     for a in range(st.env.n):
         part = truth.part[st.chord.home[a]]
@@ -283,7 +286,7 @@ def update(st: ChordState, truth: Any) -> bool:
     for a in range(st.env.n):
         right.before[a], right.id[a] = a, id_of(a)
     sort_nodes(right.order, right.id, st.env.n)
-    for i in range(2 * st.env.n):  # twice around: the last peer of a part is before its first
+    for i in range(2 * st.env.n):  # twice around: the last peer of a partition precedes its first peer
         a = right.order[i % st.env.n]
         if works(st, truth, a):
             right.before[a], right.last[right.part[a]] = right.last[right.part[a]], a
@@ -291,7 +294,7 @@ def update(st: ChordState, truth: Any) -> bool:
 
 
 def wrong(st: ChordState, truth: Any, v: int) -> int:
-    """Fingers that are not the first peer from their id on, and a wrong predecessor."""
+    """Count the incorrect fingers of node v, plus 1 if its predecessor is incorrect."""
     c, here, before = st.chord, id_of(v), truth.chord.before
     count = int(c.predecessor[v] != before[v])
     for k in range(BITS):
@@ -302,7 +305,7 @@ def wrong(st: ChordState, truth: Any, v: int) -> int:
 
 
 def facts(st: ChordState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     c = st.chord
     fingers = ", ".join(name(w) for w in dict.fromkeys(c.finger[v]) if w not in (v, NONE))
     return [

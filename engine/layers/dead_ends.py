@@ -1,4 +1,4 @@
-"""Routes of MFT-PubSub that seem open but lead nowhere. Brokers keep the events that would be lost on such a route.
+"""Handles routes of MFT-PubSub that seem open but lead nowhere. Brokers keep the events that such a route would lose.
 
 MFT §2.3 and §6.1 promise that an undelivered event waits at a broker, but Algorithm 3 hands a lost subscriber over to the
 new parent, whatever that parent knows. The parent's route may lead back to the migrating broker, or the parent may not
@@ -28,7 +28,7 @@ TURNED_AFTER = Int("Highest event routed when a route turned away", NONE, LARGES
 
 
 def turn(st: RoutesState, v: int, s: int, j: int) -> None:
-    """The route to subscriber s leads to slot j now. Events that were sent on the old route may still come back."""
+    """Change v's route to subscriber s to slot j. Events that were sent on the old route may still come back."""
     routes, y = st.routes, st.routes.next[v][s]
     if y not in (j, NONE) and st.overlay.peer[v][y] != s:  # `pub_back` keeps the events for that neighbour
         routes.turned_after[v][y] = routes.highest[v]
@@ -43,9 +43,9 @@ def on_publish(st: RoutesState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def silent_broker(st: RoutesState, net: Net, v: int) -> int:
-    """The slot of the broker that client v heard last, if that broker may only be waiting for its leader; else NONE.
+    """Return the slot of the broker that client v heard last, if that broker may only be waiting for its leader, or NONE.
 
-    A broker that is cut off from its leader sends no heartbeat until it leads itself. Its clients give it up meanwhile.
+    A broker that is cut off from its leader sends no heartbeat until it becomes a leader. Its clients drop it meanwhile.
     """
     heard, found = st.overlay.heard[v], NONE
     latest = net.now() - st.par.silence_s - 2.0 * st.par.heartbeat_s
@@ -80,7 +80,7 @@ def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def _may_have_dead_end(st: RoutesState, v: int) -> bool:
-    """False saves a search of v's records. If there are fewer records than nodes, that search is the cheaper one."""
+    """Whether v has to search its records for dead ends. With fewer records than nodes, that is cheaper than this test."""
     if end_of_records(st.routes, v) < st.env.n:
         return True
     for _ in where_not(st.routes.dead_end[v], NONE):
@@ -97,7 +97,10 @@ def is_matched(st: RoutesState, v: int, s: int, event: int) -> bool:
 
 
 def on_lost_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
-    """If routes have turned away from slot j since the event was sent, it may have been meant for any subscriber."""
+    """Keep an event that slot j did not acknowledge.
+
+    If routes have turned away from slot j since the event was sent, it is kept for every matching subscriber.
+    """
     pub_back(st, net, v, j, m)
     if is_broker(st, v) and m.publication <= st.routes.turned_after[v][j]:
         for k in range(end_of_records(st.routes, v)):

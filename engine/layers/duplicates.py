@@ -1,4 +1,4 @@
-"""Recognising duplicates: a node remembers the number of each publication, but only for `remember_s`.
+"""Detects duplicates: a node remembers the number of each publication, but only for `remember_s`.
 
 A number that never expired could stem from a memory fault, and would suppress a publication that is made much later. Each
 entry therefore has a `Stopwatch`, which rules read when the number comes up. Expiry needs no timer and sends no message.
@@ -25,7 +25,7 @@ SERVED_AGAIN = Overflows("nodes may have delivered a publication again", paramet
 
 
 def remember_for(default_s: float, crossings: int) -> Param:
-    """The parameter `remember_s` of a protocol whose copies cross the network so many times.
+    """Return the parameter `remember_s` for a protocol whose copies cross the network up to `crossings` times.
 
     The default must be shorter than the protocol's `settle_s`.
     """
@@ -49,7 +49,7 @@ REMEMBER_S = remember_for(30.0, CROSSINGS)
 
 
 def is_new(st: Any, net: Net, table: Any, v: int, publication: int) -> bool:
-    """Whether v does not remember a publication. From now on it does. `table` is the state of the layer."""
+    """Record a publication at node v, and return whether v did not remember it. `table` is the state of the layer."""
     served, served_at = table.served[v], table.served_at[v]
     for k in range(len(served)):
         if served[k] == publication and net.now() - served_at[k] > st.par.remember_s:

@@ -1,4 +1,4 @@
-"""Early renewal: a subscriber announces its new ring positions at once, instead of waiting for the end of its lease.
+"""Lets a subscriber announce its new ring positions at once, instead of waiting for the end of its lease.
 
 This is Ringcast's addition to PSVR and RingPS; their papers renew only once per lease. After the ring has been renumbered,
 the tables hold the subscribers' old positions, and publications are lost until the next renewal. With `early_renewals`, a

@@ -1,11 +1,11 @@
-"""Events that a node keeps for subscribers that it cannot reach.
+"""Stores the events that a node keeps for subscribers that it cannot reach.
 
 A layer that uses this declares these fields, and adds STORE to its parameters:
 
     latest: Annotated[Column[int], LATEST]
     kept: Annotated[Sparse[int], "store", KEPT]
     topic: Annotated[Sparse[int], "store", TOPIC]
-    owed: Annotated[Sparse[int], "store", OWED]      NONE: the place is free
+    owed: Annotated[Sparse[int], "store", OWED]      NONE: the entry is free
     store_overflows: Annotated[Column[int], OVERWRITTEN]
 
 All functions take the layer's state, such as `st.routes`, as `table`.
@@ -45,7 +45,7 @@ def keep(table: Any, v: int, channel: int, publication: int, s: int) -> None:
 
 
 def make_room(table: Any, v: int, k: int) -> bool:
-    """Move the events from index k on towards the next free entry, in their order. False: no entry is free."""
+    """Free entry k of the store by shifting events towards the next free entry. Return False if no entry is free."""
     kept, topic, owed = table.kept[v], table.topic[v], table.owed[v]
     size, distance = len(owed), 0
     while distance < size and owed[(k + distance) % size] != NONE:
@@ -57,7 +57,7 @@ def make_room(table: Any, v: int, k: int) -> bool:
 
 
 def oldest_for(table: Any, v: int, s: int) -> int:
-    """The place of the oldest event that is kept for subscriber s, or NONE."""
+    """Return the index of the oldest event that v keeps for subscriber s, or NONE."""
     owed = table.owed[v]
     for k in where(owed, s, (table.latest[v] + 1) % len(owed)):
         return k

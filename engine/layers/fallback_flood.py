@@ -1,9 +1,9 @@
-"""Flooding as a fallback: for a publication that routing cannot take further. Subscribers still deliver it only once.
+"""Floods a publication that routing cannot take any further. Subscribers still deliver it only once.
 
 Source: docs/psvr2.md. The layer that uses it has the key `pubsub`, with `wants`, `seen`, `seen_at` and `flooded`,
 and the fields of `engine.layers.overflows`.
-Stabilises: yes, every entry expires. A young entry makes room for no other, and a node floods only what it can remember.
-So copies cannot breed, whatever the load.
+Stabilises: yes, every entry expires. A recent entry is never overwritten, and a node floods only what it can remember.
+So copies cannot multiply, whatever the load.
 """
 
 from typing import Annotated, Any, NamedTuple
@@ -13,7 +13,7 @@ from engine.core.demand import Demand, Size
 from engine.layers.neighbourhood import NEVER
 from engine.layers.overflows import note_replaced
 
-PROTECTED = 0.1  # share of `remember_s` in which an entry makes room for no other
+PROTECTED = 0.1  # the share of `remember_s` during which an entry is not overwritten
 SEEN = Int("publication seen", NONE, (1 << 31) - 1, NONE)
 NOT_REMEMBERED = Overflows(
     "nodes did not flood a publication, or may have delivered it again", parameter="memory"
@@ -21,7 +21,7 @@ NOT_REMEMBERED = Overflows(
 
 
 class Flood(NamedTuple):
-    """A publication for everybody, and the hops it made since the flood began."""
+    """A flooded publication, with the number of hops since the flood began."""
 
     channel: Annotated[int, Int("channel", 0, "channel")]
     publication: Annotated[int, Int("publication", 0, 0)]
@@ -29,7 +29,7 @@ class Flood(NamedTuple):
 
 
 def remember(st: Any, net: Net, v: int, publication: int) -> tuple[int, bool]:
-    """The entry of a publication, NONE if the memory is full; and whether the publication is new."""
+    """Record a publication in v's memory. Return its index, or NONE if the memory is full, and whether it is new."""
     seen, seen_at, free = st.pubsub.seen[v], st.pubsub.seen_at[v], NONE
     oldest = net.now() - PROTECTED * st.par.remember_s
     for k in range(st.par.memory):
@@ -47,7 +47,7 @@ def remember(st: Any, net: Net, v: int, publication: int) -> tuple[int, bool]:
 
 
 def forget(st: Any, net: Net, v: int) -> None:
-    """Every period: free old entries, and those from the future."""
+    """Every period: delete the entries that have expired or have a time in the future."""
     seen = st.pubsub.seen[v]
     for k in range(st.par.memory):
         if seen[k] != NONE and not 0.0 <= net.now() - st.pubsub.seen_at[v][k] < st.par.remember_s:
@@ -55,7 +55,7 @@ def forget(st: Any, net: Net, v: int) -> None:
 
 
 def flood(st: Any, net: Net, v: int, c: int, publication: int, hops: int) -> bool:
-    """Send it to all neighbours, unless v has done so. False: the memory is full, and nothing is sent."""
+    """Broadcast a publication, unless v has already done so. Return False, and send nothing, if the memory is full."""
     k, _ = remember(st, net, v, publication)
     if k != NONE and st.pubsub.flooded[v][k] == 0:
         st.pubsub.flooded[v][k], st.pubsub.seen_at[v][k] = 1, net.now()
@@ -72,7 +72,7 @@ def on_flood(st: Any, net: Net, v: int, j: int, m: Flood) -> None:
 
 
 def memory_needed(demand: Demand) -> int:
-    """The publications that can reach a node while an entry is protected."""
+    """Return the automatic size of `memory`: the publications that can reach a node while an entry is protected."""
     return demand.publications_within(PROTECTED * demand.params["remember_s"] + demand.crossing_s)
 
 

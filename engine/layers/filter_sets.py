@@ -1,4 +1,4 @@
-"""All filters of a subscriber, between the table of `broker_filters` and a message.
+"""Converts the filters of a subscriber between the table of `broker_filters` and the fields of a message.
 
 The first BITS filters of a run travel as the bits of one number, which keeps frames short. Further ones travel as a list,
 or as a checksum above these bits.
@@ -25,7 +25,7 @@ CHECKSUM = Int("checksum of filters", 0, (PRIME << BITS) - 1)
 
 
 def checksum(table: Any, v: int, s: int) -> int:
-    """The filters that v knows of subscriber s, as one number."""
+    """Encode the filters that v knows of subscriber s as one number: a bit for each of the first BITS, and a hash above."""
     bits, further = 0, 0
     for k in places_of(table, v, s):
         f = table.filters[v][k]
@@ -37,7 +37,7 @@ def checksum(table: Any, v: int, s: int) -> int:
 
 
 def list_filters(table: Any, v: int, s: int, row: list[int]) -> int:
-    """Write the filters of s that have no bit into `row`; returns how many."""
+    """Write the filters of subscriber s that are numbered BITS or higher into `row`, and return their count."""
     size = 0
     for k in places_of(table, v, s):
         if table.filters[v][k] >= BITS:
@@ -47,7 +47,7 @@ def list_filters(table: Any, v: int, s: int, row: list[int]) -> int:
 
 
 def replace_filters(table: Any, v: int, s: int, bits: int, size: int, further: Ints) -> None:
-    """Subscriber s wants these filters, and no others."""
+    """Replace v's filters of subscriber s with the filters in `bits` and the first `size` filters of `further`."""
     clear_filters(table, v, s)
     for f in range(BITS):
         if bits >> f & 1:

@@ -1,4 +1,4 @@
-"""Filters on the spanning tree: a broker knows behind which link a filter is wanted, and events go there.
+"""Forwards events over the spanning tree by filters: each broker knows which links lead to subscribers of a filter.
 
 Two protocols are built on this, which differ in how subscriptions spread: `sf` and `brokers`. An event takes the links of
 the smallest subtree with its publisher and all subscribers that it matches, and reaches each of them once. `sb` has the
@@ -39,7 +39,7 @@ from engine.layers.truth import Truth
 
 
 class Filters(NamedTuple):
-    """What a node wants itself, and the subscriptions of others."""
+    """A node's own subscriptions, and its records of the subscriptions of other nodes."""
 
     owned: Annotated[Column[int], Input("own subscriptions", 0, MOST)]
     own: Annotated[Table[int], "records", Input("own filter", 0, MOST)]
@@ -55,14 +55,14 @@ class Filters(NamedTuple):
 
 
 class Sub(NamedTuple):
-    """Node `who` wants a filter."""
+    """Announces that node `who` subscribes to a filter."""
 
     who: Annotated[int, NodeId("subscriber")]
     filter: Annotated[int, Int("filter", 0, MOST)]
 
 
 class Unsub(NamedTuple):
-    """Node `who` no longer wants it."""
+    """Announces that node `who` unsubscribes from a filter."""
 
     who: Annotated[int, NodeId("subscriber")]
     filter: Annotated[int, Int("filter", 0, MOST)]
@@ -84,7 +84,7 @@ class FiltersState(TreeState, ContentState, Protocol):
 
 
 def keep(st: Any, v: int, j: int, who: int, f: int, now: float) -> bool:
-    """Note that `who` wants the filter, behind slot j. False: there is no room."""
+    """Record that node `who`, behind slot j, subscribes to filter f. Return False if v's table is full."""
     k = write_record(st.filters, v, who, f, now)
     if k != NONE:
         st.filters.towards[v][k] = j
@@ -108,7 +108,7 @@ def on_publish(st: FiltersState, net: Net, v: int, j: int, m: Publish) -> None:
 
 
 def on_pub_once(st: FiltersState, net: Net, v: int, j: int, m: Pub) -> None:
-    """`on_pub`, but an event that comes a second time ends here. That happens only while the tree has cycles."""
+    """Call `on_pub`, but do not forward an event twice. An event arrives twice only while the tree has cycles."""
     repeated = is_tree(st, v, j) and was_forwarded(st.filters, v, m.publication)
     if not is_copy(repeated, m.publication):
         on_pub(st, net, v, j, Pub(m.event, m.publication, st.env.n) if repeated else m)
@@ -124,22 +124,22 @@ def on_pub(st: FiltersState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def forward(st: FiltersState, net: Net, v: int, back: int, m: Pub) -> None:
-    """Over every link behind which a filter matches, but not back."""
+    """Send an event over every tree link behind which a filter matches it, except slot `back`."""
     for j in slots(st, v):
         if j != back and is_tree(st, v, j) and is_wanted_behind(st, v, j, m.event):
             net.unicast(v, j, m)
 
 
-# --- for readers
+# --- the judge and the inspector
 
 
 def judge(st: FiltersState, truth: Truth, wrong: Any) -> None:
-    """Every node knows behind which links of the tree each filter is wanted, and of no others."""
+    """Add each node's missing and stale records to `wrong`, without allowing for covering."""
     count_wrong(st, truth, wrong, 0)
 
 
 def count_wrong(st: FiltersState, truth: Truth, wrong: Any, covering: int) -> None:
-    """The same; with `covering` a filter need not be known where another one covers it."""
+    """Add each node's missing and stale records to `wrong`. With `covering`, a filter that is covered is not missing."""
     for who in range(st.env.n):
         if st.filters.owned[who] > 0 and truth.alive[who]:
             for node in range(st.env.n):
@@ -149,7 +149,7 @@ def count_wrong(st: FiltersState, truth: Truth, wrong: Any, covering: int) -> No
 
 
 def count_unknown(st: FiltersState, truth: Truth, node: int, who: int, covering: int) -> int:
-    """How many filters of subscriber `who` a node does not know behind the link towards that subscriber."""
+    """Count the filters of subscriber `who` that a node has not recorded for the link towards that subscriber."""
     table, j = st.filters, slot_towards(truth, node, who)
     unknown = table.owned[who]
     if end_of_records(table, node) > 0:
@@ -159,7 +159,7 @@ def count_unknown(st: FiltersState, truth: Truth, node: int, who: int, covering:
 
 
 def count_stale(st: FiltersState, truth: Truth, wrong: Any) -> None:
-    """Count the records of filters that nobody wants behind their link."""
+    """Add to `wrong` each node's records of filters that no node behind the recorded link subscribes to."""
     table, subscribers, count = st.filters, truth.spare, 0
     for who in range(st.env.n):
         if table.owned[who] > 0:
@@ -172,7 +172,7 @@ def count_stale(st: FiltersState, truth: Truth, wrong: Any) -> None:
 
 
 def slot_towards(truth: Truth, node: int, goal: int) -> int:
-    """The slot of a node behind which the tree has another node of the same part."""
+    """Return the slot of `node` whose tree link leads towards `goal`, which is another node in the same partition."""
     parent, below = truth.parent, goal
     while parent[below] != NONE and parent[below] != node:
         below = parent[below]
@@ -197,9 +197,9 @@ def is_known(st: FiltersState, truth: Truth, node: int, j: int, f: int, covering
 
 
 def is_right(st: FiltersState, truth: Truth, node: int, k: int, count: int) -> bool:
-    """Whether somebody wants what the k-th record of a node says: as a rule the subscriber that it names.
+    """Whether some node behind the link of a node's k-th record subscribes to the record's filter.
 
-    The others are the first `count` nodes in `truth.spare`.
+    The subscriber that the record names is tried first, and then the first `count` nodes in `truth.spare`.
     """
     table = st.filters
     f, j = table.filter[node][k], table.towards[node][k]
@@ -224,12 +224,12 @@ JUDGE = Judge(everywhere=judge, cached=True)
 
 
 def facts(st: Any, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     return record_facts(st.filters, v, "for others, each with the neighbour towards them")
 
 
 def table(st: Any, v: int, event: int, now: float) -> dict[str, Any]:
-    """The records of node v, those first that match the event."""
+    """Return the inspector's table of node v's records, with those that match the event first."""
 
     def cells(k: int) -> tuple[Any, ...]:
         j = st.filters.towards[v][k]

@@ -1,4 +1,4 @@
-"""Groups: how the neighbourhood finds out that the limit C_N has cut the network, and which links it can spare.
+"""Forms groups, by which nodes detect that the neighbour limit C_N has cut the network, and which links they can drop.
 
 Source: Ringcast's own; the papers leave topology control open. Stabilises: yes. It runs only after some node has had more
 candidates than C_N, and from then on at all nodes that such a node can reach.
@@ -32,11 +32,11 @@ FROZEN, READY, PRESSED, FULL, RESERVED, OPEN = range(6)
 PATIENCE = 3
 """Periods before a link is replaced. Labels that are only spreading through a connected group mostly agree by then."""
 LONG_PATIENCE = 6
-"""The same for a node that has only tree links."""
+"""The number of periods that a node waits instead if all its links are tree links."""
 
 
 def offer(hood: Hood, v: int, j: int) -> tuple[int, int, int]:
-    """The label that v has with the parent behind slot j, or with NONE as a root."""
+    """Return the label (group, branch, depth) that v would have with the parent at slot j, or as a root if j is NONE."""
     if j == NONE:
         return v, 0, 0
     apart = v + 1 if hood.heard_status[v][j] == PRESSED else 0
@@ -44,7 +44,10 @@ def offer(hood: Hood, v: int, j: int) -> tuple[int, int, int]:
 
 
 def valid_parent(hood: Hood, v: int, n: int) -> int:
-    """The slot of v's parent, or NONE if v cannot keep it. A frozen parent needs a smaller label, which breaks cycles."""
+    """Return the slot of v's parent, or NONE if v cannot keep it.
+
+    A frozen parent must have a smaller label than v, which breaks cycles.
+    """
     j = hood.via[v]
     if (
         j == NONE
@@ -97,7 +100,7 @@ def may_join(hood: Hood, v: int, j: int, n: int) -> bool:
 
 
 def standing(hood: Hood, v: int, most: int) -> tuple[int, bool]:
-    """The status that v should have, and whether an unused link leads to another group or branch."""
+    """Return the status that v should have, and whether an unused link leads to another group or branch."""
     in_tree, has_outsider, differs = 0, False, False
     for j in range(hood.degree[v]):
         group = hood.heard_group[v][j]

@@ -1,4 +1,4 @@
-"""What a peer knows and sends under CAN's takeover. The rules are in `engine.layers.takeover`.
+"""Declares and updates what a peer knows and sends under CAN's takeover. The rules are in `engine.layers.takeover`.
 
 `held[v]` is the row (`engine.layers.holdings`) of a peer, and `contact_held[v][k]` that of its k-th contact. A row without
 a contact holds *vacant* zones: their peer is gone, and v knows of no other peer that holds them.
@@ -31,11 +31,11 @@ from engine.layers.leaving import LEAVE_S
 from engine.layers.rectangles import SIDE, UP, Area
 from engine.layers.zone_state import ZonesState, find_contact, is_alone, is_mate, place_of, set_zone
 
-TELLS, ASKS, GRANTS, GIVES = range(4)  # what a HOLD is for
+TELLS, ASKS, GRANTS, GIVES = range(4)  # the purposes of a HOLD
 
 
 class Hold(NamedTuple):
-    """The sender's place, zones and heirs; or zones that it grants to a newcomer or gives to a neighbour."""
+    """The sender's position, zones and heirs; or zones that it grants to a newcomer or gives to a neighbour."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
@@ -56,7 +56,7 @@ class Changed(NamedTuple):
 
 
 def is_leaving(st: ZonesState, net: RoutedNet, v: int) -> bool:
-    """Whether v was told to leave. That ends by itself, because a fault may have written the time."""
+    """Whether v was recently told to leave. This state expires by itself, because a fault may have written the time."""
     return 0.0 <= net.now() - st.zones.left_at[v][0] <= 2.0 * LEAVE_S
 
 
@@ -71,11 +71,12 @@ def stays(st: ZonesState, v: int, k: int) -> bool:
 
 
 def is_vacant(st: ZonesState, v: int, k: int) -> bool:
+    """Whether v's k-th contact entry holds vacant zones, which are zones without a known peer."""
     return st.zones.contact[v][k] == NONE and count(st.zones.contact_held[v][k]) > 0
 
 
 def coordinator(st: ZonesState, v: int) -> int:
-    """The smallest peer at v's place. It alone changes their zones (SPINE §3.1)."""
+    """Return the smallest peer at v's position. Only that peer changes the zones that they share (SPINE §3.1)."""
     first = v
     for k in range(len(st.zones.contact[v])):
         if stays(st, v, k) and is_mate(st, v, k):
@@ -84,7 +85,10 @@ def coordinator(st: ZonesState, v: int) -> int:
 
 
 def note_contact(st: ZonesState, net: RoutedNet, v: int, w: int, x: int, y: int) -> int:
-    """The entry of contact w, or a new entry without zones; NONE: there is no room. With w = NONE it stays vacant."""
+    """Record that contact w at (x, y) was heard now, and return the index of its entry, or NONE if the table is full.
+
+    A new entry has no zones. With w = NONE, the call reserves an entry for vacant zones.
+    """
     z = st.zones
     k = NONE if w == NONE else find_contact(st, v, w)
     for i in range(len(z.contact[v]) if k == NONE else 0):
@@ -100,7 +104,7 @@ def note_contact(st: ZonesState, net: RoutedNet, v: int, w: int, x: int, y: int)
 
 
 def keep_vacant(st: ZonesState, v: int, row: list[int]) -> None:
-    """Remove from a row all that v or a contact that stays holds."""
+    """Reduce a row to its vacant zones, by removing the zones of v and of all contacts that are not leaving."""
     subtract_all(row, st.zones.held[v])
     for k in range(len(st.zones.contact[v])):
         if stays(st, v, k):
@@ -108,14 +112,14 @@ def keep_vacant(st: ZonesState, v: int, row: list[int]) -> None:
 
 
 def vacate(st: ZonesState, v: int, k: int) -> None:
-    """The k-th contact is gone, if there is one. Its zones are vacant unless other peers hold them."""
+    """Remove v's k-th contact, unless k is NONE. Its zones become vacant unless other peers hold them."""
     if k != NONE:
         st.zones.contact[v][k] = NONE
         keep_vacant(st, v, st.zones.contact_held[v][k])
 
 
 def gap_at(st: ZonesState, v: int, a: Area, d: int) -> int:
-    """Where along edge d of v's zone `a` the first piece begins behind which v knows no zone; NONE: nowhere."""
+    """Return the coordinate along edge d of v's zone `a` from which v knows no adjacent zone, or NONE if it knows all."""
     z, before = st.zones, NONE
     at, end = (a.top, a.bottom) if d < UP else (a.left, a.right)
     if a[d] == (SIDE if d & 1 else 0):
@@ -129,7 +133,7 @@ def gap_at(st: ZonesState, v: int, a: Area, d: int) -> int:
 
 
 def flaws(st: ZonesState, v: int) -> int:
-    """The number of v's edges with a gap behind them, and of neighbours whose zones overlap its zones."""
+    """Count the edges of v's zones that border on a gap, and the neighbours whose zones overlap v's zones."""
     z, found = st.zones, 0
     for i in range(4 * count(z.held[v])):
         found += gap_at(st, v, zone_at(z.held[v], i >> 2), i & 3) != NONE
@@ -161,6 +165,7 @@ def tidy(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def send_row(st: ZonesState, net: RoutedNet, v: int, w: int, purpose: int, row: Ints) -> None:
+    """Send peer w a HOLD with the zones and heirs of a row."""
     z, edges, numbers = st.zones, 4 * count(row), st.zones.spare[v]
     for i in range(edges):
         numbers[i] = row[FIRST_ZONE + i]
@@ -172,7 +177,7 @@ def send_row(st: ZonesState, net: RoutedNet, v: int, w: int, purpose: int, row: 
 
 
 def unpack(row: list[int], m: Hold) -> None:
-    """The reverse of `send_row`."""
+    """Write the zones and heirs of a HOLD into a row. This is the reverse of `send_row`."""
     edges = 4 * min(m.zones, m.size // 4)
     clear(row)
     for i in range(0, edges, 4):

@@ -1,4 +1,4 @@
-"""The zones that one peer holds under CAN's takeover, stored in one row of numbers.
+"""Stores the zones that one peer holds under CAN's takeover in one row of numbers.
 
 A row has the number of zones, the number of heirs and whether the peer is leaving. The heirs follow, and then the four
 edges of each zone. The zones of a row do not overlap. All functions accept a row with arbitrary values.
@@ -25,12 +25,12 @@ ROW = str(FIRST_ZONE + 4 * MOST_ZONES)  # the axis of a row
 
 
 def count(row: Ints) -> int:
-    """The number of zones."""
+    """Return the number of zones in a row."""
     return row[COUNT] if row[COUNT] <= MOST_ZONES else 0
 
 
 def heirs(row: Ints) -> int:
-    """The number of heirs."""
+    """Return the number of heirs in a row. Heirs are the neighbours that take over the zones if their peer is lost."""
     return row[HEIRS] if row[HEIRS] <= MOST_HEIRS else 0
 
 
@@ -53,7 +53,7 @@ def append(row: list[int], a: Area) -> None:
 
 
 def remove(row: list[int], i: int) -> None:
-    """Replace the i-th zone with the last zone."""
+    """Remove the i-th zone by moving the last zone to its index."""
     last = count(row) - 1
     for d in range(4):
         row[FIRST_ZONE + 4 * i + d] = row[FIRST_ZONE + 4 * last + d]
@@ -61,7 +61,7 @@ def remove(row: list[int], i: int) -> None:
 
 
 def copy_zones(row: list[int], source: Ints) -> bool:
-    """Give a row the zones of another row. Returns whether they were different."""
+    """Copy the zones of `source` into `row`, and return whether that has changed the row."""
     differs = count(row) != count(source)
     for at in range(FIRST_ZONE, FIRST_ZONE + 4 * count(source)):
         differs = differs or row[at] != source[at]
@@ -87,7 +87,7 @@ def subtract(row: list[int], b: Area) -> bool:
 
 
 def subtract_all(row: list[int], other: Ints) -> bool:
-    """The same for all zones of another row."""
+    """Cut all zones of the row `other` out of `row`, and return whether anything was cut."""
     is_cut = False
     for i in range(count(other)):
         is_cut = subtract(row, zone_at(other, i)) or is_cut
@@ -95,7 +95,7 @@ def subtract_all(row: list[int], other: Ints) -> bool:
 
 
 def merge_pair(row: list[int]) -> bool:
-    """Merge two zones that form a rectangle. Returns whether there were two."""
+    """Merge one pair of zones that together form a rectangle, and return whether there was such a pair."""
     for i in range(count(row)):
         for k in range(i):
             a, b = zone_at(row, i), zone_at(row, k)
@@ -109,7 +109,7 @@ def merge_pair(row: list[int]) -> bool:
 
 
 def zone_with(row: Ints, x: int, y: int) -> int:
-    """The index of the zone that contains a place, or NONE."""
+    """Return the index of the zone that contains the position (x, y), or NONE."""
     for i in range(count(row)):
         if distance_to(zone_at(row, i), x, y) == 0:
             return i
@@ -117,7 +117,7 @@ def zone_with(row: Ints, x: int, y: int) -> int:
 
 
 def distance(row: Ints, x: int, y: int) -> int:
-    """How far a place is from the closest zone."""
+    """Return the Manhattan distance from the position (x, y) to the closest zone of a row."""
     least = 4 * SIDE
     for i in range(count(row)):
         least = min(least, distance_to(zone_at(row, i), x, y))
@@ -125,7 +125,7 @@ def distance(row: Ints, x: int, y: int) -> int:
 
 
 def size(row: Ints) -> int:
-    """The area of all zones together."""
+    """Return the total area of the zones in a row."""
     total = 0
     for i in range(count(row)):
         a = zone_at(row, i)
@@ -152,7 +152,7 @@ def do_overlap(row: Ints, other: Ints) -> bool:
 
 
 def outer_edge(row: Ints, d: int) -> int:
-    """How far the zones reach in direction d."""
+    """Return the coordinate of the outermost edge of a row's zones in direction d."""
     edge = 0 if d & 1 else SIDE
     for i in range(count(row)):
         at = row[FIRST_ZONE + 4 * i + d]
@@ -172,7 +172,10 @@ def lies_behind(row: Ints, other: Ints, d: int) -> bool:
 
 
 def covered_until(row: Ints, a: Area, d: int, at: int) -> int:
-    """Where the zone of this row ends that lies behind edge d of `a` at position `at`; without such a zone, `at`."""
+    """Return how far along edge d of `a` the row's zone reaches that borders on it at the coordinate `at`.
+
+    If the row has no such zone, the result is `at`.
+    """
     begin = UP if d < UP else 0
     for i in range(count(row)):
         b = zone_at(row, i)
@@ -182,7 +185,7 @@ def covered_until(row: Ints, a: Area, d: int, at: int) -> int:
 
 
 def detached(row: Ints, first: int) -> int:
-    """The zones that no chain of adjacent zones connects to the zone `first`, as bits."""
+    """Return the zones that no chain of adjacent zones connects to the zone `first`, as bits."""
     left, before = ((1 << count(row)) - 1) & ~(1 << max(first, 0)), 0
     while left != before:
         before = left

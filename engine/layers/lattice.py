@@ -1,4 +1,4 @@
-"""Hash's lattice of zones: which lie side by side, the way between them, and whose router is the broker of a key.
+"""Computes neighbours and routes in Hash's lattice of zones, and finds the router that is the broker of a key.
 
 The layer has the key `broker`, and the inputs `routers` and `columns`.
 """
@@ -12,7 +12,7 @@ SIDES = 4
 
 
 def beside(st: Any, v: int, zone: int, k: int) -> int:
-    """The k-th side neighbour of a zone, as node v knows: left, right, above, below; NONE: there is none."""
+    """Return the zone to the left of, right of, above or below a zone, for k = 0 to 3, or NONE if there is none."""
     routers, columns = st.broker.routers[v], st.broker.columns[v]
     if zone >= routers:
         return NONE
@@ -26,7 +26,10 @@ def beside(st: Any, v: int, zone: int, k: int) -> int:
 
 
 def next_slot(st: Any, v: int, goal: int) -> int:
-    """The slot of the next zone on the way to router `goal`, x first; NONE: it does not answer, or this is no lattice."""
+    """Return the slot of the next zone on the route to router `goal`, which runs along x first.
+
+    The result is NONE if the link to that zone is not in use, or if the network is not a lattice.
+    """
     columns, routers = st.broker.columns[v], st.broker.routers[v]
     if columns == 0 or v >= routers or not 0 <= goal < routers:
         return NONE
@@ -39,7 +42,7 @@ def next_slot(st: Any, v: int, goal: int) -> int:
 
 
 def candidate(st: Any, v: int, key: int, k: int) -> int:
-    """The k-th choice for the broker of a key, k ≤ SIDES + n, or NONE.
+    """Return the k-th choice for the broker of a key, for k ≤ SIDES + n, or NONE.
 
     First comes the router of its zone, then the side neighbours, which have copies, then the following zones. Routers that
     have joined have no zone. They are the last nodes, so counting down meets them before any client.
@@ -52,7 +55,7 @@ def candidate(st: Any, v: int, key: int, k: int) -> int:
 
 
 def broker_of(st: Any, net: RoutedNet, v: int, key: int) -> int:
-    """The broker of a key: the first candidate that can be reached; NONE: the router of v has failed."""
+    """Return the broker of a key, which is the first reachable candidate, or NONE if v's router has failed."""
     for k in range(1 + SIDES + st.env.n):
         w = candidate(st, v, key, k)
         if net.distance(v, w) != NONE:

@@ -1,4 +1,4 @@
-"""What a node is told by the command `leave`. A protocol without a rule for `Leave` is not told."""
+"""Declares the message that the command `leave` sends to a node, if its protocol has a rule for `Leave`."""
 
 from typing import Annotated, NamedTuple
 

@@ -1,9 +1,9 @@
-"""Which links a node keeps where the limit C_N binds, and what its hello then says about its group.
+"""Chooses the links that a node keeps if it has more than C_N candidates, and writes its group into its hello.
 
 Every period a node orders its candidates by what their link is needed for, then by measured quality, and wants the first
 C_N. Links in use come before unused links of the same need, so a link is never replaced only because another is better.
 Such a hello has `bar = GROUPED`, and its list ends in a TRAILER: group, branch, depth, status, parent, and whether the
-sender has a free place. See `engine.layers.groups` for the groups.
+sender has room for another link. See `engine.layers.groups` for the groups.
 """
 
 from __future__ import annotations
@@ -23,15 +23,16 @@ from engine.layers.groups import (
 )
 
 GROUPED = -2  # outside the range that a fault writes, so no fault starts groups where the limit does not bind
-# What a link is needed for, the least first. The neighbour has a FREE place; it was PROPOSED to and has not answered; it is
-# WILLING; the link is USED; the neighbour is ASKING to become a child, or JOINING over a link in use; the rest is the tree.
+# The levels of need for a link, from the lowest. The neighbour has room (FREE), has not yet answered a request (PROPOSED),
+# or wants the link (WILLING). The link is in use (USED). The neighbour wants to become a child over a new link (ASKING) or
+# over a link in use (JOINING). The remaining levels are links of the group's tree.
 USELESS, FREE, PROPOSED, WILLING, USED, ASKING, JOINING, PARENT, CHILD, NEW_PARENT = range(10)
 SCORES = 1 << 20
 PRIORITIES = 16 * SCORES
 
 
 def score(hood: Hood, v: int, j: int) -> int:
-    """How good a link is: its quality, if that is measured, and then a number that both ends derive from their ids.
+    """Return the score of a link: its measured quality, if any, and a tie-breaker that both ends derive from their ids.
 
     Ties in node order would make all nodes ask the same few neighbours, and would split a dense network into cliques.
     """
@@ -41,7 +42,7 @@ def score(hood: Hood, v: int, j: int) -> int:
 
 
 def better_parent(hood: Hood, v: int, n: int) -> int:
-    """The slot of the neighbour that v should join, or NONE. It prefers links in use, then neighbours that have agreed."""
+    """Return the slot of a better parent for v, or NONE. Links in use come first, then neighbours that have agreed."""
     is_patient = hood.waited[v] >= (LONG_PATIENCE if hood.status[v] <= FULL else PATIENCE)
     best, best_key = NONE, (0, 0, 0, 0)
     for j in range(hood.degree[v]):
@@ -54,7 +55,7 @@ def better_parent(hood: Hood, v: int, n: int) -> int:
 
 
 def need(hood: Hood, v: int, j: int, target: int) -> int:
-    """What the link to the candidate behind slot j is needed for. `target`: the slot of the neighbour that v joins."""
+    """Return v's level of need for the link at slot j. `target` is the slot of the neighbour that v wants to join."""
     if hood.theirs[v][j] != 2:
         return USELESS if hood.free[v][j] == 0 else FREE + hood.want[v][j]
     if j == target:
@@ -72,7 +73,7 @@ def need(hood: Hood, v: int, j: int, target: int) -> int:
 
 
 def keep_best(hood: Hood, v: int, target: int, most: int) -> int:
-    """Want the `most` links of the highest priority; returns how many are in use.
+    """Mark the `most` links with the highest priority as wanted, and return how many of them are in use.
 
     A bisection finds the lowest priority that is kept, because sorting costs more at a node with hundreds of candidates.
     """
@@ -130,7 +131,7 @@ def choose(hood: Hood, v: int, n: int, most: int, oldest: float) -> int:
 
 
 def note_group(hood: Hood, v: int, j: int, heard: Ints, size: int) -> int:
-    """Store the trailer of a hello from slot j; returns how many nodes its list names."""
+    """Store the group fields at the end of a hello from slot j, and return the number of nodes that the hello lists."""
     size -= TRAILER
     if (
         size < 0 or len(hood.free[v]) == 0

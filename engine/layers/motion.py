@@ -1,4 +1,4 @@
-"""Motion: a node whose links keep changing is restless, and spends little on structures that would not last.
+"""This layer marks a node as restless if its links keep changing. Such a node rarely repairs tree and ring.
 
 Source: docs/psvr2.md. Stabilises: yes. Once its links stay as they are, a node is calm after `restless_s`.
 A neighbour that fails and returns is two changes, so single faults heal at full speed.
@@ -11,13 +11,13 @@ from engine.core.declare import Column, Int, Layer, Net, Param, Seconds, Table
 from engine.layers.neighbourhood import NEVER, HoodState, slots
 from engine.layers.repetition import CHECKSUMS, mixed
 
-CHANGES = 4  # within `restless_s` make a node restless
+CHANGES = 4  # so many changes of links within `restless_s` make a node restless
 APART = 1.5  # hello periods: changes that are closer count as one
 SLOWER = 16  # a restless node acts in one of so many periods
 
 
 class Motion(NamedTuple):
-    """When the links of a node changed: the latest first, NEVER after `restless_s`."""
+    """The times at which a node's links changed, the latest first. A time becomes NEVER after `restless_s`."""
 
     links: Annotated[Column[int], Int("checksum of the links in use", 0, CHECKSUMS)]
     changed: Annotated[Table[float], str(CHANGES), Seconds("links changed", start=NEVER)]
@@ -47,7 +47,7 @@ def watch_links(st: MotionState, net: Net, v: int) -> None:
 
 
 def is_restless(st: MotionState, v: int, now: float) -> bool:
-    """All stamps must be recent, so a memory fault hardly ever makes a node restless."""
+    """Whether v's links changed CHANGES times within `restless_s`. A memory fault hardly ever writes such times."""
     for i in range(CHANGES):
         if not 0.0 <= now - st.motion.changed[v][i] < st.par.restless_s:
             return False
@@ -55,12 +55,12 @@ def is_restless(st: MotionState, v: int, now: float) -> bool:
 
 
 def takes_turn(st: MotionState, net: Net, v: int) -> bool:
-    """For timers above: whether to act in this period."""
+    """Whether a higher layer's timer should act now: always at a calm node, and with probability 1/SLOWER otherwise."""
     return not is_restless(st, v, net.now()) or net.uniform(v) * SLOWER < 1.0
 
 
 def facts(st: MotionState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader; nothing of a calm node."""
+    """Return the inspector's (label, value, help) rows about node v, which are empty unless v is restless."""
     if NEVER in st.motion.changed[v]:
         return []
     return [("Links", "keep changing", f"restless: {CHANGES} changes within {st.par.restless_s:g} s")]

@@ -1,4 +1,4 @@
-"""The parameters of MPL, with the defaults of RFC 7731, section 5.4, and the sizes that follow from the scenario."""
+"""Declares the parameters of MPL, with the defaults of RFC 7731, section 5.4, and computes their automatic values."""
 
 from collections.abc import Mapping
 from math import ceil, inf
@@ -12,38 +12,44 @@ CONTROL_ROUNDS = 64  # times Imin: the first six intervals of the control timer
 
 
 def _imin_s(demand: Demand) -> float:
-    """Ten link latencies. RFC 6206, section 5, measures even the worst latency on an idle channel."""
+    """Return the automatic Imin: ten link latencies. RFC 6206, section 5, measures latency on an idle channel."""
     return round(10 * demand.hop_s, 4)
 
 
 def _keep_s(demand: Demand) -> int:
+    """Return the automatic `keep_s`, which covers the first six intervals of the control timer."""
     return ceil(CONTROL_ROUNDS * max(_imin_s(demand), demand.params["control_imin_s"]))
 
 
 def _buffer(demand: Demand) -> int:
-    """A node holds the messages of `keep_s`, and may get as many older messages from a neighbour."""
+    """Return the automatic `buffer`: the messages of `keep_s`, and as many older messages from a neighbour."""
     recent = demand.publications_within(max(_keep_s(demand), demand.params["keep_s"]) + demand.crossing_s)
     return min(2 * recent, demand.publications_within(inf))
 
 
 def _summary_room(demand: Demand) -> int:
-    """At worst, each seed and each buffered message has a triple. A memory fault makes every node a seed."""
+    """Return the automatic `summary_room`: a triple for each seed and buffered message.
+
+    A memory fault makes every node a seed.
+    """
     seeds = demand.nodes + demand.joins if demand.has_memory_faults else demand.publishers
     return 3 * (seeds + max(_buffer(demand), demand.params["buffer"]))
 
 
 def _imin(name: str, title: str) -> Param:
+    """Declare the parameter Imin, the shortest interval, of a Trickle timer."""
     help = "The shortest interval of the timer. By default it is ten times the latency of a link, and at least 0.1 s."
     return Param(name, IMIN_S, title, help, 0.001, 600.0, "s", size=Size(_imin_s))
 
 
 def _redundancy(name: str, title: str) -> Param:
+    """Declare the redundancy constant k of a Trickle timer as a parameter."""
     help = "A node stays silent in an interval in which it has heard the same so often. With 0 it never stays silent."
     return Param(name, 1, title, help, 0, 100)
 
 
 def check(par: Mapping[str, Any]) -> list[str]:
-    """Warnings about parameters that do not work together."""
+    """Return warnings about parameters that do not work together."""
     found = []
     doublings = (min(k, par["data_doublings"]) for k in range(par["data_expirations"]))
     forwarding_s = par["data_imin_s"] * sum(1 << k for k in doublings)

@@ -1,4 +1,4 @@
-"""What a node of MPL stores: the Seed Set and the Buffered Message Set (RFC 7731, section 7), and their summary.
+"""Stores the Seed Set and the Buffered Message Set of an MPL node (RFC 7731, section 7), and summarises them.
 
 A *seed* is a publisher, which numbers its messages. A node has seen a message if the message is in its buffer, or if its
 sequence number is below the seed's MinSequence. So a node raises MinSequence whenever it deletes a message.
@@ -69,7 +69,7 @@ class MplState(Protocol):
 
 
 def lowest_entry(st: MplState, v: int, seed: int, at_least: int) -> int:
-    """The entry of the buffer with the seed's lowest sequence number from `at_least` on, or NONE."""
+    """Return the buffer index of the seed's message with the lowest sequence number from `at_least` on, or NONE."""
     found, sequence = NONE, st.mpl.sequence[v]
     for k in where(st.mpl.seed[v], seed):
         if at_least <= sequence[k] and (found == NONE or sequence[k] < sequence[found]):
@@ -78,7 +78,7 @@ def lowest_entry(st: MplState, v: int, seed: int, at_least: int) -> int:
 
 
 def find_entry(st: MplState, v: int, seed: int, sequence: int) -> int:
-    """The entry of the buffer with this message, or NONE."""
+    """Return the buffer index of the message with this seed and sequence number, or NONE."""
     for k in where(st.mpl.seed[v], seed):
         if st.mpl.sequence[v][k] == sequence:
             return k
@@ -91,7 +91,7 @@ def clear_entry(st: MplState, v: int, k: int) -> None:
 
 
 def make_room(st: MplState, v: int, publication: int, now: float) -> int:
-    """A free entry for a new publication. Deletes messages that are old and idle (9.2), or else the oldest (9.3)."""
+    """Return a free buffer index. Delete old messages whose timers have stopped (9.2), or else the oldest message (9.3)."""
     s = st.mpl
     while True:
         free, oldest = NONE, NONE
@@ -127,7 +127,7 @@ def forget_if_expired(st: MplState, v: int, seed: int, now: float) -> None:
 
 
 def bitmap(st: MplState, v: int, seed: int, first: int) -> int:
-    """Bit i is set if the seed's message `first` + i is in the buffer (6.3)."""
+    """Return a bitmap in which bit i is set if the seed's message `first` + i is in v's buffer (6.3)."""
     bits, sequence = 0, st.mpl.sequence[v]
     for k in where(st.mpl.seed[v], seed):
         if 0 <= sequence[k] - first < BITS:
@@ -160,7 +160,7 @@ def offers_news(st: MplState, v: int, seed: int, first: int, bits: int) -> bool:
 
 
 def lacks(summary: Ints, size: int, seed: int, sequence: int) -> bool:
-    """Whether the neighbour that sent this summary would accept a message (10.3)."""
+    """Whether the neighbour that sent this summary lacks a message and would accept it (10.3)."""
     is_listed, is_wanted = False, False
     for i in range(0, size - 2, 3):
         if summary[i] == seed:

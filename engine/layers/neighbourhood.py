@@ -1,4 +1,4 @@
-"""Neighbourhood: which of the nodes in radio reach a node works with (topology control, TCA).
+"""The neighbourhood layer chooses which of the nodes in radio range a node works with (topology control, TCA).
 
 Source: PSVR §3, slides "Neighborhood Management Layer". Stabilises: yes. Deviations: the papers leave the rule open;
 this one takes bidirectional links only, and uses a link when both ends want it. A node wants all its candidates, which are
@@ -43,15 +43,15 @@ from engine.layers.stack_state import StackState
 from engine.layers.truth import LEFT_OUT, Truth
 
 NEVER = -1000.0
-WHOLE = 1000  # a hello heard in every period
-STEP = 8  # periods that the moving average looks back, about
+WHOLE = 1000  # the quality of a link over which a hello is heard in every period
+STEP = 8  # the approximate number of periods that the moving average covers
 LATE = 1.15  # own periods within which the next hello comes, if it is not lost: periods jitter by a tenth, radios wait
 
 keep_names(__name__, "engine.compat.greedy_links", "narrow", instead="hello")
 
 
 class Hood(NamedTuple):
-    """What a node knows of the nodes around it."""
+    """What a node knows of its radio neighbours."""
 
     degree: Annotated[Column[int], Input("radio neighbours", 0, "n")]
     peer: Annotated[Table[int], "slot", Input("radio neighbour", 0, "node")]
@@ -86,7 +86,10 @@ class Hood(NamedTuple):
 
 
 class Hello(NamedTuple):
-    """I hear these nodes (2·node, +1 where I want the link); I am full with links ranked up to `bar`, or GROUPED."""
+    """Lists the nodes that the sender hears, each as 2·node, plus 1 if the sender wants the link.
+
+    `bar` is NONE, or the highest rank of the sender's links if it has no room for more, or GROUPED (see `link_choice`).
+    """
 
     bar: Annotated[int, Int("full up to rank", NONE, "pairs", NONE)]
     size: Annotated[int, Int("nodes listed", 0, "n")]
@@ -101,22 +104,22 @@ class HoodState(StackState, Protocol):
 
 
 def slots(st: HoodState, v: int) -> range:
-    """All slots of v, in node order."""
+    """Return all neighbour slots of node v, in node order."""
     return range(st.hood.degree[v])
 
 
 def up(st: HoodState, v: int, j: int) -> bool:
-    """Whether v works with the neighbour behind slot j."""
+    """Whether v uses the link to the neighbour at slot j."""
     return j != NONE and st.hood.up[v][j] == 1
 
 
 def rank(st: HoodState, v: int, w: int) -> int:
-    """A number for a link, the same at both ends. A full node announces the highest number among its links."""
+    """Return a number for the link between v and w that is the same at both ends. A full node announces its highest."""
     return min(v, w) * st.env.n + max(v, w)
 
 
 def weigh(st: HoodState, v: int, now: float) -> None:
-    """Bring the quality of every link up to date, and with it who is trusted."""
+    """Update the moving average of each link's quality, and with it whether v trusts the neighbour."""
     hood, since = st.hood, now - LATE * st.par.hello_s
     last, quality, trusted = hood.last[v], hood.quality[v], hood.trusted[v]
     for j in slots(st, v):
@@ -131,7 +134,7 @@ def weigh(st: HoodState, v: int, now: float) -> None:
 
 
 def trusts(st: HoodState, v: int, j: int) -> bool:
-    """Whether the link from the neighbour behind slot j is good enough."""
+    """Whether the quality of the link from slot j is good enough. Without link selection, it always is."""
     return st.par.quality_in == 0.0 or st.hood.trusted[v][j] == 1
 
 
@@ -160,9 +163,9 @@ def hello(st: HoodState, net: Net, v: int) -> None:
         else:
             w, choice, full = peer[j], theirs[j], bar[j]
             wants, uses = 0, 0
-            if choice > 0 and (full <= NONE or rank(st, v, w) <= full):  # it hears me, and has room
+            if choice > 0 and (full <= NONE or rank(st, v, w) <= full):  # it hears v, and has room
                 wants = 1
-                if choice == 2:  # it wants me as well
+                if choice == 2:  # it wants the link too
                     uses = 1
                     used += 1
             want[j], in_use[j] = wants, uses
@@ -172,9 +175,10 @@ def hello(st: HoodState, net: Net, v: int) -> None:
 
 
 def survey(hood: Hood, v: int, most: int, oldest: float, now: float) -> bool:
-    """Mark the candidates; returns whether v needs a group, because it has too many or one of them has a group.
+    """Mark v's candidates, and return whether v needs a group: it has too many candidates, or one of them has a group.
 
-    Only then does it drop silent neighbours itself. A candidate without a group has room for all its own candidates.
+    If v needs a group, this function also drops silent neighbours. A candidate without a group has room for all its own
+    candidates.
     """
     last, theirs, bar, trusted = hood.last[v], hood.theirs[v], hood.bar[v], hood.trusted[v]
     candidate, count, hears_group = hood.candidate[v], 0, False
@@ -200,7 +204,7 @@ def survey(hood: Hood, v: int, most: int, oldest: float, now: float) -> bool:
 
 
 def worst(st: HoodState, v: int) -> int:
-    """The rank of the worst link in use."""
+    """Return the highest rank among the links that v uses, or NONE."""
     highest = NONE
     for j in slots(st, v):
         if st.hood.up[v][j] == 1:
@@ -209,11 +213,11 @@ def worst(st: HoodState, v: int) -> int:
 
 
 def on_hello(st: HoodState, net: Net, v: int, j: int, m: Hello) -> None:
-    """Note that the neighbour is alive and what it thinks of me."""
+    """Record that the sender is alive, and whether it hears v and wants the link."""
     hood, heard = st.hood, m.heard
     size = m.size if m.bar != GROUPED else note_group(hood, v, j, heard, m.size)
     place = hood.place[v][j]
-    if place < size and heard[place] >> 1 == v:  # where it was last time
+    if place < size and heard[place] >> 1 == v:  # the sender lists v at the same index as last time
         theirs = 1 + (heard[place] & 1)
     else:
         theirs = 0
@@ -228,8 +232,10 @@ def on_hello(st: HoodState, net: Net, v: int, j: int, m: Hello) -> None:
 
 
 def wrong(st: HoodState, truth: Truth, v: int) -> int:
-    """Links that v uses and should not, or the other way round. Where the limit binds, also a group that has not settled,
-    and each link to another part whose other end v does not yet know to be in another group.
+    """Count the links that v uses but should not, or should use but does not.
+
+    Where the limit C_N binds, also count a group that has not settled, and each link to another partition whose other end
+    v does not yet know to be in another group.
     """
     in_use, right, count = st.hood.up[v], truth.up[v], 0
     for j in slots(st, v):
@@ -245,7 +251,7 @@ def wrong(st: HoodState, truth: Truth, v: int) -> int:
 
 
 def facts(st: HoodState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     used = [j for j in slots(st, v) if up(st, v, j)]
     value = f"{len(used)} of at most {st.par.max_neighbours}"
     heard = sum(st.hood.last[v][j] > NEVER for j in slots(st, v))
@@ -264,7 +270,7 @@ def facts(st: HoodState, v: int, name: Callable[[int], str]) -> list[tuple[str, 
 
 
 def check(par: Mapping[str, Any]) -> list[str]:
-    """Returns warnings. Raises ScenarioError for parameters that cannot work together."""
+    """Return warnings. Raise ScenarioError for parameters that cannot work together."""
     if par["hello_timeout_s"] <= par["hello_s"]:
         problem = "every neighbour would be dropped between two hellos"
         allowed = f"more than hello_s = {par['hello_s']:g} s"

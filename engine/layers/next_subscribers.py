@@ -1,4 +1,4 @@
-"""What protocols share that keep the next subscriber for each channel and own ring position: PUB, the judge, the facts.
+"""Provides the PUB message and the judge for protocols that store the next subscriber after each ring position.
 
 Their layer has the key `pubsub`, with the subscriptions in `wants` and the next subscribers in `ns`.
 """
@@ -23,14 +23,14 @@ class Pub(NamedTuple):
 
 
 class NextSubscribers(NamedTuple):
-    """The true ones, and the subscriptions that they follow from."""
+    """The correct next subscribers, and the subscriptions from which they were computed."""
 
     wants: Annotated[Column[int], Int("subscribed channels", NONE, "channels", NONE)]
     ns: Annotated[Cube[int], "channel", "pos", Position("next subscriber", NONE, NONE)]
 
 
 def update(st: Any, truth: Any) -> bool:
-    """Follow the ring and the subscriptions."""
+    """Recompute the correct next subscribers if the ring or the subscriptions have changed. Return whether they have."""
     if not basis_changed(st.pubsub.wants, truth):
         return False
     for top in range(st.env.n):
@@ -44,12 +44,12 @@ def update(st: Any, truth: Any) -> bool:
 
 
 def find_next(owner: Any, begin: int, length: int, wants: Any, c: int, following: Any) -> None:
-    """For each position of a ring: the next one, strictly after it, where another node is that wants channel c, or NONE.
+    """Set `following[p]` to the first position after p at which another node subscribes to channel c, or to NONE.
 
     `owner[begin + p]` is the node at position p.
     """
     ahead, whose = NONE, NONE  # the next subscriber: position, node
-    beyond = NONE  # the next one of another node than that
+    beyond = NONE  # the next subscriber that is a different node than `whose`
     for _ in range(2):  # backwards, twice around: the first time finds what follows the last position
         for p in range(length - 1, -1, -1):
             v = owner[begin + p]
@@ -61,7 +61,7 @@ def find_next(owner: Any, begin: int, length: int, wants: Any, c: int, following
 
 
 def wrong(st: Any, truth: Any, v: int) -> int:
-    """Next subscribers, over all channels and the positions that v should have."""
+    """Count v's incorrect next subscribers, over all channels and all ring positions that v should have."""
     count, held, right = 0, st.pubsub.ns[v], truth.pubsub.ns[v]
     for c in range(st.env.channels):
         ns, true = held[c], right[c]
@@ -71,12 +71,12 @@ def wrong(st: Any, truth: Any, v: int) -> int:
 
 
 def entry(st: Any, truth: Any, v: int, c: int, k: int) -> bool:
-    """Whether the next subscriber after own position k is wrong."""
+    """Whether v's next subscriber of channel c after its k-th ring position is incorrect."""
     return bool(st.pubsub.ns[v][c][k] != truth.pubsub.ns[v][c][k])
 
 
 def facts(st: Any, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help)."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     known = sum(1 for c in range(st.env.channels) for k in own(st, v) if st.pubsub.ns[v][c][k] != NONE)
     return [("Routing entries", str(known), "next subscribers known, over all channels and positions")]
 

@@ -1,4 +1,4 @@
-"""The stack below a protocol on the virtual ring, ready made: its layers, and the choice of shortcuts."""
+"""Provides the layers below a protocol on the virtual ring, and finds neighbours and shortcuts on that ring."""
 
 from dataclasses import replace
 
@@ -12,7 +12,7 @@ from engine.layers.spanning_tree import is_tree
 from engine.layers.virtual_ring import VIRTUAL_RING, RingState
 
 LAYERS = (*on_tree.LAYERS, VIRTUAL_RING)
-NON_TREE = 1  # place in the list of choices
+NON_TREE = 1  # the index of "non-tree" among the choices of `shortcuts`
 SHORTCUTS = Param(
     "shortcuts",
     "all-links",
@@ -30,7 +30,7 @@ SHORTCUTS = Param(
 def on_the_ring(
     name: str, layer: Layer, source: str, profile: Profile | None = None, *, needs_fifo: str = ""
 ) -> ProtocolSpec:
-    """A protocol of one self-stabilising layer on the virtual ring, with the layer's title and summary.
+    """Declare a protocol that consists of one self-stabilising layer on the virtual ring, with that layer's title.
 
     needs_fifo: why the protocol needs links that keep messages in order, if it does.
     """
@@ -42,7 +42,7 @@ def on_the_ring(
 
 
 def towards(st: RingState, v: int, goal: int) -> int:
-    """The slot of the neighbour that has this position; NONE if none does."""
+    """Return the slot of the neighbour that has the ring position `goal`, or NONE."""
     for j in slots(st, v):
         near = st.ring.near[v][j]
         for i in range(min(st.ring.near_size[v][j], len(near))):
@@ -52,7 +52,7 @@ def towards(st: RingState, v: int, goal: int) -> int:
 
 
 def closest(st: RingState, v: int, p: int, goal: int, length: int) -> tuple[int, int]:
-    """getPosClosestTo of PSVR: slot and position of the neighbour farthest along (p, goal]; NONE, NONE: there is none."""
+    """Return the slot and position of the neighbour farthest along (p, goal], or NONE, NONE (PSVR's getPosClosestTo)."""
     ring = st.ring
     slot, farthest, best, limit = NONE, NONE, 0, (goal - p) % length
     for j in slots(st, v):

@@ -1,4 +1,4 @@
-"""The stack below a protocol on the spanning tree, ready made: its layers and the root."""
+"""Provides the layers below a protocol on the spanning tree, and the parameter that names the root."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -22,7 +22,7 @@ ASSUMES_ROOT = (
 
 
 def has_child(st: TreeState, v: int) -> bool:
-    """Whether v is no leaf. A plain loop: the compiled subset has no generators."""
+    """Whether v has a child in the tree. This is a plain loop, because the compiled subset has no generators."""
     for j in slots(st, v):
         if is_child(st, v, j):
             return True
@@ -30,7 +30,10 @@ def has_child(st: TreeState, v: int) -> bool:
 
 
 def branch_table(st: TreeState, v: int, c: int, behind: Sequence[int], note: str) -> dict[str, Any]:
-    """For a reader, the tree neighbours behind which channel c is wanted; `behind` has a set of channels by slot."""
+    """Return the inspector's table of v's tree neighbours, and whether channel c has subscribers behind each of them.
+
+    `behind` holds a set of channels for each slot.
+    """
     rows = []
     for j in slots(st, v):
         if is_tree(st, v, j):

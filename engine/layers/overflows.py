@@ -1,4 +1,4 @@
-"""When an overwritten publication number counts as an overflow (`engine.core.declare.Overflows`).
+"""Decides when an overwritten publication number counts as an overflow (`engine.core.declare.Overflows`).
 
 A memory of publications replaces its entries all the time, and that does no harm after the last copy has arrived. So a
 node counts a publication that arrives too late for its memory: after the node has overwritten an entry that had not
@@ -28,7 +28,10 @@ def is_real(old: int, new: int) -> bool:
 
 
 def note_replaced(table: Any, v: int, old: int, new: int, is_live: bool) -> None:
-    """Node v writes the number `new`, which it does not remember, over its oldest entry `old`."""
+    """Count an overflow if publication `new`, which overwrites v's oldest entry `old`, is too late for v's memory.
+
+    `is_live` says that `old` has not expired.
+    """
     horizon, is_lost = table.memory_horizon[v], is_live and is_real(old, new)
     if new > 0 and (0 <= horizon - new < BEHIND or (is_lost and old > new)):
         table.memory_overflows[v] += 1
@@ -37,6 +40,6 @@ def note_replaced(table: Any, v: int, old: int, new: int, is_live: bool) -> None
 
 
 def note_collision(table: Any, v: int, old: int, new: int, size: int) -> None:
-    """The same for a memory of `size` entries in which the remainder of a number is its index."""
+    """Count an overflow if publication `new` overwrites a later publication `old`, in a memory indexed modulo `size`."""
     if 0 < new < old < new + AHEAD * size and (old - new) % size == 0:
         table.memory_overflows[v] += 1

@@ -1,4 +1,4 @@
-"""The virtual ring with fewer messages: the same variables, and the same legitimate states.
+"""This layer builds the virtual ring with fewer messages, but with the same variables and legitimate states.
 
 Source: docs/psvr2.md. Stabilises: yes. Of the ring's three messages only POS is repeated. It carries the count of UCM, and
 what the node has from DCM. A parent sends DCM when it has news, and whenever a child's POS shows wrong numbers. So every
@@ -26,7 +26,10 @@ AGAIN = 4  # periods after a change: the only early repetition of POS, since one
 
 
 class Numbers(NamedTuple):
-    """To every neighbour: my positions. For my parent also the nodes in my subtree (0: unknown), and its last DCM."""
+    """Tells all neighbours the sender's ring positions, and tells its parent the size of its subtree and its last DCM.
+
+    `nodes` is 0 if the size of the subtree is unknown.
+    """
 
     nodes: Annotated[int, Int("nodes", 0, "n")]
     first: Annotated[int, Position("first position")]
@@ -36,11 +39,11 @@ class Numbers(NamedTuple):
 
 
 class QuietState(RingState, MotionState, Protocol):
-    """A stack with these layers."""
+    """A stack with the motion layer and the virtual ring."""
 
 
 def number_in_turn(st: QuietState, net: Net, v: int) -> None:
-    """Every period: count the subtree, take the own positions, send them if that is due."""
+    """Every period: count the subtree, compute v's ring positions, and broadcast them if that is due."""
     if not takes_turn(st, net, v):
         return
     ring, at_root = st.ring, is_root(st, v)
@@ -62,13 +65,14 @@ def number_in_turn(st: QuietState, net: Net, v: int) -> None:
 
 
 def on_numbers(st: QuietState, net: Net, v: int, j: int, m: Numbers) -> None:
+    """Store the sender's positions and, from a child, its subtree size. Send a DCM if the child's numbers are wrong."""
     ring, near = st.ring, st.ring.near[v][j]
     ring.near_size[v][j] = min(m.size, len(near))
     for i in range(ring.near_size[v][j]):
         near[i] = m.pos[i]
     if m.nodes > 0 and is_child(st, v, j):
         below, length = ring.below[v], ring.length[v]
-        if below[j] == m.nodes and length > 0 and ring.size[v] > 0:  # else v numbers anew anyway
+        if below[j] == m.nodes and length > 0 and ring.size[v] > 0:  # otherwise v is about to renumber anyway
             first = ring.first[v] + 1
             for i in range(j):
                 first += 2 * below[i]

@@ -1,4 +1,4 @@
-"""The spanning tree, in which restless nodes leave out most periods. Stabilises: yes, since they become calm."""
+"""This variant of the spanning tree skips most periods at restless nodes. Stabilises: yes, since they become calm."""
 
 from dataclasses import replace
 from typing import Protocol
@@ -10,10 +10,11 @@ from engine.layers.spanning_tree import SPANNING_TREE, TreeState, beacon
 
 
 class QuietTreeState(TreeState, MotionState, Protocol):
-    """A stack with these layers."""
+    """A stack with the motion layer and the spanning tree."""
 
 
 def beacon_in_turn(st: QuietTreeState, net: Net, v: int) -> None:
+    """Run the tree's `beacon` rule, unless v is restless and skips this period."""
     if takes_turn(st, net, v):
         beacon(st, net, v)
 

@@ -1,4 +1,4 @@
-"""Notifications that fail: how Hash's routers find out that a subscriber has left or lost interest (Hash §III-C).
+"""Detects failed notifications, which tell Hash's routers that a subscriber has left or unsubscribed (Hash §III-C).
 
 A subscriber that does not want an event reports that itself. A client that has left cannot. So clients answer each event
 with a RECEIPT, and if none comes within the hello timeout, the router reports the failure.
@@ -25,7 +25,7 @@ LAZY = Param(
 
 
 class Error(NamedTuple):
-    """Node `who`, at router `at`, did not take an event. Without `to` the node has just found that out."""
+    """Reports that node `who`, at router `at`, did not accept an event. `to` is NONE at the node that has noticed it."""
 
     to: Annotated[int, NodeId("to")]
     who: Annotated[int, NodeId("subscriber")]
@@ -34,31 +34,33 @@ class Error(NamedTuple):
 
 
 class Receipt(NamedTuple):
-    """Client `who` is still there."""
+    """Confirms that client `who` has received an event."""
 
     to: Annotated[int, NodeId("to")]
     who: Annotated[int, NodeId("client")]
 
 
 class Timeout(NamedTuple):
-    """To oneself: a client had time enough for its receipt."""
+    """A timer message: the wait for a client's receipt has ended."""
 
     who: Annotated[int, NodeId("client")]
     event: Annotated[int, Int("event", 0, MOST)]
 
 
 def report_failure(st: Any, net: Net, v: int, who: int, at: int, event: int) -> None:
+    """With lazy unsubscription, make node v report that subscriber `who`, at router `at`, did not accept an event."""
     if st.par.lazy_unsubscribe == 1:
         net.after(v, 0.0, Error(NONE, who, at, event))
 
 
 def await_receipt(st: Any, net: Net, v: int, who: int, event: int) -> None:
+    """With lazy unsubscription, start the timeout for the receipt of client `who`."""
     if st.par.lazy_unsubscribe == 1 and who < st.env.n:
         net.after(v, st.par.hello_timeout_s, Timeout(who, event))
 
 
 def note_presence(st: Any, net: Net, v: int, who: int) -> None:
-    """Router v has heard from its client."""
+    """Record that router v has just heard from its client `who`."""
     if st.par.lazy_unsubscribe == 1 and who != NONE:
         st.broker.receipt_s[v][who] = net.now()
 

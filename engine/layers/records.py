@@ -1,4 +1,4 @@
-"""Tables of subscriptions: what a node wants itself, and what it keeps for others.
+"""Stores a node's own subscriptions, and its records of the subscriptions of other nodes.
 
 A layer that uses them declares these fields, and any others of a record, over `records`:
 
@@ -10,7 +10,7 @@ A layer that uses them declares these fields, and any others of a record, over `
     heard: Annotated[Table[float], "records", Seconds("renewed")]
     full: Annotated[Column[int], TooSmall(parameter="records")]
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
-    newest: Annotated[Column[int], Int("place of the latest", 0, MOST)]
+    newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
 
 All functions take the layer's state, such as `st.broker`, as `table`. Own subscriptions are inputs: no memory fault takes
 them away. `RECORDS` makes room for all subscriptions of the network, so that a record is missing only after a fault.
@@ -28,7 +28,7 @@ from engine.layers.by_content import MOST, first_match, matches
 LARGEST = (1 << 31) - 1  # publication number
 CROSSINGS = 4  # of the network, by which one copy of a publication may lag behind another in an overlay
 
-LEASES = 0  # of the choice `renewal`
+LEASES = 0  # the index of "leases" among the choices of `renewal`
 RENEWAL = Param(
     "renewal",
     "leases",
@@ -64,14 +64,14 @@ REMEMBERED = Param(
 
 
 def find_own(table: Any, v: int, f: int) -> int:
-    """The place of a filter among the own subscriptions, or NONE."""
+    """Return the index of filter f among v's own subscriptions, or NONE."""
     for k in where(table.own[v], f, 0, table.owned[v]):
         return k
     return NONE
 
 
 def add_own(table: Any, v: int, f: int) -> None:
-    """The application subscribes."""
+    """Add filter f to v's own subscriptions, or mark the table as full."""
     if find_own(table, v, f) != NONE:
         return
     if table.owned[v] < len(table.own[v]):
@@ -82,7 +82,7 @@ def add_own(table: Any, v: int, f: int) -> None:
 
 
 def remove_own(table: Any, v: int, f: int) -> None:
-    """The application unsubscribes."""
+    """Remove filter f from v's own subscriptions."""
     k = find_own(table, v, f)
     if k != NONE:
         table.owned[v] -= 1
@@ -90,12 +90,12 @@ def remove_own(table: Any, v: int, f: int) -> None:
 
 
 def is_wanted(st: Any, table: Any, v: int, event: int) -> bool:
-    """Whether an own subscription matches the event."""
+    """Whether one of v's own subscriptions matches the event."""
     return first_match(st, table.own[v], 0, table.owned[v], event) != NONE
 
 
 def is_first(table: Any, v: int, publication: int) -> bool:
-    """Whether v meets a publication for the first time; from now on it remembers it, in place of the oldest.
+    """Return whether v sees a publication for the first time. If so, its number replaces the oldest remembered number.
 
     These entries never expire. A protocol that must recover from memory faults calls `duplicates.is_new`.
     """
@@ -109,13 +109,13 @@ def is_first(table: Any, v: int, publication: int) -> bool:
 
 
 def end_of_records(table: Any, v: int) -> int:
-    """Where the records in use end."""
+    """Return the index after v's last record in use."""
     held: int = table.held[v]
     return min(held, len(table.who[v]))
 
 
 def find_record(table: Any, v: int, who: int, f: int) -> int:
-    """The record of a subscription, or NONE."""
+    """Return the index of v's record of subscriber `who` and filter f, or NONE."""
     end = end_of_records(table, v)
     for k in where(table.who[v], who, 0, end):
         if table.filter[v][k] == f:
@@ -128,14 +128,14 @@ def find_record(table: Any, v: int, who: int, f: int) -> int:
 
 
 def free_record(table: Any, v: int) -> int:
-    """The first record that is free, or the end of those in use."""
+    """Return the index of v's first free record, or the index after the last record in use."""
     for k in where(table.who[v], NONE, 0, end_of_records(table, v)):
         return k
     return end_of_records(table, v)
 
 
 def write_record(table: Any, v: int, who: int, f: int, now: float) -> int:
-    """The record of a subscription, renewed, or a new one; NONE: there is no room."""
+    """Renew or create v's record of subscriber `who` and filter f. Return its index, or NONE if the table is full."""
     k = find_record(table, v, who, f)
     if k == NONE:
         k = free_record(table, v)
@@ -148,7 +148,7 @@ def write_record(table: Any, v: int, who: int, f: int, now: float) -> int:
 
 
 def remove_record(table: Any, v: int, k: int) -> None:
-    """Free a record."""
+    """Delete v's k-th record, and drop free records from the end of the table."""
     table.who[v][k] = NONE
     end = end_of_records(table, v)
     while end > 0 and table.who[v][end - 1] == NONE:
@@ -157,22 +157,22 @@ def remove_record(table: Any, v: int, k: int) -> None:
 
 
 def remove_old_records(table: Any, v: int, now: float, forget_s: float) -> None:
-    """Free the records that were not renewed for so long, or in the future, which only a fault can have written."""
+    """Delete the records that were not renewed for `forget_s`, and those that a fault has dated in the future."""
     for k in range(end_of_records(table, v) - 1, -1, -1):
         if table.who[v][k] != NONE and not now - forget_s <= table.heard[v][k] <= now:
             remove_record(table, v, k)
 
 
-# --- for readers
+# --- the inspector
 
 
 def in_use(table: Any, v: int) -> list[int]:
-    """The records of node v that are not free."""
+    """Return the indices of node v's records that are in use."""
     return [k for k in range(end_of_records(table, v)) if table.who[v][k] != NONE]
 
 
 def record_facts(table: Any, v: int, why_kept: str) -> list[tuple[str, str, str]]:
-    """How many subscriptions node v has, and how many it keeps for others."""
+    """Return the inspector's rows with the numbers of v's own subscriptions and of the records that it keeps."""
     return [
         ("Own subscriptions", str(table.owned[v]), ""),
         ("Subscriptions kept", str(len(in_use(table, v))), why_kept),
@@ -187,7 +187,7 @@ def record_table(
     columns: list[tuple[str, str]],
     cells: Callable[[int], tuple[Any, ...]],
 ) -> dict[str, Any]:
-    """The records of node v for the inspector, those first that match the event.
+    """Return the inspector's table of node v's records, with those that match the event first.
 
     `columns` follow subscriber and filter. `cells` fills them for a record, beginning with the node that it leads to.
     """

@@ -1,4 +1,4 @@
-"""Rectangles that tile an area, and the two ways to cut one between two places."""
+"""Provides the geometry of the rectangles that tile an area, and two rules for cutting a rectangle between positions."""
 
 from typing import NamedTuple
 
@@ -16,7 +16,7 @@ class Area(NamedTuple):
 
 
 def shared(a: int, b: int, c: int, d: int) -> int:
-    """How much of a … b and c … d is the same; below 0: how far they are apart."""
+    """Return the length of the overlap of the intervals a … b and c … d. A negative result is the gap between them."""
     return min(b, d) - max(a, c)
 
 
@@ -38,7 +38,7 @@ def is_near(a: Area, b: Area) -> bool:
 
 
 def overlap(a: Area, b: Area) -> Area:
-    """What two rectangles have in common."""
+    """Return the intersection of two rectangles."""
     return Area(max(a.left, b.left), min(a.right, b.right), max(a.top, b.top), min(a.bottom, b.bottom))
 
 
@@ -48,13 +48,13 @@ def overlaps(a: Area, b: Area) -> bool:
 
 
 def fits(a: Area, b: Area, d: int) -> bool:
-    """Whether b lies behind all of edge d of a."""
+    """Whether b borders on the whole length of edge d of a."""
     begin = UP if d < UP else LEFT
     return is_behind(a, b, d) and b[begin] <= a[begin] and a[begin + 1] <= b[begin + 1]
 
 
 def with_edge(a: Area, d: int, at: int) -> Area:
-    """The rectangle with edge d elsewhere."""
+    """Return the rectangle with its edge d moved to the coordinate `at`."""
     return Area(
         at if d == LEFT else a.left,
         at if d == RIGHT else a.right,
@@ -64,12 +64,12 @@ def with_edge(a: Area, d: int, at: int) -> Area:
 
 
 def distance_to(a: Area, x: int, y: int) -> int:
-    """How far a place is from a rectangle, along both axes together; 0: inside."""
+    """Return the Manhattan distance from the position (x, y) to a rectangle, which is 0 inside it."""
     return max(a.left - x, x - a.right + 1, 0) + max(a.top - y, y - a.bottom + 1, 0)
 
 
 def line(a: int, b: int) -> int:
-    """The first halving cut that has a on one side and b on the other."""
+    """Return the coordinate of the first cut that separates a and b when an axis is halved repeatedly."""
     differing = a ^ b
     differing |= differing >> 1
     differing |= differing >> 2
@@ -80,7 +80,7 @@ def line(a: int, b: int) -> int:
 
 
 def cut(area: Area, x: int, y: int, other_x: int, other_y: int) -> Area:
-    """The zone of a peer at x, y without what lies beyond the first cut between it and another peer."""
+    """Return the zone of a peer at (x, y) without the part beyond the first cut between it and another peer."""
     left, right, top, bottom = area.left, area.right, area.top, area.bottom
     dx, dy = x ^ other_x, y ^ other_y
     if dx < dy and dx < dx ^ dy:  # the highest differing bit is one of y; if both have it, x is cut first
@@ -99,9 +99,9 @@ def cut(area: Area, x: int, y: int, other_x: int, other_y: int) -> Area:
 
 
 def halve(area: Area, x: int, y: int, other_x: int, other_y: int) -> Area:
-    """The half of a rectangle with the place x, y when it is cut half-way between two places, across its longer side.
+    """Cut a rectangle half-way between two positions, across its longer side, and return the part that contains (x, y).
 
-    If they differ only along the other axis, it is cut there; if they are the same, not at all.
+    If the positions differ only along the other axis, the cut crosses that axis. If they are equal, nothing is cut.
     """
     left, right, top, bottom = area
     is_wide = right - left >= bottom - top

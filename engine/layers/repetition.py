@@ -1,7 +1,7 @@
-"""Send changes at once, and repeat the rest ever more rarely: a choice of the tree and of all that is built on it.
+"""Decides when a node sends: a change at once, and unchanged state at growing intervals.
 
-With it periods can be short, and upkeep still leaves the radio to others. Memory faults delay a repetition by no more than
-the longest pause.
+This is an option of the tree and of all layers above it. With it, periods can be short without much control overhead. A
+memory fault delays a repetition by no more than the longest pause.
 """
 
 from engine.core.declare import NONE, Column, Int, Param
@@ -22,22 +22,22 @@ QUIET = Int("periods since something new", NONE, 2 * LONGEST, needs="repeat")
 
 
 def mixed(checksum: int, x: int) -> int:
-    """The checksum with one more number in it."""
+    """Return the checksum after the number x has been mixed into it."""
     return (checksum * 1_000_003 + x) % CHECKSUMS
 
 
 def is_time(sent: Column[int], quiet: Column[int], checksum: int, longest: int) -> bool:
-    """Count a period, and say whether to send something with this checksum. `sent` and `quiet` have one entry."""
+    """Count a period, and return whether to send the state with this checksum. `sent` and `quiet` have one entry each."""
     if checksum != sent[0]:
         sent[0], quiet[0] = checksum, NONE
     return is_due(quiet, 0, longest)
 
 
 def is_due(quiet: Column[int], i: int, longest: int) -> bool:
-    """Count a period in `quiet[i]`, and say whether to send in it.
+    """Count a period in `quiet[i]`, and return whether to send in this period.
 
-    Something new, for which the caller sets NONE, is sent at once; the same again after 1, 2, 4, … periods, and then every
-    `longest`.
+    The caller sets `quiet[i]` to NONE after a change. The change is sent at once, again after 1, 2, 4, … periods, and
+    then every `longest` periods.
     """
     longest = max(1, longest)
     periods = quiet[i] + 1

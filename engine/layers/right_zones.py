@@ -1,6 +1,6 @@
-"""For the judge of the zones: which zone each peer should have, and how many contacts.
+"""Computes the ground truth for the judge of the zones: each peer's correct zone and number of contacts.
 
-Peers are sorted by their places first, so that each is compared only with some of the others.
+Peers are sorted by position first, so that each peer is compared with only some of the others.
 """
 
 from typing import Annotated, Any, NamedTuple
@@ -12,11 +12,11 @@ from engine.layers.sorting import sort_nodes
 from engine.layers.truth import Truth
 from engine.layers.zone_state import JOINED, PLACES, ZonesState, place_of, takes_over, zone_of
 
-BITS = SIDE.bit_length()  # of a place along one axis
+BITS = SIDE.bit_length()  # of one coordinate
 
 
 class RightZones(NamedTuple):
-    """The zones that follow from the places of all peers; as joined, those that the peers have."""
+    """The correct zones, which follow from the peers' positions. With `zones = joined`, they are the actual zones."""
 
     x: Annotated[Column[int], Int("position it was computed for", NONE, SIDE, NONE)]
     y: Annotated[Column[int], Int("position it was computed for", NONE, SIDE, NONE)]
@@ -34,7 +34,7 @@ class RightZones(NamedTuple):
 
 
 def part_of(st: ZonesState, truth: Truth, node: int) -> int:
-    """The part of the network that a peer is in; NONE: it is no peer, or it or its router has failed."""
+    """Return the partition that a peer is in, or NONE if the node is not a peer, or it or its router has failed."""
     if st.zones.is_peer[node] == 1 and truth.alive[node] == 1:
         return truth.part[st.zones.home[node]]
     return NONE
@@ -61,7 +61,10 @@ def is_needed(truth: Any, v: int, w: int) -> bool:
 
 
 def update(st: ZonesState, truth: Any) -> bool:
-    """Work out the right zones when a peer is at another place or in another part, or as joined has another zone."""
+    """Recompute the correct zones and contact counts if anything that they depend on has changed. Return whether it has.
+
+    They depend on each peer's position and partition, and with `zones = joined` on its actual zones.
+    """
     right, n, changed = truth.zones, st.env.n, False
     for v in range(n):
         x, y = place_of(st, v)
@@ -92,7 +95,7 @@ def update(st: ZonesState, truth: Any) -> bool:
 
 
 def checksum(row: Ints) -> int:
-    """A number that changes with the zones of a row."""
+    """Return a checksum of the zones in a row."""
     key = 0
     for at in range(FIRST_ZONE, FIRST_ZONE + 4 * count(row)):
         key = (key * 1_048_583 + row[at] + 1) % ((1 << 40) - 87)
@@ -100,7 +103,7 @@ def checksum(row: Ints) -> int:
 
 
 def count_neighbours(st: ZonesState, truth: Any) -> None:
-    """The same as `count_contacts`, for peers that may hold several zones."""
+    """Count each peer's required contacts and clashes as `count_contacts` does, for peers that may hold several zones."""
     right, held, n = truth.zones, st.zones.held, st.env.n
     for v in range(n):
         right.needed[v], right.clashes[v] = 0, 0
@@ -122,7 +125,7 @@ def count_neighbours(st: ZonesState, truth: Any) -> None:
 
 
 def z_order(x: int, y: int) -> int:
-    """The bits of a place in the order in which the area is halved: x before y, the highest first."""
+    """Return the Z-order index of a position: its bits interleaved, x before y, in the order of the halving cuts."""
     key = 0
     for bit in range(BITS - 1, -1, -1):
         key = key << 2 | (x >> bit & 1) << 1 | y >> bit & 1
@@ -130,7 +133,7 @@ def z_order(x: int, y: int) -> int:
 
 
 def zone_by_places(right: Any, i: int, n: int) -> Area:
-    """The zone of the i-th node in Z-order.
+    """Return the zone of the i-th node in Z-order, as it follows from the peers' positions.
 
     Peers before it cut on the left and at the top, those after it on the other two sides. The first cut on a side is the
     closest.
@@ -149,9 +152,9 @@ def zone_by_places(right: Any, i: int, n: int) -> Area:
 
 
 def count_contacts(truth: Any, n: int) -> None:
-    """Count for each peer those that it has to know, in a sweep from left to right.
+    """Count the contacts that each peer must have, and how many of them clash with it, in a sweep from left to right.
 
-    Zones clash if they overlap; those of peers at the same place, if they differ.
+    Zones clash if they overlap. The zones of peers at the same position clash if they differ.
     """
     right = truth.zones
     for v in range(n):

@@ -1,6 +1,6 @@
-"""Repair of routes: when the brokers' tree is calm again, subscribers renew their subscriptions.
+"""This layer repairs routes: when the brokers' tree has stopped changing, subscribers renew their subscriptions.
 
-The rules of MFT §5 turn the routes rightly for one migration at a time. After several at once, a merge, a restart or a
+The rules of MFT §5 update the routes correctly for one migration at a time. After several at once, a merge, a restart or a
 lost message they can leave wrong routes for good: hop counts only make a route likely to be right. The paper has no rule
 for that, so this layer is ours.
 
@@ -31,7 +31,7 @@ from engine.core.promises import Promise
 from engine.layers.broker_routes import RoutesState, tell_brokers
 from engine.layers.broker_tree import NEVER, is_broker, is_recent
 
-RENEW = 0  # of the choice `repair`
+RENEW = 0  # the index of "renew" among the choices of `repair`
 
 
 class Repair(NamedTuple):
@@ -48,7 +48,7 @@ class Doubt(NamedTuple):
 
 
 class Calm(NamedTuple):
-    """To oneself: the latest doubt may be old enough now."""
+    """A timer message: the node's latest doubt may now be old enough for a RENEW."""
 
     node: Annotated[int, NodeId("node")]
 
@@ -60,7 +60,7 @@ class Renew(NamedTuple):
 
 
 class Poll(NamedTuple):
-    """The same from a broker to its clients. It is a broadcast, for the broker may have forgotten them."""
+    """Asks a broker's clients to subscribe again. It is a broadcast, because the broker may have forgotten them."""
 
     broker: Annotated[int, NodeId("broker")]
 
@@ -79,13 +79,13 @@ class RepairState(RoutesState, Protocol):
 
 
 def doubt(st: RepairState, net: Net, v: int) -> None:
-    """For the layer above: routes may be wrong."""
+    """Tell the repair layer that v's routes may be wrong, unless repair is turned off. The layer above calls this."""
     if st.par.repair == RENEW:
         net.after(v, 0.0, Doubt(v))
 
 
 def has_doubt(st: RepairState, v: int) -> bool:
-    """Whether v waits for the tree to be calm."""
+    """Whether v doubts the routes, and is waiting for the tree to stop changing."""
     return st.repair.doubted[v] != NEVER
 
 
@@ -96,6 +96,7 @@ def on_doubt(st: RepairState, net: Net, v: int, j: int, m: Doubt) -> None:
 
 
 def on_calm(st: RepairState, net: Net, v: int, j: int, m: Calm) -> None:
+    """Flood a RENEW if v's latest doubt is 2·`silence_s` old, or else keep waiting."""
     left_s = st.repair.doubted[v] + 2.0 * st.par.silence_s - net.now()
     if left_s > 0.0:
         net.after(v, left_s, m)
@@ -105,7 +106,7 @@ def on_calm(st: RepairState, net: Net, v: int, j: int, m: Calm) -> None:
 
 
 def on_renew(st: RepairState, net: Net, v: int, j: int, m: Renew) -> None:
-    """Pass it on once. Subscribers answer at random times, or their floods would collide."""
+    """Forward a RENEW once, and make v subscribe again after a random delay, so that the floods of SUBs do not collide."""
     if is_recent(st, net, st.repair.renewed[v]) or is_recent(st, net, st.repair.doubted[v]):
         return
     st.repair.renewed[v] = net.now()
@@ -121,12 +122,12 @@ def on_poll(st: RepairState, net: Net, v: int, j: int, m: Poll) -> None:
 
 
 def doubt_lost(st: RepairState, net: Net, v: int, j: int, m: Any) -> None:
-    """The rule for a message about routes that nobody acknowledged."""
+    """Handle a routing message that was not acknowledged, by doubting the routes."""
     doubt(st, net, v)
 
 
 def facts(st: RepairState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     if has_doubt(st, v):
         return [("Routes", "in doubt", "they are renewed when the tree has stopped changing")]
     renewed = st.repair.renewed[v]

@@ -1,4 +1,4 @@
-"""The parameters of the routes to far nodes (`engine.core.underlay`), and the traffic of a routing protocol.
+"""Declares the parameters of routes to distant nodes (`engine.core.underlay`), and simulates their control overhead.
 
 Every `route_table_s`, each router broadcasts a table as in DSDV: the destination, the cost and a sequence number for every
 router, whether it can be reached or not. The table is an ordinary frame, which counts as control overhead, occupies a
@@ -48,7 +48,7 @@ class RouteTableDue(NamedTuple):
 
 
 def on_route_table_due(st: Any, net: Net, v: int, j: int, m: RouteTableDue) -> None:
-    """Like a periodic timer, it fires first at a random point of the period, and then with jitter."""
+    """Broadcast v's routing table, and restart the timer with jitter. The first table is due at a random time."""
     share = net.uniform(v)
     if m.starting == 0:
         net.broadcast(v, RouteTable(v))
@@ -57,7 +57,7 @@ def on_route_table_due(st: Any, net: Net, v: int, j: int, m: RouteTableDue) -> N
 
 
 def on_route_table(st: Any, net: Net, v: int, j: int, m: RouteTable) -> None:
-    """The router already knows the routes."""
+    """Ignore a routing table, because the underlay already knows the routes."""
 
 
 MESSAGES = (
@@ -82,7 +82,7 @@ PARAMS = (ROUTE_METRIC, ROUTE_TABLE_S)
 
 
 def with_routing(layer: Layer) -> Layer:
-    """The bottom layer of a protocol with far messages, with the parameters and the rules of this module."""
+    """Return a protocol's bottom layer with the parameters and rules of this module added, for routes to distant nodes."""
 
     def check(par: Mapping[str, Any]) -> list[str]:
         if 0.0 < (period := par[ROUTE_TABLE_S.name]) < SHORTEST_S:
@@ -102,7 +102,7 @@ def with_routing(layer: Layer) -> Layer:
 
 
 def routed(spec: ProtocolSpec) -> ProtocolSpec:
-    """A plug-in with far messages, with `with_routing` applied. It stays as it is if it already uses one of the names."""
+    """Apply `with_routing` to a plug-in that sends to distant nodes, unless it already uses one of this module's names."""
     taken = {p.name for p in spec.all_params()} | {m.name for m in spec.messages}
     if not spec.has_far_messages or not taken.isdisjoint(
         [*(p.name for p in PARAMS), *(m.name for m in MESSAGES)]

@@ -1,4 +1,4 @@
-"""For judges: sorting, in the subset of Python that compiles."""
+"""Sorts nodes for judges, in the subset of Python that compiles."""
 
 from typing import Any
 

@@ -1,12 +1,15 @@
-"""Self-stabilising BFS tree, one in every connected part of the network.
+"""This layer builds a self-stabilising breadth-first tree in every partition of the network.
 
-Source: slides, "Self-stabilizing Spanning Tree Layer"; PSVR §3. Stabilises: yes. Deviations: the papers take a dedicated
-root. Here a beacon also names the root, as is usual for such trees: the configured root ranks first, then the smallest
-node, so a part that has lost the root grows a tree (and a ring) of its own. Or no root is dedicated (`leader = smallest`):
-then the smallest node of a part leads, the next takes over when it fails and gives way when it is back. A ghost, a root
-that no longer exists, dies because no distance may exceed `max_depth`, and sooner because nobody takes a parent that named
-it as its own. Ties are broken by node order; or a node keeps its parent as long as no neighbour is closer to the root
-(`parent = sticky`), and every tree of shortest paths is legitimate.
+Source: slides, "Self-stabilizing Spanning Tree Layer"; PSVR §3. Stabilises: yes.
+
+Deviations: the papers assume a dedicated root. Here a beacon also names the root, as is usual for such trees. The
+configured root ranks first, then the smallest node, so a partition without the root builds a tree (and a ring) of its
+own. With `leader = smallest` no root is dedicated: the smallest node of a partition leads, and if it fails, the next node
+takes over until it is back.
+
+A root that no longer exists is forgotten because no distance may exceed `max_depth`, and sooner because a node never
+takes its own child as its parent. Ties between parents are broken by node order. With `parent = sticky`, a node keeps its
+parent as long as no neighbour is closer to the root, and every tree of shortest paths is legitimate.
 """
 
 from collections.abc import Callable
@@ -32,11 +35,11 @@ from engine.layers.neighbourhood import HoodState, slots, up
 from engine.layers.repetition import QUIET, REPEAT, SENT, is_time, mixed
 from engine.layers.truth import Truth, first_closer, is_closer, walk_again
 
-STICKY = 1  # place in the list of choices
+STICKY = 1  # the index of "sticky" among the choices of `parent`
 
 
 class Tree(NamedTuple):
-    """What a transient fault may corrupt."""
+    """A node's root, distance and parent, and the latest beacon of each neighbour. A fault may corrupt all of them."""
 
     root: Annotated[Column[int], NodeId("root", start="self")]
     dist: Annotated[Column[int], Hops("distance to the root", start=0)]
@@ -49,7 +52,7 @@ class Tree(NamedTuple):
 
 
 class Beacon(NamedTuple):
-    """My root, how far it is, and whom I take as parent (node or NONE)."""
+    """Announces the sender's root, its distance to that root, and its parent (a node, or NONE)."""
 
     root: Annotated[int, NodeId("root")]
     dist: Annotated[int, Hops("distance to it")]
@@ -72,16 +75,17 @@ def is_parent(st: TreeState, v: int, j: int) -> bool:
 
 
 def is_tree(st: TreeState, v: int, j: int) -> bool:
+    """Whether the link at slot j of node v is a tree link, which leads to v's parent or to a child."""
     return is_parent(st, v, j) or is_child(st, v, j)
 
 
 def from_parent(st: TreeState, v: int, j: int) -> bool:
-    """Whether slot j leads one hop up, by the distances that both ends sent last."""
+    """Whether slot j leads to v's parent, and the distances that both ends sent last confirm that."""
     return is_parent(st, v, j) and st.tree.heard[v][j] + 1 == st.tree.dist[v]
 
 
 def from_child(st: TreeState, v: int, j: int) -> bool:
-    """Whether slot j leads one hop down."""
+    """Whether slot j leads to a child of v, and the distances that both ends sent last confirm that."""
     return is_child(st, v, j) and st.tree.heard[v][j] == st.tree.dist[v] + 1
 
 
@@ -90,7 +94,7 @@ def is_root(st: TreeState, v: int) -> bool:
 
 
 def seniority(st: TreeState, root: int) -> int:
-    """Roots in order: the configured one, then by node."""
+    """Return the rank of a root. The lowest rank wins: the configured root comes first, and then the nodes in order."""
     return NONE if root == st.env.root else root
 
 
@@ -114,7 +118,7 @@ def beacon(st: TreeState, net: Net, v: int) -> None:
 
 
 def is_time_to_send(st: TreeState, v: int) -> bool:
-    """With `repeat`: whether v has something new to send, or somebody new to send to, or is to repeat it."""
+    """Whether v's beacon is due under `repeat`: its content or v's links have changed, or it is time to repeat it."""
     tree, in_use = st.tree, st.hood.up[v]
     checksum = mixed(mixed(tree.root[v] + 1, tree.dist[v]), tree.parent[v] + 1)
     for j in slots(st, v):
@@ -130,7 +134,10 @@ def on_beacon(st: TreeState, net: Net, v: int, j: int, m: Beacon) -> None:
 
 
 def follow_parents(st: TreeState, truth: Truth) -> bool:
-    """With sticky parents, the truth takes each node's present parent if that is valid, else the first valid one."""
+    """With sticky parents, copy each node's parent into the ground truth, and return whether the truth has changed.
+
+    If a node's parent is not closer to the root, the ground truth takes the first neighbour that is closer.
+    """
     truth.changed[0] = 0
     if st.par.parent == STICKY:
         for v in range(st.env.n):
@@ -146,7 +153,7 @@ def follow_parents(st: TreeState, truth: Truth) -> bool:
 
 
 def wrong(st: TreeState, truth: Truth, v: int) -> int:
-    """Own variables, and what v knows of the neighbours that it should work with."""
+    """Count v's incorrect tree variables, including what it has heard from the neighbours that it should use."""
     tree, peer, in_use = st.tree, truth.peer[v], truth.up[v]
     heard_root, heard, child = tree.heard_root[v], tree.heard[v], tree.child[v]
     count = (tree.root[v] != truth.root[v]) + (tree.dist[v] != truth.dist[v])
@@ -160,7 +167,7 @@ def wrong(st: TreeState, truth: Truth, v: int) -> int:
 
 
 def facts(st: TreeState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     tree, parent = st.tree, st.tree.parent[v]
     children = [name(st.hood.peer[v][j]) for j in slots(st, v) if is_child(st, v, j)]
     more = f" and {len(children) - 2} more" if len(children) > 2 else ""

@@ -1,4 +1,4 @@
-"""The type that the state of each bottom layer extends."""
+"""Defines the type that the state of each bottom layer extends."""
 
 from typing import Any, Protocol
 

@@ -1,11 +1,11 @@
-"""Subscriptions over a tree of brokers that does not change: Simple Routing and Phoenix use this.
+"""Spreads subscriptions over a tree of brokers that does not change. Simple Routing and Phoenix use this module.
 
-A SUB floods the tree, from the subscriber's broker to all others. Brokers with a new parent wait for `silence_s`, and so
-does everybody at the beginning: by then the tree stands. What nobody acknowledged is sent again. A broker that joins the
-tree exchanges subscriptions with its parent. Otherwise nothing is said twice, and if links of the tree change, the routes
-stay wrong.
+A SUB floods the tree, from the subscriber's broker to all others. A broker with a new parent waits for `silence_s`, and so
+does every node at the beginning, so that the tree is complete. A message that was not acknowledged is sent again. A broker
+that joins the tree exchanges subscriptions with its parent. Nothing else is sent twice, so if links of the tree change, the
+routes stay wrong.
 
-A node's records of itself hold what it has told the others.
+A node's records of itself hold the subscriptions that it has reported to the others.
 
 A layer over the tables of `broker_routes` also declares these fields, and takes the rules below:
 
@@ -58,7 +58,7 @@ PROMISES = Promises(
 
 
 class Sub(NamedTuple):
-    """Subscriber s wants a filter, or no longer. `channel` is the number of the filter."""
+    """Announces that node s subscribes to a filter or unsubscribes from it. `channel` is the number of the filter."""
 
     channel: Annotated[int, FILTER]
     on: Annotated[int, Flag("wanted")]
@@ -88,7 +88,7 @@ def on_new_parent(st: RoutesState, net: Net, v: int, j: int, m: NewParent) -> No
 
 
 def report(st: RoutesState, net: Net, v: int) -> None:
-    """Send the subscriptions that others lack. If there are many, the node's own SUB from slot NONE makes it go on."""
+    """Send up to AT_ONCE subscriptions that other nodes lack. If there may be more, v continues by sending itself a SUB."""
     for _ in range(AT_ONCE):
         if not (share_one(st, net, v) or report_one(st, net, v)):
             return
@@ -96,7 +96,7 @@ def report(st: RoutesState, net: Net, v: int) -> None:
 
 
 def report_one(st: RoutesState, net: Net, v: int) -> bool:
-    """Tell the broker, or as a broker the others, of a filter that is new or no longer wanted. False: nothing is sent."""
+    """Report one change of v's own subscriptions to its broker or to the other brokers. Return whether there was one."""
     routes, parent = st.routes, st.overlay.parent[v]
     if (
         routes.reported[v] != 0
@@ -117,7 +117,7 @@ def report_one(st: RoutesState, net: Net, v: int) -> bool:
 
 
 def first_unreported(routes: Any, v: int) -> int:
-    """The smallest filter that v wants and has not reported, or the other way round; MOST: there is none."""
+    """Return the smallest filter whose subscription or unsubscription v has not reported, or MOST if there is none."""
     first, reported = MOST, own_in_order(routes, v, v) if is_sorted(routes, v) else 0
     for k in range(reported, routes.owned[v]):
         if not has_filter(routes, v, v, routes.own[v][k]):
@@ -129,7 +129,7 @@ def first_unreported(routes: Any, v: int) -> int:
 
 
 def share_one(st: RoutesState, net: Net, v: int) -> bool:
-    """Send a new neighbour in the tree the next subscription that v knows. False: nothing is left to send."""
+    """Send a new tree neighbour the next subscription that broker v knows. Return False if nothing is left to send."""
     routes, shared = st.routes, st.routes.shared[v]
     for j in range(len(shared) if is_broker(st, v) else 0):
         if in_tree(st, v, j) and shared[j] != MOST:
@@ -146,7 +146,7 @@ def share_one(st: RoutesState, net: Net, v: int) -> bool:
 
 
 def on_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
-    """Pass on what is new."""
+    """Store and forward a SUB that changes v's table. A SUB from slot NONE makes v continue a report or repeat the SUB."""
     s = m.s
     if s == v and j == NONE:
         report(st, net, v)
@@ -159,7 +159,7 @@ def on_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
         tell_brokers(st, net, v, j, m)
 
 
-# --- what nobody acknowledged
+# --- messages that were not acknowledged
 
 
 def on_lost_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
@@ -168,7 +168,7 @@ def on_lost_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def reserve_repeat(st: RoutesState, net: Net, v: int, s: int, subject: int) -> bool:
-    """Whether a lost message about subscriber s needs a further repeat. `subject` tells its messages apart.
+    """Return whether to repeat a lost message about subscriber s, and record the repeat. `subject` identifies the message.
 
     A repeat goes to all neighbours in the tree. If each lost copy caused its own repeat, the copies would multiply as
     soon as a broker loses more than one of them on average.
@@ -188,6 +188,7 @@ def reserve_repeat(st: RoutesState, net: Net, v: int, s: int, subject: int) -> b
 
 
 def sub_back(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
+    """Arrange to send an unacknowledged SUB again. If it is v's own SUB, mark that change as not yet reported."""
     if m.s == v:
         set_filter(st.routes, v, v, m.channel, 1 - m.on)
         st.routes.reported[v] = 0
@@ -196,12 +197,15 @@ def sub_back(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def came_back(st: RoutesState, net: Net, v: int, j: int, m: Any) -> None:
-    """In a while the node gets the message itself, from slot NONE, to repeat it."""
+    """Schedule the repeat of an unacknowledged message: v receives it from slot NONE after one heartbeat period."""
     net.after(v, st.par.heartbeat_s, m)
 
 
 def repeat(st: RoutesState, net: Net, v: int, m: Any) -> None:
-    """Tell the broker, or as a broker all others that the subscriber is not behind. Who knows it already does nothing."""
+    """Send m again: a client to its broker, and a broker to all tree neighbours except the next hop to the subscriber.
+
+    A node that already knows the message ignores it.
+    """
     if is_broker(st, v):
         tell_brokers(st, net, v, st.routes.next[v][m.s], m)
     elif st.overlay.parent[v] != NONE:

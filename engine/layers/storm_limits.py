@@ -1,4 +1,4 @@
-"""Limits that keep forwarded messages from multiplying, whatever the nodes' memory holds.
+"""Prevents message storms: these limits keep forwarded messages from multiplying, whatever the nodes' memory holds.
 
 A hop limit is not enough: if nodes forward two copies, the number of messages is exponential in that limit. On a correct
 ring or tree these limits drop no publication of an application, and none adds a field to a message. n is the number of
@@ -56,14 +56,14 @@ SUBS_DROPPED = Overflows(
 
 
 def recent_needed(demand: Demand) -> int:
-    """The publications that are in flight together."""
+    """Return the automatic size of `recent`: the publications that are in flight together, or 0 to keep the default."""
     if demand.has_memory_faults or demand.publications_within(inf) <= RECENT:
         return 0
     return demand.publications_within(demand.crossing_s)
 
 
 def spare_subs_param(period: str) -> Param:
-    """The parameter `spare_subs` of a protocol in which the parameter `period` sets how often the count is reset."""
+    """Return the parameter `spare_subs`. `period` names the parameter that sets how often the count of SUBs is reset."""
 
     def needed(demand: Demand) -> int:
         requests = demand.subscribes_within(2.0 * demand.params[period])
@@ -103,19 +103,25 @@ FREE_COPIES_PARAM = Param(
 
 
 def room_between(start: int, end: int, n: int) -> int:
-    """The room of a PUB that left position `start` for the end point `end`. NONE: enough for any publisher."""
+    """Return the number of ring positions between `start` and `end`, which limits the copies of a PUB (its room).
+
+    `start` is NONE at the publisher, whose room suffices for all its copies.
+    """
     return 2 * n * n if start == NONE else (end - start - 1) % (2 * n)
 
 
 def pay(room: int, cost: int, unpaid: Column[int], free: int = FREE_COPIES) -> tuple[bool, int]:
-    """Whether a copy with this cost may be sent, and the room that remains. `unpaid[0]` counts the free copies."""
+    """Charge a copy's cost to a PUB's room, or else use a free copy. Return whether to send it, and the remaining room.
+
+    `unpaid[0]` counts the free copies.
+    """
     if cost <= room:
         return True, room - cost
     return count_up(unpaid, free), room
 
 
 def pay_for_copy(st: Any, v: int, room: int, cost: int) -> tuple[bool, int]:
-    """`pay` at node v of the layer `pubsub`, which drops the copy if it may not send it."""
+    """Call `pay` for node v of the layer `pubsub`, and count an overflow if the copy must be dropped."""
     sends, rest = pay(room, cost, st.pubsub.unpaid[v], st.par.free_copies)
     if not sends:
         st.pubsub.copy_overflows[v] += 1
@@ -139,7 +145,10 @@ def is_repeated(handled: Column[int], publication: int) -> bool:
 
 
 def was_forwarded(table: Any, v: int, publication: int) -> bool:
-    """`is_repeated` at node v. `table` is the state of the layer."""
+    """Record that v forwards a publication, and return whether it has done so before. Also count overflows.
+
+    `table` is the state of the layer.
+    """
     handled = table.handled[v]
     size = len(handled)
     entry = handled[publication % size]
@@ -151,12 +160,12 @@ def was_forwarded(table: Any, v: int, publication: int) -> bool:
 
 
 def is_copy(repeated: bool, publication: int) -> bool:
-    """Whether the application has had this PUB before. PUBs without a number may all differ, so each is delivered."""
+    """Whether a PUB is a duplicate that must not be delivered. PUBs with the number 0 may all differ, so none is."""
     return repeated and publication != 0
 
 
 def forget_handled(handled: Column[int]) -> None:
-    """Call this every period, so that a corrupted entry cannot block a later publication."""
+    """Clear the forwarded publications. Call this every period, so that a corrupted entry cannot block a publication."""
     if handled[0] < NONE:  # the mark of a table without a limit must stay: see `is_repeated`
         return
     for k in range(len(handled)):
@@ -169,7 +178,7 @@ def may_relay(relayed: Column[int], n: int, channels: int, period_s: float, spar
 
 
 def relays(st: Any, v: int, period_s: float) -> bool:
-    """`may_relay` at node v of the layer `pubsub`."""
+    """Return whether node v of the layer `pubsub` may forward one more SUB in this period. If not, count an overflow."""
     if may_relay(st.pubsub.relayed[v], st.env.n, st.env.channels, period_s, st.par.spare_subs):
         return True
     st.pubsub.sub_overflows[v] += 1
@@ -177,7 +186,7 @@ def relays(st: Any, v: int, period_s: float) -> bool:
 
 
 def count_up(count: Column[int], most: int) -> bool:
-    """Add 1 to `count[0]`. False: it has reached `most`."""
+    """Add 1 to `count[0]` and return True, or return False if it has already reached `most`."""
     if count[0] == most:
         return False
     count[0] = count[0] + 1 if count[0] < most else 1  # a larger count is a memory fault

@@ -1,4 +1,4 @@
-"""A ready-made bottom layer: which channels the application of a node subscribes to. It sends nothing.
+"""This ready-made bottom layer records which channels a node's application subscribes to. It sends nothing.
 
 The layer above it needs a rule for `Publish`, and asks `is_subscribed` before it delivers. That layer may also have rules
 for `Subscribe` and `Unsubscribe`: see `sharing_requests`.
@@ -58,17 +58,19 @@ class Unsubscribed(NamedTuple):
 
 
 def pass_subscribe_on(st: Any, net: Net, v: int, j: int, m: Subscribe) -> None:
+    """Record a subscription, and notify the layer above with `Subscribed`."""
     on_subscribe(st, net, v, j, m)
     net.after(v, 0.0, Subscribed(m.channel))
 
 
 def pass_unsubscribe_on(st: Any, net: Net, v: int, j: int, m: Unsubscribe) -> None:
+    """Record an unsubscription, and notify the layer above with `Unsubscribed`."""
     on_unsubscribe(st, net, v, j, m)
     net.after(v, 0.0, Unsubscribed(m.channel))
 
 
 def sharing_requests(spec: ProtocolSpec) -> ProtocolSpec:
-    """The protocol in which a rule of another layer for `Subscribe` or `Unsubscribe` runs after the rule of this layer.
+    """Return the protocol rewired so that a higher layer's rule for `Subscribe` or `Unsubscribe` runs after this layer's.
 
     Every engine has one rule for each type of message, and a layer writes only its own state. So this layer passes the
     request on in a message to the node itself, which has the same field. A restart erases what the other layer has made of

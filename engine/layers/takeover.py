@@ -1,13 +1,13 @@
-"""Zones as joined, with CAN's takeover: a neighbour takes over the zones of a peer that leaves or crashes.
+"""Implements CAN's takeover for `zones = joined`: a neighbour takes over the zones of a peer that leaves or crashes.
 
 Source: SPINE §3.1, whose "management of zones follows closely the way zones are managed inside CAN".
 
 Each HOLD lists the sender's zones and its *heirs*: its neighbours, the smallest holding first. When a peer leaves, its
 first heir takes over at once. When a peer falls silent, its heirs get their turns in that order, and the first to act tells
-the others. A peer holds several zones until they form a rectangle, or until a newcomer's place lies in one of them.
+the others. A peer holds several zones until they form a rectangle, or until a newcomer's position lies in one of them.
 
 Ringcast adds three rules. Two peers that hold the same piece settle who keeps it (`give_way`). A peer gives away zones that
-are not connected to its place (`shed`), because rows and columns cross only if each peer's zones are connected. And all
+are not connected to its position (`shed`), because rows and columns cross only if each peer's zones are connected. And all
 peers join anew if a gap or an overlap outlasts the turns, as when a peer crashes together with all its neighbours.
 """
 
@@ -126,7 +126,7 @@ def watch(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def rank_of(row: Ints, w: int) -> int:
-    """How many heirs come before w."""
+    """Return the number of heirs before w in a row, or the number of all heirs if w is not among them."""
     for i in range(heirs(row)):
         if row[FIRST_HEIR + i] == w:
             return i
@@ -148,7 +148,7 @@ def take(st: ZonesState, net: RoutedNet, v: int, row: list[int]) -> None:
 
 
 def shed(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Give the zones that are not connected to v's place to the neighbour of these zones that holds least.
+    """Give the zones that are not connected to v's position to the adjacent peer that holds the least area.
 
     They stay vacant until that neighbour answers, so v takes them back if the message is lost.
     """
@@ -196,7 +196,7 @@ def on_contacts(st: ZonesState, net: RoutedNet, v: int, j: int, m: Contacts) -> 
 
 
 def ask_to_join(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:
-    """Ask w who is at v's place.
+    """Send node w a JOIN that asks for the peer at v's position.
 
     A lone peer must join any overlay instead of replacing it. It names the overlay of the last node, which cannot exist:
     of two lone peers, the smaller peer founds the overlay.
@@ -208,7 +208,10 @@ def ask_to_join(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:
 
 
 def answer_join(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
-    """The overlay with the smaller name admits the peers of the other overlay. Lone peers come after all overlays."""
+    """Forward or answer a JOIN, or admit its peer to v's overlay.
+
+    The overlay with the smaller name admits the peers of the other overlay. Lone peers rank after all overlays.
+    """
     z, first = st.zones, coordinator(st, v)
     mine = st.env.n + v if is_lone(st, v) else z.overlay[v]
     theirs = st.env.n + m.peer if m.overlay == st.env.n - 1 else m.overlay
@@ -229,7 +232,7 @@ def answer_join(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
 
 
 def route(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
-    """Send a JOIN to the contact whose zones are closest to the place, but not back. It ends before the peer that asks."""
+    """Forward a JOIN to the contact whose zones are closest to its position, but neither back nor to the peer that asks."""
     z, best, least = st.zones, NONE, 0
     for k in range(len(z.contact[v])):
         w = z.contact[v][k]
@@ -242,7 +245,10 @@ def route(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
 
 
 def admit(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
-    """Grant a newcomer half of the zone with v's place, or a whole other zone. At v's place it shares all zones."""
+    """Grant a newcomer the zone that contains its position, or half of it if that zone also contains v's position.
+
+    A newcomer at v's own position shares all of v's zones.
+    """
     mine = st.zones.held[v]
     x, y = place_of(st, v)
     vacate(st, v, find_contact(st, v, m.peer))
@@ -264,7 +270,7 @@ def admit(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
 
 
 def on_leave(st: ZonesState, net: RoutedNet, v: int, j: int, m: Leave) -> None:
-    """The peer keeps serving its zones until it hears that another peer holds them."""
+    """Announce that v is leaving. It keeps serving its zones until it hears that another peer holds them."""
     if takes_over(st) and st.zones.is_peer[v] == 1:
         st.zones.left_at[v][0] = net.now()
         announce(st, net, v)
@@ -274,6 +280,7 @@ def on_leave(st: ZonesState, net: RoutedNet, v: int, j: int, m: Leave) -> None:
 
 
 def on_hold(st: ZonesState, net: RoutedNet, v: int, j: int, m: Hold) -> None:
+    """Handle a HOLD: accept granted or given zones, drop a contact that is outside v's overlay, or record its zones."""
     z = st.zones
     if not takes_over(st) or z.is_peer[v] == 0 or m.sender == v or m.sender == NONE:
         return
@@ -301,7 +308,10 @@ def on_hold(st: ZonesState, net: RoutedNet, v: int, j: int, m: Hold) -> None:
 
 
 def hear(st: ZonesState, net: RoutedNet, v: int, m: Hold) -> None:
-    """A peer of the same overlay has told v its zones, which are in `received`."""
+    """Record the zones that a peer of the same overlay has announced, which are in `received`, and react to them.
+
+    Node v resolves overlaps, answers a new contact, and takes over if the sender is leaving and v is its first heir.
+    """
     z, mine, theirs = st.zones, st.zones.held[v], st.zones.received[v]
     x, y = place_of(st, v)
     is_here, has_changed = m.x == x and m.y == y, False
@@ -353,8 +363,9 @@ def after_news(st: ZonesState, net: RoutedNet, v: int, has_changed: bool, mate: 
 def give_way(st: ZonesState, v: int, their_x: int, their_y: int) -> bool:
     """Give up the pieces that another peer holds too and has the better claim to. Returns whether there were any.
 
-    A piece belongs to the peer whose place it contains. With both places it is halved, and with neither it belongs to the
-    peer that is farther left or, failing that, farther up. The other peer decides by the same rule.
+    A piece belongs to the peer whose position it contains. With both positions it is halved, and with neither it
+    belongs to
+    the peer that is farther left or, failing that, farther up. The other peer decides by the same rule.
     """
     mine, before, theirs, gives = st.zones.held[v], st.zones.spare[v], st.zones.received[v], False
     x, y = place_of(st, v)

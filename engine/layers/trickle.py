@@ -1,4 +1,4 @@
-"""The Trickle timer of RFC 6206, section 4.2, which MPL stops after a number of intervals (RFC 7731, section 5.4).
+"""Implements the Trickle timer of RFC 6206, section 4.2. MPL stops it after a number of intervals (RFC 7731, 5.4).
 
 A timer divides time into intervals that double from Imin to Imax. At a random time t in the second half of each interval
 its node transmits, unless it has heard k neighbours say the same in this interval. An inconsistency resets it to Imin.
@@ -19,14 +19,14 @@ MOST_DOUBLINGS = 30
 
 
 class Fire(NamedTuple):
-    """The time t of an interval."""
+    """A timer message for the time t of an interval, at which the node may transmit."""
 
     timer: Annotated[int, Int("timer", NONE, 0)]
     interval: Annotated[int, Int("interval", 0, LARGEST)]
 
 
 class Expire(NamedTuple):
-    """The end of an interval."""
+    """A timer message for the end of an interval."""
 
     timer: Annotated[int, Int("timer", NONE, 0)]
     interval: Annotated[int, Int("interval", 0, LARGEST)]
@@ -47,7 +47,7 @@ def reset_timer(net: Net, v: int, timer: Column[int], name: int, imin_s: float) 
 
 
 def begin_interval(net: Net, v: int, timer: Column[int], name: int, length_s: float) -> None:
-    """Rule 2: clear the counter, and choose t in the second half."""
+    """Start an interval: clear the counter, and choose the time t in the interval's second half (rule 2)."""
     timer[HEARD] = 0
     timer[INTERVAL] = (timer[INTERVAL] + 1) & LARGEST
     net.after(v, length_s * (1.0 + net.uniform(v)) / 2.0, Fire(name, timer[INTERVAL]))
@@ -55,12 +55,15 @@ def begin_interval(net: Net, v: int, timer: Column[int], name: int, length_s: fl
 
 
 def hear_consistent(timer: Column[int]) -> None:
-    """Rule 3."""
+    """Count a consistent transmission that the node has heard (rule 3)."""
     timer[HEARD] = min(timer[HEARD] + 1, LARGEST)
 
 
 def may_transmit(timer: Column[int], m: Fire, k: int) -> bool:
-    """Rule 4. A redundancy constant of 0 stands for infinity, which never suppresses."""
+    """Whether the node transmits now: the `Fire` is current, and it has heard fewer than k consistent messages (rule 4).
+
+    A redundancy constant k of 0 stands for infinity, which never suppresses a transmission.
+    """
     return timer[STEP] > 0 and timer[INTERVAL] == m.interval and (k == 0 or timer[HEARD] < k)
 
 

@@ -1,9 +1,10 @@
-"""The legitimate structure: what tree and ring of a network should be, worked out from the whole network at once.
+"""Computes the ground truth: the correct spanning tree and virtual ring, from a view of the whole network.
 
-In every connected part: a breadth-first tree under the configured root, or else the smallest node, ties by node order; and
-the ring that walks around that tree. Where nodes may take any neighbour that is closer to the root as their parent, the
-tree is the one that they have built (`follow_parents` of the spanning tree). Judges compare the state with all this. It
-keeps to the subset of Python that compiles: the interpreted engine runs this source on lists, the compiled one on arrays.
+Each partition has a breadth-first tree under the configured root, or else under its smallest node, with ties broken by
+node order. Its ring is the walk around that tree. If nodes may take any neighbour that is closer to the root as their
+parent, the correct tree is the tree that they have built (`follow_parents` of the spanning tree). Judges compare the
+state with all this. The code keeps to the subset of Python that compiles: the interpreted engine runs it on lists, and
+the compiled engine on arrays.
 """
 
 from bisect import bisect_left
@@ -27,20 +28,22 @@ class Truth(NamedTuple):
     works: Table[int]  # [v][j]: whether frames get through; may be LEFT_OUT
     alive: Column[int]
     up: Table[int]  # [v][j]: whether both ends use the link
-    part: Column[int]  # [v]: its connected part, 0 the largest; NONE: failed
+    part: Column[int]  # [v]: its partition, of which 0 is the largest; NONE if v has failed
     root: Column[int]  # [v]: the root of its tree
     dist: Column[int]  # [v]: hops to the root
     parent: Column[int]  # [v]: a node, or NONE
-    slot: Column[int]  # [v]: that of the parent, or NONE
+    slot: Column[int]  # [v]: the slot of its parent, or NONE
     below: Column[int]  # [v]: nodes in the subtree, itself included
-    length: Column[int]  # [v]: of its ring
+    length: Column[int]  # [v]: the length of its ring
     size: Column[int]  # [v]: how many ring positions it has
     ring: Column[int]  # [v]: where its ring begins in `owner` and `visit`
     pos: Table[int]  # [v][k]: ring position
     owner: Column[int]  # [ring[v] + p]: the node at position p of v's ring
     visit: Column[int]  # [ring[v] + p]: which of that node's positions it is: pos[owner][visit] == p
-    order: Column[int]  # the nodes, tree after tree, each from the root down; NONE from the last one on
-    changed: Column[int]  # [0]: whether the latest look found other parents than the one before
+    order: Column[
+        int
+    ]  # the live nodes, tree after tree, each from the root down; the remaining entries are NONE
+    changed: Column[int]  # [0]: whether the latest update changed any parent
     spare: Column[int]  # scratch: 2n + 1 entries
 
 
@@ -52,7 +55,10 @@ def structure(
     root: int,
     most: int,
 ) -> Truth:
-    """The truth for the interpreted engine. `works`: per slot, whether frames get through; rest as for `work_out`."""
+    """Compute the ground truth for the interpreted engine.
+
+    `works` says for each slot whether frames get through. `root` and `most` are as for `work_out`.
+    """
     n, slots = len(peers), [{w: j for j, w in enumerate(row)} for row in peers]
     back = [[slots[w][v] for w in row] for v, row in enumerate(peers)]
     made: dict[str, Any] = {name: [0] * n for name in Truth._fields}
@@ -65,7 +71,7 @@ def structure(
 
 
 def parts(truth: Any) -> list[list[int]]:
-    """The nodes of each connected part, the largest first; each from its root down."""
+    """Return the nodes of each partition, the largest partition first, and each from its root down."""
     found: list[list[int]] = [[] for _ in range(1 + max(truth.part, default=NONE))]
     for v in truth.order:
         if v != NONE:
@@ -80,10 +86,11 @@ def completed(
     used: Sequence[Sequence[int]],
     most: int,
 ) -> list[list[int]]:
-    """`works`, with LEFT_OUT for the links outside a legitimate choice of at most `most` links for each node.
+    """Return a copy of `works` with LEFT_OUT for the links outside a legitimate choice of at most `most` links per node.
 
-    Many choices are legitimate, so this one follows the nodes: it has the working links that both ends have `used`, then
-    links that join parts, and then all others whose ends have room. It equals `used` if that leaves out no such link.
+    Many choices are legitimate, so this choice follows the nodes. It takes the working links that both ends have `used`,
+    then links that join partitions, and then all others whose ends have room. It equals `used` if that leaves out no such
+    link.
     """
     found = [list(map(int, row)) for row in works]
     links = []
@@ -99,6 +106,7 @@ def completed(
     room, above = [most] * len(peers), list(range(len(peers)))
 
     def top(v: int) -> int:
+        """Return the representative of v's partition (union-find with path halving)."""
         while above[v] != v:
             above[v] = above[above[v]]
             v = above[v]
@@ -114,17 +122,20 @@ def completed(
     return found
 
 
-# --- in the subset
+# --- functions in the subset of Python that compiles
 
 
 def entry_at(truth: Truth, top: int, p: int, column: Any) -> Any:
-    """What a field over own positions holds at position p of the ring of root `top`; behind the last comes the first."""
+    """Return the value of the per-position field `column` at position p of the ring with the root `top`; p wraps around."""
     place = truth.ring[top] + p % max(1, truth.length[top])
     return column[truth.owner[place]][truth.visit[place]]
 
 
 def work_out(truth: Truth, root: int, most: int) -> None:
-    """Fill in everything below `alive`. `root`: the configured one, or NONE; `most`: links that a node may use."""
+    """Compute all fields of `truth` after `alive`: the links in use, the partitions, the trees and the rings.
+
+    `root` is the configured root, or NONE. `most` is the number of links that a node may use.
+    """
     order, found = truth.order, 0
     choose_links(truth, most)
     for v in range(len(order)):
@@ -139,8 +150,10 @@ def work_out(truth: Truth, root: int, most: int) -> None:
 
 
 def choose_links(truth: Truth, most: int) -> None:
-    """Links that work both ways between live nodes. Where a node has too many, and `completed` has not chosen among
-    them: the greedy choice in the order of (smaller node, larger node).
+    """Set `truth.up` for the links that work in both directions between live nodes.
+
+    If a node has more than `most` links, and `completed` has not chosen among them, links are chosen greedily in the
+    order of (smaller node, larger node).
     """
     alive, left, too_many = truth.alive, truth.spare, False
     for v in range(len(alive)):
@@ -165,7 +178,7 @@ def choose_links(truth: Truth, most: int) -> None:
 
 
 def grow(truth: Truth, top: int, begin: int) -> int:
-    """The tree and the ring under this root, whose nodes take the places of `order` from `begin` on; where they end."""
+    """Compute the tree and the ring under the root `top`. Write its nodes to `order[begin:end]`, and return `end`."""
     order, root, dist = truth.order, truth.root, truth.dist
     order[begin], root[top] = top, top
     i, end = begin, begin + 1
@@ -192,7 +205,7 @@ def is_closer(truth: Truth, v: int, j: int) -> bool:
 
 
 def first_closer(truth: Truth, v: int) -> int:
-    """The first such slot. Every node but a root has one."""
+    """Return v's first slot that leads to a neighbour closer to the root. Every node except a root has such a slot."""
     peer, up, above, j = truth.peer[v], truth.up[v], truth.dist[v] - 1, 0
     while up[j] == 0 or truth.dist[peer[j]] != above:
         j += 1
@@ -200,7 +213,10 @@ def first_closer(truth: Truth, v: int) -> int:
 
 
 def walk(truth: Truth, begin: int, end: int) -> None:
-    """The ring around the tree of these nodes: a node's positions are p, p+2c1, p+2(c1+c2), … (c: nodes under a child)."""
+    """Compute the ring positions of the tree whose nodes are `order[begin:end]`.
+
+    A node's positions are p, p+2c1, p+2(c1+c2), …, where ci is the number of nodes in the subtree of its i-th child.
+    """
     order, owner, visit, parent, below = truth.order, truth.owner, truth.visit, truth.parent, truth.below
     first, ring = truth.spare, 2 * begin  # fewer than two positions a node: rings never overlap
     for i in range(begin, end):
@@ -224,7 +240,7 @@ def walk(truth: Truth, begin: int, end: int) -> None:
 
 
 def walk_again(truth: Truth) -> None:
-    """The same for all trees, after nodes got other parents."""
+    """Recompute the ring positions of all trees, after parents have changed."""
     for top in range(len(truth.root)):
         if truth.root[top] == top:
             begin = truth.ring[top] // 2
@@ -232,7 +248,7 @@ def walk_again(truth: Truth) -> None:
 
 
 def number_parts(truth: Truth) -> None:
-    """The largest part is 0; of one size, that with the smallest node comes first."""
+    """Number the partitions by falling size from 0. In a tie, the partition with the smallest node comes first."""
     part, root, below, larger, before = truth.part, truth.root, truth.below, truth.spare, 0
     for size in range(len(part) + 1):
         larger[size] = 0
@@ -241,7 +257,7 @@ def number_parts(truth: Truth) -> None:
             larger[below[v]] += 1
     for size in range(len(part), 0, -1):
         count = larger[size]
-        larger[size] = before  # from here on: the number of the next part of this size
+        larger[size] = before  # from here on: the number of the next partition of this size
         before += count
     for v in range(len(part)):
         top = root[v]

@@ -1,13 +1,13 @@
-"""Events for subscribers that cannot be reached: brokers keep them, and send them later. Phoenix and MFT-PubSub use this.
+"""Keeps events at brokers for unreachable subscribers, and sends them later. Phoenix and MFT-PubSub use this module.
 
 A layer over the tables of `broker_routes` and `event_store` also declares these fields, takes the rules below, and adds
 PARAMS to its parameters:
 
-    waits: Annotated[Sparse[int], "node", WAITS]       is set where there are news of a subscriber; then send a `Resend`
+    waits: Annotated[Sparse[int], "node", WAITS]       set it at news of a subscriber, and then send a `Resend`
     failed: Annotated[Table[float], "slot", FAILED]
 
-The papers send kept events only at news of a subscriber, and what gets lost then is lost: that is `replay` = once. By
-default brokers keep an event until it is acknowledged, and also try every `retry_s`, else a short gap leaves events behind.
+The papers send kept events only at news of a subscriber, and do not repeat them: that is `replay` = once. By default,
+brokers keep an event until it is acknowledged, and also try every `retry_s`, so that a short outage leaves no event behind.
 In a crowded network that costs many messages.
 """
 
@@ -37,14 +37,17 @@ from engine.layers.records import end_of_records, is_wanted
 AT_ONCE = 8  # kept events that are sent without a pause
 WAITS = Flag("Gets what is kept for it next")
 FAILED = Seconds("A kept event came back from there", start=NEVER)
-ONCE = 1  # of the choice `replay`
+ONCE = 1  # the index of "once" among the choices of `replay`
 STORES = (
     40  # promised to each subscriber: the default `store` has room for 23 subscribers with that many events
 )
 
 
 def events_to_keep(demand: Demand) -> int:
-    """For each subscriber: the events during a change of broker, and during outages until the next retry."""
+    """Return the automatic size of `store`.
+
+    For each subscriber, it holds the events during a change of broker, and during outages until the next retry.
+    """
     nodes, events = demand.nodes + demand.joins, events_under_way(demand)
     if not demand.has_memory_faults:
         events += demand.publications_in_outages(2.0 * demand.params["silence_s"] + demand.params["retry_s"])
@@ -90,13 +93,13 @@ class Rep(NamedTuple):
 
 
 class More(NamedTuple):
-    """To oneself: send more of what is kept for subscriber s."""
+    """A timer message that makes the broker send more of the events that it keeps for subscriber s."""
 
     s: Annotated[int, NodeId("subscriber")]
 
 
 class Resend(NamedTuple):
-    """To oneself: send what is kept for the next subscriber that waits, from s on."""
+    """A message to the broker itself: send the kept events of the next waiting subscriber, from node s on."""
 
     s: Annotated[int, NodeId("subscriber")]
     retry: Annotated[int, Flag("there is no news of it")]
@@ -122,7 +125,7 @@ def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def route(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
-    """Forward an event, and keep it for those that cannot be reached."""
+    """Forward an event, and keep it for the matching subscribers that v cannot reach."""
     if forward(st, net, v, j, m):
         return
     for k in range(end_of_records(st.routes, v)):
@@ -132,9 +135,9 @@ def route(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def pub_back(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
-    """Nobody is there: keep the event for all subscribers behind that slot. A publisher without a broker drops it.
+    """Keep an event that slot j did not acknowledge for all matching subscribers behind that slot. A client drops it.
 
-    The one at that slot may have told another broker by now.
+    It is also kept for the neighbour at slot j itself, although that subscriber may have moved to another broker by now.
     """
     for k in range(end_of_records(st.routes, v) if is_broker(st, v) else 0):
         s = matched_subscriber(st, v, k, m.channel)
@@ -143,6 +146,7 @@ def pub_back(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def on_rep(st: RoutesState, net: Net, v: int, j: int, m: Rep) -> None:
+    """Deliver a kept event at its subscriber. A broker forwards it, or keeps it if it has no usable route."""
     if m.s == v:
         # The broker that kept the event may have missed an unsubscription.
         if is_wanted(st, st.routes, v, m.channel) and is_new(st, v, m.publication):
@@ -155,13 +159,14 @@ def on_rep(st: RoutesState, net: Net, v: int, j: int, m: Rep) -> None:
 
 
 def rep_back(st: RoutesState, net: Net, v: int, j: int, m: Rep) -> None:
+    """Record that slot j did not acknowledge a kept event, and keep the event again unless `replay` is once."""
     st.routes.failed[v][j] = net.now()
     if st.par.replay != ONCE:
         keep(st.routes, v, m.channel, m.publication, m.s)
 
 
 def replay(st: RoutesState, net: Net, v: int, s: int, most: int) -> None:
-    """Send what is kept for s: the oldest `most` events now, more after a pause."""
+    """Send the oldest `most` events that v keeps for subscriber s, and schedule the rest for after a pause."""
     routes, y = st.routes, st.routes.next[v][s]
     routes.waits[v][s] = 0
     for _ in range(most):
@@ -175,7 +180,7 @@ def replay(st: RoutesState, net: Net, v: int, s: int, most: int) -> None:
 
 
 def on_more(st: RoutesState, net: Net, v: int, j: int, m: More) -> None:
-    """Unless the last events came back."""
+    """Send the next batch of kept events, unless the previous batch was not acknowledged."""
     y = st.routes.next[v][m.s]
     if y != NONE and not 0.0 <= net.now() - st.routes.failed[v][y] <= 2.0 * st.par.pause_s:
         replay(st, net, v, m.s, AT_ONCE)
@@ -191,9 +196,9 @@ def retry(st: RoutesState, net: Net, v: int) -> None:
 
 
 def replay_next(st: RoutesState, net: Net, v: int, m: Resend) -> int:
-    """Replay for the next subscriber that waits, at a retry a single event; returns it, or NONE.
+    """Send kept events to the next waiting subscriber, and return that subscriber, or NONE. A retry sends only one event.
 
-    One subscriber after the other, for a rule sends only so much.
+    Subscribers are served one after the other, because one call of a rule can send only a limited number of messages.
     """
     for s in where(st.routes.waits[v], 1, m.s):
         replay(st, net, v, s, 1 if m.retry == 1 else AT_ONCE)

@@ -1,8 +1,9 @@
-"""Virtual ring: counts go up the tree (UCM), positions come down (DCM), neighbours hear the positions.
+"""This layer builds the virtual ring: subtree sizes go up the tree (UCM), and ring positions come down (DCM).
 
 Source: slides, "Self-stabilizing Virtual Ring Layer"; PSVR Def. 1 and 2. Stabilises: yes, above a stable tree.
-Deviations: none; everything is repeated every period, so it is soft state, or ever more rarely (`repeat`). L = 2(n-1) for
-the n nodes of the tree; a node alone has the one position 0 and L = 0.
+Deviations: none. Each node also tells its neighbours its positions (POS). All messages are repeated every period, or at
+growing intervals with `repeat`, so the ring is soft state. The ring has the length L = 2(n-1) for the n nodes of the
+tree; a node that is alone has the single position 0 and L = 0.
 """
 
 from collections.abc import Callable
@@ -43,20 +44,20 @@ class Ring(NamedTuple):
 
 
 class Ucm(NamedTuple):
-    """To the parent: so many nodes are in my subtree, myself included."""
+    """Tells the parent the number of nodes in the sender's subtree, including the sender."""
 
     nodes: Annotated[int, Int("nodes", 0, "n")]
 
 
 class Dcm(NamedTuple):
-    """To a child: your first position, and the length of the ring."""
+    """Tells a child its first ring position, and the length of the ring."""
 
     first: Annotated[int, Position("first position")]
     length: Annotated[int, Position("ring length")]
 
 
 class Positions(NamedTuple):
-    """To every neighbour: my positions."""
+    """Tells all neighbours the sender's ring positions."""
 
     size: Annotated[int, Int("positions", 0, "n")]
     pos: Annotated[Ints, Position("position")]
@@ -70,17 +71,17 @@ class RingState(TreeState, Protocol):
 
 
 def in_open(x: int, left: int, right: int, length: int) -> bool:
-    """Whether x comes strictly after left and strictly before right; if left = right: every x but left."""
+    """Whether ring position x lies in the open interval (left, right). If left = right, every x except left does."""
     return x != left and (left == right or (x - left) % length < (right - left) % length)
 
 
 def in_half(x: int, left: int, right: int, length: int) -> bool:
-    """The same, but x = right counts."""
+    """Whether ring position x lies in the half-open interval (left, right]."""
     return x == right or in_open(x, left, right, length)
 
 
 def is_time_to_send(st: RingState, v: int, complete: bool) -> bool:
-    """With `repeat`: whether v has something new to send, or is to repeat it. All that follows from these variables."""
+    """Whether v's ring messages are due under `repeat`: their inputs have changed, or it is time to repeat them."""
     ring, below, in_use = st.ring, st.ring.below[v], st.hood.up[v]
     checksum = mixed(mixed(ring.first[v] + 1 if complete else 0, ring.length[v]), st.tree.parent[v] + 1)
     for j in slots(st, v):
@@ -89,7 +90,7 @@ def is_time_to_send(st: RingState, v: int, complete: bool) -> bool:
 
 
 def count_subtree(st: RingState, v: int, at_root: bool) -> tuple[int, bool]:
-    """The nodes in v's subtree, and whether all children have reported. The root takes the ring's length from it."""
+    """Return the size of v's subtree, and whether all children have reported. The root also sets the ring's length."""
     ring, below, parent = st.ring, st.ring.below[v], st.tree.parent[v]
     child, in_use = st.tree.child[v], st.hood.up[v]
     nodes, complete = 1, True
@@ -126,7 +127,10 @@ def number(st: RingState, net: Net, v: int) -> None:
 
 
 def place(st: RingState, net: Net, v: int, at_root: bool, sends: bool) -> None:
-    """p, p+2c1, p+2(c1+c2), …; the root's last visit is its first position again."""
+    """Compute v's ring positions p, p+2c1, p+2(c1+c2), … from its children's subtree sizes. With `sends`, send the DCMs.
+
+    The root has no position after its last child, because the ring returns to its first position there.
+    """
     ring, length, p, k = st.ring, st.ring.length[v], st.ring.first[v], 0
     below, pos = ring.below[v], ring.pos[v]
     for j in slots(st, v):
@@ -161,12 +165,12 @@ def on_positions(st: RingState, net: Net, v: int, j: int, m: Positions) -> None:
 
 
 def own(st: RingState, v: int) -> range:
-    """The indices of v's own positions (a corrupt count is cut to the length of the row)."""
+    """Return the indices of v's ring positions. A corrupted count is limited to the length of the row."""
     return range(min(st.ring.size[v], len(st.ring.pos[v])))
 
 
 def wrong(st: RingState, truth: Truth, v: int) -> int:
-    """Own variables, and what v knows of the neighbours that it should work with."""
+    """Count v's incorrect ring variables, including what it has heard from the neighbours that it should use."""
     ring, peer, in_use = st.ring, truth.peer[v], truth.up[v]
     own_pos, right, below = ring.pos[v], truth.pos[v], ring.below[v]
     near, near_size = ring.near[v], ring.near_size[v]
@@ -186,7 +190,7 @@ def wrong(st: RingState, truth: Truth, v: int) -> int:
 
 
 def facts(st: RingState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     positions = [st.ring.pos[v][k] for k in own(st, v)]
     more = f" and {len(positions) - 5} more" if len(positions) > 5 else ""
     listed = ", ".join(map(str, positions[:5])) + more

@@ -1,11 +1,11 @@
-"""Repair of zones as joined: neighbours merge a zone that has no peer any more. Source: SPINE §3.1.
+"""Repairs the zones for `zones = joined`: neighbours merge a zone that has lost its peer. Source: SPINE §3.1.
 
 The paper leaves open who merges. Here the zones along one side of the empty zone stretch over it, if together they are
-exactly as long as that side. So zones stay rectangles, and keep their peers' places. The four sides take turns, counted
-from the last message of the lost peer. A peer that finds another one in what it has merged gives it back.
+exactly as long as that side. So zones stay rectangles, and contain their peers' positions. The four sides take turns,
+counted from the last message of the lost peer. A peer that finds another peer in a merged area gives that area back.
 
-Not in the paper: no side may fit when neighbours fail together, and zones overlap when the parts of a network meet again.
-A peer whose gap or overlap outlasts all turns dissolves the overlay, and all peers join anew.
+Not in the paper: no side may fit when neighbours fail together, and zones overlap when partitions meet again. A peer
+whose gap or overlap outlasts all turns dissolves the overlay, and all peers join anew.
 """
 
 from typing import Annotated, NamedTuple
@@ -26,21 +26,19 @@ from engine.layers.zone_state import (
     zone_of_contact,
 )
 
-FIRST_TURN, TURNS = (
-    2,
-    6,
-)  # in units of `silent_s`: when the first side merges, and when all have had their turn
+# In units of `silent_s`: when the first side merges, and when all sides have had their turn.
+FIRST_TURN, TURNS = 2, 6
 
 
 class Dissolve(NamedTuple):
-    """The sender has left the overlay, and so should you."""
+    """Announces that the sender has left the overlay, and asks the receiver to leave it too."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
 
 
 def lost_zone(st: ZonesState, v: int, d: int) -> Area:
-    """The zone that was lost behind edge d; without one, an empty rectangle."""
+    """Return the zone that has lost its peer behind edge d of v's zone, or an empty rectangle."""
     lost = st.zones.lost[v]
     return Area(lost[4 * d], lost[4 * d + 1], lost[4 * d + 2], lost[4 * d + 3])
 
@@ -51,7 +49,7 @@ def set_lost(st: ZonesState, v: int, d: int, area: Area) -> None:
 
 
 def note_loss(st: ZonesState, v: int, k: int) -> None:
-    """The k-th contact is silent: remember its zone, if v could stretch over it."""
+    """Remember the zone of v's k-th contact, which has fallen silent, if v's zone could stretch over it."""
     z = st.zones
     for d in range(0 if z.contact[v][k] == NONE else 4):
         theirs = zone_of_contact(st, v, k)
@@ -61,7 +59,7 @@ def note_loss(st: ZonesState, v: int, k: int) -> None:
 
 
 def merge(st: ZonesState, v: int, now: float) -> None:
-    """Stretch over the lost zones for which it is the turn of v's side."""
+    """Stretch v's zone over each adjacent lost zone for which it is the turn of v's side."""
     for d in range(4):
         turn = (now - st.zones.lost_at[v][d]) / st.par.silent_s
         if FIRST_TURN + d <= turn <= TURNS and can_stretch(st, v, d):
@@ -69,7 +67,10 @@ def merge(st: ZonesState, v: int, now: float) -> None:
 
 
 def can_stretch(st: ZonesState, v: int, d: int) -> bool:
-    """Whether v knows nobody in its share of the lost zone, and no zone on its side that reaches past a corner."""
+    """Whether v's zone may stretch over the lost zone behind edge d.
+
+    It may if v knows no peer in its share of the lost zone, and no zone on its side that reaches past a corner.
+    """
     mine, lost = zone_of(st, v), lost_zone(st, v, d)
     wider = with_edge(mine, d, lost[d])
     for k in range(len(st.zones.contact[v])):
@@ -81,7 +82,7 @@ def can_stretch(st: ZonesState, v: int, d: int) -> bool:
 
 
 def give_back(st: ZonesState, v: int, theirs: Area) -> Area:
-    """The zone of v without a merged part in which another peer has its zone."""
+    """Return v's zone without the merged part that overlaps the zone `theirs` of another peer, if there is such a part."""
     mine = zone_of(st, v)
     for d in range(4 if overlaps(mine, theirs) else 0):
         lost = lost_zone(st, v, d)
@@ -127,7 +128,7 @@ def repair(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def enter(st: ZonesState, v: int, overlay: int, zone: Area) -> None:
-    """Take a zone in another overlay, and forget all about the old one."""
+    """Make v a member of an overlay with the given zone, and delete its contacts in the old overlay."""
     z = st.zones
     z.overlay[v], z.broken[v][0] = overlay, 0
     set_zone(st, v, zone)
@@ -143,7 +144,7 @@ def enter(st: ZonesState, v: int, overlay: int, zone: Area) -> None:
 
 
 def dissolve(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Begin again as at power-on, and tell all contacts to do so."""
+    """Tell all contacts to leave the overlay, and restart v in an overlay of its own, as at power-on."""
     for k in range(len(st.zones.contact[v])):
         if st.zones.contact[v][k] != NONE:
             net.send(v, Dissolve(st.zones.contact[v][k], v))
@@ -151,6 +152,6 @@ def dissolve(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def on_dissolve(st: ZonesState, net: RoutedNet, v: int, j: int, m: Dissolve) -> None:
-    """Only from a contact. A peer that has begun again has none, so the wave ends."""
+    """Dissolve the overlay at v if the sender is a contact. A restarted peer has no contacts, so the flood ends."""
     if st.par.zones == JOINED and m.sender != NONE and find_contact(st, v, m.sender) != NONE:
         dissolve(st, net, v)

@@ -1,4 +1,4 @@
-"""How many contacts the peers of a scenario need room for."""
+"""Computes how many contacts the peers of a scenario need room for."""
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
@@ -14,7 +14,7 @@ LARGEST_GATHERING = 200  # of peers that join or move; each entry costs every pe
 
 
 def tiling(places: Sequence[Place], area: Area) -> dict[Place, Area]:
-    """The zone of each of these different places, by the rule `places`."""
+    """Return the zone of each of these distinct positions, as with `zones = places`."""
     if len(places) <= 1:
         return dict.fromkeys(places, area)
     xs, ys = zip(*places, strict=True)
@@ -25,7 +25,7 @@ def tiling(places: Sequence[Place], area: Area) -> dict[Place, Area]:
 
 
 def most_contacts(places: Sequence[Place]) -> int:
-    """The most contacts that any of the peers at these places has once the zones stand."""
+    """Return the largest number of contacts that any peer at these positions has once the zones are stable."""
     peers = Counter(places)
     zones = tiling(list(peers), Area(0, SIDE, 0, SIDE))
     by_edge = defaultdict[tuple[int, int], list[Place]](list)
@@ -34,13 +34,14 @@ def most_contacts(places: Sequence[Place]) -> int:
             by_edge[d, zone[d]].append(place)
 
     def behind(zone: Area, d: int) -> int:
+        """Count the peers whose zones border on edge d of a zone."""
         return sum(peers[p] for p in by_edge[d ^ 1, zone[d]] if is_behind(zone, zones[p], d))
 
     return max(peers[place] - 1 + sum(behind(zone, d) for d in range(4)) for place, zone in zones.items())
 
 
 def contacts_needed(demand: Demand) -> int:
-    """Room for the contacts in the end, for those on the way there, and for peers that come later."""
+    """Return the automatic size of `contacts`, with a margin for the time in which zones form and for later peers."""
     places, later = demand.peer_places, min(demand.joins + demand.movers, LARGEST_GATHERING)
     return min(len(places) + demand.joins - 1, WHILE_FORMING * most_contacts(places) + later)
 

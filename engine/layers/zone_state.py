@@ -1,4 +1,4 @@
-"""What a peer knows of the zones: its place, its zone and its contacts. The rules are in `engine.layers.zones`."""
+"""Declares and accesses a peer's position, zone and contacts. The rules are in `engine.layers.zones`."""
 
 from typing import Annotated, NamedTuple, Protocol
 
@@ -20,8 +20,8 @@ from engine.layers.lone_peers import ALONE
 from engine.layers.rectangles import SIDE, UP, Area, is_behind
 from engine.layers.stack_state import StackState
 
-PLACES, JOINED = range(2)  # of the choice `zones`
-CAN = 1  # of the choice `takeover`
+PLACES, JOINED = range(2)  # the indices of the choices of `zones`
+CAN = 1  # the index of "can" among the choices of `takeover`
 NEVER = -1000.0
 HELD = Int("number of zones, heir, or edge of a zone", 0, SIDE, needs="takeover")
 HANDOVER = Param(
@@ -35,7 +35,7 @@ HANDOVER = Param(
 
 
 class Zones(NamedTuple):
-    """A peer's place and zone, and those of its contacts."""
+    """A peer's position and zone, and the positions and zones of its contacts."""
 
     home: Annotated[Column[int], Input("router", 0, "node")]
     is_peer: Annotated[Column[int], Input("takes part; the others only forward", 0, 1)]
@@ -59,11 +59,12 @@ class Zones(NamedTuple):
     contact_right: Annotated[Table[int], "contacts", Int("its right edge", 0, SIDE)]
     contact_top: Annotated[Table[int], "contacts", Int("its upper edge", 0, SIDE)]
     contact_bottom: Annotated[Table[int], "contacts", Int("its lower edge", 0, SIDE)]
-    # Only as joined. By direction: the zone of a contact that fell silent.
+    # Only with `zones = joined`: for each direction, the zone of a contact that fell silent.
     lost: Annotated[Table[int], "16", Int("edge of a lost zone", 0, SIDE, needs="zones")]
     lost_at: Annotated[Table[float], "4", Seconds("lost zone last heard", needs="zones")]
     broken: Annotated[Table[int], "1", Int("hellos with a gap or an overlap", 0, SIDE, needs="zones")]
-    # Only with CAN's takeover: see `engine.layers.holder_state`. The edges above are then those of the zone with the place.
+    # Only with CAN's takeover: see `engine.layers.holder_state`. The edges above then describe the zone that contains
+    # the peer's position.
     held: Annotated[Table[int], ROW, HELD]
     contact_held: Annotated[Cube[int], "contacts", ROW, HELD]
     received: Annotated[Table[int], ROW, HELD]
@@ -72,7 +73,7 @@ class Zones(NamedTuple):
 
 
 class Join(NamedTuple):
-    """`peer` asks who is at a place."""
+    """Asks, on behalf of `peer`, which peer owns the position (x, y)."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
@@ -96,13 +97,13 @@ def takes_over(st: ZonesState) -> bool:
 
 
 def needs_handover(dx: int, dy: int, side: int, threshold: float) -> bool:
-    """Whether a peer that is so far from the place of its identity takes a new one (SPINE §3.2)."""
+    """Whether a peer that is (dx, dy) away from the position of its identity must take a new position (SPINE §3.2)."""
     limit = threshold * side
     return dx * dx + dy * dy > limit * limit
 
 
 def place_of(st: ZonesState, v: int) -> tuple[int, int]:
-    """The place of a peer: that of its router, but a client keeps that of its identity while the router is near it."""
+    """Return a peer's position, which is that of its router. A client keeps its old position while its router is near."""
     z = st.zones
     x, y = z.identity_x[v], z.identity_y[v]
     if z.home[v] == v or x == NONE or needs_handover(z.x[v] - x, z.y[v] - y, SIDE, st.par.handover):
@@ -128,7 +129,7 @@ def zone_of_contact(st: ZonesState, v: int, k: int) -> Area:
 
 
 def find_contact(st: ZonesState, v: int, w: int) -> int:
-    """Where w is among the contacts of v, or NONE. For w = NONE: a free place."""
+    """Return the index of w among v's contacts, or NONE. With w = NONE, return the index of a free entry."""
     contact = st.zones.contact[v]
     for k in range(len(contact)):
         if contact[k] == w:
@@ -137,7 +138,7 @@ def find_contact(st: ZonesState, v: int, w: int) -> int:
 
 
 def write_contact(st: ZonesState, net: RoutedNet, v: int, w: int, x: int, y: int, area: Area) -> int:
-    """Note the place and zone of a peer among the contacts; NONE: there is no room."""
+    """Store the position and zone of peer w among v's contacts. Return its index, or NONE if the table is full."""
     z, k = st.zones, find_contact(st, v, w)
     if k == NONE:
         k = find_contact(st, v, NONE)
@@ -159,7 +160,7 @@ def is_alone(st: ZonesState, v: int) -> bool:
 
 
 def listed(st: ZonesState, v: int) -> int:
-    """How many places for contacts a message carries: all that are in use, and the padding."""
+    """Return how many contact entries a message carries: all entries up to the last in use, or at least the padding."""
     contact = st.zones.contact[v]
     end = len(contact)
     while end > st.par.padding and contact[end - 1] == NONE:
@@ -168,7 +169,7 @@ def listed(st: ZonesState, v: int) -> int:
 
 
 def is_mate(st: ZonesState, v: int, k: int) -> bool:
-    """Whether the k-th contact is a peer of v's own zone."""
+    """Whether v's k-th contact has the same position as v, and therefore shares its zone."""
     z = st.zones
     if z.contact[v][k] == NONE:
         return False
@@ -181,13 +182,16 @@ def leads(st: ZonesState, v: int, k: int, d: int) -> bool:
     if st.zones.contact[v][k] == NONE:
         return False
     if st.par.takeover == CAN and st.par.zones == JOINED:  # `takes_over`, without the cost of a call
-        # A peer at the same place may not yet know that v has given a zone away.
+        # A peer at the same position may not yet know that v has given a zone away.
         return lies_behind(st.zones.held[v], st.zones.contact_held[v][k], d) and not is_mate(st, v, k)
     return is_behind(zone_of(st, v), zone_of_contact(st, v, k), d)
 
 
 def gap(st: ZonesState, v: int, d: int) -> int:
-    """Where along edge d the first piece begins behind which v knows nobody; NONE: nowhere, or the area ends there."""
+    """Return the coordinate along edge d of v's zone from which v knows no adjacent zone.
+
+    The result is NONE if v knows the zones along the whole edge, or if the area ends there.
+    """
     mine = zone_of(st, v)
     if mine[d] == (SIDE if d & 1 else 0):
         return NONE

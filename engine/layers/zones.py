@@ -1,21 +1,24 @@
-"""Zones: rectangles that tile the area, one for the peers of each place. Stabilises: yes, by experiment.
+"""This layer divides the area into rectangular zones, one for the peers at each position. Stabilises: yes, by experiment.
 
-Source: SPINE §3.1, which takes them from CAN. The place of a peer is that of its router, 0 to 2^20 - 1 along both axes.
-A client keeps its place until its router is farther from it than `handover` (SPINE §3.2).
+Source: SPINE §3.1, which takes zones from CAN. The position of a peer is that of its router, from 0 to 2^20 - 1 along
+both axes. A client keeps its position until its router is farther from it than `handover` (SPINE §3.2). A peer's
+*contacts* are the peers of its own zone and of the adjacent zones.
 
-`places`: halve the area, then both halves across the other axis, and so on. Of these cuts only those count that have peers
-on both sides. The first such cut between two peers follows from their two places (`cut`), so whoever knows its neighbours
-knows its zone: nothing is granted, split or merged, and when a neighbour falls silent, the cut between the two is gone.
+With `zones = places`, the area is halved, then both halves are halved across the other axis, and so on. A cut counts only
+if it has peers on both sides. The first such cut between two peers follows from their two positions (`cut`), so a peer
+that knows its neighbours knows its zone. Nothing is granted, split or merged, and when a neighbour falls silent, the cut
+between the two peers disappears.
 
-`joined`: SPINE's own rule. Whoever has the place of a newcomer in its zone halves it between the two (`halve`), so zones
-depend on who came first. Each peer begins with an overlay of its own, named after it, and joins any smaller one that it
-hears of. Neighbours merge a zone whose peers have failed or moved away (`engine.layers.zone_repair`), or with
-`takeover = can` one neighbour takes it over (`engine.layers.takeover`, which sends HOLD instead of ZONE and GRANT).
+`zones = joined` is SPINE's own rule. The peer whose zone contains a newcomer's position halves that zone (`halve`), so
+zones depend on the order of joining. Each peer begins with an overlay of its own, named after it, and joins any overlay
+with a smaller name that it hears of. Neighbours merge a zone whose peers have failed or moved away
+(`engine.layers.zone_repair`). With `takeover = can`, one neighbour takes it over instead (`engine.layers.takeover`, which
+sends HOLD instead of ZONE and GRANT).
 
-  JOIN   from zone to zone towards a place: who is there? A peer asks for its own place, starting at any node, and for the
-         places behind an edge where it knows nobody.
-  ZONE   my place and my zone: the answer, and regularly to all contacts: the peers behind an edge and in the own zone.
-  GRANT  the answer to a newcomer, with its zone.
+  JOIN   travels from zone to zone towards a position, and asks for its owner. A peer asks for its own position, starting
+         at any node, and for the positions behind an edge where it knows no peer.
+  ZONE   carries the sender's position and zone. It answers a JOIN, and is sent to all contacts periodically.
+  GRANT  answers a newcomer, and carries its zone.
 """
 
 from collections.abc import Callable, Mapping
@@ -87,7 +90,7 @@ from engine.layers.zone_state import leads as leads
 
 
 class Zone(NamedTuple):
-    """The sender's place and zone, and for whoever joins the sender's contacts."""
+    """The sender's position and zone. A ZONE that answers a JOIN also lists the sender's contacts."""
 
     to: Annotated[int, NodeId("to")]
     sender: Annotated[int, NodeId("sender")]
@@ -121,7 +124,7 @@ class Grant(NamedTuple):
 
 
 def greet(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Forget silent contacts, work out the zone from the others unless it was granted, and tell them."""
+    """Every period: drop silent contacts, compute or repair v's zone, announce it, and search for unknown neighbours."""
     z, now = st.zones, net.now()
     if z.is_peer[v] == 0:
         return
@@ -146,14 +149,14 @@ def greet(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def tell_contacts(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Send the own place and zone to all contacts."""
+    """Send v's position and zone to all its contacts."""
     for k in range(len(st.zones.contact[v])):
         if st.zones.contact[v][k] != NONE:
             tell(st, net, v, st.zones.contact[v][k], 0, 0)
 
 
 def search(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Ask any node who is at the own place: so peers that do not know of each other find out."""
+    """Every period: ask a random node for the owner of v's position, so that peers that do not know each other meet."""
     z, w = st.zones, int(net.uniform(v) * st.env.n)
     if z.is_peer[v] == 0:
         return
@@ -178,7 +181,7 @@ def search(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 
 def edge_with_gap(st: ZonesState, v: int) -> int:
-    """The first edge with a place behind it where v knows nobody; NONE if there is none."""
+    """Return the first edge of v's zone behind which v does not know all adjacent zones, or NONE."""
     for d in range(4):
         if gap(st, v, d) != NONE:
             return d
@@ -186,14 +189,14 @@ def edge_with_gap(st: ZonesState, v: int) -> int:
 
 
 def join_for_gap(st: ZonesState, v: int, w: int, d: int) -> Join:
-    """The question to w who is in the first gap behind edge d."""
+    """Return a JOIN for node w that asks for the owner of the first gap behind edge d of v's zone."""
     at, beyond = gap(st, v, d), zone_of(st, v)[d] - 1 + (d & 1)
     x, y = (beyond, at) if d < UP else (at, beyond)
     return Join(w, v, v, x, y, 0, NONE)
 
 
 def ask(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:
-    """Ask w who is at the own place."""
+    """Send node w a JOIN that asks for the owner of v's position."""
     if st.par.takeover == CAN and st.par.zones == JOINED:
         ask_to_join(st, net, v, w)
         return
@@ -202,14 +205,14 @@ def ask(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:
 
 
 def close_gaps(st: ZonesState, net: RoutedNet, v: int) -> None:
-    """Ask who is behind edges where v knows nobody."""
+    """Send a JOIN for each edge of v's zone behind which v does not know all adjacent zones."""
     for d in range(4):
         if gap(st, v, d) != NONE:
             pass_on(st, net, v, join_for_gap(st, v, v, d))
 
 
 def tell(st: ZonesState, net: RoutedNet, v: int, w: int, asks: int, size: int) -> None:
-    """Send the own place and zone to w, with the first `size` places for contacts."""
+    """Send w a ZONE with v's position, its zone and its first `size` contact entries. `asks` = 1 requests an answer."""
     z, a = st.zones, zone_of(st, v)
     x, y = place_of(st, v)
     net.send(
@@ -219,10 +222,11 @@ def tell(st: ZonesState, net: RoutedNet, v: int, w: int, asks: int, size: int) -
 
 
 def pass_on(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
-    """Send a JOIN to the contact whose zone is closest to the place, but not back.
+    """Forward a JOIN to the contact whose zone is closest to the requested position, but not back to its sender.
 
-    If that is the peer who asks, nobody else is there. As joined, a JOIN for the peer's own place has to get closer each
-    time. Whoever knows nobody closer answers: peers on the way do not know of each other.
+    If that contact is the peer that asks, the position has no other owner. With `zones = joined`, a JOIN for the peer's
+    own position has to get closer with each hop. A peer that knows no closer contact answers it, because peers on its
+    route do not know of each other.
     """
     z, best, least = st.zones, NONE, 0
     for k in range(len(z.contact[v])):
@@ -239,6 +243,7 @@ def pass_on(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
 
 
 def on_join(st: ZonesState, net: RoutedNet, v: int, j: int, m: Join) -> None:
+    """Forward a JOIN, answer it if v owns the position, or admit its peer. Join the peer's overlay if that is smaller."""
     if m.peer == v or m.peer == NONE or st.zones.is_peer[v] == 0:
         return
     if st.par.takeover == CAN and st.par.zones == JOINED:
@@ -256,9 +261,9 @@ def on_join(st: ZonesState, net: RoutedNet, v: int, j: int, m: Join) -> None:
 
 
 def admit(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
-    """Grant a newcomer its half of the own zone, or all of it if it is at the same place.
+    """Grant a newcomer half of v's zone, or the whole zone if both have the same position.
 
-    Of several peers in a zone the smallest does that.
+    If several peers share the zone, the JOIN is forwarded to the smallest of them.
     """
     z, before, first = st.zones, zone_of(st, v), v
     for k in range(len(z.contact[v])):
@@ -285,13 +290,14 @@ def on_grant(st: ZonesState, net: RoutedNet, v: int, j: int, m: Grant) -> None:
 
 
 def introduce(st: ZonesState, net: RoutedNet, v: int, size: int, peers: Ints) -> None:
-    """Tell those of these peers that v does not know."""
+    """Send a ZONE that requests an answer to each of the first `size` of `peers` that is not yet a contact of v."""
     for i in range(size):
         if peers[i] != NONE and peers[i] != v and find_contact(st, v, peers[i]) == NONE:
             tell(st, net, v, peers[i], 1, 0)
 
 
 def on_zone(st: ZonesState, net: RoutedNet, v: int, j: int, m: Zone) -> None:
+    """Adjust v's zone to the sender's zone, and store the sender as a contact if their zones touch."""
     z, before, theirs = st.zones, zone_of(st, v), Area(m.left, m.right, m.top, m.bottom)
     if z.is_peer[v] == 0 or m.sender == v or m.sender == NONE:
         return
@@ -302,7 +308,9 @@ def on_zone(st: ZonesState, net: RoutedNet, v: int, j: int, m: Zone) -> None:
         mine = cut(before, x, y, m.x, m.y)
     elif m.x == x and m.y == y and not is_other:
         merge(st, v, net.now())  # the sender may just have done so
-        mine = overlap(zone_of(st, v), theirs)  # who has heard of the latest newcomer has the smaller zone
+        mine = overlap(
+            zone_of(st, v), theirs
+        )  # the peer that has heard of the latest newcomer has the smaller zone
     elif not is_other:
         mine = give_back(st, v, theirs)
     set_zone(st, v, mine)
@@ -320,16 +328,17 @@ def on_zone(st: ZonesState, net: RoutedNet, v: int, j: int, m: Zone) -> None:
 
 
 def ignore_change(st: ZonesState, net: RoutedNet, v: int, j: int, m: Changed) -> None:
-    """For a layer above that looks at the contacts only periodically."""
+    """Ignore a `Changed`, for a layer above that looks at the contacts only periodically."""
 
 
-# --- for readers
+# --- the judge and the inspector
 
 
 def judge(st: ZonesState, truth: Any, v: int) -> int:
-    """Edges that are not where they should be, and contacts too many or missing.
+    """Count the incorrect edges of v's zone, and its missing and superfluous contacts.
 
-    As joined: edges with nobody behind some piece, zones that overlap, and a zone without the peer's place.
+    With `zones = joined`, count edges with a gap, overlapping zones, and a zone that lacks the peer's position instead of
+    incorrect edges.
     """
     mine, right, wrong = zone_of(st, v), right_zone(truth, v), 0
     if st.zones.is_peer[v] == 0:
@@ -348,7 +357,7 @@ def judge(st: ZonesState, truth: Any, v: int) -> int:
 
 
 def judge_holdings(st: ZonesState, truth: Any, v: int) -> int:
-    """The same with CAN's takeover. Zones that are not connected to the peer's place are wrong too."""
+    """Count v's errors as `judge` does, for CAN's takeover. Zones that are not connected to v's position count too."""
     z, right = st.zones, truth.zones
     own = zone_with(z.held[v], right.x[v], right.y[v])
     wrong = flaws(st, v) + (own == NONE) + (detached(z.held[v], own) != 0) + int(right.clashes[v])
@@ -364,19 +373,20 @@ def judge_holdings(st: ZonesState, truth: Any, v: int) -> int:
 
 
 def in_words(zone: Area) -> str:
+    """Format a zone as its ranges along x and y, in per cent of the area's side."""
     left, right, top, bottom = (f"{100 * edge / SIDE:.0f}" for edge in zone)
     return f"{left}–{right} × {top}–{bottom} %"
 
 
 def check(params: Mapping[str, Any]) -> list[str]:
-    """Warn of a takeover that has no effect."""
+    """Return a warning if `takeover = can` has no effect."""
     if params["takeover"] == "can" and params["zones"] != "joined":
         return ["takeover = can has no effect, because zones follow from positions. Set zones = joined."]
     return []
 
 
 def facts(st: ZonesState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
-    """(label, value, help) for a reader."""
+    """Return the inspector's rows about node v, each as (label, value, help)."""
     z = st.zones
     if z.is_peer[v] == 0:
         return [("Zone", "none", "clients have zones; routers forward for them")]
