@@ -180,6 +180,6 @@ def test_other_edge_attributes_and_weights_of_1_give_no_warning():
 
 def test_the_advice_on_ignored_losses_gives_a_network_with_these_losses():
     graph = nx.Graph([(0, 1, {"loss": 0.25}), (1, 2, {"loss": 0.5})])
-    with pytest.warns(UserWarning, match='only the radio "measured" applies'):
+    with pytest.warns(UserWarning, match="^DataFrame: "):
         run = play(nx.to_pandas_edgelist(graph), radio={"kind": "measured"}, duration_s=1)
     assert run.report["scenario"]["topology"]["quality"] == [[0.75, 0.75], [0.5, 0.5]]
