@@ -102,7 +102,7 @@ class Connection:
         client.max_inflight_messages = 0  # the caller obeys the broker's Receive Maximum
         client.on_socket_open, client.on_socket_close = self._on_socket_open, self._on_socket_close
         client.on_socket_register_write = lambda _, __, sock: self._loop.add_writer(sock, client.loop_write)
-        client.on_socket_unregister_write = lambda _, __, sock: self._loop.remove_writer(sock)
+        client.on_socket_unregister_write = self._on_written
         client.on_connect, client.on_disconnect = self._on_connect, self._on_disconnect
         client.on_subscribe, client.on_packet = self._on_subscribe, self._on_packet
         client.on_publish = lambda _, __, packet_id, *___: listener.on_published(packet_id, client.problem)
@@ -154,6 +154,9 @@ class Connection:
     def _on_socket_close(self, _: Client, __: None, sock: Any) -> None:
         self._loop.remove_reader(sock)
         self._closed.set()
+
+    def _on_written(self, _: Client, __: None, sock: Any) -> None:
+        self._loop.remove_writer(sock)
 
     def _read(self) -> None:
         try:

@@ -8,10 +8,10 @@ broker's session keeps a copy, which the broker sends again if the node is kille
 import asyncio
 from collections import deque
 from dataclasses import dataclass
-from typing import Any
 
 from backend.real._mqtt_client import RECEIVE_MAXIMUM, Connection
 from backend.real._mqtt_packets import OVERHEAD_BYTES, Delivery, Publication
+from backend.real._publisher import Ticket
 from backend.real.context import put_bounded
 from backend.real.node import Node
 from backend.real.topics import check
@@ -32,7 +32,7 @@ class Receipt:
     digest: int
     cost: int
     is_queued: bool = False
-    ticket: Any = None
+    ticket: Ticket | None = None
 
 
 @dataclass(slots=True)
@@ -173,4 +173,4 @@ class Exporter:
             if receipt.ticket is not None:
                 self._node.topics.streams.withdraw(receipt.ticket)
         if lost := sum(queued.receipt.is_queued for queued in self._queue):
-            self._context.lose("node stopped", "the node stops with MQTT messages in its queue", lost)
+            self._context.lose("shutdown", "the node stops with MQTT messages in its queue", lost)

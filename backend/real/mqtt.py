@@ -10,6 +10,7 @@ loss at the broker, for example while the node was stopped. Other brokers may ch
 
 import asyncio
 from contextlib import suppress
+from typing import Any
 
 from backend.real import _mqtt_claim
 from backend.real._mqtt_client import Connection
@@ -51,7 +52,7 @@ class Bridge:
         async with asyncio.TaskGroup() as group:
             pumps = group.create_task(self._exporter.run()), group.create_task(self._importer.run())
             services = group.create_task(self._stay_connected()), group.create_task(self._acknowledge())
-            stopped = group.create_task(stop.wait())
+            stopped: asyncio.Future[Any] = group.create_task(stop.wait())
             try:
                 await asyncio.wait([stopped, self._ended], return_when=asyncio.FIRST_COMPLETED)
             finally:  # Ctrl-C cancels this coroutine
@@ -60,7 +61,8 @@ class Bridge:
                 if not self._ended.done():
                     await self._finish()
                 self._exporter.close()
-                for task in *services, stopped:
+                stopped.cancel()
+                for task in services:
                     task.cancel()
         if self._ended.done():
             self._ended.result()

@@ -5,6 +5,7 @@ message must be named in a warning, and an overflow of a broker's queue must app
 """
 
 from contextlib import ExitStack, contextmanager
+from itertools import count
 from random import Random
 
 import pytest
@@ -21,6 +22,7 @@ class Line:
 
     def __init__(self, lab, random):
         self.lab, self.random, self.sent = lab, random, []
+        self.serials, self.counted = count(), 0
         common = "persistence true", f"max_queued_messages {QUEUE_LIMIT}"
         self.brokers = [lab.broker(*common), lab.broker(*common), lab.broker(*common, "max_packet_size 2048")]
         self.nodes, self.links = [lab.node("n0", self.brokers[0])], []
@@ -30,8 +32,8 @@ class Line:
         self.clients = [lab.application(broker, "data") for broker in self.brokers]
         lab.wait_for_routes(*self.brokers)
 
-    def burst(self, k, count):
-        texts = [f"{k} {len(self.sent) + j}" for j in range(count)]
+    def burst(self, k, size):
+        texts = [f"{k} {next(self.serials)}" for _ in range(size)]
         self.clients[k].publish("data", *texts)
         self.sent += texts
 
@@ -41,14 +43,19 @@ class Line:
                 self.burst(k, self.random.choice([1, 20, 150]))
 
     def wait_for_all_messages(self):
-        until(lambda: all(set(client.texts()) >= set(self.sent) for client in self.clients))
+        """Wait until no client lacks more messages than stopping nodes have counted since the previous call."""
+        until(lambda: all(len(set(self.sent) - set(x.texts())) <= self.counted for x in self.clients))
+        self.sent, self.counted = [], 0
 
     @contextmanager
     def node_stops(self, k):
-        self.nodes[k].stop(kill=self.random.random() < 0.6)
+        node, kill = self.nodes[k], self.random.random() < 0.6
+        node.stop(kill)
+        if not kill:
+            self.counted += node.count("lost: shutdown")
         yield
-        self.nodes[k].start(clock_shift_s=self.random.choice([-1800, 0, 86_400]))
-        self.nodes[k].wait_for("connected to the MQTT broker")
+        node.start(clock_shift_s=self.random.choice([-1800, 0, 86_400]))
+        node.wait_for("runs psvr2")
 
     @contextmanager
     def broker_stops(self, k):
@@ -102,6 +109,7 @@ def test_every_accepted_message_arrives_or_is_counted_as_lost(seed, tmp_path):
 
         with line.node_stops(0):
             line.burst(0, QUEUE_LIMIT + 300)
+        line.nodes[0].wait_for("connected to the MQTT broker")
         line.clients[0].publish("data", "end")
         missing = [len(set(line.sent) - set(client.receive_until("end"))) for client in line.clients]
         line.nodes[0].stop()

@@ -62,7 +62,7 @@ def test_qos_0_displaces_no_qos_1_and_is_counted_when_the_node_stops():
     flood = [Publication("t", bytes(65_536), 0, False)] * 1000
     acknowledged, lost = export([Publication("t", b"", 1, False), *flood])
     assert acknowledged == []
-    assert lost["lost: queue full"] + lost["lost: node stopped"] == 1000
+    assert lost["lost: queue full"] + lost["lost: shutdown"] == 1000
 
 
 def test_an_oversized_message_is_dropped_on_arrival():
